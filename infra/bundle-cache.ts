@@ -26,9 +26,7 @@ export const prepareBundleFolder = (
   options: readonly string[] = [],
 ): string => {
   const entries = Object.values(functions).map(({ entry, routes }) => entry ?? routes);
-  const digest = createHash("sha256").update(
-    JSON.stringify([options, Object.keys(functions), entries]),
-  );
+  const digest = createHash("sha256").update(JSON.stringify([options, Object.keys(functions), entries]));
   const entryFolders = entries.flatMap((entry) =>
     (typeof entry === "string" ? [entry] : Object.values(entry)).map((file) => dirname(file)),
   );

@@ -40,21 +40,20 @@ const perHour = { statistic: "Sum", periodMinutes: 60 } as const;
 
 const backgroundMetrics = failureMetrics.filter((name) => name !== "SweepFailures");
 
-const scheduleMonitors = Object.entries<FunctionSpec>(manifest).flatMap(
-  ([name, { on }]): Monitor[] =>
-    typeof on === "object" && "schedule" in on
-      ? [
-          {
-            name: `${name}NotRun`,
-            description: `Runs of the scheduled function ${name}`,
-            label: `Số lần chạy theo lịch của ${name}`,
-            metrics: [`Invocations of ${name}`],
-            statistic: "Sum",
-            periodMinutes: Number(/\d+/u.exec(on.schedule)?.[0]),
-            alarm: { silentPeriods: 2 },
-          },
-        ]
-      : [],
+const scheduleMonitors = Object.entries<FunctionSpec>(manifest).flatMap(([name, { on }]): Monitor[] =>
+  typeof on === "object" && "schedule" in on
+    ? [
+        {
+          name: `${name}NotRun`,
+          description: `Runs of the scheduled function ${name}`,
+          label: `Số lần chạy theo lịch của ${name}`,
+          metrics: [`Invocations of ${name}`],
+          statistic: "Sum",
+          periodMinutes: Number(/\d+/u.exec(on.schedule)?.[0]),
+          alarm: { silentPeriods: 2 },
+        },
+      ]
+    : [],
 );
 
 /** Everything that operators watch. Both hosts build their figures and alarms from this list. */

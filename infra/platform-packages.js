@@ -2,6 +2,7 @@
  * Node and the embedded database are binaries that their makers publish as one npm package per
  * platform. JavaScript, because the launcher imports it on Node 20, which cannot run TypeScript.
  */
+
 import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";

@@ -24,26 +24,16 @@ export const expandRoutes = ({ routes = {} }: FunctionSpec): readonly Route[] =>
  * The first page of a function loads with it, and brings the platform and the clients that the
  * pages share. Every other page loads at its first request.
  */
-export const prepareEntryFile = (
-  root: string,
-  folder: string,
-  name: string,
-  spec: FunctionSpec,
-): string => {
+export const prepareEntryFile = (root: string, folder: string, name: string, spec: FunctionSpec): string => {
   if (spec.entry !== undefined) {
     const entry = join(root, spec.entry);
-    return typeof spec.on === "object" && "event" in spec.on
-      ? writeQueueWrapper(entry, folder, name)
-      : entry;
+    return typeof spec.on === "object" && "event" in spec.on ? writeQueueWrapper(entry, folder, name) : entry;
   }
   const routes = expandRoutes(spec);
   const quote = (file: string) => JSON.stringify(join(root, file));
   const mainFile = routes[0]?.file ?? "";
   const pages = routes.map(({ method, path, file }) => {
-    const handler =
-      file === mainFile
-        ? "main"
-        : `async (...call) => (await import(${quote(file)})).handler(...call)`;
+    const handler = file === mainFile ? "main" : `async (...call) => (await import(${quote(file)})).handler(...call)`;
     return `{ method: "${method}", path: ${JSON.stringify(path)}, handler: ${handler} }`;
   });
   const wrapperPath = join(folder, `${name}.js`);

@@ -1,4 +1,5 @@
 // JavaScript, because the launcher imports it on Node 20, which cannot run TypeScript.
+
 import { spawn } from "node:child_process";
 import { constants } from "node:os";
 

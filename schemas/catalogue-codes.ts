@@ -17,7 +17,4 @@ export const SlotSchema = keyOfSchema<Slot>(slots);
 export const StageNameSchema = keyOfSchema<StageName>(stages);
 export const NationalStageNameSchema = keyOfSchema<StageName>(nationalStages);
 /** Whether a nominee is a unit or a person. */
-export const NomineeKindSchema = z.enum([
-  "collective",
-  "individual",
-]) satisfies z.ZodType<NomineeKind>;
+export const NomineeKindSchema = z.enum(["collective", "individual"]) satisfies z.ZodType<NomineeKind>;

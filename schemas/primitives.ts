@@ -1,6 +1,6 @@
 import * as z from "zod";
-import { normalizeSeparators, replaceWordSymbols } from "./values/pasted-text.ts";
 import { convertLegacyFont } from "./values/legacy-fonts.ts";
+import { normalizeSeparators, replaceWordSymbols } from "./values/pasted-text.ts";
 
 // Every zod call builds a schema when a function loads, so common ones are built once, here.
 
@@ -81,8 +81,7 @@ export const Line = z.string().transform((text) => toLine(cleanPasted(text)));
 export type Line = z.infer<typeof Line>;
 
 /** A quick test by which a list's lines are counted against its limit, before any is cleaned. */
-export const hasVisibleText = (text: string): boolean =>
-  /[^\s\p{C}\p{Default_Ignorable_Code_Point}]/u.test(text);
+export const hasVisibleText = (text: string): boolean => /[^\s\p{C}\p{Default_Ignorable_Code_Point}]/u.test(text);
 
 /** An email address from user input. */
 export const Email = z.email().max(200);

@@ -50,14 +50,7 @@ export const stateMachines = {
   },
   session: {
     source: loadDefinition("session.asl.json"),
-    tasks: [
-      "InviteVoters",
-      "TallySession",
-      "AskChair",
-      "EscalateChair",
-      "AnnounceResult",
-      "DraftDecisions",
-    ],
+    tasks: ["InviteVoters", "TallySession", "AskChair", "EscalateChair", "AnnounceResult", "DraftDecisions"],
   },
   decision: {
     source: loadDefinition("decision.asl.json"),

@@ -84,11 +84,7 @@ export const mapAwsError = (error: unknown): unknown => {
     }
     return new Unavailable("DynamoDB transaction was cancelled", { cause: error });
   }
-  if (
-    transientErrorCodes.has(error.name) ||
-    transientErrorCodes.has(getErrorCode(error)) ||
-    isServerError(error)
-  ) {
+  if (transientErrorCodes.has(error.name) || transientErrorCodes.has(getErrorCode(error)) || isServerError(error)) {
     return new Unavailable(error.name, { cause: error });
   }
   return error;

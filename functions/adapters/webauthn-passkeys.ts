@@ -1,12 +1,12 @@
 import * as z from "zod";
-import { reportHandledError } from "../platform/report-failure.ts";
 import { Passkey } from "../../schemas/auth/passkey.ts";
 import { Slug } from "../../schemas/primitives.ts";
+import { reportHandledError } from "../platform/report-failure.ts";
 import type { PasskeyStore } from "../ports/auth.ts";
 import type { Clock } from "../ports/system.ts";
 import { sha256Hex, keys } from "./dynamodb/keys.ts";
-import type { LockedMarks, RecordSigning } from "./s3/s3-locked-marks.ts";
 import type { WorkTable } from "./dynamodb/work-table.ts";
+import type { LockedMarks, RecordSigning } from "./s3/s3-locked-marks.ts";
 
 /** Imported on demand: the library is large and few sign-ins need it. */
 const loadWebAuthn = () => import("@simplewebauthn/server");
@@ -50,12 +50,8 @@ export const webauthnPasskeys = (
     const active = rows.filter((row) => row.personId === personId && row.removedAt === undefined);
     if (active.length === 0) return [];
     const verifySignature = await check();
-    const authentic = active.filter(
-      (row) => row.stamp !== undefined && verifySignature(signedFields(row), row.stamp),
-    );
-    const removedBy = await Promise.all(
-      authentic.map(({ id }) => removals.listPersonIds(removalScope(id))),
-    );
+    const authentic = active.filter((row) => row.stamp !== undefined && verifySignature(signedFields(row), row.stamp));
+    const removedBy = await Promise.all(authentic.map(({ id }) => removals.listPersonIds(removalScope(id))));
     return authentic.filter((_, index) => removedBy[index]?.includes(personId) !== true);
   };
 
@@ -82,9 +78,7 @@ export const webauthnPasskeys = (
       }).catch(rejectPasskey);
       if (verified?.verified !== true) return undefined;
       const { newCounter } = verified.authenticationInfo;
-      await table.write([
-        { at: keys.passkey(personId, id), set: { counter: newCounter }, when: "present" },
-      ]);
+      await table.write([{ at: keys.passkey(personId, id), set: { counter: newCounter }, when: "present" }]);
       return passkey;
     },
     register: async ({ personId, name }, responseJson, challenge) => {
@@ -112,9 +106,7 @@ export const webauthnPasskeys = (
       const removedAt = clock.now();
       for (const { personId, id } of passkeys) {
         await removals.add(removalScope(id), personId, removedAt);
-        await table.write([
-          { at: keys.passkey(personId, id), set: { removedAt }, when: "present" },
-        ]);
+        await table.write([{ at: keys.passkey(personId, id), set: { removedAt }, when: "present" }]);
       }
     },
   };
@@ -154,10 +146,7 @@ const rejectPasskey = (error: unknown): undefined => {
   reportHandledError(error, "Verify passkey");
 };
 
-const tryParseJson = <Schema extends z.ZodType>(
-  schema: Schema,
-  text: string,
-): z.output<Schema> | undefined => {
+const tryParseJson = <Schema extends z.ZodType>(schema: Schema, text: string): z.output<Schema> | undefined => {
   try {
     return schema.safeParse(JSON.parse(text)).data;
   } catch (error) {

@@ -110,8 +110,7 @@ const describeParameters = ({ params, path }: Operation) =>
     };
   });
 
-const responseSchemaName = ({ name }: Operation) =>
-  `${name.charAt(0).toUpperCase()}${name.slice(1)}Answer`;
+const responseSchemaName = ({ name }: Operation) => `${name.charAt(0).toUpperCase()}${name.slice(1)}Answer`;
 
 /**
  * Converts a zod schema to JSON Schema. Custom checks cannot be converted, so the catalogue's key

@@ -1,14 +1,14 @@
 import type { APIGatewayProxyEventV2 } from "aws-lambda";
 import * as providers from "../adapters/providers.ts";
+import { loadViewer } from "../platform/http/authentication.ts";
 import { httpHandler } from "../platform/http/http-handler.ts";
-import { once } from "../platform/request-cache.ts";
 import { problemDetails } from "../platform/http/problem-details.ts";
 import { NotFound } from "../platform/pure/errors.ts";
 import type { Viewer } from "../platform/pure/page-context.ts";
 import type { Reply } from "../platform/reply.ts";
+import { once } from "../platform/request-cache.ts";
 import { parseCookies } from "../platform/request.ts";
 import { cookiePrefix } from "../platform/setting.ts";
-import { loadViewer } from "../platform/http/authentication.ts";
 import { describeApi } from "./describe-api.ts";
 import { listAwards } from "./list-awards.ts";
 import { listNominations } from "./list-nominations.ts";
@@ -35,8 +35,7 @@ export const handleApiRequest =
   async ({ method, path, query, viewer }: ApiRequest): Promise<Reply> => {
     const [, , ...operationPath] = path; // Skips the `api` and version segments.
     const found = findOperation(operations, method, operationPath);
-    if (found.outcome === "nothing")
-      throw new NotFound("No API operation matches the request path");
+    if (found.outcome === "nothing") throw new NotFound("No API operation matches the request path");
     if (found.outcome === "other-methods") {
       return problemDetails(405, "method-not-allowed", {}, { allow: found.methods.join(", ") });
     }

@@ -1,21 +1,18 @@
 import * as z from "zod";
 import { NationalStageNameSchema } from "../../schemas/catalogue-codes.ts";
-import { Slug } from "../../schemas/primitives.ts";
 import { isNationalAward } from "../../schemas/catalogue/awards.ts";
+import { Slug } from "../../schemas/primitives.ts";
 import { matchesDeskFilter, type DeskFilter } from "../desk/board/desk-filter.rules.ts";
-import { listDesk } from "../desk/board/list-desk.ts";
 import type { DeskRow } from "../desk/board/desk.rules.ts";
+import { listDesk } from "../desk/board/list-desk.ts";
+import { loadNominationsToReview, loadOwnNominations } from "../nominations/list/own-nominations.ts";
 import { Forbidden } from "../platform/pure/errors.ts";
 import type { Viewer } from "../platform/pure/page-context.ts";
 import { findDeskSeat, findViewerSeat } from "../platform/pure/permissions.ts";
-import {
-  loadNominationsToReview,
-  loadOwnNominations,
-} from "../nominations/list/own-nominations.ts";
 import type { Page } from "../ports/paging.ts";
+import type { WaitDeps } from "../work/stalls/load-waits.ts";
 import { toNominationListItem, NominationsResponse } from "./nomination-response.ts";
 import { defineOperation } from "./operation.ts";
-import type { WaitDeps } from "../work/stalls/load-waits.ts";
 
 type ListName = NominationsResponse["list"];
 type Row = Pick<DeskRow, "nomination"> & Partial<Pick<DeskRow, "holder" | "unreached">>;
@@ -87,8 +84,7 @@ const resolveList = (viewer: Viewer, requested: ListName | undefined): ListName 
     ...(findDeskSeat(viewer) ? (["open"] as const) : []),
   ];
   const list = requested === undefined ? allowed[0] : allowed.find((name) => name === requested);
-  if (list === undefined)
-    throw new Forbidden("The caller has no role that may read this list of nominations");
+  if (list === undefined) throw new Forbidden("The caller has no role that may read this list of nominations");
   return list;
 };
 

@@ -1,6 +1,6 @@
 import * as z from "zod";
-import { isAwardCode, isNationalAward } from "../../schemas/catalogue/awards.ts";
 import { NationalAwardCodeSchema } from "../../schemas/catalogue-codes.ts";
+import { isAwardCode, isNationalAward } from "../../schemas/catalogue/awards.ts";
 import { Season } from "../../schemas/registry/registry.ts";
 import { toLocalDate, isInForce } from "../../schemas/values/dates.ts";
 import type { Deps } from "../ports/deps.ts";

@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { SlotSchema, NationalStageNameSchema, NationalAwardCodeSchema } from "../../schemas/catalogue-codes.ts";
 import { FileType } from "../../schemas/files/dossier.ts";
 import {
   NationalEnding,
@@ -7,17 +8,12 @@ import {
   Nominee,
   ReturnReason,
 } from "../../schemas/nominations/nomination.ts";
-import {
-  SlotSchema,
-  NationalStageNameSchema,
-  NationalAwardCodeSchema,
-} from "../../schemas/catalogue-codes.ts";
 import { Id, Instant, Slug } from "../../schemas/primitives.ts";
 import { type Organisation, RoleName, type Season } from "../../schemas/registry/registry.ts";
-import { isOverdue } from "../desk/board/desk-filter.rules.ts";
-import { toLocalDate } from "../../schemas/values/dates.ts";
-import { onHoldSince } from "../nominations/eligibility/freeze.rules.ts";
 import { verifyPathForCitation } from "../../schemas/rules/decisions/decision-number.rules.ts";
+import { toLocalDate } from "../../schemas/values/dates.ts";
+import { isOverdue } from "../desk/board/desk-filter.rules.ts";
+import { onHoldSince } from "../nominations/eligibility/freeze.rules.ts";
 import { RelatedDecision } from "./show-decision.ts";
 
 type RowContext = {
@@ -32,19 +28,13 @@ type RowContext = {
  */
 export const toNominationListItem =
   ({ seasons, organisations, now }: RowContext) =>
-  (
-    nomination: ListedNomination,
-    people?: readonly string[],
-  ): NominationsResponse["items"][number] => {
+  (nomination: ListedNomination, people?: readonly string[]): NominationsResponse["items"][number] => {
     const { id, award, province, state, since, due, nominee, holder, ending } = nomination;
     const withName = (records: RowContext["seasons"], recordId: string) => ({
       id: recordId,
       name: records.find((record) => record.id === recordId)?.name ?? "",
     });
-    const stage =
-      state === "in-stage" || state === "returned"
-        ? nomination.route[nomination.current]?.name
-        : undefined;
+    const stage = state === "in-stage" || state === "returned" ? nomination.route[nomination.current]?.name : undefined;
     const number = nomination.decisionNumber;
     const frozenSince = onHoldSince(nomination);
     return {

@@ -79,8 +79,7 @@ const runOperation = async <Params extends StrictParams, Output extends z.ZodTyp
 
 const toBadParameter = ({ issues }: z.ZodError): OperationResult => {
   const [issue] = issues;
-  const parameter =
-    issue?.code === "unrecognized_keys" ? issue.keys.at(0) : issue?.path.at(0)?.toString();
+  const parameter = issue?.code === "unrecognized_keys" ? issue.keys.at(0) : issue?.path.at(0)?.toString();
   return {
     outcome: "bad-parameter",
     parameter: parameter ?? "",

@@ -1,23 +1,20 @@
 import * as z from "zod";
+import { isNationalAward } from "../../schemas/catalogue/awards.ts";
 import type { AmendmentSummary } from "../../schemas/decision.ts";
 import type { NominationEvent } from "../../schemas/nominations/event.ts";
 import { Id, Language } from "../../schemas/primitives.ts";
 import { routes } from "../../schemas/routes/routes.ts";
+import { formatDecisionNumber, yearOf } from "../../schemas/rules/decisions/decision-number.rules.ts";
+import { findDossierGaps } from "../nominations/dossier/checklist.rules.ts";
+import { NotFound } from "../platform/pure/errors.ts";
 import type { Viewer } from "../platform/pure/page-context.ts";
 import { findOwnerSeat } from "../platform/pure/permissions.ts";
-import { findDossierGaps } from "../nominations/dossier/checklist.rules.ts";
+import type { Deps } from "../ports/deps.ts";
 import { loadNominationStatus } from "../tracking/load-status.ts";
 import type { NominationStatus } from "../tracking/status.rules.ts";
-import {
-  formatDecisionNumber,
-  yearOf,
-} from "../../schemas/rules/decisions/decision-number.rules.ts";
-import { isNationalAward } from "../../schemas/catalogue/awards.ts";
 import type { NominationTimelineEntry } from "../tracking/timeline/timeline.rules.ts";
-import type { Deps } from "../ports/deps.ts";
 import { NominationResponse, toNominationListItem } from "./nomination-response.ts";
 import { defineOperation } from "./operation.ts";
-import { NotFound } from "../platform/pure/errors.ts";
 
 /** API operation that returns the status of one nomination to a caller who may read it. */
 export const showNomination = (
@@ -36,8 +33,7 @@ export const showNomination = (
     answer: NominationResponse,
     act: async ({ id, language }, viewer) => {
       const status = await loadNominationStatus(deps, viewer, id, language);
-      const { nomination, season, owner, holder, trackSteps, checklist, timeline, amended } =
-        status;
+      const { nomination, season, owner, holder, trackSteps, checklist, timeline, amended } = status;
       if (!isNationalAward(nomination.award))
         throw new NotFound(`Nomination ${id} is not for an award of the national Alliance`);
       const holderOrganisation = nomination.holder && {

@@ -5,9 +5,7 @@ import type { Deps } from "../ports/deps.ts";
 /**
  * Indexes the decisions of data formats 1 to 3, once. After a timeout, the next run continues.
  */
-export async function indexOlderDecisions(
-  deps: ArchiveDeps & Pick<Deps, "decisions" | "issued">,
-): Promise<void> {
+export async function indexOlderDecisions(deps: ArchiveDeps & Pick<Deps, "decisions" | "issued">): Promise<void> {
   if (await deps.issued.isComplete()) return;
   for (const number of await listArchivedNumbers(deps)) {
     const decision = await deps.decisions.findByNumber(number.number, number.year);

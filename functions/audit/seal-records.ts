@@ -1,15 +1,15 @@
 import type { ChainHead } from "../../schemas/audit/checkpoint.ts";
 import { SealRecordsInput, SealRecordsOutput } from "../../schemas/runtime/steps.ts";
 import * as providers from "../adapters/providers.ts";
-import { type DepsFrom, inject } from "../platform/inject.ts";
-import { mapInBatches } from "../platform/pure/map-in-batches.ts";
-import { writeAuditCheckpoint } from "../platform/audit-checkpoint.ts";
-import { step } from "../platform/step.ts";
-import { indexOlderDecisions } from "./index-older-decisions.ts";
-import { boxCheckpointId } from "./checks/check-checkpoints.rules.ts";
-import { recoverSignedPlaces } from "./recover-signed-places.ts";
 import { archiveDependencies } from "../decisions/archive/archived-decisions.ts";
 import { addOlderReceipts } from "../decisions/keys/receipts.ts";
+import { writeAuditCheckpoint } from "../platform/audit-checkpoint.ts";
+import { type DepsFrom, inject } from "../platform/inject.ts";
+import { mapInBatches } from "../platform/pure/map-in-batches.ts";
+import { step } from "../platform/step.ts";
+import { boxCheckpointId } from "./checks/check-checkpoints.rules.ts";
+import { indexOlderDecisions } from "./index-older-decisions.ts";
+import { recoverSignedPlaces } from "./recover-signed-places.ts";
 
 const dependencies = [
   providers.ballotBoxes,
@@ -35,12 +35,7 @@ export async function checkpointRecords(deps: DepsFrom<typeof dependencies>): Pr
   await writeAuditCheckpoint(deps, boxes.flat());
 }
 
-const indexDependencies = [
-  ...archiveDependencies,
-  providers.decisions,
-  providers.issued,
-  providers.registry,
-];
+const indexDependencies = [...archiveDependencies, providers.decisions, providers.issued, providers.registry];
 
 export const handler = step({
   name: "seal-records",

@@ -3,8 +3,8 @@ import { toLocalDate } from "../../schemas/values/dates.ts";
 import { type PageContext, minimalPageContext } from "../platform/pure/page-context.ts";
 import { htmlReply, type Reply } from "../platform/reply.ts";
 import type { Deps } from "../ports/deps.ts";
-import type { DeadLinkReason } from "./resolve-link.ts";
 import { LinkProblemPage } from "./link-problem.page.tsx";
+import type { DeadLinkReason } from "./resolve-link.ts";
 
 /**
  * Responds 410 with a page that explains why an emailed link no longer works and whom to contact.

@@ -4,8 +4,7 @@ import { defineMessages } from "../platform/messages/catalogue.ts";
 export const linkProblemMessages = defineMessages({
   vi: {
     unchanged: "Mở đường dẫn này không làm thay đổi gì. Điều đã được ghi trước đó vẫn có hiệu lực.",
-    contact: (name: string, organisation: string) =>
-      `Cần hỏi, hãy liên hệ ${name}, ${organisation}.`,
+    contact: (name: string, organisation: string) => `Cần hỏi, hãy liên hệ ${name}, ${organisation}.`,
     contactDesk: "Cần hỏi, hãy liên hệ Ban Tổ chức cán bộ, Liên minh Hợp tác xã Việt Nam.",
     findTasks: "Xem việc của tôi và xin đường dẫn mới",
     reasons: {
@@ -70,8 +69,7 @@ export const linkProblemMessages = defineMessages({
   en: {
     unchanged: "Opening this link changes nothing. Anything already recorded remains valid.",
     contact: (name: string, organisation: string) => `Questions? Ask ${name}, ${organisation}.`,
-    contactDesk:
-      "Questions? Ask the Organisation and Personnel Board of the Vietnam Cooperative Alliance.",
+    contactDesk: "Questions? Ask the Organisation and Personnel Board of the Vietnam Cooperative Alliance.",
     findTasks: "See my tasks and ask for a new link",
     reasons: {
       expired: {

@@ -1,11 +1,10 @@
 import { routes } from "../../schemas/routes/routes.ts";
 import { ButtonLink } from "../platform/components/forms/button.tsx";
+import { TypedTexts } from "../platform/components/forms/kept-input.tsx";
 import { Contact, HelpLine } from "../platform/components/help-line.tsx";
 import { Layout, PageHead } from "../platform/components/layout.tsx";
-
-import { linkProblemMessages } from "./link-problem.messages.ts";
-import { TypedTexts } from "../platform/components/forms/kept-input.tsx";
 import { usePageContext } from "../platform/components/use-page-context.ts";
+import { linkProblemMessages } from "./link-problem.messages.ts";
 
 type Props = {
   readonly why: keyof (typeof linkProblemMessages)["vi"]["reasons"];

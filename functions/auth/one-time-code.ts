@@ -1,6 +1,6 @@
+import type { OneTimeCredential } from "../../schemas/auth/web-session.ts";
 import type { Mail } from "../../schemas/messaging/mail.ts";
 import type { Instant } from "../../schemas/primitives.ts";
-import type { OneTimeCredential } from "../../schemas/auth/web-session.ts";
 import { addSeconds } from "../../schemas/values/dates.ts";
 import { log } from "../platform/logger.ts";
 import { recordMetric } from "../platform/report-failure.ts";

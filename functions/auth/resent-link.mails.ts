@@ -23,10 +23,7 @@ const paragraph = (text: string): MailBlock => ({ kind: "paragraph", text });
  * Builds the email with a new link that has the rights of an earlier one. It is listed with no
  * record, because a session's page must not show who asked for a ballot.
  */
-export const resentLinkMail = (
-  { id, publicUrl, name, title, due, unsentCount = 0 }: ResentLink,
-  link: Link,
-): Mail => ({
+export const resentLinkMail = ({ id, publicUrl, name, title, due, unsentCount = 0 }: ResentLink, link: Link): Mail => ({
   id,
   kind: "link-resent",
   to: { personId: link.personId, name: name ?? link.email, email: link.email },

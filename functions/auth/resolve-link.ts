@@ -3,8 +3,8 @@ import { toLocalDate } from "../../schemas/values/dates.ts";
 import { NotFound } from "../platform/pure/errors.ts";
 import type { Deps } from "../ports/deps.ts";
 import type { Clock } from "../ports/system.ts";
-import { buildLinkReplacedMail } from "./link-replaced.mails.ts";
 import { holdsSeat } from "./holds-seat.ts";
+import { buildLinkReplacedMail } from "./link-replaced.mails.ts";
 
 /**
  * Why a previously valid emailed link no longer works. `own-matter` means that the recipient has a
@@ -18,22 +18,16 @@ export type ResolvedLink =
   | { readonly outcome: "dead"; readonly why: DeadLinkReason; readonly link: Link };
 
 /** Dependencies of `resolveLink`. With a `mailer`, an unsigned link is replaced by email. */
-export type LinkDeps = Pick<Deps, "clock" | "links" | "registry"> &
-  Partial<Pick<Deps, "mailer" | "publicUrl">>;
+export type LinkDeps = Pick<Deps, "clock" | "links" | "registry"> & Partial<Pick<Deps, "mailer" | "publicUrl">>;
 
 /**
  * Looks up an emailed link by its token and checks that it is still valid. An unknown token and a
  * link for another purpose both throw `NotFound`, so a caller cannot discover which links exist.
  */
-export async function resolveLink(
-  deps: LinkDeps,
-  token: string,
-  purpose: LinkPurpose,
-): Promise<ResolvedLink> {
+export async function resolveLink(deps: LinkDeps, token: string, purpose: LinkPurpose): Promise<ResolvedLink> {
   const { links, registry, clock } = deps;
   const link = await links.find(token);
-  if (link?.purpose !== purpose)
-    throw new NotFound(`No link with purpose ${purpose} matches the token`);
+  if (link?.purpose !== purpose) throw new NotFound(`No link with purpose ${purpose} matches the token`);
   const why =
     link.void ??
     (await checkHolder(registry, clock, link)) ??
@@ -54,12 +48,7 @@ const checkHolder = async (
 ): Promise<DeadLinkReason | undefined> => {
   if (purpose === "report" || purpose === "office") return undefined;
   const [isSeated, recipient] = await Promise.all([
-    holdsSeat(
-      { registry },
-      deputyFor ?? personId,
-      { role, organisationId },
-      toLocalDate(clock.now()),
-    ),
+    holdsSeat({ registry }, deputyFor ?? personId, { role, organisationId }, toLocalDate(clock.now())),
     registry.findPerson(personId),
   ]);
   if (!isSeated) return explainLostSeat(registry, clock, { personId, role, organisationId });
@@ -76,13 +65,9 @@ async function explainLostSeat(
 ): Promise<DeadLinkReason> {
   const seats = await registry.listSeatsByPerson(personId, toLocalDate(clock.now()));
   const heirs = await Promise.all(
-    seats
-      .filter((seat) => seat.role === role)
-      .map((seat) => registry.findOrganisation(seat.organisationId)),
+    seats.filter((seat) => seat.role === role).map((seat) => registry.findOrganisation(seat.organisationId)),
   );
-  return heirs.some((heir) => heir?.predecessors.includes(organisationId))
-    ? "merged"
-    : "role-passed";
+  return heirs.some((heir) => heir?.predecessors.includes(organisationId)) ? "merged" : "role-passed";
 }
 
 const checkExpiry = (clock: Clock, { expires }: Link): DeadLinkReason | undefined =>

@@ -1,6 +1,6 @@
 import type { Person } from "../../schemas/registry/registry.ts";
-import type { PageRequest } from "../platform/page.ts";
 import { readBrowserId } from "../platform/http/browser-cookie.ts";
+import type { PageRequest } from "../platform/page.ts";
 import { seeOther, type Reply } from "../platform/reply.ts";
 import type { Deps } from "../ports/deps.ts";
 

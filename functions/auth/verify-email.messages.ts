@@ -6,8 +6,7 @@ export const verifyEmailMessages = defineMessages({
     codeTitle: "Nhập mã vừa gửi cho ông/bà",
     codeLead: (email: string) =>
       `Thư có mã tám chữ số vừa được gửi đến ${email}. Nhập mã thì những gì ông/bà điền được gửi đi.`,
-    linkLead:
-      "Mã tám chữ số nằm trong thư gửi cho ông/bà. Nhập mã thì những gì ông/bà điền được gửi đi.",
+    linkLead: "Mã tám chữ số nằm trong thư gửi cho ông/bà. Nhập mã thì những gì ông/bà điền được gửi đi.",
     code: "Mã trong thư",
     codeHint: "Ví dụ: 1234-5678. Mã dùng được trong một giờ, ở chính trình duyệt này.",
     send: "Gửi đi",

@@ -1,6 +1,6 @@
+import type { OneTimeCredential } from "../../schemas/auth/web-session.ts";
 import type { Mail } from "../../schemas/messaging/mail.ts";
 import type { Instant } from "../../schemas/primitives.ts";
-import type { OneTimeCredential } from "../../schemas/auth/web-session.ts";
 import { buildBrowserCookie, readBrowserId } from "../platform/http/browser-cookie.ts";
 import type { PageRequest } from "../platform/page.ts";
 import type { SetCookie } from "../platform/reply.ts";
@@ -40,9 +40,7 @@ export async function sendVerificationCode(
   if (limit !== "allowed") return { outcome: limit, status: 429 };
   const code = { grant, ttlSeconds: verificationCodeTtlSeconds, mail };
   const sent = await sendOneTimeCode(deps, `${purpose} ${browser}`, code);
-  return sent
-    ? { outcome: "sent", cookies: [buildBrowserCookie(browser)] }
-    : { outcome: "notSent", status: 503 };
+  return sent ? { outcome: "sent", cookies: [buildBrowserCookie(browser)] } : { outcome: "notSent", status: 503 };
 }
 
 /**
@@ -58,10 +56,7 @@ export async function redeemVerificationCode(
   const browser = readBrowserId(cookies);
   const parsed = parseCode(form.get("code") ?? "", browser);
   if ("refused" in parsed || !parsed.guessable) return "code";
-  const isWithinLimit = await webSessions.tryConsumeRateLimit(
-    `codes typed by ${browser ?? ""}`,
-    codeRateLimits.code,
-  );
+  const isWithinLimit = await webSessions.tryConsumeRateLimit(`codes typed by ${browser ?? ""}`, codeRateLimits.code);
   if (!isWithinLimit) return "codesTooOften";
   const grant = await webSessions.consumePendingSignIn(`${purpose} ${parsed.secret}`, browser);
   return grant?.email === undefined ? "code" : { ...grant, email: grant.email };

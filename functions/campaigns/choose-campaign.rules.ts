@@ -1,17 +1,16 @@
+import type { Language } from "../../schemas/primitives.ts";
 import type { Campaign } from "../../schemas/registry/registry.ts";
 import { idForName } from "../../schemas/values/normalise-text.ts";
-import type { Language } from "../../schemas/primitives.ts";
-import type { Values, FieldMessages } from "../platform/forms/form.rules.ts";
-import { field } from "../platform/forms/field.rules.ts";
 import type { FieldDefinition } from "../platform/forms/field-types.rules.ts";
+import { field } from "../platform/forms/field.rules.ts";
+import type { Values, FieldMessages } from "../platform/forms/form.rules.ts";
 import { campaignMessages } from "./choose-campaign.messages.ts";
 
 /** The fields that choose a campaign or describe a new one. `campaign` is an id, or `new`. */
 export const campaignFields = (language: Language, campaigns: readonly Campaign[]) => {
   const messages = campaignMessages[language];
   const { errors } = messages;
-  const ifNew = <Value>(definition: FieldDefinition<Value>) =>
-    field.onlyIf("campaign", "new", definition);
+  const ifNew = <Value>(definition: FieldDefinition<Value>) => field.onlyIf("campaign", "new", definition);
   return {
     campaign: field.choice({
       label: messages.campaign,
@@ -24,13 +23,9 @@ export const campaignFields = (language: Language, campaigns: readonly Campaign[
         },
       ],
     }),
-    campaignName: ifNew(
-      field.line({ label: messages.campaignName, error: errors.campaignName, maxChars: 2000 }),
-    ),
+    campaignName: ifNew(field.line({ label: messages.campaignName, error: errors.campaignName, maxChars: 2000 })),
     campaignFrom: ifNew(field.date({ label: messages.campaignFrom, error: errors.campaignFrom })),
-    campaignUntil: ifNew(
-      field.date({ label: messages.campaignUntil, error: errors.campaignUntil }),
-    ),
+    campaignUntil: ifNew(field.date({ label: messages.campaignUntil, error: errors.campaignUntil })),
   };
 };
 
@@ -60,12 +55,9 @@ export const checkNewCampaign = (
 ): FieldMessages<CampaignFields> => {
   const { errors } = campaignMessages[language];
   const id = name === undefined ? undefined : idForName(name, campaigns);
-  const isTaken = campaigns.some(
-    (other) => other.id === id && (other.from !== from || other.until !== until),
-  );
+  const isTaken = campaigns.some((other) => other.id === id && (other.from !== from || other.until !== until));
   return {
     campaignName: (id === "" || isTaken) && errors.campaignName,
-    campaignUntil:
-      from !== undefined && until !== undefined && until < from && errors.campaignUntil,
+    campaignUntil: from !== undefined && until !== undefined && until < from && errors.campaignUntil,
   };
 };

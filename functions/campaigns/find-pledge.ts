@@ -3,11 +3,7 @@ import type { Pledge, CampaignYearKey } from "../../schemas/registry/pledge.ts";
 import type { Organisation, Season } from "../../schemas/registry/registry.ts";
 import { toLocalDate } from "../../schemas/values/dates.ts";
 import type { Deps } from "../ports/deps.ts";
-import {
-  type MissingPledgeObstacle,
-  registrationState,
-  requiredPledgeYear,
-} from "./pledge.rules.ts";
+import { type MissingPledgeObstacle, registrationState, requiredPledgeYear } from "./pledge.rules.ts";
 
 type Unit = Pick<Organisation, "id" | "predecessors">;
 
@@ -27,10 +23,7 @@ export async function findPledgeObstacles(
 ): Promise<readonly MissingPledgeObstacle[]> {
   const key = requiredPledgeYear(season, award);
   if (!key) return [];
-  const [year, pledges] = await Promise.all([
-    registry.findCampaignYear(key),
-    loadPledges(registry, key, owner),
-  ]);
+  const [year, pledges] = await Promise.all([registry.findCampaignYear(key), loadPledges(registry, key, owner)]);
   if (!year || pledges.some(({ signed }) => signed !== undefined)) return [];
   const own = pledges.find(({ organisationId }) => organisationId === owner.id);
   const state = registrationState(year, own, toLocalDate(clock.now()));
@@ -48,14 +41,11 @@ export async function findSignedPledge(
 ): Promise<Pledge | undefined> {
   if (season?.kind !== "annual" || season.campaignId === undefined || !owner) return undefined;
   const campaignYear = { campaignId: season.campaignId, year: season.year };
-  return (await loadPledges(registry, campaignYear, owner)).find(
-    ({ signed }) => signed !== undefined,
-  );
+  return (await loadPledges(registry, campaignYear, owner)).find(({ signed }) => signed !== undefined);
 }
 
 const loadPledges = (
   registry: Deps["registry"],
   campaignYear: CampaignYearKey,
   owner: Unit,
-): Promise<readonly Pledge[]> =>
-  registry.findPledges(campaignYear, [owner.id, ...owner.predecessors]);
+): Promise<readonly Pledge[]> => registry.findPledges(campaignYear, [owner.id, ...owner.predecessors]);

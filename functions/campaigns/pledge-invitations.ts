@@ -1,11 +1,11 @@
 import { linkTokenPlaceholder, type Mail } from "../../schemas/messaging/mail.ts";
 import type { CampaignYear } from "../../schemas/registry/pledge.ts";
-import { addSeconds, toLocalDate, endOfDay } from "../../schemas/values/dates.ts";
-import { routes } from "../../schemas/routes/routes.ts";
-import type { Deps } from "../ports/deps.ts";
-import { type InvitationRound, pledgeInvitationMail } from "./pledge.mails.ts";
 import type { Organisation } from "../../schemas/registry/registry.ts";
+import { routes } from "../../schemas/routes/routes.ts";
+import { addSeconds, toLocalDate, endOfDay } from "../../schemas/values/dates.ts";
+import type { Deps } from "../ports/deps.ts";
 import type { SeatHolder } from "../ports/registry/registry.ts";
+import { type InvitationRound, pledgeInvitationMail } from "./pledge.mails.ts";
 
 /**
  * How long a link stays valid after registration closes, so that it still shows the signed pledge.

@@ -1,8 +1,8 @@
-import type { Pledge } from "../../schemas/registry/pledge.ts";
 import type { ScoreLine } from "../../schemas/nominations/scores.ts";
+import type { Pledge } from "../../schemas/registry/pledge.ts";
+import { toLocalDate, formatShortDate } from "../../schemas/values/dates.ts";
 import { DataTable } from "../platform/components/data-table.tsx";
 import { usePageContext } from "../platform/components/use-page-context.ts";
-import { toLocalDate, formatShortDate } from "../../schemas/values/dates.ts";
 import { formatFigure } from "../platform/pure/number-input.ts";
 import { pledgeMessages } from "./pledge.messages.ts";
 import { matchTargetsToResults } from "./targets.rules.ts";
@@ -45,9 +45,7 @@ export const PledgeSummary = ({ pledge, lines = [] }: Props) => {
         }))}
       />
       {signed && (
-        <p class="hint">
-          {messages.signed(signed.name, signed.position, formatShortDate(toLocalDate(signed.at)))}
-        </p>
+        <p class="hint">{messages.signed(signed.name, signed.position, formatShortDate(toLocalDate(signed.at)))}</p>
       )}
       {late && <p>{messages.late(late.reason, late.by)}</p>}
     </>

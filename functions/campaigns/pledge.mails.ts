@@ -1,8 +1,8 @@
 import type { Mail } from "../../schemas/messaging/mail.ts";
 import type { CampaignYear } from "../../schemas/registry/pledge.ts";
 import type { Person } from "../../schemas/registry/registry.ts";
-import { type MailBlock, renderMailBody } from "../platform/mails/mail-body.ts";
 import { formatLongDate, formatShortDate } from "../../schemas/values/dates.ts";
+import { type MailBlock, renderMailBody } from "../platform/mails/mail-body.ts";
 
 /** Emails are sent in Vietnamese, because most recipients have not chosen a language. */
 const messages = {
@@ -11,8 +11,7 @@ const messages = {
   unit: "Đơn vị",
   until: "Hạn đăng ký",
   invitation: {
-    subject: (year: number, until: string, unit: string) =>
-      `Đăng ký thi đua năm ${year}, hạn ${until}: ${unit}`,
+    subject: (year: number, until: string, unit: string) => `Đăng ký thi đua năm ${year}, hạn ${until}: ${unit}`,
     again: "Nhắc: ",
     intro:
       "Liên minh Hợp tác xã Việt Nam đã mở đăng ký thi đua. Xin mở đường dẫn, chọn danh hiệu phấn đấu, ghi vài chỉ tiêu và ký giao ước thi đua của đơn vị. Làm trên điện thoại được, không cần tài khoản.",
@@ -57,13 +56,9 @@ export const pledgeInvitationMail = (
   { id, name, year, until }: CampaignYear,
   { unit, to, link, publicUrl, round }: Invitation,
 ): Mail => {
-  const { subject, again, intro, button, change, ifUnsigned, informCooperatives } =
-    messages.invitation;
+  const { subject, again, intro, button, change, ifUnsigned, informCooperatives } = messages.invitation;
   const title = subject(year, formatShortDate(until), unit.name);
-  const rows = [
-    ...unitFactRows(name, unit),
-    { label: messages.until, value: formatLongDate(until, "vi") },
-  ];
+  const rows = [...unitFactRows(name, unit), { label: messages.until, value: formatLongDate(until, "vi") }];
   return {
     id: `pledge-asked-${id}-${round.name}-${to.id}`.slice(0, 120),
     kind: "pledge-asked",
@@ -85,12 +80,7 @@ export const pledgeInvitationMail = (
 /** Builds the email that tells a unit's signer that the unit may register late. */
 export const lateAdmissionMail = (
   { id, name, year }: CampaignYear,
-  {
-    unit,
-    to,
-    url,
-    reason,
-  }: Pick<Invitation, "to" | "unit"> & Readonly<Record<"reason" | "url", string>>,
+  { unit, to, url, reason }: Pick<Invitation, "to" | "unit"> & Readonly<Record<"reason" | "url", string>>,
 ): Mail => {
   const { subject, intro, reason: reasonLabel, button } = messages.admitted;
   return {

@@ -8,10 +8,8 @@ export const pledgeMessages = defineMessages({
     reached: "Đạt được",
     share: "So với đăng ký",
     percent: (percent: number) => `${percent} %`,
-    signed: (name: string, position: string, day: string) =>
-      `${name}, ${position}, xác nhận ngày ${day}.`,
-    late: (reason: string, by: string) =>
-      `Đơn vị đăng ký sau hạn, được ${by} đồng ý. Lý do: ${reason}`,
+    signed: (name: string, position: string, day: string) => `${name}, ${position}, xác nhận ngày ${day}.`,
+    late: (reason: string, by: string) => `Đơn vị đăng ký sau hạn, được ${by} đồng ý. Lý do: ${reason}`,
   },
   en: {
     title: "Pledged for the year",
@@ -20,8 +18,7 @@ export const pledgeMessages = defineMessages({
     reached: "Reached",
     share: "Share of target",
     percent: (percent: number) => `${percent}%`,
-    signed: (name: string, position: string, day: string) =>
-      `Confirmed by ${name}, ${position}, on ${day}.`,
+    signed: (name: string, position: string, day: string) => `Confirmed by ${name}, ${position}, on ${day}.`,
     late: (reason: string, by: string) =>
       `The unit registered after the deadline, with the approval of ${by}. Reason: ${reason}`,
   },

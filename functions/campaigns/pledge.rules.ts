@@ -33,12 +33,7 @@ export const registrationState = (
  * a pledge.
  */
 export const requiredPledgeYear = (
-  {
-    kind,
-    campaignId,
-    year,
-    requiresPledge = true,
-  }: Pick<Season, "campaignId" | "kind" | "requiresPledge" | "year">,
+  { kind, campaignId, year, requiresPledge = true }: Pick<Season, "campaignId" | "kind" | "requiresPledge" | "year">,
   award: AwardCode,
 ): CampaignYearKey | undefined =>
   kind === "annual" && campaignId !== undefined && requiresPledge && getAward(award).pledged

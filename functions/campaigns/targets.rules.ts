@@ -1,5 +1,5 @@
-import type { PledgeTarget } from "../../schemas/registry/pledge.ts";
 import type { ScoreLine } from "../../schemas/nominations/scores.ts";
+import type { PledgeTarget } from "../../schemas/registry/pledge.ts";
 import { fieldForUnit, parseNumber } from "../platform/pure/number-input.ts";
 
 /** A pledged target with the result that the unit reported, if any. */
@@ -19,9 +19,7 @@ export const matchTargetsToResults = (
   lines: readonly Pick<ScoreLine, "criterion" | "self">[],
 ): readonly TargetWithResult[] =>
   targets.map((target) => {
-    const line = lines.find(
-      ({ criterion }) => criterion.name === target.name && criterion.unit === target.unit,
-    );
+    const line = lines.find(({ criterion }) => criterion.name === target.name && criterion.unit === target.unit);
     const reached = line?.self.reached ?? "";
     if (reached === "") return target;
     const figure = parseLeadingFigure(reached, target.unit);
@@ -43,8 +41,7 @@ const parseLeadingFigure = (text: string, unit: string): number | undefined => {
     const start = tokens.slice(0, count).join(" ");
     const parsed = parseNumber(start.replace(/[,;.]$/u, ""), fieldForUnit(unit));
     if (parsed.kind === "ambiguous") return undefined;
-    if (parsed.kind === "number")
-      return /^\d/u.test(tokens[count] ?? "") ? undefined : parsed.value;
+    if (parsed.kind === "number") return /^\d/u.test(tokens[count] ?? "") ? undefined : parsed.value;
   }
   return undefined;
 };

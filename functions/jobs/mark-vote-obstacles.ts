@@ -39,25 +39,17 @@ export function createVoteObstacleMarker(
   };
 }
 
-async function findObstacles(
-  deps: ObstacleDeps,
-  season: Season,
-  body: SessionBody,
-): Promise<Obstacles> {
+async function findObstacles(deps: ObstacleDeps, season: Season, body: SessionBody): Promise<Obstacles> {
   const waiting = await loadWaitingListWithHistory(deps, season, body);
-  const { eligible, ineligible, electorate, rules } = await checkSessionEligibility(
-    deps,
-    season,
-    body,
-    waiting,
-    { day: toLocalDate(deps.clock.now()), selectedIds: waiting.nominations.map(({ id }) => id) },
-  );
+  const { eligible, ineligible, electorate, rules } = await checkSessionEligibility(deps, season, body, waiting, {
+    day: toLocalDate(deps.clock.now()),
+    selectedIds: waiting.nominations.map(({ id }) => id),
+  });
   const obstacles = new Map<Id, WaitHistory["voteObstacle"]>();
   // Pages see for themselves that a body is too small, and so see an appointment at once.
   if (electorate.length < sessionRules.minVotersForSecrecy) return obstacles;
   for (const { nomination, why } of ineligible)
-    if (why.kind === "not-secret" || why.kind === "out-of-reach")
-      obstacles.set(nomination.id, "recusals");
+    if (why.kind === "not-secret" || why.kind === "out-of-reach") obstacles.set(nomination.id, "recusals");
   // A vote in another season may yet leave its places free.
   if (waiting.ofYear.earlier.some(isSessionUnfinished)) return obstacles;
   for (const candidate of eligible)

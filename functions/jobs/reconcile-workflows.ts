@@ -1,24 +1,19 @@
 import { getStageRule } from "../../schemas/catalogue/stages.ts";
 import type { Decision } from "../../schemas/decision.ts";
 import type { Id, Instant } from "../../schemas/primitives.ts";
+import { addSeconds, secondsBetween } from "../../schemas/values/dates.ts";
+import { workingDaysToTimeoutSeconds } from "../../schemas/values/working-days.ts";
 import type { Session } from "../../schemas/votes/session.ts";
 import { cancelIfNoAwardeesLeft } from "../decisions/record/end-decision.ts";
-import { addSeconds, secondsBetween } from "../../schemas/values/dates.ts";
+import { idleThresholdSeconds } from "../nominations/stages/reconcile-nomination.ts";
 import { StaleWrite } from "../platform/pure/errors.ts";
-import { workingDaysToTimeoutSeconds } from "../../schemas/values/working-days.ts";
 import type { Deps } from "../ports/deps.ts";
 import { recordWithdrawals, type WithdrawalDeps } from "../votes/results/record-withdrawals.ts";
-import {
-  refreshVoterChanges,
-  type VoterChangeDeps,
-} from "../votes/seats/changed-voters/refresh-voter-changes.ts";
-import { createSweepSteps, type SweepSteps } from "./sweep-steps.ts";
+import { refreshVoterChanges, type VoterChangeDeps } from "../votes/seats/changed-voters/refresh-voter-changes.ts";
 import { followTieBreakerSeat } from "../votes/tie/tie-breaker.ts";
-import { idleThresholdSeconds } from "../nominations/stages/reconcile-nomination.ts";
+import { createSweepSteps, type SweepSteps } from "./sweep-steps.ts";
 
-type SessionDeps = WithdrawalDeps &
-  VoterChangeDeps &
-  Pick<Deps, "executions" | "links" | "publicUrl">;
+type SessionDeps = WithdrawalDeps & VoterChangeDeps & Pick<Deps, "executions" | "links" | "publicUrl">;
 
 /**
  * Reconciles unfinished sessions with their workflows: starts or restarts missing executions, and
@@ -31,9 +26,7 @@ export async function reconcileSessions(
   { attemptEach }: SweepSteps = createSweepSteps(),
 ): Promise<number> {
   const unfinished = await deps.sessions.listUnfinished();
-  const results = await attemptEach("Reconcile session", unfinished, ({ id }) =>
-    reconcileSession(deps, id),
-  );
+  const results = await attemptEach("Reconcile session", unfinished, ({ id }) => reconcileSession(deps, id));
   return results.filter(Boolean).length;
 }
 
@@ -53,10 +46,7 @@ const reconcileSession = async (deps: SessionDeps, id: Id): Promise<boolean> => 
     if (await resumeIfSettled({ executions }, session)) return true;
     if (!isLateToFinish(session, clock.now())) return false;
   }
-  const next =
-    status === "absent"
-      ? session
-      : await sessions.save({ ...session, runs: (session.runs ?? 1) + 1 });
+  const next = status === "absent" ? session : await sessions.save({ ...session, runs: (session.runs ?? 1) + 1 });
   await executions.startSession(next, seconds);
   return true;
 };
@@ -66,8 +56,7 @@ const reconcileSession = async (deps: SessionDeps, id: Id): Promise<boolean> => 
  * Only idempotent steps follow the result, so a second execution can take them.
  */
 function isLateToFinish({ state, results, chairDecision }: Session, now: Instant): boolean {
-  if (state === "open" || state === "cancelled" || (state === "tied" && !chairDecision))
-    return false;
+  if (state === "open" || state === "cancelled" || (state === "tied" && !chairDecision)) return false;
   const decidedAt = chairDecision?.at ?? results.at(-1)?.countedAt;
   return decidedAt !== undefined && decidedAt <= addSeconds(now, -idleThresholdSeconds);
 }
@@ -80,8 +69,7 @@ const resumeIfSettled = async (
   { executions }: Pick<Deps, "executions">,
   { state, taskToken, chairDecision }: Session,
 ): Promise<boolean> => {
-  const outcome =
-    state === "cancelled" ? "cancelled" : state === "tied" && chairDecision ? "settled" : undefined;
+  const outcome = state === "cancelled" ? "cancelled" : state === "tied" && chairDecision ? "settled" : undefined;
   if (taskToken === undefined || outcome === undefined) return false;
   return (await executions.resume(taskToken, { outcome })) === "resumed";
 };

@@ -1,32 +1,32 @@
 import type { Nomination } from "../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../schemas/primitives.ts";
-import type { SessionSummary } from "../../schemas/votes/session.ts";
 import { SweepDeadlinesInput, SweepDeadlinesOutput } from "../../schemas/runtime/steps.ts";
+import type { SessionSummary } from "../../schemas/votes/session.ts";
+import { seatKey, deskSeat, type Party } from "../../schemas/work/obligation.ts";
+import type { DossierRecord } from "../../schemas/work/work-records.ts";
 import * as providers from "../adapters/providers.ts";
+import {
+  reconcileNomination,
+  type ReconcileOutcome,
+  type NominationWorkflowState,
+} from "../nominations/stages/reconcile-nomination.ts";
 import { type DepsFrom, inject } from "../platform/inject.ts";
 import { log } from "../platform/logger.ts";
 import { mapInBatches } from "../platform/pure/map-in-batches.ts";
 import { step } from "../platform/step.ts";
 import type { Deps } from "../ports/deps.ts";
 import type { ExecutionRef } from "../ports/workflows.ts";
-import {
-  reconcileNomination,
-  type ReconcileOutcome,
-  type NominationWorkflowState,
-} from "../nominations/stages/reconcile-nomination.ts";
-import { applyAllianceMergers, type ApplyMergers } from "./mergers/apply-mergers.ts";
-import { reconcileDecisions, reconcileSessions } from "./reconcile-workflows.ts";
-import { createClusterReassigner } from "./mergers/reassign-to-cluster.ts";
-import { createVoteObstacleMarker } from "./mark-vote-obstacles.ts";
-import { refreshQueuedEmail } from "./email/refresh-queued-email.ts";
-import { createSweep, stepBudgetSeconds, type SweepSteps } from "./sweep-steps.ts";
-import { seatKey, deskSeat, type Party } from "../../schemas/work/obligation.ts";
-import type { DossierRecord } from "../../schemas/work/work-records.ts";
 import { sendDigestToHolders, sendDigestsForHeldMails } from "../work/digest/send-digest.ts";
 import { loadDossiers } from "../work/records/load-dossiers.ts";
 import { type Findings, saveEscalations } from "../work/reminders/follow-up.ts";
 import { followUpDossier, workSources } from "../work/reminders/sources.ts";
 import { createStallRecorder } from "../work/stalls/scan-stalls.ts";
+import { refreshQueuedEmail } from "./email/refresh-queued-email.ts";
+import { createVoteObstacleMarker } from "./mark-vote-obstacles.ts";
+import { applyAllianceMergers, type ApplyMergers } from "./mergers/apply-mergers.ts";
+import { createClusterReassigner } from "./mergers/reassign-to-cluster.ts";
+import { reconcileDecisions, reconcileSessions } from "./reconcile-workflows.ts";
+import { createSweep, stepBudgetSeconds, type SweepSteps } from "./sweep-steps.ts";
 
 const dependencies = [
   providers.clock,
@@ -93,9 +93,7 @@ export async function sweepDeadlines(
   for (const [name, followUpAll] of workSources)
     reminders.push(await runStep(name, (steps) => followUpAll(deps, { ...steps, findings })));
   const scan: Scan = { outcomes: [], findings };
-  await runStep("Reconcile nominations", (steps) =>
-    scanNominations(deps, { unfinished, applyMergers, scan }, steps),
-  );
+  await runStep("Reconcile nominations", (steps) => scanNominations(deps, { unfinished, applyMergers, scan }, steps));
   // Each person gets one email for everything, so this comes after all nominations have moved.
   const holders = await runStep("Notify holders", async ({ attempt, attemptEach }) => {
     await attempt("Store escalations", () => saveEscalations(deps, findings));
@@ -105,25 +103,15 @@ export async function sweepDeadlines(
       [seatKey(deskSeat), { party: deskSeat }],
     ]);
     const parties = [...news].map(([id, entry]) => ({ id, ...entry }));
-    return attemptEach("Notify seat", parties, ({ party, times }) =>
-      sendDigestToHolders(deps, party, times),
-    );
+    return attemptEach("Notify seat", parties, ({ party, times }) => sendDigestToHolders(deps, party, times));
   });
-  const readers = await runStep("Notify readers", ({ isOutOfTime }) =>
-    sendDigestsForHeldMails(deps, isOutOfTime),
-  );
+  const readers = await runStep("Notify readers", ({ isOutOfTime }) => sendDigestsForHeldMails(deps, isOutOfTime));
   const sessions = await runStep("Reconcile sessions", (steps) => reconcileSessions(deps, steps));
-  const decisions = await runStep("Reconcile decisions", (steps) =>
-    reconcileDecisions(deps, steps),
-  );
-  const count = (outcome: ReconcileOutcome) =>
-    scan.outcomes.filter((entry) => entry === outcome).length;
+  const decisions = await runStep("Reconcile decisions", (steps) => reconcileDecisions(deps, steps));
+  const count = (outcome: ReconcileOutcome) => scan.outcomes.filter((entry) => entry === outcome).length;
   const totals = {
     looked: scan.outcomes.length,
-    reminded: [...reminders, ...(holders ?? []), readers].reduce<number>(
-      (sum, sent) => sum + (sent ?? 0),
-      0,
-    ),
+    reminded: [...reminders, ...(holders ?? []), readers].reduce<number>((sum, sent) => sum + (sent ?? 0), 0),
     resumed: count("resumed"),
     started: count("started"),
     restarted: count("restarted"),
@@ -162,9 +150,7 @@ async function scanNominations(
   );
   await attempt("Reconcile undelivered emails", () => deps.mailRecords.resolveBounces());
   const recordStalls = await attempt("Load stalls", () => createStallRecorder(deps, unfinished));
-  const recount = await attempt("Load counters", () =>
-    deps.waitingCounts.beginRecount(deps.clock.now()),
-  );
+  const recount = await attempt("Load counters", () => deps.waitingCounts.beginRecount(deps.clock.now()));
   const reconcile = async (
     state: NominationWorkflowState,
     dossier: DossierRecord | undefined,
@@ -192,11 +178,7 @@ async function scanNominations(
     );
     const dossiers = await mapInBatches(unmarked ?? [], async (dossier) => {
       const { nomination } = dossier;
-      const marked = await attempt(
-        "Mark vote obstacle",
-        () => markObstacle(dossier),
-        nomination.id,
-      );
+      const marked = await attempt("Mark vote obstacle", () => markObstacle(dossier), nomination.id);
       return { ...dossier, nomination: marked ?? nomination };
     });
     const states = loaded.map((state, index) => ({
@@ -210,18 +192,13 @@ async function scanNominations(
     const scanned = states.map(({ nomination, stage }, index) => ({
       nomination,
       stage,
-      adrift:
-        results[index] === undefined ||
-        (results[index] === "restarted" && hasFailedRepeatedly(nomination)),
+      adrift: results[index] === undefined || (results[index] === "restarted" && hasFailedRepeatedly(nomination)),
     }));
     if (recordStalls) await attempt("Record stalls", () => recordStalls(scanned));
     return !position.isLast && isOutOfTime();
   });
-  const corrected = await attempt("Correct counters", async () =>
-    recount?.finish(deps.clock.now()),
-  );
-  for (const allianceId of corrected ?? [])
-    log("warn", "Corrected the counters of open nominations", { allianceId });
+  const corrected = await attempt("Correct counters", async () => recount?.finish(deps.clock.now()));
+  for (const allianceId of corrected ?? []) log("warn", "Corrected the counters of open nominations", { allianceId });
 }
 
 /** Further restarts are unlikely to fix a workflow that keeps failing. */
@@ -233,9 +210,7 @@ const loadWorkflowStates = async (
   hasWorkflowFailed: (record: ExecutionRef) => boolean,
 ): Promise<NominationWorkflowState[]> => {
   const stages = await nominations.findCurrentStages(open);
-  const stageByKey = new Map(
-    stages.map((stage) => [`${stage.nominationId} ${stage.visit}`, stage]),
-  );
+  const stageByKey = new Map(stages.map((stage) => [`${stage.nominationId} ${stage.visit}`, stage]));
   return open.map((nomination) => ({
     nomination,
     stage: stageByKey.get(`${nomination.id} ${nomination.visit}`),

@@ -51,10 +51,7 @@ export type SweepSteps = {
 };
 
 /** Without arguments, the step has no time limit. */
-export function createSweepSteps(
-  isOutOfTime: () => boolean = () => false,
-  onFailure?: () => void,
-): SweepSteps {
+export function createSweepSteps(isOutOfTime: () => boolean = () => false, onFailure?: () => void): SweepSteps {
   const attempt: SweepSteps["attempt"] = async (operation, run, recordId) => {
     try {
       return await run();

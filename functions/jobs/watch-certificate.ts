@@ -8,10 +8,7 @@ import { sendNewMails } from "../work/reminders/send-new-mails.ts";
 
 /** Stores when the signing certificate expires, for the pages, and warns the administrators. */
 export async function watchCertificate(
-  deps: Pick<
-    Deps,
-    "certificateExpiry" | "clock" | "mailer" | "mailRecords" | "operation" | "registry"
-  >,
+  deps: Pick<Deps, "certificateExpiry" | "clock" | "mailer" | "mailRecords" | "operation" | "registry">,
   storedExpiry: Instant | undefined,
 ): Promise<void> {
   const expiresAt = await deps.certificateExpiry();

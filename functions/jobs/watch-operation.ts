@@ -49,10 +49,7 @@ const maxSkewSeconds = 60;
  * answers, and emails that stay unsent. Also sends receipts that were left behind, and declares a
  * restored copy live. Idempotent.
  */
-export async function watchOperation(
-  deps: WatchDeps,
-  input: WatchOperationInput,
-): Promise<WatchOperationOutput> {
+export async function watchOperation(deps: WatchDeps, input: WatchOperationInput): Promise<WatchOperationOutput> {
   const open = (await deps.sessions.listUnfinished()).filter(({ state }) => state === "open");
   const isVotingPossible = await probeVoting(deps, open[0]);
   const recorded = await recordCheck(deps, input, isVotingPossible);
@@ -60,16 +57,14 @@ export async function watchOperation(
   // While an outage lasts, only the count extends a vote. Voters get one email when it is over.
   const extended = isVotingPossible ? await mapInBatches(open, ({ id }) => extend(deps, id)) : [];
   const silentVotes = await findSilentVotes(deps, open, known);
-  if (open.length + known.length > 0)
-    await deps.operation.update((status) => ({ ...status, silentVotes }));
+  if (open.length + known.length > 0) await deps.operation.update((status) => ({ ...status, silentVotes }));
   const yesterday = addSeconds(deps.clock.now(), -86_400);
   const result = {
     sending: isHeld ? "held" : "live",
     isVotingPossible,
     extendedVotes: extended.filter(Boolean).length,
-    silentVotes: silentVotes.filter((vote) =>
-      vote.closed ? vote.since > yesterday : silenceOf(vote) === "open",
-    ).length,
+    silentVotes: silentVotes.filter((vote) => (vote.closed ? vote.since > yesterday : silenceOf(vote) === "open"))
+      .length,
     oldestUnsentMailSeconds: await measureOldestUnsentMail(deps),
   } as const;
   recordMetric("OldestUnsentMailAge", result.oldestUnsentMailSeconds);
@@ -117,8 +112,7 @@ const recordCheck = async (
       outages: reported ? mergeOutages([...status.outages, ...reported]) : listOutages(status, now),
     };
   });
-  if (recorded.checkedAt !== undefined)
-    await lastCheck.save(recorded.checkedAt).catch(reportLastCheckFailure);
+  if (recorded.checkedAt !== undefined) await lastCheck.save(recorded.checkedAt).catch(reportLastCheckFailure);
   return recorded;
 };
 

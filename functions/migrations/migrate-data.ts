@@ -44,9 +44,7 @@ export async function migrateData(
   }
 
   const isResumed = stored !== undefined && stored.deploymentId === input.deployment?.id;
-  let marker = isResumed
-    ? { ...stored, writtenBy: input.version }
-    : await beginRun(store, input, stored);
+  let marker = isResumed ? { ...stored, writtenBy: input.version } : await beginRun(store, input, stored);
   const from = marker.format;
   const options = permittedSigning(input, marker);
   const pending = pendingMigrations(marker).filter((migration) => migration.scope === "table");
@@ -60,8 +58,7 @@ export async function migrateData(
     await store.migrate(name, options, {
       warn,
       position: cursor?.migration === name ? cursor : undefined,
-      save: (position) =>
-        store.writeMarker({ ...started, cursor: { ...position, migration: name } }),
+      save: (position) => store.writeMarker({ ...started, cursor: { ...position, migration: name } }),
     });
     marker = { ...started, completed: [...started.completed, name] };
     await store.writeMarker(marker);

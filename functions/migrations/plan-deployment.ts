@@ -20,8 +20,7 @@ export function planDeployment(request: DeploymentRequest): DeploymentPlan | und
     const isReplaced = format < currentDataFormat;
     return isReplaced ? { input: { ...input, deployment: { action: "commit", id } } } : undefined;
   }
-  if (previousFormat > format)
-    return { input: { ...input, deployment: { action: "roll-back", id } } };
+  if (previousFormat > format) return { input: { ...input, deployment: { action: "roll-back", id } } };
   return {
     input: {
       ...input,

@@ -1,5 +1,5 @@
-import { SubjectKey } from "../../schemas/registry/subject-key.ts";
 import { Email } from "../../schemas/primitives.ts";
+import { SubjectKey } from "../../schemas/registry/subject-key.ts";
 import { routes } from "../../schemas/routes/routes.ts";
 import { matchesSearch } from "../../schemas/values/normalise-text.ts";
 import * as providers from "../adapters/providers.ts";
@@ -32,10 +32,7 @@ type RequestDeps = DepsFrom<typeof dependencies>;
 const maxUnits = 10;
 
 /** Even the search is a POST, so that no name or address appears in a URL or its logs. */
-export async function answerDataRequest(
-  deps: RequestDeps,
-  request: AuthorisedRequest,
-): Promise<Reply> {
+export async function answerDataRequest(deps: RequestDeps, request: AuthorisedRequest): Promise<Reply> {
   const { form, language } = request;
   const step = form.get("step");
   if (step === null) return search(deps, request);
@@ -48,11 +45,7 @@ export async function answerDataRequest(
     case "text":
       return download(formatExport(buildExport(subject, language), language), "text/plain", "txt");
     case "json":
-      return download(
-        JSON.stringify(buildExport(subject, language), undefined, 2),
-        "application/json",
-        "json",
-      );
+      return download(JSON.stringify(buildExport(subject, language), undefined, 2), "application/json", "json");
     case "erase":
       return erase(deps, request, subject);
     default:
@@ -61,11 +54,7 @@ export async function answerDataRequest(
 }
 
 const download = (text: string, mediaType: string, extension: string): Reply =>
-  downloadReply(
-    new TextEncoder().encode(text),
-    `${mediaType}; charset=utf-8`,
-    `du-lieu-ca-nhan.${extension}`,
-  );
+  downloadReply(new TextEncoder().encode(text), `${mediaType}; charset=utf-8`, `du-lieu-ca-nhan.${extension}`);
 
 function search(deps: RequestDeps, request: AuthorisedRequest): Promise<Reply> {
   const { pageContext, language, query, method } = request;
@@ -78,8 +67,7 @@ function search(deps: RequestDeps, request: AuthorisedRequest): Promise<Reply> {
         const { data: email } = Email.safeParse(who.toLowerCase());
         if (email === undefined) return { errors: { who: errors.email } };
         const subject = await loadSubject(deps, { email });
-        if (!subject.person && subject.objections.length === 0)
-          return { errors: { who: errors.unknownEmail } };
+        if (!subject.person && subject.objections.length === 0) return { errors: { who: errors.unknownEmail } };
         return showSubject(deps, request, subject);
       }
       if (unit === undefined) return { errors: { unit: errors.unit } };
@@ -113,12 +101,7 @@ async function erase(deps: RequestDeps, request: AuthorisedRequest, subject: Sub
   if (obstacle === "erased" || (obstacle === "nothing" && "email" in key)) return done;
   const form = erasureForm(request.language).parse(request.form);
   if (obstacle !== undefined || email === undefined || !form.values)
-    return htmlReply(
-      request.pageContext,
-      SubjectPage,
-      { subject, obstacle, form },
-      obstacle ? 409 : 422,
-    );
+    return htmlReply(request.pageContext, SubjectPage, { subject, obstacle, form }, obstacle ? 409 : 422);
   await deps.passkeys.remove(subject.passkeys);
   await deps.personalData.erase({
     email,

@@ -1,12 +1,12 @@
-import { shortAwardName } from "../../schemas/catalogue/awards.ts";
 import { AwardCodeSchema } from "../../schemas/catalogue-codes.ts";
+import { shortAwardName } from "../../schemas/catalogue/awards.ts";
 import { Instant, type Language, LocalDate } from "../../schemas/primitives.ts";
 import { formatDateTime, formatShortDate } from "../../schemas/values/dates.ts";
 import { isErasedAddress } from "../../schemas/values/erased.ts";
+import { earlierAwardMessages } from "../registry/earlier-awards/earlier-awards.messages.ts";
 import { registryMessages } from "../registry/registry.messages.ts";
 import { exportMessages } from "./export.messages.ts";
 import { listJoinRequests, type Subject } from "./subject.rules.ts";
-import { earlierAwardMessages } from "../registry/earlier-awards/earlier-awards.messages.ts";
 
 type Labels = (typeof exportMessages)[Language];
 type Entry = Readonly<Partial<Record<keyof Labels["fields"], string | undefined>>>;

@@ -1,7 +1,7 @@
+import type { Organisation } from "../../schemas/registry/registry.ts";
 import type { SubjectKey } from "../../schemas/registry/subject-key.ts";
 import { toLocalDate } from "../../schemas/values/dates.ts";
 import { matchesSearch } from "../../schemas/values/normalise-text.ts";
-import type { Organisation } from "../../schemas/registry/registry.ts";
 import { NotFound } from "../platform/pure/errors.ts";
 import { mapInBatches } from "../platform/pure/map-in-batches.ts";
 import type { Deps } from "../ports/deps.ts";
@@ -10,8 +10,7 @@ import type { WorkDeps } from "../work/records/work-deps.ts";
 import type { Match } from "./request-forms.rules.ts";
 import { findStoredObstacle, type Obstacle, type Subject } from "./subject.rules.ts";
 
-type SubjectDeps = Pick<Deps, "earlierAwards" | "passkeys" | "personalData" | "seatChanges"> &
-  WorkDeps;
+type SubjectDeps = Pick<Deps, "earlierAwards" | "passkeys" | "personalData" | "seatChanges"> & WorkDeps;
 
 const noRecords = {
   terms: [],
@@ -66,9 +65,7 @@ export async function findMatches(
 export async function loadSubject(deps: SubjectDeps, key: SubjectKey): Promise<Subject> {
   const { registry, personalData } = deps;
   if ("organisation" in key) return loadNominee(deps, key);
-  const person = await ("person" in key
-    ? registry.findPerson(key.person)
-    : registry.findPersonByEmail(key.email));
+  const person = await ("person" in key ? registry.findPerson(key.person) : registry.findPersonByEmail(key.email));
   const email = "email" in key ? (person?.email ?? key.email) : person?.email;
   if (email === undefined) throw new NotFound("No person has this id");
   const objections = await personalData.listObjections(email);
@@ -93,9 +90,7 @@ export async function loadSubject(deps: SubjectDeps, key: SubjectKey): Promise<S
     affiliates,
     represented: organisations.filter(({ representative }) => representative === person.name),
     passkeys,
-    corrections: events.filter(
-      ({ kind, facts }) => kind === "corrected" && facts["person"] === person.id,
-    ),
+    corrections: events.filter(({ kind, facts }) => kind === "corrected" && facts["person"] === person.id),
     objections,
   };
 }
@@ -111,11 +106,8 @@ async function loadNominee(
     earlierAwards.listByOrganisation(key.organisation),
   ]);
   if (!unit) throw new NotFound("No unit has this id");
-  const isSubject = (name: string | undefined, namesake = "") =>
-    name === key.nominee && namesake === key.namesake;
-  const own = owned.filter(
-    ({ nominee }) => nominee.kind === "individual" && isSubject(nominee.name, nominee.namesake),
-  );
+  const isSubject = (name: string | undefined, namesake = "") => name === key.nominee && namesake === key.namesake;
+  const own = owned.filter(({ nominee }) => nominee.kind === "individual" && isSubject(nominee.name, nominee.namesake));
   return {
     ...noRecords,
     key,
@@ -126,8 +118,7 @@ async function loadNominee(
       fileNames: (await nominations.listFiles(nomination.id)).map(({ name }) => name),
     })),
     awards: awards.filter(
-      ({ nominee, correctedTo, namesake }) =>
-        isSubject(nominee, namesake) || isSubject(correctedTo, namesake),
+      ({ nominee, correctedTo, namesake }) => isSubject(nominee, namesake) || isSubject(correctedTo, namesake),
     ),
     awardEntries: entries.filter(
       ({ state, nominee, namesake }) => state !== "confirmed" && isSubject(nominee, namesake),
@@ -138,10 +129,7 @@ async function loadNominee(
 }
 
 /** Work that needs no seat comes by an emailed link, as for a unit's head or a deputy. */
-export async function findObstacle(
-  deps: SubjectDeps,
-  subject: Subject,
-): Promise<Obstacle | undefined> {
+export async function findObstacle(deps: SubjectDeps, subject: Subject): Promise<Obstacle | undefined> {
   const now = deps.clock.now();
   const stored = findStoredObstacle(subject, toLocalDate(now));
   if (stored) return stored;

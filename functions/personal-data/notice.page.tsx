@@ -19,11 +19,9 @@ export const NoticePage = () => {
         </li>
         <li>{messages.country(orUnset(operator?.HOSTING_COUNTRY))}</li>
       </ul>
-      {[messages.stored, messages.published, messages.periods, messages.rights, messages.kept].map(
-        (section) => (
-          <ListSection {...section} />
-        ),
-      )}
+      {[messages.stored, messages.published, messages.periods, messages.rights, messages.kept].map((section) => (
+        <ListSection {...section} />
+      ))}
     </Layout>
   );
 };

@@ -1,5 +1,5 @@
-import type { SubjectKey } from "../../schemas/registry/subject-key.ts";
 import type { Language } from "../../schemas/primitives.ts";
+import type { SubjectKey } from "../../schemas/registry/subject-key.ts";
 import { field } from "../platform/forms/field.rules.ts";
 import { defineForm } from "../platform/forms/form.rules.ts";
 import { requestMessages } from "./request.messages.ts";

@@ -69,8 +69,7 @@ export const requestMessages = defineMessages({
     erase: "Erase the address and phone number",
     back: "Find another person",
     erased: "The contact data was erased",
-    erasedNext:
-      "Tell the person what remains, and why. If an older backup is ever restored, erase the data again.",
+    erasedNext: "Tell the person what remains, and why. If an older backup is ever restored, erase the data again.",
     obstacles: {
       erased: "This person’s contact data has been erased.",
       nothing:

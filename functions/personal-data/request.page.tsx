@@ -74,10 +74,7 @@ export const SubjectPage = ({ subject, obstacle, form }: SubjectProps) => {
         </>
       ))}
       <p class="hint">{exportMessages[language].omitted}</p>
-      <StepButtons
-        subjectKey={subject.key}
-        labels={{ text: messages.downloadText, json: messages.downloadJson }}
-      />
+      <StepButtons subjectKey={subject.key} labels={{ text: messages.downloadText, json: messages.downloadJson }} />
       <ListSection {...noticeMessages[language].kept} />
       <h2>{messages.eraseTitle}</h2>
       {obstacle === undefined ? (

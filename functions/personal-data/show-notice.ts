@@ -2,7 +2,6 @@ import { page, type PageRequest } from "../platform/page.ts";
 import { htmlReply, type Reply } from "../platform/reply.ts";
 import { NoticePage } from "./notice.page.tsx";
 
-export const showNotice = ({ pageContext }: PageRequest): Promise<Reply> =>
-  htmlReply(pageContext, NoticePage, {});
+export const showNotice = ({ pageContext }: PageRequest): Promise<Reply> => htmlReply(pageContext, NoticePage, {});
 
 export const handler = page({ name: "show-notice", for: "everyone", run: showNotice });

@@ -1,18 +1,13 @@
-import type { SubjectKey } from "../../schemas/registry/subject-key.ts";
+import type { Passkey } from "../../schemas/auth/passkey.ts";
+import type { EarlierAward } from "../../schemas/earlier-awards/earlier-award.ts";
 import type { Nomination } from "../../schemas/nominations/nomination.ts";
 import type { Objection } from "../../schemas/nominations/objection.ts";
 import type { LocalDate } from "../../schemas/primitives.ts";
-import type { Passkey } from "../../schemas/auth/passkey.ts";
-import type {
-  Organisation,
-  PastAward,
-  Person,
-  PersonRole,
-} from "../../schemas/registry/registry.ts";
+import type { Organisation, PastAward, Person, PersonRole } from "../../schemas/registry/registry.ts";
 import type { SeatEvent } from "../../schemas/registry/seat-change.ts";
+import type { SubjectKey } from "../../schemas/registry/subject-key.ts";
 import { isErasedAddress } from "../../schemas/values/erased.ts";
 import { isListedOrganisation } from "../platform/pure/join-status.ts";
-import type { EarlierAward } from "../../schemas/earlier-awards/earlier-award.ts";
 
 /** The stored records about one person. Some also hold other people's data. */
 export type Subject = {
@@ -44,10 +39,7 @@ export const listJoinRequests = ({ organisations, person }: Subject): Organisati
   organisations.filter(({ joining }) => joining && joining.personId === person?.id);
 
 /** An applicant stays the officer of a refused or duplicate request, but that seat has no work. */
-const holdsSeat = (
-  { terms, organisations }: Pick<Subject, "organisations" | "terms">,
-  today: LocalDate,
-): boolean =>
+const holdsSeat = ({ terms, organisations }: Pick<Subject, "organisations" | "terms">, today: LocalDate): boolean =>
   terms.some(({ organisationId, from, until }) => {
     const unit = organisations.find(({ id }) => id === organisationId);
     if (unit?.joining?.answer?.settled && !isListedOrganisation(unit)) return false;

@@ -1,9 +1,9 @@
 import type { ChainHead } from "../../schemas/audit/checkpoint.ts";
 import { canonicalJson, genesisHash } from "../../schemas/values/audit-chain.ts";
-import { reportFailure } from "./report-failure.ts";
-import { StaleWrite } from "./pure/errors.ts";
-import { retryOnConflict } from "./retry-on-conflict.ts";
 import type { Deps } from "../ports/deps.ts";
+import { StaleWrite } from "./pure/errors.ts";
+import { reportFailure } from "./report-failure.ts";
+import { retryOnConflict } from "./retry-on-conflict.ts";
 
 const maxAttempts = 8;
 
@@ -26,10 +26,7 @@ export async function writeAuditCheckpoint(
     if (moved.length + untrackedHeads.length === 0) return;
     const last = await checkpoints.findLatest();
     const checkpointed = new Set(last?.heads.map(canonicalJson));
-    const heads = [
-      ...moved,
-      ...untrackedHeads.filter((head) => !checkpointed.has(canonicalJson(head))),
-    ];
+    const heads = [...moved, ...untrackedHeads.filter((head) => !checkpointed.has(canonicalJson(head)))];
     if (heads.length === 0) return;
     const next = {
       number: (last?.number ?? 0) + 1,
@@ -37,8 +34,7 @@ export async function writeAuditCheckpoint(
       heads,
       previous: last ? hasher(canonicalJson(last)) : genesisHash,
     };
-    if (!(await checkpoints.add(next)))
-      throw new StaleWrite(`Another writer took audit checkpoint ${next.number}`);
+    if (!(await checkpoints.add(next))) throw new StaleWrite(`Another writer took audit checkpoint ${next.number}`);
     await pendingHeads.markCheckpointed(moved);
   };
   // The heads stay pending if every attempt loses, so a later checkpoint includes them.
@@ -49,9 +45,7 @@ export async function writeAuditCheckpoint(
  * Writes an audit checkpoint, and reports a failure instead of throwing so that the caller's action
  * still succeeds.
  */
-export const tryWriteAuditCheckpoint = async (
-  deps: Parameters<typeof writeAuditCheckpoint>[0],
-): Promise<void> => {
+export const tryWriteAuditCheckpoint = async (deps: Parameters<typeof writeAuditCheckpoint>[0]): Promise<void> => {
   try {
     await writeAuditCheckpoint(deps);
   } catch (error) {

@@ -92,12 +92,7 @@ async function runCustomResource(
   plan: NonNullable<DeploymentStepOptions["plan"]>,
   run: (input: unknown) => Promise<unknown>,
 ): Promise<Outcome> {
-  const {
-    RequestType,
-    RequestId,
-    LogicalResourceId,
-    PhysicalResourceId = LogicalResourceId,
-  } = event;
+  const { RequestType, RequestId, LogicalResourceId, PhysicalResourceId = LogicalResourceId } = event;
   const { Input, InputOnCreate = Input, Revision } = event.ResourceProperties;
   try {
     const planned = plan({
@@ -111,10 +106,7 @@ async function runCustomResource(
     return {
       Status: "SUCCESS",
       Data: { Result: JSON.stringify(await run(planned.input)) },
-      PhysicalResourceId:
-        planned.replacesResource === true
-          ? `${LogicalResourceId}-${RequestId}`
-          : PhysicalResourceId,
+      PhysicalResourceId: planned.replacesResource === true ? `${LogicalResourceId}-${RequestId}` : PhysicalResourceId,
     };
   } catch (error) {
     return {

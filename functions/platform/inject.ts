@@ -11,10 +11,10 @@ export type Provider<Name extends keyof Deps = keyof Deps> = {
 export type DepsFrom<Providers extends readonly Provider[]> = Pick<Deps, Providers[number]["name"]>;
 
 /** Declares how a dependency is created. The instance is shared by later invocations. */
-export const provide = <Name extends keyof Deps>(
-  name: Name,
-  create: () => NoInfer<Deps[Name]>,
-): Provider<Name> => ({ name, get: once(create) });
+export const provide = <Name extends keyof Deps>(name: Name, create: () => NoInfer<Deps[Name]>): Provider<Name> => ({
+  name,
+  get: once(create),
+});
 
 /**
  * Binds a use case to its dependencies. A handler names them once, in the list of providers.
@@ -33,9 +33,7 @@ export const inject =
     useCase(resolve(providers), input);
 
 /** Creates the dependencies in a list of providers and returns them by name. */
-const resolve = <Providers extends readonly Provider[]>(
-  providers: Providers,
-): DepsFrom<Providers> =>
+const resolve = <Providers extends readonly Provider[]>(providers: Providers): DepsFrom<Providers> =>
   // @ts-expect-error -- `Object.fromEntries` loses the type of each entry.
   Object.fromEntries(providers.map(({ name, get }) => [name, get()]));
 

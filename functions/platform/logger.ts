@@ -1,5 +1,5 @@
-import { Logger } from "@aws-lambda-powertools/logger";
 import { AsyncLocalStorage } from "node:async_hooks";
+import { Logger } from "@aws-lambda-powertools/logger";
 import { serviceName } from "../../schemas/runtime/metrics.ts";
 import { describeError } from "./describe-error.ts";
 import { once } from "./request-cache.ts";
@@ -23,8 +23,7 @@ const logger = once(() => new Logger({ serviceName }));
 const logContext = new AsyncLocalStorage<LogContext>();
 
 /** Runs an invocation so that everything it logs carries `context`. */
-export const withLogContext = <Result>(context: LogContext, run: () => Result): Result =>
-  logContext.run(context, run);
+export const withLogContext = <Result>(context: LogContext, run: () => Result): Result => logContext.run(context, run);
 
 /**
  * Writes one JSON log entry. `error` is reduced to what `describeError` considers safe.

@@ -1,4 +1,6 @@
 import type { PersonRole } from "../../schemas/registry/registry.ts";
+import { confirmDraftSent, withoutDraftId } from "./forms/draft.ts";
+import { buildPageContext } from "./http/build-page-context.ts";
 import { httpHandler, type HttpHandler } from "./http/http-handler.ts";
 import { type RouteParams, withRouteParams } from "./http/route-params.ts";
 import { admitViewer, requireAudience } from "./middleware/audience.ts";
@@ -11,8 +13,6 @@ import type { Audience } from "./pure/audiences.ts";
 import type { PageContext, Viewer } from "./pure/page-context.ts";
 import type { Reply } from "./reply.ts";
 import type { ParsedRequest } from "./request.ts";
-import { buildPageContext } from "./http/build-page-context.ts";
-import { confirmDraftSent, withoutDraftId } from "./forms/draft.ts";
 
 export type PageRequest<Params = object> = ParsedRequest<Params> & {
   readonly pageContext: PageContext;
@@ -75,8 +75,7 @@ export const page = <Name extends string>(spec: PageSpec<Name>): HttpHandler =>
   });
 
 const middlewaresFor = <Name extends string>(spec: PageSpec<Name>): RouteMiddleware[] => {
-  if (spec.for === "everyone")
-    return [parseRequest({ files: spec.files }), rejectCrossSitePost(), loadSession()];
+  if (spec.for === "everyone") return [parseRequest({ files: spec.files }), rejectCrossSitePost(), loadSession()];
   if (spec.for === "link") {
     return [
       parseRequest({ files: spec.files }),

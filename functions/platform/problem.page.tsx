@@ -1,11 +1,11 @@
 import { routes } from "../../schemas/routes/routes.ts";
 import { ButtonLink } from "./components/forms/button.tsx";
+import { ResendForm, TypedTexts } from "./components/forms/kept-input.tsx";
 import { Contact } from "./components/help-line.tsx";
 import { Layout, PageHead } from "./components/layout.tsx";
-import { problemMessages } from "./messages/problems.messages.ts";
-import { ResendForm, TypedTexts } from "./components/forms/kept-input.tsx";
-import type { KeptInput } from "./forms/kept-input.rules.ts";
 import { usePageContext } from "./components/use-page-context.ts";
+import type { KeptInput } from "./forms/kept-input.rules.ts";
+import { problemMessages } from "./messages/problems.messages.ts";
 
 /** The kind of failure that an error page reports. */
 export type Problem =
@@ -38,9 +38,7 @@ export const ProblemPage = ({ problem, input }: Props) => {
     <Layout title={title}>
       <PageHead title={title} lead={kept} />
       <p>{next}</p>
-      {input && (problem === "unavailable" || problem === "unexpected") && (
-        <ResendForm kept={input} />
-      )}
+      {input && (problem === "unavailable" || problem === "unexpected") && <ResendForm kept={input} />}
       <TypedTexts form={input?.fields} />
       <p>
         <Contact national={messages.contact} />

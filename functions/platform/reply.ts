@@ -20,9 +20,7 @@ export type Reply = {
   readonly body: string | Uint8Array;
 };
 
-export type Markup =
-  | { readonly toString: () => string }
-  | Promise<{ readonly toString: () => string }>;
+export type Markup = { readonly toString: () => string } | Promise<{ readonly toString: () => string }>;
 
 /**
  * Renders a page as an HTML response. The page and its components read `pageContext` through
@@ -79,11 +77,7 @@ export const xlsxReply = (bytes: Uint8Array, name: string): Reply =>
 
 /** Builds a response that downloads a Word document. */
 export const docxReply = (bytes: Uint8Array, name: string): Reply =>
-  downloadReply(
-    bytes,
-    "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
-    name,
-  );
+  downloadReply(bytes, "application/vnd.openxmlformats-officedocument.wordprocessingml.document", name);
 
 /** Builds a response that downloads a CSV file. */
 export const csvReply = (text: string, name: string): Reply =>

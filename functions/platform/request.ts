@@ -1,9 +1,9 @@
 import type { APIGatewayProxyEventV2 } from "aws-lambda";
-import { prefersJson } from "../../schemas/runtime/prefers-json.ts";
 import type { Language } from "../../schemas/primitives.ts";
+import { prefersJson } from "../../schemas/runtime/prefers-json.ts";
+import { findVisitorAddress } from "./http/visitor-address.ts";
 import { InvalidInput } from "./pure/errors.ts";
 import { cookiePrefix, readTrustedProxies } from "./setting.ts";
-import { findVisitorAddress } from "./http/visitor-address.ts";
 
 /** A parsed HTTP request. HEAD is treated as GET. `Params` names the path parameters that are read. */
 export type ParsedRequest<Params = object> = {
@@ -33,8 +33,7 @@ export const parseHttpEvent = (
   accepts: BodyOptions = { files: false },
 ): ParsedRequest => {
   const { method } = event.requestContext.http;
-  if (!["GET", "HEAD", "POST"].includes(method))
-    throw new InvalidInput(`The method ${method} is not supported`);
+  if (!["GET", "HEAD", "POST"].includes(method)) throw new InvalidInput(`The method ${method} is not supported`);
   const cookies = parseCookies(event);
   const query = new URLSearchParams(event.rawQueryString);
   return {
@@ -47,11 +46,7 @@ export const parseHttpEvent = (
     cookies,
     headers: event.headers,
     network: toNetworkPrefix(
-      findVisitorAddress(
-        event.requestContext.http.sourceIp,
-        event.headers["x-forwarded-for"],
-        readTrustedProxies(),
-      ),
+      findVisitorAddress(event.requestContext.http.sourceIp, event.headers["x-forwarded-for"], readTrustedProxies()),
     ),
     language: cookies["language"] === "en" ? "en" : "vi",
     wantsJson: prefersJson(event.headers["accept"]),
@@ -79,9 +74,7 @@ export const parseCookies = (event: APIGatewayProxyEventV2): Record<string, stri
 
 const parsePathParams = (event: APIGatewayProxyEventV2): Record<string, string> =>
   Object.fromEntries(
-    Object.entries(event.pathParameters ?? {}).flatMap(([name, value]) =>
-      value === undefined ? [] : [[name, value]],
-    ),
+    Object.entries(event.pathParameters ?? {}).flatMap(([name, value]) => (value === undefined ? [] : [[name, value]])),
   );
 
 const maxFormLength = 512 * 1024;
@@ -92,11 +85,8 @@ const parseFormBody = (event: APIGatewayProxyEventV2, { files }: BodyOptions): U
   if (files && type.startsWith("multipart/form-data")) return new URLSearchParams();
   if (!type.startsWith("application/x-www-form-urlencoded"))
     throw new InvalidInput("The request body is not a URL-encoded form");
-  const body = event.isBase64Encoded
-    ? Buffer.from(event.body ?? "", "base64").toString("utf8")
-    : (event.body ?? "");
-  if (body.length > maxFormLength)
-    throw new InvalidInput(`The form body exceeds ${maxFormLength} characters`);
+  const body = event.isBase64Encoded ? Buffer.from(event.body ?? "", "base64").toString("utf8") : (event.body ?? "");
+  if (body.length > maxFormLength) throw new InvalidInput(`The form body exceeds ${maxFormLength} characters`);
   return new URLSearchParams(body);
 };
 
@@ -116,8 +106,7 @@ export const parseUploadedFile = async (
   event: Pick<APIGatewayProxyEventV2, "headers" | "body" | "isBase64Encoded">,
 ): Promise<UploadResult> => {
   const type = event.headers["content-type"] ?? "";
-  if (!type.startsWith("multipart/form-data"))
-    throw new InvalidInput("The request body is not multipart/form-data");
+  if (!type.startsWith("multipart/form-data")) throw new InvalidInput("The request body is not multipart/form-data");
   const body = Buffer.from(event.body ?? "", event.isBase64Encoded ? "base64" : "latin1");
   const form = await parseMultipart(body, type);
   const fields = new URLSearchParams();

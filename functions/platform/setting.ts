@@ -21,12 +21,10 @@ export const cookiePrefix = (): "__Host-" | "" =>
  * Returns the help phone number, or undefined if it is not configured. It never throws, because
  * error pages use it.
  */
-export const readHelpLine = (): string | undefined =>
-  Env.shape.HELP_LINE.safeParse(process.env["HELP_LINE"]).data;
+export const readHelpLine = (): string | undefined => Env.shape.HELP_LINE.safeParse(process.env["HELP_LINE"]).data;
 
 /** Returns undefined in a function whose manifest entry does not list these settings. */
-export const readOperator = (): OperatorSettings | undefined =>
-  OperatorSettings.safeParse(process.env).data;
+export const readOperator = (): OperatorSettings | undefined => OperatorSettings.safeParse(process.env).data;
 
 /** Returns the alliance that `PROVINCE` names. The host has validated it. */
 export const readDefaultAlliance = (): OwnAlliance | undefined => {

@@ -3,8 +3,8 @@ import type { Context } from "aws-lambda";
 import * as z from "zod";
 import { withLogContext } from "./logger.ts";
 import { logInvocation } from "./middleware/log-invocation.ts";
-import { withRequestCache } from "./request-cache.ts";
 import { InvalidInput } from "./pure/errors.ts";
+import { withRequestCache } from "./request-cache.ts";
 
 type StepSpec<In extends z.ZodType, Out extends z.ZodType> = {
   readonly name: string;
@@ -45,7 +45,5 @@ const recordIdFields = ["nominationId", "decisionId", "sessionId"];
 
 const recordIdIn = (event: unknown): string | undefined => {
   if (typeof event !== "object" || event === null) return undefined;
-  return recordIdFields
-    .map((field): unknown => Reflect.get(event, field))
-    .find((value) => typeof value === "string");
+  return recordIdFields.map((field): unknown => Reflect.get(event, field)).find((value) => typeof value === "string");
 };

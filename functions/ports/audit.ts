@@ -5,9 +5,7 @@ import type { Lagging } from "./paging.ts";
  * Returns the SHA-256 fingerprints of the public keys that an audit relies on: for decisions,
  * ballots (`stamps`) and checkpoints.
  */
-export type AuditKeyFingerprintLoader = () => Promise<
-  Readonly<Record<"decisions" | "stamps" | "checkpoints", string>>
->;
+export type AuditKeyFingerprintLoader = () => Promise<Readonly<Record<"decisions" | "stamps" | "checkpoints", string>>>;
 
 /** Tracks the heads of the hash chains that changed since the last checkpoint. */
 export type PendingHeadStore = {

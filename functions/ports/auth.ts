@@ -1,8 +1,8 @@
 import type { Link, LinkPurpose, LinkVoidReason } from "../../schemas/auth/link.ts";
 import type { Passkey } from "../../schemas/auth/passkey.ts";
+import type { OneTimeCredential, WebSession } from "../../schemas/auth/web-session.ts";
 import type { Id } from "../../schemas/primitives.ts";
 import type { Person } from "../../schemas/registry/registry.ts";
-import type { OneTimeCredential, WebSession } from "../../schemas/auth/web-session.ts";
 
 /**
  * Registers and verifies WebAuthn passkeys, which prove identity more strongly than an emailed link
@@ -15,11 +15,7 @@ export type PasskeyStore = {
    * it, or undefined. Without `personId`, the passkey identifies its owner and user verification is
    * required.
    */
-  readonly verify: (
-    personId: string | undefined,
-    response: string,
-    challenge: string,
-  ) => Promise<Passkey | undefined>;
+  readonly verify: (personId: string | undefined, response: string, challenge: string) => Promise<Passkey | undefined>;
   /**
    * Verifies a registration response against the challenge and stores the new passkey. Returns
    * false if verification fails.
@@ -68,10 +64,7 @@ export type WebSessionStore = {
    * Returns and deletes a pending sign-in, so that its secret works only once. If `browser` is
    * given, that browser alone gets it again for a minute, because a double click sends it twice.
    */
-  readonly consumePendingSignIn: (
-    secret: string,
-    browser?: string,
-  ) => Promise<OneTimeCredential | undefined>;
+  readonly consumePendingSignIn: (secret: string, browser?: string) => Promise<OneTimeCredential | undefined>;
   /** Ends the minute in which a browser may repeat its code. */
   readonly forgetUsedCode: (browser: string) => Promise<void>;
   /** Counts an attempt against an hourly rate limit. Returns false if the limit is reached. */

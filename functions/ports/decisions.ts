@@ -1,15 +1,10 @@
-import type {
-  Decision,
-  DecisionReference,
-  IssuedFile,
-  IssuedDocument,
-} from "../../schemas/decision.ts";
+import type { FileReceipt, TrustedRoots } from "../../schemas/audit/signing-keys.ts";
+import type { Decision, DecisionReference, IssuedFile, IssuedDocument } from "../../schemas/decision.ts";
 import type { NumberInYear, ProducedDocument } from "../../schemas/documents/produced-document.ts";
-import type { PastAward } from "../../schemas/registry/registry.ts";
 import type { Mail } from "../../schemas/messaging/mail.ts";
 import type { Id, Instant, LocalDate } from "../../schemas/primitives.ts";
+import type { PastAward } from "../../schemas/registry/registry.ts";
 import type { Lagging, Page } from "./paging.ts";
-import type { FileReceipt, TrustedRoots } from "../../schemas/audit/signing-keys.ts";
 
 /** Limits on a decision's number that come from outside the table. */
 export type NumberBounds = { readonly above?: number; readonly exactly?: number };
@@ -39,27 +34,16 @@ export type DecisionStore = {
    * Idempotent: a numbered decision is returned unchanged. The number is higher than `above`, or is
    * `exactly` the one that the decision had before the table was restored.
    */
-  readonly assignNumber: (
-    decision: Decision,
-    date: LocalDate,
-    bounds?: NumberBounds,
-  ) => Promise<Decision>;
+  readonly assignNumber: (decision: Decision, date: LocalDate, bounds?: NumberBounds) => Promise<Decision>;
   /** Lists the registry's award rows of a year, for comparison with the decisions. */
   readonly listAwardRows: (year: number) => Promise<PastAward[]>;
   /** Returns the decision id for each of these numbers of a year; undefined marks a gap. */
-  readonly listIdsByNumber: (
-    year: number,
-    numbers: readonly number[],
-  ) => Promise<readonly (Id | undefined)[]>;
+  readonly listIdsByNumber: (year: number, numbers: readonly number[]) => Promise<readonly (Id | undefined)[]>;
   /** Finds the decision with the year's highest number. */
   readonly findLatest: (year: number) => Promise<Decision | undefined>;
   readonly listSummaries: (seasonId: string) => Promise<DecisionReference[]>;
   /** Lists one page of a season's decisions, newest first. */
-  readonly listPageBySeason: (
-    seasonId: string,
-    limit: number,
-    cursor?: string,
-  ) => Lagging<Page<Decision>>;
+  readonly listPageBySeason: (seasonId: string, limit: number, cursor?: string) => Lagging<Page<Decision>>;
   /** Lists decisions that are neither published nor cancelled, by due date. */
   readonly listUnfinished: () => Lagging<Decision[]>;
   readonly listUnfinishedPage: (limit: number, cursor?: string) => Lagging<Page<Decision>>;
@@ -128,11 +112,7 @@ export type SigningKeyFingerprintLoader = () => Promise<string>;
 /** Write-once storage for issued decision PDFs. */
 export type DecisionArchive = {
   /** Stores a file unless the name already exists, and returns the stored file in either case. */
-  readonly saveIfAbsent: (
-    name: string,
-    bytes: Uint8Array,
-    retainUntil: Instant,
-  ) => Promise<IssuedFile>;
+  readonly saveIfAbsent: (name: string, bytes: Uint8Array, retainUntil: Instant) => Promise<IssuedFile>;
   readonly read: (file: StoredFileRef) => Promise<Uint8Array>;
   /**
    * Lists the first version of each file in a folder, or of all files for `""`, ignoring later

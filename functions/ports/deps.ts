@@ -1,23 +1,13 @@
+import type { NewLink } from "../../schemas/auth/link.ts";
 import type { PrintedCertificates } from "../../schemas/documents/certificate-document.ts";
+import type { DecisionDocument, DocumentMode, QrCodeShape } from "../../schemas/documents/document.ts";
 import type { LetterDocument } from "../../schemas/documents/letter-document.ts";
-import type {
-  DecisionDocument,
-  DocumentMode,
-  QrCodeShape,
-} from "../../schemas/documents/document.ts";
 import type { MinutesDocument } from "../../schemas/documents/minutes-document.ts";
 import type { SubmissionDocument } from "../../schemas/documents/submission-document.ts";
+import type { Instant } from "../../schemas/primitives.ts";
+import type { CertificateClaims } from "../../schemas/submissions/submission-reference.ts";
 import type { CheckpointStore, PendingHeadStore, AuditKeyFingerprintLoader } from "./audit.ts";
 import type { LinkStore, PasskeyStore, WebSessionStore } from "./auth.ts";
-import type {
-  BallotBoxStore,
-  BallotKeys,
-  BallotEncryptor,
-  BallotSigner,
-  ParticipationLog,
-  TranscriptionEncryptor,
-  SeatingStore,
-} from "./votes/ballots.ts";
 import type {
   ClaimedDocumentReader,
   DecisionArchive,
@@ -32,44 +22,33 @@ import type {
   ReceiptStore,
   SignedCopyArchive,
 } from "./decisions.ts";
-import type { StallStore, WaitingCountStore } from "./work/desk.ts";
-import type {
-  ArchivePacker,
-  DocxRenderer,
-  PdfRenderer,
-  SpreadsheetReader,
-  WorkbookRenderer,
-} from "./documents.ts";
-import type {
-  DossierFileStore,
-  FileInspector,
-  OpinionScanStore,
-  UploadInbox,
-  WordTextReader,
-} from "./files.ts";
+import type { ArchivePacker, DocxRenderer, PdfRenderer, SpreadsheetReader, WorkbookRenderer } from "./documents.ts";
+import type { DossierFileStore, FileInspector, OpinionScanStore, UploadInbox, WordTextReader } from "./files.ts";
 import type { MailRecordStore, Mailer } from "./mail.ts";
 import type { DataFormatStore } from "./migrations.ts";
 import type { NominationStore, PeopleListStore } from "./nominations/nominations.ts";
-import type {
-  LastCheckStore,
-  OperationStore,
-  OwnAllianceStore,
-  VotingKeyProbe,
-} from "./operation.ts";
-import type { ImportedAwardStore, Registry, RegistryImporter } from "./registry/registry.ts";
-import type { ReportSumStore } from "./reports.ts";
-import type { PersonalDataStore } from "./registry/personal-data.ts";
-import type { RegistrySheetStore, SeatChangeStore } from "./registry/seat-changes.ts";
-import type { SessionStore } from "./votes/sessions.ts";
 import type { SignedCopyChecker, SubmissionStore } from "./nominations/submissions.ts";
-import type { TaskSources } from "./work/task-sources.ts";
-import type { Clock, Hasher, Random } from "./system.ts";
-import type { ChangeFeed, WebhookSender, WebhookStore } from "./webhooks.ts";
-import type { WorkflowClient } from "./workflows.ts";
+import type { LastCheckStore, OperationStore, OwnAllianceStore, VotingKeyProbe } from "./operation.ts";
 import type { EarlierAwardStore } from "./registry/earlier-awards.ts";
-import type { NewLink } from "../../schemas/auth/link.ts";
-import type { Instant } from "../../schemas/primitives.ts";
-import type { CertificateClaims } from "../../schemas/submissions/submission-reference.ts";
+import type { PersonalDataStore } from "./registry/personal-data.ts";
+import type { ImportedAwardStore, Registry, RegistryImporter } from "./registry/registry.ts";
+import type { RegistrySheetStore, SeatChangeStore } from "./registry/seat-changes.ts";
+import type { ReportSumStore } from "./reports.ts";
+import type { Clock, Hasher, Random } from "./system.ts";
+import type {
+  BallotBoxStore,
+  BallotKeys,
+  BallotEncryptor,
+  BallotSigner,
+  ParticipationLog,
+  TranscriptionEncryptor,
+  SeatingStore,
+} from "./votes/ballots.ts";
+import type { SessionStore } from "./votes/sessions.ts";
+import type { ChangeFeed, WebhookSender, WebhookStore } from "./webhooks.ts";
+import type { StallStore, WaitingCountStore } from "./work/desk.ts";
+import type { TaskSources } from "./work/task-sources.ts";
+import type { WorkflowClient } from "./workflows.ts";
 
 /**
  * All external dependencies of the application. Each function declares the ones that it uses, such

@@ -1,5 +1,5 @@
-import type { WordDocument } from "../../schemas/documents/word-document.ts";
 import type { Table, UnreadableFile } from "../../schemas/documents/table.ts";
+import type { WordDocument } from "../../schemas/documents/word-document.ts";
 import type { Workbook } from "../../schemas/documents/workbook.ts";
 
 /** Renders a document as a PDF. Deterministic: the same data gives the same bytes. */
@@ -33,7 +33,4 @@ export type UploadedTable = Table & {
 };
 
 /** Parses an uploaded spreadsheet or CSV file. */
-export type SpreadsheetReader = (
-  file: Uint8Array,
-  search?: TableSearch,
-) => Promise<UploadedTable | UnreadableFile>;
+export type SpreadsheetReader = (file: Uint8Array, search?: TableSearch) => Promise<UploadedTable | UnreadableFile>;

@@ -1,11 +1,11 @@
+import type { OpinionScan } from "../../schemas/ballots/opinion.ts";
 import type { Slot } from "../../schemas/catalogue/documents/slots.ts";
-import type { UploadTarget } from "../../schemas/files/upload-key.ts";
+import type { WordText } from "../../schemas/documents/word-text.ts";
 import type { AcceptedFile } from "../../schemas/files/dossier.ts";
 import type { FileInspection } from "../../schemas/files/inspection.ts";
-import type { OpinionScan } from "../../schemas/ballots/opinion.ts";
-import type { WordText } from "../../schemas/documents/word-text.ts";
-import type { Id, Instant } from "../../schemas/primitives.ts";
 import type { DroppedUpload } from "../../schemas/files/received-file.ts";
+import type { UploadTarget } from "../../schemas/files/upload-key.ts";
+import type { Id, Instant } from "../../schemas/primitives.ts";
 
 /** A presigned form that the browser posts directly to S3. */
 export type UploadForm = {
@@ -40,18 +40,9 @@ export type DossierFileStore = {
    * Creates a form that adds files to a slot, or replaces the file with the id `replaces` (`"all"`
    * for every file of the slot). S3 enforces the key, size and expiry.
    */
-  readonly createUploadForm: (
-    nominationId: Id,
-    slot: Slot,
-    returnTo: string,
-    replaces?: string,
-  ) => Promise<UploadForm>;
+  readonly createUploadForm: (nominationId: Id, slot: Slot, returnTo: string, replaces?: string) => Promise<UploadForm>;
   /** Creates a form for the files of a unit's answer to a question. */
-  readonly createAnswerUploadForm: (
-    nominationId: Id,
-    question: number,
-    returnTo: string,
-  ) => Promise<UploadForm>;
+  readonly createAnswerUploadForm: (nominationId: Id, question: number, returnTo: string) => Promise<UploadForm>;
   /** Parses the S3 key of an upload. Returns undefined if it is not a dossier upload key. */
   readonly parseUploadKey: (key: string) => UploadTarget | undefined;
   /**
@@ -66,14 +57,9 @@ export type DossierFileStore = {
   ) => Promise<UploadForm>;
   readonly parseOpinionKey: (
     key: string,
-  ) =>
-    | { readonly sessionId: Id; readonly personId: string; readonly isExtraPage: boolean }
-    | undefined;
+  ) => { readonly sessionId: Id; readonly personId: string; readonly isExtraPage: boolean } | undefined;
   /** Downloads an upload or a stored file. */
-  readonly download: (
-    key: string,
-    versionId: string,
-  ) => Promise<UploadedFile | "too-large" | undefined>;
+  readonly download: (key: string, versionId: string) => Promise<UploadedFile | "too-large" | undefined>;
   /** Stores the exact bytes that were inspected, and returns their S3 key and version. */
   readonly save: (
     ownerId: Id,

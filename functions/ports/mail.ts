@@ -56,10 +56,7 @@ export type UndeliveredMails = ReadonlyMap<
 /** Stores the delivery record of each email: kind, recipient, time and whether it bounced. */
 export type MailRecordStore = {
   /** Lists the emails about a nomination, session or decision. If rechecked, none has an outdated state. */
-  readonly listBySubject: (
-    subjectId: Id,
-    options?: { readonly isRechecked: boolean },
-  ) => Lagging<MailRecord[]>;
+  readonly listBySubject: (subjectId: Id, options?: { readonly isRechecked: boolean }) => Lagging<MailRecord[]>;
   /**
    * Lists the emails that bounced, and the first page of `listDelayed`.
    * A bounce stays listed until `resolveBounces` finds a later successful delivery.
@@ -70,9 +67,7 @@ export type MailRecordStore = {
     now: Instant,
   ) => Lagging<{ readonly undelivered: UndeliveredMails; readonly isCut: boolean }>;
   /** Lists one page of the emails that bounced, newest first. */
-  readonly listFailed: (
-    cursor?: string,
-  ) => Lagging<Page<Pick<MailRecord, "failure" | "name" | "state">>>;
+  readonly listFailed: (cursor?: string) => Lagging<Page<Pick<MailRecord, "failure" | "name" | "state">>>;
   /** Lists the emails that have been queued for over an hour, oldest first. */
   readonly listDelayed: (now: Instant, cursor?: string) => Lagging<Page<Pick<MailRecord, "name">>>;
   /** Returns when the oldest queued email was due. That may be in the future. */

@@ -6,9 +6,7 @@ import type {
 } from "../../schemas/runtime/data-format.ts";
 
 /** What the migrations may sign, as confirmed from outside the table. */
-export type MigrationOptions = Readonly<
-  Pick<MigrateDataInput, "firstUpgrade" | "trustImportedAwards">
->;
+export type MigrationOptions = Readonly<Pick<MigrateDataInput, "firstUpgrade" | "trustImportedAwards">>;
 
 /** Where an interrupted migration continues, and how it records each finished page. */
 export type MigrationProgress = {
@@ -26,9 +24,5 @@ export type DataFormatStore = {
   readonly detectFormat: () => Promise<1 | 2 | undefined>;
   /** Makes the next registry import rebuild the indexes, which an older release does not keep up. */
   readonly invalidateRegistryLayout: () => Promise<void>;
-  readonly migrate: (
-    name: TableMigrationName,
-    options: MigrationOptions,
-    progress: MigrationProgress,
-  ) => Promise<void>;
+  readonly migrate: (name: TableMigrationName, options: MigrationOptions, progress: MigrationProgress) => Promise<void>;
 };

@@ -9,9 +9,7 @@ export type CurrentOperation = OperationStatus & { readonly isHeld: boolean };
 export type OperationStore = {
   readonly load: () => Promise<CurrentOperation>;
   /** Applies a change, again after a conflict. Data that no installation owns yet becomes ours. */
-  readonly update: (
-    change: (status: CurrentOperation) => CurrentOperation,
-  ) => Promise<CurrentOperation>;
+  readonly update: (change: (status: CurrentOperation) => CurrentOperation) => Promise<CurrentOperation>;
 };
 
 /** Stores the one province that the system serves. Undefined means the whole country. */

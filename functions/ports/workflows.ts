@@ -31,10 +31,7 @@ export type WorkflowClient = {
     session: Pick<SessionSummary, "id" | "round" | "runs">,
     secondsToAnswer: number,
   ) => Promise<void>;
-  readonly startDecision: (
-    decision: Pick<Decision, "id" | "runs">,
-    secondsToAnswer: number,
-  ) => Promise<void>;
+  readonly startDecision: (decision: Pick<Decision, "id" | "runs">, secondsToAnswer: number) => Promise<void>;
   readonly resume: (taskToken: string, result: unknown) => Promise<ResumeResult>;
   /**
    * Returns a predicate for whether a record's latest execution failed, timed out or was aborted.

@@ -9,10 +9,7 @@ type RegistryMessages = {
   readonly seasonKinds: Readonly<Record<SeasonKind, string>>;
   /** The capacities in which the signing seat can be held, and how each is printed. */
   readonly signing: Readonly<
-    Record<
-      (typeof decisionSigningCapacities)[number],
-      { readonly label: string; readonly hint: string }
-    >
+    Record<(typeof decisionSigningCapacities)[number], { readonly label: string; readonly hint: string }>
   >;
   readonly roles: {
     readonly title: string;
@@ -330,8 +327,7 @@ export const registryMessages = defineMessages<RegistryMessages>({
         "Accents are optional, for example: kon tum. Officers of cooperatives are shown only in search results: enter the person’s or unit’s name.",
       role: "Role",
       all: "All",
-      count: (shown, all) =>
-        shown < all ? `${shown} of ${all} roles` : `${all} ${all === 1 ? "role" : "roles"}`,
+      count: (shown, all) => (shown < all ? `${shown} of ${all} roles` : `${all} ${all === 1 ? "role" : "roles"}`),
       none: "No matching roles.",
       more: "More officers match than are listed here. Type more of the name, for example “Văn An” instead of “An”, or the email address.",
       organisation: "Organisation",
@@ -438,8 +434,7 @@ export const registryMessages = defineMessages<RegistryMessages>({
         "Effective today. The previous holder can no longer sign in with this role, and links sent to them stop working. The successor is emailed about every pending nomination.",
       act: "Hand over the role",
       reason: "Reason",
-      reasonHint:
-        "For example: Mr Ký retires on 1 November. The people asked to agree will read this.",
+      reasonHint: "For example: Mr Ký retires on 1 November. The people asked to agree will read this.",
       proposalConsequence: (approvers) =>
         `No one can hand over this role alone, because it decides or votes. Sending the proposal changes nothing yet: the current holder keeps the role until one of the following agrees using an emailed link: ${approvers}. Neither you nor the successor can agree. Both the outgoing and the incoming holder are notified by email, and everything is recorded in the log of roles.`,
       propose: "Send the proposal",

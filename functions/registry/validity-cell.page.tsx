@@ -26,10 +26,7 @@ export const ValidityCell = ({ day, validity }: ValidityCellProps) => {
   );
 };
 
-const renderValidityTag = (
-  state: ReturnType<typeof validityOn>,
-  messages: (typeof registryMessages)[Language],
-) => {
+const renderValidityTag = (state: ReturnType<typeof validityOn>, messages: (typeof registryMessages)[Language]) => {
   switch (state) {
     case "in-force":
       return <StateTag shape="tick" text={messages.inForce} />;

@@ -1,7 +1,6 @@
 import type { WordParagraph } from "../../schemas/documents/word-document.ts";
 
-export const title = (...lines: readonly string[]): WordParagraph[] =>
-  lines.map((text) => ({ text, as: "title" }));
+export const title = (...lines: readonly string[]): WordParagraph[] => lines.map((text) => ({ text, as: "title" }));
 
 export const heading = (text: string): WordParagraph => ({ text, as: "heading" });
 
@@ -13,8 +12,7 @@ export const placeholder = (topic: string): WordParagraph => ({
 });
 
 /** Formats a count as official documents do: `04`, `419`, `1.250`. */
-export const formatCount = (count: number): string =>
-  count.toLocaleString("vi-VN").padStart(2, "0");
+export const formatCount = (count: number): string => count.toLocaleString("vi-VN").padStart(2, "0");
 
 /** Formats counts as `62 tập thể và 88 cá nhân`, omitting a zero part. */
 export const formatRecipients = ({

@@ -1,11 +1,11 @@
 import { getAward } from "../../schemas/catalogue/awards.ts";
 import { routes } from "../../schemas/routes/routes.ts";
 import { formatDecisionNumber } from "../../schemas/rules/decisions/decision-number.rules.ts";
-import { formatShortDate } from "../../schemas/values/dates.ts";
 import { yearOf } from "../../schemas/rules/decisions/decision-number.rules.ts";
-import { ButtonLink } from "../platform/components/forms/button.tsx";
+import { formatShortDate } from "../../schemas/values/dates.ts";
 import { Ceremony } from "../platform/components/documents/ceremony.tsx";
 import { CertificateMiniature } from "../platform/components/documents/certificate.tsx";
+import { ButtonLink } from "../platform/components/forms/button.tsx";
 import { usePageContext } from "../platform/components/use-page-context.ts";
 import { issuedMessages } from "../platform/messages/issued.messages.ts";
 import type { NominationView } from "./status.rules.ts";
@@ -31,11 +31,7 @@ export const AwardCeremony = ({ nomination, award }: Props) => {
         {messages.downloadCertificate}
       </ButtonLink>
       {award.hasOthers && nomination.decisionId !== undefined && (
-        <ButtonLink
-          href={routes.decisionCertificatesPdf(nomination.decisionId)}
-          kind="secondary"
-          download
-        >
+        <ButtonLink href={routes.decisionCertificatesPdf(nomination.decisionId)} kind="secondary" download>
           {messages.downloadOwnCertificates}
         </ButtonLink>
       )}

@@ -1,19 +1,16 @@
 import { routes } from "../../schemas/routes/routes.ts";
-import { Button, ButtonLink } from "../platform/components/forms/button.tsx";
-import { CsrfField } from "../platform/components/forms/field.tsx";
-import { Notice } from "../platform/components/notice.tsx";
-import { usePageContext } from "../platform/components/use-page-context.ts";
-import {
-  formatCurrentEnding,
-  nominationMessages,
-} from "../nominations/dossier/nomination.messages.ts";
+import { formatCurrentEnding, nominationMessages } from "../nominations/dossier/nomination.messages.ts";
 import {
   formatAnswerCitation,
   formatSubmissionName,
   submissionFactMessages,
 } from "../nominations/dossier/submission-facts.messages.ts";
-import { traceMessages } from "./trace/trace.messages.ts";
+import { Button, ButtonLink } from "../platform/components/forms/button.tsx";
+import { CsrfField } from "../platform/components/forms/field.tsx";
+import { Notice } from "../platform/components/notice.tsx";
+import { usePageContext } from "../platform/components/use-page-context.ts";
 import type { NominationView } from "./status.rules.ts";
+import { traceMessages } from "./trace/trace.messages.ts";
 
 /** Renders what the holder can do with a dossier that awaits its submission. */
 export const DispatchActions = ({ nomination, holders }: NominationView) => {
@@ -57,10 +54,7 @@ export const Proposed = ({ nomination, is }: NominationView) => {
     );
   const answeredNext = answer?.award ? grantedNext : notGrantedNext;
   return (
-    <Notice
-      kind={answer?.award ? "done" : "info"}
-      title={formatCurrentEnding(nomination, language)}
-    >
+    <Notice kind={answer?.award ? "done" : "info"} title={formatCurrentEnding(nomination, language)}>
       {answer ? (
         <p>{formatAnswerCitation(answer, language)}.</p>
       ) : (

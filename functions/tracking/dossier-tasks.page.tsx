@@ -2,10 +2,8 @@ import { isGeneratedSlot, slots } from "../../schemas/catalogue/documents/slots.
 import type { Nomination } from "../../schemas/nominations/nomination.ts";
 import type { Language } from "../../schemas/primitives.ts";
 import { routes } from "../../schemas/routes/routes.ts";
-import { ButtonLink } from "../platform/components/forms/button.tsx";
-import { Fold } from "../platform/components/fold.tsx";
-import { TaskList, type Task } from "../platform/components/task-list.tsx";
-import { usePageContext } from "../platform/components/use-page-context.ts";
+import { missingAnswerPath, type MissingAnswer } from "../nominations/achievement-report/report.rules.ts";
+import { describeFileRefusal } from "../nominations/documents/refusals.messages.ts";
 import {
   pendingHeadName,
   findDossierGaps,
@@ -16,16 +14,15 @@ import {
   slotEditPath,
   textEditPath,
 } from "../nominations/dossier/checklist.rules.ts";
-import {
-  missingAnswerPath,
-  type MissingAnswer,
-} from "../nominations/achievement-report/report.rules.ts";
 import { dossierMessages } from "../nominations/dossier/dossier.messages.ts";
-import { describeFileRefusal } from "../nominations/documents/refusals.messages.ts";
+import { nominationMessages } from "../nominations/dossier/nomination.messages.ts";
 import { findMissingReportFields } from "../nominations/letters/report-documents.rules.ts";
 import { reportStatusHint } from "../nominations/letters/report.messages.ts";
 import { getScaleMessages } from "../nominations/scores/scores.messages.ts";
-import { nominationMessages } from "../nominations/dossier/nomination.messages.ts";
+import { Fold } from "../platform/components/fold.tsx";
+import { ButtonLink } from "../platform/components/forms/button.tsx";
+import { TaskList, type Task } from "../platform/components/task-list.tsx";
+import { usePageContext } from "../platform/components/use-page-context.ts";
 import type { NominationView } from "./status.rules.ts";
 import { traceMessages } from "./trace/trace.messages.ts";
 
@@ -106,8 +103,7 @@ const nextTaskUrl = (
   if (slotToFix) return slotEditPath(nomination, slotToFix);
   if (unanswered) return missingAnswerPath(id, unanswered);
   const gaps = findDossierGaps(list);
-  const isAsked = (gap: DossierGap) =>
-    isHeadAsked && gap.kind === "slot" && isGeneratedSlot(gap.slot);
+  const isAsked = (gap: DossierGap) => isHeadAsked && gap.kind === "slot" && isGeneratedSlot(gap.slot);
   // Scoring comes first, because the points are part of the report that the head confirms.
   const toScore = gaps.find((candidate) => candidate.kind === "text" || candidate.byScale);
   const gap = toScore ?? gaps.find((candidate) => !isAsked(candidate)) ?? gaps[0];
@@ -134,10 +130,7 @@ const textTask = (
   const state: ChecklistEntryState = textReasons.length > 0 ? "fix" : missing ? "missing" : "done";
   return {
     title: messages.details,
-    href:
-      state === "missing" && unanswered
-        ? missingAnswerPath(nomination.id, unanswered)
-        : textEditPath(nomination),
+    href: state === "missing" && unanswered ? missingAnswerPath(nomination.id, unanswered) : textEditPath(nomination),
     hint:
       textReasons.length > 0
         ? textReasons.map(messages.askedBack).join(" ")
@@ -149,11 +142,7 @@ const textTask = (
   };
 };
 
-const slotTasks = (
-  { slots: entries }: Checklist,
-  language: Language,
-  nomination: Nomination,
-): Task[] =>
+const slotTasks = ({ slots: entries }: Checklist, language: Language, nomination: Nomination): Task[] =>
   entries.map((entry) => ({
     title: slots[entry.slot][language],
     href: slotEditPath(nomination, entry),

@@ -5,24 +5,24 @@ import type { NominationEvent } from "../../schemas/nominations/event.ts";
 import type { Nomination } from "../../schemas/nominations/nomination.ts";
 import { type Language } from "../../schemas/primitives.ts";
 import { toLocalDate } from "../../schemas/values/dates.ts";
-import { NotFound } from "../platform/pure/errors.ts";
-import type { Viewer } from "../platform/pure/page-context.ts";
-import { findFreezeSeat } from "../platform/pure/permissions.ts";
 import { workingDaysBetween } from "../../schemas/values/working-days.ts";
-import type { Deps } from "../ports/deps.ts";
-import type { NominationStore } from "../ports/nominations/nominations.ts";
-import type { Registry } from "../ports/registry/registry.ts";
-import { extractConsultations } from "../nominations/questions/offices.rules.ts";
+import { findSignedPledge, findPledgeObstacles } from "../campaigns/find-pledge.ts";
+import { listConfirmableFacts } from "../nominations/achievement-report/writing.rules.ts";
 import { buildChecklist, textEditedAt } from "../nominations/dossier/checklist.rules.ts";
 import { isEditable } from "../nominations/dossier/editing.rules.ts";
 import { loadReadableNomination } from "../nominations/dossier/find-nomination.ts";
-import { findSignedPledge, findPledgeObstacles } from "../campaigns/find-pledge.ts";
-import { unitObstacles } from "../nominations/eligibility/eligibility.rules.ts";
-import { extractQuestions } from "../nominations/questions/questions.rules.ts";
 import { extractAnsweredObjections } from "../nominations/dossier/objections.rules.ts";
+import { unitObstacles } from "../nominations/eligibility/eligibility.rules.ts";
+import { extractConsultations } from "../nominations/questions/offices.rules.ts";
+import { extractQuestions } from "../nominations/questions/questions.rules.ts";
 import { loadScoringScale } from "../nominations/scores/scoring-scale.ts";
-import { listConfirmableFacts } from "../nominations/achievement-report/writing.rules.ts";
 import { getStageRoute } from "../nominations/stages/routes.rules.ts";
+import { NotFound } from "../platform/pure/errors.ts";
+import type { Viewer } from "../platform/pure/page-context.ts";
+import { findFreezeSeat } from "../platform/pure/permissions.ts";
+import type { Deps } from "../ports/deps.ts";
+import type { NominationStore } from "../ports/nominations/nominations.ts";
+import type { Registry } from "../ports/registry/registry.ts";
 import { type NominationStatus, buildProgressTrack } from "./status.rules.ts";
 import {
   buildNominationTimeline,
@@ -31,10 +31,7 @@ import {
   type TimelineNames,
 } from "./timeline/timeline.rules.ts";
 
-type StatusDeps = Pick<
-  Deps,
-  "clock" | "decisions" | "hasher" | "mailRecords" | "nominations" | "registry"
->;
+type StatusDeps = Pick<Deps, "clock" | "decisions" | "hasher" | "mailRecords" | "nominations" | "registry">;
 
 /**
  * Loads a nomination's status by its id, with a timeline of every event and email. Throws `NotFound`
@@ -87,9 +84,7 @@ export async function loadStatusOf(
     loadAmendments(deps, nomination),
   ]);
   if (!season || !owner)
-    throw new NotFound(
-      `Season ${seasonId} or organisation ${ownerId} of nomination ${id} was not found`,
-    );
+    throw new NotFound(`Season ${seasonId} or organisation ${ownerId} of nomination ${id} was not found`);
   const [names, scale, pledge, unpledged] = await Promise.all([
     loadEventNames(registry)(events, holder ? [holder.organisationId] : []),
     isEditable(nomination) ? loadScoringScale(deps, nomination) : undefined,
@@ -108,8 +103,7 @@ export async function loadStatusOf(
     consulted: extractConsultations(events, now),
     objections: extractAnsweredObjections(events),
     holder: holder && {
-      organisationName:
-        names.organisations.find((entry) => entry.id === holder.organisationId)?.name ?? "",
+      organisationName: names.organisations.find((entry) => entry.id === holder.organisationId)?.name ?? "",
       person: holders[0]?.person.name,
       daysLeft: nomination.due === undefined ? undefined : workingDaysBetween(now, nomination.due),
     },
@@ -126,13 +120,7 @@ export async function loadStatusOf(
     holders: holders.map(({ person }) => person),
     events,
     names: { ...names, award },
-    history: buildNominationTimeline(
-      events.filter(isHistory),
-      [],
-      { ...names, award },
-      language,
-      isDesk,
-    ),
+    history: buildNominationTimeline(events.filter(isHistory), [], { ...names, award }, language, isDesk),
   };
 }
 
@@ -141,8 +129,7 @@ const loadAmendments = async (
   { decisions }: Pick<Deps, "decisions">,
   { id, state, decisionId }: Nomination,
 ): Promise<readonly AmendmentSummary[]> => {
-  const decision =
-    state === "closed" && decisionId !== undefined ? await decisions.find(decisionId) : undefined;
+  const decision = state === "closed" && decisionId !== undefined ? await decisions.find(decisionId) : undefined;
   return (decision?.amendedBy ?? []).filter(({ nominationIds }) => nominationIds.includes(id));
 };
 
@@ -158,13 +145,8 @@ const loadRecentVersions = async (
 /** Loads each person and organisation that the events refer to, once. */
 const loadEventNames =
   (registry: Pick<Registry, "findPeople" | "findOrganisations">) =>
-  async (
-    events: readonly NominationEvent[],
-    alsoOrganisations: readonly string[],
-  ): Promise<TimelineNames> => {
-    const personIds = new Set(
-      events.flatMap(({ actor }) => (actor.kind === "person" ? [actor.personId] : [])),
-    );
+  async (events: readonly NominationEvent[], alsoOrganisations: readonly string[]): Promise<TimelineNames> => {
+    const personIds = new Set(events.flatMap(({ actor }) => (actor.kind === "person" ? [actor.personId] : [])));
     const organisationIds = events.flatMap(({ actor, facts }) => [
       ...(actor.kind === "person" ? [actor.organisationId] : []),
       ...(facts["organisation"] === undefined ? [] : [facts["organisation"]]),

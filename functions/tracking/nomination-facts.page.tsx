@@ -1,20 +1,17 @@
 import { getAward } from "../../schemas/catalogue/awards.ts";
 import { routes } from "../../schemas/routes/routes.ts";
-import { SummaryList } from "../platform/components/summary-list.tsx";
 import { PledgeSummary } from "../campaigns/pledge-summary.page.tsx";
 import { pledgeMessages } from "../campaigns/pledge.messages.ts";
-import { ScoreTable } from "../nominations/dossier/view/scores.page.tsx";
-import { sumScoreColumn } from "../nominations/scores/scores.rules.ts";
-import { getScaleMessages } from "../nominations/scores/scores.messages.ts";
 import { dossierMessages } from "../nominations/dossier/dossier.messages.ts";
 import { nominationMessages, withReference } from "../nominations/dossier/nomination.messages.ts";
-import type { NominationView } from "./status.rules.ts";
-import {
-  DossierFileList,
-  ProvinceSubmissionFiles,
-} from "../nominations/dossier/view/dossier-parts.page.tsx";
+import { DossierFileList, ProvinceSubmissionFiles } from "../nominations/dossier/view/dossier-parts.page.tsx";
+import { ScoreTable } from "../nominations/dossier/view/scores.page.tsx";
+import { getScaleMessages } from "../nominations/scores/scores.messages.ts";
+import { sumScoreColumn } from "../nominations/scores/scores.rules.ts";
 import { Fold } from "../platform/components/fold.tsx";
+import { SummaryList } from "../platform/components/summary-list.tsx";
 import { usePageContext } from "../platform/components/use-page-context.ts";
+import type { NominationView } from "./status.rules.ts";
 import { traceMessages } from "./trace/trace.messages.ts";
 
 /** Renders a nomination's current text, pledge and scores. */
@@ -34,9 +31,7 @@ export const NominationFacts = ({ nomination, season, owner, pledge }: Nominatio
             { label: labels.award, value: getAward(nomination.award).name[language] },
             { label: labels.season, value: season.name },
             { label: labels.organisation, value: owner.name },
-            ...(nominee.position === undefined
-              ? []
-              : [{ label: labels.fields.position, value: nominee.position }]),
+            ...(nominee.position === undefined ? [] : [{ label: labels.fields.position, value: nominee.position }]),
             { label: labels.fields.achievements, value: text(achievements) },
             { label: labels.fields.earlierAwards, value: text(earlierAwards) },
           ]}
@@ -55,11 +50,7 @@ export const NominationFacts = ({ nomination, season, owner, pledge }: Nominatio
             sumScoreColumn(lines, "checked")?.toString(),
           )}
         >
-          <ScoreTable
-            award={nomination.award}
-            sheet={nomination.scoreSheet}
-            draft={nomination.dossierVersion === 0}
-          />
+          <ScoreTable award={nomination.award} sheet={nomination.scoreSheet} draft={nomination.dossierVersion === 0} />
         </Fold>
       )}
     </>
@@ -76,11 +67,7 @@ export const DocumentsCard = ({ nomination, checklist }: NominationView) => {
     <div class="card">
       <h2>{messages.files}</h2>
       <ProvinceSubmissionFiles nomination={nomination} at={at} />
-      {files.length === 0 ? (
-        <p class="muted">{messages.noFiles}</p>
-      ) : (
-        <DossierFileList files={files} at={at} />
-      )}
+      {files.length === 0 ? <p class="muted">{messages.noFiles}</p> : <DossierFileList files={files} at={at} />}
     </div>
   );
 };

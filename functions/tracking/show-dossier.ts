@@ -1,27 +1,22 @@
+import { routes } from "../../schemas/routes/routes.ts";
 import * as providers from "../adapters/providers.ts";
+import { loadCertificates } from "../decisions/certificates/load-certificates.ts";
+import { findIndependentWriter } from "../nominations/achievement-report/assisted-writing/find-writer.ts";
+import { loadUploadStatus } from "../nominations/documents/pending/pending-uploads.ts";
+import { isEditable } from "../nominations/dossier/editing.rules.ts";
+import { loadReadableNomination } from "../nominations/dossier/find-nomination.ts";
 import { type DepsFrom, inject } from "../platform/inject.ts";
 import { page, type SignedInRequest } from "../platform/page.ts";
 import { audiences } from "../platform/pure/audiences.ts";
-import { loadCertificates } from "../decisions/certificates/load-certificates.ts";
-import {
-  findDeskSeat,
-  findOwnerSeat,
-  findViewerSeat,
-  findWriterSeat,
-} from "../platform/pure/permissions.ts";
+import { findDeskSeat, findOwnerSeat, findViewerSeat, findWriterSeat } from "../platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "../platform/reply.ts";
-import { findIndependentWriter } from "../nominations/achievement-report/assisted-writing/find-writer.ts";
-import { loadReadableNomination } from "../nominations/dossier/find-nomination.ts";
+import { loadRemindersFromQuery } from "../work/stalls/reminded-today.ts";
+import { withAwaitedSeat } from "../work/stalls/stall.rules.ts";
 import { showDraft } from "./draft/show-draft.ts";
-import { loadTrace } from "./trace/load-trace.ts";
 import { loadPastMails, loadStatusOf } from "./load-status.ts";
 import { ShowNominationPage } from "./show-nomination.page.tsx";
 import type { NominationNotice, NominationView } from "./status.rules.ts";
-import { loadRemindersFromQuery } from "../work/stalls/reminded-today.ts";
-import { withAwaitedSeat } from "../work/stalls/stall.rules.ts";
-import { loadUploadStatus } from "../nominations/documents/pending/pending-uploads.ts";
-import { isEditable } from "../nominations/dossier/editing.rules.ts";
-import { routes } from "../../schemas/routes/routes.ts";
+import { loadTrace } from "./trace/load-trace.ts";
 
 const dependencies = [
   providers.clock,
@@ -50,11 +45,7 @@ export async function showDossier(
     (state === "in-stage" || stored.ending === "decided") && decisionId !== undefined
       ? await deps.decisions.find(decisionId)
       : undefined;
-  const nomination = withAwaitedSeat(
-    stored,
-    state === "in-stage" ? decision : undefined,
-    deps.clock.now(),
-  );
+  const nomination = withAwaitedSeat(stored, state === "in-stage" ? decision : undefined, deps.clock.now());
   const pendingStatus = loadStatusOf(deps, viewer, nomination, pageContext.language);
   const desk = findDeskSeat(viewer) !== undefined;
   const certificateQuery = { decisionId, only: [stored.id], isMock: pageContext.mock };
@@ -68,9 +59,7 @@ export async function showDossier(
   ]);
   const writer = !isOfficer && findWriterSeat(viewer, nomination) !== undefined;
   const ownAwardees = (decision?.awardees ?? []).filter(({ nominee, province }) =>
-    isOfficer
-      ? nominee.organisationId === stored.nominee.organisationId
-      : !desk && province === stored.province,
+    isOfficer ? nominee.organisationId === stored.nominee.organisationId : !desk && province === stored.province,
   );
   const view: NominationView = {
     ...status,
@@ -95,9 +84,7 @@ export async function showDossier(
   if (state === "draft" && view.is.owner && !view.ownerEnded)
     return showDraft(deps, request, routes.nomination(stored.id), view);
   const uploadOwner = { ownerId: stored.id, files: view.files, isOpen: isEditable(stored) };
-  const uploadStatus = view.is.owner
-    ? await loadUploadStatus(deps, request, uploadOwner)
-    : undefined;
+  const uploadStatus = view.is.owner ? await loadUploadStatus(deps, request, uploadOwner) : undefined;
   return htmlReply(pageContext, ShowNominationPage, { ...view, uploadStatus });
 }
 
@@ -117,8 +104,7 @@ const noticeCodes: readonly NominationNotice[] = [
   "headAsked",
   "confirmed",
 ];
-const parseNotice = (text: string | null): NominationNotice | undefined =>
-  noticeCodes.find((code) => code === text);
+const parseNotice = (text: string | null): NominationNotice | undefined => noticeCodes.find((code) => code === text);
 
 export const handler = page({
   name: "show-dossier",

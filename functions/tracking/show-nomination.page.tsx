@@ -1,40 +1,38 @@
 import { shortAwardName } from "../../schemas/catalogue/awards.ts";
-import { proposedAward } from "../../schemas/rules/registry/cluster.rules.ts";
 import { slots } from "../../schemas/catalogue/documents/slots.ts";
 import type { DossierVersion } from "../../schemas/files/dossier.ts";
-import { Fold } from "../platform/components/fold.tsx";
+import { routes } from "../../schemas/routes/routes.ts";
+import { proposedAward } from "../../schemas/rules/registry/cluster.rules.ts";
+import { formatDateTime, toLocalDate, formatLongDate } from "../../schemas/values/dates.ts";
+import { filesOfVersion } from "../nominations/documents/file-order.rules.ts";
+import type { UploadStatus } from "../nominations/documents/files.rules.ts";
+import { PendingUploads } from "../nominations/documents/pending/pending-uploads.page.tsx";
+import { nominationMessages, withReference } from "../nominations/dossier/nomination.messages.ts";
+import { FreezeFacts } from "../nominations/dossier/view/freeze-facts.page.tsx";
+import { AnswerObjectionLink } from "../nominations/dossier/view/questions.page.tsx";
+import { SummaryCard } from "../nominations/dossier/view/summary-card.page.tsx";
+import { UnlistedNotice } from "../nominations/dossier/view/unlisted.page.tsx";
+import { freezeMessages } from "../nominations/eligibility/freeze.messages.ts";
+import { activeFreeze, onHoldSince } from "../nominations/eligibility/freeze.rules.ts";
 import { FileList, FileRow } from "../platform/components/documents/file-list.tsx";
+import { VerifyCard } from "../platform/components/documents/verify-card.tsx";
+import { Fold } from "../platform/components/fold.tsx";
 import { Layout, PageHead } from "../platform/components/layout.tsx";
 import { Notice } from "../platform/components/notice.tsx";
-import { formatDateTime, toLocalDate, formatLongDate } from "../../schemas/values/dates.ts";
-import { routes } from "../../schemas/routes/routes.ts";
-import { FreezeFacts } from "../nominations/dossier/view/freeze-facts.page.tsx";
-import { activeFreeze, onHoldSince } from "../nominations/eligibility/freeze.rules.ts";
-import { freezeMessages } from "../nominations/eligibility/freeze.messages.ts";
-import { AnswerObjectionLink } from "../nominations/dossier/view/questions.page.tsx";
-import { UnlistedNotice } from "../nominations/dossier/view/unlisted.page.tsx";
-import { filesOfVersion } from "../nominations/documents/file-order.rules.ts";
-import { QuestionsSection, OpenQuestionNotice } from "./questions/questions-section.page.tsx";
-import { HistoryCard } from "./timeline/history.page.tsx";
+import { usePageContext } from "../platform/components/use-page-context.ts";
+import { AlreadyRemindedNotice } from "../work/stalls/reminded.page.tsx";
+import { AwardCeremony } from "./award.page.tsx";
 import { NextCorrectionButton, DossierTasksFold } from "./dossier-tasks.page.tsx";
 import { DocumentsCard, NominationFacts } from "./nomination-facts.page.tsx";
-import { nominationMessages, withReference } from "../nominations/dossier/nomination.messages.ts";
+import { QuestionsSection, OpenQuestionNotice } from "./questions/questions-section.page.tsx";
 import { ActionNotice, StatusSummary } from "./status.page.tsx";
 import type { NominationView } from "./status.rules.ts";
-import { FactConfirmationSection } from "./written-facts.page.tsx";
-import { SummaryCard } from "../nominations/dossier/view/summary-card.page.tsx";
+import { HistoryCard } from "./timeline/history.page.tsx";
 import { DossierTrack } from "./track.page.tsx";
-import { VerifyCard } from "../platform/components/documents/verify-card.tsx";
-import { usePageContext } from "../platform/components/use-page-context.ts";
-import { AwardCeremony } from "./award.page.tsx";
-import { AlreadyRemindedNotice } from "../work/stalls/reminded.page.tsx";
-import { PendingUploads } from "../nominations/documents/pending/pending-uploads.page.tsx";
-import type { UploadStatus } from "../nominations/documents/files.rules.ts";
+import { FactConfirmationSection } from "./written-facts.page.tsx";
 
 /** Renders a nomination's page: its status, next action and track, then its content and history. */
-export const ShowNominationPage = (
-  view: NominationView & { readonly uploadStatus: UploadStatus | undefined },
-) => {
+export const ShowNominationPage = (view: NominationView & { readonly uploadStatus: UploadStatus | undefined }) => {
   const { language } = usePageContext();
   const { nomination, season, is, award } = view;
   const messages = nominationMessages[language];
@@ -63,9 +61,7 @@ export const ShowNominationPage = (
       <OpenQuestionNotice {...view} />
       <div class="card">
         {!award && (
-          <div
-            class={`status ${isReturned ? "is-returned" : view.trace?.stall ? "is-stalled" : ""}`}
-          >
+          <div class={`status ${isReturned ? "is-returned" : view.trace?.stall ? "is-stalled" : ""}`}>
             <StatusSummary {...view} />
             {hasTasks && <NextCorrectionButton {...view} />}
           </div>
@@ -93,15 +89,13 @@ export const ShowNominationPage = (
           <HistoryCard {...view} />
         </div>
       </div>
-      {is.owner &&
-        nomination.state !== "closed" &&
-        (!is.writer || nomination.state === "draft") && (
-          <p>
-            <a href={routes.nominationWithdraw(nomination.id)}>
-              {nomination.state === "draft" ? messages.discard : messages.withdraw}
-            </a>
-          </p>
-        )}
+      {is.owner && nomination.state !== "closed" && (!is.writer || nomination.state === "draft") && (
+        <p>
+          <a href={routes.nominationWithdraw(nomination.id)}>
+            {nomination.state === "draft" ? messages.discard : messages.withdraw}
+          </a>
+        </p>
+      )}
     </Layout>
   );
 };
@@ -141,9 +135,7 @@ const SubmittedVersions = (view: NominationView) => {
     <Fold title={`${messages.versions}: ${versions.length}`}>
       {versions.map((version) => (
         <details>
-          <summary>
-            {messages.versionTitle(version.number, formatDateTime(version.submittedAt, language))}
-          </summary>
+          <summary>{messages.versionTitle(version.number, formatDateTime(version.submittedAt, language))}</summary>
           <VersionFiles {...view} version={version} />
         </details>
       ))}
@@ -151,11 +143,7 @@ const SubmittedVersions = (view: NominationView) => {
   );
 };
 
-const VersionFiles = ({
-  nomination,
-  files,
-  version,
-}: NominationView & { readonly version: DossierVersion }) => {
+const VersionFiles = ({ nomination, files, version }: NominationView & { readonly version: DossierVersion }) => {
   const { language } = usePageContext();
   return (
     <FileList>

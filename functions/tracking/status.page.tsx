@@ -1,29 +1,23 @@
-import { missedSeasonMessages } from "./missed-season.messages.ts";
 import { slots } from "../../schemas/catalogue/documents/slots.ts";
-import { traceMessages } from "./trace/trace.messages.ts";
-import { DueDate, TraceSection } from "./trace/trace.page.tsx";
-import { Notice } from "../platform/components/notice.tsx";
-import { toLocalDate, formatLongDate, formatShortDate } from "../../schemas/values/dates.ts";
-import { lacksCluster } from "../../schemas/rules/registry/cluster.rules.ts";
-import { isOpenPoint } from "../nominations/dossier/checklist.rules.ts";
-import { freezeMessages } from "../nominations/eligibility/freeze.messages.ts";
-import { StateTag } from "../platform/components/state-tag.tsx";
-import { isFrozen } from "../nominations/eligibility/freeze.rules.ts";
-import {
-  verifyPathForCitation,
-  formatDecisionNumber,
-} from "../../schemas/rules/decisions/decision-number.rules.ts";
 import { routes } from "../../schemas/routes/routes.ts";
+import { verifyPathForCitation, formatDecisionNumber } from "../../schemas/rules/decisions/decision-number.rules.ts";
 import { awaitsDispatch, getStageTitles } from "../../schemas/rules/provincial.rules.ts";
-import {
-  amendmentMessages,
-  nominationMessages,
-} from "../nominations/dossier/nomination.messages.ts";
-import { hasQuestionToAnswer, type NominationView } from "./status.rules.ts";
+import { lacksCluster } from "../../schemas/rules/registry/cluster.rules.ts";
+import { toLocalDate, formatLongDate, formatShortDate } from "../../schemas/values/dates.ts";
+import { isOpenPoint } from "../nominations/dossier/checklist.rules.ts";
+import { amendmentMessages, nominationMessages } from "../nominations/dossier/nomination.messages.ts";
+import { freezeMessages } from "../nominations/eligibility/freeze.messages.ts";
+import { isFrozen } from "../nominations/eligibility/freeze.rules.ts";
 import { formatObstacle } from "../nominations/eligibility/start.messages.ts";
 import { Fold } from "../platform/components/fold.tsx";
+import { Notice } from "../platform/components/notice.tsx";
+import { StateTag } from "../platform/components/state-tag.tsx";
 import { usePageContext } from "../platform/components/use-page-context.ts";
 import { DispatchActions, Proposed } from "./dispatch.page.tsx";
+import { missedSeasonMessages } from "./missed-season.messages.ts";
+import { hasQuestionToAnswer, type NominationView } from "./status.rules.ts";
+import { traceMessages } from "./trace/trace.messages.ts";
+import { DueDate, TraceSection } from "./trace/trace.page.tsx";
 
 /** Renders a nomination's status: its state, holder, due date and next stage. */
 export const StatusSummary = (view: NominationView) => {
@@ -99,8 +93,8 @@ const Returned = (view: NominationView) => {
         </h2>
         {returnReasons.map((point) => (
           <p class="as-typed">
-            {point.slot !== undefined && <strong>{slots[point.slot][language]}: </strong>}“
-            {point.reason}” {!open.includes(point) && <StateTag shape="tick" text={fixed} />}
+            {point.slot !== undefined && <strong>{slots[point.slot][language]}: </strong>}“{point.reason}”{" "}
+            {!open.includes(point) && <StateTag shape="tick" text={fixed} />}
           </p>
         ))}
         <p class="facts">{returned?.by ? `${returned.by}, ${returnedOn}` : returnedOn}</p>
@@ -109,13 +103,9 @@ const Returned = (view: NominationView) => {
             {traceMessages[language].due} <DueDate deadline={trace.deadline} now={now} />
           </p>
         )}
-        {is.owner && stage && (
-          <p>{messages.returnedLead(getStageTitles(stage.name, nomination).title[language])}</p>
-        )}
+        {is.owner && stage && <p>{messages.returnedLead(getStageTitles(stage.name, nomination).title[language])}</p>}
         <p>
-          <a href={routes.nominationReturnNoticePdf(nomination.id, nomination.visit)}>
-            {messages.returnNotice}
-          </a>
+          <a href={routes.nominationReturnNoticePdf(nomination.id, nomination.visit)}>{messages.returnNotice}</a>
         </p>
       </section>
     </>
@@ -131,10 +121,7 @@ const InStage = (view: NominationView) => {
     .slice(nomination.current, nomination.current + 2)
     .map(({ name }) => getStageTitles(name, nomination).title[language]);
   const hasNothingToDo =
-    is.owner &&
-    !hasQuestionToAnswer(view) &&
-    !isFrozen(nomination) &&
-    view.trace?.stall?.kind !== "places";
+    is.owner && !hasQuestionToAnswer(view) && !isFrozen(nomination) && view.trace?.stall?.kind !== "places";
   return (
     <>
       {hasNothingToDo && <h2>{messages.ownerRests}</h2>}
@@ -156,9 +143,7 @@ const InStage = (view: NominationView) => {
           <p>{messages.noClusterNext}</p>
           {is.desk && (
             <p>
-              <a href={`${routes.registry()}?year=${season.year}#clusters`}>
-                {messages.seeClusters}
-              </a>
+              <a href={`${routes.registry()}?year=${season.year}#clusters`}>{messages.seeClusters}</a>
             </p>
           )}
         </Notice>
@@ -185,9 +170,7 @@ const Closed = ({ nomination, amended }: NominationView) => {
       {!revoked && <p>{messages.endedNext[ending]}</p>}
       {number !== undefined && (
         <p>
-          <a href={verifyPathForCitation(number, toLocalDate(nomination.since))}>
-            {messages.seeDecision(number)}
-          </a>
+          <a href={verifyPathForCitation(number, toLocalDate(nomination.since))}>{messages.seeDecision(number)}</a>
         </p>
       )}
       {ending === "decided" && !revoked && (

@@ -1,22 +1,22 @@
 import type { StageName } from "../../schemas/catalogue/stages.ts";
 import type { AmendmentSummary } from "../../schemas/decision.ts";
-import type { DossierFile, DossierVersion } from "../../schemas/files/dossier.ts";
-import type { NominationEvent } from "../../schemas/nominations/event.ts";
-import type { Instant } from "../../schemas/primitives.ts";
-import type { Trace } from "./trace/trace.rules.ts";
-import type { MailRecord } from "../../schemas/messaging/mail.ts";
-import type { Nomination } from "../../schemas/nominations/nomination.ts";
-import type { Pledge } from "../../schemas/registry/pledge.ts";
-import type { Organisation, Person, Season } from "../../schemas/registry/registry.ts";
-import type { OfficeConsultation } from "../nominations/questions/offices.rules.ts";
-import type { Checklist } from "../nominations/dossier/checklist.rules.ts";
-import type { AnsweredObjection } from "../nominations/dossier/objections.rules.ts";
-import type { Question } from "../nominations/questions/questions.rules.ts";
-import type { NominationObstacle } from "../nominations/eligibility/eligibility.rules.ts";
-import type { ConfirmableFact } from "../nominations/achievement-report/writing.rules.ts";
-import type { NominationTimelineEntry, TimelineNames } from "./timeline/timeline.rules.ts";
 import type { CertificatesDocument } from "../../schemas/documents/certificate-document.ts";
 import type { QrCodeShape } from "../../schemas/documents/document.ts";
+import type { DossierFile, DossierVersion } from "../../schemas/files/dossier.ts";
+import type { MailRecord } from "../../schemas/messaging/mail.ts";
+import type { NominationEvent } from "../../schemas/nominations/event.ts";
+import type { Nomination } from "../../schemas/nominations/nomination.ts";
+import type { Instant } from "../../schemas/primitives.ts";
+import type { Pledge } from "../../schemas/registry/pledge.ts";
+import type { Organisation, Person, Season } from "../../schemas/registry/registry.ts";
+import type { ConfirmableFact } from "../nominations/achievement-report/writing.rules.ts";
+import type { Checklist } from "../nominations/dossier/checklist.rules.ts";
+import type { AnsweredObjection } from "../nominations/dossier/objections.rules.ts";
+import type { NominationObstacle } from "../nominations/eligibility/eligibility.rules.ts";
+import type { OfficeConsultation } from "../nominations/questions/offices.rules.ts";
+import type { Question } from "../nominations/questions/questions.rules.ts";
+import type { NominationTimelineEntry, TimelineNames } from "./timeline/timeline.rules.ts";
+import type { Trace } from "./trace/trace.rules.ts";
 
 /** A nomination's current status, with its related records and history. */
 export type NominationStatus = {
@@ -110,10 +110,7 @@ export type NominationView = NominationStatus & {
 
 /** Checks whether the viewer is an officer with an unanswered question on this nomination. */
 export const hasQuestionToAnswer = ({ nomination, questions, is }: NominationView): boolean =>
-  is.owner &&
-  !is.writer &&
-  nomination.state !== "closed" &&
-  questions.some(({ answer }) => !answer);
+  is.owner && !is.writer && nomination.state !== "closed" && questions.some(({ answer }) => !answer);
 
 /** One step of a nomination's progress track. `prepare` is the cooperative's own preparation. */
 type TrackStep = {

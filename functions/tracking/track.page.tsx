@@ -2,16 +2,16 @@ import type { Instant } from "../../schemas/primitives.ts";
 import { getStageTitles } from "../../schemas/rules/provincial.rules.ts";
 import { formatLongDate, formatShortDate, toLocalDate } from "../../schemas/values/dates.ts";
 import { workingDaysBetween } from "../../schemas/values/working-days.ts";
+import { nominationMessages } from "../nominations/dossier/nomination.messages.ts";
+import { listStageResults } from "../nominations/dossier/view/stage-results.rules.ts";
+import { summaryCardMessages } from "../nominations/dossier/view/summary-card.messages.ts";
+import { isFrozen } from "../nominations/eligibility/freeze.rules.ts";
 import { StageTrack, type TrackStage } from "../platform/components/stage-track.tsx";
 import { StateTag } from "../platform/components/state-tag.tsx";
 import { usePageContext } from "../platform/components/use-page-context.ts";
 import { uiMessages } from "../platform/messages/ui.messages.ts";
-import { listStageResults } from "../nominations/dossier/view/stage-results.rules.ts";
-import { summaryCardMessages } from "../nominations/dossier/view/summary-card.messages.ts";
-import { nominationMessages } from "../nominations/dossier/nomination.messages.ts";
 import type { NominationView } from "./status.rules.ts";
 import { traceMessages } from "./trace/trace.messages.ts";
-import { isFrozen } from "../nominations/eligibility/freeze.rules.ts";
 
 type Step = NominationView["trackSteps"][number];
 
@@ -54,9 +54,7 @@ function describeCurrentStep(view: NominationView): Omit<TrackStage, "title"> {
   const { nomination, holder, holders, trace, is, now } = view;
   const mayAct = viewer !== undefined && trace?.work?.mayAct?.(viewer) !== false;
   const isYours =
-    nomination.state === "in-stage"
-      ? mayAct && holders.some(({ id }) => id === viewer.person.id)
-      : is.owner;
+    nomination.state === "in-stage" ? mayAct && holders.some(({ id }) => id === viewer.person.id) : is.owner;
   const state = isYours ? "yours" : trace?.stall || isFrozen(nomination) ? "stalled" : "current";
   const who = holder ? [holder.person ?? holder.organisationName] : [];
   if (!trace?.deadline) return { state, notes: who };

@@ -1,11 +1,11 @@
 import { routes } from "../../schemas/routes/routes.ts";
+import { writingMessages } from "../nominations/achievement-report/writing.messages.ts";
+import type { ConfirmableFact } from "../nominations/achievement-report/writing.rules.ts";
+import { nominationMessages } from "../nominations/dossier/nomination.messages.ts";
 import { Button, ButtonLink } from "../platform/components/forms/button.tsx";
 import { CsrfField } from "../platform/components/forms/field.tsx";
 import { type Task, TaskList } from "../platform/components/task-list.tsx";
 import { usePageContext } from "../platform/components/use-page-context.ts";
-import type { ConfirmableFact } from "../nominations/achievement-report/writing.rules.ts";
-import { writingMessages } from "../nominations/achievement-report/writing.messages.ts";
-import { nominationMessages } from "../nominations/dossier/nomination.messages.ts";
 import type { NominationView } from "./status.rules.ts";
 
 const states = { open: "waiting", confirmed: "done", wrong: "fix" } as const satisfies Record<
@@ -35,9 +35,7 @@ export const FactConfirmationSection = ({ nomination, facts, is }: NominationVie
           stateLabel: messages.states[state],
         }))}
       />
-      {hasUnconfirmed && is.confirmer && (
-        <ButtonLink href={confirmUrl}>{messages.confirm}</ButtonLink>
-      )}
+      {hasUnconfirmed && is.confirmer && <ButtonLink href={confirmUrl}>{messages.confirm}</ButtonLink>}
       {hasUnconfirmed && is.owner && !is.writer && !is.confirmer && <p>{messages.affiliated}</p>}
       {hasUnconfirmed && is.writer && (
         <form method="post" action={confirmUrl}>

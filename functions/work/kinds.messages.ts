@@ -68,11 +68,7 @@ export const workLabels = defineMessages<Readonly<Record<WorkKind, Labels>>>({
     submission: ["Issue the province’s submission", "dossiers", "Prepare the submission"],
     dispatch: ["Send to the grantor, or decide the commendations", "dossiers", "Prepare the paper"],
     answer: ["Awaiting an answer", "submissions", "Record the answer"],
-    unsignedList: [
-      "Upload the signed commendation decision",
-      "decisions",
-      "Upload the signed copy",
-    ],
+    unsignedList: ["Upload the signed commendation decision", "decisions", "Upload the signed copy"],
     unfinishedPaper: ["Finish recording a paper", "papers", "Open and finish"],
     refusedJoin: ["Correct and resend the request to join", "units", "See the reason"],
     join: ["Confirm a new cooperative", "units", "See and confirm"],
@@ -122,8 +118,7 @@ export const digestLines: Readonly<Partial<Record<WorkKind, DigestLine>>> = {
   blocMeeting: ({ group, due }) => `Xác nhận kết quả họp: ${group}${due}`,
   councilSession: ({ group, due }) => `Mở phiên bỏ phiếu: ${group}${due}`,
   sessionForLeader: ({ group, due }) => `Mở phiên bỏ phiếu thay cụm trưởng ${group}${due}`,
-  cluster: ({ group, due }) =>
-    `Xếp cụm thi đua năm ${group}: có hồ sơ của đơn vị chưa thuộc cụm nào${due}`,
+  cluster: ({ group, due }) => `Xếp cụm thi đua năm ${group}: có hồ sơ của đơn vị chưa thuộc cụm nào${due}`,
   decision: ({ group, due }) => `Lập quyết định để trình ký: ${group}${due}`,
   objection: ({ count, due }) => `Trả lời ý kiến phản đối: ${count} hồ sơ tạm dừng vì thế${due}`,
   overdue: ({ count }) => `Đôn đốc: ${count} hồ sơ quá hạn ở nơi khác`,
@@ -133,8 +128,7 @@ export const digestLines: Readonly<Partial<Record<WorkKind, DigestLine>>> = {
 /** The words around the labels. */
 export const rowMessages = defineMessages({
   vi: {
-    count: (count: number) =>
-      count === 0 ? "Không có việc nào chờ ông/bà" : `${count} việc chờ ông/bà`,
+    count: (count: number) => (count === 0 ? "Không có việc nào chờ ông/bà" : `${count} việc chờ ông/bà`),
     atLeast: "ít nhất",
     others: (count: number) => `và ${count} mục khác`,
     roles: {
@@ -147,9 +141,7 @@ export const rowMessages = defineMessages({
   },
   en: {
     count: (count) =>
-      count === 0
-        ? "Nothing is waiting for you"
-        : `${count} ${count === 1 ? "task is" : "tasks are"} waiting for you`,
+      count === 0 ? "Nothing is waiting for you" : `${count} ${count === 1 ? "task is" : "tasks are"} waiting for you`,
     atLeast: "at least",
     others: (count) => `and ${count} more`,
     roles: {

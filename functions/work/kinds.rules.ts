@@ -1,29 +1,22 @@
 import type { Instant } from "../../schemas/primitives.ts";
 import type { Obligation } from "../../schemas/work/obligation.ts";
-import type {
-  DossierRecord,
-  WorkRecords,
-  WorkRecordType,
-} from "../../schemas/work/work-records.ts";
+import type { DossierRecord, WorkRecords, WorkRecordType } from "../../schemas/work/work-records.ts";
 import { pledgeWork } from "../campaigns/register/pledge-work.rules.ts";
 import { draftingWork } from "../decisions/draft/drafting-work.rules.ts";
+import { certificateWork } from "../decisions/keys/certificate-work.rules.ts";
 import { awaitedSignatureWork, signatureWork } from "../decisions/sign/signature-work.rules.ts";
 import { factsWork } from "../nominations/achievement-report/assisted-writing/facts-work.rules.ts";
 import { confirmationWork } from "../nominations/achievement-report/head-confirmation/confirmation-work.rules.ts";
-import {
-  answerWork,
-  dispatchWork,
-  submissionWork,
-} from "../nominations/province-submission/submission-work.rules.ts";
+import { answerWork, dispatchWork, submissionWork } from "../nominations/province-submission/submission-work.rules.ts";
 import { questionWork, unitQuestionWork } from "../nominations/questions/question-work.rules.ts";
 import { reviewWork } from "../nominations/review/review-work.rules.ts";
 import { scoreCheckWork } from "../nominations/scores/score-check-work.rules.ts";
 import { openSeasonWork } from "../nominations/start/season-work.rules.ts";
 import { draftWork, revisionWork } from "../nominations/submit/submit-work.rules.ts";
 import { objectionWork } from "../objections/answer/objection-work.rules.ts";
-import { vacancyWork } from "../registry/seats/appoint/vacancy-work.rules.ts";
 import { earlierAwardWork } from "../registry/earlier-awards/earlier-award-work.rules.ts";
 import { joinWork } from "../registry/join/join-work.rules.ts";
+import { vacancyWork } from "../registry/seats/appoint/vacancy-work.rules.ts";
 import { proposalWork } from "../registry/second-approval/proposal-work.rules.ts";
 import { ballotWork } from "../votes/ballot/ballot-work.rules.ts";
 import { voteOpeningWork } from "../votes/session/open/opening-work.rules.ts";
@@ -31,17 +24,13 @@ import { tieWork } from "../votes/tie/tie-work.rules.ts";
 import { turnoutWork } from "../votes/turnout/turnout-work.rules.ts";
 import type { WorkKind } from "./kinds.messages.ts";
 import { silentProvinceWork } from "./stalls/silent-province.rules.ts";
-import { certificateWork } from "../decisions/keys/certificate-work.rules.ts";
 
 /** An obligation of a kind that has labels. */
 export type Work = Obligation<WorkKind>;
 
 /** Every kind of waiting work, by the type of record that it is derived from. */
 const kinds: {
-  readonly [Type in WorkRecordType]: readonly ((
-    record: WorkRecords[Type],
-    now: Instant,
-  ) => readonly Work[])[];
+  readonly [Type in WorkRecordType]: readonly ((record: WorkRecords[Type], now: Instant) => readonly Work[])[];
 } = {
   dossier: [
     reviewWork,
@@ -71,11 +60,7 @@ const kinds: {
 };
 
 /** Lists what waits for anybody because of one record. */
-export function listWork<Type extends WorkRecordType>(
-  type: Type,
-  record: WorkRecords[Type],
-  now: Instant,
-): Work[] {
+export function listWork<Type extends WorkRecordType>(type: Type, record: WorkRecords[Type], now: Instant): Work[] {
   return kinds[type].flatMap((kind) => kind(record, now));
 }
 

@@ -10,7 +10,5 @@ export async function listHolderIds(
   day: LocalDate,
 ): Promise<string[]> {
   const seats = await registry.listSeatsByOrganisation(organisationId);
-  return seats
-    .filter((seat) => seat.role === role && isInForce(seat, day))
-    .map(({ personId }) => personId);
+  return seats.filter((seat) => seat.role === role && isInForce(seat, day)).map(({ personId }) => personId);
 }

@@ -26,9 +26,7 @@ export async function loadAsked(deps: AskedDeps, work: Work): Promise<AskedPeopl
   const { responsible, takesOver = [], isStage } = work;
   const line = [responsible, ...takesOver.map(({ seat }) => [seat])];
   const groups = await Promise.all(line.map((parties) => loadEligible(deps, work, parties)));
-  const [first = [], next = []] = groups.filter(
-    (group, index) => group.length > 0 || (isStage && index === 0),
-  );
+  const [first = [], next = []] = groups.filter((group, index) => group.length > 0 || (isStage && index === 0));
   return { responsible: first, successors: findPassOnTime(work, deps.clock.now()) ? next : [] };
 }
 

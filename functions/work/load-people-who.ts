@@ -14,10 +14,7 @@ export async function loadPeopleWho(
 ): Promise<Person[]> {
   const today = toLocalDate(clock.now());
   const found = [...new Set(personIds)].map(async (id) => {
-    const [person, seats] = await Promise.all([
-      registry.findPerson(id),
-      registry.listSeatsByPerson(id, today),
-    ]);
+    const [person, seats] = await Promise.all([registry.findPerson(id), registry.listSeatsByPerson(id, today)]);
     return person && isAllowed({ person, seats }) ? [person] : [];
   });
   return (await Promise.all(found)).flat();

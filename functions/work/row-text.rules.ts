@@ -34,9 +34,7 @@ export function rowTitle(row: Row, language: Language): string {
 /** Names the season or bloc, without which several rows of one kind would look alike. */
 export function rowGroup({ group, tasks, hasMore, subject }: Row): string {
   const isCounted = tasks.length > 1 || hasMore === true;
-  return isCounted && group && group.name !== "" && group.name !== subject.name
-    ? `${shorten(group.name)}:`
-    : "";
+  return isCounted && group && group.name !== "" && group.name !== subject.name ? `${shorten(group.name)}:` : "";
 }
 
 /** Among several lists, a first name says less than the award and the size. */
@@ -52,9 +50,7 @@ export function rowSubjects({ tasks, hasMore, subject }: Row, language: Language
   const { award, detail = "" } = subject;
   if (tasks.length === 1 && !hasMore)
     return award === undefined ? shorten(detail) : `${shortAwardName(award)[language]}.`;
-  const names = [...new Set(tasks.map((task) => listedName(task, language)))].filter(
-    (name) => name !== "",
-  );
+  const names = [...new Set(tasks.map((task) => listedName(task, language)))].filter((name) => name !== "");
   if (names.length === 0) return "";
   const rest = names.length - maxNames;
   const shown = names.slice(0, maxNames).map(shorten).join(", ");

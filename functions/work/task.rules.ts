@@ -30,10 +30,7 @@ export type TaskRow = Task & {
 };
 
 /** Returns when work passed on from a silent party, if it has. */
-export function findPassOnTime(
-  { deadline, isStage, takesOver }: Work,
-  now: Instant,
-): Instant | undefined {
+export function findPassOnTime({ deadline, isStage, takesOver }: Work, now: Instant): Instant | undefined {
   const at = deadline?.passedOn?.at ?? (isStage ? undefined : deadline?.passesOn?.at);
   return takesOver && at !== undefined && at <= now ? at : undefined;
 }
@@ -54,8 +51,7 @@ export function listRequests(work: ListedWork, now: Instant): Task[] {
   const { blockedBy, takesOver = [], deadline, escalatedTo, isStage, since } = work;
   if (blockedBy) return [];
   const passedOnAt = findPassOnTime(work, now);
-  const countUpTo = (role: RoleName | undefined) =>
-    takesOver.findIndex(({ seat }) => seat.role === role) + 1;
+  const countUpTo = (role: RoleName | undefined) => takesOver.findIndex(({ seat }) => seat.role === role) + 1;
   const passes = deadline?.passedOn ? countUpTo(deadline.passedOn.to) : passedOnAt ? 1 : 0;
   const asked = takesOver.slice(0, isStage ? passes : Math.max(passes, countUpTo(escalatedTo)));
   const askedAt = latest([deadline?.askedAt, passedOnAt]) ?? since;
@@ -66,9 +62,7 @@ export function listRequests(work: ListedWork, now: Instant): Task[] {
     (work.kind === "blocSession" || findResponsibleSeat(work)?.role === "desk");
   // Silence moves other work one step. The sweep skipped any further seat, where nobody may act.
   const followsSilence = (index: number) =>
-    isStage === true ||
-    deadline?.passedOn !== undefined ||
-    (passes > 0 && index === asked.length - 1);
+    isStage === true || deadline?.passedOn !== undefined || (passes > 0 && index === asked.length - 1);
   return [
     { ...work, isPassedOn: wasMoved },
     ...asked.map(({ seat, ...request }, index) => ({
@@ -86,9 +80,7 @@ export function listRequests(work: ListedWork, now: Instant): Task[] {
 /** Returns work as the viewer's task, if they are asked and can do it now. */
 export function toTask(work: ListedWork, viewer: Viewer, now: Instant): Task | undefined {
   if (work.mayAct?.(viewer) === false) return undefined;
-  return listRequests(work, now).find(({ responsible }) =>
-    responsible.some((party) => isParty(viewer, party)),
-  );
+  return listRequests(work, now).find(({ responsible }) => responsible.some((party) => isParty(viewer, party)));
 }
 
 function isParty(viewer: Viewer, party: Party): boolean {
@@ -154,8 +146,6 @@ export const dueOf = ({ deadline, since }: Work): Instant => deadline?.due ?? si
 /** Groups the late work that stalls no dossier into rows, regardless of who is responsible. */
 export const listLateWork = (work: readonly ListedWork[], now: Instant): TaskRow[] =>
   groupTasks(
-    work
-      .filter((one) => isLateApart(one, now))
-      .flatMap((one) => listRequests(one, now).slice(0, 1)),
+    work.filter((one) => isLateApart(one, now)).flatMap((one) => listRequests(one, now).slice(0, 1)),
     now,
   );

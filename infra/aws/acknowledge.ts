@@ -2,24 +2,15 @@ import { Stack, Validations } from "aws-cdk-lib";
 import type { IConstruct } from "constructs";
 
 /** Suppresses cdk-nag findings on a construct. `reasons` maps each rule id to its justification. */
-export const acknowledge = (
-  construct: IConstruct,
-  reasons: Readonly<Record<string, string>>,
-): void => {
-  for (const [id, reason] of Object.entries(reasons))
-    Validations.of(construct).acknowledge({ id, reason });
+export const acknowledge = (construct: IConstruct, reasons: Readonly<Record<string, string>>): void => {
+  for (const [id, reason] of Object.entries(reasons)) Validations.of(construct).acknowledge({ id, reason });
 };
 
 /** Suppresses the cdk-nag IAM5 finding for each of `resources` that contains a wildcard. */
-export const acknowledgeWildcards = (
-  construct: IConstruct,
-  resources: readonly string[],
-  reason: string,
-): void => {
+export const acknowledgeWildcards = (construct: IConstruct, resources: readonly string[], reason: string): void => {
   const stack = Stack.of(construct);
   for (const name of resources.map((resource) => formatNagResource(stack.resolve(resource)))) {
-    if (name.includes("*"))
-      acknowledge(construct, { [`AwsSolutions-IAM5[Resource::${name}]`]: reason });
+    if (name.includes("*")) acknowledge(construct, { [`AwsSolutions-IAM5[Resource::${name}]`]: reason });
   }
 };
 
@@ -35,7 +26,5 @@ const formatNagResource = (value: unknown): string => {
   if ("Fn::GetAtt" in value && Array.isArray(value["Fn::GetAtt"])) {
     return `<${value["Fn::GetAtt"].join(".")}>`;
   }
-  return "Fn::Join" in value && Array.isArray(value["Fn::Join"])
-    ? formatNagResource(value["Fn::Join"][1])
-    : "";
+  return "Fn::Join" in value && Array.isArray(value["Fn::Join"]) ? formatNagResource(value["Fn::Join"][1]) : "";
 };

@@ -1,17 +1,11 @@
-import { App, Validations } from "aws-cdk-lib";
-import { AwsSolutionsChecks } from "cdk-nag";
 import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
+import { App, Validations } from "aws-cdk-lib";
+import { AwsSolutionsChecks } from "cdk-nag";
 import * as z from "zod";
 import { codeRoot, isPackaged } from "../installation.ts";
 import { buildLambdaBundles, prebuiltLambdasPath } from "./lambda-bundles.ts";
-import {
-  checkSettings,
-  readRawSettings,
-  readTrialDomain,
-  sampleSettings,
-  UpgradeContext,
-} from "./settings.ts";
+import { checkSettings, readRawSettings, readTrialDomain, sampleSettings, UpgradeContext } from "./settings.ts";
 import { addStacks } from "./stacks.ts";
 import { addTrialStacks } from "./trial/trial-stacks.ts";
 

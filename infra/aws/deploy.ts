@@ -3,6 +3,9 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { exitIfHelpAsked } from "../command-help.ts";
 import { commandLine } from "../installation.ts";
+import { checkCertificate } from "./deployment/check-certificate.ts";
+import { checkHostName } from "./deployment/check-host-name.ts";
+import { checkSite, listProbes } from "./deployment/check-site.ts";
 import {
   type CdkArguments,
   exitWithError,
@@ -11,33 +14,15 @@ import {
   reportIssues,
   tryCdk,
 } from "./deployment/command-line.ts";
-import { checkCertificate } from "./deployment/check-certificate.ts";
-import { checkHostName } from "./deployment/check-host-name.ts";
-import { checkSite, listProbes } from "./deployment/check-site.ts";
-import {
-  readDeployedStack,
-  setStackPolicy,
-  type DeployedStack,
-} from "./deployment/deployed-stack.ts";
+import { readDeployedStack, setStackPolicy, type DeployedStack } from "./deployment/deployed-stack.ts";
 import { exitUnlessVerified } from "./deployment/find-identity.ts";
-import {
-  findStack,
-  outputsOf,
-  productStackName,
-  type StackOutputs,
-} from "./deployment/find-stack.ts";
+import { findStack, outputsOf, productStackName, type StackOutputs } from "./deployment/find-stack.ts";
 import { findPreviousFormat, planUpgrade } from "./deployment/plan-upgrade.ts";
 import { requirePermission, stop, asError, type Deployer } from "./deployment/preflight-issue.ts";
 import { runPreflightChecks } from "./deployment/preflight.ts";
 import { checkRestoredTable, protectRestoredTable } from "./deployment/restored-table.ts";
 import { readSynthesisedResources } from "./deployment/stack-resources.ts";
-import {
-  checkSettings,
-  deployOptionNames,
-  readRawSettings,
-  type Settings,
-  type UpgradeContext,
-} from "./settings.ts";
+import { checkSettings, deployOptionNames, readRawSettings, type Settings, type UpgradeContext } from "./settings.ts";
 
 /*
  * `npm run deploy -- -c domain=suyton.example -c alarmEmail=…` runs the preflight checks and lists
@@ -96,9 +81,7 @@ async function checkEverything() {
   const found = settings && deployer && (await checkAgainstAccount(settings, deployer, outputs));
   const unknown = [...context.keys()].filter((name) => !deployOptionNames.includes(name));
   const issues = [
-    ...unknown.flatMap((name) =>
-      stop(`There is no setting ${name}.`, `Choose from: ${deployOptionNames.join(", ")}`),
-    ),
+    ...unknown.flatMap((name) => stop(`There is no setting ${name}.`, `Choose from: ${deployOptionNames.join(", ")}`)),
     ...("problems" in checked ? checked.problems : []).map((problem) => ({
       description: `${problem}: give it as -c name=value after "${commandLine("deploy")}".`,
       isBlocking: true,
@@ -111,11 +94,7 @@ async function checkEverything() {
   return { settings, deployer, stack: found?.stack };
 }
 
-async function checkAgainstAccount(
-  settings: Settings,
-  deployer: Deployer,
-  outputs: StackOutputs | undefined,
-) {
+async function checkAgainstAccount(settings: Settings, deployer: Deployer, outputs: StackOutputs | undefined) {
   let stack: DeployedStack | undefined;
   const stackIssues = await requirePermission(deployer, "cloudformation:GetTemplate", async () => {
     stack = outputs && (await readDeployedStack());
@@ -131,17 +110,9 @@ async function checkAgainstAccount(
 }
 
 /** Exits unless the upgrade keeps all data. */
-async function checkUpgrade(
-  settings: Settings,
-  { resources }: DeployedStack,
-): Promise<UpgradeContext> {
-  await runCdk(
-    ["synth", productStackName, "--quiet", "--asset-metadata", "--output", assemblyFolder],
-    settings,
-  );
-  const next = await readSynthesisedResources(productStackName, (name) =>
-    readFile(join(assemblyFolder, name), "utf8"),
-  );
+async function checkUpgrade(settings: Settings, { resources }: DeployedStack): Promise<UpgradeContext> {
+  await runCdk(["synth", productStackName, "--quiet", "--asset-metadata", "--output", assemblyFolder], settings);
+  const next = await readSynthesisedResources(productStackName, (name) => readFile(join(assemblyFolder, name), "utf8"));
   const { obstacles, twoSteps } = planUpgrade(resources, next);
   reportIssues(obstacles.map((description) => ({ description, isBlocking: true })));
   if (!twoSteps || context.get("twoSteps") === "yes") {
@@ -161,18 +132,14 @@ async function reportOnSite(): Promise<void> {
   const { ApiEndpoint, DnsRecord, PublicUrl } = outputsOf(await findStack(productStackName));
   if (DnsRecord !== undefined) printLines("The site's host name needs this DNS record:", DnsRecord);
   // The API's own endpoint answers before DNS or a proxy is set up.
-  const failures = ApiEndpoint
-    ? await checkSite(ApiEndpoint)
-    : ["The stack has no output ApiEndpoint."];
+  const failures = ApiEndpoint ? await checkSite(ApiEndpoint) : ["The stack has no output ApiEndpoint."];
   if (failures.length > 0) {
     exitWithError(
       "The stack is deployed, but its check failed. The runbook is in infra/aws/constructs/README.md.",
       ...failures.map((failure) => `- ${failure}`),
     );
   }
-  printLines(
-    `Deployed ${PublicUrl}. All ${listProbes().length} test requests were answered without a server error.`,
-  );
+  printLines(`Deployed ${PublicUrl}. All ${listProbes().length} test requests were answered without a server error.`);
 }
 
 async function deploy(): Promise<void> {
@@ -185,8 +152,7 @@ async function deploy(): Promise<void> {
   };
   if (stack) await change("cloudformation:SetStackPolicy", setStackPolicy);
   const { restoredTable } = settings;
-  if (restoredTable)
-    await change("dynamodb:UpdateTable", () => protectRestoredTable(restoredTable));
+  if (restoredTable) await change("dynamodb:UpdateTable", () => protectRestoredTable(restoredTable));
 
   await runCdk(["deploy", "suy-ton-mail"], settings);
   await exitUnlessVerified(settings.domain);

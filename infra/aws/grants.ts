@@ -33,16 +33,11 @@ const tableStatements = (
   return [
     allow(all, table),
     // Indexes are granted Query only.
-    ...(actions.includes("Query") && indexArns.length > 0
-      ? [allow(["dynamodb:Query"], ...indexArns)]
-      : []),
+    ...(actions.includes("Query") && indexArns.length > 0 ? [allow(["dynamodb:Query"], ...indexArns)] : []),
   ];
 };
 
-const fileStatements = (
-  granted: readonly string[] = [],
-  { buckets }: ResourceArns,
-): PolicyStatement[] => {
+const fileStatements = (granted: readonly string[] = [], { buckets }: ResourceArns): PolicyStatement[] => {
   const actions = {
     read: ["s3:GetObject", "s3:GetObjectVersion"],
     write: ["s3:PutObject"],
@@ -88,10 +83,7 @@ const listStatements = (bucket: string, prefixes: readonly string[]): PolicyStat
         }),
       ];
 
-const machineStatements = (
-  grant: NonNullable<Grants["machines"]>[number],
-  { machines }: ResourceArns,
-) => {
+const machineStatements = (grant: NonNullable<Grants["machines"]>[number], { machines }: ResourceArns) => {
   const all = Object.values(machines);
   switch (grant) {
     case "start nomination":
@@ -105,10 +97,7 @@ const machineStatements = (
     case "describe":
       return [
         allow(["states:ListExecutions"], ...all),
-        allow(
-          ["states:DescribeExecution"],
-          ...all.map((arn) => `${arn.replace(":stateMachine:", ":execution:")}:*`),
-        ),
+        allow(["states:DescribeExecution"], ...all.map((arn) => `${arn.replace(":stateMachine:", ":execution:")}:*`)),
       ];
   }
 };

@@ -21,11 +21,7 @@ interface MailProps {
  * created only after the DNS contains the records that this one outputs.
  */
 export class MailStack extends Stack {
-  constructor(
-    scope: Construct,
-    id: string,
-    { domain, tlsPolicy, ...props }: MailProps & StackProps,
-  ) {
+  constructor(scope: Construct, id: string, { domain, tlsPolicy, ...props }: MailProps & StackProps) {
     super(scope, id, props);
     const { identity } = new Mail(this, "Mail", { domain, tlsPolicy });
     for (const [index, { name, value }] of identity.dkimRecords.entries()) {
@@ -107,9 +103,7 @@ export const parseSender = (stack: Stack, { domain, mailFrom }: Settings): Sende
       arn("identity", domain),
       arn("identity", "*"),
       // A trial names its own set, but may borrow an identity whose default is the real one.
-      ...[...new Set([configurationSetName, stack.stackName])].map((set) =>
-        arn("configuration-set", set),
-      ),
+      ...[...new Set([configurationSetName, stack.stackName])].map((set) => arn("configuration-set", set)),
     ],
   };
 };

@@ -10,9 +10,7 @@ export interface ResourceArns {
   readonly tables: { readonly work: string; readonly ballots: string };
   readonly buckets: { readonly dossiers: string; readonly decisions: string };
   readonly machines: Readonly<Record<MachineName, string>>;
-  readonly keys: Readonly<
-    Record<"records" | "ballots" | "stamps" | "access" | "checkpoints" | "decisions", string>
-  >;
+  readonly keys: Readonly<Record<"records" | "ballots" | "stamps" | "access" | "checkpoints" | "decisions", string>>;
   readonly sender: Sender;
   readonly trialMailBucket?: string | undefined;
   /** The services that may use the records key on a caller's behalf (`kms:ViaService`). */
@@ -28,12 +26,7 @@ export interface StackResources {
 }
 
 /** Collects the ARNs of a stack's tables, buckets, keys and state machines. */
-export const collectResourceArns = ({
-  keys,
-  tables,
-  buckets,
-  sender,
-}: StackResources): ResourceArns => {
+export const collectResourceArns = ({ keys, tables, buckets, sender }: StackResources): ResourceArns => {
   const stack = Stack.of(keys);
   return {
     tables: { work: tables.work.tableArn, ballots: tables.ballots.tableArn },
@@ -54,8 +47,7 @@ export const collectResourceArns = ({
 };
 
 /** Returns a state machine's name on AWS, prefixed with the stack name. */
-export const deployedMachineName = (stack: Stack, machine: MachineName): string =>
-  `${stack.stackName}-${machine}`;
+export const deployedMachineName = (stack: Stack, machine: MachineName): string => `${stack.stackName}-${machine}`;
 
 /**
  * Builds the ARNs from names instead of references. State machines refer to their functions and

@@ -26,10 +26,7 @@ export const Settings = z
     /** The ACM certificate for `hostName`. */
     certificateArn: z
       .string()
-      .regex(
-        /^arn:aws:acm:[\w-]+:\d{12}:certificate\/[\w-]+$/u,
-        "must read: arn:aws:acm:region:account:certificate/id",
-      )
+      .regex(/^arn:aws:acm:[\w-]+:\d{12}:certificate\/[\w-]+$/u, "must read: arn:aws:acm:region:account:certificate/id")
       .optional(),
     /** The address of a proxy in front of the API. Defaults to `hostName`, or the API's own endpoint. */
     publicUrl: z.url({ protocol: /^https$/u }).optional(),
@@ -53,13 +50,10 @@ export const Settings = z
     path: ["certificateArn"],
   })
   .refine(({ hostName, certificateArn }) => !certificateArn || hostName, { path: ["hostName"] })
-  .refine(
-    ({ hostName, publicUrl }) => !hostName || !publicUrl || publicUrl === `https://${hostName}`,
-    {
-      path: ["publicUrl"],
-      error: "differs from hostName; give only one of them",
-    },
-  );
+  .refine(({ hostName, publicUrl }) => !hostName || !publicUrl || publicUrl === `https://${hostName}`, {
+    path: ["publicUrl"],
+    error: "differs from hostName; give only one of them",
+  });
 export type Settings = z.infer<typeof Settings>;
 
 type Name = keyof Settings;

@@ -76,9 +76,7 @@ export class SuyTonStack extends Stack {
     const publicUrl = configuredUrl(settings) ?? website.endpoint;
     const { hostName, certificateArn, restoredTable } = settings;
     // Only a failed first deployment may delete what it created. An update may have used it already.
-    const removalPolicy = isProtected
-      ? RemovalPolicy.RETAIN
-      : RemovalPolicy.RETAIN_ON_UPDATE_OR_DELETE;
+    const removalPolicy = isProtected ? RemovalPolicy.RETAIN : RemovalPolicy.RETAIN_ON_UPDATE_OR_DELETE;
     const keys = new Keys(this, "Keys", {
       removalPolicy,
       ...(isTrial && { pendingWindow: Duration.days(7) }),
@@ -106,18 +104,10 @@ export class SuyTonStack extends Stack {
       }
       this.#say("MailBucket", bucketName, "Holds the trial's emails");
     }
-    restrictKeyToRoles(
-      keys.ballots,
-      ballotKeyUnwrapActions,
-      functions.rolesWithGrant("open ballots"),
-    );
+    restrictKeyToRoles(keys.ballots, ballotKeyUnwrapActions, functions.rolesWithGrant("open ballots"));
     restrictKeyToRoles(keys.stamps, ["kms:Sign"], functions.rolesWithGrant("sign ballots"));
     restrictKeyToRoles(keys.access, ["kms:Sign"], functions.rolesWithGrant("sign access"));
-    restrictKeyToRoles(
-      keys.checkpoints,
-      ["kms:Sign"],
-      functions.rolesWithGrant("sign checkpoints"),
-    );
+    restrictKeyToRoles(keys.checkpoints, ["kms:Sign"], functions.rolesWithGrant("sign checkpoints"));
     restrictKeyToRoles(keys.decisions, ["kms:Sign"], functions.rolesWithGrant("sign decisions"));
 
     const machines = new Machines(this, "Machines", { functions });
@@ -148,8 +138,7 @@ export class SuyTonStack extends Stack {
     this.#say("PublicUrl", publicUrl, "Where people reach the pages");
     this.#say("ApiEndpoint", website.endpoint, "The API's own address");
     this.#say("WorkTable", tables.work.tableName, "The work table in use");
-    if (restoredTable !== undefined)
-      this.#say("RestoredTable", restoredTable, "Give it to every later deployment");
+    if (restoredTable !== undefined) this.#say("RestoredTable", restoredTable, "Give it to every later deployment");
     if (hostName !== undefined && certificateArn !== undefined) {
       this.#say("DnsRecord", website.addHostName(hostName, certificateArn), "To be entered in DNS");
     }
@@ -184,11 +173,7 @@ export class SuyTonStack extends Stack {
       );
     }
     this.#say("RegistryLoaded", registry.result, "What loading the registry answered");
-    this.#say(
-      "DataMigrated",
-      migration.result,
-      "The data format before and after the last migration",
-    );
+    this.#say("DataMigrated", migration.result, "The data format before and after the last migration");
   }
 
   #say(id: string, value: string, description: string): void {
@@ -197,22 +182,13 @@ export class SuyTonStack extends Stack {
 }
 
 /** Every KMS action that could reveal a ballot box's private key. */
-const ballotKeyUnwrapActions = [
-  "kms:Decrypt",
-  "kms:ReEncryptFrom",
-  "kms:GenerateDataKeyPair",
-  "kms:CreateGrant",
-];
+const ballotKeyUnwrapActions = ["kms:Decrypt", "kms:ReEncryptFrom", "kms:GenerateDataKeyPair", "kms:CreateGrant"];
 
 /**
  * Denies `actions` on a key to every principal except `roles`. A deny in the key policy also binds
  * administrators, who would first have to make a visible change to that policy.
  */
-const restrictKeyToRoles = (
-  key: Key,
-  actions: readonly string[],
-  roles: readonly IRole[],
-): void => {
+const restrictKeyToRoles = (key: Key, actions: readonly string[], roles: readonly IRole[]): void => {
   key.addToResourcePolicy(
     new PolicyStatement({
       sid: "TheseRolesOnly",

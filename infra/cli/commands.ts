@@ -16,11 +16,7 @@ export const commands: readonly Command[] = [
   {
     name: "start",
     script: "infra/cli/main",
-    nodeOptions: [
-      "--max-old-space-size=640",
-      "--max-semi-space-size=32",
-      "--heap-growing-percent=200",
-    ],
+    nodeOptions: ["--max-old-space-size=640", "--max-semi-space-size=32", "--heap-growing-percent=200"],
     synopsis: "",
     summary: "Start the product on this computer (the default)",
     details: `Prints "ready" and its address, then runs until it is stopped with Ctrl-C.

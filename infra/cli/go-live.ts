@@ -1,9 +1,9 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { commandLine } from "../installation.ts";
+import { describeError, StartFailure } from "../local/errors.ts";
 import { writeSendingState } from "../local/host/backup/sending-state.ts";
 import { assertFolderUsable } from "../local/host/data-folder/data-folder.ts";
-import { describeError, StartFailure } from "../local/errors.ts";
 
 const usage = `usage: ${commandLine("go-live")}
 Declares the restored or copied data in DATA_DIR live, so that it sends emails and calls webhooks.`;

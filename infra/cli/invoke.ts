@@ -10,8 +10,7 @@ const usage = `usage: ${commandLine("invoke")} <${operatorFunctions.join(" | ")}
 Runs a function on the running server that uses DATA_DIR, and prints its result.`;
 
 function findServerUrl(folder: string): string {
-  if (!isServerFolder(folder))
-    throw new StartFailure(`${folder} is not the data folder of a server: set DATA_DIR`);
+  if (!isServerFolder(folder)) throw new StartFailure(`${folder} is not the data folder of a server: set DATA_DIR`);
   try {
     lockDataFolder(folder).release();
   } catch (error) {

@@ -4,6 +4,7 @@
  * Every npm script of a checkout starts here, on any system and on Node 20 or later. The launcher
  * installs what is missing, then runs the script on Node 24. Without a script it only installs.
  */
+
 import { statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";

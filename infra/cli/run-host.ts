@@ -1,3 +1,6 @@
+import { isEnvironmentError, describeError, StartFailure } from "../local/errors.ts";
+import { routeUncaughtErrors } from "../local/host/functions/guard-process.ts";
+import { startHost, type Host } from "../local/host/host.ts";
 import {
   appointAdministrator,
   demoStartMs,
@@ -6,9 +9,6 @@ import {
   loadDemoRegistry,
   seedDemoWithRetries,
 } from "../scenarios/demo/start-demo.ts";
-import { routeUncaughtErrors } from "../local/host/functions/guard-process.ts";
-import { startHost, type Host } from "../local/host/host.ts";
-import { isEnvironmentError, describeError, StartFailure } from "../local/errors.ts";
 
 const shutdownTimeoutSeconds = 8;
 
@@ -39,8 +39,7 @@ export const runHost = async (): Promise<void> => {
   for (const signal of ["SIGTERM", "SIGINT", "SIGHUP"] as const) {
     process.on(signal, () => {
       // Operators and log rotation send a service SIGHUP, and systemd restarts none that it ends.
-      if (signal === "SIGHUP" && isServer())
-        console.error("suy-ton: SIGHUP ignored; restart to load new settings");
+      if (signal === "SIGHUP" && isServer()) console.error("suy-ton: SIGHUP ignored; restart to load new settings");
       else shutDown(0);
     });
   }
@@ -65,10 +64,7 @@ export const runHost = async (): Promise<void> => {
     await appointAdministrator(host, process.env["ADMIN_EMAIL"]);
     // Seed before printing `ready`, so that the first page shows data.
     if (host.demo) await seedDemoWithRetries(host);
-    const lines = [
-      `ready ${host.url}`,
-      serverMode ? `site  ${serverMode.publicUrl}` : `mail  ${host.url}/_local/mail`,
-    ];
+    const lines = [`ready ${host.url}`, serverMode ? `site  ${serverMode.publicUrl}` : `mail  ${host.url}/_local/mail`];
     // The tour reads the local mailbox, which an external SES endpoint replaces.
     if (host.demo && host.mailbox) {
       const { createTour } = await import("../scenarios/tour/tour.ts");

@@ -18,8 +18,6 @@ export function runNode(workFolder, args, binFolders = []) {
   const node = provideNode(workFolder);
   provideDatabase(workFolder);
   // Set on `process.env`, which on Windows also finds a variable that is spelled `Path`.
-  process.env["PATH"] = [dirname(node), process.env["PATH"], ...binFolders]
-    .filter(Boolean)
-    .join(delimiter);
+  process.env["PATH"] = [dirname(node), process.env["PATH"], ...binFolders].filter(Boolean).join(delimiter);
   return runChild(node, [...commonOptions, ...args]);
 }

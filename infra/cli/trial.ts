@@ -43,13 +43,9 @@ Read the code with "${command} mail". The trial costs money until "${command} de
 
 async function printMails(address: string | undefined): Promise<void> {
   const mails = await (await connectToTrial()).readMails(shownMails, address);
-  print(
-    mails.length === 0 ? "There are no emails yet." : `The latest ${mails.length}, newest last:`,
-  );
+  print(mails.length === 0 ? "There are no emails yet." : `The latest ${mails.length}, newest last:`);
   for (const { at, to, subject, text } of mails.toReversed())
-    print(
-      `\n${"=".repeat(72)}\nTo: ${to}\nDate: ${formatDateTime(at, "en")}\nSubject: ${subject}\n\n${text}`,
-    );
+    print(`\n${"=".repeat(72)}\nTo: ${to}\nDate: ${formatDateTime(at, "en")}\nSubject: ${subject}\n\n${text}`);
 }
 
 async function removeTrial(): Promise<void> {

@@ -24,10 +24,7 @@ export const operator = "operator";
  * Creates credentials for every function. They are derived from one secret in the data folder, so
  * presigned URLs survive a restart.
  */
-export const createAccess = (
-  secret: string,
-  functions: Readonly<Record<string, FunctionSpec>> = manifest,
-): Access => {
+export const createAccess = (secret: string, functions: Readonly<Record<string, FunctionSpec>> = manifest): Access => {
   const callers: readonly Caller[] = [
     { name: operator, grants: "everything" },
     ...Object.entries(functions).map(([name, { grants }]) => ({ name, grants })),

@@ -1,6 +1,6 @@
-import { transform } from "esbuild";
 import { createHash } from "node:crypto";
 import { readFile } from "node:fs/promises";
+import { transform } from "esbuild";
 
 type AssetModule = { readonly path: string; readonly text: string };
 

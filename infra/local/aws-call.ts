@@ -1,7 +1,7 @@
 import { operator, type Access } from "./access.ts";
-import { isRecord } from "./is-record.ts";
-import { localConfig } from "./host/local-config.ts";
 import { StartFailure } from "./errors.ts";
+import { localConfig } from "./host/local-config.ts";
+import { isRecord } from "./is-record.ts";
 
 /** An error response from an emulated service. `name` is the AWS error type. */
 export class ServiceError extends Error {

@@ -11,20 +11,16 @@ const adviceByCode: Readonly<Record<string, string>> = {
 /** Formats an error as one line for the terminal, adding advice for known file system errors. */
 export const describeError = (error: unknown): string => {
   if (error instanceof StartFailure) return error.message;
-  const reason = [error, causeOf(error)]
-    .map((candidate) => adviceByCode[errorCodeOf(candidate) ?? ""])
-    .find(Boolean);
+  const reason = [error, causeOf(error)].map((candidate) => adviceByCode[errorCodeOf(candidate) ?? ""]).find(Boolean);
   const message = error instanceof Error ? error.message : String(error);
   return reason === undefined ? message : `${reason} (${message})`;
 };
 
 /** Whether an error is caused by the environment (disk, port or setting) rather than by a bug. */
 export const isEnvironmentError = (error: unknown): boolean =>
-  error instanceof StartFailure ||
-  [error, causeOf(error)].some((candidate) => errorCodeOf(candidate) !== undefined);
+  error instanceof StartFailure || [error, causeOf(error)].some((candidate) => errorCodeOf(candidate) !== undefined);
 
-export const isDiskFullError = (error: unknown): boolean =>
-  ["ENOSPC", "EDQUOT"].includes(errorCodeOf(error) ?? "");
+export const isDiskFullError = (error: unknown): boolean => ["ENOSPC", "EDQUOT"].includes(errorCodeOf(error) ?? "");
 
 const causeOf = (error: unknown) => (error instanceof Error ? error.cause : undefined);
 
@@ -35,9 +31,7 @@ export class StartFailure extends Error {
 
 /** Returns an error's system code, such as `ENOSPC`. */
 export const errorCodeOf = (error: unknown): string | undefined =>
-  error instanceof Error && "code" in error && typeof error.code === "string"
-    ? error.code
-    : undefined;
+  error instanceof Error && "code" in error && typeof error.code === "string" ? error.code : undefined;
 
 export function logFatalError(error: unknown): void {
   console.error("the embedded host hit a fatal error", error);

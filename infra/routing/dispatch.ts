@@ -7,9 +7,7 @@ type Handler = (event: APIGatewayProxyEventV2, context: Context) => Promise<unkn
  * Creates the entry point of a function that serves pages. An `ANY` or `$default` route stands for
  * several manifest routes, so the handler and its path parameters are found again from the request.
  */
-export const createDispatcher = (
-  routes: readonly (RoutePattern & { readonly handler: Handler })[],
-): Handler => {
+export const createDispatcher = (routes: readonly (RoutePattern & { readonly handler: Handler })[]): Handler => {
   const findRoute = createMatcher(routes);
   return async (event, context) => {
     const segments = parsePathSegments(event.rawPath);

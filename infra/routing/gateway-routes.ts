@@ -21,9 +21,7 @@ export const maxRoutesPerApi = 300;
  * contains another function's, both spell out their methods, because AWS documents that a literal
  * beats a parameter, but not whether `ANY /a/new` beats `GET /a/{id}`.
  */
-export function deriveGatewayRoutes(
-  functions: Readonly<Record<string, FunctionSpec>>,
-): readonly GatewayRoute[] {
+export function deriveGatewayRoutes(functions: Readonly<Record<string, FunctionSpec>>): readonly GatewayRoute[] {
   const all = Object.entries(functions).flatMap(([name, spec]) =>
     expandRoutes(spec).map((route) => ({ ...route, name })),
   );
@@ -39,9 +37,7 @@ export function deriveGatewayRoutes(
     return [hasGet ? "ANY" : route.method];
   };
   const owners = new Map<string, string>(
-    routes.flatMap((route) =>
-      methodsOf(route).map((method) => [`${method} ${route.path}`, route.name] as const),
-    ),
+    routes.flatMap((route) => methodsOf(route).map((method) => [`${method} ${route.path}`, route.name] as const)),
   ).set("$default", fallback.name);
   return [...owners].map(([key, name]) => ({ key, name }));
 }
@@ -63,8 +59,6 @@ function contains(wide: OwnedRoute, narrow: OwnedRoute): boolean {
     wide.name !== narrow.name &&
     !isGreedy(wide.path) &&
     outer.length === inner.length &&
-    outer.every(
-      (segment, index) => parameterName(segment) !== undefined || segment === inner[index],
-    )
+    outer.every((segment, index) => parameterName(segment) !== undefined || segment === inner[index])
   );
 }

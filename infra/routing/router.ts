@@ -18,10 +18,7 @@ export type RouteMatch<Route> =
 export const createMatcher = <Route extends RoutePattern>(routes: readonly Route[]) => {
   const ranked = routes
     .map((route) => ({ route, segments: parsePattern(route.path) }))
-    .sort(
-      (a, b) =>
-        Number(rank(a.segments) > rank(b.segments)) - Number(rank(a.segments) < rank(b.segments)),
-    );
+    .sort((a, b) => Number(rank(a.segments) > rank(b.segments)) - Number(rank(a.segments) < rank(b.segments)));
 
   return (method: string, path: readonly string[]): RouteMatch<Route> => {
     const accepted = [method === "HEAD" ? "GET" : method, "ANY"];
@@ -33,9 +30,7 @@ export const createMatcher = <Route extends RoutePattern>(routes: readonly Route
     // A catch-all route does not show that the path exists.
     const known = candidates.filter(({ segments }) => !isGreedy(segments[0]));
     if (known.length === 0) return { found: "nothing" };
-    const methods = known.flatMap(({ route }) =>
-      route.method === "GET" ? ["GET", "HEAD"] : [route.method],
-    );
+    const methods = known.flatMap(({ route }) => (route.method === "GET" ? ["GET", "HEAD"] : [route.method]));
     return { found: "other methods", methods: [...new Set(methods)] };
   };
 };
@@ -56,22 +51,17 @@ export const parsePattern = (path: string): readonly string[] => {
 };
 
 /** Returns the name in `{name}` or `{name+}`, or `undefined` for a literal segment. */
-export const parameterName = (segment: string): string | undefined =>
-  /^\{(.+?)\+?\}$/.exec(segment)?.[1];
+export const parameterName = (segment: string): string | undefined => /^\{(.+?)\+?\}$/.exec(segment)?.[1];
 
 /** Whether a segment or a whole pattern ends in a greedy parameter. */
 export const isGreedy = (pattern: string | undefined): boolean => pattern?.endsWith("+}") ?? false;
 
 const rank = (segments: readonly string[]) =>
-  segments
-    .map((segment) => (isGreedy(segment) ? "2" : parameterName(segment) ? "1" : "0"))
-    .join("");
+  segments.map((segment) => (isGreedy(segment) ? "2" : parameterName(segment) ? "1" : "0")).join("");
 
 const matchesPath = (segments: readonly string[], path: readonly string[]) =>
   (isGreedy(segments.at(-1)) ? path.length >= segments.length : path.length === segments.length) &&
-  segments.every((segment, index) =>
-    parameterName(segment) ? path[index] !== "" : segment === path[index],
-  );
+  segments.every((segment, index) => (parameterName(segment) ? path[index] !== "" : segment === path[index]));
 
 const parametersOf = (segments: readonly string[], path: readonly string[]) =>
   Object.fromEntries(

@@ -25,9 +25,7 @@ export const ReviewKeysOutput = z.object({
     z.object({
       fingerprint: Digest,
       name: z.string(),
-      files: z.array(
-        z.object({ decision: z.string(), sha256: Digest, isInCheckpoint: z.boolean() }),
-      ),
+      files: z.array(z.object({ decision: z.string(), sha256: Digest, isInCheckpoint: z.boolean() })),
     }),
   ),
 });

@@ -88,13 +88,8 @@ export const NewLink = Link.omit({ hash: true, issuedAt: true, void: true, stamp
 export type NewLink = z.infer<typeof NewLink>;
 
 /** Returns the input for a new link with the rights of an earlier one. */
-export const copyLink = ({
-  hash: _hash,
-  issuedAt: _issuedAt,
-  void: _void,
-  stamp: _stamp,
-  ...link
-}: Link): NewLink => link;
+export const copyLink = ({ hash: _hash, issuedAt: _issuedAt, void: _void, stamp: _stamp, ...link }: Link): NewLink =>
+  link;
 
 /** Links that one signed-in person may have issued by a button. It keeps an account from filling the table. */
 export const maxOpenedLinksPerHour = 60;

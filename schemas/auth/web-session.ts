@@ -1,7 +1,7 @@
 import * as z from "zod";
-import { JoinRequest } from "../registry/joining.ts";
 import { ObjectionInput } from "../nominations/objection.ts";
 import { Digest, Instant, Slug, PositiveInt } from "../primitives.ts";
+import { JoinRequest } from "../registry/joining.ts";
 
 /** A sign-in session. Its key is the SHA-256 of the cookie's value, and signing out ends it. */
 export const WebSession = z.object({

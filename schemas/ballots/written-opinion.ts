@@ -1,9 +1,9 @@
 import * as z from "zod";
-import { SignedBallot } from "./ballot-box.ts";
-import { PinnedScan } from "./opinion.ts";
 import { Id, Instant, Slug, NonNegativeInt, PositiveInt, NonEmptyString } from "../primitives.ts";
-import { Receipt } from "./ballot.ts";
 import { BallotAnswer } from "../votes/ballot-answer.ts";
+import { SignedBallot } from "./ballot-box.ts";
+import { Receipt } from "./ballot.ts";
+import { PinnedScan } from "./opinion.ts";
 
 /**
  * The votes that one person transcribed from a written opinion, with the receipt once they have

@@ -10,8 +10,7 @@ const formerNames: readonly { award: AwardCode; until: LocalDate; name: string }
 
 /** Returns the Vietnamese name that a document of the given day prints for an award. */
 export const awardNameOn = (award: AwardCode, day: LocalDate): string =>
-  formerNames.find((row) => row.award === award && day <= row.until)?.name ??
-  getAward(award).name.vi;
+  formerNames.find((row) => row.award === award && day <= row.until)?.name ?? getAward(award).name.vi;
 
 /** Returns every Vietnamese name that an award has had, oldest first. */
 export const listAwardNames = (award: AwardCode): readonly string[] => [

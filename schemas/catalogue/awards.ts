@@ -1,11 +1,5 @@
 import type { Bilingual } from "../primitives.ts";
-import {
-  type Award,
-  clusterRoute,
-  defineAward,
-  excellentMerits,
-  individualSlots,
-} from "./awards/define-award.ts";
+import { type Award, clusterRoute, defineAward, excellentMerits, individualSlots } from "./awards/define-award.ts";
 import { proposedAwards } from "./awards/proposed-awards.ts";
 
 export type { Award, NomineeKind } from "./awards/define-award.ts";
@@ -109,8 +103,7 @@ export const awardCodes: readonly AwardCode[] = Object.keys(awards).filter(isAwa
 /** Returns an award's definition, widened from its literal type to `Award`. */
 export const getAward = (code: AwardCode): Award => awards[code];
 
-export const isNationalAward = (code: AwardCode): boolean =>
-  getAward(code).grantor === "national-alliance";
+export const isNationalAward = (code: AwardCode): boolean => getAward(code).grantor === "national-alliance";
 
 /** An award of the Prime Minister or the President. */
 export const isStateAward = (code: AwardCode): boolean =>

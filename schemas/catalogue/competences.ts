@@ -34,11 +34,7 @@ export type Competence = {
   readonly citation?: Bilingual | undefined;
 };
 
-const cooperatives: readonly OrganisationKind[] = [
-  "cooperative",
-  "cooperative-union",
-  "credit-fund",
-];
+const cooperatives: readonly OrganisationKind[] = ["cooperative", "cooperative-union", "credit-fund"];
 const offices: readonly OrganisationKind[] = ["unit", "provincial-alliance", "national-alliance"];
 const grassrootsTitles: readonly AwardCode[] = ["WORKER_ADV", "FIGHTER_BASE", "TEAM_ADV"];
 
@@ -57,15 +53,7 @@ export const competences: readonly Competence[] = [
   {
     grantor: "alliance",
     // TEAM_ADV is here for a whole cooperative, which its own director cannot commend.
-    awards: [
-      "FLAG_VCA",
-      "MERIT_BCH",
-      "MERIT_CHAIR",
-      "MEDAL_COOP",
-      "FIGHTER_SECTOR",
-      "TEAM_EXCELLENT",
-      "TEAM_ADV",
-    ],
+    awards: ["FLAG_VCA", "MERIT_BCH", "MERIT_CHAIR", "MEDAL_COOP", "FIGHTER_SECTOR", "TEAM_EXCELLENT", "TEAM_ADV"],
     within: [...cooperatives, ...offices],
   },
   { grantor: "alliance", awards: ["WORKER_ADV", "FIGHTER_BASE"], within: offices },

@@ -4,21 +4,12 @@ import type { RoleName } from "../registry/registry.ts";
 export const maxReminders = 3;
 
 /** Who can act when a party stays silent. */
-export type Fallback =
-  | "officer"
-  | "reviewer"
-  | "desk"
-  | "administrator"
-  | "next-chair"
-  | "organiser";
+export type Fallback = "officer" | "reviewer" | "desk" | "administrator" | "next-chair" | "organiser";
 
 /** When a party is reminded, and who takes over. Days are working days from the deadline. */
 export type WaitPolicy = {
   /** The days of the reminders. The first is negative, so it comes before the deadline. */
-  readonly remindOn:
-    | readonly [number]
-    | readonly [number, number]
-    | readonly [number, number, number];
+  readonly remindOn: readonly [number] | readonly [number, number] | readonly [number, number, number];
   /** The day on which the task passes on. */
   readonly passOn: number;
   /** Absent if nobody can act instead. */

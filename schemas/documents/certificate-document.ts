@@ -1,6 +1,6 @@
 import * as z from "zod";
-import { SignatureBlock } from "./document.ts";
 import { StoredLine, LocalDate, PositiveInt } from "../primitives.ts";
+import { SignatureBlock } from "./document.ts";
 
 const line = StoredLine.pipe(z.string().min(1).max(400));
 

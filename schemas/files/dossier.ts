@@ -1,7 +1,7 @@
 import * as z from "zod";
-import { Digest, Id, Instant, NonNegativeInt, PositiveInt } from "../primitives.ts";
 import { SlotSchema } from "../catalogue-codes.ts";
 import { SubmittedScores } from "../nominations/scores.ts";
+import { Digest, Id, Instant, NonNegativeInt, PositiveInt } from "../primitives.ts";
 
 export const FileType = z.enum(["pdf", "docx", "jpeg", "png", "heic", "webp"]);
 export type FileType = z.infer<typeof FileType>;

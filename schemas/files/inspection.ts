@@ -1,6 +1,6 @@
 import * as z from "zod";
-import { FileType, Thumbnail } from "./dossier.ts";
 import { Digest, PositiveInt } from "../primitives.ts";
+import { FileType, Thumbnail } from "./dossier.ts";
 
 /** The media type with which each file type is stored and served. */
 export const mediaTypes = {

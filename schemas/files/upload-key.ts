@@ -36,13 +36,11 @@ export const deriveFileId = (
   { key, versionId }: { readonly key: string; readonly versionId: string },
 ): Id => `f-${sha256(`${key} ${versionId}`).slice(0, 16)}`;
 
-const keyPattern =
-  /^incoming\/([^/]+)\/([^/]+)\/([^/]+)(?:\/replace\/([^/]+)|\/answer\/(\d{1,3}))?(?:\/(\d{1,3}))?$/;
+const keyPattern = /^incoming\/([^/]+)\/([^/]+)\/([^/]+)(?:\/replace\/([^/]+)|\/answer\/(\d{1,3}))?(?:\/(\d{1,3}))?$/;
 
 /** Parses an S3 key. Returns undefined if it is not an upload to a dossier or list. */
 export const parseUploadKey = (key: string): UploadTarget | undefined => {
-  const [, nominationId = "", slot = "", formId = "", replaces, question, index = "0"] =
-    keyPattern.exec(key) ?? [];
+  const [, nominationId = "", slot = "", formId = "", replaces, question, index = "0"] = keyPattern.exec(key) ?? [];
   if (!isSlot(slot) || !Id.safeParse(nominationId).success || !Id.safeParse(formId).success) {
     return undefined;
   }

@@ -4,15 +4,9 @@ import { baseSalaries, prizeMultiples } from "../catalogue/prizes.ts";
 import { regulations } from "../catalogue/votes/regulations.ts";
 import type { Instant, LocalDate } from "../primitives.ts";
 import { OrganisationKind } from "../registry/registry.ts";
-import { slugify } from "../values/normalise-text.ts";
-import type {
-  LegalChange,
-  LegalRegister,
-  LegalRow,
-  LegalRowKind,
-  LegalRowOf,
-} from "./legal-register.ts";
 import { isInForce } from "../values/dates.ts";
+import { slugify } from "../values/normalise-text.ts";
+import type { LegalChange, LegalRegister, LegalRow, LegalRowKind, LegalRowOf } from "./legal-register.ts";
 
 /** The register before any edit. Edits refer to these ids, so their derivation must not change. */
 export const catalogueRegister: LegalRegister = [
@@ -35,10 +29,7 @@ export const catalogueRegister: LegalRegister = [
 ];
 
 /** Applies the edits to the catalogue: all of them, or those made up to `asOf`. */
-export const buildLegalRegister = (
-  changes: readonly LegalChange[],
-  asOf?: Instant,
-): LegalRegister => {
+export const buildLegalRegister = (changes: readonly LegalChange[], asOf?: Instant): LegalRegister => {
   const rows = new Map(catalogueRegister.map((row) => [row.id, row]));
   for (const { at, saved, removed } of changes) {
     if (asOf !== undefined && at > asOf) continue;
@@ -48,16 +39,11 @@ export const buildLegalRegister = (
   return [...rows.values()];
 };
 
-export const selectLegalRows = <Kind extends LegalRowKind>(
-  register: LegalRegister,
-  kind: Kind,
-): LegalRowOf<Kind>[] => register.filter((row): row is LegalRowOf<Kind> => row.kind === kind);
+export const selectLegalRows = <Kind extends LegalRowKind>(register: LegalRegister, kind: Kind): LegalRowOf<Kind>[] =>
+  register.filter((row): row is LegalRowOf<Kind> => row.kind === kind);
 
 /** Lists the texts that a document of that day would cite, if they were confirmed. */
-export const listUnconfirmedTexts = (
-  register: LegalRegister,
-  day: LocalDate,
-): LegalRowOf<"basis">[] =>
+export const listUnconfirmedTexts = (register: LegalRegister, day: LocalDate): LegalRowOf<"basis">[] =>
   selectLegalRows(register, "basis").filter(
     (text) => text.unconfirmed && text.citedAs !== undefined && isInForce(text, day),
   );

@@ -1,7 +1,7 @@
 import * as z from "zod";
+import { NationalStageNameSchema } from "../catalogue-codes.ts";
 import { EventKind, NominationEvent } from "../nominations/event.ts";
 import { NationalEnding } from "../nominations/nomination.ts";
-import { NationalStageNameSchema } from "../catalogue-codes.ts";
 import { Id, Instant, Slug, NonNegativeInt } from "../primitives.ts";
 
 /** A webhook subscription that notifies an external system when a nomination progresses. */

@@ -1,6 +1,5 @@
 import * as z from "zod";
-import { historySummaryFields } from "./event.ts";
-import { Freeze } from "./freeze.ts";
+import { AwardCodeSchema, SlotSchema, StageNameSchema, NomineeKindSchema } from "../catalogue-codes.ts";
 import {
   Digest,
   Id,
@@ -14,18 +13,14 @@ import {
   NonEmptyString,
 } from "../primitives.ts";
 import { Seat, Account } from "../registry/registry.ts";
-import { ScoreSheet } from "./scores.ts";
-import { AchievementReportInput } from "./achievement-report.ts";
-import { AssistedWriting } from "./assisted-writing.ts";
-import {
-  AwardCodeSchema,
-  SlotSchema,
-  StageNameSchema,
-  NomineeKindSchema,
-} from "../catalogue-codes.ts";
-import { Merit } from "./merit.ts";
 import { GrantorAnswer, SubmissionReference } from "../submissions/submission-reference.ts";
 import { WaitHistory } from "../values/wait.ts";
+import { AchievementReportInput } from "./achievement-report.ts";
+import { AssistedWriting } from "./assisted-writing.ts";
+import { historySummaryFields } from "./event.ts";
+import { Freeze } from "./freeze.ts";
+import { Merit } from "./merit.ts";
+import { ScoreSheet } from "./scores.ts";
 import { UnitHead } from "./unit-head.ts";
 
 /** The unit or individual proposed for an award. `position` is an individual's job title. */
@@ -181,13 +176,9 @@ export const Nomination = z.object({
   voidedGrantId: Id.optional(),
   clusterVotes: ClusterVotes.optional(),
   /** The meeting record that lists it, while that awaits a person who is not among its authors. */
-  blocMeeting: z
-    .object({ id: Id, authorIds: z.array(Slug), authors: z.array(Account).optional() })
-    .optional(),
+  blocMeeting: z.object({ id: Id, authorIds: z.array(Slug), authors: z.array(Account).optional() }).optional(),
   /** Set once its bloc has chosen it. `meetingId` is set if the bloc decided in a meeting. */
-  blocResult: z
-    .object({ rank: PositiveInt, award: AwardCodeSchema, meetingId: Id.optional() })
-    .optional(),
+  blocResult: z.object({ rank: PositiveInt, award: AwardCodeSchema, meetingId: Id.optional() }).optional(),
   sessionId: Id.optional(),
   decisionId: Id.optional(),
   decisionNumber: z.string().optional(),

@@ -23,8 +23,5 @@ export const Objection = ObjectionInput.extend({
 });
 export type Objection = z.infer<typeof Objection>;
 
-export const objectionAnswerMailId = ({
-  nominationId,
-  number,
-}: Pick<Objection, "nominationId" | "number">): string =>
+export const objectionAnswerMailId = ({ nominationId, number }: Pick<Objection, "nominationId" | "number">): string =>
   `objection-answered-${nominationId}-${number}`;

@@ -1,9 +1,9 @@
 import * as z from "zod";
+import { AwardCodeSchema } from "../catalogue-codes.ts";
 import { TableNote } from "../documents/table.ts";
+import { Id, Instant, Slug, NonNegativeInt, PositiveInt } from "../primitives.ts";
 import { Merit } from "./merit.ts";
 import { NominationDetails, Nominee } from "./nomination.ts";
-import { AwardCodeSchema } from "../catalogue-codes.ts";
-import { Id, Instant, Slug, NonNegativeInt, PositiveInt } from "../primitives.ts";
 
 /** One nominee of an uploaded list, with the number of their spreadsheet row. */
 export const ListedPerson = NominationDetails.extend({

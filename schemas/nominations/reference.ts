@@ -5,8 +5,7 @@ export function formatReference(year: string, number: number): string {
   return `${year.slice(-2)}-${String(number).padStart(4, "0")}`;
 }
 
-const typedReference =
-  /^(?:\W|ma|ho|so|hs|ref(?:erence)?)*(?:(?:20)?(\d\d)[ ./_-]+(\d{1,9})|(\d\d)(\d{4,7}))\W*$/u;
+const typedReference = /^(?:\W|ma|ho|so|hs|ref(?:erence)?)*(?:(?:20)?(\d\d)[ ./_-]+(\d{1,9})|(\d\d)(\d{4,7}))\W*$/u;
 const quotedReference = /(?<![\d/-])(\d\d)-(\d{4,7})(?![\d/-])/u;
 
 /**

@@ -1,10 +1,10 @@
 import * as z from "zod";
-import { Actor } from "./event.ts";
+import { AwardCodeSchema, StageNameSchema } from "../catalogue-codes.ts";
 import { Id, Instant, LocalDate, Slug, NonNegativeInt, PositiveInt } from "../primitives.ts";
 import { RoleName, Seat } from "../registry/registry.ts";
-import { StageOutcome } from "./nomination.ts";
-import { AwardCodeSchema, StageNameSchema } from "../catalogue-codes.ts";
 import { isVoteObstacle, VoteObstacle } from "../values/wait.ts";
+import { Actor } from "./event.ts";
+import { StageOutcome } from "./nomination.ts";
 
 /**
  * One wait for a person in a nomination's workflow: a stage, or the cooperative's `revision` after
@@ -60,12 +60,7 @@ export const rankStall = (kind: StallKind): number =>
   rankedStallKinds.indexOf(isVoteObstacle(kind) ? "no-cluster" : kind);
 
 /** Why a vote produced no result for a nomination that is not frozen. */
-export const UndecidedReason = z.enum([
-  "no-quorum",
-  "nobody-may-vote",
-  "ballots-damaged",
-  "chair-silent",
-]);
+export const UndecidedReason = z.enum(["no-quorum", "nobody-may-vote", "ballots-damaged", "chair-silent"]);
 export type UndecidedReason = z.infer<typeof UndecidedReason>;
 
 /** Why a nomination is stalled, as of the last sweep or the event that caused it. */

@@ -27,10 +27,7 @@ export type PledgeTarget = z.infer<typeof PledgeTarget>;
 export type CampaignYearKey = Pick<CampaignYear, "campaignId" | "year">;
 
 /** A campaign has one record a year, because the id follows from the key. */
-export function toCampaignYearId(
-  { campaignId, year }: CampaignYearKey,
-  sha256: (text: string) => string,
-): Id {
+export function toCampaignYearId({ campaignId, year }: CampaignYearKey, sha256: (text: string) => string): Id {
   return `c-${sha256(`${campaignId} ${year}`).slice(0, 16)}`;
 }
 
@@ -47,9 +44,7 @@ export const Pledge = CampaignYear.pick({ campaignId: true, year: true }).extend
   /** The codes of the awards that the unit aims for. */
   titles: z.array(z.string()),
   targets: z.array(PledgeTarget),
-  signed: z
-    .object({ personId: Slug, name: z.string(), position: z.string(), at: Instant })
-    .optional(),
+  signed: z.object({ personId: Slug, name: z.string(), position: z.string(), at: Instant }).optional(),
   /**
    * The reason for allowing late registration and who allowed it. Visible to everyone who can see
    * the pledge.

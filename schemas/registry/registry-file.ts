@@ -1,15 +1,7 @@
 import * as z from "zod";
 import { isAwardCode } from "../catalogue/awards.ts";
-import {
-  Campaign,
-  Cluster,
-  Organisation,
-  PastAward,
-  Person,
-  PersonRole,
-  Season,
-} from "./registry.ts";
 import { listSeasonAwards } from "../rules/provincial.rules.ts";
+import { Campaign, Cluster, Organisation, PastAward, Person, PersonRole, Season } from "./registry.ts";
 
 const KnownAward = z.string().refine((code): boolean => isAwardCode(code), {
   error: ({ input }) => `there is no award "${String(input)}"`,
@@ -28,12 +20,10 @@ const NewSeason = Season.extend({
     error: "a national season needs a campaign",
   })
   .refine(
-    ({ allianceId, awards }) =>
-      awards.filter(isAwardCode).every((code) => listSeasonAwards(allianceId).includes(code)),
+    ({ allianceId, awards }) => awards.filter(isAwardCode).every((code) => listSeasonAwards(allianceId).includes(code)),
     {
       path: ["awards"],
-      error:
-        "a province's season cannot offer the national Alliance's awards, nor a national season a province's",
+      error: "a province's season cannot offer the national Alliance's awards, nor a national season a province's",
     },
   );
 

@@ -1,10 +1,7 @@
 import * as z from "zod";
-import {
-  signingCapacities,
-  type SigningCapacity,
-} from "../catalogue/documents/signing-capacities.ts";
-import { JoinRecord } from "./joining.ts";
+import { signingCapacities, type SigningCapacity } from "../catalogue/documents/signing-capacities.ts";
 import { Id, Instant, LocalDate, Slug, PositiveInt, NonEmptyString } from "../primitives.ts";
+import { JoinRecord } from "./joining.ts";
 
 /** A validity period, inclusive at both ends. Without `until` it is open-ended. */
 const Validity = z.object({ from: LocalDate, until: LocalDate.optional() });
@@ -24,9 +21,7 @@ export type OrganisationKind = z.infer<typeof OrganisationKind>;
  * The names and addresses that a record had, oldest first, each with the time of the edit that
  * replaced it. Read it through `asOf`.
  */
-const FormerFacts = z.array(
-  z.object({ replacedAt: Instant, name: NonEmptyString, place: z.string().optional() }),
-);
+const FormerFacts = z.array(z.object({ replacedAt: Instant, name: NonEmptyString, place: z.string().optional() }));
 export type FormerFacts = z.infer<typeof FormerFacts>;
 
 /**

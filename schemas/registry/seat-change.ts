@@ -1,17 +1,8 @@
 import * as z from "zod";
 import { Actor } from "../nominations/event.ts";
-import {
-  Digest,
-  Id,
-  Instant,
-  LocalDate,
-  Slug,
-  NonNegativeInt,
-  PositiveInt,
-  NonEmptyString,
-} from "../primitives.ts";
-import { Organisation, Seat, SigningCapacitySchema } from "./registry.ts";
+import { Digest, Id, Instant, LocalDate, Slug, NonNegativeInt, PositiveInt, NonEmptyString } from "../primitives.ts";
 import { VoteRegulation } from "../votes/vote-regulation.ts";
+import { Organisation, Seat, SigningCapacitySchema } from "./registry.ts";
 
 /** An open session in which the person whom a proposal concerns has a ballot. */
 const OpenVote = z.object({ title: z.string(), closesAt: Instant });

@@ -2,8 +2,8 @@ import { getAward, isAwardCode, isNationalAward } from "../catalogue/awards.ts";
 import { fairnessRules } from "../catalogue/reports/fairness-rules.ts";
 import type { Nomination } from "../nominations/nomination.ts";
 import type { Organisation, OrganisationKind, PastAward } from "../registry/registry.ts";
-import type { Candidate } from "../votes/session.ts";
 import { normalisePersonName, normaliseUnitForMatch } from "../values/normalise-text.ts";
+import type { Candidate } from "../votes/session.ts";
 import { isSamePosition } from "./registry/namesakes.rules.ts";
 
 /**
@@ -23,9 +23,7 @@ export const selectNomineeAwards = (
     if (entry && entry.nomineeKind !== kind) return false;
     if (entry && kind === "collective") return true;
     if (kind === "individual")
-      return (
-        isSamePosition(past.namesake, namesake) && normalisePersonName(correctedTo) === personName
-      );
+      return isSamePosition(past.namesake, namesake) && normalisePersonName(correctedTo) === personName;
     const isForIndividuals = isAwardCode(award) && getAward(award).for.includes("individual");
     return (
       !isForIndividuals ||
@@ -36,11 +34,7 @@ export const selectNomineeAwards = (
   return nomineeAwards.toSorted((a, b) => b.year - a.year);
 };
 
-const cooperativeKinds: readonly OrganisationKind[] = [
-  "cooperative",
-  "cooperative-union",
-  "credit-fund",
-];
+const cooperativeKinds: readonly OrganisationKind[] = ["cooperative", "cooperative-union", "credit-fund"];
 
 /**
  * Classifies a nominee for the fairness reports: whether it is a first-time nominee, and whether it
@@ -77,9 +71,7 @@ export const organisationLineage = (
   const visited = new Set([...seen, id]);
   return [
     organisation,
-    ...organisation.predecessors.flatMap((predecessorId) =>
-      organisationLineage(predecessorId, known, visited),
-    ),
+    ...organisation.predecessors.flatMap((predecessorId) => organisationLineage(predecessorId, known, visited)),
   ];
 };
 
@@ -87,6 +79,5 @@ export const organisationLineage = (
  * Returns every current and former name in an organisation's lineage, under which it may have been
  * awarded.
  */
-export const lineageNames = (
-  lineage: readonly Pick<Organisation, "calledBefore" | "name">[],
-): string[] => lineage.flatMap(({ name, calledBefore = [] }) => [name, ...calledBefore]);
+export const lineageNames = (lineage: readonly Pick<Organisation, "calledBefore" | "name">[]): string[] =>
+  lineage.flatMap(({ name, calledBefore = [] }) => [name, ...calledBefore]);

@@ -1,3 +1,4 @@
+import { consultRules } from "../catalogue/consult-rules.ts";
 import {
   type Fallback,
   maxReminders,
@@ -5,7 +6,6 @@ import {
   waitPolicies,
   type WaitPolicy,
 } from "../catalogue/reminder-policy.ts";
-import { consultRules } from "../catalogue/consult-rules.ts";
 import { getStageRule } from "../catalogue/stages.ts";
 import type { Decision } from "../decision.ts";
 import type { Nomination } from "../nominations/nomination.ts";
@@ -70,16 +70,7 @@ export const deadlineFacts = (wait: Wait, now: Instant): DeadlineFacts => {
 /** The fields of a nomination that determine its wait. List queries return all of them. */
 export type WaitingNomination = Pick<
   Nomination,
-  | "allianceId"
-  | "award"
-  | "current"
-  | "decisionId"
-  | "due"
-  | "holder"
-  | "route"
-  | "since"
-  | "state"
-  | "wait"
+  "allianceId" | "award" | "current" | "decisionId" | "due" | "holder" | "route" | "since" | "state" | "wait"
 >;
 
 /**
@@ -90,10 +81,7 @@ export type WaitingNomination = Pick<
  * const facts = nominationDeadline(nomination, clock.now());
  * if (facts?.isOverdue) showMissed(facts.due, facts.originalDue, facts.passesOn);
  */
-export const nominationDeadline = (
-  nomination: WaitingNomination,
-  now: Instant,
-): DeadlineFacts | undefined => {
+export const nominationDeadline = (nomination: WaitingNomination, now: Instant): DeadlineFacts | undefined => {
   const { state, since, due, wait } = nomination;
   if (due === undefined || state === "draft" || state === "closed") return undefined;
   const facts = deadlineFacts({ ...wait, party: awaitedParty(nomination), since, due }, now);
@@ -117,13 +105,9 @@ export const draftDeadline = (
   { createdAt }: Pick<Nomination, "createdAt">,
   { closes }: { readonly closes: string },
   now: Instant,
-): DeadlineFacts =>
-  deadlineFacts({ party: "officer", since: createdAt, due: endOfDay(closes) }, now);
+): DeadlineFacts => deadlineFacts({ party: "officer", since: createdAt, due: endOfDay(closes) }, now);
 
-type SignatureWait = Pick<
-  Decision,
-  "due" | "extensions" | "openedAt" | "remindedAt" | "reminderTimes"
->;
+type SignatureWait = Pick<Decision, "due" | "extensions" | "openedAt" | "remindedAt" | "reminderTimes">;
 
 /** Lists when the desk reminded the signer by hand. */
 export const listManualReminders = ({ remindedAt, reminderTimes }: SignatureWait): Instant[] =>
@@ -152,19 +136,14 @@ export const signatureDeadline = (decision: SignatureWait, now: Instant): Deadli
 
 /** Returns the deadline facts of an objection that the desk has yet to answer. */
 export const objectionDeadline = (since: Instant, now: Instant): DeadlineFacts =>
-  deadlineFacts(
-    { party: "desk", since, due: dueAfterWorkingDays(since, consultRules.objectionWorkingDays) },
-    now,
-  );
+  deadlineFacts({ party: "desk", since, due: dueAfterWorkingDays(since, consultRules.objectionWorkingDays) }, now);
 
 /**
  * Returns how many automatic reminders have fallen due. Used in an email's id, it sends each once,
  * and only the latest after an outage.
  */
-export const countDueReminders = (
-  { reminders }: Pick<DeadlineFacts, "reminders">,
-  now: Instant,
-): number => reminders.filter((at) => at <= now).length;
+export const countDueReminders = ({ reminders }: Pick<DeadlineFacts, "reminders">, now: Instant): number =>
+  reminders.filter((at) => at <= now).length;
 
 /** Returns whether a nomination's holder has had the last reminder, automatic or sent by hand. */
 export const hasNoReminderLeft = (nomination: WaitingNomination, now: Instant): boolean => {

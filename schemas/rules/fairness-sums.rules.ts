@@ -1,7 +1,7 @@
+import { isNationalAward } from "../catalogue/awards.ts";
 import type { ReportedNomination } from "../nominations/nomination.ts";
 import type { Organisation, PastAward } from "../registry/registry.ts";
 import type { AwardSum, NominationSum } from "../report-sums.ts";
-import { isNationalAward } from "../catalogue/awards.ts";
 
 const countFields = [
   "nominated",
@@ -24,10 +24,9 @@ export const nominationSumDeltas = (
   before: ReportedNomination | undefined,
   after: ReportedNomination,
 ): NominationSum[] =>
-  mergeSums([
-    ...aggregateNominations([after]),
-    ...aggregateNominations(before ? [before] : []).map(negateSum),
-  ]).filter((sum) => countFields.some((name) => sum[name] !== 0));
+  mergeSums([...aggregateNominations([after]), ...aggregateNominations(before ? [before] : []).map(negateSum)]).filter(
+    (sum) => countFields.some((name) => sum[name] !== 0),
+  );
 
 /** Aggregates the nominations for the Alliance's own awards into totals per season, award and alliance. */
 export const aggregateNominations = (nominated: readonly ReportedNomination[]): NominationSum[] =>
@@ -72,8 +71,7 @@ const mergeSums = (sums: readonly NominationSum[]): NominationSum[] => {
   for (const sum of sums) {
     const key = `${sum.seasonId} ${sum.award} ${sum.allianceId}`;
     const existing = byKey.get(key);
-    const added =
-      existing && Object.fromEntries(countFields.map((name) => [name, existing[name] + sum[name]]));
+    const added = existing && Object.fromEntries(countFields.map((name) => [name, existing[name] + sum[name]]));
     byKey.set(key, { ...sum, ...added });
   }
   return [...byKey.values()];
@@ -109,9 +107,5 @@ export const aggregateAwards = (
   return [...byKey.values()];
 };
 
-export const awardSumKey = ({
-  year,
-  award,
-  province,
-  allianceId,
-}: Omit<AwardSum, "awarded">): string => `${year}#${award}#${allianceId ?? province ?? ""}`;
+export const awardSumKey = ({ year, award, province, allianceId }: Omit<AwardSum, "awarded">): string =>
+  `${year}#${award}#${allianceId ?? province ?? ""}`;

@@ -48,9 +48,7 @@ export function summariseHistory(
 export function isSummaryTrue(summary: HistorySummary, events: readonly NewEvent[]): boolean {
   const expected = summariseHistory({ eventCount: 0 }, events);
   return (["eventKinds", "participants"] as const).every(
-    (field) =>
-      summary[field] === undefined ||
-      canonicalJson(summary[field]) === canonicalJson(expected[field]),
+    (field) => summary[field] === undefined || canonicalJson(summary[field]) === canonicalJson(expected[field]),
   );
 }
 

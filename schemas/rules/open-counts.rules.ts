@@ -39,14 +39,9 @@ export const isCountOverdue = ({ due }: OpenCount, now: Instant): boolean =>
 export const awaitsReview = ({ awaited }: OpenCount): boolean =>
   awaited !== "revision" && awaited !== "dispatch" && getStageRule(awaited).kind === "review";
 
-export const selectReviewCounts = (
-  counts: readonly OpenCount[],
-  seats: readonly Seat[],
-): OpenCount[] =>
+export const selectReviewCounts = (counts: readonly OpenCount[], seats: readonly Seat[]): OpenCount[] =>
   counts.filter(
     (count) =>
       awaitsReview(count) &&
-      seats.some(
-        ({ role, organisationId }) => role === count.role && organisationId === count.placeId,
-      ),
+      seats.some(({ role, organisationId }) => role === count.role && organisationId === count.placeId),
   );

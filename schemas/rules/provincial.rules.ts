@@ -1,10 +1,4 @@
-import {
-  type AwardCode,
-  isNationalAward,
-  awardCodes,
-  getAward,
-  isStateAward,
-} from "../catalogue/awards.ts";
+import { type AwardCode, isNationalAward, awardCodes, getAward, isStateAward } from "../catalogue/awards.ts";
 import { nationalAllianceId } from "../catalogue/national-alliance.ts";
 import { type StageName, getStageRule } from "../catalogue/stages.ts";
 import type { Nomination } from "../nominations/nomination.ts";
@@ -30,11 +24,7 @@ export const dispatchSeat = (nomination: Placed): Seat =>
     : { role: "desk", organisationId: nationalAllianceId };
 
 /** Whether a nomination waits for the submission that sends it to its grantor. */
-export const awaitsDispatch = ({
-  state,
-  route,
-  current,
-}: Pick<Nomination, "current" | "route" | "state">): boolean =>
+export const awaitsDispatch = ({ state, route, current }: Pick<Nomination, "current" | "route" | "state">): boolean =>
   state === "in-stage" && route[current]?.name === "dispatch";
 
 /** Lists the awards that a season may offer: a province's own season, or else a national one. */
@@ -63,8 +53,5 @@ const blocVoteTitles = {
 };
 
 /** Returns a stage's titles on the route of an award. For a province's flag, a bloc votes. */
-export const getStageTitles = (
-  stage: StageName,
-  { award }: Pick<Placed, "award">,
-): typeof blocVoteTitles =>
+export const getStageTitles = (stage: StageName, { award }: Pick<Placed, "award">): typeof blocVoteTitles =>
   stage === "cluster-vote" && !isNationalAward(award) ? blocVoteTitles : getStageRule(stage);

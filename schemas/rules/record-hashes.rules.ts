@@ -1,7 +1,7 @@
 import { DossierFile, DossierVersion } from "../files/dossier.ts";
 import { Nomination } from "../nominations/nomination.ts";
-import type { Digest, Id } from "../primitives.ts";
 import { StageRecord } from "../nominations/stage.ts";
+import type { Digest, Id } from "../primitives.ts";
 import { digestWithout } from "../values/audit-chain.ts";
 
 type Records = {
@@ -29,16 +29,7 @@ const bookkeepingFields = [
 /**
  * An open nomination's position, which the workflow changes between events. Left out of the hash.
  */
-const positionFields = [
-  "state",
-  "current",
-  "visit",
-  "holder",
-  "due",
-  "wait",
-  "since",
-  "decisionId",
-] as const;
+const positionFields = ["state", "current", "visit", "holder", "due", "wait", "since", "decisionId"] as const;
 
 /** Key of an open nomination's hash among the record hashes. Its value changes with many events. */
 export const openNominationHashKey = "nomination";
@@ -61,18 +52,13 @@ export const hashNominationRecords = (
   const parsed = Nomination.parse(nomination);
   const digests = new Map<string, Digest>();
   if (parsed.amended) digests.set(amendmentHashKey, digestWithout(parsed.amended, [], sha256));
-  if (parsed.grantorAnswer)
-    digests.set("answer of the grantor", digestWithout(parsed.grantorAnswer, [], sha256));
+  if (parsed.grantorAnswer) digests.set("answer of the grantor", digestWithout(parsed.grantorAnswer, [], sha256));
   if (parsed.state === "closed")
     digests.set(
       "nomination as it ended",
       digestWithout(parsed, [...bookkeepingFields, "amended", "grantorAnswer"], sha256),
     );
-  else
-    digests.set(
-      openNominationHashKey,
-      digestWithout(parsed, [...bookkeepingFields, ...positionFields], sha256),
-    );
+  else digests.set(openNominationHashKey, digestWithout(parsed, [...bookkeepingFields, ...positionFields], sha256));
   for (const stage of stages) {
     if (stage.answer === undefined) continue;
     const answered = StageRecord.parse(stage);
@@ -85,9 +71,6 @@ export const hashNominationRecords = (
     if (file.removed) digests.set(`removal of ${file.id}`, digest);
   }
   for (const dossier of dossiers)
-    digests.set(
-      `dossier ${dossier.number}`,
-      digestWithout(DossierVersion.parse(dossier), [], sha256),
-    );
+    digests.set(`dossier ${dossier.number}`, digestWithout(DossierVersion.parse(dossier), [], sha256));
   return Object.fromEntries(digests);
 };

@@ -1,16 +1,15 @@
+import { isNationalAward } from "../catalogue/awards.ts";
 import type { Decision } from "../decision.ts";
 import type { Nomination } from "../nominations/nomination.ts";
+import type { StageRecord } from "../nominations/stage.ts";
 import type { LocalDate } from "../primitives.ts";
 import type { Organisation } from "../registry/registry.ts";
 import { GrantSum, StageSum } from "../report-sums.ts";
-import type { StageRecord } from "../nominations/stage.ts";
 import { toLocalDate } from "../values/dates.ts";
 import { workingDaysBetween } from "../values/working-days.ts";
-import { isNationalAward } from "../catalogue/awards.ts";
 
 /** Returns the half-year that contains a day, such as `2021-H1`. */
-const halfYearOf = (day: LocalDate): string =>
-  `${day.slice(0, 4)}-H${Number(day.slice(5, 7)) <= 6 ? 1 : 2}`;
+const halfYearOf = (day: LocalDate): string => `${day.slice(0, 4)}-H${Number(day.slice(5, 7)) <= 6 ? 1 : 2}`;
 
 /**
  * Returns the increments that a decision makes to the half-year totals when it is numbered. A
@@ -57,19 +56,13 @@ export const mergeGrantSums = (sums: readonly GrantSum[]): GrantSum[] => {
   const byKey = new Map<string, GrantSum>();
   for (const sum of sums) {
     const existing = byKey.get(grantSumKey(sum));
-    byKey.set(
-      grantSumKey(sum),
-      existing ? mapGrantCounts(sum, (name) => existing[name] + sum[name]) : sum,
-    );
+    byKey.set(grantSumKey(sum), existing ? mapGrantCounts(sum, (name) => existing[name] + sum[name]) : sum);
   }
   return [...byKey.values()];
 };
 
 /** Returns a copy of a grant total with each count replaced by the result of `countOf`. */
-export const mapGrantCounts = (
-  sum: GrantSum,
-  countOf: (name: (typeof countFields)[number]) => number,
-): GrantSum => ({
+export const mapGrantCounts = (sum: GrantSum, countOf: (name: (typeof countFields)[number]) => number): GrantSum => ({
   ...sum,
   ...Object.fromEntries(countFields.map((name) => [name, countOf(name)])),
 });
@@ -93,8 +86,7 @@ export const stageSumDelta = (
   if (!answer || answeredAt === undefined || !isNationalAward(award)) return undefined;
   const { outcome } = answer;
   if (outcome === "withdrawn" || outcome === "lapsed") return undefined;
-  const missingSlots =
-    outcome === "returned" ? answer.reasons.map(({ slot = "text" }) => slot) : [];
+  const missingSlots = outcome === "returned" ? answer.reasons.map(({ slot = "text" }) => slot) : [];
   return StageSum.parse({
     half: halfYearOf(toLocalDate(answeredAt)),
     allianceId,

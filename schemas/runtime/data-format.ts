@@ -136,9 +136,7 @@ export const MigrateDataInput = z.object({
   /** The format of the release that the deployment replaces, if it knows. */
   previousFormat: PositiveInt.optional(),
   /** CloudFormation's request. `id` is the same in each of Lambda's attempts. */
-  deployment: z
-    .object({ action: z.enum(["create", "update", "commit", "roll-back"]), id: z.string() })
-    .optional(),
+  deployment: z.object({ action: z.enum(["create", "update", "commit", "roll-back"]), id: z.string() }).optional(),
 });
 export type MigrateDataInput = z.infer<typeof MigrateDataInput>;
 

@@ -120,9 +120,7 @@ export const RecordBounceInput = z
       .object({
         bounceType: z.string(),
         bounceSubType: OptionalText,
-        bouncedRecipients: z
-          .array(z.object({ status: OptionalText, diagnosticCode: OptionalText }))
-          .optional(),
+        bouncedRecipients: z.array(z.object({ status: OptionalText, diagnosticCode: OptionalText })).optional(),
       })
       .nullish(),
     complaint: z.object({ complaintFeedbackType: z.string().nullish() }).nullish(),

@@ -3,16 +3,7 @@ import { AwardCodeSchema } from "../catalogue-codes.ts";
 import { FileType } from "../files/dossier.ts";
 import { Actor } from "../nominations/event.ts";
 import { Nominee } from "../nominations/nomination.ts";
-import {
-  Digest,
-  Id,
-  Instant,
-  LocalDate,
-  NonEmptyString,
-  NonNegativeInt,
-  PositiveInt,
-  Slug,
-} from "../primitives.ts";
+import { Digest, Id, Instant, LocalDate, NonEmptyString, NonNegativeInt, PositiveInt, Slug } from "../primitives.ts";
 import { CertificateClaims, SubmissionCitation, SubmissionKind } from "./submission-reference.ts";
 
 /** Keeps the record below DynamoDB's item size. Further dossiers go into a supplement. */

@@ -1,13 +1,6 @@
 import * as z from "zod";
 import { AwardCodeSchema } from "../catalogue-codes.ts";
-import {
-  Digest,
-  Id,
-  LocalDate,
-  NonEmptyString,
-  NonNegativeInt,
-  PositiveInt,
-} from "../primitives.ts";
+import { Digest, Id, LocalDate, NonEmptyString, NonNegativeInt, PositiveInt } from "../primitives.ts";
 
 export const SubmissionKind = z.enum(["proposal", "decision"]);
 export type SubmissionKind = z.infer<typeof SubmissionKind>;

@@ -74,16 +74,11 @@ type ChainLink = Pick<NominationEvent, "number" | "previous" | "hash">;
  * Verifies a hash chain. Returns the number of the first invalid event, or undefined if the chain
  * is intact.
  */
-export const findChainBreak = (
-  events: readonly ChainLink[],
-  sha256: (text: string) => string,
-): number | undefined => {
+export const findChainBreak = (events: readonly ChainLink[], sha256: (text: string) => string): number | undefined => {
   let previous = genesisHash;
   for (const [index, { hash, ...body }] of events.entries()) {
     const isValid =
-      body.number === index + 1 &&
-      body.previous === previous &&
-      sha256(previous + canonicalJson(body)) === hash;
+      body.number === index + 1 && body.previous === previous && sha256(previous + canonicalJson(body)) === hash;
     if (!isValid) return index + 1;
     previous = hash;
   }

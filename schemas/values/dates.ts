@@ -47,8 +47,7 @@ export const isInForce = (
   validity: { readonly from?: string | undefined; readonly until?: string | undefined },
   day: LocalDate,
 ): boolean =>
-  (validity.from === undefined || validity.from <= day) &&
-  (validity.until === undefined || day <= validity.until);
+  (validity.from === undefined || validity.from <= day) && (validity.until === undefined || day <= validity.until);
 
 /**
  * Formats a date for official documents: `ngày 08 tháng 5 năm 2019`. Days are zero-padded; of the
@@ -68,5 +67,4 @@ export const formatOfficialDateTime = (instant: Instant): string => {
   return `${hour} giờ ${minute}, ${formatOfficialDate(toLocalDate(instant))}`;
 };
 
-export const startOfDay = (day: LocalDate): Instant =>
-  new Date(Date.parse(endOfDay(dayBefore(day))) + 1).toISOString();
+export const startOfDay = (day: LocalDate): Instant => new Date(Date.parse(endOfDay(dayBefore(day))) + 1).toISOString();

@@ -85,10 +85,7 @@ export const detectLegacyFont = (text: string): LegacyFont | undefined => {
  *
  * @example convertLegacyFont("NguyÔn ThÞ Hång") // "Nguyễn Thị Hồng"
  */
-export const convertLegacyFont = (
-  text: string,
-  font: LegacyFont | undefined = detectLegacyFont(text),
-): string => {
+export const convertLegacyFont = (text: string, font: LegacyFont | undefined = detectLegacyFont(text)): string => {
   if (font === undefined || unicodeLetter.test(text)) return text;
   const converted = text.replace(words, decoders[font]);
   return font === "tcvn3" ? restoreInitials(converted) : converted;

@@ -63,16 +63,14 @@ export const stripTitles = (name: string): string => {
 };
 
 /** Normalises a person's name for matching: `normaliseForMatch` without titles. */
-export const normalisePersonName = (name: string): string =>
-  normaliseForMatch(stripTitles(foldSpelling(name)));
+export const normalisePersonName = (name: string): string => normaliseForMatch(stripTitles(foldSpelling(name)));
 
 /** Checks that two spellings are the same person's name. */
 export const isSameName = (name: string, other: string): boolean =>
   name === other || normalisePersonName(name) === normalisePersonName(other);
 
 /** Normalises a workplace or position for matching. "Hợp tác xã" and "HTX" are equivalent. */
-export const normaliseUnitForMatch = (text: string): string =>
-  normaliseForMatch(text).replaceAll("hợp tác xã", "htx");
+export const normaliseUnitForMatch = (text: string): string => normaliseForMatch(text).replaceAll("hợp tác xã", "htx");
 
 /**
  * Normalises text for search: as for matching, but without diacritics, so that "dak lak" finds
@@ -82,8 +80,7 @@ export const normaliseForSearch = (text: string): string =>
   foldSpelling(text).replace(/\p{M}/gu, "").replaceAll("đ", "d").replaceAll("ƀ", "b").trim();
 
 /** Normalises a person's name for search: `normaliseForSearch` without titles. */
-export const normalisePersonForSearch = (name: string): string =>
-  normaliseForSearch(stripTitles(foldSpelling(name)));
+export const normalisePersonForSearch = (name: string): string => normaliseForSearch(stripTitles(foldSpelling(name)));
 
 /**
  * Normalises an organisation's name for search and duplicate detection. "Hợp tác xã" and "HTX" are
@@ -92,8 +89,7 @@ export const normalisePersonForSearch = (name: string): string =>
 export const normaliseUnitName = (name: string): string =>
   normaliseForSearch(name).replaceAll(/\bhop tac xa\b/gu, "htx");
 
-const numberLabel =
-  /^(?:(?:ma so|ma|so|mst|msdn|mshtx|ms|thue|doanh nghiep|htx|dang ky|dkkd)(?![a-z])[\s.:#-]*)+/u;
+const numberLabel = /^(?:(?:ma so|ma|so|mst|msdn|mshtx|ms|thue|doanh nghiep|htx|dang ky|dkkd)(?![a-z])[\s.:#-]*)+/u;
 
 /**
  * Normalises a registration or tax number: without a label such as "MST", separators, and the leading
@@ -122,20 +118,14 @@ export const slugify = (name: string): string =>
 export function mayBeSameSpelling(name: string, other: string): boolean {
   const [a, b] = [normaliseUnitForMatch(name), normaliseUnitForMatch(other)];
   const isUnaccented = (text: string): boolean => text === normaliseForSearch(text);
-  return (
-    a === b ||
-    ((isUnaccented(a) || isUnaccented(b)) && normaliseUnitName(name) === normaliseUnitName(other))
-  );
+  return a === b || ((isUnaccented(a) || isUnaccented(b)) && normaliseUnitName(name) === normaliseUnitName(other));
 }
 
 /**
  * Returns the id of the record with this name, or else a free slug. A slug drops accents, so a
  * different name with the same slug gets a suffix: `cum-dong`, `cum-dong-2`.
  */
-export function idForName(
-  name: string,
-  records: readonly { readonly id: string; readonly name: string }[],
-): string {
+export function idForName(name: string, records: readonly { readonly id: string; readonly name: string }[]): string {
   const slug = slugify(name);
   if (slug === "") return "";
   const named = records.find((record) => mayBeSameSpelling(record.name, name));
@@ -179,9 +169,7 @@ const maxJoinedWords = 8;
 
 /** From "cu m gar": "cu", "cum" and "cumgar". */
 const listRunsFrom = (words: readonly string[], start: number): string[] =>
-  words
-    .slice(start, start + maxJoinedWords)
-    .map((_, index, run) => run.slice(0, index + 1).join(""));
+  words.slice(start, start + maxJoinedWords).map((_, index, run) => run.slice(0, index + 1).join(""));
 
 /** Ignores the rank, spaces and punctuation: "TP.HCM" is "Thành phố Hồ Chí Minh". */
 export const normaliseProvince = (text: string): string =>

@@ -36,8 +36,7 @@ const letterBullet = /^([^\S\n]*)o(?=\t)/gmu;
 const needsCellBorders = (row: string): boolean =>
   /\d\t{2,}\d/u.test(row) || (/\d\t\d/u.test(row) && /\d[ \u00a0\u202f]\d{3}(?!\d)/u.test(row));
 
-const drawCellBorders = (row: string): string =>
-  needsCellBorders(row) ? row.replaceAll("\t", " | ") : row;
+const drawCellBorders = (row: string): string => (needsCellBorders(row) ? row.replaceAll("\t", " | ") : row);
 
 /** CR, VT (Word's Shift+Enter), FF, NEL and the Unicode line and paragraph separators. */
 const lineBreak = /\r\n|[\r\v\f\u0085\u2028\u2029]/gu;

@@ -1,5 +1,5 @@
-import { replaceWordSymbols } from "./pasted-text.ts";
 import { fontCoverage } from "./font-coverage.ts";
+import { replaceWordSymbols } from "./pasted-text.ts";
 
 /** Spaces, control and invisible characters need no glyph: the typesetter replaces or drops them. */
 const unprintable = new RegExp(

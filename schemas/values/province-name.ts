@@ -20,18 +20,12 @@ export const findLocality = (allianceName: string): string | undefined =>
  * Formats `tỉnh Kon Tum` or `thành phố Cần Thơ`, as the alliance's own name has it. Renaming the
  * alliance therefore makes its province a city.
  */
-export const formatLocality = ({
-  name,
-  province,
-}: {
-  readonly name: string;
-  readonly province: string;
-}): string => findLocality(name) ?? formatLegacyLocality(province);
+export const formatLocality = ({ name, province }: { readonly name: string; readonly province: string }): string =>
+  findLocality(name) ?? formatLegacyLocality(province);
 
 const isCity = (locality: string): boolean => /^thành phố /iu.test(locality);
 
-export const stripRank = (locality: string): string =>
-  locality.replace(/^(?:tỉnh|thành phố) /iu, "");
+export const stripRank = (locality: string): string => locality.replace(/^(?:tỉnh|thành phố) /iu, "");
 
 /** Gives a catalogue's wording, which always says `tỉnh`, the rank of an alliance. */
 export const withRankOf = (allianceName: string, text: string): string =>
@@ -53,14 +47,11 @@ const toWords = (text: string): string =>
 export const namesLocality = (text: string, locality: string): boolean =>
   [locality, `tỉnh ${stripRank(locality)}`].some((name) => toWords(text).includes(toWords(name)));
 
-const withoutCountry = (address: string): string =>
-  address.replace(/(?:, *Việt Nam)?[\s.,;]*$/iu, "");
+const withoutCountry = (address: string): string => address.replace(/(?:, *Việt Nam)?[\s.,;]*$/iu, "");
 
 /** Whether an address ends in a bare name, as in `xã An Lạc, Gia Lai`. */
 const endsInName = (address: string, name: string): boolean =>
-  address
-    .split(/[,;–-]/u)
-    .some((_, index, parts) => toWords(parts.slice(index).join(" ")) === toWords(name));
+  address.split(/[,;–-]/u).some((_, index, parts) => toWords(parts.slice(index).join(" ")) === toWords(name));
 
 /** A `tỉnh lộ` is a road, and so is a `đường tỉnh`. */
 const provincePattern = /(?<!đường )tỉnh (?!lộ )[^,;()]+/giu;
@@ -72,9 +63,7 @@ export function completeAddress(typed: string | undefined, locality: string): st
   );
   if (address === "") return locality;
   if (namesLocality(address, locality) || endsInName(address, stripRank(locality))) return address;
-  return address.match(provincePattern)
-    ? `${address} (nay thuộc ${locality})`
-    : `${address}, ${locality}`;
+  return address.match(provincePattern) ? `${address} (nay thuộc ${locality})` : `${address}, ${locality}`;
 }
 
 /** Districts, provincial towns and townships were abolished on this day. */
@@ -99,9 +88,6 @@ export function findAbolishedPlaces(typed: string, { day, current, former }: Loc
   ].filter((part) => !current.some((locality) => toWords(part).startsWith(toWords(locality))));
   const bare = former
     .map(stripRank)
-    .filter(
-      (name) =>
-        !current.some((locality) => stripRank(locality) === name) && endsInName(address, name),
-    );
+    .filter((name) => !current.some((locality) => stripRank(locality) === name) && endsInName(address, name));
   return [...new Set([...ranked.map((part) => part.trim()), ...bare])];
 }

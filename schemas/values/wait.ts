@@ -6,14 +6,7 @@ export const DeadlineExtension = z.object({
   at: Instant,
   from: Instant,
   to: Instant,
-  reason: z.enum([
-    "reassigned",
-    "passed-on",
-    "hold-lifted",
-    "decision-drafted",
-    "external-signing",
-    "vote-undecided",
-  ]),
+  reason: z.enum(["reassigned", "passed-on", "hold-lifted", "decision-drafted", "external-signing", "vote-undecided"]),
 });
 export type DeadlineExtension = z.infer<typeof DeadlineExtension>;
 
@@ -41,5 +34,4 @@ export type WaitHistory = z.infer<typeof WaitHistory>;
 
 /** Whether the deadline in force is that of a decision which the office signs. */
 export const awaitsSignedCopy = (wait: Pick<WaitHistory, "extensions"> | undefined): boolean =>
-  wait?.extensions?.findLast(({ reason }) => reason !== "hold-lifted")?.reason ===
-  "external-signing";
+  wait?.extensions?.findLast(({ reason }) => reason !== "hold-lifted")?.reason === "external-signing";

@@ -1,7 +1,7 @@
 import { holidays } from "../catalogue/holidays.ts";
 import { getStageRule } from "../catalogue/stages.ts";
-import type { Instant, LocalDate } from "../primitives.ts";
 import type { StageRecord } from "../nominations/stage.ts";
+import type { Instant, LocalDate } from "../primitives.ts";
 import { toLocalDate, endOfDay } from "./dates.ts";
 
 const msPerDay = 86_400_000;
@@ -64,8 +64,7 @@ export const nextWorkingTime = (now: Instant): Instant => {
 /** A working day lasts from 07:00 to 18:00. */
 export const workingDaySeconds = 11 * 3600;
 
-const workingDayEndMs = (time: Instant): number =>
-  Date.parse(`${toLocalDate(time)}T18:00:00+07:00`);
+const workingDayEndMs = (time: Instant): number => Date.parse(`${toLocalDate(time)}T18:00:00+07:00`);
 
 /** Returns the moment, in working hours, at which `seconds` of working time have passed. */
 export function addWorkingSeconds(from: Instant, seconds: number): Instant {
@@ -109,8 +108,7 @@ export const morningBeforeDue = (due: Instant, workingDays: number): Instant =>
  * days after `due`, or before it if negative.
  */
 export const workingDayStart = (due: Instant, workingDays: number): Instant => {
-  const moment =
-    workingDays < 0 ? morningBeforeDue(due, -workingDays) : dueAfterWorkingDays(due, workingDays);
+  const moment = workingDays < 0 ? morningBeforeDue(due, -workingDays) : dueAfterWorkingDays(due, workingDays);
   return `${toLocalDate(moment)}T00:00:00.000Z`;
 };
 
@@ -136,13 +134,7 @@ const minWorkingDays = 5;
  * Returns the due date for a holder who receives a stage late or gets it back: the original one,
  * extended to leave five working days, or the stage's full allowance if that is shorter.
  */
-export const extendedDueDate = (
-  { stage, due }: Pick<StageRecord, "stage" | "due">,
-  at: Instant,
-): Instant => {
-  const earliestDue = dueAfterWorkingDays(
-    at,
-    Math.min(minWorkingDays, getStageRule(stage).workingDays),
-  );
+export const extendedDueDate = ({ stage, due }: Pick<StageRecord, "stage" | "due">, at: Instant): Instant => {
+  const earliestDue = dueAfterWorkingDays(at, Math.min(minWorkingDays, getStageRule(stage).workingDays));
   return due > earliestDue ? due : earliestDue;
 };

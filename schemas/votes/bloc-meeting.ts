@@ -1,14 +1,6 @@
 import { z } from "zod";
 import { AwardCodeSchema } from "../catalogue-codes.ts";
-import {
-  Id,
-  Instant,
-  LocalDate,
-  NonEmptyString,
-  NonNegativeInt,
-  PositiveInt,
-  Slug,
-} from "../primitives.ts";
+import { Id, Instant, LocalDate, NonEmptyString, NonNegativeInt, PositiveInt, Slug } from "../primitives.ts";
 import { VoteRule } from "./vote-rule.ts";
 
 const ByPerson = z.object({ personId: Slug, name: NonEmptyString, at: Instant });

@@ -1,20 +1,13 @@
 import * as z from "zod";
 import { Mandate, WrittenOpinionOutcome, Succession, VoterMarker } from "../ballots/ballot-box.ts";
-import { Meeting, MeetingCorrection } from "./meeting.ts";
-import { Merit } from "../nominations/merit.ts";
+import { RoundKey } from "../ballots/round-key.ts";
 import { AwardCodeSchema, NomineeKindSchema } from "../catalogue-codes.ts";
-import {
-  Digest,
-  Id,
-  Instant,
-  Slug,
-  NonNegativeInt,
-  PositiveInt,
-  NonEmptyString,
-} from "../primitives.ts";
+import { Merit } from "../nominations/merit.ts";
+import { ClusterVotes } from "../nominations/nomination.ts";
+import { Digest, Id, Instant, Slug, NonNegativeInt, PositiveInt, NonEmptyString } from "../primitives.ts";
 import { PastAward, RoleName } from "../registry/registry.ts";
-import { VoteRegulation } from "./vote-regulation.ts";
-import { PlacesByKind, VoteRule } from "./vote-rule.ts";
+import { VoteChoice } from "./ballot-answer.ts";
+import { Meeting, MeetingCorrection } from "./meeting.ts";
 import {
   SessionCancellation,
   ChairDecision,
@@ -28,9 +21,8 @@ import {
   RoundReminder,
   SeatHandover,
 } from "./session-actions.ts";
-import { RoundKey } from "../ballots/round-key.ts";
-import { ClusterVotes } from "../nominations/nomination.ts";
-import { VoteChoice } from "./ballot-answer.ts";
+import { VoteRegulation } from "./vote-regulation.ts";
+import { PlacesByKind, VoteRule } from "./vote-rule.ts";
 import { VoterChange } from "./voter-change.ts";
 
 /** One member of a session's electorate. `findRecusals` lists whom they may not vote on. */

@@ -6,9 +6,7 @@ import { PlacesByKind, Share, VoteRule } from "./vote-rule.ts";
 /** The vote rule settings that a regulation overrides. Omitted ones are unchanged. */
 export const RuleChange = z.object({
   /** At least `percent` of the members, or more than half of them. */
-  passing: z
-    .union([z.literal("majority"), z.object({ percent: z.int().min(1).max(100) })])
-    .optional(),
+  passing: z.union([z.literal("majority"), z.object({ percent: z.int().min(1).max(100) })]).optional(),
   /** A share that no whole percentage expresses, such as two thirds. Set instead of `passing`. */
   passingShare: Share.optional(),
   quorum: Share.optional(),

@@ -1,26 +1,18 @@
+import type { NewLink } from "../auth/link.ts";
 import type { Decision } from "../decision.ts";
 import type { EarlierAward } from "../earlier-awards/earlier-award.ts";
 import type { NominationEvent } from "../nominations/event.ts";
-import type { NewLink } from "../auth/link.ts";
 import type { ListedNomination, Nomination } from "../nominations/nomination.ts";
 import type { Objection } from "../nominations/objection.ts";
-import type { CampaignYear, Pledge } from "../registry/pledge.ts";
-import type { Instant } from "../primitives.ts";
-import type {
-  Campaign,
-  Cluster,
-  Organisation,
-  Person,
-  PersonRole,
-  Season,
-  Seat,
-} from "../registry/registry.ts";
-import type { SeatProposal } from "../registry/seat-change.ts";
-import type { Session, SessionSummary } from "../votes/session.ts";
 import type { StageRecord, Stall } from "../nominations/stage.ts";
-import type { AwaitedAnswer } from "../submissions/submission-answer.ts";
-import type { Party } from "./obligation.ts";
+import type { Instant } from "../primitives.ts";
+import type { CampaignYear, Pledge } from "../registry/pledge.ts";
+import type { Campaign, Cluster, Organisation, Person, PersonRole, Season, Seat } from "../registry/registry.ts";
+import type { SeatProposal } from "../registry/seat-change.ts";
 import type { SilentVote } from "../runtime/operation.ts";
+import type { AwaitedAnswer } from "../submissions/submission-answer.ts";
+import type { Session, SessionSummary } from "../votes/session.ts";
+import type { Party } from "./obligation.ts";
 
 /** What decides whether a nomination's vote can be opened. */
 export type VoteConditions = {

@@ -37,9 +37,7 @@ describe("hard-coded page text", () => {
   });
 
   it("is not confused with punctuation or class names", () => {
-    expect(
-      findLiteralTexts("sample.tsx", 'const x = <p class="hint"> – {words.next}</p>;'),
-    ).toEqual([]);
+    expect(findLiteralTexts("sample.tsx", 'const x = <p class="hint"> – {words.next}</p>;')).toEqual([]);
   });
 
   it("does not occur in any page", () => {

@@ -15,13 +15,9 @@ const files = execFileSync("git", ["ls-files", "--cached", "--others", "--exclud
   .split("\n")
   .filter((path) => path !== "" && existsSync(join(root, path)));
 
-const sources = files.filter((path) =>
-  /^(schemas|workflows|functions|infra)\/.*\.tsx?$/u.test(path),
-);
+const sources = files.filter((path) => /^(schemas|workflows|functions|infra)\/.*\.tsx?$/u.test(path));
 const specs = Object.entries<FunctionSpec>(manifest);
-const handlers = new Set<string>(
-  specs.flatMap(([, { entry, routes = {} }]) => entry ?? Object.values(routes)),
-);
+const handlers = new Set<string>(specs.flatMap(([, { entry, routes = {} }]) => entry ?? Object.values(routes)));
 const toKebabCase = (name: string) => name.replaceAll(/(?<!^)([A-Z])/gu, "-$1").toLowerCase();
 
 describe("project structure", () => {
@@ -56,16 +52,13 @@ describe("project structure", () => {
   it("never reads the clock in a rules file, not even through `new Date()`", () => {
     const rules = sources.filter((path) => path.endsWith(".rules.ts"));
     const offenders = rules.filter((path) =>
-      /\bDate\(\s*\)|\bnew Date\b(?!\()|\bglobalThis\b/u.test(
-        readFileSync(join(root, path), "utf8"),
-      ),
+      /\bDate\(\s*\)|\bnew Date\b(?!\()|\bglobalThis\b/u.test(readFileSync(join(root, path), "utf8")),
     );
     expect(offenders).toEqual([]);
   });
 
   it("has no catch-all modules such as utils or helpers", () => {
-    const catchAllPattern =
-      /(^|\/)(utils?|helpers?|common|shared|lib|misc|manager|service|index)(\.tsx?$|\/)/u;
+    const catchAllPattern = /(^|\/)(utils?|helpers?|common|shared|lib|misc|manager|service|index)(\.tsx?$|\/)/u;
     expect(files.filter((path) => catchAllPattern.test(path) && !path.startsWith("."))).toEqual([]);
   });
 
@@ -87,9 +80,7 @@ describe("project structure", () => {
   });
 
   it("has no default exports", () => {
-    const anonymous = sources.filter((path) =>
-      /^export default /mu.test(readFileSync(join(root, path), "utf8")),
-    );
+    const anonymous = sources.filter((path) => /^export default /mu.test(readFileSync(join(root, path), "utf8")));
     expect(anonymous).toEqual([]);
   });
 
@@ -113,9 +104,7 @@ describe("project structure", () => {
 
   it("lists every handler in the manifest", () => {
     const unlisted = sources.filter(
-      (path) =>
-        /^export const handler\b/mu.test(readFileSync(join(root, path), "utf8")) &&
-        !handlers.has(path),
+      (path) => /^export const handler\b/mu.test(readFileSync(join(root, path), "utf8")) && !handlers.has(path),
     );
     expect(unlisted).toEqual([]);
   });

@@ -41,10 +41,7 @@ describe("Vietnamese wording", () => {
   });
 
   it("finds no rejected phrase in the catalogues", () => {
-    const files = globSync([
-      "functions/**/*.{messages,mails,rules}.ts",
-      "schemas/catalogue/**/*.ts",
-    ]);
+    const files = globSync(["functions/**/*.{messages,mails,rules}.ts", "schemas/catalogue/**/*.ts"]);
     const findings = files.flatMap((file) =>
       findRejectedPhrases(readFileSync(file, "utf8")).map((finding) => `${file} ${finding}`),
     );

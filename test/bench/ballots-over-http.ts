@@ -1,6 +1,6 @@
 import { pollUntil } from "../../infra/scenarios/demo/browser.ts";
-import { startSeasonHost } from "../journeys/season-host.ts";
 import { openLargeVote, sessionId } from "../journeys/large-vote.ts";
+import { startSeasonHost } from "../journeys/season-host.ts";
 import type { Figure } from "./figure.ts";
 import { median, percentile } from "./percentile.ts";
 
@@ -17,14 +17,10 @@ export const measureBallotsOverHttp = async (): Promise<Figure[]> => {
   for (const { url } of ballots) pages.push(await timedFetch(url));
 
   const begun = performance.now();
-  const casts = await Promise.all(
-    ballots.map(({ url, form }) => timedFetch(url, { method: "POST", body: form })),
-  );
+  const casts = await Promise.all(ballots.map(({ url, form }) => timedFetch(url, { method: "POST", body: form })));
   const cast = performance.now() - begun;
   await pollUntil("the count", async () => {
-    const head = (await host.items("work")).find(
-      ({ PK, SK }) => PK === `SESSION#${sessionId}` && SK === "SESSION",
-    );
+    const head = (await host.items("work")).find(({ PK, SK }) => PK === `SESSION#${sessionId}` && SK === "SESSION");
     return head?.["state"] !== "open" ? true : undefined;
   });
   const tallyMs = performance.now() - begun - cast;

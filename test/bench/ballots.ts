@@ -1,9 +1,9 @@
-import { tallySession } from "../../functions/votes/results/tally-session.ts";
 import type { Deps } from "../../functions/ports/deps.ts";
+import { tallySession } from "../../functions/votes/results/tally-session.ts";
 import { seedNominationAtCouncil } from "../functions/audit/new-nomination.ts";
-import { stubDeps } from "../support/stub-deps.ts";
 import { startEmbeddedStores, stopIdleStores } from "../support/embedded-stores.ts";
 import { realStores } from "../support/stored-fixture.ts";
+import { stubDeps } from "../support/stub-deps.ts";
 import type { Figure } from "./figure.ts";
 import { median, percentile } from "./percentile.ts";
 import { createVotedSession } from "./voted-session.ts";
@@ -19,8 +19,7 @@ export const measureBallots = async (): Promise<Figure[]> => {
   const stores = await startEmbeddedStores();
   try {
     const parts = stubDeps(realStores({ now: () => "2022-10-12T03:00:00.000Z" }));
-    for (let number = 1; number <= nominees; number += 1)
-      await seedNominationAtCouncil(parts, number);
+    for (let number = 1; number <= nominees; number += 1) await seedNominationAtCouncil(parts, number);
     return await measureRounds(parts);
   } finally {
     await stores.close();

@@ -1,6 +1,6 @@
 import { availableParallelism, loadavg } from "node:os";
-import { measureBallots } from "./ballots.ts";
 import { measureBallotsOverHttp } from "./ballots-over-http.ts";
+import { measureBallots } from "./ballots.ts";
 import { measureBundles } from "./bundles.ts";
 import { measureBurst, measureBurstWithRestart } from "./burst.ts";
 import { isMissedCount, isWithinTarget, type Figure } from "./figure.ts";

@@ -41,10 +41,7 @@ export const measureBundles = async (): Promise<Figure[]> => {
 };
 
 const sumCodeKilobytes = (folder: string): number =>
-  globSync("**/*.js", { cwd: folder }).reduce(
-    (sum, file) => sum + statSync(join(folder, file)).size / 1000,
-    0,
-  );
+  globSync("**/*.js", { cwd: folder }).reduce((sum, file) => sum + statSync(join(folder, file)).size / 1000, 0);
 
 /**
  * Measures the cold load time of each page function, with its first page, relative to the DynamoDB
@@ -57,10 +54,7 @@ async function compareWithClient(files: readonly Bundled[], folder: string): Pro
   const figures = files
     .filter(({ name }) => specs.get(name)?.routes !== undefined && name !== "ServeAssets")
     .map(({ name, path }): Figure => {
-      const turns = Array.from(
-        { length: loads },
-        () => measureLoadMs(path) / measureLoadMs(client),
-      );
+      const turns = Array.from({ length: loads }, () => measureLoadMs(path) / measureLoadMs(client));
       const figure = `loading ${name}, beside the database's client alone`;
       return { subject, figure, value: median(turns), unit: "×" };
     });

@@ -2,9 +2,9 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import * as z from "zod";
+import { loadLargeVote, openLargeVote, receiptSubject } from "../journeys/large-vote.ts";
 import { startSeasonHost, type SeasonHost } from "../journeys/season-host.ts";
 import { createTempFolder } from "../local/host/test-host.ts";
-import { loadLargeVote, openLargeVote, receiptSubject } from "../journeys/large-vote.ts";
 import { startBusyProcesses } from "./busy-processes.ts";
 import type { Figure } from "./figure.ts";
 import { processGroupPeakMegabytes } from "./process-group-memory.ts";
@@ -119,9 +119,7 @@ const measureOutcome = async (host: SeasonHost, begun: number): Promise<Measurem
   const receipts = await waitForAll("voters have a receipt", createReceiptCounter(host.url));
   const receiptSeconds = seconds();
   const counted = await waitForAll("ballots are counted", async () => {
-    const entries = (await loadLargeVote(host))?.results[0]?.candidates.map(
-      ({ entries }) => entries.length,
-    );
+    const entries = (await loadLargeVote(host))?.results[0]?.candidates.map(({ entries }) => entries.length);
     return Math.min(...(entries ?? [0]));
   });
   return [
@@ -148,9 +146,7 @@ const createReceiptCounter = (url: string) => {
       const response = await fetch(`${url}/_local/mail?limit=20&before=${before}`, {
         headers: { accept: "application/json" },
       });
-      const mails: z.infer<typeof MailPage> = MailPage.parse(await response.json()).filter(
-        ({ id }) => !seen.has(id),
-      );
+      const mails: z.infer<typeof MailPage> = MailPage.parse(await response.json()).filter(({ id }) => !seen.has(id));
       for (const { id, to, subject } of mails) {
         seen.add(id);
         if (subject.startsWith(receiptSubject)) recipients.add(to);

@@ -12,14 +12,8 @@ export const measureFirstVisit = async (home: string): Promise<Figure[]> => {
   const named = (selector: string, attribute: string) =>
     document.querySelectorAll(selector).map((tag) => tag.getAttribute(attribute) ?? "");
   const sheets = await fetchAll(home, named("link[rel=stylesheet]", "href"));
-  const fonts = sheets.flatMap(({ text }) =>
-    [...text.matchAll(/url\(["']?([^"')]+)/g)].map(([, path = ""]) => path),
-  );
-  const others = [
-    ...named("link[rel~=icon]", "href"),
-    ...named("script[src]", "src"),
-    ...named("img[src]", "src"),
-  ];
+  const fonts = sheets.flatMap(({ text }) => [...text.matchAll(/url\(["']?([^"')]+)/g)].map(([, path = ""]) => path));
+  const others = [...named("link[rel~=icon]", "href"), ...named("script[src]", "src"), ...named("img[src]", "src")];
   const rest = await fetchAll(home, [...fonts, ...others]);
   const kilobytes = (files: readonly { readonly bytes: number }[]) =>
     files.reduce((sum, { bytes }) => sum + bytes, 0) / 1000;
@@ -38,9 +32,7 @@ export const measureFirstVisit = async (home: string): Promise<Figure[]> => {
 
 const fetchAll = (home: string, paths: readonly string[]) =>
   Promise.all(
-    [...new Set(paths)]
-      .filter((path) => !path.startsWith("data:"))
-      .map((path) => fetchAsset(new URL(path, home).href)),
+    [...new Set(paths)].filter((path) => !path.startsWith("data:")).map((path) => fetchAsset(new URL(path, home).href)),
   );
 
 const fetchAsset = async (url: string) => {

@@ -25,8 +25,6 @@ export const measureHomePages = async (): Promise<Figure[]> => {
       );
     }
   }
-  const headlines = ["table requests", "gzipped"].map((name) =>
-    highestOf(figures, name, "home pages"),
-  );
+  const headlines = ["table requests", "gzipped"].map((name) => highestOf(figures, name, "home pages"));
   return [...headlines, ...figures];
 };

@@ -1,12 +1,12 @@
 import { writeWorkbook } from "../../functions/adapters/spreadsheets/write-workbook.ts";
-import { cooperativeSheetText } from "../../functions/registry/import/workbook.messages.ts";
 import { sheetMessages } from "../../functions/registry/import/sheet.messages.ts";
+import { cooperativeSheetText } from "../../functions/registry/import/workbook.messages.ts";
 import { signedInBrowser } from "../../infra/scenarios/demo/browser.ts";
 import { createTempFolder } from "../local/host/test-host.ts";
 import type { Figure } from "./figure.ts";
-import { processGroupMegabytes } from "./process-group-memory.ts";
 import { median } from "./percentile.ts";
 import { startGroupCpuTimer } from "./process-group-cpu.ts";
+import { processGroupMegabytes } from "./process-group-memory.ts";
 import { spawnHost } from "./spawn-host.ts";
 import { timeRuns } from "./timed.ts";
 
@@ -59,13 +59,10 @@ export const measureRegistryImport = async (): Promise<Figure[]> => {
       reason,
     });
     // Each load of the page continues the import.
-    for (let title = page.title; !title.includes("Đã ghi danh sách");)
-      ({ title } = await reader.open(page.url));
+    for (let title = page.title; !title.includes("Đã ghi danh sách");) ({ title } = await reader.open(page.url));
   });
   const seconds = (performance.now() - begun) / 1000;
-  const sent = await phase("processor time to send out", () =>
-    reader.download("/registry/sheet.xlsx"),
-  );
+  const sent = await phase("processor time to send out", () => reader.download("/registry/sheet.xlsx"));
   const again = await phase("processor time to check once more", () => reader.upload(form, file));
   // A second upload must find every cooperative and officer unchanged.
   if (!again.result.text.includes(sheetMessages.vi.unchanged)) throw new Error(again.result.text);

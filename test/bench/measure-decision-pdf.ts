@@ -1,14 +1,11 @@
-import { build } from "esbuild";
 import { execFile } from "node:child_process";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
+import { build } from "esbuild";
 import { drawDecision } from "../../functions/adapters/pdf/draw-decision.ts";
-import {
-  signPdf,
-  type SigningRequest,
-} from "../../functions/adapters/signature/kms-decision-signer.ts";
+import { signPdf, type SigningRequest } from "../../functions/adapters/signature/kms-decision-signer.ts";
 import type { DecisionDocument } from "../../schemas/documents/document.ts";
 import type { Figure } from "./figure.ts";
 import { renderDecisionWithPdfkit } from "./pdfkit-decision.ts";
@@ -73,8 +70,7 @@ export const measurePeakMemory = async (): Promise<Figure[]> => {
   const held = await taken("--max-old-space-size=96", "--max-semi-space-size=2");
   const free = await taken();
   await rm(folder, { recursive: true });
-  const of = (figure: string) =>
-    ({ subject, figure: `419 awardees: ${figure}`, unit: "MB" }) as const;
+  const of = (figure: string) => ({ subject, figure: `419 awardees: ${figure}`, unit: "MB" }) as const;
   return [
     { ...of("memory of a process, heap of 96 MB"), value: held, aim: 150 },
     { ...of("memory of a process, heap unlimited"), value: free },

@@ -16,6 +16,4 @@ const rows = table.outcome === "read" ? readSheetRows(table.rows).length : 0;
 const { user, system } = process.cpuUsage(cpuAtStart);
 // Reads VmHWM because the peak from `resourceUsage` inherits the parent process's peak.
 const [, peak] = /VmHWM:\s+(\d+) kB/u.exec(readFileSync("/proc/self/status", "utf8")) ?? [];
-process.stdout.write(
-  JSON.stringify({ rows, milliseconds: (user + system) / 1000, megabytes: Number(peak) / 1024 }),
-);
+process.stdout.write(JSON.stringify({ rows, milliseconds: (user + system) / 1000, megabytes: Number(peak) / 1024 }));

@@ -1,11 +1,7 @@
 import { manifest } from "../../functions/manifest.ts";
-import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
-import {
-  signedInBrowser,
-  createBrowser,
-  type BrowserPage,
-} from "../../infra/scenarios/demo/browser.ts";
 import { createRouter, parsePathSegments } from "../../infra/local/host/gateway/route-table.ts";
+import { signedInBrowser, createBrowser, type BrowserPage } from "../../infra/scenarios/demo/browser.ts";
+import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
 import { productPages, type ProductPage } from "../browser/product-pages.ts";
 import type { ReadMetrics } from "../support/read-meter.ts";
 import { highestOf, type Figure } from "./figure.ts";
@@ -37,8 +33,7 @@ export const measurePageReads = async (): Promise<Figure[]> => {
     await storeNominations(stored);
     // `pages` grows during the loop as links are discovered.
     for (const { name, path, as } of pages) {
-      const who =
-        as === undefined ? createBrowser(season.url) : await signedInBrowser(season.url, as);
+      const who = as === undefined ? createBrowser(season.url) : await signedInBrowser(season.url, as);
       const seen = await who.open(path);
       pages.push(...others(seen).map((page) => ({ ...page, ...(as !== undefined && { as }) })));
       const reads = await meter.measure(() => who.open(path));
@@ -84,10 +79,6 @@ const fileExtension = /\.\w+$/;
 const attachmentRoute = /\{file\}$|\/scan$/;
 
 /** Searches that match hundreds of records in a large table. */
-const searches = [
-  "/desk?name=po+ko",
-  "/registry?q=po+ko",
-  "/registry/organisations?province=Kon+Tum&q=htx",
-];
+const searches = ["/desk?name=po+ko", "/registry?q=po+ko", "/registry/organisations?province=Kon+Tum&q=htx"];
 
 const apiPaths = ["/api/v1/nominations?list=open", "/api/v1/sessions", "/api/v1/awards"];

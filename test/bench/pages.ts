@@ -1,8 +1,8 @@
+import { createCookieJar, type CookieJar } from "../../infra/local/host/gateway/cookie-jar.ts";
 import { demoUsers, demoReviewerFor } from "../../infra/scenarios/demo/demo-users.ts";
 import { waitForEmailedLink } from "../../infra/scenarios/demo/mailbox.ts";
-import { waitForReviewPath } from "../../infra/scenarios/demo/steps/reviews.ts";
 import { readDemoNominees } from "../../infra/scenarios/demo/nominees.ts";
-import { createCookieJar, type CookieJar } from "../../infra/local/host/gateway/cookie-jar.ts";
+import { waitForReviewPath } from "../../infra/scenarios/demo/steps/reviews.ts";
 import type { Figure } from "./figure.ts";
 import { percentile } from "./percentile.ts";
 import { timeRuns } from "./timed.ts";
@@ -20,12 +20,7 @@ export const measureReviewPage = async (home: string): Promise<Figure[]> => {
 export const measurePagesDuringVote = async (home: string): Promise<Figure[]> => {
   const officer = await signIn(home, cooperative().contact.email);
   const desk = await signIn(home, demoUsers.desk);
-  const ballot = await waitForEmailedLink(
-    home,
-    demoUsers.voters["Kon Tum"],
-    "ballot",
-    "Cụm thi đua",
-  );
+  const ballot = await waitForEmailedLink(home, demoUsers.voters["Kon Tum"], "ballot", "Cụm thi đua");
   const list = await fetchPage(`${home}/nominations`, officer);
   const nomination = /\/nominations\/n-[a-z0-9]+(?=")/.exec(list)?.[0];
   if (nomination === undefined) throw new Error("the officer has no nomination");

@@ -1,10 +1,11 @@
-import { KMSClient } from "@aws-sdk/client-kms";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { KMSClient } from "@aws-sdk/client-kms";
 import { drawDecision } from "../../functions/adapters/pdf/draw-decision.ts";
 import { signPdf } from "../../functions/adapters/signature/kms-decision-signer.ts";
 import { kmsSigner } from "../../functions/adapters/signature/kms-signer.ts";
+import { fontsFolder } from "../../infra/installation.ts";
 import { createAccess, operator } from "../../infra/local/access.ts";
 import { startKms } from "../../infra/local/emulators/kms/start-kms.ts";
 import { createInMemorySigner } from "../functions/adapters/pdf/in-memory-signer.ts";
@@ -12,9 +13,8 @@ import { flagDecision, medalDecision } from "../functions/adapters/pdf/sample-de
 import type { Figure } from "./figure.ts";
 import { measureDecisionPdf, measurePeakMemory } from "./measure-decision-pdf.ts";
 import { median } from "./percentile.ts";
-import { measureTimestampedPdf } from "./timestamped-pdf.ts";
 import { timeRuns } from "./timed.ts";
-import { fontsFolder } from "../../infra/installation.ts";
+import { measureTimestampedPdf } from "./timestamped-pdf.ts";
 
 process.env["FONTS_FOLDER"] = fontsFolder;
 

@@ -1,13 +1,9 @@
 import PDFKit from "pdfkit";
-import {
-  formatOfficialDate,
-  withEndPunctuation,
-  formatNumberLine,
-} from "../../functions/adapters/pdf/decree-parts.ts";
+import { formatOfficialDate, withEndPunctuation, formatNumberLine } from "../../functions/adapters/pdf/decree-parts.ts";
 import type { DecisionDocument } from "../../schemas/documents/document.ts";
+import { nationalHeading } from "../../schemas/documents/national-heading.ts";
 import { pdfkitFace as face } from "./pdfkit-face.ts";
 import { renderAppendixWithPdfkit } from "./pdfkit-list.ts";
-import { nationalHeading } from "../../schemas/documents/national-heading.ts";
 
 const mm = 72 / 25.4;
 const margins = { top: 20 * mm, bottom: 20 * mm, left: 30 * mm, right: 18 * mm };
@@ -49,8 +45,7 @@ const drawHead = (document: PDFKit.PDFDocument, paper: DecisionDocument) => {
 };
 
 const drawBody = (document: PDFKit.PDFDocument, paper: DecisionDocument) => {
-  const centred = (text: string) =>
-    document.font(face.bold).fontSize(14).text(text, { align: "center" });
+  const centred = (text: string) => document.font(face.bold).fontSize(14).text(text, { align: "center" });
   const set = { align: "justify", indent: 12.7 * mm } as const;
 
   ["QUYẾT ĐỊNH", paper.subject, paper.authority].forEach(centred);
@@ -80,9 +75,7 @@ const drawClosing = (document: PDFKit.PDFDocument, paper: DecisionDocument) => {
   document.font(face.boldItalic).fontSize(12).text("Nơi nhận:", margins.left, top, { width: 210 });
   document.font(face.regular).fontSize(11);
   for (const [index, text] of paper.recipients.entries()) {
-    document.text(
-      `- ${withEndPunctuation(text, index === paper.recipients.length - 1 ? "." : ";")}`,
-    );
+    document.text(`- ${withEndPunctuation(text, index === paper.recipients.length - 1 ? "." : ";")}`);
   }
   document.fontSize(7);
   const { verifyUrl } = paper;

@@ -1,7 +1,4 @@
-import {
-  buildAppendixTable,
-  formatAppendixReference,
-} from "../../functions/adapters/pdf/draw-decision.ts";
+import { buildAppendixTable, formatAppendixReference } from "../../functions/adapters/pdf/draw-decision.ts";
 import type { Appendix, DecisionDocument } from "../../schemas/documents/document.ts";
 import { pdfkitFace as face } from "./pdfkit-face.ts";
 

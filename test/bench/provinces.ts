@@ -43,20 +43,13 @@ export async function measureProvinces(): Promise<Figure[]> {
   const { season: host, stage } = metered;
   const [own, neighbour, ...others] = listAlliances();
   if (!own || !neighbour) throw new Error("the base registry has too few alliances");
-  const nationalPages = productPages(stage).filter(
-    ({ act, path }) => !act && !path.startsWith("/_local"),
-  );
+  const nationalPages = productPages(stage).filter(({ act, path }) => !act && !path.startsWith("/_local"));
   const nationalBefore = await measureVisits(metered, nationalPages);
   const ownPages = listProvincePages(own, await storeProvince(host, own));
   const ownBefore = await measureVisits(metered, ownPages);
   for (const alliance of [neighbour, ...others]) await storeProvince(host, alliance);
-  const national = describeGrowth(nationalBefore, await measureVisits(metered, nationalPages), [
-    "requests",
-  ]);
-  const provincial = describeGrowth(ownBefore, await measureVisits(metered, ownPages), [
-    "requests",
-    "items",
-  ]);
+  const national = describeGrowth(nationalBefore, await measureVisits(metered, nationalPages), ["requests"]);
+  const provincial = describeGrowth(ownBefore, await measureVisits(metered, ownPages), ["requests", "items"]);
   const nationalSubject = `${nationalPages.length} national pages, ${provinceCount} provinces or none`;
   const ownSubject = `${ownPages.length} pages of a province, among ${provinceCount} or alone`;
   return [

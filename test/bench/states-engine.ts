@@ -41,17 +41,13 @@ const transitionsPerSecond = async (state: object): Promise<number> => {
   try {
     const sfn = states.clientOf();
     const definition = chainOf(state);
-    const made = await sfn.send(
-      new CreateStateMachineCommand({ name: "chain", definition, roleArn: "role" }),
-    );
+    const made = await sfn.send(new CreateStateMachineCommand({ name: "chain", definition, roleArn: "role" }));
     const { stateMachineArn } = made;
     const rates: number[] = [];
     for (let round = 0; round <= rounds; round += 1) {
       const begun = performance.now();
       const names = Array.from({ length: executions }, (_, at) => `run-${round}-${at}`);
-      await Promise.all(
-        names.map((name) => sfn.send(new StartExecutionCommand({ stateMachineArn, name }))),
-      );
+      await Promise.all(names.map((name) => sfn.send(new StartExecutionCommand({ stateMachineArn, name }))));
       await states.settled();
       const seconds = (performance.now() - begun) / 1000;
       if (round > 0) rates.push((executions * length) / seconds);

@@ -22,10 +22,7 @@ export const measureTableReading = async (): Promise<Figure[]> => {
     for (const count of [1_000, 10_000, 30_000]) {
       const sheet = buildSheet(count);
       const file = join(folder.path, `${count}.${format}`);
-      writeFileSync(
-        file,
-        format === "csv" ? formatCsv(sheet) : await writeWorkbook({ sheets: [sheet] }),
-      );
+      writeFileSync(file, format === "csv" ? formatCsv(sheet) : await writeWorkbook({ sheets: [sheet] }));
       const program = join(import.meta.dirname, "measure-table.ts");
       // The heap settings of the embedded host.
       const flags = ["--max-old-space-size=640", "--max-semi-space-size=32"];

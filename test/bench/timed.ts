@@ -19,8 +19,5 @@ export const timeInterleaved = async (
 };
 
 /** Runs an action `times` times after a warm-up. Returns the durations in milliseconds. */
-export const timeRuns = async (
-  times: number,
-  act: () => unknown,
-  warmUp = Math.ceil(times / 5),
-): Promise<number[]> => (await timeInterleaved(times, [act], warmUp))[0] ?? [];
+export const timeRuns = async (times: number, act: () => unknown, warmUp = Math.ceil(times / 5)): Promise<number[]> =>
+  (await timeInterleaved(times, [act], warmUp))[0] ?? [];

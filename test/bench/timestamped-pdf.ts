@@ -4,11 +4,7 @@ import { signPdf } from "../../functions/adapters/signature/kms-decision-signer.
 import { createTimeAuthorityClient } from "../../functions/adapters/signature/time-authority.ts";
 import type { DecisionDocument } from "../../schemas/documents/document.ts";
 import { aCertificate, anRsaKey } from "../support/a-certificate.ts";
-import {
-  fakeTimestampResponder,
-  startTimestampServer,
-  timestampCertificates,
-} from "../support/a-time-authority.ts";
+import { fakeTimestampResponder, startTimestampServer, timestampCertificates } from "../support/a-time-authority.ts";
 import { keyPairSigner } from "../support/key-pair-signer.ts";
 import type { Figure } from "./figure.ts";
 
@@ -16,10 +12,7 @@ import type { Figure } from "./figure.ts";
  * Measures the size of a decision signed as in production: a chain of three certificates and a
  * timestamp.
  */
-export const measureTimestampedPdf = async (
-  what: string,
-  paper: DecisionDocument,
-): Promise<Figure> => {
+export const measureTimestampedPdf = async (what: string, paper: DecisionDocument): Promise<Figure> => {
   const largeKey = () => generateKeyPairSync("rsa", { modulusLength: 4096 });
   const authority = { authority: true, key: largeKey() };
   const root = aCertificate({ name: "Cơ quan chứng thực số quốc gia (thử)", ...authority });

@@ -1,17 +1,14 @@
 import { paginateGetExecutionHistory, SFNClient } from "@aws-sdk/client-sfn";
-import { readDemoNominees } from "../../infra/scenarios/demo/nominees.ts";
 import type { Host } from "../../infra/local/host/host.ts";
 import { machineArn } from "../../infra/local/host/local-config.ts";
+import { readDemoNominees } from "../../infra/scenarios/demo/nominees.ts";
 import { operatorClientConfig } from "../journeys/season-host.ts";
 import type { Figure } from "./figure.ts";
 
 const returnedNomineeId = "htx-dan-len-quy-anh";
 
 /** Counts the state transitions of the selected nominations from their execution histories. */
-export const measureTransitions = async (
-  host: Host,
-  nominations: readonly string[],
-): Promise<Figure[]> => {
+export const measureTransitions = async (host: Host, nominations: readonly string[]): Promise<Figure[]> => {
   const client = new SFNClient(operatorClientConfig(host, "states"));
   const countOf = async (id: string) => {
     const executionArn = `${machineArn("nomination").replace(":stateMachine:", ":execution:")}:${id}`;

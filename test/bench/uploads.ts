@@ -60,10 +60,7 @@ const megabytesFor = async (bytes: Uint8Array): Promise<number> => {
   await using folder = await createTempFolder();
   const file = join(folder.path, "scan.pdf");
   writeFileSync(file, bytes);
-  const program = join(
-    import.meta.dirname,
-    "../functions/adapters/inspection/measure-inspection.ts",
-  );
+  const program = join(import.meta.dirname, "../functions/adapters/inspection/measure-inspection.ts");
   const stdout = execFileSync(process.execPath, [program, file], { encoding: "utf8" });
   return Measured.parse(JSON.parse(stdout)).megabytes;
 };

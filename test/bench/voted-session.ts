@@ -18,10 +18,7 @@ type Size = {
  * Creates a session and casts every voter's ballot. Returns the milliseconds each took to encrypt
  * and cast.
  */
-export const createVotedSession = async (
-  parts: VotingDeps,
-  { number, voters, nominees, atOnce = false }: Size,
-) => {
+export const createVotedSession = async (parts: VotingDeps, { number, voters, nominees, atOnce = false }: Size) => {
   const { sessions, ballotBoxes, ballotKeys, ballotEncryptor, random, clock, signBallot } = parts;
   const id = anId("s", number);
   const key = await ballotKeys.generate(id, 1);

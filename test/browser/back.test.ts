@@ -1,10 +1,11 @@
 // @module-tag full
+
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, it } from "vitest";
 import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
 import { waitForEmailedLink } from "../../infra/scenarios/demo/mailbox.ts";
-import { openBrowserPage } from "./open-browser-page.ts";
 import { launchBrowser } from "./browser.ts";
+import { openBrowserPage } from "./open-browser-page.ts";
 
 const stage = inject("stage");
 let browser: Browser;
@@ -16,12 +17,7 @@ afterAll(() => browser.close());
 it("shows on Back that a ballot was cast, without its choices or a resubmit prompt", async () => {
   await using visit = await openBrowserPage(browser, stage.url);
   const { page } = visit;
-  const ballot = await waitForEmailedLink(
-    stage.url,
-    demoUsers.voters["Đắk Lắk"],
-    "ballot",
-    "Tây Nguyên",
-  );
+  const ballot = await waitForEmailedLink(stage.url, demoUsers.voters["Đắk Lắk"], "ballot", "Tây Nguyên");
   await page.goto(ballot);
   // The first attempt lacks an answer.
   await page.locator("button[value=review]").click();

@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { expect, inject, it } from "vitest";
 import type { LinkDraft } from "../../functions/platform/pure/page-context.ts";
 import { ballotForm } from "../../functions/votes/ballot/ballot-form.rules.ts";
@@ -11,18 +12,11 @@ import { renderPage } from "../support/render-component.tsx";
 import { launchBrowser } from "./browser.ts";
 import { openBrowserPage } from "./open-browser-page.ts";
 
-const candidates = Array.from({ length: 14 }, (_, index) =>
-  aCandidate(index + 1, { award: "MEDAL_COOP" }),
-);
+const candidates = Array.from({ length: 14 }, (_, index) => aCandidate(index + 1, { award: "MEDAL_COOP" }));
 const session = aSession({}, { body: "council", candidates });
 const histories = new Map();
 
-function renderBallot(
-  path: string,
-  linkDraft: LinkDraft | undefined,
-  requestedIds: string[],
-  Page = BallotPage,
-) {
+function renderBallot(path: string, linkDraft: LinkDraft | undefined, requestedIds: string[], Page = BallotPage) {
   const paper = withGroups(buildBallotPaper(session, aVoter(1), 1), {
     histories,
     requestedIds,

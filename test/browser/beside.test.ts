@@ -1,4 +1,5 @@
 // @module-tag full
+
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, it } from "vitest";
 import { launchBrowser } from "./browser.ts";
@@ -18,32 +19,29 @@ afterAll(() => browser.close());
 const wordFold = (page: Pick<Page, "locator">) =>
   page.locator("details.fold:has(> summary .facts:text-is('Word'))").first();
 
-it.each([true, false])(
-  "shows a Word report beside a half-written answer (script: %s)",
-  async (javaScriptEnabled) => {
-    await using visit = await openBrowserPage(browser, url, { viewport: wide, javaScriptEnabled });
-    const { page } = visit;
-    const { consoleErrors, requestedUrls } = watchPage(page);
-    await page.goto(links.review);
-    expect(await page.locator("input:checked").count()).toBe(0);
-    expect(requestedUrls.filter((requested) => requested.includes("/files/"))).toEqual([]);
-    await page.locator("input[value=reject]").check();
-    await page.locator("#reason").fill("Số liệu chưa khớp");
+it.each([true, false])("shows a Word report beside a half-written answer (script: %s)", async (javaScriptEnabled) => {
+  await using visit = await openBrowserPage(browser, url, { viewport: wide, javaScriptEnabled });
+  const { page } = visit;
+  const { consoleErrors, requestedUrls } = watchPage(page);
+  await page.goto(links.review);
+  expect(await page.locator("input:checked").count()).toBe(0);
+  expect(requestedUrls.filter((requested) => requested.includes("/files/"))).toEqual([]);
+  await page.locator("input[value=reject]").check();
+  await page.locator("#reason").fill("Số liệu chưa khớp");
 
-    const fold = wordFold(page);
-    await fold.locator("summary").click();
-    if (!javaScriptEnabled) await fold.locator(".viewer a").click();
-    const text = await fold.frameLocator("iframe").locator("main .as-typed").innerText();
+  const fold = wordFold(page);
+  await fold.locator("summary").click();
+  if (!javaScriptEnabled) await fold.locator(".viewer a").click();
+  const text = await fold.frameLocator("iframe").locator("main .as-typed").innerText();
 
-    expect(text).toMatch(/báo cáo thành tích/i);
-    expect(await page.locator("#reason").inputValue()).toBe("Số liệu chưa khớp");
-    expect(await page.locator(".send button").innerText()).toBe("Không đồng ý với đề nghị");
-    const frame = await fold.locator("iframe").boundingBox();
-    const answer = await page.locator(".answer-side").boundingBox();
-    expect(answer?.x).toBeGreaterThan((frame?.x ?? 0) + (frame?.width ?? wide.width));
-    expect(consoleErrors).toEqual([]);
-  },
-);
+  expect(text).toMatch(/báo cáo thành tích/i);
+  expect(await page.locator("#reason").inputValue()).toBe("Số liệu chưa khớp");
+  expect(await page.locator(".send button").innerText()).toBe("Không đồng ý với đề nghị");
+  const frame = await fold.locator("iframe").boundingBox();
+  const answer = await page.locator(".answer-side").boundingBox();
+  expect(answer?.x).toBeGreaterThan((frame?.x ?? 0) + (frame?.width ?? wide.width));
+  expect(consoleErrors).toEqual([]);
+});
 
 it("shows a nominee's dossier beside the ballot without script, and keeps the choices", async () => {
   await using visit = await openBrowserPage(browser, url, {
@@ -83,32 +81,25 @@ it.each([
 it.each([
   { link: "ballot", field: "input[value=disagree]" },
   { link: "review", field: "#reason" },
-] as const)(
-  "keeps the $link beside the documents after a draft is restored",
-  async ({ link, field }) => {
-    await using visit = await openBrowserPage(browser, url, {
-      viewport: { width: 1366, height: 768 },
-    });
-    const { page } = visit;
-    await page.goto(links[link]);
-    const columns = async () =>
-      Promise.all(
-        (await page.locator(".beside > *").all()).map(
-          async (cell) => (await cell.boundingBox())?.x,
-        ),
-      );
-    const before = await columns();
-    if (link === "ballot") await page.locator(field).first().check();
-    else {
-      await page.locator("input[value=reject]").check();
-      await page.locator(field).fill("Số liệu chưa khớp");
-    }
-    await page.reload();
-    await page.getByRole("button", { name: "Bỏ phần ghi dở" }).waitFor();
-    expect(await columns()).toEqual(before);
-    expect(await findPageFaults(page)).toEqual([]);
-  },
-);
+] as const)("keeps the $link beside the documents after a draft is restored", async ({ link, field }) => {
+  await using visit = await openBrowserPage(browser, url, {
+    viewport: { width: 1366, height: 768 },
+  });
+  const { page } = visit;
+  await page.goto(links[link]);
+  const columns = async () =>
+    Promise.all((await page.locator(".beside > *").all()).map(async (cell) => (await cell.boundingBox())?.x));
+  const before = await columns();
+  if (link === "ballot") await page.locator(field).first().check();
+  else {
+    await page.locator("input[value=reject]").check();
+    await page.locator(field).fill("Số liệu chưa khớp");
+  }
+  await page.reload();
+  await page.getByRole("button", { name: "Bỏ phần ghi dở" }).waitFor();
+  expect(await columns()).toEqual(before);
+  expect(await findPageFaults(page)).toEqual([]);
+});
 
 it("unfolds a nominee's dossier inside the ballot on a phone, and opens its papers at full width", async () => {
   await using visit = await openBrowserPage(browser, url);
@@ -135,10 +126,6 @@ it("lets only the framed replies be framed, and only by this site", async () => 
     return /frame-ancestors ([^;]*)/.exec(policy)?.[1];
   };
   expect(await ancestorsOf(framed)).toBe("'self'");
-  for (const path of [
-    framed.replace("?framed", ""),
-    `${links.ballot}?framed`,
-    `${links.review}?framed`,
-  ])
+  for (const path of [framed.replace("?framed", ""), `${links.ballot}?framed`, `${links.review}?framed`])
     expect(await ancestorsOf(path)).toBe("'none'");
 });

@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { unzipSync } from "fflate";
 import { expect, it, onTestFinished } from "vitest";
 import { signedInBrowser } from "../../infra/scenarios/demo/browser.ts";
@@ -56,10 +57,7 @@ it("brings the minutes that a bloc's leader signed after its ballot into the bun
   await page.getByRole("link", { name: "Ký và gửi biên bản" }).click();
   const upload = async (name: string, buffer: Buffer, shown: string) => {
     await page.waitForLoadState();
-    await page
-      .locator("input[type=file]")
-      .first()
-      .setInputFiles({ name, mimeType: "image/png", buffer });
+    await page.locator("input[type=file]").first().setInputFiles({ name, mimeType: "image/png", buffer });
     await page.locator(shown, { hasText: name }).first().waitFor({ timeout: 60_000 });
   };
   await upload("hong.png", Buffer.from("not a picture"), ".field-error");

@@ -37,8 +37,7 @@ const disabledFeatures = [
  */
 export const launchBrowser = async (): Promise<Browser> => {
   const executablePath = findChromium();
-  if (!executablePath)
-    throw new Error("there is no Chromium on this machine; CHROMIUM can name one");
+  if (!executablePath) throw new Error("there is no Chromium on this machine; CHROMIUM can name one");
   mkdirSync(home, { recursive: true });
   return chromium.launch({
     executablePath,

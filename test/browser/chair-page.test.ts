@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { readFileSync } from "node:fs";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, it } from "vitest";
@@ -11,9 +12,7 @@ import { launchBrowser } from "./browser.ts";
 import { findPageFaults } from "./find-page-faults.ts";
 
 const provinces = ["kon-tum", "gia-lai", "dak-lak", "dak-nong", "lam-dong"];
-const stylesheet = readFileSync(
-  new URL("../../functions/platform/assets/style.css", import.meta.url),
-);
+const stylesheet = readFileSync(new URL("../../functions/platform/assets/style.css", import.meta.url));
 const states: Record<string, string> = {};
 let browser: Browser;
 

@@ -1,11 +1,12 @@
 // @module-tag full
+
 import { createHash } from "node:crypto";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, inject, it } from "vitest";
 import { assetPaths } from "../../functions/platform/assets/paths.ts";
-import { openBrowserPage } from "./open-browser-page.ts";
 import { launchBrowser } from "./browser.ts";
 import { press } from "./keyboard.ts";
+import { openBrowserPage } from "./open-browser-page.ts";
 import { recordRequests, type RecordedRequest } from "./record-requests.ts";
 
 const stage = inject("stage");
@@ -138,8 +139,7 @@ it("asks for the file when a link already contains the genuine hash, as a forger
 });
 
 describe("without JavaScript", () => {
-  const openWithoutScripts = () =>
-    openBrowserPage(browser, stage.url, { javaScriptEnabled: false });
+  const openWithoutScripts = () => openBrowserPage(browser, stage.url, { javaScriptEnabled: false });
 
   it.each(fileCases)("gives a verdict on $file", async ({ bytes, said, uploaded = said }) => {
     await using visit = await openWithoutScripts();

@@ -1,14 +1,15 @@
 // @module-tag full
+
 import { expect, inject, it } from "vitest";
 import { manifest } from "../../functions/manifest.ts";
-import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
+import { createRouter, parsePathSegments } from "../../infra/local/host/gateway/route-table.ts";
 import {
   signedInBrowser,
   createBrowser,
   type BrowserPage,
   type SimulatedBrowser,
 } from "../../infra/scenarios/demo/browser.ts";
-import { createRouter, parsePathSegments } from "../../infra/local/host/gateway/route-table.ts";
+import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
 import { officerOf } from "./cooperatives.ts";
 
 const { url, links } = inject("stage");
@@ -73,8 +74,7 @@ const internalLinks = ({ html, links: shown, forms }: BrowserPage): string[] => 
 };
 
 /** Identifies a kind of page by its route and query parameter names. */
-const kindOf = (path: string): string =>
-  [routeOf(path), ...new URL(path, url).searchParams.keys()].join(" ");
+const kindOf = (path: string): string => [routeOf(path), ...new URL(path, url).searchParams.keys()].join(" ");
 
 const notFoundRoute = "GET /{path+}";
 

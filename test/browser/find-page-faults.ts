@@ -25,10 +25,7 @@ export async function preloadPageChecks(page: Page): Promise<void> {
  * of axe are therefore left out if every kind is in `checkedMarkup`, to which a faultless page adds
  * its own.
  */
-export async function findPageFaults(
-  page: Page,
-  checkedMarkup = new Set<string>(),
-): Promise<readonly string[]> {
+export async function findPageFaults(page: Page, checkedMarkup = new Set<string>()): Promise<readonly string[]> {
   const isLoaded = await page.evaluate<boolean>("'axeFaults' in globalThis");
   // The content security policy does not apply to scripts evaluated through the debugger.
   if (!isLoaded) await page.evaluate(axe + checksScript);
@@ -40,9 +37,7 @@ export async function findPageFaults(
   };
   const runAxe = async (colorScheme: "light" | "dark") => {
     await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
-    const found = await call(
-      colorScheme === "dark" ? "axeFaults({ runOnly: ['color-contrast'] })" : "axeFaults()",
-    );
+    const found = await call(colorScheme === "dark" ? "axeFaults({ runOnly: ['color-contrast'] })" : "axeFaults()");
     const width = page.viewportSize()?.width ?? 0;
     faults.push(...found.map((fault) => `${width} px, ${colorScheme}: ${fault}`));
   };

@@ -1,11 +1,12 @@
 // @module-tag full
+
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, it } from "vitest";
 import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
-import { openBrowserPage } from "./open-browser-page.ts";
 import { launchBrowser } from "./browser.ts";
-import { findPageFaults } from "./find-page-faults.ts";
 import { officerOf } from "./cooperatives.ts";
+import { findPageFaults } from "./find-page-faults.ts";
+import { openBrowserPage } from "./open-browser-page.ts";
 import { watchPage } from "./watch-page.ts";
 
 const stage = inject("stage");
@@ -62,9 +63,7 @@ it("rejects a name of 1,000 characters and keeps it in the field", async () => {
 it("keeps the desk's layout intact with a long, hostile filter value", async () => {
   await using visit = await openBrowserPage(browser, stage.url, { as: demoUsers.desk });
   const { page } = visit;
-  await page.goto(
-    `/desk?province=${encodeURIComponent(markup + rightToLeftText + "W".repeat(900))}`,
-  );
+  await page.goto(`/desk?province=${encodeURIComponent(markup + rightToLeftText + "W".repeat(900))}`);
   expect(await page.locator("main script, main img").count()).toBe(0);
   expect(await findPageFaults(page)).toEqual([]);
 });

@@ -1,9 +1,9 @@
 import type { Browser, CDPSession, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, inject, it } from "vitest";
 import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
-import { openBrowserPage, phoneViewport } from "./open-browser-page.ts";
 import { launchBrowser } from "./browser.ts";
 import { findPageFaults, preloadPageChecks } from "./find-page-faults.ts";
+import { openBrowserPage, phoneViewport } from "./open-browser-page.ts";
 import { productPages, type ProductPage } from "./product-pages.ts";
 import { signInAs } from "./sign-in-as.ts";
 import { watchPage } from "./watch-page.ts";

@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { beforeAll, describe, expect, inject, it } from "vitest";
 import * as z from "zod";
 import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
@@ -35,8 +36,7 @@ type ApiResponse = {
   readonly body: unknown;
 };
 
-const officerOf = (nominee: string) =>
-  readDemoNominees().find(({ id }) => id === nominee)!.contact.email;
+const officerOf = (nominee: string) => readDemoNominees().find(({ id }) => id === nominee)!.contact.email;
 const leader = demoUsers.voters["Gia Lai"];
 
 const call = async (path: string, as?: string, init: RequestInit = {}): Promise<ApiResponse> => {
@@ -100,9 +100,7 @@ describe("the OpenAPI document", () => {
         "/nominations",
         "listNominations",
         true,
-        ["list", "season", "stage", "name", "province", "overdue", "frozen", "after"].map(
-          (one) => `query ${one}`,
-        ),
+        ["list", "season", "stage", "name", "province", "overdue", "frozen", "after"].map((one) => `query ${one}`),
       ],
       ["/nominations/{id}", "showNomination", true, ["path id", "query language"]],
       ["/sessions", "listSessions", true, ["query after"]],
@@ -144,10 +142,7 @@ describe("API responses", () => {
   });
 
   it("describe a nomination as its page does", async () => {
-    const { body } = await call(
-      `/nominations/${stage.nominations.returned}`,
-      officerOf("htx-dan-len-quy-anh"),
-    );
+    const { body } = await call(`/nominations/${stage.nominations.returned}`, officerOf("htx-dan-len-quy-anh"));
     const told = body as {
       state: string;
       missing: object;
@@ -206,12 +201,7 @@ describe("invalid requests", () => {
   });
 
   it("get 401 without a valid session", async () => {
-    for (const path of [
-      "/nominations",
-      `/nominations/${stage.nominations.closed}`,
-      "/sessions",
-      "/seasons",
-    ]) {
+    for (const path of ["/nominations", `/nominations/${stage.nominations.closed}`, "/sessions", "/seasons"]) {
       expect(await call(path)).toMatchObject(problem(401, "signed-out"));
     }
     const headers = { cookie: "session=made-up" };
@@ -233,16 +223,13 @@ describe("invalid requests", () => {
       items: { organisation: object }[];
     };
     expect(own.items.length).toBeGreaterThan(0);
-    for (const { organisation } of own.items)
-      expect(organisation).toMatchObject({ id: "htx-nam-yang" });
+    for (const { organisation } of own.items) expect(organisation).toMatchObject({ id: "htx-nam-yang" });
   });
 
   it("get 403 for a list that the role may not read", async () => {
     const officer = officerOf("htx-nam-yang");
     for (const list of ["open", "waiting"]) {
-      expect(await call(`/nominations?list=${list}`, officer)).toMatchObject(
-        problem(403, "forbidden"),
-      );
+      expect(await call(`/nominations?list=${list}`, officer)).toMatchObject(problem(403, "forbidden"));
     }
     expect(await call("/nominations", demoUsers.chairman)).toMatchObject(problem(403, "forbidden"));
   });
@@ -258,9 +245,7 @@ describe("invalid requests", () => {
     ["/decisions/0/2022", "number"],
     ["/decisions/1/22", "year"],
   ])("get 400 naming the invalid parameter: %s", async (path, parameter) => {
-    expect(await call(path, demoUsers.desk)).toMatchObject(
-      problem(400, "invalid-input", { parameter }),
-    );
+    expect(await call(path, demoUsers.desk)).toMatchObject(problem(400, "invalid-input", { parameter }));
   });
 
   it("get the first page for a tampered cursor", async () => {
@@ -280,11 +265,7 @@ describe("invalid requests", () => {
 
   it.each(["POST", "PUT", "DELETE", "OPTIONS"])("get 405 for %s", async (method) => {
     const { status, type, headers } = await call("/awards", undefined, { method });
-    expect([status, type, headers.get("allow")]).toEqual([
-      405,
-      "application/problem+json",
-      "GET, HEAD",
-    ]);
+    expect([status, type, headers.get("allow")]).toEqual([405, "application/problem+json", "GET, HEAD"]);
     expect((await call("/nothing", undefined, { method })).status).toBe(404);
   });
 });
@@ -295,12 +276,7 @@ it("answers HEAD like GET without a body, and caches only public responses", asy
   expect([head.status, head.text]).toEqual([200, ""]);
   expect(head.headers.get("content-length")).toBe(got.headers.get("content-length"));
   expect(got.headers.get("cache-control")).toBe("public, max-age=300");
-  for (const path of [
-    "/nominations",
-    "/sessions",
-    "/seasons",
-    stage.decision.replace("/verify", "/decisions"),
-  ]) {
+  for (const path of ["/nominations", "/sessions", "/seasons", stage.decision.replace("/verify", "/decisions")]) {
     expect((await call(path, demoUsers.desk)).headers.get("cache-control"), path).toBe("no-store");
   }
 });

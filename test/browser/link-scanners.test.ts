@@ -1,11 +1,12 @@
 // @module-tag full
+
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, it } from "vitest";
 import * as z from "zod";
-import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
 import { signedInBrowser } from "../../infra/scenarios/demo/browser.ts";
-import { openBrowserPage } from "./open-browser-page.ts";
+import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
 import { launchBrowser } from "./browser.ts";
+import { openBrowserPage } from "./open-browser-page.ts";
 
 const stage = inject("stage");
 const { review, appraisal, ballot, sign } = stage.links;

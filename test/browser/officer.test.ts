@@ -1,4 +1,5 @@
 // @module-tag full
+
 import type { Browser, Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, it } from "vitest";
 import { readSampleDossier } from "../../infra/scenarios/demo/sample-documents.ts";
@@ -79,9 +80,7 @@ const startDraft = async (page: Page, teamName: string) => {
 };
 
 const uploadAndDownload = async (page: Page, slot: string, buffer: Buffer): Promise<Buffer> => {
-  await page
-    .locator(`#${slot}-file`)
-    .setInputFiles({ name: "IMG_1.jpg", mimeType: "image/jpeg", buffer });
+  await page.locator(`#${slot}-file`).setInputFiles({ name: "IMG_1.jpg", mimeType: "image/jpeg", buffer });
   await waitForCheck(page, slot);
   const href = await page.locator(`#${slot} .file-what > a`).getAttribute("href");
   return (await page.request.get(`${href}?original`)).body();

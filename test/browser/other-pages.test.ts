@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { inspectPages } from "./inspect-pages.ts";
 
 inspectPages("other");

@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
@@ -12,10 +13,7 @@ import { openBrowserPage } from "./open-browser-page.ts";
 let host: Awaited<ReturnType<typeof startGatedHost>>;
 let browser: Browser;
 beforeAll(async () => {
-  [host, browser] = await Promise.all([
-    startGatedHost({ running: 1, waiting: 0 }),
-    launchBrowser(),
-  ]);
+  [host, browser] = await Promise.all([startGatedHost({ running: 1, waiting: 0 }), launchBrowser()]);
 }, 300_000);
 afterAll(async () => {
   await browser.close();

@@ -25,8 +25,7 @@ globalThis.layoutFaults = () => {
     element.tagName === "A" &&
     getComputedStyle(element).display === "inline" &&
     [...(element.parentElement?.childNodes ?? [])].some(
-      (node) =>
-        node !== element && (node.textContent ?? "").trim() !== "" && node.nodeName === "#text",
+      (node) => node !== element && (node.textContent ?? "").trim() !== "" && node.nodeName === "#text",
     );
   const main = document.querySelector("main");
   const edge = main.getBoundingClientRect().right - parseFloat(getComputedStyle(main).paddingRight);
@@ -38,14 +37,10 @@ globalThis.layoutFaults = () => {
       element.closest(".scroll") === null,
   );
   if (outsideMain.length > 0) {
-    const names = outsideMain.map(
-      (element) => `${element.tagName.toLowerCase()}.${element.getAttribute("class")}`,
-    );
+    const names = outsideMain.map((element) => `${element.tagName.toLowerCase()}.${element.getAttribute("class")}`);
     faults.push(`reaches past the edge of the text: ${[...new Set(names)].slice(0, 3).join(", ")}`);
   }
-  const targets = document.querySelectorAll(
-    "a[href], button, summary, select, textarea, input:not([type=hidden])",
-  );
+  const targets = document.querySelectorAll("a[href], button, summary, select, textarea, input:not([type=hidden])");
   for (const target of targets) {
     target.scrollIntoView({ block: "center" });
     const box = target.getBoundingClientRect();
@@ -78,10 +73,7 @@ globalThis.markupKinds = () => {
   const states = ["type", "role", "open", "hidden", "disabled", "aria-current", "aria-invalid"];
   const kinds = new Map();
   for (const element of document.querySelectorAll("body, body *")) {
-    const own = [
-      element.tagName,
-      ...["class", ...states].map((name) => element.getAttribute(name)),
-    ];
+    const own = [element.tagName, ...["class", ...states].map((name) => element.getAttribute(name))];
     kinds.set(element, `${kinds.get(element.parentElement) ?? ""}>${JSON.stringify(own)}`);
   }
   return [...new Set(kinds.values())];
@@ -97,7 +89,6 @@ globalThis.axeFaults = async (options) => {
     ...options,
   });
   return violations.map(
-    ({ id, nodes }) =>
-      `${id}: ${nodes.map(({ html, failureSummary }) => `${html} ${failureSummary}`).join("; ")}`,
+    ({ id, nodes }) => `${id}: ${nodes.map(({ html, failureSummary }) => `${html} ${failureSummary}`).join("; ")}`,
   );
 };

@@ -1,4 +1,5 @@
 // @module-tag full
+
 import * as mupdf from "mupdf";
 import { parse } from "node-html-parser";
 import { expect, inject, it } from "vitest";

@@ -1,11 +1,12 @@
 // @module-tag full
+
 import type { Browser, CDPSession, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, it } from "vitest";
-import { waitForEmailedLink } from "../../infra/scenarios/demo/mailbox.ts";
 import { signedInBrowser } from "../../infra/scenarios/demo/browser.ts";
-import { openBrowserPage } from "./open-browser-page.ts";
+import { waitForEmailedLink } from "../../infra/scenarios/demo/mailbox.ts";
 import { launchBrowser } from "./browser.ts";
 import { findPageFaults } from "./find-page-faults.ts";
+import { openBrowserPage } from "./open-browser-page.ts";
 
 const { url } = inject("stage");
 const member = "tccb2@lmhtxvn.example";
@@ -54,8 +55,7 @@ const addPasskey = async (page: Page, name: string) => {
   await page.fill("input[name=name]", name);
   await page.click("button[value=add]");
 };
-const waitUntilListed = (page: Page, name: string) =>
-  page.locator("main strong", { hasText: name }).waitFor();
+const waitUntilListed = (page: Page, name: string) => page.locator("main strong", { hasText: name }).waitFor();
 
 it("registers two passkeys, then approves a seat change and signs in with one", async () => {
   await using visit = await openBrowserPage(browser, url, { as: member });

@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { PDFDocument } from "pdf-lib";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, it } from "vitest";
@@ -25,12 +26,8 @@ it.each([
   await page.goto(path);
   await page.emulateMedia({ media: "print" });
   const isVisible = (selector: string) =>
-    page.evaluate<boolean[]>(
-      `[...document.querySelectorAll("${selector}")].map((one) => one.checkVisibility())`,
-    );
-  expect(new Set(await isVisible("details:not([open]) :is(table, dl, ol, ul)"))).toEqual(
-    new Set([true]),
-  );
+    page.evaluate<boolean[]>(`[...document.querySelectorAll("${selector}")].map((one) => one.checkVisibility())`);
+  expect(new Set(await isVisible("details:not([open]) :is(table, dl, ol, ul)"))).toEqual(new Set([true]));
   expect(await isVisible("iframe, input[type=file]")).not.toContain(true);
 });
 
@@ -57,9 +54,7 @@ async function printBrokenAt(selector: string, belowPx: number): Promise<string[
     main.style.paddingTop = "0";
     main.style.paddingTop = ${printArea.height - belowPx} - element.getBoundingClientRect().top + "px";
   }`);
-  return renderPages(await page.pdf({ format: "A4" }), 10).map(({ lines }) =>
-    lines.map(({ text }) => text).join(" "),
-  );
+  return renderPages(await page.pdf({ format: "A4" }), 10).map(({ lines }) => lines.map(({ text }) => text).join(" "));
 }
 
 it("prints the total of a score table once, after its last row", async () => {

@@ -432,16 +432,7 @@ export const productPages = (stage: BrowserSeason): readonly ProductPage[] => {
   ];
 };
 
-const registrySubjects = [
-  "roles",
-  "seasons",
-  "clusters",
-  "campaigns",
-  "regulations",
-  "mergers",
-  "proposals",
-  "power",
-];
+const registrySubjects = ["roles", "seasons", "clusters", "campaigns", "regulations", "mergers", "proposals", "power"];
 
 const earlierAwardsPath = "/units/htx-van-tai-dien-hong/earlier-awards";
 
@@ -484,8 +475,7 @@ const refuseUnit = async (page: Page) => {
   await page.locator("#errors").waitFor();
 };
 
-const openIssued = (page: Page) =>
-  page.locator("#signed ~ table tr:has(.file-link) th a").first().click();
+const openIssued = (page: Page) => page.locator("#signed ~ table tr:has(.file-link) th a").first().click();
 
 const amend = async (page: Page, act: "correct" | "revoke") => {
   await openIssued(page);
@@ -617,8 +607,7 @@ const submitConfirmForm = async (page: Page) => {
 };
 
 const mergeTwo = async (page: Page) => {
-  for (const name of ["cao-bang", "lang-son"])
-    await page.locator(`input[value=lien-minh-htx-${name}]`).check();
+  for (const name of ["cao-bang", "lang-son"]) await page.locator(`input[value=lien-minh-htx-${name}]`).check();
   await page.locator("select[name=lead]").selectOption("lien-minh-htx-cao-bang");
   await page.locator("input[name=name]").fill("Liên minh HTX tỉnh Cao Lạng");
   await page.locator("input[name=province]").fill("Cao Lạng");

@@ -1,4 +1,5 @@
 // @module-tag full
+
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { signedInBrowser } from "../../infra/scenarios/demo/browser.ts";
@@ -7,11 +8,7 @@ import { type SeasonHost, startSeasonHost } from "../journeys/season-host.ts";
 import { launchBrowser } from "./browser.ts";
 import { findPageFaults, preloadPageChecks } from "./find-page-faults.ts";
 import { openBrowserPage } from "./open-browser-page.ts";
-import {
-  browserProvince,
-  type ProvinceRecords,
-  seedBrowserProvince,
-} from "./seed-browser-province.ts";
+import { browserProvince, type ProvinceRecords, seedBrowserProvince } from "./seed-browser-province.ts";
 import { signInAs } from "./sign-in-as.ts";
 
 const { alliance, season, bloc, reviewer, leader, proposedOfficer } = browserProvince;
@@ -64,8 +61,5 @@ it("has none on the pages of blocs and their meetings", async () => {
   await expectNoFaults(leader, `/meetings/new?season=${season}&cluster=${bloc}`);
   await expectNoFaultsWithErrors();
   const result = { season, bloc, date: "03/10/2022", present: 4, ranking: records.ranking };
-  await expectNoFaults(
-    reviewer,
-    await recordMeeting(await signedInBrowser(host.url, leader), result),
-  );
+  await expectNoFaults(reviewer, await recordMeeting(await signedInBrowser(host.url, leader), result));
 });

@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { expect, inject, it, onTestFinished } from "vitest";
 import { reviewTable } from "../../functions/nominations/review/list/review-list.ts";
 import { aReviewRequest } from "../support/a-request.ts";

@@ -1,26 +1,21 @@
+import { signedInBrowser, stableId, pollUntil, createBrowser } from "../../infra/scenarios/demo/browser.ts";
 import { demoUsers, demoReviewerFor } from "../../infra/scenarios/demo/demo-users.ts";
 import { waitForEmailedLink, fetchEmailsTo } from "../../infra/scenarios/demo/mailbox.ts";
+import { buildNominationInput, readDemoNominees } from "../../infra/scenarios/demo/nominees.ts";
+import { readSampleDossier } from "../../infra/scenarios/demo/sample-documents.ts";
+import { createScenarioContext } from "../../infra/scenarios/demo/scenario.ts";
+import { seedSeasonInProgress } from "../../infra/scenarios/demo/seed.ts";
 import {
   requestHeadConfirmation,
   completeDossier,
   draftNomination,
   submitNomination,
 } from "../../infra/scenarios/demo/steps/nominate.ts";
-import { buildNominationInput, readDemoNominees } from "../../infra/scenarios/demo/nominees.ts";
-import { readSampleDossier } from "../../infra/scenarios/demo/sample-documents.ts";
-import { createScenarioContext } from "../../infra/scenarios/demo/scenario.ts";
-import { seedSeasonInProgress } from "../../infra/scenarios/demo/seed.ts";
 import { reviewByMail, waitForReviewPath } from "../../infra/scenarios/demo/steps/reviews.ts";
-import {
-  signedInBrowser,
-  stableId,
-  pollUntil,
-  createBrowser,
-} from "../../infra/scenarios/demo/browser.ts";
 import { castByMail, openSession } from "../../infra/scenarios/demo/steps/vote.ts";
 import { getAward } from "../../schemas/catalogue/awards.ts";
-import type { SeasonHost } from "../journeys/season-host.ts";
 import { createSubmittedNomination } from "../journeys/create-nomination.ts";
+import type { SeasonHost } from "../journeys/season-host.ts";
 import { registrationApplicant, officerOf } from "./cooperatives.ts";
 import { submitNomineeList } from "./send-list.ts";
 
@@ -30,10 +25,7 @@ export type BrowserSeason = {
   readonly store: string;
   /** Nomination ids by state. */
   readonly nominations: Readonly<
-    Record<
-      "closed" | "draft" | "frozen" | "inStage" | "objected" | "published" | "returned" | "written",
-      string
-    >
+    Record<"closed" | "draft" | "frozen" | "inStage" | "objected" | "published" | "returned" | "written", string>
   >;
   /** Paths of emailed links. */
   readonly links: Readonly<
@@ -79,9 +71,7 @@ const cluster = "Hội nghị bình xét, suy tôn Cụm thi đua 5 tỉnh Tây 
 const council = "Phiên họp Hội đồng Thi đua - Khen thưởng xét tặng Bằng khen năm 2022";
 
 /** Nominations submitted after the demo season is seeded. */
-const extraNominations = [
-  { of: "co-thi-dua-2022", award: "FLAG_VCA", nominee: "htx-nam-yang" },
-] as const;
+const extraNominations = [{ of: "co-thi-dua-2022", award: "FLAG_VCA", nominee: "htx-nam-yang" }] as const;
 
 /**
  * Seeds the demo season and adds the states that the browser tests need, such as an open vote and
@@ -93,8 +83,7 @@ export const seedBrowserSeason = async (season: SeasonHost): Promise<BrowserSeas
   await openProvinceSeason(url);
   const nominees = Object.fromEntries(readDemoNominees().map(({ id, name }) => [id, name]));
   const named = (id: string) => nominees[id] ?? "";
-  const nomination = (of: string, award: string, nominee: string) =>
-    stableId("n", `${of} ${award} ${named(nominee)}`);
+  const nomination = (of: string, award: string, nominee: string) => stableId("n", `${of} ${award} ${named(nominee)}`);
 
   const open = await openSession(url, {
     opener: demoUsers.voters["Gia Lai"],
@@ -140,19 +129,9 @@ export const seedBrowserSeason = async (season: SeasonHost): Promise<BrowserSeas
   const medals = readSampleDossier("htx-nam-yang", "FLAG_VCA").filter(({ slot }) =>
     getAward("MEDAL_COOP").required.includes(slot),
   );
-  const reviewList = await submitNomineeList(
-    url,
-    officerOf("htx-nam-yang"),
-    reviewerIn["Gia Lai"],
-    medals,
-  );
+  const reviewList = await submitNomineeList(url, officerOf("htx-nam-yang"), reviewerIn["Gia Lai"], medals);
   await season.settled();
-  const councilBallot = await waitForEmailedLink(
-    url,
-    demoUsers.council[0] ?? "",
-    "ballot",
-    council,
-  );
+  const councilBallot = await waitForEmailedLink(url, demoUsers.council[0] ?? "", "ballot", council);
 
   return {
     url,
@@ -188,22 +167,12 @@ export const seedBrowserSeason = async (season: SeasonHost): Promise<BrowserSeas
       announced: councilBallot,
       requests: `${councilBallot}/nominations/${nomination("bang-khen-2022", "MERIT_CHAIR", "htx-cong-bang-thuan-an")}/requests`,
       seat: await waitForEmailedLink(url, demoUsers.chairman, "seat", "Chủ tịch"),
-      unit: await waitForEmailedLink(
-        url,
-        reviewerIn["Gia Lai"],
-        "unit",
-        registrationApplicant.unit,
-      ),
+      unit: await waitForEmailedLink(url, reviewerIn["Gia Lai"], "unit", registrationApplicant.unit),
       report: await askDirector(url),
       facts: await waitForEmailedLink(url, officerOf(draftedForUnitId), "facts", "Bằng khen"),
       question: await waitForEmailedLink(url, officerOf("htx-nam-yang"), "question", "3,5 tỷ"),
       office: await waitForEmailedLink(url, taxOffice, "office", "nợ thuế"),
-      scores: await waitForEmailedLink(
-        url,
-        reviewerIn["Đắk Nông"],
-        "scores",
-        named("lien-minh-htx-dak-lak"),
-      ),
+      scores: await waitForEmailedLink(url, reviewerIn["Đắk Nông"], "scores", named("lien-minh-htx-dak-lak")),
       pledge: await waitForEmailedLink(url, voters["Kon Tum"], "pledge", "2023"),
       pledged: await waitForEmailedLink(url, voters["Gia Lai"], "pledge", "2023"),
       sign: await waitForEmailedLink(url, demoUsers.chairman, "sign", "Ban Chấp hành"),
@@ -280,8 +249,7 @@ const proposeDeputy = async (url: string): Promise<void> => {
 
 const applyForRegistration = async (url: string): Promise<void> => {
   const phone = createBrowser(url);
-  const postsTo = (path: string) => (form: { readonly action: string }) =>
-    new URL(form.action).pathname === path;
+  const postsTo = (path: string) => (form: { readonly action: string }) => new URL(form.action).pathname === path;
   const page = await phone.send(await phone.open("/join"), postsTo("/join"), registrationApplicant);
   const code = await pollUntil("the code", async () => {
     const mails = await fetchEmailsTo(url, registrationApplicant.email);

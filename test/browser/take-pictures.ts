@@ -1,13 +1,13 @@
-import * as mupdf from "mupdf";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import * as mupdf from "mupdf";
 import type { Browser, Page } from "playwright-core";
+import { createTour } from "../../infra/scenarios/tour/tour.ts";
 import { startSeasonHost } from "../journeys/season-host.ts";
-import { openBrowserPage } from "./open-browser-page.ts";
 import { launchBrowser } from "./browser.ts";
+import { openBrowserPage } from "./open-browser-page.ts";
 import { productPages } from "./product-pages.ts";
 import { seedBrowserSeason, type BrowserSeason } from "./seed-browser-season.ts";
-import { createTour } from "../../infra/scenarios/tour/tour.ts";
 
 const folder = join(import.meta.dirname, "../../.readme");
 
@@ -36,9 +36,7 @@ const takePictures = async (stage: BrowserSeason) => {
     });
     await visit.page.goto(shown.path, { waitUntil: "networkidle" });
     if ("from" in picture) {
-      await visit.page.evaluate(
-        `document.querySelector("${picture.from}").scrollIntoView(); scrollBy(0, -16)`,
-      );
+      await visit.page.evaluate(`document.querySelector("${picture.from}").scrollIntoView(); scrollBy(0, -16)`);
     }
     await saveScreenshot(visit.page, picture.as);
   }
@@ -75,11 +73,7 @@ const pdfScreenshots = ({ decision }: BrowserSeason): PdfScreenshot[] => [
   { name: "decision", path: `${decision}/decision.pdf`, viewport: { width: 662, height: 936 } },
 ];
 
-const savePdfScreenshot = async (
-  browser: Browser,
-  home: string,
-  { name, path, viewport }: PdfScreenshot,
-) => {
+const savePdfScreenshot = async (browser: Browser, home: string, { name, path, viewport }: PdfScreenshot) => {
   await using visit = await openBrowserPage(browser, home, {
     viewport,
     deviceScaleFactor: 1.25,

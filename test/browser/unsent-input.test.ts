@@ -1,4 +1,5 @@
 // @module-tag full
+
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { fetchEmailsTo } from "../../infra/scenarios/demo/mailbox.ts";
@@ -28,10 +29,7 @@ const texts = {
 
 /** Presses the first submit button of the page's form and waits for the next page. */
 const submit = async (page: Page) => {
-  await Promise.all([
-    page.waitForEvent("load"),
-    page.locator("main form [type=submit]").first().click(),
-  ]);
+  await Promise.all([page.waitForEvent("load"), page.locator("main form [type=submit]").first().click()]);
 };
 
 /** Submits while offline, then reconnects and goes back from the browser's error page. */
@@ -55,9 +53,7 @@ const signInByCode = async (page: Page, email: string) => {
   await page.locator("#email").fill(email);
   await submit(page);
   const mails = await fetchEmailsTo(host.url, email);
-  await page
-    .locator("#code")
-    .fill(mails.flatMap(({ text }) => /\d{4}-\d{4}/.exec(text) ?? [])[0] ?? "");
+  await page.locator("#code").fill(mails.flatMap(({ text }) => /\d{4}-\d{4}/.exec(text) ?? [])[0] ?? "");
   await submit(page);
 };
 
@@ -111,10 +107,7 @@ it.each([
     await saved.goto(report);
     for (const [name, text] of Object.entries(texts)) expect(await valueOf(saved, name)).toBe(text);
     await saved.goto(`${report}?part=figures`);
-    expect([await valueOf(saved, "members"), await valueOf(saved, "revenue")]).toEqual([
-      "46",
-      "3,2 tỷ",
-    ]);
+    expect([await valueOf(saved, "members"), await valueOf(saved, "revenue")]).toEqual(["46", "3,2 tỷ"]);
     expect(await countDrafts(page)).toBe(0);
   },
 );
@@ -123,19 +116,16 @@ it.each([
   { path: "/join", name: "unit" },
   { path: "/stand-in", name: "name" },
   { path: "/units/htx-nam-yang/earlier-awards", name: "issuer" },
-])(
-  "shows $path filled in on Back after a lost connection, without script",
-  async ({ path, name }) => {
-    await using visit = await openBrowserPage(browser, host.url, {
-      ...(path !== "/join" && { as: officerOf("htx-nam-yang") }),
-      javaScriptEnabled: false,
-    });
-    await visit.page.goto(path);
-    await visit.page.locator(`#${name}`).fill("Ia Dêr");
-    await loseConnection(visit.page);
-    expect(await valueOf(visit.page, name)).toBe("Ia Dêr");
-  },
-);
+])("shows $path filled in on Back after a lost connection, without script", async ({ path, name }) => {
+  await using visit = await openBrowserPage(browser, host.url, {
+    ...(path !== "/join" && { as: officerOf("htx-nam-yang") }),
+    javaScriptEnabled: false,
+  });
+  await visit.page.goto(path);
+  await visit.page.locator(`#${name}`).fill("Ia Dêr");
+  await loseConnection(visit.page);
+  expect(await valueOf(visit.page, name)).toBe("Ia Dêr");
+});
 
 it("does not join a pasted column of figures into one number", async () => {
   await using visit = await openBrowserPage(browser, host.url, {
@@ -179,9 +169,6 @@ it("restores a draft after a closed tab, beside text saved since, until it is di
   await page.locator("#methods").fill(texts.methods);
   expect(await countDrafts(page)).toBe(1);
   await page.getByRole("link", { name: "Mục lục", exact: true }).click();
-  await Promise.all([
-    page.waitForEvent("load"),
-    page.getByRole("button", { name: "Đăng xuất" }).click(),
-  ]);
+  await Promise.all([page.waitForEvent("load"), page.getByRole("button", { name: "Đăng xuất" }).click()]);
   expect(await countDrafts(page)).toBe(0);
 });

@@ -1,12 +1,13 @@
 // @module-tag full
+
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, it } from "vitest";
 import { readSampleDossier } from "../../infra/scenarios/demo/sample-documents.ts";
 import { makePng } from "../functions/adapters/inspection/make-images.ts";
-import { findPageFaults } from "./find-page-faults.ts";
-import { openBrowserPage } from "./open-browser-page.ts";
 import { launchBrowser } from "./browser.ts";
 import { officerOf } from "./cooperatives.ts";
+import { findPageFaults } from "./find-page-faults.ts";
+import { openBrowserPage } from "./open-browser-page.ts";
 import { watchPage } from "./watch-page.ts";
 
 const stage = inject("stage");
@@ -30,9 +31,7 @@ it("uploads a file when it is chosen, shows progress, then the page with the acc
     await held.promise;
     await route.continue();
   });
-  const minutes = readSampleDossier("htx-van-tai-dien-hong", "FLAG_VCA").find(
-    ({ slot }) => slot === "minutes",
-  );
+  const minutes = readSampleDossier("htx-van-tai-dien-hong", "FLAG_VCA").find(({ slot }) => slot === "minutes");
   await page.goto(files);
   await page.locator(fileInput).setInputFiles({
     name: "Biên bản “họp” số 1 – bản đẹp.pdf",
@@ -45,9 +44,7 @@ it("uploads a file when it is chosen, shows progress, then the page with the acc
   expect(await findPageFaults(page)).toEqual([]);
   held.resolve(undefined);
   await page.locator("#minutes .file").waitFor();
-  expect(await page.locator("#minutes .file").textContent()).toContain(
-    "Biên bản “họp” số 1 – bản đẹp.pdf",
-  );
+  expect(await page.locator("#minutes .file").textContent()).toContain("Biên bản “họp” số 1 – bản đẹp.pdf");
   expect(consoleErrors).toEqual([]);
 });
 
@@ -92,9 +89,7 @@ it("uploads several pages in name order, even after the presigned form expired, 
   await row.locator("img.turned-90").waitFor();
   await row.locator(".file-what > a").click();
   await page.waitForLoadState();
-  await expect
-    .poll(() => page.evaluate('document.querySelector(".photo .turned-90")?.naturalWidth'))
-    .toBe(9);
+  await expect.poll(() => page.evaluate('document.querySelector(".photo .turned-90")?.naturalWidth')).toBe(9);
 });
 
 it("reports a lost connection and allows a retry", async () => {

@@ -2,16 +2,13 @@ import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, it } from "vitest";
 import { demoReviewerFor } from "../../infra/scenarios/demo/demo-users.ts";
 import { waitForEmailedLink } from "../../infra/scenarios/demo/mailbox.ts";
+import { type DossierFile, readSampleDossier } from "../../infra/scenarios/demo/sample-documents.ts";
 import { waitForReviewPath } from "../../infra/scenarios/demo/steps/reviews.ts";
-import {
-  type DossierFile,
-  readSampleDossier,
-} from "../../infra/scenarios/demo/sample-documents.ts";
 import { getAward } from "../../schemas/catalogue/awards.ts";
-import { openBrowserPage } from "./open-browser-page.ts";
 import { launchBrowser } from "./browser.ts";
-import { press, tabTo, type } from "./keyboard.ts";
 import { officerOf } from "./cooperatives.ts";
+import { press, tabTo, type } from "./keyboard.ts";
+import { openBrowserPage } from "./open-browser-page.ts";
 
 const stage = inject("stage");
 const award = getAward("MERIT_BCH").name.vi;
@@ -22,17 +19,13 @@ beforeAll(async () => {
 });
 afterAll(() => browser.close());
 
-const openWithoutScripts = (as?: string) =>
-  openBrowserPage(browser, stage.url, { as, javaScriptEnabled: false });
+const openWithoutScripts = (as?: string) => openBrowserPage(browser, stage.url, { as, javaScriptEnabled: false });
 
 /** Chooses a file with the keyboard and uploads it directly to S3. */
 const uploadFile = async (page: Page, { slot, fileName, mediaType, bytes }: DossierFile) => {
   const field = page.locator(`#${slot}-file`);
   await tabTo(page, field);
-  const [chooser] = await Promise.all([
-    page.waitForEvent("filechooser"),
-    page.keyboard.press("Enter"),
-  ]);
+  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), page.keyboard.press("Enter")]);
   await chooser.setFiles({ name: fileName, mimeType: mediaType, buffer: Buffer.from(bytes) });
   await press(page, page.locator(`form:has(#${slot}-file) button.button`));
   // The page refreshes itself while the upload is inspected, which would drop the focus. One
@@ -53,8 +46,7 @@ it("lets an officer nominate on a phone using only the keyboard, without JavaScr
   // The unit already has a certificate's dossier in each of the other seasons.
   const options = await page.locator("[name=season]").all();
   const seasons = await Promise.all(options.map((option) => option.getAttribute("value")));
-  for (let step = 0; step < seasons.indexOf("bang-khen-2022"); step += 1)
-    await page.keyboard.press("ArrowDown");
+  for (let step = 0; step < seasons.indexOf("bang-khen-2022"); step += 1) await page.keyboard.press("ArrowDown");
   await page.keyboard.press("Space");
   await press(page, page.locator("main form button"));
   const nomination = /\/nominations\/(n-\w+)/.exec(page.url())?.[1] ?? "";
@@ -74,9 +66,7 @@ it("lets an officer nominate on a phone using only the keyboard, without JavaScr
   await page.keyboard.press("Space");
   await next();
 
-  const [minutes] = readSampleDossier("htx-cong-bang-po-ko", "MERIT_BCH").filter(
-    ({ slot }) => slot === "minutes",
-  );
+  const [minutes] = readSampleDossier("htx-cong-bang-po-ko", "MERIT_BCH").filter(({ slot }) => slot === "minutes");
   for (const paper of minutes ? [minutes] : []) {
     await uploadFile(page, paper);
     expect(new URL(page.url()).origin).toBe(stage.url);
@@ -84,9 +74,7 @@ it("lets an officer nominate on a phone using only the keyboard, without JavaScr
   await press(page, page.locator(`form[action='/nominations/${nomination}/details'] button`));
   await press(page, page.locator("form.confirm button, main form button").last());
   expect(await page.locator(".notice.done").count()).toBe(1);
-  expect(await page.locator(".track [aria-current=step]").textContent()).toContain(
-    "Tỉnh thẩm định",
-  );
+  expect(await page.locator(".track [aria-current=step]").textContent()).toContain("Tỉnh thẩm định");
 });
 
 it("lets a reviewer approve through the emailed link", async () => {
@@ -103,9 +91,7 @@ it("lets a reviewer approve through the emailed link", async () => {
   await press(page, page.locator(".send button"));
   // The next review is already open. Random ids decide whether it is one dossier or a list.
   expect(new URL(page.url()).pathname).not.toBe(review);
-  expect(await page.locator("input[value=approve], input[name=approve]").count()).toBeGreaterThan(
-    0,
-  );
+  expect(await page.locator("input[value=approve], input[name=approve]").count()).toBeGreaterThan(0);
   await press(page, page.locator(".notice.done a"));
   expect(await page.locator("h1").textContent()).toContain("đồng ý");
   expect(await page.locator("main form").count()).toBe(0);

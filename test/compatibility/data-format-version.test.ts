@@ -14,9 +14,7 @@ it("gives the current data format a later minor version than the format before i
   expect(Object.keys(firstVersionByFormat)).toHaveLength(currentDataFormat);
   const [current, previous] = [versionOf(currentDataFormat), versionOf(currentDataFormat - 1)];
   expect(isLaterMinorVersion(current, previous), `${current} must follow ${previous}`).toBe(true);
-  expect(isLaterMinorVersion(current, productVersion), `raise package.json to ${current}`).toBe(
-    false,
-  );
+  expect(isLaterMinorVersion(current, productVersion), `raise package.json to ${current}`).toBe(false);
 });
 
 it("has no migration to a format that does not exist yet", () => {

@@ -1,18 +1,19 @@
 // @module-tag full
 // Sends the requests of a release 24cf0d7 client to the current host. Field names are hard-coded
 // and only hidden values come from the pages, so a new required field fails these tests.
+
 import { createHash } from "node:crypto";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import * as z from "zod";
+import { stableId, pollUntil } from "../../infra/scenarios/demo/browser.ts";
 import { demoUsers, demoReviewerFor } from "../../infra/scenarios/demo/demo-users.ts";
 import { waitForEmailedLink } from "../../infra/scenarios/demo/mailbox.ts";
-import { uploadAndWaitForChecks } from "../../infra/scenarios/demo/steps/nominate.ts";
 import { readDemoNominees } from "../../infra/scenarios/demo/nominees.ts";
 import { readSampleDossier } from "../../infra/scenarios/demo/sample-documents.ts";
-import { stableId, pollUntil } from "../../infra/scenarios/demo/browser.ts";
+import { uploadAndWaitForChecks } from "../../infra/scenarios/demo/steps/nominate.ts";
 import type { AwardCode } from "../../schemas/catalogue/awards.ts";
-import { startSeasonHost, type SeasonHost } from "../journeys/season-host.ts";
 import { fetchSessionCookie } from "../journeys/http-helpers.ts";
+import { startSeasonHost, type SeasonHost } from "../journeys/season-host.ts";
 import { released } from "./released.ts";
 import { openApiFacts } from "./schema-facts.ts";
 
@@ -76,19 +77,9 @@ const nominate = async (nomineeId: string, season: string, award: AwardCode) => 
   const letterPage = await officer.get(`${path}/submission-letter`);
   expect([letterPage.status, letterPage.url]).toEqual([200, `${host.url}${path}/report`]);
   expect(await (await officer.get(`${path}/submission-letter.pdf`)).text()).toMatch(/^%PDF-/u);
-  await uploadAndWaitForChecks(
-    host.url,
-    id,
-    nominee.contact.email,
-    readSampleDossier(nomineeId, award),
-  );
+  await uploadAndWaitForChecks(host.url, id, nominee.contact.email, readSampleDossier(nomineeId, award));
   await officer.post(`${path}/submit`, {}, ["seen"]);
-  const link = await waitForEmailedLink(
-    host.url,
-    demoReviewerFor(nominee.province),
-    "review",
-    nominee.name,
-  );
+  const link = await waitForEmailedLink(host.url, demoReviewerFor(nominee.province), "review", nominee.name);
   return { id, name: nominee.name, link, officer };
 };
 
@@ -106,9 +97,7 @@ describe("a client of the first release", () => {
     const page = await (await officer.get(`/nominations/${id}`)).text();
     const filePath = /\/files\/f-\w+/u.exec(page)?.[0] ?? "";
     const file = Buffer.from(await (await anonymous.get(link + filePath)).arrayBuffer());
-    expect(readSampleDossier("htx-nam-yang", award).some(({ bytes }) => file.equals(bytes))).toBe(
-      true,
-    );
+    expect(readSampleDossier("htx-nam-yang", award).some(({ bytes }) => file.equals(bytes))).toBe(true);
 
     await anonymous.post(link, { answer: "approve" });
     // The form was opened before the upgrade, so it carries the first release's CSRF token.
@@ -165,12 +154,7 @@ describe("a client of the first release", () => {
       step: "open",
     });
     expect(opened.url).toBe(`${host.url}/sessions/${id}`);
-    const ballot = await waitForEmailedLink(
-      host.url,
-      demoUsers.voters["Lâm Đồng"],
-      "ballot",
-      title,
-    );
+    const ballot = await waitForEmailedLink(host.url, demoUsers.voters["Lâm Đồng"], "ballot", title);
     const receipt = await anonymous.post(ballot, {
       [`choice-${listed.id}`]: "agree",
       step: "cast",

@@ -11,10 +11,7 @@ const readCode = (file: string): string =>
  * Returns the code of a source file and of every project file it imports at run time, keyed by
  * path.
  */
-export const importClosure = (
-  entry: string,
-  found = new Map<string, string>(),
-): ReadonlyMap<string, string> => {
+export const importClosure = (entry: string, found = new Map<string, string>()): ReadonlyMap<string, string> => {
   if (found.has(entry)) return found;
   const code = readCode(entry).replaceAll(/^import type [^;]*;/gmu, "");
   found.set(entry, code);

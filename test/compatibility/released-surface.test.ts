@@ -13,8 +13,7 @@ import { schemaFacts } from "./schema-facts.ts";
 
 const root = join(import.meta.dirname, "../..");
 
-const codeReachedFrom = (file: string): string =>
-  [...importClosure(join(root, file)).values()].join("\n");
+const codeReachedFrom = (file: string): string => [...importClosure(join(root, file)).values()].join("\n");
 
 describe("released commands", () => {
   const { scripts } = z
@@ -72,9 +71,7 @@ describe("released routes", () => {
   const shapeOf = (path: string) => path.replaceAll(/\{\w+(\+?)\}/gu, "{$1}");
   const handlerOf = (route: string): string | undefined => {
     const [method = "", path = ""] = route.split(" ");
-    return routes.find(
-      (one) => [method, "ANY"].includes(one.method) && shapeOf(one.path) === shapeOf(path),
-    )?.file;
+    return routes.find((one) => [method, "ANY"].includes(one.method) && shapeOf(one.path) === shapeOf(path))?.file;
   };
   /**
    * A field name appears as a string literal or as a key of a schema or form. A name that contains an id appears as
@@ -91,17 +88,12 @@ describe("released routes", () => {
   const isNowDefault = (route: string, field: string) =>
     route === "GET /review/{link}/{nomination}" && field === "ticked";
 
-  it.each(Object.entries(released.routes))(
-    "%s has a handler that reads its fields",
-    (route, fields) => {
-      const handler = handlerOf(route);
-      if (handler === undefined) throw new Error(`The manifest has no route ${route}`);
-      const code = fields.length === 0 ? "" : codeReachedFrom(handler);
-      expect(
-        fields.filter((field) => !patternOf(field).test(code) && !isNowDefault(route, field)),
-      ).toEqual([]);
-    },
-  );
+  it.each(Object.entries(released.routes))("%s has a handler that reads its fields", (route, fields) => {
+    const handler = handlerOf(route);
+    if (handler === undefined) throw new Error(`The manifest has no route ${route}`);
+    const code = fields.length === 0 ? "" : codeReachedFrom(handler);
+    expect(fields.filter((field) => !patternOf(field).test(code) && !isNowDefault(route, field))).toEqual([]);
+  });
 
   it.each(released.linkPurposes)("an emailed /%s link can be stored and opened", (purpose) => {
     expect(LinkPurpose.options).toContain(purpose);
@@ -110,26 +102,18 @@ describe("released routes", () => {
 });
 
 describe("a released registry file", () => {
-  const facts = schemaFacts(
-    z.toJSONSchema(RegistryFile, { io: "input", unrepresentable: "any" }),
-    "input",
-    "registry",
-  );
+  const facts = schemaFacts(z.toJSONSchema(RegistryFile, { io: "input", unrepresentable: "any" }), "input", "registry");
 
   it("keeps every field, type and value", () => {
     expect(released.registryFileFacts.filter((fact) => !facts.includes(fact))).toEqual([]);
   });
 
   it("requires no new field", () => {
-    const fieldsIn = (list: readonly string[]) =>
-      list.flatMap((fact) => /^(.*) exists$/u.exec(fact)?.[1] ?? []);
+    const fieldsIn = (list: readonly string[]) => list.flatMap((fact) => /^(.*) exists$/u.exec(fact)?.[1] ?? []);
     const known = new Set(["registry", ...fieldsIn(released.registryFileFacts)]);
     const parentOf = (field: string) => field.replace(/(\[\])?\.\w+$/u, "");
     const newlyRequired = fieldsIn(facts).filter(
-      (field) =>
-        !known.has(field) &&
-        known.has(parentOf(field)) &&
-        !facts.includes(`${field} may be omitted`),
+      (field) => !known.has(field) && known.has(parentOf(field)) && !facts.includes(`${field} may be omitted`),
     );
     expect(newlyRequired).toEqual([]);
   });

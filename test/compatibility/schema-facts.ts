@@ -78,18 +78,13 @@ export const openApiFacts = (document: unknown): string[] => {
         `is ${operationId}`,
         ...(security.length === 0 ? ["is public"] : []),
         `requires [${parameters.flatMap(({ name, required }) => (required ? [name] : [])).join()}]`,
-        ...parameters.flatMap(({ name, schema }) => [
-          `?${name} exists`,
-          ...schemaFacts(schema, "input", `?${name}`),
-        ]),
+        ...parameters.flatMap(({ name, schema }) => [`?${name} exists`, ...schemaFacts(schema, "input", `?${name}`)]),
         ...Object.entries(responses).flatMap(([status, { content }]) =>
           Object.entries(content).map(([type, { schema }]) => `${status} ${type} ${schema.$ref}`),
         ),
       ].map((fact) => `${method.toUpperCase()} ${path} ${fact}`),
     ),
   );
-  const fields = Object.entries(components.schemas).flatMap(([name, schema]) =>
-    schemaFacts(schema, "output", name),
-  );
+  const fields = Object.entries(components.schemas).flatMap(([name, schema]) => schemaFacts(schema, "output", name));
   return [...operations, ...fields];
 };

@@ -2,11 +2,11 @@
  * Import rules. A folder is a thing that a user would name, and a file's suffix says what the file may import.
  * `npm run imports` prints the comment of each rule that is broken.
  */
+
 import { manifest } from "../../functions/manifest.ts";
 
 const forbid = (name, comment, from, to) => ({ name, comment, severity: "error", from, to });
-const allowOnly = (name, comment, path, allowed) =>
-  forbid(name, comment, { path }, { pathNot: allowed });
+const allowOnly = (name, comment, path, allowed) => forbid(name, comment, { path }, { pathNot: allowed });
 const packages = (...names) => names.map((name) => `(^|/)node_modules/${name}(/|$)`);
 
 const nodeBuiltins = "^(node:)?[a-z_/]+$";
@@ -15,17 +15,7 @@ const rulesAndMessages = "\\.(rules|messages)\\.ts$";
 const pure = [...sharedPure, rulesAndMessages];
 
 /** A subject may import those before it. Inside a subject, any folder may import any other. */
-const subjects = [
-  "auth",
-  "campaigns",
-  "nominations",
-  "votes",
-  "decisions",
-  "registry",
-  "objections",
-  "work",
-  "desk",
-];
+const subjects = ["auth", "campaigns", "nominations", "votes", "decisions", "registry", "objections", "work", "desk"];
 /**
  * The model of waiting work and its views that pages and workflow steps call. They import only the
  * pure files of subjects, so any subject may import them.
@@ -130,12 +120,10 @@ export default {
         nodeBuiltins,
       ],
     ),
-    allowOnly(
-      "ports-are-types",
-      "ports/ holds only the interfaces to the outside.",
+    allowOnly("ports-are-types", "ports/ holds only the interfaces to the outside.", "^functions/ports/", [
+      ...sharedPure,
       "^functions/ports/",
-      [...sharedPure, "^functions/ports/"],
-    ),
+    ]),
     allowOnly(
       "manifest-loads-no-code",
       "Both hosts import manifest.ts, so it must not load a handler.",
@@ -146,14 +134,7 @@ export default {
       "hosts-import-only-the-manifest",
       "infra/ bundles and runs the functions, and never imports them.",
       "^infra/",
-      [
-        "^infra/",
-        "^functions/manifest\\.ts$",
-        "^workflows/",
-        "^schemas/",
-        "node_modules/",
-        nodeBuiltins,
-      ],
+      ["^infra/", "^functions/manifest\\.ts$", "^workflows/", "^schemas/", "node_modules/", nodeBuiltins],
     ),
     forbid(
       "hosts-are-independent",
@@ -161,20 +142,10 @@ export default {
       { path: "^infra/(aws|local)/" },
       {
         path: "^infra/",
-        pathNot: [
-          "^infra/$1/",
-          "^infra/routing/",
-          "^infra/[^/]+$",
-          "^infra/scenarios/demo/people\\.ts$",
-        ],
+        pathNot: ["^infra/$1/", "^infra/routing/", "^infra/[^/]+$", "^infra/scenarios/demo/people\\.ts$"],
       },
     ),
-    forbid(
-      "source-imports-no-tests",
-      "The product runs without test/.",
-      { pathNot: "^test/" },
-      { path: "^test/" },
-    ),
+    forbid("source-imports-no-tests", "The product runs without test/.", { pathNot: "^test/" }, { path: "^test/" }),
   ],
   options: {
     tsConfig: { fileName: "tsconfig.json" },

@@ -42,11 +42,9 @@ const noLiteralPaths = {
       },
       TemplateLiteral(node) {
         const [first, ...others] = node.quasis.map(({ value }) => value.raw);
-        const isRelative =
-          others.length > 0 && isCallOf(node.expressions[0], "pagePathname", "pendingReviewsUrl");
+        const isRelative = others.length > 0 && isCallOf(node.expressions[0], "pagePathname", "pendingReviewsUrl");
         const hasPath = [first, ...others].some((text) => pathStartPattern.test(text));
-        if ((first === "/" && !isCallOf(node.parent, "endsWith")) || (hasPath && !isRelative))
-          report(node);
+        if ((first === "/" && !isCallOf(node.parent, "endsWith")) || (hasPath && !isRelative)) report(node);
       },
     };
   },

@@ -10,9 +10,7 @@ const handlerFiles = Object.values<FunctionSpec>(manifest).flatMap(
 
 /** The names that handlers pass to `inject`. */
 const useCases = new Set(
-  handlerFiles.flatMap(
-    (file) => /\binject\(\s*(?:\w+|\[[^\]]*\]),\s*(\w+)/u.exec(readSource(file))?.[1] ?? [],
-  ),
+  handlerFiles.flatMap((file) => /\binject\(\s*(?:\w+|\[[^\]]*\]),\s*(\w+)/u.exec(readSource(file))?.[1] ?? []),
 );
 
 function readSource(file: string): string {

@@ -7,7 +7,6 @@ afterAll(() => {
   vi.restoreAllMocks();
   vi.unstubAllGlobals();
   vi.unstubAllEnvs();
-  for (const name of Object.keys(process.env))
-    if (!(name in originalEnv)) Reflect.deleteProperty(process.env, name);
+  for (const name of Object.keys(process.env)) if (!(name in originalEnv)) Reflect.deleteProperty(process.env, name);
   Object.assign(process.env, originalEnv);
 });

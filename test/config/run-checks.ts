@@ -5,6 +5,7 @@
  * `--mode=all` runs both suites. Everything runs even after a failure.
  * A check that passes prints one line.
  */
+
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { text } from "node:stream/consumers";
@@ -47,10 +48,7 @@ async function runTests(args: readonly string[]): Promise<string[]> {
 }
 
 const [option, ...vitestArgs] = process.argv.slice(2);
-const results = await Promise.all([
-  runChecks(),
-  option === "--with-tests" ? runTests(vitestArgs) : [],
-]);
+const results = await Promise.all([runChecks(), option === "--with-tests" ? runTests(vitestArgs) : []]);
 const failed = results.flat();
 if (failed.length > 0) {
   process.stderr.write(`FAILED: ${failed.join(", ")}\n`);

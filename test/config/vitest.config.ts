@@ -3,10 +3,10 @@ import { join, sep } from "node:path";
 import { defineConfig, mergeConfig } from "vitest/config";
 import type { Plugin, ViteUserConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
-import { findChromium } from "../browser/find-chromium.ts";
-import { requestCachePlugin } from "./request-cache-plugin.ts";
-import { compileCacheFolder } from "../support/child-env.ts";
 import { codeRoot as root, fontsFolder } from "../../infra/installation.ts";
+import { findChromium } from "../browser/find-chromium.ts";
+import { compileCacheFolder } from "../support/child-env.ts";
+import { requestCachePlugin } from "./request-cache-plugin.ts";
 
 /** Vite and glob patterns need forward slashes on Windows too. */
 const toSlashes = (path: string) => path.replaceAll(sep, "/");
@@ -28,8 +28,7 @@ const embeddedDatabasePlugin: Plugin = {
  */
 function filesLeftOut(mode: string): string[] {
   if (mode !== "quick" && mode !== "full") return [];
-  const isFull = (file: string) =>
-    /^\/\/ @module-tag full$/mu.test(readFileSync(join(root, file), "utf8"));
+  const isFull = (file: string) => /^\/\/ @module-tag full$/mu.test(readFileSync(join(root, file), "utf8"));
   return globSync("test/**/*.test.{ts,tsx}", { cwd: root })
     .filter((file) => isFull(file) !== (mode === "full"))
     .map(toSlashes);
@@ -114,11 +113,7 @@ const common = {
     hookTimeout: 120_000,
     maxWorkers: 2,
     // Workers run whole hosts. Fewer collections save about 5% of their CPU time.
-    execArgv: [
-      "--min-semi-space-size=64",
-      "--max-semi-space-size=64",
-      "--heap-growing-percent=200",
-    ],
+    execArgv: ["--min-semi-space-size=64", "--max-semi-space-size=64", "--heap-growing-percent=200"],
     expect: { poll: { timeout: 60_000 } },
   },
 } satisfies ViteUserConfig;
@@ -151,9 +146,7 @@ export default defineConfig(({ mode }) => {
   return mergeConfig(common, {
     plugins: [embeddedDatabasePlugin, requestCachePlugin],
     test: {
-      projects: (mode === "minio" ? [minioProject] : projects).map((project) =>
-        configureProject(project, leftOut),
-      ),
+      projects: (mode === "minio" ? [minioProject] : projects).map((project) => configureProject(project, leftOut)),
       reporters: ["minimal"],
       sequence: { sequencer: SlowFirstSequencer },
     },

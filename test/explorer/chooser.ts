@@ -11,12 +11,7 @@ const unseeded = /\b([\da-f]{64}|[fo]-[\da-f]{16})\b/g;
 
 export function createChooser(seed: number | string) {
   const fraction = (label: string) =>
-    (createHash("sha256")
-      .update(`${seed} ${label}`.replaceAll(unseeded, ""))
-      .digest()
-      .readUInt32BE() +
-      0.5) /
-    2 ** 32;
+    (createHash("sha256").update(`${seed} ${label}`.replaceAll(unseeded, "")).digest().readUInt32BE() + 0.5) / 2 ** 32;
   /** A weighted shuffle (Efraimidis and Spirakis). It leaves out items of weight 0. */
   const order = <Item>(
     label: string,
@@ -38,13 +33,11 @@ export function createChooser(seed: number | string) {
     pick: <Item>(...args: Parameters<typeof order<Item>>): Item | undefined => order(...args)[0],
     chance: (label: string, probability: number) => fraction(label) < probability,
     /** Includes both bounds. */
-    integer: (label: string, min: number, max: number) =>
-      min + Math.floor(fraction(label) * (max - min + 1)),
+    integer: (label: string, min: number, max: number) => min + Math.floor(fraction(label) * (max - min + 1)),
   };
 }
 
-export const subChooser = ({ seed }: Chooser, label: number | string): Chooser =>
-  createChooser(`${seed}/${label}`);
+export const subChooser = ({ seed }: Chooser, label: number | string): Chooser => createChooser(`${seed}/${label}`);
 
 export const byId = ({ id, name }: { readonly id: string; readonly name?: string }): string =>
   id.startsWith("o-") ? (name ?? id) : id;

@@ -19,8 +19,7 @@ export function createCoverage() {
   const sightings = new Map<string, Sighting[]>();
   const work = new Set<string>();
   const disturbances = new Set<string>();
-  const keysOf = (method: string) =>
-    allRoutes.filter((route) => route.method === method).map(({ key }) => key);
+  const keysOf = (method: string) => allRoutes.filter((route) => route.method === method).map(({ key }) => key);
   return {
     countAnswer: (key: string, { status, headers }: Reply) => {
       const needsSignIn = headers["location"]?.startsWith("/sign-in?") && !key.includes("/sign-");

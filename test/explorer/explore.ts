@@ -8,8 +8,8 @@ import { Recording } from "./moves/step.ts";
 import { formatFailure, formatReach, formatStep, formatSteps } from "./report.ts";
 import { exploring, type Found, type PlayedStep, replaying, run } from "./run.ts";
 import { shrink } from "./shrink.ts";
-import type { Failure, Setting } from "./world/world.ts";
 import { chooseTraits, parseTraits, Trait } from "./world/traits.ts";
+import type { Failure, Setting } from "./world/world.ts";
 
 const usage = `Usage: npm run explore -- [--seed N] [--episodes N] [--replay FILE] [options]
 
@@ -71,17 +71,12 @@ const inMinutes = (minutes: number) => Date.now() + minutes * 60_000;
 
 function shrinkRun(setting: Setting, played: PlayedStep[], failure: Found, minutes: number) {
   const deadlineMs = inMinutes(minutes);
-  const isSame = ({ invariant, key }: Failure) =>
-    invariant === failure.invariant && key === failure.key;
+  const isSame = ({ invariant, key }: Failure) => invariant === failure.invariant && key === failure.key;
   const replay = async (candidate: readonly PlayedStep[]) => {
     const script = replaying(candidate.map(({ step }) => step));
     const result = await run(setting, script, { deadlineMs, stopsAt: isSame });
     const fails = result.failures.some(isSame);
-    console.error(
-      fails
-        ? `shrunk to ${result.played.length} steps`
-        : `not repeated in ${candidate.length} steps`,
-    );
+    console.error(fails ? `shrunk to ${result.played.length} steps` : `not repeated in ${candidate.length} steps`);
     // Ids and names in the failure must be those of the steps that are printed.
     failure.detail = result.failures.find(isSame)?.detail ?? failure.detail;
     return fails ? result.played : undefined;
@@ -100,9 +95,7 @@ async function explore(): Promise<number> {
   }
   const recording = options.replay === undefined ? undefined : readRecording(options.replay);
   const { seed, indexLagMs } = recording ?? options;
-  const traits =
-    recording?.traits ??
-    (options.world === undefined ? chooseTraits(seed) : parseTraits(options.world));
+  const traits = recording?.traits ?? (options.world === undefined ? chooseTraits(seed) : parseTraits(options.world));
   const setting = { seed, indexLagMs, traits };
   console.error(`World: ${traits.join(", ") || "plain"}`);
   const startMs = Date.now();
@@ -117,14 +110,10 @@ async function explore(): Promise<number> {
       console.error(formatFailure(failure));
     },
     onStep: (played, episode) => {
-      if (options.verbose && played.story.length > 0)
-        console.error(formatStep(played, played.step.seed));
+      if (options.verbose && played.story.length > 0) console.error(formatStep(played, played.step.seed));
       if (seconds() < reported + 10) return;
       reported = seconds();
-      const phase =
-        episode === undefined
-          ? `step ${played.step.seed}`
-          : `episode ${episode} of ${options.episodes}`;
+      const phase = episode === undefined ? `step ${played.step.seed}` : `episode ${episode} of ${options.episodes}`;
       console.error(`${reported} s: ${phase}, on ${played.at.slice(0, 10)}`);
     },
   });
@@ -134,14 +123,10 @@ async function explore(): Promise<number> {
   let steps: readonly PlayedStep[] = played;
   let file = options.replay;
   if (failure && !recording) {
-    if (!options["keep-going"])
-      steps = await shrinkRun(setting, played, failure, options.shrinkMinutes);
+    if (!options["keep-going"]) steps = await shrinkRun(setting, played, failure, options.shrinkMinutes);
     file = `out/explorer-${seed}.json`;
     mkdirSync("out", { recursive: true });
-    writeFileSync(
-      file,
-      JSON.stringify({ ...setting, steps: steps.map(({ step }) => step) }, null, 1),
-    );
+    writeFileSync(file, JSON.stringify({ ...setting, steps: steps.map(({ step }) => step) }, null, 1));
   }
   const passed = !failure && !result.isOutOfTime;
   const story = failure && !options["keep-going"] ? formatSteps(steps) : [];
@@ -153,9 +138,7 @@ async function explore(): Promise<number> {
   console.log(
     options.json
       ? JSON.stringify({ ...setting, passed, seconds: playSeconds, ...summary, steps: story, file })
-      : [...formatReach(result), ...story, ...result.failures.map(formatFailure), verdict].join(
-          "\n",
-        ),
+      : [...formatReach(result), ...story, ...result.failures.map(formatFailure), verdict].join("\n"),
   );
   return passed ? 0 : failure ? 1 : 2;
 }
@@ -165,8 +148,6 @@ try {
   process.exitCode = await explore();
 } catch (error) {
   // A stack helps only where the explorer itself is at fault.
-  console.error(
-    error instanceof TypeError && !("code" in error) ? error : `explore: ${describeError(error)}`,
-  );
+  console.error(error instanceof TypeError && !("code" in error) ? error : `explore: ${describeError(error)}`);
   process.exitCode = 2;
 }

@@ -4,16 +4,11 @@ import type { Found, PlayedStep, RunResult } from "./run.ts";
 
 export function formatStep({ at, story }: PlayedStep, label: string): string {
   const [first, ...rest] = story;
-  return [
-    `${label} ${formatDateTime(at, "en")}: ${first}`,
-    ...rest.map((line) => `      ${line}`),
-  ].join("\n");
+  return [`${label} ${formatDateTime(at, "en")}: ${first}`, ...rest.map((line) => `      ${line}`)].join("\n");
 }
 
 export const formatSteps = (played: readonly PlayedStep[]): string[] =>
-  played
-    .filter(({ story }) => story.length > 0)
-    .map((step, index) => formatStep(step, `${index + 1}.`));
+  played.filter(({ story }) => story.length > 0).map((step, index) => formatStep(step, `${index + 1}.`));
 
 export const formatFailure = ({ invariant, detail, episode }: Found): string =>
   `FAILED${episode === undefined ? "" : ` in episode ${episode}`}, “${invariant}”: ${detail}`;
@@ -21,8 +16,7 @@ export const formatFailure = ({ invariant, detail, episode }: Found): string =>
 export function formatReach({ post, get, work, disturbances, refused }: RunResult): string[] {
   const count = (name: string, { reached, missed }: Reach) =>
     `${name}: ${reached.length} of ${reached.length + missed.length} reached`;
-  const why = (key: string) =>
-    refused[key] ? `answered only ${refused[key].join(", ")}` : "never sent";
+  const why = (key: string) => (refused[key] ? `answered only ${refused[key].join(", ")}` : "never sent");
   return [
     count("POST routes", post),
     ...post.missed.map((key) => `  missed ${key}: ${why(key)}`),

@@ -36,8 +36,7 @@ export const exploring = (seed: number, episodes: number): Script =>
   async function* (world) {
     for (let number = 0; number < episodes; number += 1) {
       const moves = await planEpisode(world, createChooser(`${seed}:${number}`), number);
-      for (const [index, move] of moves.entries())
-        yield [{ ...move, seed: `${seed}:${number}:${index}` }, number + 1];
+      for (const [index, move] of moves.entries()) yield [{ ...move, seed: `${seed}:${number}:${index}` }, number + 1];
     }
     yield [{ move: "finish", seed: `${seed}:finish` }];
   };

@@ -12,8 +12,7 @@ export async function shrink<Step>(
   const attempt = async (keeps: (step: Step, index: number) => boolean) => {
     // The last step shows the failure.
     const candidate = best.filter((step, index) => index === best.length - 1 || keeps(step, index));
-    const shorter =
-      candidate.length < best.length && hasTime() ? await replay(candidate) : undefined;
+    const shorter = candidate.length < best.length && hasTime() ? await replay(candidate) : undefined;
     best = shorter ?? best;
     return shorter !== undefined;
   };

@@ -1,11 +1,9 @@
 // @module-tag full
+
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { keys } from "../../functions/adapters/dynamodb/keys.ts";
-import {
-  buildMailItem,
-  buildOutboxWrites,
-} from "../../functions/adapters/dynamodb/messaging/mail-outbox.ts";
 import { dynamoMailRecords } from "../../functions/adapters/dynamodb/messaging/dynamo-mail-records.ts";
+import { buildMailItem, buildOutboxWrites } from "../../functions/adapters/dynamodb/messaging/mail-outbox.ts";
 import { buildObjectionWrite } from "../../functions/adapters/dynamodb/publications.ts";
 import type { TableWrite } from "../../functions/adapters/dynamodb/table-writes.ts";
 import { dynamoWorkTable } from "../../functions/adapters/dynamodb/work-table.ts";
@@ -22,11 +20,11 @@ import { buildStall } from "../../functions/work/stalls/stall.rules.ts";
 import { formatStallReason } from "../../functions/work/stalls/stalls.messages.ts";
 import { localConfig } from "../../infra/local/host/local-config.ts";
 import { addSeconds } from "../../schemas/values/dates.ts";
+import { aDraft } from "../support/a-nomination.ts";
 import { aSignedInRequest } from "../support/a-request.ts";
 import { anId } from "../support/a-session.ts";
 import { parsePage } from "../support/page-reader.ts";
 import { decisionFixture } from "./decisions/decision-fixture.ts";
-import { aDraft } from "../support/a-nomination.ts";
 
 let deps: Awaited<ReturnType<typeof decisionFixture>>;
 beforeEach(async () => {
@@ -39,8 +37,7 @@ const numbers = (count: number) => Array.from({ length: count }, (_, index) => i
 const earlier = (number: number) => addSeconds("2022-11-01T00:00:00.000Z", number);
 
 async function write(writes: readonly TableWrite[]): Promise<void> {
-  for (let start = 0; start < writes.length; start += 100)
-    await table().write(writes.slice(start, start + 100));
+  for (let start = 0; start < writes.length; start += 100) await table().write(writes.slice(start, start + 100));
 }
 
 const viewerOf = async (id: string): Promise<Viewer> => ({
@@ -75,8 +72,7 @@ async function readToEnd({ show, viewer, parameter, item }: List) {
 
 it("leads to every unfinished decision, for the chairman and the desk", async () => {
   const first = await deps.draft([await deps.nominate()]);
-  for (const number of numbers(54))
-    await deps.decisions.save({ ...first, id: anId("d", 100 + number), version: 0 });
+  for (const number of numbers(54)) await deps.decisions.save({ ...first, id: anId("d", 100 + number), version: 0 });
   const [chairman, desk] = [await viewerOf("chu-tich"), await viewerOf("desk")];
   const item = /d-\d{16}/gu;
   expect([
@@ -86,10 +82,7 @@ it("leads to every unfinished decision, for the chairman and the desk", async ()
   ]).toEqual([3, 2, 3].map((pages) => ({ pages, items: 55 })));
 
   const form = new URLSearchParams({ decision: anId("d", 154) });
-  const resend = await showPendingSignatures(
-    deps,
-    aSignedInRequest(chairman, { method: "POST", form }),
-  );
+  const resend = await showPendingSignatures(deps, aSignedInRequest(chairman, { method: "POST", form }));
   expect(resend.headers?.["location"]).toBe("/sign?said=sent");
 });
 
@@ -103,10 +96,7 @@ it("shows what awaits a decision in an old season, and offers no page of idle se
     closes: "2030-02-01",
     year: 2030,
   }));
-  await deps.registry.saveEdit(
-    { seasons: later },
-    { kind: "corrected", actor: { kind: "system" }, facts: {} },
-  );
+  await deps.registry.saveEdit({ seasons: later }, { kind: "corrected", actor: { kind: "system" }, facts: {} });
   expect(await deps.registry.listSeasons()).toHaveLength(seasons.length + 4);
   const { body } = await listDecisions(deps, aSignedInRequest(await viewerOf("desk")));
   expect(body).toMatch(/href="\/nominations\/n-/u);
@@ -116,8 +106,7 @@ it("shows what awaits a decision in an old season, and offers no page of idle se
 describe("the desk's alerts", () => {
   const readDesk = async (parameter: string, item: RegExp) =>
     readToEnd({
-      show: (shared, request) =>
-        showDesk({ ...shared, mailRecords: dynamoMailRecords(table()) }, request),
+      show: (shared, request) => showDesk({ ...shared, mailRecords: dynamoMailRecords(table()) }, request),
       viewer: await viewerOf("desk"),
       parameter,
       item,
@@ -197,9 +186,7 @@ describe("the desk's alerts", () => {
     const failed = await mailRecords.listFailed();
     const objections = await deps.taskSources.listOpenObjections();
     expect((await mailRecords.listFailed(objections.next)).items).toEqual(failed.items);
-    expect((await deps.taskSources.listOpenObjections(failed.next)).items).toEqual(
-      objections.items,
-    );
+    expect((await deps.taskSources.listOpenObjections(failed.next)).items).toEqual(objections.items);
   });
 
   it("name everyone whose email waits in a long backlog", async () => {

@@ -11,11 +11,11 @@ import { printMinutes } from "../../functions/votes/minutes/print-minutes.ts";
 import type { Decision } from "../../schemas/decision.ts";
 import { aNominationInStage, stageRecordFor } from "../support/a-nomination.ts";
 import { aSignedInRequest, linkRequestBuilder } from "../support/a-request.ts";
-import { anId, aSession } from "../support/a-session.ts";
 import { aSessionWithResults } from "../support/a-session-with-results.ts";
-import { signedInAs } from "../support/sample-registry.ts";
-import { inProcessReadMeter } from "../support/read-meter.ts";
+import { anId, aSession } from "../support/a-session.ts";
 import { expectFewReads } from "../support/read-budget.ts";
+import { inProcessReadMeter } from "../support/read-meter.ts";
+import { signedInAs } from "../support/sample-registry.ts";
 import { decisionFixture } from "./decisions/decision-fixture.ts";
 
 let deps: Awaited<ReturnType<typeof decisionFixture>>;
@@ -28,9 +28,7 @@ beforeAll(async () => {
   await seedPublishedDecision();
   await seedReturnedDossier();
   const agree = Array.from({ length: 5 }, () => ["agree", "agree"]);
-  await deps.sessions.save(
-    aSessionWithResults(aSession({}, { body: "council" }), [{ votes: agree }]),
-  );
+  await deps.sessions.save(aSessionWithResults(aSession({}, { body: "council" }), [{ votes: agree }]));
   await seedPledge();
   const { id } = await deps.draft([await deps.nominate()]);
   await requestSignature(deps, { decisionId: id, taskToken: "waits" });
@@ -55,11 +53,7 @@ const seedPledge = async () => {
   const year = { campaignId: "phong-trao", name: "Phong trào", year: 2022, pledge: "Cam kết." };
   const [until, openedAt] = ["2022-12-01", deps.clock.now()];
   const auditEntry = { actor: { kind: "system" }, facts: {} } as const;
-  await deps.registry.launchCampaignYear(
-    { ...year, id: anId("c", 1), until, openedAt },
-    undefined,
-    auditEntry,
-  );
+  await deps.registry.launchCampaignYear({ ...year, id: anId("c", 1), until, openedAt }, undefined, auditEntry);
   await deps.registry.savePledge(
     {
       campaignId: year.campaignId,
@@ -124,21 +118,14 @@ it("documents need few database reads regardless of data volume", () => {
   const nominationId = honoured?.nominationId ?? "";
   return expectFewReads(deps, meter, {
     "a certificate": () =>
-      printCertificates(
-        deps,
-        deskRequest(`/nominations/${nominationId}/certificate.pdf`, { id: nominationId }),
-      ),
+      printCertificates(deps, deskRequest(`/nominations/${nominationId}/certificate.pdf`, { id: nominationId })),
     "the certificates of a decision": () =>
       printCertificates(deps, deskRequest("/decisions/1/certificates.pdf", { id: decision.id })),
     "a decision to be signed": () => showDraft(deps, linkRequestBuilder("sign")(deps.signToken())),
     "the notice of a return": () =>
       printReturnNotice(deps, deskRequest("/nominations/1", { id: returnedId, visit: "2" })),
-    "the minutes of a session": () =>
-      printMinutes(deps, deskRequest("/sessions/1", { id: anId("s", 1) })),
+    "the minutes of a session": () => printMinutes(deps, deskRequest("/sessions/1", { id: anId("s", 1) })),
     "who has registered": () =>
-      downloadRegistered(
-        { ...deps, makeWorkbook: writeWorkbook },
-        deskRequest("/campaigns/sheet.xlsx"),
-      ),
+      downloadRegistered({ ...deps, makeWorkbook: writeWorkbook }, deskRequest("/campaigns/sheet.xlsx")),
   });
 });

@@ -1,10 +1,10 @@
-import * as z from "zod";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import * as z from "zod";
 import { sha256Hex, keys } from "../../functions/adapters/dynamodb/keys.ts";
-import { systemRandom } from "../../functions/adapters/system.ts";
 import { dynamoWorkTable } from "../../functions/adapters/dynamodb/work-table.ts";
-import { NotFound } from "../../functions/platform/pure/errors.ts";
+import { systemRandom } from "../../functions/adapters/system.ts";
 import { resolveLink } from "../../functions/auth/resolve-link.ts";
+import { NotFound } from "../../functions/platform/pure/errors.ts";
 import { localConfig } from "../../infra/local/host/local-config.ts";
 import type { Link, NewLink } from "../../schemas/auth/link.ts";
 import { anId } from "../support/a-session.ts";
@@ -27,8 +27,7 @@ const aLink = (subject: number): NewLink => ({
   email: chairman.email,
   expires: "2022-12-31T00:00:00.000Z",
 });
-const putLink = (token: string, link: object) =>
-  table.write([{ put: { ...link, ...keys.link(sha256Hex(token)) } }]);
+const putLink = (token: string, link: object) => table.write([{ put: { ...link, ...keys.link(sha256Hex(token)) } }]);
 const loadLink = async (token: string): Promise<Link> => (await deps.links.find(token))!;
 const follow = (token: string) => resolveLink(deps, token, "sign");
 
@@ -88,8 +87,7 @@ describe("a forged link record", () => {
 });
 
 describe("a forged passkey record", () => {
-  const loadRow = (personId: string, id: string) =>
-    table.get(z.looseObject({}), keys.passkey(personId, id));
+  const loadRow = (personId: string, id: string) => table.get(z.looseObject({}), keys.passkey(personId, id));
   const put = (personId: string, id: string, row: object | undefined) =>
     table.write([{ put: { ...row, ...keys.passkey(personId, id) } }]);
   const addPasskey = async (personId: string) => {
@@ -100,8 +98,7 @@ describe("a forged passkey record", () => {
   };
   /** Returns the person whom the passkey signs in when it claims to belong to `personId`. */
   const signInWith = async (phone: ReturnType<typeof anAuthenticator>, personId: string) =>
-    (await deps.passkeys.verify(undefined, phone.authenticate("now", undefined, personId), "now"))
-      ?.personId;
+    (await deps.passkeys.verify(undefined, phone.authenticate("now", undefined, personId), "now"))?.personId;
 
   it("is valid only for the person and key it was registered with", async () => {
     const [thief, owner] = [await addPasskey("admin"), await addPasskey(chairman.id)];
@@ -150,9 +147,7 @@ describe("a forged sign-in record", () => {
     const record = await table.get(z.looseObject({}), keys.pendingSignIn(sha256Hex("own")));
     await table.write([{ put: { ...record, ...keys.pendingSignIn(sha256Hex("forged")) } }]);
     await expect(deps.webSessions.consumePendingSignIn("forged")).resolves.toBeUndefined();
-    await table.write([
-      { put: { ...record, ...keys.pendingSignIn(sha256Hex("own")), email: chairman.email } },
-    ]);
+    await table.write([{ put: { ...record, ...keys.pendingSignIn(sha256Hex("own")), email: chairman.email } }]);
     await expect(deps.webSessions.consumePendingSignIn("own")).resolves.toBeUndefined();
     await table.write([{ put: { ...record, ...keys.pendingSignIn(sha256Hex("own")) } }]);
     await expect(deps.webSessions.consumePendingSignIn("own")).resolves.toEqual(signInRequest);

@@ -1,17 +1,17 @@
 import { afterAll, beforeAll, it } from "vitest";
 import { freezeNomination } from "../../functions/desk/actions/freeze/freeze-nomination.ts";
 import { handleBulkAction } from "../../functions/desk/actions/handle-bulk-action.ts";
-import type { Reply } from "../../functions/platform/reply.ts";
+import { nominationFormId } from "../../functions/nominations/stages/desk-actions.rules.ts";
 import { startNomination } from "../../functions/nominations/start/start-nomination.ts";
-import { handOverRole } from "../../functions/registry/seats/hand-over/hand-over-role.ts";
+import type { Reply } from "../../functions/platform/reply.ts";
 import { editOrganisation } from "../../functions/registry/organisations/edit-organisation.ts";
+import { handOverRole } from "../../functions/registry/seats/hand-over/hand-over-role.ts";
 import { aSignedInRequest } from "../support/a-request.ts";
 import { anId } from "../support/a-session.ts";
-import { signedInAs } from "../support/sample-registry.ts";
-import { inProcessReadMeter } from "../support/read-meter.ts";
 import { expectFewReads } from "../support/read-budget.ts";
+import { inProcessReadMeter } from "../support/read-meter.ts";
+import { signedInAs } from "../support/sample-registry.ts";
 import { voteFixture } from "./votes/vote-fixture.ts";
-import { nominationFormId } from "../../functions/nominations/stages/desk-actions.rules.ts";
 
 let deps: Awaited<ReturnType<typeof voteFixture>>;
 const meter = inProcessReadMeter();
@@ -39,11 +39,7 @@ const numbered = (send: (number: number) => Promise<Reply>) => {
   };
 };
 
-const postAs = (
-  id: string,
-  fields: Readonly<Record<string, string>>,
-  params: Readonly<Record<string, string>> = {},
-) =>
+const postAs = (id: string, fields: Readonly<Record<string, string>>, params: Readonly<Record<string, string>> = {}) =>
   aSignedInRequest(signedInAs(id), { method: "POST", params, form: new URLSearchParams(fields) });
 
 const formActions = (seen: typeof deps) => ({
@@ -96,10 +92,7 @@ const formActions = (seen: typeof deps) => ({
     const previousHolder = await seen.registry.findPersonByEmail(emailOf(number - 1));
     const next = { name: `Người ${number}`, email: emailOf(number), reason: "Nghỉ hưu." };
     const seat = { role: "reviewer", organisation: "lm-kon-tum" };
-    return handOverRole(
-      seen,
-      postAs("admin", { ...next, from: previousHolder?.id ?? "lan" }, seat),
-    );
+    return handOverRole(seen, postAs("admin", { ...next, from: previousHolder?.id ?? "lan" }, seat));
   }),
 });
 

@@ -24,15 +24,11 @@ async function setUp() {
         }),
       ),
     digests: () =>
-      deps.mails
-        .filter(({ to }) => to.personId === "lan")
-        .map(({ text }) => text.replaceAll(/\s+/gu, " ")),
+      deps.mails.filter(({ to }) => to.personId === "lan").map(({ text }) => text.replaceAll(/\s+/gu, " ")),
     checkpoint: async () => {
       const before = written.length;
       await writeAuditCheckpoint({ ...deps, checkpoints });
-      return written
-        .slice(before)
-        .flatMap(({ heads }) => heads.filter(({ kind }) => kind === "nomination"));
+      return written.slice(before).flatMap(({ heads }) => heads.filter(({ kind }) => kind === "nomination"));
     },
   };
 }

@@ -51,8 +51,7 @@ async function showAfter(
   return (await visit("GET", show)).body;
 }
 
-const get = (who: string, query = "") =>
-  aSignedInRequest(signedInAs(who), { query: new URLSearchParams(query) });
+const get = (who: string, query = "") => aSignedInRequest(signedInAs(who), { query: new URLSearchParams(query) });
 const post = (who: string, fields: string | URLSearchParams, params = {}) =>
   aSignedInRequest(signedInAs(who), { method: "POST", params, form: new URLSearchParams(fields) });
 

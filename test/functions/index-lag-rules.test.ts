@@ -37,8 +37,7 @@ const orders = {
     await first(),
     await second(),
   ],
-  "at once": <Result>(first: Attempt<Result>, second: Attempt<Result>) =>
-    Promise.all([first(), second()]),
+  "at once": <Result>(first: Attempt<Result>, second: Attempt<Result>) => Promise.all([first(), second()]),
 };
 const statuses = (replies: readonly { status: number }[]) =>
   replies.map(({ status }) => status).toSorted((a, b) => a - b);
@@ -68,10 +67,7 @@ describe.each(Object.entries(orders))("two forms sent %s while the indexes lag",
     const deps = await lagging(deskFixture());
     const email = "chung@example.org";
     const correct = (person: string) => () =>
-      correctPerson(
-        deps,
-        post("admin", { person }, { name: "Y Mai", email, reason: "Đổi hộp thư" }),
-      );
+      correctPerson(deps, post("admin", { person }, { name: "Y Mai", email, reason: "Đổi hộp thư" }));
     expect(statuses(await sendBoth(correct("hoa"), correct("khac")))).toEqual([303, 422]);
     expect(await deps.registry.findPersonByEmail(email)).toMatchObject({ email });
   });
@@ -100,10 +96,7 @@ describe("while the indexes lag", () => {
   it("a former address signs nobody in, and is free for someone else", async () => {
     const deps = await lagging(deskFixture());
     const correct = (person: string, email: string) =>
-      correctPerson(
-        deps,
-        post("admin", { person }, { name: "Y Mai", email, reason: "Đổi hộp thư" }),
-      );
+      correctPerson(deps, post("admin", { person }, { name: "Y Mai", email, reason: "Đổi hộp thư" }));
     await correct("hoa", "moi@poko.example");
     expect(await deps.registry.findPersonByEmail("hoa@poko.example")).toBeUndefined();
     expect((await correct("khac", "hoa@poko.example")).status).toBe(303);
@@ -137,9 +130,7 @@ describe("while the indexes lag", () => {
     const deps = await lagging(deskFixture());
     const award = { organisationId: "htx-po-ko", award: "MERIT_BCH", year: 2019 } as const;
     await deps.registry.recordAwards([{ ...award, nominee: "Y Hoa" }]);
-    await deps.importRegistryFile(
-      RegistryFile.parse({ pastAwards: [{ ...award, nominee: "Y Lụa" }] }),
-    );
+    await deps.importRegistryFile(RegistryFile.parse({ pastAwards: [{ ...award, nominee: "Y Lụa" }] }));
     const sums = (await deps.reportSums.listAwardSums()).filter(({ year }) => year === 2019);
     expect(sums.reduce((sum, { awarded }) => sum + awarded, 0)).toBe(2);
   });
@@ -164,10 +155,7 @@ describe("while the indexes lag", () => {
 
   it("a merger transfers the latest units and drafts", async () => {
     const deps = await lagging(deskFixture());
-    const added = await editOrganisation(
-      deps,
-      post("lan", { organisation: "new" }, aUnit("HTX Nam Yang")),
-    );
+    const added = await editOrganisation(deps, post("lan", { organisation: "new" }, aUnit("HTX Nam Yang")));
     const unitId = /o-[0-9a-f]+/u.exec(added.headers?.["location"] ?? "")![0];
     const draft = await deps.nominations.save({
       after: aDraft({ ownerId: "lm-kon-tum" }),

@@ -1,44 +1,44 @@
 import { afterAll, beforeAll, it } from "vitest";
-import { inspectFile } from "../../functions/adapters/inspection/inspect-file.ts";
 import { buildMailItem } from "../../functions/adapters/dynamodb/messaging/mail-outbox.ts";
 import { dynamoWorkTable } from "../../functions/adapters/dynamodb/work-table.ts";
+import { inspectFile } from "../../functions/adapters/inspection/inspect-file.ts";
 import { writeDocument } from "../../functions/adapters/office/write-document.ts";
 import { writeWorkbook } from "../../functions/adapters/spreadsheets/write-workbook.ts";
 import { admitLate } from "../../functions/campaigns/late/admit-late.ts";
-import { showRegistered } from "../../functions/campaigns/register/show-registered.ts";
 import { registerUnit } from "../../functions/campaigns/register/register-unit.ts";
+import { showRegistered } from "../../functions/campaigns/register/show-registered.ts";
 import { listDecisions } from "../../functions/decisions/draft/list-decisions.ts";
-import { showDesk } from "../../functions/desk/board/show-desk.ts";
 import { handleBulkAction } from "../../functions/desk/actions/handle-bulk-action.ts";
-import type { Reply } from "../../functions/platform/reply.ts";
+import { showDesk } from "../../functions/desk/board/show-desk.ts";
 import { describeNomination } from "../../functions/nominations/achievement-report/describe-nomination.ts";
 import { manageReportConfirmation } from "../../functions/nominations/achievement-report/head-confirmation/manage-report-confirmation.ts";
-import { showDossier } from "../../functions/tracking/show-dossier.ts";
 import { listNominations } from "../../functions/nominations/list/list-nominations.ts";
 import { startNomination } from "../../functions/nominations/start/start-nomination.ts";
 import { showNominees } from "../../functions/objections/nominees/show-nominees.ts";
-import { showSeason } from "../../functions/reports/season/show-season.ts";
+import type { Reply } from "../../functions/platform/reply.ts";
 import { openSeason } from "../../functions/registry/season/open-season.ts";
 import { showFairnessReport } from "../../functions/reports/fairness/show-report.ts";
 import { showResults } from "../../functions/reports/results/show-results.ts";
+import { showSeason } from "../../functions/reports/season/show-season.ts";
+import { showDossier } from "../../functions/tracking/show-dossier.ts";
 import { castBallot } from "../../functions/votes/ballot/cast-ballot.ts";
 import { showCandidateDossier } from "../../functions/votes/ballot/show-candidate-dossier.ts";
+import { openSessionRoute } from "../../functions/votes/session/open/open-session.ts";
 import { listSessions } from "../../functions/votes/session/view/list-sessions.ts";
 import { showSession } from "../../functions/votes/session/view/show-session.ts";
-import { openSessionRoute } from "../../functions/votes/session/open/open-session.ts";
+import { createStallRecorder } from "../../functions/work/stalls/scan-stalls.ts";
 import { localConfig } from "../../infra/local/host/local-config.ts";
 import type { StageName } from "../../schemas/catalogue/stages.ts";
 import type { Nomination } from "../../schemas/nominations/nomination.ts";
 import { aDraft } from "../support/a-nomination.ts";
-import { filesInMemory } from "../support/officer-fixture.ts";
 import { aPageRequest, aBallotRequest, aSignedInRequest } from "../support/a-request.ts";
 import { anId } from "../support/a-session.ts";
+import { filesInMemory } from "../support/officer-fixture.ts";
+import { expectFewReads } from "../support/read-budget.ts";
+import { inProcessReadMeter } from "../support/read-meter.ts";
 import { signedInAs } from "../support/sample-registry.ts";
 import { realStores } from "../support/stored-fixture.ts";
-import { inProcessReadMeter } from "../support/read-meter.ts";
-import { expectFewReads } from "../support/read-budget.ts";
 import { voteFixture } from "./votes/vote-fixture.ts";
-import { createStallRecorder } from "../../functions/work/stalls/scan-stalls.ts";
 
 let deps: Awaited<ReturnType<typeof voteFixture>>;
 const meter = inProcessReadMeter();
@@ -77,11 +77,7 @@ beforeAll(async () => {
   const year = { campaignId: "phong-trao", name: "Phong trào", year: 2022, pledge: "Cam kết." };
   const [until, openedAt] = ["2022-12-01", deps.clock.now()];
   const auditEntry = { actor: { kind: "system" }, facts: {} } as const;
-  await deps.registry.launchCampaignYear(
-    { ...year, id: anId("c", 1), until, openedAt },
-    undefined,
-    auditEntry,
-  );
+  await deps.registry.launchCampaignYear({ ...year, id: anId("c", 1), until, openedAt }, undefined, auditEntry);
   await nominateAtStage(3, "province-review", "reviewer");
   await nominateAtStage(4, "council-vote", "desk");
   await nominateAtStage(6, "appraisal", "desk", {
@@ -119,47 +115,33 @@ const pageRequests = (seen: typeof deps): Readonly<Record<string, () => Promise<
     "a reviewer's nominations": () => listNominations(seen, requestAs("lan", "/nominations")),
     "choosing an award": () => startNomination(seen, requestAs("hoa", "/nominations/new")),
     "the last part of a report": () =>
-      describeNomination(
-        seen,
-        requestAs("hoa", "/nominations/1?part=awards", { id: anId("n", 30) }),
-      ),
+      describeNomination(seen, requestAs("hoa", "/nominations/1?part=awards", { id: anId("n", 30) })),
     "the papers of a report": () =>
       manageReportConfirmation(
         { ...seen, inspector: inspectFile, files: filesInMemory() },
         requestAs("hoa", "/nominations/1", { id: anId("n", 30) }),
       ),
-    "a nomination": () =>
-      showDossier(seen, requestAs("hoa", "/nominations/1", { id: anId("n", 3) })),
+    "a nomination": () => showDossier(seen, requestAs("hoa", "/nominations/1", { id: anId("n", 3) })),
     "a draft": () => showDossier(seen, requestAs("hoa", "/nominations/1", { id: anId("n", 30) })),
     "who has registered": () => showRegistered(seen, requestAs("desk", "/campaigns")),
     "who has registered in a province": () => showRegistered(seen, requestAs("lan", "/campaigns")),
     "registering a cooperative": () =>
-      registerUnit(
-        seen,
-        requestAs("hoa", "/campaigns/1/units/1", { campaign: anId("c", 1), unit: "htx-po-ko" }),
-      ),
+      registerUnit(seen, requestAs("hoa", "/campaigns/1/units/1", { campaign: anId("c", 1), unit: "htx-po-ko" })),
     "admitting a unit late": () =>
       admitLate(seen, requestAs("desk", "/campaigns/1/late?q=HTX", { campaign: anId("c", 1) })),
-    "a new season": () =>
-      openSeason(seen, requestAs("desk", "/registry/seasons/new?like=nam-2022")),
+    "a new season": () => openSeason(seen, requestAs("desk", "/registry/seasons/new?like=nam-2022")),
     "the desk": () => showDesk(deskDeps, requestAs("desk", "/desk")),
     "the season at a glance": () => showSeason(seen, requestAs("desk", "/desk/season")),
     "several nominations to be helped at once": () =>
-      handleBulkAction(
-        seen,
-        requestAs("desk", `/desk/several?n=${anId("n", 3)}&n=${anId("n", 5)}`),
-      ),
+      handleBulkAction(seen, requestAs("desk", `/desk/several?n=${anId("n", 3)}&n=${anId("n", 5)}`)),
     "the desk, narrowed": () => showDesk(deskDeps, requestAs("desk", "/desk?province=kon")),
     "the desk, by a name": () => showDesk(deskDeps, requestAs("desk", "/desk?name=lan")),
-    "the desk, narrowed to what is frozen": () =>
-      showDesk(deskDeps, requestAs("desk", "/desk?frozen=yes")),
+    "the desk, narrowed to what is frozen": () => showDesk(deskDeps, requestAs("desk", "/desk?frozen=yes")),
     "the desk's sessions": () => listSessions(seen, requestAs("desk", "/sessions")),
     "a leader's sessions": () => listSessions(seen, requestAs("an-lam-dong", "/sessions")),
     "a session": () => showSession(seen, requestAs("desk", "/sessions/1", { id: anId("s", 1) })),
-    "a new session of a cluster": () =>
-      openSessionRoute(seen, requestAs("an-lam-dong", `${opening}cluster`)),
-    "a new session of the council": () =>
-      openSessionRoute(seen, requestAs("desk", `${opening}council`)),
+    "a new session of a cluster": () => openSessionRoute(seen, requestAs("an-lam-dong", `${opening}cluster`)),
+    "a new session of the council": () => openSessionRoute(seen, requestAs("desk", `${opening}council`)),
     "a ballot": () => castBallot(seen, aBallotRequest(seen.ballotToken("an-lam-dong"))),
     "a nominee, for who votes": () =>
       showCandidateDossier(
@@ -170,10 +152,7 @@ const pageRequests = (seen: typeof deps): Readonly<Record<string, () => Promise<
         },
       ),
     "the report on fairness": () =>
-      showFairnessReport(
-        { ...seen, makeWorkbook: writeWorkbook },
-        requestAs("desk", "/reports/fairness"),
-      ),
+      showFairnessReport({ ...seen, makeWorkbook: writeWorkbook }, requestAs("desk", "/reports/fairness")),
     "who is published": () => showNominees(seen, aPageRequest({ path: "/nominees" })),
     "the results of half a year": () =>
       showResults(

@@ -11,12 +11,12 @@ import { withdrawRegulation } from "../../functions/registry/vote-regulations/wi
 import { openSessionRoute } from "../../functions/votes/session/open/open-session.ts";
 import { decideTie } from "../../functions/votes/tie/decide-tie.ts";
 import { nationalAllianceId } from "../../schemas/catalogue/national-alliance.ts";
-import { aCandidate, anId, aSession } from "../support/a-session.ts";
-import { aSessionWithResults } from "../support/a-session-with-results.ts";
 import { aSignedInRequest, linkRequestBuilder } from "../support/a-request.ts";
-import { signedInAs } from "../support/sample-registry.ts";
-import { inProcessReadMeter } from "../support/read-meter.ts";
+import { aSessionWithResults } from "../support/a-session-with-results.ts";
+import { aCandidate, anId, aSession } from "../support/a-session.ts";
 import { expectFewReads } from "../support/read-budget.ts";
+import { inProcessReadMeter } from "../support/read-meter.ts";
+import { signedInAs } from "../support/sample-registry.ts";
 import { registrySheetDriver } from "./registry/import/registry-sheet-fixture.ts";
 import { createOpinionFixture } from "./votes/opinion/opinion-fixture.ts";
 import { agreeTo, voteFixture } from "./votes/vote-fixture.ts";
@@ -73,9 +73,7 @@ const seedDecision = () => {
     award: "FLAG_VCA",
     year: 2022,
     version: 0,
-    awardees: [
-      { nominationId: anId("n", 2), nominee, organisationName: "HTX", province: "Gia Lai" },
-    ],
+    awardees: [{ nominationId: anId("n", 2), nominee, organisationName: "HTX", province: "Gia Lai" }],
     state: "published",
     number: 5,
     date: "2022-10-08",
@@ -100,10 +98,7 @@ const rule = {
 const proposeRegulation = async () => {
   const form = new URLSearchParams({ ...rule, step: "propose" });
   const path = "/registry/regulations/new";
-  await enterRegulation(
-    deps,
-    aSignedInRequest(signedInAs("admin"), { method: "POST", path, form }),
-  );
+  await enterRegulation(deps, aSignedInRequest(signedInAs("admin"), { method: "POST", path, form }));
   return (await deps.seatChanges.listPending())[0]?.id ?? "";
 };
 
@@ -120,9 +115,7 @@ const postAs = (id: string, fields: Readonly<Record<string, string>>, path = "/"
 });
 
 /** Returns rarely used pages, API operations and form previews. */
-const pageRequests = (
-  seen: typeof deps,
-): Readonly<Record<string, () => Promise<Partial<Reply>>>> => {
+const pageRequests = (seen: typeof deps): Readonly<Record<string, () => Promise<Partial<Reply>>>> => {
   const merger = new URLSearchParams({
     lead: "lm-gia-lai",
     name: "Liên minh HTX tỉnh Gia Lai",
@@ -138,18 +131,15 @@ const pageRequests = (
   return {
     "a tie, for the chair": () => decideTie(seen, linkRequestBuilder("chair")(links.chair)),
     "what was typed in for a member": () => papers.memberPage("an-gia-lai"),
-    "amending a decision": () =>
-      amendDecision(seen, requestAs("desk", { id: anId("d", 1), act: "correct" })),
-    "a regulation that waits": () =>
-      withdrawRegulation(seen, requestAs("desk", { regulation: links.regulation })),
+    "amending a decision": () => amendDecision(seen, requestAs("desk", { id: anId("d", 1), act: "correct" })),
+    "a regulation that waits": () => withdrawRegulation(seen, requestAs("desk", { regulation: links.regulation })),
     "a regulation, rehearsed": () => enterRegulation(seen, postAs("admin", rule)),
     "a list of cooperatives, checked": async () => {
       const { status } = await registrySheetDriver(seen).review("desk", links.sheet);
       return { status };
     },
     "a merger, looked over": () => mergeAlliances(seen, { ...postAs("admin", {}), form: merger }),
-    "a cluster": () =>
-      editCluster(seen, requestAs("desk", { year: "2022", cluster: "tay-nguyen" })),
+    "a cluster": () => editCluster(seen, requestAs("desk", { year: "2022", cluster: "tay-nguyen" })),
     "nominations, for a program": () => callApi(listNominations(seen), { list: "open" }),
     "sessions, for a program": () => callApi(listSessions(seen)),
   };
@@ -169,8 +159,7 @@ const sessionPreviews = (seen: typeof deps) => {
   return {
     "a cluster's session, looked over": () =>
       openSessionRoute(seen, postAs("an-lam-dong", session(2), `${opening}cluster`)),
-    "the council's session, looked over": () =>
-      openSessionRoute(seen, postAs("desk", session(3), `${opening}council`)),
+    "the council's session, looked over": () => openSessionRoute(seen, postAs("desk", session(3), `${opening}council`)),
   };
 };
 
@@ -190,10 +179,7 @@ it("a session preview does not load the body's past sessions one by one", async 
     const bodyKey = { seasonId: "nam-2022", body, clusterId: sessionFields.clusterId };
     const { openings } = await deps.sessions.listByBody(bodyKey, () => false);
     for (let count = 0; count < 20; count += 1) {
-      const pastSession = aSession(
-        {},
-        { ...sessionFields, id: anId("s", 100 * (index + 1) + count) },
-      );
+      const pastSession = aSession({}, { ...sessionFields, id: anId("s", 100 * (index + 1) + count) });
       await deps.sessions.create(pastSession, { openings: openings + count, nominations: [] });
     }
   }

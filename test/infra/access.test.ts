@@ -2,11 +2,7 @@ import { describe, expect, it } from "vitest";
 import { manifest, type FunctionSpec } from "../../functions/manifest.ts";
 import { workTable } from "../../schemas/runtime/tables.ts";
 import { stateMachines, type MachineName } from "../../workflows/definitions.ts";
-import {
-  formatTemplateValue,
-  type TemplateResource,
-  synthesiseStacks,
-} from "./synthesise-stacks.ts";
+import { formatTemplateValue, type TemplateResource, synthesiseStacks } from "./synthesise-stacks.ts";
 
 const { resources } = synthesiseStacks();
 
@@ -33,8 +29,7 @@ const accessByRole = (resources: readonly TemplateResource[]): ReadonlyMap<strin
       const attachedPolicies = resources
         .filter(
           ({ type, properties: { Roles } }) =>
-            type === "AWS::IAM::Policy" &&
-            (Roles as unknown[]).map(formatTemplateValue).includes(`<${id}>`),
+            type === "AWS::IAM::Policy" && (Roles as unknown[]).map(formatTemplateValue).includes(`<${id}>`),
         )
         .map((policy) => policy.properties as Document);
       const statements = [...inlinePolicies, ...attachedPolicies].flatMap(
@@ -88,41 +83,29 @@ const permissionsByGrant: Readonly<Record<string, readonly string[]>> = {
         [
           `s3:GetObject on ${arns[place]}`,
           `s3:GetObjectVersion on ${arns[place]}`,
-          ...(place === "incoming"
-            ? ["s3:ListBucketVersions on <BucketsDossiers> under a condition"]
-            : []),
+          ...(place === "incoming" ? ["s3:ListBucketVersions on <BucketsDossiers> under a condition"] : []),
         ],
       ],
       [`write ${place}`, [`s3:PutObject on ${arns[place]}`]],
     ]),
   ),
   ...Object.fromEntries(
-    (["decisions", "checkpoints", "casts", "passkeys", "numbers", "issued"] as const).flatMap(
-      (place) => [
+    (["decisions", "checkpoints", "casts", "passkeys", "numbers", "issued"] as const).flatMap((place) => [
+      [
+        `read ${place}`,
         [
-          `read ${place}`,
-          [
-            `s3:GetObject on ${arns[place]}`,
-            `s3:GetObjectVersion on ${arns[place]}`,
-            "s3:ListBucketVersions on <BucketsDecisions> under a condition",
-          ],
-        ],
-        [
-          `write ${place}`,
-          [`s3:PutObject on ${arns[place]}`, `s3:PutObjectRetention on ${arns[place]}`],
+          `s3:GetObject on ${arns[place]}`,
+          `s3:GetObjectVersion on ${arns[place]}`,
+          "s3:ListBucketVersions on <BucketsDecisions> under a condition",
         ],
       ],
-    ),
-  ),
-  ...Object.fromEntries(
-    machineNames.map((name) => [
-      `start ${name}`,
-      [`states:StartExecution on states:stateMachine:suy-ton-${name}`],
+      [`write ${place}`, [`s3:PutObject on ${arns[place]}`, `s3:PutObjectRetention on ${arns[place]}`]],
     ]),
   ),
-  resume: machineNames.map(
-    (name) => `states:SendTaskSuccess on states:stateMachine:suy-ton-${name}`,
+  ...Object.fromEntries(
+    machineNames.map((name) => [`start ${name}`, [`states:StartExecution on states:stateMachine:suy-ton-${name}`]]),
   ),
+  resume: machineNames.map((name) => `states:SendTaskSuccess on states:stateMachine:suy-ton-${name}`),
   describe: machineNames.flatMap((name) => [
     `states:ListExecutions on states:stateMachine:suy-ton-${name}`,
     `states:DescribeExecution on states:execution:suy-ton-${name}:*`,
@@ -139,19 +122,10 @@ const permissionsByGrant: Readonly<Record<string, readonly string[]>> = {
   "read signing key": ["kms:GetPublicKey on <KeysDecisions>"],
 };
 
-const emailPermissions = [
-  "identity/suyton.example",
-  "identity/*",
-  "configuration-set/suy-ton",
-].flatMap((resource) => [`ses:SendEmail on ses:${resource} under a condition`]);
-const atRestActions = [
-  "Decrypt",
-  "DescribeKey",
-  "Encrypt",
-  "GenerateDataKey",
-  "ReEncryptFrom",
-  "ReEncryptTo",
-];
+const emailPermissions = ["identity/suyton.example", "identity/*", "configuration-set/suy-ton"].flatMap((resource) => [
+  `ses:SendEmail on ses:${resource} under a condition`,
+]);
+const atRestActions = ["Decrypt", "DescribeKey", "Encrypt", "GenerateDataKey", "ReEncryptFrom", "ReEncryptTo"];
 
 /** Queue permissions of an event-driven function (`true`) and of a scheduled one (`false`). */
 const queuePermissions = {
@@ -160,20 +134,11 @@ const queuePermissions = {
       .concat("ReceiveMessage")
       .map((action) => `sqs:${action} on <Happenings${name}Waiting>`),
   false: () =>
-    ["GetQueueAttributes", "GetQueueUrl", "SendMessage"].map(
-      (action) => `sqs:${action} on <HappeningsFailed>`,
-    ),
+    ["GetQueueAttributes", "GetQueueUrl", "SendMessage"].map((action) => `sqs:${action} on <HappeningsFailed>`),
 };
 
 const expectedPermissions = (name: string, { grants, on }: FunctionSpec): string[] => {
-  const {
-    table = [],
-    ballots = [],
-    files = [],
-    machines: machineGrants = [],
-    keys = [],
-    mail,
-  } = grants;
+  const { table = [], ballots = [], files = [], machines: machineGrants = [], keys = [], mail } = grants;
   const queried = table.includes("Query")
     ? workTable.indexes.map((index) => `dynamodb:Query on ${arns.work}/index/${index.name}`)
     : [];
@@ -182,14 +147,10 @@ const expectedPermissions = (name: string, { grants, on }: FunctionSpec): string
     ...table.map((action) => `dynamodb:${action} on ${arns.work}`),
     ...queried,
     ...ballots.map((action) => `dynamodb:${action} on ${arns.ballots}`),
-    ...[...files, ...machineGrants, ...keys].flatMap(
-      (grant) => permissionsByGrant[grant] ?? [`nothing for ${grant}`],
-    ),
+    ...[...files, ...machineGrants, ...keys].flatMap((grant) => permissionsByGrant[grant] ?? [`nothing for ${grant}`]),
     ...(mail ? emailPermissions : []),
     // Implicit permissions: encryption at rest, logs, traces and queues.
-    ...(stores
-      ? atRestActions.map((action) => `kms:${action} on <KeysRecords> under a condition`)
-      : []),
+    ...(stores ? atRestActions.map((action) => `kms:${action} on <KeysRecords> under a condition`) : []),
     ...["CreateLogStream", "PutLogEvents"].map((a) => `logs:${a} on <Functions${name}Log>`),
     ...["PutTelemetryRecords", "PutTraceSegments"].map((action) => `xray:${action} on *`),
     ...(typeof on === "object" ? queuePermissions[`${"event" in on}`](name) : []),
@@ -214,9 +175,7 @@ describe("a state machine", () => {
   it.each(machineNames)("may invoke only its own task functions: %s", (name) => {
     const calls = allowed(`Machines${name}Role`).filter((pair) => pair.startsWith("lambda:"));
     expect(calls).toEqual(
-      stateMachines[name].tasks
-        .map((task) => `lambda:InvokeFunction on <Functions${task}Function>`)
-        .sort(),
+      stateMachines[name].tasks.map((task) => `lambda:InvokeFunction on <Functions${task}Function>`).sort(),
     );
   });
 });
@@ -255,10 +214,7 @@ describe("IAM permissions", () => {
       actions: ["kms:Sign"],
       except: ["FunctionsCastBallotAccess", "FunctionsEnterOpinionAccess"],
     });
-    expect(rolesWith("kms:Sign on <KeysStamps>")).toEqual([
-      "FunctionsCastBallotAccess",
-      "FunctionsEnterOpinionAccess",
-    ]);
+    expect(rolesWith("kms:Sign on <KeysStamps>")).toEqual(["FunctionsCastBallotAccess", "FunctionsEnterOpinionAccess"]);
   });
 
   it("let only checkpoint-writing functions sign with the checkpoint key", () => {
@@ -281,9 +237,7 @@ describe("IAM permissions", () => {
   });
 
   it("match the reviewed snapshot", async () => {
-    const matrix = [...access].map(([role, pairs]) =>
-      [role, ...formatByResource(pairs)].join("\n"),
-    );
+    const matrix = [...access].map(([role, pairs]) => [role, ...formatByResource(pairs)].join("\n"));
     const text = `Every function also writes its own log and its traces.\n\n${matrix.join("\n\n")}\n`;
     await expect(text).toMatchFileSnapshot("./access-matrix.txt");
   });
@@ -300,8 +254,7 @@ const formatByResource = (pairs: readonly string[]) => {
   return [...actions].map(([place, all]) => `  ${place}: ${[...all].join(", ")}`);
 };
 
-const rolesWith = (pair: string) =>
-  [...access].flatMap(([role, pairs]) => (pairs.includes(pair) ? [role] : [])).sort();
+const rolesWith = (pair: string) => [...access].flatMap(([role, pairs]) => (pairs.includes(pair) ? [role] : [])).sort();
 
 type Denial = {
   readonly Effect: string;

@@ -22,9 +22,7 @@ const schedules = Object.entries<FunctionSpec>(manifest).flatMap(([name, { on }]
 
 describe("alarms", () => {
   it("all notify the topic", () => {
-    const targets = new Set(
-      alarms.map(({ properties }) => formatTemplateValue(properties["AlarmActions"])),
-    );
+    const targets = new Set(alarms.map(({ properties }) => formatTemplateValue(properties["AlarmActions"])));
     expect([...targets]).toEqual(["<AlarmsTopic>"]);
   });
 
@@ -46,9 +44,7 @@ describe("alarms", () => {
     const filter = ofType("AWS::Logs::MetricFilter")[0]?.properties ?? {};
     const stage = ofType("AWS::ApiGatewayV2::Stage")[0]?.properties ?? {};
     const log = stage["AccessLogSettings"] as { DestinationArn: unknown; Format: string };
-    expect(formatTemplateValue(filter["LogGroupName"])).toBe(
-      formatTemplateValue(log.DestinationArn),
-    );
+    expect(formatTemplateValue(filter["LogGroupName"])).toBe(formatTemplateValue(log.DestinationArn));
     expect(JSON.parse(log.Format)).toMatchObject({ status: "$context.status" });
     const { Namespace, MetricName, Statistic } = alarm("ThrottledRequests");
     expect(Statistic).toBe("Sum");
@@ -63,9 +59,7 @@ describe("alarms", () => {
     const metrics = alarm("WorkflowFailures")["Metrics"] as { MetricStat?: { Metric: Watched } }[];
     const watched = metrics
       .flatMap(({ MetricStat }) => MetricStat?.Metric ?? [])
-      .map(
-        ({ MetricName, Dimensions }) => `${formatTemplateValue(Dimensions[0].Value)} ${MetricName}`,
-      );
+      .map(({ MetricName, Dimensions }) => `${formatTemplateValue(Dimensions[0].Value)} ${MetricName}`);
     const expected = ofType("AWS::StepFunctions::StateMachine").flatMap(({ id }) =>
       ["Failed", "TimedOut", "Aborted"].map((ending) => `<${id}> Executions${ending}`),
     );
@@ -78,9 +72,7 @@ describe("alarms", () => {
     const published = lines.find((line) => "_aws" in line);
     expect(published).toMatchObject({
       _aws: {
-        CloudWatchMetrics: [
-          { Namespace: "SuyTon", Dimensions: [["service"]], Metrics: [{ Name: metric }] },
-        ],
+        CloudWatchMetrics: [{ Namespace: "SuyTon", Dimensions: [["service"]], Metrics: [{ Name: metric }] }],
       },
       service: "suy-ton",
       [metric]: 1,
@@ -115,32 +107,24 @@ describe("alarms", () => {
 });
 
 describe("the runbook", () => {
-  const readme = readFileSync(
-    new URL("../../infra/aws/constructs/README.md", import.meta.url),
-    "utf8",
-  );
+  const readme = readFileSync(new URL("../../infra/aws/constructs/README.md", import.meta.url), "utf8");
   const entries = readme.split("\n").flatMap((line) => /^\|([^|]+)\|/u.exec(line)?.[1] ?? []);
 
-  it.each([...alarms.map(({ id }) => id.replace("Alarms", "")), ...failureMetrics])(
-    "has an entry for %s",
-    (name) => {
-      expect(entries.join()).toContain(`\`${name}\``);
-    },
-  );
+  it.each([...alarms.map(({ id }) => id.replace("Alarms", "")), ...failureMetrics])("has an entry for %s", (name) => {
+    expect(entries.join()).toContain(`\`${name}\``);
+  });
 });
 
 describe("the dashboard", () => {
   const dashboards = ofType("AWS::CloudWatch::Dashboard");
   type Widget = { properties: { title: string; alarms?: string[]; metrics?: unknown[] } };
-  const { widgets } = JSON.parse(
-    formatTemplateValue(dashboards[0]?.properties["DashboardBody"]),
-  ) as { widgets: Widget[] };
+  const { widgets } = JSON.parse(formatTemplateValue(dashboards[0]?.properties["DashboardBody"])) as {
+    widgets: Widget[];
+  };
 
   it("is the only one, and shows the state of every alarm", () => {
     expect(dashboards).toHaveLength(1);
-    expect(widgets[0]?.properties.alarms?.toSorted()).toEqual(
-      alarms.map(({ id }) => `<${id}>`).sort(),
-    );
+    expect(widgets[0]?.properties.alarms?.toSorted()).toEqual(alarms.map(({ id }) => `<${id}>`).sort());
   });
 
   it.each(monitors)("has a graph of $name", ({ name, metrics }) => {

@@ -4,9 +4,9 @@ import { commands } from "../../infra/cli/commands.ts";
 import { parseArguments } from "../../infra/cli/parse-arguments.ts";
 import { scriptPath } from "../../infra/installation.ts";
 
-const { scripts } = JSON.parse(
-  readFileSync(new URL("../../package.json", import.meta.url), "utf8"),
-) as { scripts: Record<string, string> };
+const { scripts } = JSON.parse(readFileSync(new URL("../../package.json", import.meta.url), "utf8")) as {
+  scripts: Record<string, string>;
+};
 
 describe.each(commands)("suy-ton $name", ({ name, script, nodeOptions }) => {
   it("runs the file of the npm script, with the same Node options", () => {

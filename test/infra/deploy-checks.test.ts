@@ -45,16 +45,9 @@ describe("a certificate", () => {
     expect(await check()).toEqual([]);
   });
 
-  it.each([`us-east-1:${accountId}`, "ap-southeast-1:999999999999"])(
-    "of %s is refused",
-    async (owner) => {
-      expectStop(
-        await check(owner),
-        "the API needs one in",
-        "request-certificate --region ap-southeast-1",
-      );
-    },
-  );
+  it.each([`us-east-1:${accountId}`, "ap-southeast-1:999999999999"])("of %s is refused", async (owner) => {
+    expectStop(await check(owner), "the API needs one in", "request-certificate --region ap-southeast-1");
+  });
 
   it.each([
     ["b.example", "ISSUED", "not for a.b.example", "--domain-name a.b.example"],
@@ -89,11 +82,7 @@ describe("a restored table", () => {
   });
 
   it("is refused for a stack that does not exist yet", async () => {
-    expectStop(
-      await checkRestoredTable({ ...choice, stack: undefined }),
-      "new stack",
-      "without restoredTable",
-    );
+    expectStop(await checkRestoredTable({ ...choice, stack: undefined }), "new stack", "without restoredTable");
   });
 });
 
@@ -104,11 +93,7 @@ it.each([
   ["DELETE_FAILED", "delete-stack"],
   ["IMPORT_ROLLBACK_FAILED", "describe-stack-events"],
 ] as const)("a stack in the state %s is not updated", (StackStatus, command) => {
-  expectStop(
-    checkStackStatus({ StackName: "suy-ton", CreationTime: new Date(0), StackStatus }),
-    StackStatus,
-    command,
-  );
+  expectStop(checkStackStatus({ StackName: "suy-ton", CreationTime: new Date(0), StackStatus }), StackStatus, command);
 });
 
 it.each(["CDKToolkit", "suy-ton-mail", "suy-ton"])(
@@ -131,15 +116,11 @@ describe("the check of the site", () => {
     for (const { name, path } of listProbes()) {
       expect(findRoute("GET", path.slice(1).split("/"))).toMatchObject({ route: { name } });
     }
-    expect(new Set(listProbes().map(({ name }) => name))).toEqual(
-      new Set(specs.map(([name]) => name)),
-    );
+    expect(new Set(listProbes().map(({ name }) => name))).toEqual(new Set(specs.map(([name]) => name)));
   });
 
   it("fails if the API has no route for the health check", async () => {
     aws.pageStatuses = { "/healthz": 404 };
-    expect(await checkSite(server.env.AWS_ENDPOINT_URL)).toEqual([
-      expect.stringMatching(/^GET \/healthz .* 404/u),
-    ]);
+    expect(await checkSite(server.env.AWS_ENDPOINT_URL)).toEqual([expect.stringMatching(/^GET \/healthz .* 404/u)]);
   });
 });

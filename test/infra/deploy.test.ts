@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -8,6 +9,7 @@ import { text } from "node:stream/consumers";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { listProbes } from "../../infra/aws/deployment/check-site.ts";
 import { stackPolicy } from "../../infra/aws/deployment/plan-upgrade.ts";
+import { minimalEnv } from "../support/child-env.ts";
 import {
   accountId,
   aReadyAccount,
@@ -18,7 +20,6 @@ import {
 } from "./fake-account.ts";
 import { releasedTemplates } from "./released-stacks.ts";
 import { synthesiseStacks } from "./synthesise-stacks.ts";
-import { minimalEnv } from "../support/child-env.ts";
 
 const root = join(import.meta.dirname, "../../");
 
@@ -37,8 +38,7 @@ beforeEach(async () => {
   chmodSync(join(folder, "cdk"), 0o755);
   writeFileSync(join(folder, "asked"), "");
   mkdirSync(join(folder, "synthesised"));
-  for (const [name, text] of Object.entries(files))
-    writeFileSync(join(folder, "synthesised", name), text);
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, "synthesised", name), text);
   server = await startFakeAccount(() => {
     const isCreated = readFileSync(join(folder, "asked"), "utf8").includes("first=yes");
     return isCreated ? { ...aws, stacks: { ...aws.stacks, "suy-ton": "CREATE_COMPLETE" } } : aws;
@@ -77,10 +77,7 @@ const haveDeployed = (templates = currentTemplates) => {
   aws.templates = templates;
 };
 
-const withSettings = (...settings: string[]) => [
-  ...requiredSettings,
-  ...settings.flatMap((one) => ["-c", one]),
-];
+const withSettings = (...settings: string[]) => [...requiredSettings, ...settings.flatMap((one) => ["-c", one])];
 
 /** Runs the command, expects it to stop before any change, and returns what it said. */
 const expectRefusal = async (args: readonly string[]) => {
@@ -126,10 +123,7 @@ describe("a deployment", () => {
     haveDeployed();
     aws.guardDutyError = "AccessDeniedException";
     const { status, said } = await deploy(requiredSettings);
-    expect([status, said]).toEqual([
-      0,
-      expect.stringContaining("whether this account has GuardDuty"),
-    ]);
+    expect([status, said]).toEqual([0, expect.stringContaining("whether this account has GuardDuty")]);
   });
 
   it("reports missing credentials and region first", async () => {
@@ -164,9 +158,7 @@ describe("a deployment", () => {
   it("names the role, not the session, of an assumed role", async () => {
     aws.mayAssume = false;
     aws.arn = `arn:aws:sts::${accountId}:assumed-role/Deployer/lan@coop.example`;
-    expect((await deploy(requiredSettings)).said).toContain(
-      "put-role-policy --role-name Deployer ",
-    );
+    expect((await deploy(requiredSettings)).said).toContain("put-role-policy --role-name Deployer ");
   });
 
   it("stops before a change of the host name ends the passkeys, until it is confirmed", async () => {
@@ -210,24 +202,21 @@ describe("an upgrade", () => {
   it.each([
     ["24cf0d7", "keys", 1, "The migration may sign with new keys"],
     ["4440dd9a", "routes", 2, "API Gateway would refuse"],
-  ] as const)(
-    "from %s stops with the steps, then deploys twice",
-    async (release, preparation, format, reason) => {
-      haveDeployed(releasedTemplates(release));
-      const said = await expectRefusal(requiredSettings);
-      expect(said).toContain(reason);
-      expect(said).toContain("-c twoSteps=yes");
-      expect(await deploy(withSettings("twoSteps=yes"))).toMatchObject({
-        status: 0,
-        made: [
-          "suy-ton-mail",
-          `suy-ton preparation=${preparation} previousFormat=${format}`,
-          `suy-ton previousFormat=${format}`,
-        ],
-      });
-      expect(aws.changes).toEqual([["SetStackPolicy", stackPolicy]]);
-    },
-  );
+  ] as const)("from %s stops with the steps, then deploys twice", async (release, preparation, format, reason) => {
+    haveDeployed(releasedTemplates(release));
+    const said = await expectRefusal(requiredSettings);
+    expect(said).toContain(reason);
+    expect(said).toContain("-c twoSteps=yes");
+    expect(await deploy(withSettings("twoSteps=yes"))).toMatchObject({
+      status: 0,
+      made: [
+        "suy-ton-mail",
+        `suy-ton preparation=${preparation} previousFormat=${format}`,
+        `suy-ton previousFormat=${format}`,
+      ],
+    });
+    expect(aws.changes).toEqual([["SetStackPolicy", stackPolicy]]);
+  });
 
   it("that would lose a table stops, also in two steps", async () => {
     haveDeployed({
@@ -237,16 +226,11 @@ describe("an upgrade", () => {
     expect(await expectRefusal(withSettings("twoSteps=yes"))).toContain("would remove TablesVotes");
   });
 
-  it.each(["GetTemplate", "SetStackPolicy"])(
-    "names the missing permission for %s",
-    async (action) => {
-      haveDeployed();
-      aws.denied = action;
-      expect(await expectRefusal(requiredSettings)).toContain(
-        `lacks the permission cloudformation:${action}`,
-      );
-    },
-  );
+  it.each(["GetTemplate", "SetStackPolicy"])("names the missing permission for %s", async (action) => {
+    haveDeployed();
+    aws.denied = action;
+    expect(await expectRefusal(requiredSettings)).toContain(`lacks the permission cloudformation:${action}`);
+  });
 
   it("reports an unexpected error in one line", async () => {
     haveDeployed({ main: "Resources: {}", nested: "" });
@@ -305,9 +289,7 @@ describe("a restored table", () => {
 
   it("must exist", async () => {
     haveDeployed();
-    expect(await expectRefusal(attach)).toMatch(
-      /no table restored\.\n {2}aws dynamodb list-tables/u,
-    );
+    expect(await expectRefusal(attach)).toMatch(/no table restored\.\n {2}aws dynamodb list-tables/u);
   });
 
   it("gets TTL, backups and deletion protection, also when the command runs twice", async () => {
@@ -316,10 +298,7 @@ describe("a restored table", () => {
     expect((await deploy(attach)).status).toBe(0);
     const TableName = "restored";
     expect(aws.changes.slice(1)).toEqual([
-      [
-        "UpdateTimeToLive",
-        { TableName, TimeToLiveSpecification: { AttributeName: "ttl", Enabled: true } },
-      ],
+      ["UpdateTimeToLive", { TableName, TimeToLiveSpecification: { AttributeName: "ttl", Enabled: true } }],
       [
         "UpdateContinuousBackups",
         { TableName, PointInTimeRecoverySpecification: { PointInTimeRecoveryEnabled: true } },

@@ -12,13 +12,9 @@ export async function readDeployedRoutes(
     .map(([id, { Properties }]) => {
       const [stackId = ""] = id.split("/");
       const integration = resources.get(`${stackId}/${referenceIn(Properties["Target"])}`);
-      const parameters = resources.get(stackId)?.Properties["Parameters"] as Record<
-        string,
-        unknown
-      >;
+      const parameters = resources.get(stackId)?.Properties["Parameters"] as Record<string, unknown>;
       const arn = parameters[referenceIn(integration?.Properties["IntegrationUri"])];
-      const [, name = "nothing"] =
-        /"Functions(\w+)Function[0-9A-F]{8}"/u.exec(JSON.stringify(arn)) ?? [];
+      const [, name = "nothing"] = /"Functions(\w+)Function[0-9A-F]{8}"/u.exec(JSON.stringify(arn)) ?? [];
       return { key: Properties["RouteKey"] as string, name };
     });
 }

@@ -9,18 +9,12 @@ it.each([
   ["Migration", "MigrateData"],
   ["Registry", "LoadRegistry"],
 ])("uses the function itself as the custom resource provider of %s", (step, name) => {
-  expect(formatTemplateValue(resource(`${step}Run`).properties["ServiceToken"])).toBe(
-    `<Functions${name}Function>`,
-  );
+  expect(formatTemplateValue(resource(`${step}Run`).properties["ServiceToken"])).toBe(`<Functions${name}Function>`);
 });
 
 it("migrates after all functions are updated, and before the registry is loaded", () => {
-  const functions = resources.filter(
-    ({ id, type }) => type === "AWS::Lambda::Function" && id.startsWith("Functions"),
-  );
-  expect(resource("MigrationRun").dependsOn).toEqual(
-    expect.arrayContaining(functions.map(({ id }) => id)),
-  );
+  const functions = resources.filter(({ id, type }) => type === "AWS::Lambda::Function" && id.startsWith("Functions"));
+  expect(resource("MigrationRun").dependsOn).toEqual(expect.arrayContaining(functions.map(({ id }) => id)));
   expect(resource("RegistryRun").dependsOn).toContain("MigrationRun");
 });
 
@@ -28,15 +22,12 @@ it("creates the malware scan's plan five minutes after its role", () => {
   const wait = resource("MalwareScanRoleReadyRun");
   expect(resource("MalwareScanPlan").dependsOn).toContain(wait.id);
   expect(wait.dependsOn).toContain("MalwareScanRole");
-  expect(formatTemplateValue(wait.properties["ServiceToken"])).toBe(
-    "<FunctionsWaitForRoleFunction>",
-  );
+  expect(formatTemplateValue(wait.properties["ServiceToken"])).toBe("<FunctionsWaitForRoleFunction>");
   expect(wait.properties["Input"]).toBe('{"seconds":300}');
   expect(resource("FunctionsWaitForRoleFunction").properties["Timeout"]).toBeGreaterThan(300);
 });
 
 it("lets only the first migration of a stack sign old links", () => {
-  const input = (name: string) =>
-    MigrateDataInput.parse(JSON.parse(String(resource("MigrationRun").properties[name])));
+  const input = (name: string) => MigrateDataInput.parse(JSON.parse(String(resource("MigrationRun").properties[name])));
   expect([input("InputOnCreate").firstUpgrade, input("Input").firstUpgrade]).toEqual([true, false]);
 });

@@ -12,8 +12,7 @@ it("lets every Lambda that renders documents add them to the index", () => {
     (spec.routes ? Object.values(spec.routes) : [spec.entry]).some(renders),
   );
   const lacking = rendering.filter(
-    ([, { env, grants }]) =>
-      !env.includes("DECISION_BUCKET") || grants.files?.includes("write issued") !== true,
+    ([, { env, grants }]) => !env.includes("DECISION_BUCKET") || grants.files?.includes("write issued") !== true,
   );
   expect(rendering.length).toBeGreaterThan(0);
   expect(lacking.map(([name]) => name)).toEqual([]);

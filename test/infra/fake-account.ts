@@ -24,10 +24,7 @@ export const aReadyAccount = () => ({
   mayAssume: true,
   stacks: { CDKToolkit: "CREATE_COMPLETE" } as Record<string, string>,
   isProtected: false,
-  outputs: { PublicUrl: "https://abc123.execute-api.ap-southeast-1.amazonaws.com" } as Record<
-    string,
-    string
-  >,
+  outputs: { PublicUrl: "https://abc123.execute-api.ap-southeast-1.amazonaws.com" } as Record<string, string>,
   /** The deployed templates of the product stack and its nested stack. */
   templates: { main: '{"Resources":{}}', nested: "" },
   certificate: undefined as undefined | { Status: string; SubjectAlternativeNames: string[] },
@@ -83,18 +80,13 @@ const physicalIds = {
 const xml = (action: string, result: string) =>
   `<${action}Response><${action}Result>${result}</${action}Result></${action}Response>`;
 const errorResponse = (code: string, message: string) =>
-  [
-    400,
-    `<ErrorResponse><Error><Code>${code}</Code><Message>${message}</Message></Error></ErrorResponse>`,
-  ] as const;
+  [400, `<ErrorResponse><Error><Code>${code}</Code><Message>${message}</Message></Error></ErrorResponse>`] as const;
 
 const describeStack = (aws: AccountState, name: string, origin: string) => {
   if (name === aws.deniedStack) return errorResponse("AccessDenied", "not allowed");
   const status = aws.stacks[name];
-  if (status === undefined)
-    return errorResponse("ValidationError", `Stack with id ${name} does not exist`);
-  const outputs =
-    name !== "CDKToolkit" ? { ...aws.outputs, ApiEndpoint: origin } : { BootstrapVersion: "29" };
+  if (status === undefined) return errorResponse("ValidationError", `Stack with id ${name} does not exist`);
+  const outputs = name !== "CDKToolkit" ? { ...aws.outputs, ApiEndpoint: origin } : { BootstrapVersion: "29" };
   const output = members(outputs, "OutputKey", "OutputValue");
   const tags = members(name.includes("trial") ? aws.trialTags : {}, "Key", "Value");
   const facts = `<StackName>${name}</StackName><StackStatus>${status}</StackStatus><EnableTerminationProtection>${aws.isProtected}</EnableTerminationProtection><Outputs>${output}</Outputs><Tags>${tags}</Tags>`;
@@ -103,10 +95,7 @@ const describeStack = (aws: AccountState, name: string, origin: string) => {
 
 const members = (values: Readonly<Record<string, string>>, keyTag: string, valueTag: string) =>
   Object.entries(values)
-    .map(
-      ([key, value]) =>
-        `<member><${keyTag}>${key}</${keyTag}><${valueTag}>${value}</${valueTag}></member>`,
-    )
+    .map(([key, value]) => `<member><${keyTag}>${key}</${keyTag}><${valueTag}>${value}</${valueTag}></member>`)
     .join("");
 
 type Response = readonly [status: number, body: string];
@@ -114,9 +103,7 @@ type Response = readonly [status: number, body: string];
 /** DynamoDB and ACM name the action in a header, and speak JSON. */
 const respondInJson = (aws: AccountState, action: string, input: unknown): Response => {
   const found = (name: string, value: unknown): Response =>
-    value
-      ? [200, JSON.stringify({ [name]: value })]
-      : [400, '{"__type":"ResourceNotFoundException"}'];
+    value ? [200, JSON.stringify({ [name]: value })] : [400, '{"__type":"ResourceNotFoundException"}'];
   if (action === aws.denied) return [400, '{"__type":"AccessDeniedException"}'];
   if (action === "DescribeCertificate") return found("Certificate", aws.certificate);
   if (action === "DescribeTable") return found("Table", aws.table);
@@ -155,10 +142,7 @@ const respond = async (
             `<member><LogicalResourceId>${id}</LogicalResourceId><PhysicalResourceId>${physicalId}</PhysicalResourceId><ResourceType>${type}</ResourceType></member>`,
         )
         .join("");
-      return [
-        200,
-        xml("ListStackResources", `<StackResourceSummaries>${list}</StackResourceSummaries>`),
-      ];
+      return [200, xml("ListStackResources", `<StackResourceSummaries>${list}</StackResourceSummaries>`)];
     }
     case "GetTemplate": {
       const template = aws.templates[form.get("StackName") === "nested" ? "nested" : "main"];
@@ -178,26 +162,15 @@ const respond = async (
     case "/malware-protection-plan":
       return aws.guardDutyError ? [403, `{"__type":"${aws.guardDutyError}"}`] : [200, "{}"];
     case "GetCallerIdentity":
-      return [
-        200,
-        xml("GetCallerIdentity", `<Arn>${aws.arn}</Arn><Account>${accountId}</Account>`),
-      ];
+      return [200, xml("GetCallerIdentity", `<Arn>${aws.arn}</Arn><Account>${accountId}</Account>`)];
     case "AssumeRole":
-      return aws.mayAssume
-        ? [200, xml("AssumeRole", "")]
-        : errorResponse("AccessDenied", "not allowed");
+      return aws.mayAssume ? [200, xml("AssumeRole", "")] : errorResponse("AccessDenied", "not allowed");
     case "DescribeStacks":
       return describeStack(aws, form.get("StackName") ?? "", origin);
     case "/2016-08-19/account-settings":
-      return [
-        200,
-        JSON.stringify({ AccountLimit: { ConcurrentExecutions: aws.lambdaConcurrency } }),
-      ];
+      return [200, JSON.stringify({ AccountLimit: { ConcurrentExecutions: aws.lambdaConcurrency } })];
     case "/v2/email/account":
-      return [
-        200,
-        JSON.stringify({ ProductionAccessEnabled: aws.production, SendingEnabled: true }),
-      ];
+      return [200, JSON.stringify({ ProductionAccessEnabled: aws.production, SendingEnabled: true })];
     case "/v2/email/identities/suyton.example":
       return aws.identity
         ? [
@@ -231,9 +204,7 @@ export const startFakeAccount = async (state: () => AccountState) => {
         ? respondInJson(state(), action, JSON.parse(body))
         : await respond(state(), url, new URLSearchParams(body));
       const isMissing = status === 404 && { "x-amzn-errortype": "NotFoundException" };
-      response
-        .writeHead(status, { ...isMissing, "apigw-requestid": "request-1" })
-        .end(responseBody);
+      response.writeHead(status, { ...isMissing, "apigw-requestid": "request-1" }).end(responseBody);
     });
   });
   server.listen(0, "127.0.0.1");

@@ -20,11 +20,7 @@ it("reports a recorded request that the policies refuse, and one that it cannot 
     functions: new Map([...account.functions].filter(([name]) => name === "IssueDecision")),
   });
   const put = (path: string, headers: Record<string, string>) => {
-    check.record(
-      "IssueDecision",
-      { DECISION_BUCKET: "local" },
-      { service: "s3", method: "PUT", path, headers },
-    );
+    check.record("IssueDecision", { DECISION_BUCKET: "local" }, { service: "s3", method: "PUT", path, headers });
   };
   put("/local/decisions/1.pdf", { "if-none-match": "*", "x-amz-object-lock-mode": "GOVERNANCE" });
   put("/local/numbers/1.json", {});

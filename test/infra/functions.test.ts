@@ -3,10 +3,10 @@ import { describe, expect, it } from "vitest";
 import { manifest, type FunctionSpec } from "../../functions/manifest.ts";
 import { deriveGatewayRoutes } from "../../infra/routing/gateway-routes.ts";
 import { Env } from "../../schemas/runtime/env.ts";
+import { RecordBounceInput } from "../../schemas/runtime/steps.ts";
 import { stateMachines, type MachineName } from "../../workflows/definitions.ts";
 import { readDeployedRoutes } from "./deployed-routes.ts";
 import { formatTemplateValue, synthesiseStacks } from "./synthesise-stacks.ts";
-import { RecordBounceInput } from "../../schemas/runtime/steps.ts";
 
 const { counts, files, resources } = synthesiseStacks();
 const ofType = (type: string) => resources.filter((one) => one.type === type);
@@ -25,24 +25,19 @@ const triggeredBy = (trigger: "schedule" | "event") =>
   });
 
 describe("a function", () => {
-  it.each(specs)(
-    "gets exactly the environment variables in its manifest entry: %s",
-    (name, { env }) => {
-      const environment = lambda(name)["Environment"] as
-        | { Variables: Record<string, unknown> }
-        | undefined;
-      const variables = environment?.Variables ?? {};
-      expect(Object.keys(variables).sort()).toEqual([...env].sort());
-      for (const key of env) {
-        // Replaces CloudFormation references with sample values, so that the runtime schema can
-        // parse them.
-        const value = formatTemplateValue(variables[key])
-          .replace(/^<\w+>$/u, "https://x.example")
-          .replaceAll(/<[\w:]+>/gu, "x");
-        expect(Env.shape[key].safeParse(value).error).toBeUndefined();
-      }
-    },
-  );
+  it.each(specs)("gets exactly the environment variables in its manifest entry: %s", (name, { env }) => {
+    const environment = lambda(name)["Environment"] as { Variables: Record<string, unknown> } | undefined;
+    const variables = environment?.Variables ?? {};
+    expect(Object.keys(variables).sort()).toEqual([...env].sort());
+    for (const key of env) {
+      // Replaces CloudFormation references with sample values, so that the runtime schema can
+      // parse them.
+      const value = formatTemplateValue(variables[key])
+        .replace(/^<\w+>$/u, "https://x.example")
+        .replaceAll(/<[\w:]+>/gu, "x");
+      expect(Env.shape[key].safeParse(value).error).toBeUndefined();
+    }
+  });
 
   it.each(specs)("has the timeout and memory of its manifest entry: %s", (name, spec) => {
     expect(lambda(name)).toMatchObject({
@@ -58,9 +53,7 @@ describe("a function", () => {
   });
 
   it("ends a page early enough for the API to pass its error page on", () => {
-    const late = specs.filter(
-      ([name, { routes }]) => routes && Number(lambda(name)["Timeout"]) > 28,
-    );
+    const late = specs.filter(([name, { routes }]) => routes && Number(lambda(name)["Timeout"]) > 28);
     expect(late.map(([name]) => name)).toEqual([]);
   });
 
@@ -101,21 +94,18 @@ describe("logging", () => {
 });
 
 describe("a state machine", () => {
-  it.each(machineNames)(
-    "uses its definition file with every placeholder substituted: %s",
-    (name) => {
-      const machine = properties("AWS::StepFunctions::StateMachine", `Machines${name}`);
-      const { source, tasks } = stateMachines[name];
-      expect(machine["DefinitionString"]).toBe(source);
-      const filled = machine["DefinitionSubstitutions"] as Record<string, unknown>;
-      expect(
-        Object.entries(filled).map(([key, value]) => [key, formatTemplateValue(value)]),
-      ).toEqual(tasks.map((task) => [`${task}Arn`, `<Functions${task}Function>`]));
-      const written = [...source.matchAll(/\$\{(\w+)\}/gu)].map(([, key]) => key);
-      expect(new Set(written)).toEqual(new Set(Object.keys(filled)));
-      expect(machine["StateMachineName"]).toBe(`suy-ton-${name}`);
-    },
-  );
+  it.each(machineNames)("uses its definition file with every placeholder substituted: %s", (name) => {
+    const machine = properties("AWS::StepFunctions::StateMachine", `Machines${name}`);
+    const { source, tasks } = stateMachines[name];
+    expect(machine["DefinitionString"]).toBe(source);
+    const filled = machine["DefinitionSubstitutions"] as Record<string, unknown>;
+    expect(Object.entries(filled).map(([key, value]) => [key, formatTemplateValue(value)])).toEqual(
+      tasks.map((task) => [`${task}Arn`, `<Functions${task}Function>`]),
+    );
+    const written = [...source.matchAll(/\$\{(\w+)\}/gu)].map(([, key]) => key);
+    expect(new Set(written)).toEqual(new Set(Object.keys(filled)));
+    expect(machine["StateMachineName"]).toBe(`suy-ton-${name}`);
+  });
 });
 
 describe("fixed monthly costs", () => {
@@ -129,9 +119,7 @@ describe("fixed monthly costs", () => {
     expect(readme).toContain(`The fixed cost is ${keys} KMS keys`);
     expect(readme).toContain(`alarms on ${watched.length} metrics`);
     // Detailed metrics are billed per route as custom metrics.
-    expect(JSON.stringify(ofType("AWS::ApiGatewayV2::Stage"))).not.toContain(
-      "DetailedMetricsEnabled",
-    );
+    expect(JSON.stringify(ofType("AWS::ApiGatewayV2::Stage"))).not.toContain("DetailedMetricsEnabled");
   });
 });
 
@@ -145,9 +133,7 @@ describe("every stack", () => {
 /** Formats the value that the product stack passes to a parameter of the routes' stack. */
 const resolveRouteParameter = (reference: unknown) => {
   const parameters = ofType("AWS::CloudFormation::Stack")[0]!.properties["Parameters"];
-  return formatTemplateValue(
-    (parameters as Record<string, unknown>)[(reference as { Ref: string }).Ref],
-  );
+  return formatTemplateValue((parameters as Record<string, unknown>)[(reference as { Ref: string }).Ref]);
 };
 
 describe("function triggers", () => {
@@ -206,21 +192,18 @@ describe("function triggers", () => {
     }
   });
 
-  it.each(triggeredBy("event"))(
-    "queue events for $name and retry them for three days",
-    ({ name }) => {
-      const rule = properties("AWS::Events::Rule", `Happenings${name}`);
-      const queue = properties("AWS::SQS::Queue", `Happenings${name}Waiting`);
-      expect(targetOf(rule).Arn).toBe(`<Happenings${name}Waiting>`);
-      const { maxReceiveCount } = queue["RedrivePolicy"] as { maxReceiveCount: number };
-      expect(maxReceiveCount * Number(queue["VisibilityTimeout"])).toBeGreaterThan(3 * 86_400);
-      const mappings = ofType("AWS::Lambda::EventSourceMapping").map(({ properties: source }) => [
-        formatTemplateValue(source["EventSourceArn"]),
-        formatTemplateValue(source["FunctionName"]),
-      ]);
-      expect(mappings).toContainEqual([`<Happenings${name}Waiting>`, `<Functions${name}Function>`]);
-    },
-  );
+  it.each(triggeredBy("event"))("queue events for $name and retry them for three days", ({ name }) => {
+    const rule = properties("AWS::Events::Rule", `Happenings${name}`);
+    const queue = properties("AWS::SQS::Queue", `Happenings${name}Waiting`);
+    expect(targetOf(rule).Arn).toBe(`<Happenings${name}Waiting>`);
+    const { maxReceiveCount } = queue["RedrivePolicy"] as { maxReceiveCount: number };
+    expect(maxReceiveCount * Number(queue["VisibilityTimeout"])).toBeGreaterThan(3 * 86_400);
+    const mappings = ofType("AWS::Lambda::EventSourceMapping").map(({ properties: source }) => [
+      formatTemplateValue(source["EventSourceArn"]),
+      formatTemplateValue(source["FunctionName"]),
+    ]);
+    expect(mappings).toContainEqual([`<Happenings${name}Waiting>`, `<Functions${name}Function>`]);
+  });
 
   it("scan only the incoming/ prefix for malware", () => {
     expect(properties("AWS::GuardDuty::MalwareProtectionPlan", "MalwareScanPlan")).toMatchObject({
@@ -274,10 +257,7 @@ const transformEvent = (rule: Readonly<Record<string, unknown>>, event: object):
   const { InputPathsMap, InputTemplate } = onlyTarget(rule).InputTransformer;
   const text = Object.entries(InputPathsMap).reduce((template, [name, path]) => {
     const steps = path.match(/\w+/gu) ?? [];
-    const found = steps.reduce<unknown>(
-      (value, step) => (value as Record<string, unknown> | undefined)?.[step],
-      event,
-    );
+    const found = steps.reduce<unknown>((value, step) => (value as Record<string, unknown> | undefined)?.[step], event);
     return template.replaceAll(`<${name}>`, JSON.stringify(found));
   }, InputTemplate);
   return JSON.parse(text);

@@ -8,9 +8,7 @@ const propertiesOf = (type: string) =>
   resources.filter((resource) => resource.type === type).map(({ properties }) => properties);
 
 it("takes the TLS policy from the settings", () => {
-  expect(propertiesOf("AWS::SES::ConfigurationSet")).toMatchObject([
-    { DeliveryOptions: { TlsPolicy: "OPTIONAL" } },
-  ]);
+  expect(propertiesOf("AWS::SES::ConfigurationSet")).toMatchObject([{ DeliveryOptions: { TlsPolicy: "OPTIONAL" } }]);
 });
 
 it("publishes bounces, complaints and rejections", () => {

@@ -21,12 +21,8 @@ describe("hostName", () => {
       DomainNameConfigurations: [{ CertificateArn: certificateArn, EndpointType: "REGIONAL" }],
     });
     expect(propertiesOf("WebsiteMapping")?.["Stage"]).toBe("$default");
-    expect(resources.find(({ id }) => id === "WebsiteMapping")?.dependsOn).toContain(
-      "WebsiteStage",
-    );
-    expect(formatTemplateValue(outputs["DnsRecord"]?.Value)).toBe(
-      "khen.suyton.example CNAME <WebsiteHostName>",
-    );
+    expect(resources.find(({ id }) => id === "WebsiteMapping")?.dependsOn).toContain("WebsiteStage");
+    expect(formatTemplateValue(outputs["DnsRecord"]?.Value)).toBe("khen.suyton.example CNAME <WebsiteHostName>");
   });
 
   it("becomes the address in links and the origin of uploads, beside the API's own endpoint", () => {

@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import {
@@ -54,11 +55,7 @@ const launch = (program: string, args: readonly string[], env: Record<string, st
 
 const run = async (args: readonly string[], env: Record<string, string> = {}) => {
   const child = launch(installed.bin, args, env);
-  const [stdout, stderr] = await Promise.all([
-    text(child.stdout),
-    text(child.stderr),
-    once(child, "exit"),
-  ]);
+  const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "exit")]);
   return { status: child.exitCode, stdout, stderr };
 };
 
@@ -96,9 +93,7 @@ describe("the installed package", () => {
       return code.match(/(?<=^(?:import|export) .*from ")(?!node:|\.)(?:@[^/]+\/)?[^/"]+/gmu) ?? [];
     });
     expect(imported).toContain("zod");
-    expect(new Set(imported.filter((name) => !(name in installed.dependencies)))).toEqual(
-      new Set(),
-    );
+    expect(new Set(imported.filter((name) => !(name in installed.dependencies)))).toEqual(new Set());
   });
 
   it("prints help and version, refuses an unknown command, and creates nothing", async () => {
@@ -183,15 +178,10 @@ exec node_modules/aws-cdk/bin/cdk synth --quiet --no-notices --no-lookups "$@"
     const out = join(installed.folder, "cdk.out");
     const template = readFileSync(join(out, "suy-ton.template.json"), "utf8");
     const { Resources } = JSON.parse(template) as {
-      Resources: Record<
-        string,
-        { Properties?: { Description?: string; Code?: { S3Key?: string } } }
-      >;
+      Resources: Record<string, { Properties?: { Description?: string; Code?: { S3Key?: string } } }>;
     };
     for (const name of Object.keys(manifest)) {
-      const lambda = Object.values(Resources).find(
-        ({ Properties }) => Properties?.Description === `Suy Ton: ${name}`,
-      );
+      const lambda = Object.values(Resources).find(({ Properties }) => Properties?.Description === `Suy Ton: ${name}`);
       const asset = `asset.${lambda?.Properties?.Code?.S3Key?.replace(".zip", "") ?? name}`;
       const files = readdirSync(join(out, asset), { recursive: true, encoding: "utf8" });
       expect(files).toContain("index.js");

@@ -8,9 +8,7 @@ const read = (path: string) => readFileSync(join(codeRoot, path), "utf8");
 it("packs every guide at the path by which the README or another guide links to it", () => {
   const { files } = JSON.parse(read("package.json")) as { files: string[] };
   // npm always adds the README.
-  const packed = globSync(["README.md", ...files], { cwd: codeRoot }).filter((path) =>
-    path.endsWith(".md"),
-  );
+  const packed = globSync(["README.md", ...files], { cwd: codeRoot }).filter((path) => path.endsWith(".md"));
   const linked = packed.flatMap((guide) =>
     (read(guide).match(/(?<=\]\()[^):#]+\.md/gu) ?? []).map((link) => join(dirname(guide), link)),
   );

@@ -11,9 +11,9 @@ type Release = {
  * From each release's synthesised template: the routes, the deployment steps, and the stateful
  * resources with their indexes and the properties that cannot change in place. Add each new release.
  */
-const releases = JSON.parse(
-  readFileSync(new URL("released-stacks.json", import.meta.url), "utf8"),
-) as Readonly<Record<string, Release>>;
+const releases = JSON.parse(readFileSync(new URL("released-stacks.json", import.meta.url), "utf8")) as Readonly<
+  Record<string, Release>
+>;
 
 export const releaseNames = Object.keys(releases);
 

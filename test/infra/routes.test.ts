@@ -4,19 +4,14 @@ import { manifest, type FunctionSpec } from "../../functions/manifest.ts";
 import { createRouter, parsePathSegments } from "../../infra/local/host/gateway/route-table.ts";
 import { expandRoutes } from "../../infra/routes.ts";
 import { createDispatcher } from "../../infra/routing/dispatch.ts";
-import {
-  deriveGatewayRoutes,
-  maxRoutesPerApi,
-  routesConflict,
-} from "../../infra/routing/gateway-routes.ts";
+import { deriveGatewayRoutes, maxRoutesPerApi, routesConflict } from "../../infra/routing/gateway-routes.ts";
 import { anHttpEvent } from "../functions/platform/an-http-event.ts";
 import { findPossibleTargets } from "./deployed-routes.ts";
 
 const gatewayRoutes = deriveGatewayRoutes(manifest);
 const deployed: Readonly<Record<string, FunctionSpec>> = manifest;
 
-const possibleTargets = (method: string, path: string) =>
-  findPossibleTargets(gatewayRoutes, method, path);
+const possibleTargets = (method: string, path: string) => findPossibleTargets(gatewayRoutes, method, path);
 
 /** Sends a request to a function's dispatcher, whose handlers report their file and parameters. */
 const dispatch = (name: string, method: string, path: string): Promise<unknown> => {
@@ -40,18 +35,13 @@ const requests = Object.entries<FunctionSpec>(manifest).flatMap(([name, spec]) =
 describe("a manifest route", () => {
   const findRoute = createRouter(manifest);
 
-  it.each(requests)(
-    "reaches its handler on both hosts: $method $pattern",
-    async ({ name, method, pattern, file }) => {
-      const path = pattern.replaceAll(/\{(\w+)\+?\}/gu, "$1%20%C4%91");
-      const parameters = Object.fromEntries(
-        [...pattern.matchAll(/\{(\w+)/gu)].map(([, key = ""]) => [key, `${key} đ`]),
-      );
-      expect(possibleTargets(method, path)).toEqual([name]);
-      expect(await dispatch(name, method, path)).toEqual({ file, pathParameters: parameters });
-      expect(findRoute(method, parsePathSegments(path) ?? [])).toMatchObject({ name, parameters });
-    },
-  );
+  it.each(requests)("reaches its handler on both hosts: $method $pattern", async ({ name, method, pattern, file }) => {
+    const path = pattern.replaceAll(/\{(\w+)\+?\}/gu, "$1%20%C4%91");
+    const parameters = Object.fromEntries([...pattern.matchAll(/\{(\w+)/gu)].map(([, key = ""]) => [key, `${key} đ`]));
+    expect(possibleTargets(method, path)).toEqual([name]);
+    expect(await dispatch(name, method, path)).toEqual({ file, pathParameters: parameters });
+    expect(findRoute(method, parsePathSegments(path) ?? [])).toMatchObject({ name, parameters });
+  });
 });
 
 describe("the HTTP API", () => {
@@ -76,10 +66,7 @@ describe("the HTTP API", () => {
     ["GET /a/{id}", "GET /b/{link}", false],
     ["GET /{path+}", "$default", false],
   ])("refuses %s beside %s: %s", (key, other, isRefused) => {
-    expect([routesConflict(key, other), routesConflict(other, key)]).toEqual([
-      isRefused,
-      isRefused,
-    ]);
+    expect([routesConflict(key, other), routesConflict(other, key)]).toEqual([isRefused, isRefused]);
   });
 
   it("has only path segments that are a whole variable or a plain literal", () => {

@@ -1,11 +1,12 @@
 // @module-tag full
+
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { App, CloudFormationValidatePlugin, Validations, type Stack } from "aws-cdk-lib";
 import { Bucket } from "aws-cdk-lib/aws-s3";
 import { AwsSolutionsChecks } from "cdk-nag";
 import type { IConstruct } from "constructs";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { synthesiseStacks } from "./synthesise-stacks.ts";
 
@@ -76,12 +77,8 @@ describe("the templates", () => {
   });
 
   it("would fail it with a misspelt property", () => {
-    const [name, text] = Object.entries(synthesiseStacks().files).find(([one]) =>
-      one.includes(".nested."),
-    )!;
-    expect(listErrors({ [name]: text.replace('"RouteKey"', '"Routekey"') }).join()).toContain(
-      "Routekey",
-    );
+    const [name, text] = Object.entries(synthesiseStacks().files).find(([one]) => one.includes(".nested."))!;
+    expect(listErrors({ [name]: text.replace('"RouteKey"', '"Routekey"') }).join()).toContain("Routekey");
   });
 
   it("spare API Gateway's management calls", () => {

@@ -24,11 +24,7 @@ export async function runTrialCommand(
       ...env,
     },
   });
-  const [stdout, stderr, [status]] = await Promise.all([
-    text(child.stdout),
-    text(child.stderr),
-    once(child, "exit"),
-  ]);
+  const [stdout, stderr, [status]] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "exit")]);
   const cdkCalls = readFileSync(join(folder, "cdk-calls"), "utf8").split("\n").slice(0, -1);
   return { status: status as number, output: stdout + stderr, cdkCalls };
 }

@@ -1,9 +1,5 @@
 import { describe, expect, it } from "vitest";
-import {
-  formatTemplateValue,
-  synthesiseStacks,
-  type TemplateResource,
-} from "./synthesise-stacks.ts";
+import { formatTemplateValue, synthesiseStacks, type TemplateResource } from "./synthesise-stacks.ts";
 
 const { resources } = synthesiseStacks();
 const ofType = (type: string) => resources.filter((one) => one.type === type);
@@ -31,8 +27,7 @@ describe("every table", () => {
   });
 
   it("has point-in-time recovery, except the ballots table", () => {
-    const specified = (id: string) =>
-      resourceById(id).properties["PointInTimeRecoverySpecification"];
+    const specified = (id: string) => resourceById(id).properties["PointInTimeRecoverySpecification"];
     expect(specified("TablesWork")).toEqual({ PointInTimeRecoveryEnabled: true });
     // Comparing two points in time would link a ballot to its voter.
     expect(specified("TablesBallots")).toBeUndefined();
@@ -52,9 +47,7 @@ describe("every table", () => {
 describe("a first deployment", () => {
   it("retains no table or key on failure, and has no deletion protection", () => {
     const first = synthesiseStacks({ isDeployed: false }).resources;
-    const made = first.filter(
-      ({ type }) => type === "AWS::DynamoDB::Table" || type === "AWS::KMS::Key",
-    );
+    const made = first.filter(({ type }) => type === "AWS::DynamoDB::Table" || type === "AWS::KMS::Key");
     expect(made.map(({ retainedOnFailure }) => retainedOnFailure)).toEqual(made.map(() => false));
     for (const table of made.filter(({ type }) => type === "AWS::DynamoDB::Table"))
       expect(table.properties["DeletionProtectionEnabled"]).toBe(false);
@@ -70,9 +63,7 @@ describe("a later deployment", () => {
 
 describe("every bucket", () => {
   it.each(buckets)("is encrypted, private and versioned: $id", (one) => {
-    expect(formatTemplateValue(one.properties["BucketEncryption"])).toContain(
-      "ServerSideEncryptionByDefault",
-    );
+    expect(formatTemplateValue(one.properties["BucketEncryption"])).toContain("ServerSideEncryptionByDefault");
     expect(one.properties).toMatchObject({
       PublicAccessBlockConfiguration: {
         BlockPublicAcls: true,
@@ -102,9 +93,7 @@ describe("every bucket", () => {
       const logging = properties["LoggingConfiguration"] as { DestinationBucketName: unknown };
       expect(formatTemplateValue(logging.DestinationBucketName)).toBe("<BucketsAccessLogs>");
       expect(properties["BucketEncryption"]).toMatchObject({
-        ServerSideEncryptionConfiguration: [
-          { ServerSideEncryptionByDefault: { SSEAlgorithm: "aws:kms" } },
-        ],
+        ServerSideEncryptionConfiguration: [{ ServerSideEncryptionByDefault: { SSEAlgorithm: "aws:kms" } }],
       });
     },
   );
@@ -123,18 +112,14 @@ describe("every bucket", () => {
     expect(rule?.AllowedOrigins.map(formatTemplateValue)).toEqual([
       "https://<WebsiteApi>.execute-api.<AWS::Region>.<AWS::URLSuffix>",
     ]);
-    expect(Object.keys(resourceById("BucketsDecisions").properties)).not.toContain(
-      "CorsConfiguration",
-    );
+    expect(Object.keys(resourceById("BucketsDecisions").properties)).not.toContain("CorsConfiguration");
   });
 
   it("expires incoming uploads but never a dossier or decision", () => {
     const rules = buckets
       .filter(({ id }) => id !== "BucketsAccessLogs")
       .flatMap(({ properties }) => {
-        const lifecycle = properties["LifecycleConfiguration"] as
-          | { Rules: { Prefix?: string }[] }
-          | undefined;
+        const lifecycle = properties["LifecycleConfiguration"] as { Rules: { Prefix?: string }[] } | undefined;
         return lifecycle?.Rules ?? [];
       });
     expect(rules.length).toBeGreaterThan(0);
@@ -146,15 +131,11 @@ describe("every queue and topic", () => {
   it("is encrypted and requires TLS", () => {
     for (const queue of ofType("AWS::SQS::Queue")) {
       expect(queue.properties["SqsManagedSseEnabled"]).toBe(true);
-      expect(policiesOn("AWS::SQS::QueuePolicy", "Queues", queue.id)).toContainEqual(
-        denyWithoutTls,
-      );
+      expect(policiesOn("AWS::SQS::QueuePolicy", "Queues", queue.id)).toContainEqual(denyWithoutTls);
     }
     for (const topic of ofType("AWS::SNS::Topic")) {
       expect(formatTemplateValue(topic.properties["KmsMasterKeyId"])).toBe("<KeysRecords>");
-      expect(policiesOn("AWS::SNS::TopicPolicy", "Topics", topic.id)).toContainEqual(
-        denyWithoutTls,
-      );
+      expect(policiesOn("AWS::SNS::TopicPolicy", "Topics", topic.id)).toContainEqual(denyWithoutTls);
     }
     expect([ofType("AWS::SQS::Queue").length, ofType("AWS::SNS::Topic").length]).toEqual([3, 1]);
   });
@@ -204,6 +185,4 @@ const denyWithoutTls = expect.objectContaining({
 const policiesOn = (type: string, property: string, id: string): Statement[] =>
   ofType(type)
     .filter(({ properties }) => formatTemplateValue(properties[property]) === `<${id}>`)
-    .flatMap(
-      ({ properties }) => (properties["PolicyDocument"] as { Statement: Statement[] }).Statement,
-    );
+    .flatMap(({ properties }) => (properties["PolicyDocument"] as { Statement: Statement[] }).Statement);

@@ -1,7 +1,7 @@
-import { App, type Stack } from "aws-cdk-lib";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { App, type Stack } from "aws-cdk-lib";
 import { vi } from "vitest";
 import { manifest } from "../../functions/manifest.ts";
 import { sampleSettings, type Settings, type UpgradeContext } from "../../infra/aws/settings.ts";
@@ -101,16 +101,14 @@ const synthesise = ({ settings, isDeployed, isTrial, upgrade, prepare }: Options
 };
 
 const resourcesOf = ({ Resources }: Template): TemplateResource[] =>
-  Object.entries(Resources).map(
-    ([id, { Type, Properties = {}, DeletionPolicy, DependsOn = [] }]) => ({
-      id: stripHashSuffix(id),
-      type: Type,
-      properties: Properties,
-      dependsOn: DependsOn.map(stripHashSuffix),
-      retainedOnFailure: DeletionPolicy === "Retain",
-      retainedOnDeletion: DeletionPolicy === "Retain" || DeletionPolicy === "RetainExceptOnCreate",
-    }),
-  );
+  Object.entries(Resources).map(([id, { Type, Properties = {}, DeletionPolicy, DependsOn = [] }]) => ({
+    id: stripHashSuffix(id),
+    type: Type,
+    properties: Properties,
+    dependsOn: DependsOn.map(stripHashSuffix),
+    retainedOnFailure: DeletionPolicy === "Retain",
+    retainedOnDeletion: DeletionPolicy === "Retain" || DeletionPolicy === "RetainExceptOnCreate",
+  }));
 
 /** Strips CDK's hash suffix from a logical id. */
 const stripHashSuffix = (id: string) => id.replace(/[0-9A-F]{8}$/u, "");

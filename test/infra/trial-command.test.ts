@@ -1,8 +1,9 @@
 // @module-tag full
-import { DeleteObjectCommand, PutObjectCommand, S3Client } from "@aws-sdk/client-s3";
+
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { DeleteObjectCommand, PutObjectCommand, S3Client } from "@aws-sdk/client-s3";
 import { beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import { listAllVersions } from "../../infra/list-versions.ts";
 import { createAccess, operator } from "../../infra/local/access.ts";
@@ -52,9 +53,7 @@ describe("deploying a trial", () => {
 
   it("creates a domain's identity only if SES lacks it, and waits for its records", async () => {
     const args = ["-c", "domain=suyton.example"];
-    expect((await trial(args)).cdkCalls).toEqual([
-      expect.stringMatching(/^deploy suy-ton-trial-mail /u),
-    ]);
+    expect((await trial(args)).cdkCalls).toEqual([expect.stringMatching(/^deploy suy-ton-trial-mail /u)]);
     aws.identity = { verified: false };
     await expectRefusal(args, "one._domainkey.suyton.example CNAME");
   });
@@ -66,14 +65,11 @@ it.each([
   [["-c", "domain=a b"], "must be a host name"],
 ])("rejects %j", (args, reason) => expectRefusal(args, reason, 2));
 
-it.each([[[]], [["destroy"]]])(
-  "%j refuses a stack that only has the trial's name",
-  async (args) => {
-    aws.stacks["suy-ton-trial"] = "CREATE_COMPLETE";
-    aws.trialTags = {};
-    await expectRefusal(args, "is not a trial");
-  },
-);
+it.each([[[]], [["destroy"]]])("%j refuses a stack that only has the trial's name", async (args) => {
+  aws.stacks["suy-ton-trial"] = "CREATE_COMPLETE";
+  aws.trialTags = {};
+  await expectRefusal(args, "is not a trial");
+});
 
 describe("destroying a trial", () => {
   it("leaves a real stack alone", () => expectRefusal(["destroy"], "There is no trial", 0));

@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { describe, expect, it } from "vitest";
 import { deployOptionNames } from "../../infra/aws/settings.ts";
 import { readAccount, sesArn } from "../rehearsal/iam/account.ts";
@@ -17,8 +18,7 @@ describe("the real stack", () => {
   });
 
   it("keeps the last release's logical ids", () => {
-    const keysOf = (text: string) =>
-      Object.keys((JSON.parse(text) as { Resources: object }).Resources);
+    const keysOf = (text: string) => Object.keys((JSON.parse(text) as { Resources: object }).Resources);
     expect(keysOf(real.files["suy-ton.template.json"]!)).toEqual(
       expect.arrayContaining(keysOf(releasedTemplates(releaseNames.at(-1)!).main)),
     );
@@ -40,35 +40,27 @@ describe("a trial", () => {
       from.resources
         .filter(
           ({ id, type }) =>
-            !/Lambda::(Permission|EventSourceMapping)/u.test(type) &&
-            !other.resources.some((one) => one.id === id),
+            !/Lambda::(Permission|EventSourceMapping)/u.test(type) && !other.resources.some((one) => one.id === id),
         )
         .map(({ type }) => type)
         .sort();
     expect(listMissing(trial, real)).toEqual(["AWS::S3::Bucket", "AWS::S3::BucketPolicy"]);
-    expect(listMissing(real, trial).filter((type) => !type.includes("::SES::"))).toEqual([
-      "AWS::SNS::Subscription",
-    ]);
+    expect(listMissing(real, trial).filter((type) => !type.includes("::SES::"))).toEqual(["AWS::SNS::Subscription"]);
   });
 
   it("retains and protects nothing, but keeps Object Lock and the sample seal", () => {
     expect(idsOf(trial.resources.filter((one) => one.retainedOnDeletion))).toEqual([]);
-    const having = (name: string) =>
-      idsOf(trial.resources.filter(({ properties }) => properties[name] === true));
+    const having = (name: string) => idsOf(trial.resources.filter(({ properties }) => properties[name] === true));
     expect(having("DeletionProtectionEnabled")).toEqual([]);
     expect(having("ObjectLockEnabled")).toEqual(["BucketsDecisions"]);
-    expect(readAccount(template).functions.get("IssueDecision")?.variables["SEAL_MODE"]).toBe(
-      "mock",
-    );
+    expect(readAccount(template).functions.get("IssueDecision")?.variables["SEAL_MODE"]).toBe("mock");
   });
 
   it("shares no name and no metric of its own with the real stack", () => {
     const namesOf = ({ resources }: typeof real) =>
       resources.flatMap(({ properties }) =>
         Object.entries(properties)
-          .filter(([key]) =>
-            /^(|Alarm|Bucket|Dashboard|Queue|Role|StateMachine|Table|Topic)Name$/u.test(key),
-          )
+          .filter(([key]) => /^(|Alarm|Bucket|Dashboard|Queue|Role|StateMachine|Table|Topic)Name$/u.test(key))
           .map(([, value]) => JSON.stringify(value)),
       );
     expect(namesOf(trial).length).toBeGreaterThan(0);
@@ -92,8 +84,6 @@ describe("a trial", () => {
     expect(await sendTo("lan@coop.example")).toBe("ImplicitlyDenied");
     const resource = `${account.arnOf("BucketsTrialMail")}/mail/1`;
     for (const { role } of account.functions.values())
-      expect(await evaluate(account, { role, action: "s3:GetObject", resource })).toBe(
-        "ImplicitlyDenied",
-      );
+      expect(await evaluate(account, { role, action: "s3:GetObject", resource })).toBe("ImplicitlyDenied");
   });
 });

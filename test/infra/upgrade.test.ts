@@ -1,10 +1,7 @@
 // @module-tag full
+
 import { describe, expect, it } from "vitest";
-import {
-  findPreviousFormat,
-  planUpgrade,
-  stackPolicy,
-} from "../../infra/aws/deployment/plan-upgrade.ts";
+import { findPreviousFormat, planUpgrade, stackPolicy } from "../../infra/aws/deployment/plan-upgrade.ts";
 import {
   readResources,
   readSynthesisedResources,
@@ -36,17 +33,14 @@ const routeKeys = (resources: StackResources) =>
   );
 
 describe("an upgrade to this template", () => {
-  it.each(releaseNames)(
-    "from %s loses nothing, and each of its deployments is safe",
-    async (name) => {
-      const released = await readRelease(name);
-      const { obstacles, twoSteps } = planUpgrade(released, current);
-      expect(obstacles).toEqual([]);
-      const between = twoSteps ? prepared[twoSteps.preparation] : current;
-      expect(planUpgrade(released, between)).toEqual(oneDeployment);
-      expect(planUpgrade(between, current)).toEqual(oneDeployment);
-    },
-  );
+  it.each(releaseNames)("from %s loses nothing, and each of its deployments is safe", async (name) => {
+    const released = await readRelease(name);
+    const { obstacles, twoSteps } = planUpgrade(released, current);
+    expect(obstacles).toEqual([]);
+    const between = twoSteps ? prepared[twoSteps.preparation] : current;
+    expect(planUpgrade(released, between)).toEqual(oneDeployment);
+    expect(planUpgrade(between, current)).toEqual(oneDeployment);
+  });
 
   it("from a later data format is refused, naming the version to install", () => {
     const later = { Revision: "99.20", Input: '{"version":"9.1.0"}' };
@@ -65,15 +59,12 @@ describe("an upgrade to this template", () => {
     expect(planUpgrade(await readRelease(name), current)).toEqual(oneDeployment);
   });
 
-  it.each(["24cf0d7", "e19b15c0", "95849a09"])(
-    "from %s moves no route to another logical id",
-    async (name) => {
-      const old = new Map(routeKeys(await readRelease(name)).map(({ id, key }) => [key, id]));
-      const kept = routeKeys(current).filter(({ key }) => old.has(key));
-      expect(kept.length).toBeGreaterThan(10);
-      expect(kept.filter(({ id, key }) => old.get(key) !== id)).toEqual([]);
-    },
-  );
+  it.each(["24cf0d7", "e19b15c0", "95849a09"])("from %s moves no route to another logical id", async (name) => {
+    const old = new Map(routeKeys(await readRelease(name)).map(({ id, key }) => [key, id]));
+    const kept = routeKeys(current).filter(({ key }) => old.has(key));
+    expect(kept.length).toBeGreaterThan(10);
+    expect(kept.filter(({ id, key }) => old.get(key) !== id)).toEqual([]);
+  });
 
   it("from 24cf0d7 adds the keys in a deployment that writes no data", async () => {
     expect(planUpgrade(await readRelease("24cf0d7"), current).twoSteps?.preparation).toBe("keys");
@@ -104,10 +95,7 @@ describe("an upgrade to this template", () => {
 });
 
 /** The current stack with the first resource whose id starts with `prefix` changed or removed. */
-const changed = (
-  prefix: string,
-  change?: (old: Resource["Properties"]) => object,
-): StackResources => {
+const changed = (prefix: string, change?: (old: Resource["Properties"]) => object): StackResources => {
   const [id, resource] = [...current].find(([one]) => one.startsWith(prefix))!;
   const resources = new Map(current);
   if (change)
@@ -129,10 +117,7 @@ const withRoutes = (keys: readonly string[]): StackResources =>
     ...current,
     ...keys.map(
       (RouteKey, index) =>
-        [
-          `Added${index}`,
-          { Type: "AWS::ApiGatewayV2::Route", Properties: { RouteKey }, Metadata: {} },
-        ] as const,
+        [`Added${index}`, { Type: "AWS::ApiGatewayV2::Route", Properties: { RouteKey }, Metadata: {} }] as const,
     ),
   ]);
 
@@ -144,9 +129,7 @@ describe("the upgrade check", () => {
     ["WebsiteApi", "ProtocolType"],
     ["MachinessessionDB", "StateMachineName"],
   ])("refuses to remove %s or change its %s, as the stack policy does", (prefix, property) => {
-    expect(planUpgrade(current, changed(prefix)).obstacles).toEqual([
-      expect.stringContaining(`remove ${prefix}`),
-    ]);
+    expect(planUpgrade(current, changed(prefix)).obstacles).toEqual([expect.stringContaining(`remove ${prefix}`)]);
     expect(
       planUpgrade(
         current,
@@ -172,24 +155,18 @@ describe("the upgrade check", () => {
     "takes two steps from a stack that has %s under another id",
     (key) => {
       const deployed = new Map([...withRoutes([key])].filter(([id]) => !id.includes("/")));
-      expect(planUpgrade(deployed, current).twoSteps?.reasons).toEqual([
-        expect.stringContaining("would refuse"),
-      ]);
+      expect(planUpgrade(deployed, current).twoSteps?.reasons).toEqual([expect.stringContaining("would refuse")]);
     },
   );
 
   it("takes two steps if old and new routes together exceed the quota", () => {
     const many = withRoutes(Array.from({ length: 300 }, (_, index) => `GET /old/${index}`));
-    expect(planUpgrade(many, current).twoSteps?.reasons).toEqual([
-      expect.stringContaining("quota"),
-    ]);
+    expect(planUpgrade(many, current).twoSteps?.reasons).toEqual([expect.stringContaining("quota")]);
   });
 
   it("refuses a release that adds a key and changes the migration", () => {
     const next = changed("MigrationRun", () => ({ Revision: "next" }));
-    expect(planUpgrade(changed("KeysAccess"), next).obstacles).toEqual([
-      expect.stringContaining("KeysAccess"),
-    ]);
+    expect(planUpgrade(changed("KeysAccess"), next).obstacles).toEqual([expect.stringContaining("KeysAccess")]);
     expect(planUpgrade(changed("KeysAccess"), current)).toEqual(oneDeployment);
   });
 
@@ -202,9 +179,7 @@ describe("the upgrade check", () => {
     ["95849a09", 0],
   ])("finds that %s has %i pairs of conflicting routes", async (name, count) => {
     const keys = routeKeys(await readRelease(name)).map(({ key }) => key);
-    const pairs = keys.flatMap((key, index) =>
-      keys.slice(0, index).filter((other) => routesConflict(key, other)),
-    );
+    const pairs = keys.flatMap((key, index) => keys.slice(0, index).filter((other) => routesConflict(key, other)));
     expect(pairs).toHaveLength(count);
   });
 });

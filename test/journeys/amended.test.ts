@@ -1,18 +1,15 @@
 // @module-tag full
+
 import * as mupdf from "mupdf";
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { signedInBrowser, type BrowserPage, type SimulatedBrowser } from "../../infra/scenarios/demo/browser.ts";
 import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
 import { fetchEmailsTo } from "../../infra/scenarios/demo/mailbox.ts";
 import { reviewByMail } from "../../infra/scenarios/demo/steps/reviews.ts";
 import { draftDecision, signByMail } from "../../infra/scenarios/demo/steps/sign.ts";
-import {
-  signedInBrowser,
-  type BrowserPage,
-  type SimulatedBrowser,
-} from "../../infra/scenarios/demo/browser.ts";
 import { getAward } from "../../schemas/catalogue/awards.ts";
-import { startSeasonHost, type SeasonHost } from "./season-host.ts";
 import { createSubmittedNomination, type TestNomination } from "./create-nomination.ts";
+import { startSeasonHost, type SeasonHost } from "./season-host.ts";
 
 const misspeltName = "Ksor Thị Tưi";
 const correctName = "Ksor Thị Tươi";
@@ -114,10 +111,7 @@ it("corrects a name through a new decision and shows the corrected name from the
   });
   expect(await json(2)).toMatchObject({ amends: { act: "correct", path: path(1) } });
   const [original, correction] = [await desk.open(path(1)), await desk.open(path(2))];
-  expect([linksOf(original).includes(path(2)), linksOf(correction).includes(path(1))]).toEqual([
-    true,
-    true,
-  ]);
+  expect([linksOf(original).includes(path(2)), linksOf(correction).includes(path(1))]).toEqual([true, true]);
   expect(original.text).toContain("đã được sửa");
   const after = await (await fetch(`${season.url}${path(1)}/decision.pdf`)).arrayBuffer();
   expect(Buffer.compare(Buffer.from(after), Buffer.from(issued))).toBe(0);
@@ -137,9 +131,7 @@ it("revokes one award and leaves the other in force", async () => {
     reason: "Kê khai gian dối thành tích, theo Kết luận số 15/KL-TTr.",
   });
   expect(await json(1)).toMatchObject({ standing: "partly-revoked" });
-  const [gone, stays] = await Promise.all(
-    [tuoi, yen].map(({ id }) => officer.open(`/nominations/${id}`)),
-  );
+  const [gone, stays] = await Promise.all([tuoi, yen].map(({ id }) => officer.open(`/nominations/${id}`)));
   expect(gone!.text).toContain("Khen thưởng đã bị thu hồi");
   expect(linksOf(gone!)).toContain(path(3));
   expect(linksOf(gone!)).not.toContain(certificatePath(tuoi));
@@ -162,9 +154,7 @@ it("revokes the rest, leaving nothing to print, correct or revoke", async () => 
   await amend("revoke", { scope: "whole", reason: "Thẩm định trái quy định của pháp luật." });
   expect(await json(1)).toMatchObject({ standing: "revoked" });
   const page = await fetch(season.url + path(1));
-  expect(await page.text()).toContain(
-    "Quyết định này do Liên minh HTX Việt Nam ban hành nhưng đã bị thu hồi",
-  );
+  expect(await page.text()).toContain("Quyết định này do Liên minh HTX Việt Nam ban hành nhưng đã bị thu hồi");
   expect((await desk.open(`${decision}/certificates.pdf`)).status).toBe(404);
   const list = await desk.open("/decisions?season=dot-xuat-2022");
   expect(linksOf(list)).not.toContain(`${decision}/certificates.pdf`);

@@ -1,58 +1,35 @@
 // @module-tag full
+
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import {
-  appendFileSync,
-  existsSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from "node:fs";
+import { appendFileSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
-import {
-  reviewByLink,
-  reviewByMail,
-  waitForReviewPath,
-} from "../../infra/scenarios/demo/steps/reviews.ts";
-import { draftDecision, signByMail } from "../../infra/scenarios/demo/steps/sign.ts";
-import {
-  demoStartMs,
-  loadBaseRegistry,
-  loadDemoRegistry,
-} from "../../infra/scenarios/demo/start-demo.ts";
-import { closeBrowsers, createBrowser } from "../../infra/scenarios/demo/browser.ts";
 import { restoreBackup } from "../../infra/local/host/backup/restore-backup.ts";
 import { startHost } from "../../infra/local/host/host.ts";
-import { createTempFolder } from "../local/host/test-host.ts";
-import { createSubmittedNomination } from "./create-nomination.ts";
+import { closeBrowsers, createBrowser } from "../../infra/scenarios/demo/browser.ts";
+import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
+import { demoStartMs, loadBaseRegistry, loadDemoRegistry } from "../../infra/scenarios/demo/start-demo.ts";
+import { reviewByLink, reviewByMail, waitForReviewPath } from "../../infra/scenarios/demo/steps/reviews.ts";
+import { draftDecision, signByMail } from "../../infra/scenarios/demo/steps/sign.ts";
 import { issueSubmissionByMail } from "../../infra/scenarios/demo/steps/submission.ts";
+import { createTempFolder } from "../local/host/test-host.ts";
 import { minimalEnv } from "../support/child-env.ts";
+import { createSubmittedNomination } from "./create-nomination.ts";
 import { indexLagEnv } from "./season-host.ts";
 
 const root = join(import.meta.dirname, "../../");
 
 /** Runs a CLI command against a data folder, as `npm run` does. */
-const runCommand = async (
-  data: string,
-  name: "backup" | "go-live" | "restore" | "verify",
-  ...args: string[]
-) => {
+const runCommand = async (data: string, name: "backup" | "go-live" | "restore" | "verify", ...args: string[]) => {
   const env = { ...minimalEnv, DATA_DIR: data };
   const child = spawn(process.execPath, [`infra/cli/${name}.ts`, ...args], { cwd: root, env });
-  const [out, stderr, [status]] = await Promise.all([
-    text(child.stdout),
-    text(child.stderr),
-    once(child, "exit"),
-  ]);
+  const [out, stderr, [status]] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "exit")]);
   return { status: status as number, said: status === 0 ? out : stderr };
 };
 
-const startHostIn = (dataDir: string) =>
-  startHost({ dataDir, port: 0, clockStart: demoStartMs, env: indexLagEnv });
+const startHostIn = (dataDir: string) => startHost({ dataDir, port: 0, clockStart: demoStartMs, env: indexLagEnv });
 
 let folder: Awaited<ReturnType<typeof createTempFolder>>;
 let data: string;
@@ -114,14 +91,12 @@ it("resumes a season in progress from a backup after the data folder is lost", a
 });
 
 it("uses no decision number twice after an older backup is restored", async () => {
-  const [live, older, elsewhere] = ["live", "older", "elsewhere"].map((name) =>
-    join(folder.path, name),
-  ) as [string, string, string];
-  const issueIn = async (
-    dataDir: string,
-    person: string,
-    check: (url: string) => Promise<void>,
-  ) => {
+  const [live, older, elsewhere] = ["live", "older", "elsewhere"].map((name) => join(folder.path, name)) as [
+    string,
+    string,
+    string,
+  ];
+  const issueIn = async (dataDir: string, person: string, check: (url: string) => Promise<void>) => {
     closeBrowsers(); // A restore drops the sessions.
     const host = await startHostIn(dataDir);
     try {

@@ -1,17 +1,18 @@
 // @module-tag full
+
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
+import { classifyFeedback } from "../../functions/jobs/email/bounce.rules.ts";
+import { findFeedback } from "../../infra/local/emulators/mail/feedback.ts";
 import { writeSendingState } from "../../infra/local/host/backup/sending-state.ts";
+import { toSqsEvent } from "../../infra/routes.ts";
 import { closeBrowsers, signedInBrowser } from "../../infra/scenarios/demo/browser.ts";
 import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
-import { findFeedback } from "../../infra/local/emulators/mail/feedback.ts";
-import { classifyFeedback } from "../../functions/jobs/email/bounce.rules.ts";
 import { RecordBounceInput } from "../../schemas/runtime/steps.ts";
 import { createTempFolder } from "../local/host/test-host.ts";
 import { createSubmittedNomination } from "./create-nomination.ts";
 import { startSeasonHost, type SeasonHost } from "./season-host.ts";
-import { toSqsEvent } from "../../infra/routes.ts";
 
 let folder: Awaited<ReturnType<typeof createTempFolder>>;
 beforeAll(async () => {
@@ -23,8 +24,7 @@ const startIn = (name: string) => {
   closeBrowsers();
   return startSeasonHost({ dataDir: join(folder.path, name) });
 };
-const deskPage = async ({ url }: SeasonHost) =>
-  (await (await signedInBrowser(url, demoUsers.desk)).open("/desk")).text;
+const deskPage = async ({ url }: SeasonHost) => (await (await signedInBrowser(url, demoUsers.desk)).open("/desk")).text;
 const outagesOf = async (host: SeasonHost) =>
   (await host.items("work")).find(({ PK }) => PK === "OPERATION")?.["outages"] as
     | { from: string; to: string }[]
@@ -63,9 +63,7 @@ it("holds the emails of a copied data folder until it is declared live", async (
   await vi.waitUntil(async () => (await sent()) > before, { timeout: 30_000, interval: 300 });
   await host.settled();
 
-  const mail = (await host.items("work")).find(
-    ({ SK, state }) => SK === "MAIL" && state === "sent",
-  );
+  const mail = (await host.items("work")).find(({ SK, state }) => SK === "MAIL" && state === "sent");
   const detail = { mail: { tags: { mail: [mail?.["id"]] } }, ...findFeedback("bounce-tls@x") };
   await host.invoke("RecordBounce", toSqsEvent(detail));
   expect(await deskPage(host)).toContain("không có mã hóa TLS");

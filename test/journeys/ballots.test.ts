@@ -1,19 +1,14 @@
 // @module-tag full
+
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
 import { signedInBrowser } from "../../infra/scenarios/demo/browser.ts";
+import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
 import { openSession } from "../../infra/scenarios/demo/steps/vote.ts";
-import { startSeasonHost, type SeasonHost } from "./season-host.ts";
-import {
-  findEmailedLinks,
-  postForm,
-  rawRequest,
-  waitForReviewUrl,
-  type FormFields,
-} from "./http-helpers.ts";
 import { createSubmittedNomination, type TestNomination } from "./create-nomination.ts";
+import { findEmailedLinks, postForm, rawRequest, waitForReviewUrl, type FormFields } from "./http-helpers.ts";
+import { startSeasonHost, type SeasonHost } from "./season-host.ts";
 import { findEmailedReceipts } from "./votes/ballots.ts";
 
 const title = "Hội đồng bỏ phiếu, cả nước";
@@ -56,8 +51,7 @@ beforeAll(async () => {
     time: "17:00",
   });
   await season.settled();
-  for (const voter of voters)
-    links.set(voter, (await findEmailedLinks(season.url, voter, title))[0] ?? "");
+  for (const voter of voters) links.set(voter, (await findEmailedLinks(season.url, voter, title))[0] ?? "");
 }, 300_000);
 afterAll(() => season[Symbol.asyncDispose]());
 
@@ -65,15 +59,12 @@ const choices = (first: string, second: string) => ({
   [`choice-${nominees[0]!.id}`]: first,
   [`choice-${nominees[1]!.id}`]: second,
 });
-const castAs = (
-  voter: string,
-  fields: FormFields = { step: "cast", ...choices("agree", "disagree") },
-) => postForm(links.get(voter) ?? "", fields);
+const castAs = (voter: string, fields: FormFields = { step: "cast", ...choices("agree", "disagree") }) =>
+  postForm(links.get(voter) ?? "", fields);
 const noteReceipt = async (voter: string) =>
   receipts.set(voter, (await findEmailedReceipts(season.url, voter, title))[0] ?? "");
 const boxItems = () => season.items("ballots");
-const sessionItems = async () =>
-  (await season.items("work")).filter(({ PK }) => PK === `SESSION#${session}`);
+const sessionItems = async () => (await season.items("work")).filter(({ PK }) => PK === `SESSION#${session}`);
 const ballots = async () => (await boxItems()).filter((item) => "envelope" in item);
 const markers = async () => (await boxItems()).filter((item) => "personId" in item);
 
@@ -114,9 +105,7 @@ describe("a ballot", () => {
     const statuses = sent.map(({ status }) => status);
     expect(statuses.filter((status) => status === 303)).toHaveLength(1);
     // Contention may cause a 503, but only one request is accepted.
-    expect(statuses.filter((status) => status !== 303 && status !== 409 && status !== 503)).toEqual(
-      [],
-    );
+    expect(statuses.filter((status) => status !== 303 && status !== 409 && status !== 503)).toEqual([]);
     await noteReceipt(voter);
     expect([(await ballots()).length, (await markers()).length]).toEqual([1, 1]);
     expect((await castAs(voter)).status).toBe(409);
@@ -149,9 +138,7 @@ const lookUpReceipt = (receipt: string) =>
 
 describe("before the session closes", () => {
   it("a receipt shows only that its ballot was received", async () => {
-    const response = await Promise.all(
-      voters.slice(0, 3).map((voter) => lookUpReceipt(receipts.get(voter) ?? "")),
-    );
+    const response = await Promise.all(voters.slice(0, 3).map((voter) => lookUpReceipt(receipts.get(voter) ?? "")));
     expect(response.map(({ status }) => status)).toEqual([200, 200, 200]);
     expect(new Set(response.map(({ text }) => text)).size).toBe(1);
     expect(response[0]?.text).not.toMatch(/Siu|Đồng ý/);
@@ -171,15 +158,7 @@ describe("before the session closes", () => {
     const people = (await markers()).map(({ personId }) => String(personId));
     const sealed = await ballots();
     const names = new Set(sealed.flatMap((item) => Object.keys(item)));
-    expect([...names].sort()).toEqual([
-      "PK",
-      "SK",
-      "envelope",
-      "id",
-      "round",
-      "sessionId",
-      "stamp",
-    ]);
+    expect([...names].sort()).toEqual(["PK", "SK", "envelope", "id", "round", "sessionId", "stamp"]);
     const fields = new Set((await markers()).flatMap((item) => Object.keys(item)));
     expect([...fields].sort()).toEqual(["PK", "SK", "personId", "round", "sessionId"]);
     const text = JSON.stringify(sealed);
@@ -192,9 +171,7 @@ describe("before the session closes", () => {
 
   it("the logs contain no voter, choice or receipt", async () => {
     const logs = await Promise.all(
-      ["requests", "functions"].map((name) =>
-        readFile(join(season.folder, "logs", `${name}.jsonl`), "utf8"),
-      ),
+      ["requests", "functions"].map((name) => readFile(join(season.folder, "logs", `${name}.jsonl`), "utf8")),
     );
     const text = logs.join("\n");
     expect(text).not.toMatch(/choice-|"agree"|disagree|abstain|p-uy-vien|p-hoi-dong/);
@@ -214,9 +191,7 @@ it("either counts or rejects a ballot cast at closing time, and never loses an a
   expect(head?.["state"]).toBe("announced");
   const taken = late.status === 200 ? 30 : 29;
   expect((await ballots()).length).toBe(taken);
-  const page = await (
-    await signedInBrowser(season.url, demoUsers.desk)
-  ).open(`/sessions/${session}`);
+  const page = await (await signedInBrowser(season.url, demoUsers.desk)).open(`/sessions/${session}`);
   expect(page.text).toContain(`${taken}`);
   expect((await castAs(voter)).status).toBe(409);
 });

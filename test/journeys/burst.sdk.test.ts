@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { text } from "node:stream/consumers";
 import { expect, it, vi } from "vitest";
 import { manifest } from "../../functions/manifest.ts";
@@ -9,8 +10,7 @@ import { type SeasonHost, startSeasonHost } from "./season-host.ts";
 
 vi.setConfig({ testTimeout: 300_000 });
 
-const cast = ({ url, form }: Ballot) =>
-  fetch(url, { method: "POST", body: form, redirect: "manual" });
+const cast = ({ url, form }: Ballot) => fetch(url, { method: "POST", body: form, redirect: "manual" });
 
 const receiptsOf = async ({ mailbox }: SeasonHost) =>
   (await mailbox!.list()).filter(({ subject }) => subject.startsWith(receiptSubject));

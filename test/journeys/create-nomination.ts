@@ -1,12 +1,8 @@
-import {
-  completeDossier,
-  draftNomination,
-  submitNomination,
-} from "../../infra/scenarios/demo/steps/nominate.ts";
+import type { Host } from "../../infra/local/host/host.ts";
 import { buildNominationInput, readDemoNominees } from "../../infra/scenarios/demo/nominees.ts";
 import { readSampleDossier } from "../../infra/scenarios/demo/sample-documents.ts";
+import { completeDossier, draftNomination, submitNomination } from "../../infra/scenarios/demo/steps/nominate.ts";
 import { type AwardCode, isNationalAward } from "../../schemas/catalogue/awards.ts";
-import type { Host } from "../../infra/local/host/host.ts";
 
 /** The nominee: a demo organisation, or a person in it. */
 export type NominationOptions = {
@@ -26,11 +22,7 @@ export type TestNomination = {
   readonly officer: string;
 };
 
-export const buildProposal = ({
-  nominee = "htx-nam-yang",
-  person,
-  ...options
-}: NominationOptions) => {
+export const buildProposal = ({ nominee = "htx-nam-yang", person, ...options }: NominationOptions) => {
   const { season = "dot-xuat-2022", award = "MERIT_CHAIR", position = "Giám đốc" } = options;
   const facts = readDemoNominees().find(({ id }) => id === nominee)!;
   const proposal = buildNominationInput(

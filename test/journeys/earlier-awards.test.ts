@@ -1,11 +1,7 @@
 // @module-tag full
+
 import { expect, it } from "vitest";
-import {
-  type BrowserPage,
-  createBrowser,
-  type Form,
-  signedInBrowser,
-} from "../../infra/scenarios/demo/browser.ts";
+import { type BrowserPage, createBrowser, type Form, signedInBrowser } from "../../infra/scenarios/demo/browser.ts";
 import { demoReviewerFor, demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
 import { fetchEmailsTo } from "../../infra/scenarios/demo/mailbox.ts";
 import { readDemoNominees } from "../../infra/scenarios/demo/nominees.ts";
@@ -18,17 +14,14 @@ const postsBack = (page: BrowserPage) => (form: Form) => form.action === page.ur
 it("leads from the eligibility message through scans and confirmation to a nomination", async () => {
   await using host = await startSeasonHost();
   const unit = readDemoNominees().find(({ id }) => id === "htx-nam-yang")!;
-  const scan = readSampleDossier(unit.id, "MERIT_CHAIR").find(
-    ({ mediaType }) => mediaType === "application/pdf",
-  )!;
+  const scan = readSampleDossier(unit.id, "MERIT_CHAIR").find(({ mediaType }) => mediaType === "application/pdf")!;
   let officer = await signedInBrowser(host.url, unit.contact.email);
   const name = "Trần Thị Thúy";
   const nominate = async () =>
-    officer.send(
-      await officer.open("/nominations/new?season=bang-khen-2022&award=FIGHTER_SECTOR"),
-      has("award"),
-      { personName: name, position: "Kế toán" },
-    );
+    officer.send(await officer.open("/nominations/new?season=bang-khen-2022&award=FIGHTER_SECTOR"), has("award"), {
+      personName: name,
+      position: "Kế toán",
+    });
   const loadSums = async () => (await host.items("work")).filter(({ PK }) => PK.endsWith("-SUMS"));
   const sums = await loadSums();
 
@@ -75,18 +68,12 @@ it("leads from the eligibility message through scans and confirmation to a nomin
   expect(waiting).toHaveLength(4);
   for (const link of waiting) {
     const page = await confirmer.open(link.href);
-    const bytes = await confirmer.download(
-      page.links.find((file) => file.href.includes("/files/"))!.href,
-    );
+    const bytes = await confirmer.download(page.links.find((file) => file.href.includes("/files/"))!.href);
     expect(bytes).toHaveLength(scan.bytes.length);
-    expect((await confirmer.send(page, postsBack(page), { action: "confirm" })).text).toContain(
-      "Đã xác nhận",
-    );
+    expect((await confirmer.send(page, postsBack(page), { action: "confirm" })).text).toContain("Đã xác nhận");
   }
   expect(await loadSums()).toEqual(sums);
-  expect((await createBrowser(host.url).open(`/units/${unit.id}/awards`)).text).not.toContain(
-    "77/QĐ-HTX",
-  );
+  expect((await createBrowser(host.url).open(`/units/${unit.id}/awards`)).text).not.toContain("77/QĐ-HTX");
   expect((await desk.open("/registry/log")).text).toContain("Xác nhận khen thưởng trước đây");
   expect((await nominate()).url).toMatch(/\/nominations\/n-\w+$/u);
 

@@ -1,7 +1,8 @@
 // @module-tag full
-import { ListExecutionsCommand } from "@aws-sdk/client-sfn";
+
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
+import { ListExecutionsCommand } from "@aws-sdk/client-sfn";
 import { expect, it, onTestFinished } from "vitest";
 import { machineArn } from "../../infra/local/host/local-config.ts";
 import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
@@ -28,12 +29,8 @@ it("runs a nomination to its end on the engine at AWS_ENDPOINT_URL_SFN", async (
   const review = async (address: string, fields: Record<string, string>) =>
     (await postForm(await waitForReviewUrl(host.url, address, name), fields)).status;
   expect(await review(demoUsers.reviewerIn["Gia Lai"], { answer: "approve" })).toBe(303);
-  expect(await review(demoUsers.desk, { answer: "reject", reason: "Chưa đủ thành tích." })).toBe(
-    303,
-  );
+  expect(await review(demoUsers.desk, { answer: "reject", reason: "Chưa đủ thành tích." })).toBe(303);
 
   const list = new ListExecutionsCommand({ stateMachineArn: machineArn("nomination") });
-  await expect
-    .poll(() => engine.sfn.send(list))
-    .toMatchObject({ executions: [{ status: "SUCCEEDED" }] });
+  await expect.poll(() => engine.sfn.send(list)).toMatchObject({ executions: [{ status: "SUCCEEDED" }] });
 });

@@ -1,7 +1,8 @@
 // @module-tag full
+
 import { expect, it } from "vitest";
-import { runFaults, type InjectedFault } from "../../infra/scenarios/faults/run-faults.ts";
 import { kindName } from "../../infra/scenarios/faults/disruption.ts";
+import { runFaults, type InjectedFault } from "../../infra/scenarios/faults/run-faults.ts";
 import { createTempFolder } from "../local/host/test-host.ts";
 
 /** One season: every bad day, and a fault of each service. */
@@ -41,9 +42,6 @@ it("names every disruption of a season, and loses and duplicates nothing", async
     },
   });
   expect(result).toEqual({ seasons: 1, faults: [] });
-  const namings = new Map(
-    disruptions.map((disruption) => [kindName(disruption), disruption.namedBy]),
-  );
-  for (const [kind, name] of Object.entries(expectedNames))
-    expect(namings.get(kind), kind).toContainEqual(name);
+  const namings = new Map(disruptions.map((disruption) => [kindName(disruption), disruption.namedBy]));
+  for (const [kind, name] of Object.entries(expectedNames)) expect(namings.get(kind), kind).toContainEqual(name);
 }, 600_000);

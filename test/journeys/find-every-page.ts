@@ -1,11 +1,7 @@
 import * as z from "zod";
 import { manifest } from "../../functions/manifest.ts";
 import { expandRoutes } from "../../infra/routes.ts";
-import {
-  type BrowserPage,
-  createBrowser,
-  signedInBrowser,
-} from "../../infra/scenarios/demo/browser.ts";
+import { type BrowserPage, createBrowser, signedInBrowser } from "../../infra/scenarios/demo/browser.ts";
 import { routeOf } from "../rehearsal/coverage.ts";
 import type { Visit } from "../rehearsal/explore.ts";
 import { guessPaths } from "../rehearsal/guess-paths.ts";
@@ -27,8 +23,7 @@ export async function findEveryPage(url: string, starts: readonly Visit[]) {
   const users = [...new Set(starts.map(({ as }) => as))];
   const knownPaths = new Map<string, NonNullable<ReturnType<typeof routeOf>>>();
   const visits: Visit[] = [];
-  const isReached = (key: string) =>
-    [...knownPaths.values()].some(({ routeKey }) => routeKey === key);
+  const isReached = (key: string) => [...knownPaths.values()].some(({ routeKey }) => routeKey === key);
 
   const visit = async ({ path, as }: Visit): Promise<BrowserPage | undefined> => {
     const page = await openPage(url, { path, as });
@@ -44,15 +39,13 @@ export async function findEveryPage(url: string, starts: readonly Visit[]) {
     for (const { href } of page?.html.startsWith("<!doctype") ? page.links : []) {
       const { origin, pathname, search } = new URL(href);
       const route = origin === url ? routeOf("GET", pathname) : undefined;
-      if (route && !isReached(route.routeKey))
-        await crawl({ path: pathname + search, as: start.as });
+      if (route && !isReached(route.routeKey)) await crawl({ path: pathname + search, as: start.as });
     }
     return page !== undefined;
   };
   const guess = async (pattern: string): Promise<boolean> => {
     for (const path of guessPaths(pattern, knownPaths))
-      for (const as of pattern.includes("{link}") ? [undefined] : users)
-        if (await crawl({ path, as })) return true;
+      for (const as of pattern.includes("{link}") ? [undefined] : users) if (await crawl({ path, as })) return true;
     return false;
   };
 

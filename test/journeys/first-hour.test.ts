@@ -3,20 +3,15 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parse } from "node-html-parser";
 import { expect, it } from "vitest";
+import { startHost } from "../../infra/local/host/host.ts";
+import { type Form, type BrowserPage, pollUntil, createBrowser } from "../../infra/scenarios/demo/browser.ts";
 import { fetchEmailsTo } from "../../infra/scenarios/demo/mailbox.ts";
 import { readSampleDossier } from "../../infra/scenarios/demo/sample-documents.ts";
 import { appointAdministrator, loadBaseRegistry } from "../../infra/scenarios/demo/start-demo.ts";
-import {
-  type Form,
-  type BrowserPage,
-  pollUntil,
-  createBrowser,
-} from "../../infra/scenarios/demo/browser.ts";
-import { startHost } from "../../infra/local/host/host.ts";
 import { createTempFolder } from "../local/host/test-host.ts";
+import { aCertificateChain } from "../support/a-certificate-chain.ts";
 import { certificatesToPem, privateKeyToPem } from "../support/a-certificate.ts";
 import { aSealPicture } from "../support/a-picture.ts";
-import { aCertificateChain } from "../support/a-certificate-chain.ts";
 import { indexLagEnv } from "./season-host.ts";
 
 const administrator = "lan@lienminh.example";
@@ -31,8 +26,7 @@ const startHostIn = async (dataDir: string, env: Readonly<Record<string, string>
   return host;
 };
 
-const postsTo = (path: string) => (form: Form) =>
-  new URL(form.action).pathname === path && form.method === "POST";
+const postsTo = (path: string) => (form: Form) => new URL(form.action).pathname === path && form.method === "POST";
 const pathOf = (page: BrowserPage) => new URL(page.url).pathname;
 
 /** Returns the links of the setup checklist, in order. */
@@ -54,15 +48,13 @@ const signInByCode = async (home: string, email: string) => {
  */
 const formInput = (href: string, number: number): Readonly<Record<string, string>> => {
   const { pathname, searchParams } = new URL(href, "http://x");
-  if (pathname.startsWith("/registry/people/"))
-    return { name: "Trần Thị Lan", reason: "Ghi họ tên lần đầu" };
+  if (pathname.startsWith("/registry/people/")) return { name: "Trần Thị Lan", reason: "Ghi họ tên lần đầu" };
   if (pathname.endsWith("/people")) {
     const [role = ""] = searchParams.getAll("role");
     const address = `${role}-${number}@${pathname.split("/")[3] ?? ""}.example`;
     return { name: `Ông ${address}`, email: address };
   }
-  if (pathname === "/registry/organisations/new")
-    return { name: "HTX Nông nghiệp Nam Yang", province: "Gia Lai" };
+  if (pathname === "/registry/organisations/new") return { name: "HTX Nông nghiệp Nam Yang", province: "Gia Lai" };
   return {}; // The first season's form is prefilled.
 };
 
@@ -107,9 +99,7 @@ it("the setup checklist leads from the first email to a nomination reviewed by i
     const own = await admin.open(tasksOn(page)[0] ?? "");
     const mistyped = { name: "Trần Thị Lan", email: "ian@lienminh.example" };
     const refused = await admin.send(own, postsTo(pathOf(own)), mistyped);
-    expect(refused.text, "a mistyped address would lock the administrator out").toContain(
-      "địa chỉ của chính mình",
-    );
+    expect(refused.text, "a mistyped address would lock the administrator out").toContain("địa chỉ của chính mình");
 
     const forms: string[] = [];
     const lists = [page.text];
@@ -142,13 +132,9 @@ it("the setup checklist leads from the first email to a nomination reviewed by i
     const start = await browser.open(`/nominations/new?season=${season}&award=MERIT_CHAIR`);
     const begun = await browser.send(start, postsTo("/nominations/new"), { who: "unit" });
     const nomination = pathOf(begun);
-    await browser.send(
-      await browser.open(`${nomination}/details`),
-      postsTo(`${nomination}/details`),
-      {
-        achievements: "Doanh thu tăng 12 %.",
-      },
-    );
+    await browser.send(await browser.open(`${nomination}/details`), postsTo(`${nomination}/details`), {
+      achievements: "Doanh thu tăng 12 %.",
+    });
     const papers = await browser.open(`${nomination}/files`);
     for (const file of readSampleDossier("htx-nam-yang", "MERIT_CHAIR")) {
       const slot = papers.forms.find(({ fields }) => fields.get("key")?.includes(`/${file.slot}/`));

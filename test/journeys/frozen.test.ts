@@ -1,13 +1,14 @@
 // @module-tag full
+
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { signedInBrowser, createBrowser, type Form } from "../../infra/scenarios/demo/browser.ts";
 import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
 import { fetchEmailsTo } from "../../infra/scenarios/demo/mailbox.ts";
 import { signByMail } from "../../infra/scenarios/demo/steps/sign.ts";
-import { signedInBrowser, createBrowser, type Form } from "../../infra/scenarios/demo/browser.ts";
 import { castByMail, openSession } from "../../infra/scenarios/demo/steps/vote.ts";
-import { startSeasonHost, type SeasonHost } from "./season-host.ts";
-import { findEmailedLinks, postForm, waitForReviewUrl } from "./http-helpers.ts";
 import { createSubmittedNomination, type TestNomination } from "./create-nomination.ts";
+import { findEmailedLinks, postForm, waitForReviewUrl } from "./http-helpers.ts";
+import { startSeasonHost, type SeasonHost } from "./season-host.ts";
 
 const newSessionPath = "/sessions/new?season=bang-khen-2022&body=council";
 const title = "Hội đồng xét Bằng khen, có hồ sơ tạm dừng";
@@ -56,9 +57,7 @@ const lift = (nominee: TestNomination) =>
     note: "Thanh tra tỉnh kết luận không vi phạm.",
   });
 const recordOf = async ({ id }: TestNomination) =>
-  (await season.items("work")).find(
-    ({ PK, SK }) => PK === `NOMINATION#${id}` && SK === "NOMINATION",
-  );
+  (await season.items("work")).find(({ PK, SK }) => PK === `NOMINATION#${id}` && SK === "NOMINATION");
 const expectVerified = async (id: string) => {
   expect(await season.invoke("VerifyRecord", { asked: id })).toMatchObject({ outcome: "fits" });
 };
@@ -67,12 +66,8 @@ it("keeps a frozen nomination off the session list, and notifies its officer wit
   expect(await freeze(firstNominee)).toContain(secret);
   const list = await (await desk()).open(newSessionPath);
   expect(list.text).toContain("Đang tạm dừng xét từ");
-  expect(list.forms.flatMap(({ fields }) => fields.getAll("nominations"))).toEqual([
-    secondNominee.id,
-  ]);
-  const own = await (
-    await signedInBrowser(season.url, firstNominee.officer)
-  ).open(`/nominations/${firstNominee.id}`);
+  expect(list.forms.flatMap(({ fields }) => fields.getAll("nominations"))).toEqual([secondNominee.id]);
+  const own = await (await signedInBrowser(season.url, firstNominee.officer)).open(`/nominations/${firstNominee.id}`);
   expect(own.text).toContain("Hồ sơ đang tạm dừng xét");
   expect(own.text).toContain("đây không phải là kết luận");
   expect(own.text).not.toMatch(/bà H\.|Đơn đề ngày|khiếu nại/);

@@ -32,10 +32,7 @@ export const postForm = async (
   headers: Readonly<Record<string, string>> = {},
 ): Promise<RawResponse> => {
   const [, token] = linkPattern.exec(url) ?? [];
-  const nonce =
-    token === undefined
-      ? extractCsrfToken(await rawRequest(url, { headers }))
-      : createCsrfToken(token);
+  const nonce = token === undefined ? extractCsrfToken(await rawRequest(url, { headers })) : createCsrfToken(token);
   const body = new URLSearchParams([["nonce", nonce], ...toPairs(fields)]);
   return rawRequest(url, { method: "POST", body, headers });
 };
@@ -44,24 +41,15 @@ export const postForm = async (
 export const linkPattern = /\/(?:review|ballot|sign|chair)\/([\w-]{43})/;
 
 /** Returns the link URLs in emails to `address` that contain the given text, newest first. */
-export const findEmailedLinks = async (
-  home: string,
-  address: string,
-  containing: string,
-): Promise<string[]> =>
+export const findEmailedLinks = async (home: string, address: string, containing: string): Promise<string[]> =>
   (await fetchEmailsTo(home, address))
-    .filter(({ subject, text }) =>
-      `${subject} ${text}`.replaceAll(/\s+/g, " ").includes(containing),
-    )
+    .filter(({ subject, text }) => `${subject} ${text}`.replaceAll(/\s+/g, " ").includes(containing))
     .flatMap(({ text }) => linkPattern.exec(text)?.[0] ?? [])
     .map((path) => home + path);
 
 /** Waits for a matching review on the reviewer's emailed list and returns its URL. */
-export const waitForReviewUrl = async (
-  home: string,
-  address: string,
-  containing: string,
-): Promise<string> => home + (await waitForReviewPath(home, address, containing));
+export const waitForReviewUrl = async (home: string, address: string, containing: string): Promise<string> =>
+  home + (await waitForReviewPath(home, address, containing));
 
 /** Signs a user in and returns the Cookie header value. */
 export const fetchSessionCookie = async (home: string, email: string): Promise<string> => {

@@ -1,13 +1,13 @@
 import { SFNClient, StartExecutionCommand } from "@aws-sdk/client-sfn";
-import { dynamoNominations } from "../../functions/adapters/dynamodb/nominations/dynamo-nominations.ts";
 import { dynamoSessions } from "../../functions/adapters/dynamodb/dynamo-sessions.ts";
+import { dynamoNominations } from "../../functions/adapters/dynamodb/nominations/dynamo-nominations.ts";
 import { dynamoWorkTable } from "../../functions/adapters/dynamodb/work-table.ts";
 import { createCsrfToken } from "../../functions/platform/http/authentication.ts";
 import { machineArn, localConfig } from "../../infra/local/host/local-config.ts";
 import type { Session } from "../../schemas/votes/session.ts";
 import { seedNominationAtCouncil } from "../functions/audit/new-nomination.ts";
-import { operatorClientConfig, type SeasonHost } from "./season-host.ts";
 import { aCandidate, anId, aSession, aVoter } from "../support/a-session.ts";
+import { operatorClientConfig, type SeasonHost } from "./season-host.ts";
 
 export const sessionId = anId("s", 1);
 
@@ -20,10 +20,7 @@ export type Ballot = { readonly url: string; readonly form: URLSearchParams };
 type VoteSize = { readonly voters: number; readonly nominees: number };
 
 /** Opens a vote of any size. It writes straight to the table, to skip the dossiers' paths. */
-export const openLargeVote = async (
-  host: SeasonHost,
-  { voters, nominees }: VoteSize,
-): Promise<Ballot[]> => {
+export const openLargeVote = async (host: SeasonHost, { voters, nominees }: VoteSize): Promise<Ballot[]> => {
   const electorate = Array.from({ length: voters }, (_, index) => ({
     ...aVoter(index + 1),
     organisationId: "lien-minh-htx-viet-nam",
@@ -38,17 +35,12 @@ export const openLargeVote = async (
       from: "2021-01-01",
     })),
   });
-  const candidates = Array.from({ length: nominees }, (_, index) =>
-    aCandidate(index + 1, { visit: 1 }),
-  );
+  const candidates = Array.from({ length: nominees }, (_, index) => aCandidate(index + 1, { visit: 1 }));
   await withWorkTable(host, async (table) => {
     const nominations = dynamoNominations(table);
-    for (let number = 1; number <= nominees; number += 1)
-      await seedNominationAtCouncil({ nominations }, number);
+    for (let number = 1; number <= nominees; number += 1) await seedNominationAtCouncil({ nominations }, number);
     const opensAt = "2022-10-01T01:00:00.000Z";
-    await dynamoSessions(table).save(
-      aSession({}, { id: sessionId, opensAt, candidates, electorate }),
-    );
+    await dynamoSessions(table).save(aSession({}, { id: sessionId, opensAt, candidates, electorate }));
   });
   const client = new SFNClient(operatorClientConfig(host, "states"));
   await client.send(
@@ -62,9 +54,7 @@ export const openLargeVote = async (
   await host.settled();
 
   const mails = (await host.mailbox?.list()) ?? [];
-  const tokens = new Set(
-    mails.flatMap(({ text }) => /\/ballot\/([\w-]{43})/u.exec(text)?.[1] ?? []),
-  );
+  const tokens = new Set(mails.flatMap(({ text }) => /\/ballot\/([\w-]{43})/u.exec(text)?.[1] ?? []));
   if (tokens.size !== voters) throw new Error(`${tokens.size} of ${voters} voters were invited`);
   return [...tokens].map((token, voter) => ({
     url: `${host.url}/ballot/${token}`,

@@ -1,16 +1,11 @@
 // @module-tag full
+
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
 import { createBrowser } from "../../infra/scenarios/demo/browser.ts";
-import { startSeasonHost, type SeasonHost } from "./season-host.ts";
-import {
-  linkPattern,
-  extractCsrfToken,
-  waitForReviewUrl,
-  postForm,
-  rawRequest,
-} from "./http-helpers.ts";
+import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
 import { createSubmittedNomination, type TestNomination } from "./create-nomination.ts";
+import { linkPattern, extractCsrfToken, waitForReviewUrl, postForm, rawRequest } from "./http-helpers.ts";
+import { startSeasonHost, type SeasonHost } from "./season-host.ts";
 
 const reviewer = demoUsers.reviewerIn["Gia Lai"];
 let season: SeasonHost;
@@ -24,13 +19,11 @@ beforeAll(async () => {
 }, 300_000);
 afterAll(() => season[Symbol.asyncDispose]());
 
-const linkOf = (address: string, { name }: TestNomination) =>
-  waitForReviewUrl(season.url, address, name);
+const linkOf = (address: string, { name }: TestNomination) => waitForReviewUrl(season.url, address, name);
 /** Returns all items of a nomination: its record, events and stages. */
 const recordOf = async ({ id }: TestNomination) =>
   (await season.items("work")).filter(({ PK }) => PK === `NOMINATION#${id}`);
-const eventKinds = async (one: TestNomination) =>
-  (await recordOf(one)).flatMap(({ kind }) => kind ?? []);
+const eventKinds = async (one: TestNomination) => (await recordOf(one)).flatMap(({ kind }) => kind ?? []);
 const formHeaders = { "content-type": "application/x-www-form-urlencoded" };
 
 describe("opening a review link", () => {
@@ -44,9 +37,7 @@ describe("opening a review link", () => {
     const { status, text } = await rawRequest(link, { method: "HEAD" });
     expect([status, text]).toEqual([200, ""]);
     for (const answer of ["approve", "reject"]) {
-      expect(
-        (await rawRequest(`${link}?answer=${answer}&nonce=${extractCsrfToken(page)}`)).status,
-      ).toBe(200);
+      expect((await rawRequest(`${link}?answer=${answer}&nonce=${extractCsrfToken(page)}`)).status).toBe(200);
     }
     expect(await recordOf(nomination)).toEqual(before);
   });
@@ -87,8 +78,7 @@ describe("a posted answer that the form could not have sent", () => {
       "the right fields as multipart",
       (nonce) => {
         const body = new FormData();
-        for (const [name, value] of Object.entries({ nonce, answer: "approve" }))
-          body.append(name, value);
+        for (const [name, value] of Object.entries({ nonce, answer: "approve" })) body.append(name, value);
         return { method: "POST", body };
       },
     ],
@@ -100,15 +90,9 @@ describe("a posted answer that the form could not have sent", () => {
         body: `nonce=${nonce}&answer=approve&reason=${"x".repeat(1_048_576)}`,
       }),
     ],
-    [
-      "eleven megabytes",
-      () => ({ method: "POST", headers: formHeaders, body: "x".repeat(11 * 1_048_576) }),
-    ],
+    ["eleven megabytes", () => ({ method: "POST", headers: formHeaders, body: "x".repeat(11 * 1_048_576) })],
     ["another method", () => ({ method: "PUT", headers: formHeaders, body: "answer=approve" })],
-    [
-      "a broken encoding",
-      () => ({ method: "POST", headers: formHeaders, body: "%ff%=%&answer=%" }),
-    ],
+    ["a broken encoding", () => ({ method: "POST", headers: formHeaders, body: "%ff%=%&answer=%" })],
     ...["Approve", "approv", "approve ", "approved", "1", "reject,approve"].map(
       (answer): [string, (nonce: string) => RequestInit] => [
         JSON.stringify(answer),
@@ -177,9 +161,7 @@ describe("an answer through an emailed link", () => {
     await season.settled();
     const kinds = await eventKinds(raced);
     const rejected = kinds.includes("rejected");
-    expect(kinds.filter((kind) => kind === "stage-approved" || kind === "rejected")).toHaveLength(
-      1,
-    );
+    expect(kinds.filter((kind) => kind === "stage-approved" || kind === "rejected")).toHaveLength(1);
     const losers = answers.filter((_, at) => (at % 2 === 0) === rejected);
     expect(losers.map(({ status }) => status)).toEqual([409, 409, 409, 409]);
     const page = await createBrowser(season.url).open(reviewUrl);

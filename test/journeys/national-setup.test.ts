@@ -1,14 +1,11 @@
 // @module-tag full
+
 import { parse } from "node-html-parser";
 import { expect, it, onTestFinished } from "vitest";
 import { readSpreadsheet } from "../../functions/adapters/spreadsheets/read-table.ts";
 import { writeWorkbook } from "../../functions/adapters/spreadsheets/write-workbook.ts";
 import { startHost } from "../../infra/local/host/host.ts";
-import {
-  type BrowserPage,
-  createBrowser,
-  type SimulatedBrowser,
-} from "../../infra/scenarios/demo/browser.ts";
+import { type BrowserPage, createBrowser, type SimulatedBrowser } from "../../infra/scenarios/demo/browser.ts";
 import { fetchEmailsTo } from "../../infra/scenarios/demo/mailbox.ts";
 import { appointAdministrator, loadBaseRegistry } from "../../infra/scenarios/demo/start-demo.ts";
 import { createTempFolder } from "../local/host/test-host.ts";
@@ -34,8 +31,7 @@ async function fillTemplate(template: Uint8Array): Promise<Uint8Array> {
   return writeWorkbook({ sheets: [{ name: "Danh sách", notes: [], columns, rows }] });
 }
 
-const linkTo = ({ links }: BrowserPage, text: string) =>
-  links.find((link) => link.text.includes(text))!.href;
+const linkTo = ({ links }: BrowserPage, text: string) => links.find((link) => link.text.includes(text))!.href;
 
 it(
   "takes an empty system to 34 staffed alliances and an open season in at most 30 forms",
@@ -63,19 +59,10 @@ it(
       expect(page.status, page.text).toBe(200);
       return page;
     };
-    const send = (
-      user: SimulatedBrowser,
-      page: BrowserPage,
-      values = {},
-      path = new URL(page.url).pathname,
-    ) =>
+    const send = (user: SimulatedBrowser, page: BrowserPage, values = {}, path = new URL(page.url).pathname) =>
       count(
         page.title,
-        user.send(
-          page,
-          ({ method, action }) => method === "POST" && new URL(action).pathname === path,
-          values,
-        ),
+        user.send(page, ({ method, action }) => method === "POST" && new URL(action).pathname === path, values),
       );
     const findInMail = async (address: string, pattern: RegExp) =>
       (await fetchEmailsTo(host.url, address)).flatMap(({ text }) => pattern.exec(text) ?? [])[0]!;
@@ -93,9 +80,7 @@ it(
         mediaType: "application/octet-stream",
         bytes,
       });
-    const staff = await fillTemplate(
-      await admin.download(linkTo(sheetPage, "mẫu danh sách cán bộ")),
-    );
+    const staff = await fillTemplate(await admin.download(linkTo(sheetPage, "mẫu danh sách cán bộ")));
     let saving = await count("staff list", upload(staff));
     while (!saving.title.includes("Đã ghi danh sách") && forms.length < 30)
       saving = await send(admin, saving, { reason: "Danh sách cán bộ năm 2026" });
@@ -103,9 +88,7 @@ it(
     expect((await upload(staff)).text).toContain("không có gì để ghi");
 
     uploadForm.fields.set("for", "Gia Lai");
-    const units = Buffer.from(
-      "Tên HTX;Người đại diện;Email\nHTX Nam Yang;Y Lụa;lua@namyang.example",
-    );
+    const units = Buffer.from("Tên HTX;Người đại diện;Email\nHTX Nam Yang;Y Lụa;lua@namyang.example");
     await send(admin, await count("list of units", upload(units)), {
       reason: "Danh sách của tỉnh",
     });

@@ -1,14 +1,15 @@
 // @module-tag full
+
 import { expect, it } from "vitest";
+import { type Form, signedInBrowser } from "../../infra/scenarios/demo/browser.ts";
 import { demoUsers, demoReviewerFor } from "../../infra/scenarios/demo/demo-users.ts";
 import { readDemoNominees } from "../../infra/scenarios/demo/nominees.ts";
 import { createScenarioContext } from "../../infra/scenarios/demo/scenario.ts";
 import { reviewByMail } from "../../infra/scenarios/demo/steps/reviews.ts";
 import { signByMail } from "../../infra/scenarios/demo/steps/sign.ts";
-import { type Form, signedInBrowser } from "../../infra/scenarios/demo/browser.ts";
 import { castByMail, openSession } from "../../infra/scenarios/demo/steps/vote.ts";
-import { startSeasonHost } from "./season-host.ts";
 import { createSubmittedNomination } from "./create-nomination.ts";
+import { startSeasonHost } from "./season-host.ts";
 
 const hasNameField = ({ fields }: Form) => fields.has("name");
 const nominees = ["htx-nam-yang", "htx-dan-len-quy-anh"] as const;
@@ -20,26 +21,18 @@ it("an administrator sets up a new year whose flag nominations reach a decision"
 
   const registry = await administrator.open("/registry/seasons");
   const again = registry.links.find(({ href }) => href.includes("like=co-thi-dua-2022"));
-  const opened = await administrator.send(
-    await administrator.open(again?.href ?? ""),
-    hasNameField,
-    {
-      name: "Xét tặng Cờ thi đua năm 2024",
-      year: "2024",
-      opens: "2024-09-01",
-      closes: "2024-12-15",
-    },
-  );
+  const opened = await administrator.send(await administrator.open(again?.href ?? ""), hasNameField, {
+    name: "Xét tặng Cờ thi đua năm 2024",
+    year: "2024",
+    opens: "2024-09-01",
+    closes: "2024-12-15",
+  });
   expect(opened.text).toContain("Xét tặng Cờ thi đua năm 2024");
   expect(opened.text).toContain("Tiếp theo: lập lại cụm thi đua cho năm 2024");
   const next = opened.links.find(({ href }) => href.endsWith("/clusters/2024/tay-nguyen"));
-  const cluster = await administrator.send(
-    await administrator.open(next?.href ?? ""),
-    hasNameField,
-    {
-      leader: "lien-minh-htx-kon-tum",
-    },
-  );
+  const cluster = await administrator.send(await administrator.open(next?.href ?? ""), hasNameField, {
+    leader: "lien-minh-htx-kon-tum",
+  });
   expect(cluster.text).toContain("Cụm thi đua Liên minh HTX 5 tỉnh Tây Nguyên");
 
   const of = "xet-tang-co-thi-dua-nam-2024";
@@ -71,15 +64,10 @@ it("an administrator sets up a new year whose flag nominations reach a decision"
     vote("cluster", demoUsers.voters["Kon Tum"], Object.values(demoUsers.voters)),
   );
   await scene("2024-09-19T09:00", "the desk appraises", async () => {
-    for (const name of names)
-      await reviewByMail(url, demoUsers.desk, name, { answer: "approve", score: "95" });
+    for (const name of names) await reviewByMail(url, demoUsers.desk, name, { answer: "approve", score: "95" });
   });
-  await scene("2024-09-20T09:00", "the council votes", () =>
-    vote("council", demoUsers.desk, demoUsers.council),
-  );
-  await scene("2024-09-27T09:00", "the chairman signs", () =>
-    signByMail(url, demoUsers.chairman, "Cờ thi đua"),
-  );
+  await scene("2024-09-20T09:00", "the council votes", () => vote("council", demoUsers.desk, demoUsers.council));
+  await scene("2024-09-27T09:00", "the chairman signs", () => signByMail(url, demoUsers.chairman, "Cờ thi đua"));
   await season.settled();
   const { text } = await administrator.open("/verify/1/2024");
   for (const name of names) expect(text).toContain(name);

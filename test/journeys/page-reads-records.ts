@@ -16,11 +16,7 @@ import { operatorClientConfig, type SeasonHost } from "./season-host.ts";
 
 /** Adds records that the browser tests' season lacks, and returns the visits that show them. */
 export async function seedOtherPages(host: SeasonHost): Promise<Visit[]> {
-  const visits = [
-    ...(await seedProvince(host)),
-    await seedPeopleList(host.url),
-    await seedRegistrySheet(host.url),
-  ];
+  const visits = [...(await seedProvince(host)), await seedPeopleList(host.url), await seedRegistrySheet(host.url)];
   await host.settled();
   return visits.map(({ path, as }) => ({ path: path.replace(host.url, ""), as }));
 }
@@ -35,9 +31,10 @@ async function seedProvince(host: SeasonHost): Promise<Visit[]> {
   await postForm(asReviewer, "/province/seasons", "awards", { name: "Đợt hai" });
   const reviews = await waitForEmailedLink(host.url, reviewer, "review", "");
   return [
-    ...["/", proposal, decision, meeting, `/blocs/2022/${bloc}?alliance=${alliance}`].map(
-      (path) => ({ path, as: reviewer }),
-    ),
+    ...["/", proposal, decision, meeting, `/blocs/2022/${bloc}?alliance=${alliance}`].map((path) => ({
+      path,
+      as: reviewer,
+    })),
     ...["/", `/meetings/new?season=${alliance}-dot-hai&cluster=${bloc}`].map((path) => ({
       path,
       as: leader,
@@ -65,9 +62,7 @@ async function seedRegistrySheet(url: string): Promise<Visit> {
 
 /** Stores this many bounced emails in all, each to another person. */
 export async function storeBounces(host: SeasonHost, count: number): Promise<void> {
-  const client = DynamoDBDocumentClient.from(
-    new DynamoDBClient(operatorClientConfig(host, "dynamodb")),
-  );
+  const client = DynamoDBDocumentClient.from(new DynamoDBClient(operatorClientConfig(host, "dynamodb")));
   const puts = Array.from({ length: count }, (_, number) => ({
     Put: {
       TableName: localConfig.tables.work,

@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import * as z from "zod";
@@ -90,15 +91,13 @@ const recordReads: HostOptions["wrapDatabase"] = (send, functionName) => {
     const { ScannedCount = 0, Item, Items, Responses } = Result.parse(response.body);
     reads.requests += 1;
     reads.kilobytes += Buffer.byteLength(JSON.stringify(response.body)) / 1024;
-    reads.items +=
-      Items.length + Number(Item !== undefined) + Object.values(Responses).flat().length;
+    reads.items += Items.length + Number(Item !== undefined) + Object.values(Responses).flat().length;
     if (operation !== "Query") return response;
     reads.queries += 1;
     const { ExpressionAttributeValues: values, Limit = Infinity } = Query.parse(input);
     const partition = Object.values(values)[0]?.S ?? "";
     if (wholePartitions.some((pattern) => pattern.test(partition))) return response;
-    if (Limit > limits.items)
-      reads.unbounded.set(partition, (reads.unbounded.get(partition) ?? 0) + ScannedCount);
+    if (Limit > limits.items) reads.unbounded.set(partition, (reads.unbounded.get(partition) ?? 0) + ScannedCount);
     return response;
   };
 };
@@ -141,9 +140,7 @@ const describeExcess = (measured: Reads): string[] =>
     .map((figure) => `${Math.ceil(measured[figure])} ${figure}`);
 
 function describeGrowth(few: Reads, many: Reads): string[] {
-  const grown = [...many.unbounded].filter(
-    ([key, items]) => items > (few.unbounded.get(key) ?? items),
-  );
+  const grown = [...many.unbounded].filter(([key, items]) => items > (few.unbounded.get(key) ?? items));
   return [
     ...grown.map(([key, items]) => `${key}: ${few.unbounded.get(key)} items, then ${items}`),
     // A read that a warm function keeps for a minute may have expired in between.
@@ -156,8 +153,7 @@ it("measures every GET route of the manifest", () => {
 });
 
 it("no page exceeds its limits, or reads more as more is stored", async () => {
-  const routeKeyOf = ({ path }: Visit) =>
-    routeOf("GET", new URL(path, host.url).pathname)?.routeKey ?? path;
+  const routeKeyOf = ({ path }: Visit) => routeOf("GET", new URL(path, host.url).pathname)?.routeKey ?? path;
   const visits = found.visits.filter((visit) => !wholeLists.includes(routeKeyOf(visit)));
   const few = await measure(visits, storedNominations.few);
   const many = await measure(visits, storedNominations.many);

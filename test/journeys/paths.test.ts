@@ -1,14 +1,15 @@
 // @module-tag full
+
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { signedInBrowser, type Form } from "../../infra/scenarios/demo/browser.ts";
 import { demoUsers, demoReviewerFor } from "../../infra/scenarios/demo/demo-users.ts";
 import { fetchEmailsTo } from "../../infra/scenarios/demo/mailbox.ts";
 import { submitNomination } from "../../infra/scenarios/demo/steps/nominate.ts";
 import { draftDecision, signByMail } from "../../infra/scenarios/demo/steps/sign.ts";
-import { signedInBrowser, type Form } from "../../infra/scenarios/demo/browser.ts";
 import { castByMail, openSession } from "../../infra/scenarios/demo/steps/vote.ts";
-import { startSeasonHost, type SeasonHost } from "./season-host.ts";
-import { postForm, waitForReviewUrl } from "./http-helpers.ts";
 import { createSubmittedNomination, type TestNomination } from "./create-nomination.ts";
+import { postForm, waitForReviewUrl } from "./http-helpers.ts";
+import { startSeasonHost, type SeasonHost } from "./season-host.ts";
 
 const day = 86_400_000;
 const reviewer = demoUsers.reviewerIn["Gia Lai"];
@@ -19,8 +20,7 @@ beforeAll(async () => {
 }, 300_000);
 afterAll(() => season[Symbol.asyncDispose]());
 
-const linkOf = (address: string, { name }: TestNomination) =>
-  waitForReviewUrl(season.url, address, name);
+const linkOf = (address: string, { name }: TestNomination) => waitForReviewUrl(season.url, address, name);
 const answer = async (address: string, about: TestNomination, fields: Record<string, string>) => {
   const { status } = await postForm(await linkOf(address, about), fields);
   expect(status).toBe(303);
@@ -32,9 +32,7 @@ const eventKinds = async ({ id }: TestNomination) =>
     .map(({ kind }) => kind)
     .filter((kind) => kind !== "file-accepted" && kind !== "described");
 const recordOf = async ({ id }: TestNomination) =>
-  (await season.items("work")).find(
-    ({ PK, SK }) => PK === `NOMINATION#${id}` && SK === "NOMINATION",
-  );
+  (await season.items("work")).find(({ PK, SK }) => PK === `NOMINATION#${id}` && SK === "NOMINATION");
 const officerPageText = async ({ id, officer }: TestNomination) =>
   (await (await signedInBrowser(season.url, officer)).open(`/nominations/${id}`)).text;
 const postsTo = (path: string) => (form: Form) => new URL(form.action).pathname === path;
@@ -116,9 +114,7 @@ describe("an ad hoc nomination", () => {
   });
 
   const expectAlreadyWithdrawn = async ({ id, officer }: TestNomination) => {
-    const page = await (
-      await signedInBrowser(season.url, officer)
-    ).open(`/nominations/${id}/withdraw`);
+    const page = await (await signedInBrowser(season.url, officer)).open(`/nominations/${id}/withdraw`);
     expect(new URL(page.url).pathname).toBe(`/nominations/${id}`);
   };
 });
@@ -158,8 +154,7 @@ describe("a flag vote with one place fewer than nominees", () => {
         award: "FLAG_VCA",
       });
       all.push(nomination);
-      if (nominee.startsWith("htx-"))
-        await answer(demoReviewerFor(where), nomination, { answer: "approve" });
+      if (nominee.startsWith("htx-")) await answer(demoReviewerFor(where), nomination, { answer: "approve" });
     }
     const session = await openSession(season.url, {
       opener: demoUsers.voters["Gia Lai"],
@@ -182,9 +177,7 @@ describe("a flag vote with one place fewer than nominees", () => {
 
     const last = all.at(-1)!;
     for (const voter of Object.values(demoUsers.voters)) {
-      await castByMail(season.url, voter, title, (name) =>
-        name === last.name ? "disagree" : "agree",
-      );
+      await castByMail(season.url, voter, title, (name) => (name === last.name ? "disagree" : "agree"));
     }
     await season.settled();
     expect(await recordOf(last)).toMatchObject({ state: "closed", ending: "not-chosen" });
@@ -217,10 +210,7 @@ describe("an unanswered nomination", () => {
     expect((await postForm(late, { answer: "approve" })).status).toBe(303);
     expect((await postForm(late, { answer: "approve" })).status).toBe(200);
     await season.settled();
-    expect((await eventKinds(nomination)).slice(silent.length)).toEqual([
-      "stage-approved",
-      "stage-opened",
-    ]);
+    expect((await eventKinds(nomination)).slice(silent.length)).toEqual(["stage-approved", "stage-opened"]);
     await withdraw(nomination);
   });
 
@@ -229,10 +219,7 @@ describe("an unanswered nomination", () => {
     const link = await linkOf(reviewer, nomination);
     const due = Date.parse(String((await recordOf(nomination))?.["due"]));
     await season.advanceTime(due - season.clock.now() - 300);
-    const [{ status }] = await Promise.all([
-      postForm(link, { answer: "approve" }),
-      season.clock.advance(2_000),
-    ]);
+    const [{ status }] = await Promise.all([postForm(link, { answer: "approve" }), season.clock.advance(2_000)]);
     await season.settled();
     expect([303, 410]).toContain(status);
     const taken = status === 303;
@@ -240,9 +227,7 @@ describe("an unanswered nomination", () => {
     expect(kinds.filter((kind) => kind === "stage-approved")).toHaveLength(taken ? 1 : 0);
     if (!taken) await answer(reviewer, nomination, { answer: "approve" });
     expect(await recordOf(nomination)).toMatchObject({ state: "in-stage", current: 1 });
-    expect((await eventKinds(nomination)).filter((kind) => kind === "stage-opened")).toHaveLength(
-      2,
-    );
+    expect((await eventKinds(nomination)).filter((kind) => kind === "stage-opened")).toHaveLength(2);
     await withdraw(nomination);
   });
 

@@ -1,19 +1,15 @@
 // @module-tag full
+
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { checkSite } from "../../infra/aws/deployment/check-site.ts";
+import { signedInBrowser, createBrowser, type Form, type BrowserPage } from "../../infra/scenarios/demo/browser.ts";
 import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
 import { fetchEmailsTo } from "../../infra/scenarios/demo/mailbox.ts";
 import { readDemoNominees } from "../../infra/scenarios/demo/nominees.ts";
-import {
-  signedInBrowser,
-  createBrowser,
-  type Form,
-  type BrowserPage,
-} from "../../infra/scenarios/demo/browser.ts";
-import { startSeasonHost, type SeasonHost } from "./season-host.ts";
+import { createDraftNomination, createSubmittedNomination, type TestNomination } from "./create-nomination.ts";
 import {
   fetchSessionCookie,
   findEmailedLinks,
@@ -22,11 +18,7 @@ import {
   rawRequest,
   waitForReviewUrl,
 } from "./http-helpers.ts";
-import {
-  createDraftNomination,
-  createSubmittedNomination,
-  type TestNomination,
-} from "./create-nomination.ts";
+import { startSeasonHost, type SeasonHost } from "./season-host.ts";
 
 const stranger = readDemoNominees().find(({ id }) => id === "htx-dan-len-quy-anh")!.contact.email;
 const markup = `<script>alert(1)</script><img src=x onerror=alert(2)> "' =HYPERLINK("http://x.example")`;
@@ -169,10 +161,7 @@ describe("markup in a text field", () => {
     await postForm(link, { answer: "return", "fix-text": "yes", "why-text": markup });
     await season.settled();
     const own = await signedInBrowser(season.url, theirs.officer);
-    for (const html of [
-      (await rawRequest(link)).text,
-      (await own.open(`/nominations/${theirs.id}`)).html,
-    ]) {
+    for (const html of [(await rawRequest(link)).text, (await own.open(`/nominations/${theirs.id}`)).html]) {
       expect(html).toContain(escaped);
       expect(html).not.toMatch(/<script>|<img src=x/);
     }
@@ -224,27 +213,20 @@ describe("sign-in and sessions", () => {
     async (to) => {
       const asked = await createBrowser(season.url).open(`/sign-in?to=${encodeURIComponent(to)}`);
       expect(asked.forms.find(postsTo("/sign-in"))?.fields.get("to")).toBe("/");
-      const language = await postForm(
-        `${season.url}/language`,
-        { to, language: "en" },
-        { origin: season.url },
-      );
+      const language = await postForm(`${season.url}/language`, { to, language: "en" }, { origin: season.url });
       const location = language.headers.get("location") ?? "/";
       expect(new URL(location, season.url).origin).toBe(season.url);
     },
   );
 
-  it.each(["", "1234-5678", "x".repeat(43), "<script>"])(
-    "reject a made-up code (%s)",
-    async (code) => {
-      const answered = await rawRequest(`${season.url}/sign-in/code`, {
-        method: "POST",
-        body: new URLSearchParams({ code }),
-      });
-      expect(answered.status).toBe(422);
-      expect(answered.headers.getSetCookie()).toEqual([]);
-    },
-  );
+  it.each(["", "1234-5678", "x".repeat(43), "<script>"])("reject a made-up code (%s)", async (code) => {
+    const answered = await rawRequest(`${season.url}/sign-in/code`, {
+      method: "POST",
+      body: new URLSearchParams({ code }),
+    });
+    expect(answered.status).toBe(422);
+    expect(answered.headers.getSetCookie()).toEqual([]);
+  });
 
   it("reject cross-site sign-in forms", async () => {
     for (const path of ["/sign-in", "/sign-in/code", "/sign-in/passkey"]) {
@@ -268,10 +250,7 @@ describe("sign-in and sessions", () => {
     });
     expect(out.status).toBe(303);
     const after = await rawRequest(`${season.url}/nominations`, { headers: { cookie } });
-    expect([after.status, after.headers.get("location")]).toEqual([
-      303,
-      "/sign-in?to=%2Fnominations",
-    ]);
+    expect([after.status, after.headers.get("location")]).toEqual([303, "/sign-in?to=%2Fnominations"]);
   });
 
   it("keep form input after the session expires", async () => {
@@ -303,14 +282,9 @@ describe("sign-in and sessions", () => {
 it("sends security headers against foreign scripts, framing, sniffing and referrer leaks", async () => {
   const [link = ""] = await findEmailedLinks(season.url, demoUsers.reviewerIn["Gia Lai"], "");
   const cookie = await fetchSessionCookie(season.url, draft.officer);
-  const urls = [
-    "/",
-    "/verify",
-    "/nominations",
-    "/nominations/new",
-    "/nominations/n-0000000000000000",
-    "/desk",
-  ].map((path) => season.url + path);
+  const urls = ["/", "/verify", "/nominations", "/nominations/new", "/nominations/n-0000000000000000", "/desk"].map(
+    (path) => season.url + path,
+  );
   for (const url of [...urls, link, `${season.url}/review/${"x".repeat(43)}`]) {
     const { headers } = await rawRequest(url, { headers: { cookie } });
     const policy = headers.get("content-security-policy") ?? "";

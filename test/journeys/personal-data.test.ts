@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { GetObjectCommand, paginateListObjectsV2, S3Client } from "@aws-sdk/client-s3";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { localConfig } from "../../infra/local/host/local-config.ts";
@@ -51,15 +52,11 @@ const keptWithAddresses =
 
 it("leaves an erased address only in kept records, which still verify", async () => {
   const before = await host.items("work");
-  const people = before.filter(
-    ({ SK, email }) => SK === "PERSON" && leavers.includes(String(email)),
-  );
+  const people = before.filter(({ SK, email }) => SK === "PERSON" && leavers.includes(String(email)));
   expect(people).toHaveLength(leavers.length);
   const until = new Date(host.clock.now() + 86_400_000).toISOString().slice(0, 10);
   const roles = before
-    .filter(
-      ({ PK, personId }) => PK.startsWith("SEAT#") && people.some(({ id }) => id === personId),
-    )
+    .filter(({ PK, personId }) => PK.startsWith("SEAT#") && people.some(({ id }) => id === personId))
     .map(({ role, organisationId, personId, from }) => ({
       role,
       organisationId,
@@ -77,8 +74,7 @@ it("leaves an erased address only in kept records, which still verify", async ()
     const shown = await admin.send(await admin.open(path), hasField("who"), { who });
     expect(shown.text).toContain("Những gì không xóa được");
     const erase = () => admin.send(shown, hasField("step"), { consent: "yes" });
-    for (const page of await Promise.all([erase(), erase()]))
-      expect(page.text).toContain("Đã xóa dữ liệu liên hệ");
+    for (const page of await Promise.all([erase(), erase()])) expect(page.text).toContain("Đã xóa dữ liệu liên hệ");
   }
   await loadDemoRegistry(host);
   await host.advanceTime(86_400_000);
@@ -88,15 +84,11 @@ it("leaves an erased address only in kept records, which still verify", async ()
   const holders = [...stored].filter(([, text]) => leavers.some((email) => text.includes(email)));
   expect(holders.length).toBeGreaterThan(0);
   expect(holders.filter(([key]) => !keptWithAddresses.test(key))).toEqual([]);
-  expect([...stored.values()].filter((text) => text.includes('"kind":"erased"'))).toHaveLength(
-    leavers.length,
-  );
+  expect([...stored.values()].filter((text) => text.includes('"kind":"erased"'))).toHaveLength(leavers.length);
   expect((await formerSession.open("/passkeys")).url).toContain("/sign-in");
-  expect(
-    (await fetchEmailsTo(host.url, "")).filter((mail) =>
-      JSON.stringify(mail).includes("erased.invalid"),
-    ),
-  ).toEqual([]);
+  expect((await fetchEmailsTo(host.url, "")).filter((mail) => JSON.stringify(mail).includes("erased.invalid"))).toEqual(
+    [],
+  );
 
   const ids = [...stored.keys()].flatMap(
     (key) => /^(?:SESSION|DECISION)#([^/]+)\/(?:SESSION|DECISION)$/u.exec(key)?.[1] ?? [],

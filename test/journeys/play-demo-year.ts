@@ -1,5 +1,5 @@
-import { playDemoYear } from "../../infra/scenarios/demo/play-year.ts";
 import type { TayNguyenResult } from "../../infra/scenarios/demo/play-tay-nguyen.ts";
+import { playDemoYear } from "../../infra/scenarios/demo/play-year.ts";
 import { createScenarioContext } from "../../infra/scenarios/demo/scenario.ts";
 import type { SeasonHost } from "./season-host.ts";
 

@@ -1,21 +1,18 @@
 // @module-tag full
+
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import * as mupdf from "mupdf";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
 import { signedInBrowser } from "../../infra/scenarios/demo/browser.ts";
-import { startSeasonHost, type SeasonHost } from "./season-host.ts";
+import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
 import { findEmailedLinks, rawRequest } from "./http-helpers.ts";
+import { startSeasonHost, type SeasonHost } from "./season-host.ts";
 import { ballotIdentifiers, returnReason } from "./votes/ballots.ts";
-import {
-  findVoterBallotLinks,
-  ballotOrderByLocation,
-  type Identifiable,
-} from "./votes/voter-ballot-links.ts";
 import { playCluster, playTie, settleTie, type PlayedSession } from "./votes/play-cluster.ts";
 import { playCouncil, playEarlyClose, councilRequest } from "./votes/play-council.ts";
 import { dumpStoredRecords, type StoredRecord } from "./votes/stored-records.ts";
+import { findVoterBallotLinks, ballotOrderByLocation, type Identifiable } from "./votes/voter-ballot-links.ts";
 
 const chairReason = "Có điểm tự chấm cao hơn, và lần đầu được đề nghị.";
 let season: SeasonHost;
@@ -42,21 +39,16 @@ beforeAll(async () => {
 }, 300_000);
 afterAll(() => season[Symbol.asyncDispose]());
 
-const chosenByChair = () =>
-  ["htx-nam-yang", "lien-minh-htx-dak-lak"].map((nominee) => tie.nominations.get(nominee)!);
+const chosenByChair = () => ["htx-nam-yang", "lien-minh-htx-dak-lak"].map((nominee) => tie.nominations.get(nominee)!);
 
 const pageOf = async ({ id }: PlayedSession, who: string) =>
   (await (await signedInBrowser(season.url, who)).open(`/sessions/${id}`)).text;
 
 /** Downloads a session's minutes and extracts their text as one line with MuPDF. */
 const minutesOf = async ({ id }: PlayedSession, who: string) => {
-  const pdf = await (
-    await signedInBrowser(season.url, who)
-  ).download(`/sessions/${id}/minutes.pdf`);
+  const pdf = await (await signedInBrowser(season.url, who)).download(`/sessions/${id}/minutes.pdf`);
   const paper = mupdf.Document.openDocument(pdf, "application/pdf");
-  return Array.from({ length: paper.countPages() }, (_, at) =>
-    paper.loadPage(at).toStructuredText("").asText(),
-  )
+  return Array.from({ length: paper.countPages() }, (_, at) => paper.loadPage(at).toStructuredText("").asText())
     .join(" ")
     .replaceAll(/\s+/g, " ");
 };
@@ -83,9 +75,7 @@ describe("a cluster of five with a tie at the last place", () => {
     const text = await minutesOf(cluster, leader);
     expect(text).toContain("Số vòng bỏ phiếu: 02");
     expect(text).toMatch(/Vòng 1 .*Vào vòng hai; hạng \d.*Vòng 2 /);
-    expect(text).toMatch(
-      /Diên Hồng, Gia Lai 3 0 0 0 0 02\/03 .*Diên Hồng, Gia Lai 2 1 0 0 0 02\/03/,
-    );
+    expect(text).toMatch(/Diên Hồng, Gia Lai 3 0 0 0 0 02\/03 .*Diên Hồng, Gia Lai 2 1 0 0 0 02\/03/);
     expect(text).toContain("xét trên 04 thành viên: cần 03 phiếu đồng ý");
   });
 });
@@ -95,21 +85,15 @@ describe("a tie that remains after the second round", () => {
     const text = await pageOf(tie, leader);
     expect(text).toMatch(/Nam Yang[\s\d/]+Được chọn. Vẫn bằng phiếu \(3\/3\)/);
     expect(text).toMatch(/Quý Anh[\s\d/]+Không được chọn. Vẫn bằng phiếu \(3\/3\)/);
-    const again = await settleTie(season.url, tie.chair, chosenByChair(), "Ý khác.").catch(
-      () => undefined,
-    );
+    const again = await settleTie(season.url, tie.chair, chosenByChair(), "Ý khác.").catch(() => undefined);
     expect(again).toBeUndefined();
     expect((await rawRequest(season.url + tie.chair)).text).toContain(chairReason);
   });
 
   it("is in the minutes with the chair's name, choice and reason", async () => {
     const text = await minutesOf(tie, leader);
-    expect(text).toContain(
-      "vẫn bằng nhau ở vị trí cuối cùng, còn 02 chỗ: HTX đan len Quý Anh; HTX Nam Yang",
-    );
-    expect(text).toMatch(
-      /Phạm Văn Nhất, được mời quyết định thay chủ tọa, .* chọn: HTX Nam Yang; Liên/,
-    );
+    expect(text).toContain("vẫn bằng nhau ở vị trí cuối cùng, còn 02 chỗ: HTX đan len Quý Anh; HTX Nam Yang");
+    expect(text).toMatch(/Phạm Văn Nhất, được mời quyết định thay chủ tọa, .* chọn: HTX Nam Yang; Liên/);
     expect(text).toContain(`Lý do: ${chairReason}`);
   });
 });
@@ -130,9 +114,7 @@ describe("a council of fifteen", () => {
     expect(text.match(/Ý kiến bằng văn bản, Nguyễn Thị Sổ nhập/g)).toHaveLength(2);
     expect(text).toMatch(/Tạ Thị Mười Bốn Ủy viên.*Người thay bỏ phiếu: Lê Thị Thay/);
     expect(text).toMatch(/Hà Văn Mười Lăm Ủy viên[^\d]* Vắng mặt/);
-    expect(text).toMatch(
-      /Siu Được, Gia Lai 11 2 0 0 1 08\/14.*Y Bổ Sung, Đắk Nông 7 0 5 2 1 08\/15/,
-    );
+    expect(text).toMatch(/Siu Được, Gia Lai 11 2 0 0 1 08\/14.*Y Bổ Sung, Đắk Nông 7 0 5 2 1 08\/15/);
   });
 
   it("returns a dossier with anonymous reasons when a third of the members ask for it", async () => {
@@ -191,9 +173,7 @@ it("sends each email once", async () => {
   });
   expect(sentFor(early)).toMatchObject({ "ballot-asked": 15, "ballot-receipt": 14 });
   // Results wait for the daily digest, and the reminder of an answered request is dropped.
-  const left = mailRecords.filter(
-    ({ state }) => !["pending", "joined", "dropped"].includes(String(state)),
-  );
+  const left = mailRecords.filter(({ state }) => !["pending", "joined", "dropped"].includes(String(state)));
   expect(await season.mailbox?.list()).toHaveLength(left.length);
 });
 
@@ -204,9 +184,7 @@ it("shows the right choices for all 48 receipts, and every recount matches", asy
     for (const { receipt, choices } of ballots) {
       const body = new URLSearchParams({ session: id, receipt });
       const { text } = await rawRequest(`${season.url}/receipts`, { method: "POST", body });
-      const shown = [...text.matchAll(/<td [^>]*><strong>([^<]+)<\/strong>/g)].map(
-        ([, one]) => one,
-      );
+      const shown = [...text.matchAll(/<td [^>]*><strong>([^<]+)<\/strong>/g)].map(([, one]) => one);
       expect(shown).toEqual(Object.values(choices).map((choice) => labels[choice]));
     }
     expect(await season.invoke("VerifyRecord", { asked: id })).toMatchObject({ outcome: "fits" });
@@ -225,9 +203,7 @@ describe("ballot secrecy across tables, objects, execution histories, logs and e
     return Promise.all(
       [...addresses].map(async (email) => {
         const person = people.find((one) => one["email"] === email);
-        const tokens = (await findEmailedLinks(season.url, email, "")).map((link) =>
-          link.slice(-43),
-        );
+        const tokens = (await findEmailedLinks(season.url, email, "")).map((link) => link.slice(-43));
         const names = [person?.["id"], person?.["name"]].flatMap((one) => one ?? []).map(String);
         return { who: email, marks: [email, ...names, ...tokens] };
       }),
@@ -244,9 +220,7 @@ describe("ballot secrecy across tables, objects, execution histories, logs and e
     const chosen = { who: "a choice", marks: ['"choice":"', '\\"choice\\":', "choice-n-"] };
     const owners = new Map(all().flatMap((one) => one.ballots.map((b) => [b.receipt, b.voter])));
     const joins = findVoterBallotLinks(records, await voters(), [...ballots(), chosen]);
-    const own = joins.filter(
-      ({ where, voter, ballot }) => where === "mail" && owners.get(ballot) === voter,
-    );
+    const own = joins.filter(({ where, voter, ballot }) => where === "mail" && owners.get(ballot) === voter);
     expect(own.length).toBeGreaterThan(0);
     expect(joins.filter((join) => !own.includes(join))).toEqual([]);
   });
@@ -255,16 +229,10 @@ describe("ballot secrecy across tables, objects, execution histories, logs and e
     const { asker, text } = councilRequest;
     const withRequest = records.filter((record) => JSON.stringify(record.value).includes(text));
     const count = (number: string) =>
-      withRequest.filter((record) =>
-        new RegExp(`hoi-?dong-?${number}`).test(JSON.stringify(record.value)),
-      ).length;
-    expect(withRequest.map(({ where }) => where)).toEqual(
-      expect.arrayContaining(["table work", "mail"]),
-    );
+      withRequest.filter((record) => new RegExp(`hoi-?dong-?${number}`).test(JSON.stringify(record.value))).length;
+    expect(withRequest.map(({ where }) => where)).toEqual(expect.arrayContaining(["table work", "mail"]));
     expect([count(asker.id.slice(-2)), count("02"), count("15")]).toEqual([1, 1, 1]);
-    const [answer] = (await season.items("work")).filter(
-      ({ kind }) => kind === "question-answered",
-    );
+    const [answer] = (await season.items("work")).filter(({ kind }) => kind === "question-answered");
     expect(JSON.stringify(answer)).toMatch(/addendum.*sha256/);
   });
 

@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { unzipSync } from "fflate";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import {
@@ -8,18 +9,10 @@ import {
   type SimulatedBrowser,
 } from "../../infra/scenarios/demo/browser.ts";
 import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
-import {
-  packBundle,
-  recordAnswer,
-  sendAsScan,
-} from "../../infra/scenarios/demo/steps/submission.ts";
+import { packBundle, recordAnswer, sendAsScan } from "../../infra/scenarios/demo/steps/submission.ts";
 import { renderPages } from "../functions/adapters/pdf/render-pages.ts";
 import type { TestNomination } from "./create-nomination.ts";
-import {
-  createProvincialNomination,
-  giaLaiSeason,
-  loadProvincialSeason,
-} from "./provincial-season.ts";
+import { createProvincialNomination, giaLaiSeason, loadProvincialSeason } from "./provincial-season.ts";
 import { type SeasonHost, startSeasonHost } from "./season-host.ts";
 
 const chairman = "Chủ tịch Ủy ban nhân dân tỉnh Gia Lai";
@@ -45,14 +38,11 @@ const readPdf = async (shown: BrowserPage, file: string) =>
     .join(" ")
     .replaceAll(/\s+/gu, " ");
 const statusOf = async ({ id }: TestNomination) => (await officer.open(`/nominations/${id}`)).text;
-const listRows = async (prefix: string) =>
-  (await host.items("work")).filter(({ SK }) => SK.startsWith(prefix));
+const listRows = async (prefix: string) => (await host.items("work")).filter(({ SK }) => SK.startsWith(prefix));
 const listEntries = async () => (await listRows("AWARD")).filter((row) => "source" in row);
 const listSubjects = async () => (await listRows("MAIL")).map(({ subject }) => subject);
 const openProposalForm = () =>
-  reviewer.open(
-    `/submissions?alliance=${giaLaiSeason.allianceId}&season=${giaLaiSeason.id}&kind=proposal`,
-  );
+  reviewer.open(`/submissions?alliance=${giaLaiSeason.allianceId}&season=${giaLaiSeason.id}&kind=proposal`);
 
 beforeAll(async () => {
   host = await startSeasonHost();
@@ -76,15 +66,12 @@ it("asks the reviewer to send, and keeps one unsent submission per addressee", a
   const { fields } = list.forms.find(hasSigner)!;
   today = fields.get("date")!;
   expect(fields.get("addressee")).toBe(chairman);
-  expect(fields.getAll("listed").toSorted()).toEqual(
-    [granted.id, lowered.id, refused.id].toSorted(),
-  );
+  expect(fields.getAll("listed").toSorted()).toEqual([granted.id, lowered.id, refused.id].toSorted());
   const draw = (values: Record<string, string | string[]>) =>
     reviewer.send(list, hasSigner, { number: "7", signer, ...values });
   const direct = await draw({ addressee: "Thủ tướng Chính phủ", listed: lowered.id });
   const partial = await draw({ listed: granted.id });
-  const isReplaced = async ({ url }: BrowserPage) =>
-    (await reviewer.open(url)).text.includes("đã được soạn lại");
+  const isReplaced = async ({ url }: BrowserPage) => (await reviewer.open(url)).text.includes("đã được soạn lại");
   expect(direct.text).toMatch(/Siu Hai: chưa thấy khen thưởng ở mức liền kề[^]*Điều 83/u);
   expect(await isReplaced(direct)).toBe(false);
   page = await draw({});
@@ -164,8 +151,7 @@ it("records several answers name by name, each once", async () => {
   const second = { number: "0614/qd-ubnd", date: today, issuer: chairman, refused: refused.id };
   const twice = await recordAnswer(reviewer, answered, second);
   expect(twice.html).toContain('href="#number"');
-  const send = (values: object) =>
-    reviewer.send(twice, isAnswerForm, { number: "88/UBND-NC", ...values });
+  const send = (values: object) => reviewer.send(twice, isAnswerForm, { number: "88/UBND-NC", ...values });
   expect((await send({ granted: granted.id })).text).toContain("“Siu Một” đã có trả lời");
   expect((await send({})).forms.some(isAnswerForm)).toBe(false);
   expect(await statusOf(refused)).toContain("Không được khen thưởng");
@@ -200,9 +186,7 @@ it("decides a nominated commendation, whose signed decision is also the answer",
   await sendAsScan(reviewer, await reviewer.send(list, hasSigner, { number: "7", signer }));
   await host.settled();
   expect(await statusOf(commended)).toMatch(/Được tặng Giấy khen[^]*07\/QĐ-LMHTX/u);
-  expect(
-    (await listSubjects()).filter((subject) => /^Đã trình.*Bốn/u.test(String(subject))),
-  ).toEqual([]);
+  expect((await listSubjects()).filter((subject) => /^Đã trình.*Bốn/u.test(String(subject)))).toEqual([]);
   expect(await host.invoke("VerifyRecord", { asked: commended.id })).toMatchObject({
     outcome: "fits",
   });
@@ -220,16 +204,11 @@ it("returns an uploaded list as lines, with the error at its cell or field", asy
   const taken = await reviewer.send(wrong, hasSigner, { lines: lines.replace("Yan;", "Yang;") });
   expect(taken.html).toContain('href="#number"');
   page = await reviewer.send(taken, hasSigner, { number: "8" });
-  expect((await reviewer.open(listPath)).forms.find(hasSigner)?.fields.get("lines")).toContain(
-    "Lê Văn An",
-  );
+  expect((await reviewer.open(listPath)).forms.find(hasSigner)?.fields.get("lines")).toContain("Lê Văn An");
 });
 
 it("draws a list's decision and certificates in the province's name, and keeps a second award", async () => {
-  const [decision, certificates] = [
-    await readPdf(page, "drawn"),
-    await readPdf(page, "certificates"),
-  ];
+  const [decision, certificates] = [await readPdf(page, "drawn"), await readPdf(page, "certificates")];
   expect(decision).toMatch(/08\/QĐ-LMHTX .*cho 01 tập thể và 01 cá nhân/u);
   expect(certificates).toMatch(/TỈNH GIA LAI .*GIẤY KHEN.*Ông Lê Văn An/u);
   expect(decision + certificates).not.toMatch(/Hợp tác xã Việt Nam|Kiểm tra văn bản|MẪU/iu);

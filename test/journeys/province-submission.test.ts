@@ -1,7 +1,9 @@
 // @module-tag full
+
 import { DynamoDBClient } from "@aws-sdk/client-dynamodb";
 import { DynamoDBDocumentClient, PutCommand } from "@aws-sdk/lib-dynamodb";
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { localConfig } from "../../infra/local/host/local-config.ts";
 import {
   type BrowserPage,
   createBrowser,
@@ -18,13 +20,12 @@ import {
   sendSubmission,
   uploadForSubmission,
 } from "../../infra/scenarios/demo/steps/submission.ts";
-import { localConfig } from "../../infra/local/host/local-config.ts";
+import { openSession } from "../../infra/scenarios/demo/steps/vote.ts";
 import { renderPages } from "../functions/adapters/pdf/render-pages.ts";
 import { aSealPicture, aSignaturePicture } from "../support/a-picture.ts";
 import { signAsProvince } from "../support/a-submission.ts";
 import { createSubmittedNomination, type TestNomination } from "./create-nomination.ts";
 import { operatorClientConfig, type SeasonHost, startSeasonHost } from "./season-host.ts";
-import { openSession } from "../../infra/scenarios/demo/steps/vote.ts";
 
 const address = demoUsers.reviewerIn["Gia Lai"];
 const missing = "Chưa có tờ trình của Liên minh HTX tỉnh";
@@ -44,16 +45,11 @@ const appraise = async ({ name }: TestNomination) => {
   await reviewByMail(season.url, address, name, { answer: "approve" });
   await season.settled();
 };
-const upload = async (
-  slot: "submission-letter" | "minutes",
-  fileName: string,
-  bytes: Uint8Array,
-) => {
+const upload = async (slot: "submission-letter" | "minutes", fileName: string, bytes: Uint8Array) => {
   const mediaType = fileName.endsWith(".pdf") ? "application/pdf" : "image/png";
   page = await uploadForSubmission(reviewer, page, slot, { fileName, mediaType, bytes });
 };
-const hrefOf = (shown: BrowserPage, ending: string) =>
-  shown.links.find(({ href }) => href.endsWith(ending))!.href;
+const hrefOf = (shown: BrowserPage, ending: string) => shown.links.find(({ href }) => href.endsWith(ending))!.href;
 const isPrepareForm = ({ fields }: BrowserPage["forms"][number]) => fields.has("signer");
 const textOf = (pdf: Uint8Array) =>
   renderPages(pdf, 20)
@@ -100,8 +96,7 @@ it.each([
 
 it("draws one submission for a repeated request, and replaces it when it is changed", async () => {
   const list = await reviewer.open(listUrl);
-  const draw = (number: string) =>
-    reviewer.send(list, isPrepareForm, { number, signer: "TS. Trần Thị Bình" });
+  const draw = (number: string) => reviewer.send(list, isPrepareForm, { number, signer: "TS. Trần Thị Bình" });
   const mistaken = await draw("6");
   expect((await draw("6")).url).toBe(mistaken.url);
   page = await draw("7");
@@ -115,8 +110,7 @@ it("draws one submission for a repeated request, and replaces it when it is chan
 
 it("hides a submission from another province, a cooperative and the desk", async () => {
   const path = `/submissions/${page.url.split("/").at(-1) ?? ""}?file=drawn`;
-  const statusFor = async (email: string) =>
-    (await (await signedInBrowser(season.url, email)).open(path)).status;
+  const statusFor = async (email: string) => (await (await signedInBrowser(season.url, email)).open(path)).status;
   expect(await statusFor(demoUsers.reviewerIn["Kon Tum"])).toBe(404);
   expect(await statusFor(first.officer)).toBe(403);
   expect(await statusFor(demoUsers.desk)).toBe(404);
@@ -159,13 +153,9 @@ it("issues a digitally signed submission with its minutes, once, and not for a r
 });
 
 it("shows it as the first document, with its exact bytes and what is unknown about it", async () => {
-  const review = await reviewer.open(
-    await waitForReviewPath(season.url, demoUsers.desk, "Siu Hai"),
-  );
+  const review = await reviewer.open(await waitForReviewPath(season.url, demoUsers.desk, "Siu Hai"));
   for (const shown of [review, await desk.open(`/nominations/${first.id}`)]) {
-    const files = shown.links.filter(
-      ({ href }) => href.includes("/files/") && !href.includes("?framed"),
-    );
+    const files = shown.links.filter(({ href }) => href.includes("/files/") && !href.includes("?framed"));
     expect(files[0]?.text).toMatch(/^Tờ trình số 07\/TTr-LMHTX/u);
     expect(files[1]?.text).toMatch(/^Biên bản họp Hội đồng/u);
     expect(Buffer.from(await desk.download(files[0]!.href)).equals(signed)).toBe(true);
@@ -178,24 +168,18 @@ it("takes a late dossier in a supplement with a new number, as photographs", asy
   await appraise(late);
   reviewer = await signedInBrowser(season.url, address);
   const list = await reviewer.open(hrefOf(await reviewer.open("/nominations"), "/submissions"));
-  expect((await reviewer.send(list, isPrepareForm, { number: "07" })).html).toContain(
-    'id="number-error"',
-  );
+  expect((await reviewer.send(list, isPrepareForm, { number: "07" })).html).toContain('id="number-error"');
   page = await drawSubmission(reviewer, "/submissions", {
     number: "12",
     signer: "Lê An",
     dossiers: 1,
   });
-  expect(textOf(await reviewer.download(hrefOf(page, "?file=drawn")))).toContain(
-    "bổ sung Tờ trình số 07/TTr-LMHTX",
-  );
+  expect(textOf(await reviewer.download(hrefOf(page, "?file=drawn")))).toContain("bổ sung Tờ trình số 07/TTr-LMHTX");
   await upload("submission-letter", "trang 1.png", aSignaturePicture());
   await upload("submission-letter", "trang 2.png", aSealPicture(200));
   expect((await sendSubmission(reviewer, page, "digital")).status).toBe(422);
   expect((await sendSubmission(reviewer, page, "scan")).text).toContain("Đã gửi tờ trình");
-  expect((await desk.open(`/nominations/${late.id}`)).text).toMatch(
-    /12\/TTr-LMHTX[^]*\(2\/2\)[^]*Bản quét/u,
-  );
+  expect((await desk.open(`/nominations/${late.id}`)).text).toMatch(/12\/TTr-LMHTX[^]*\(2\/2\)[^]*Bản quét/u);
 });
 
 it("cites both in the decision, and tells the signer who has none without blocking", async () => {
@@ -217,12 +201,9 @@ it("cites both in the decision, and tells the signer who has none without blocki
 }, 120_000);
 
 it("verifies both, and reports a record that was changed afterwards", async () => {
-  const verify = async () =>
-    JSON.stringify(await season.invoke("VerifyRecord", { asked: "01/2022" }));
+  const verify = async () => JSON.stringify(await season.invoke("VerifyRecord", { asked: "01/2022" }));
   expect(await verify()).toMatch(/"outcome":"fits".*signatures were verified again/u);
-  const row = (await season.items("work")).find(
-    ({ SK, number }) => SK === "SUBMISSION" && number === 7,
-  );
+  const row = (await season.items("work")).find(({ SK, number }) => SK === "SUBMISSION" && number === 7);
   const client = new DynamoDBClient(operatorClientConfig(season, "dynamodb"));
   await DynamoDBDocumentClient.from(client).send(
     new PutCommand({ TableName: localConfig.tables.work, Item: { ...row, date: "2022-01-01" } }),

@@ -9,8 +9,7 @@ export const giaLaiSeason = aProvincialSeason({
   allianceId: "lien-minh-htx-gia-lai",
 });
 
-export const loadProvincialSeason = (host: SeasonHost) =>
-  host.invoke("LoadRegistry", { seasons: [giaLaiSeason] });
+export const loadProvincialSeason = (host: SeasonHost) => host.invoke("LoadRegistry", { seasons: [giaLaiSeason] });
 
 /** Nominates someone in Gia Lai's own season and appraises them, so that they wait to be sent. */
 export async function createProvincialNomination(host: SeasonHost, options: NominationOptions) {

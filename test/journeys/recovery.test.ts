@@ -1,10 +1,11 @@
 // @module-tag full
+
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { manifest } from "../../functions/manifest.ts";
 import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
-import { startSeasonHost, type SeasonHost } from "./season-host.ts";
-import { waitForReviewUrl, postForm, rawRequest } from "./http-helpers.ts";
 import { createSubmittedNomination } from "./create-nomination.ts";
+import { waitForReviewUrl, postForm, rawRequest } from "./http-helpers.ts";
+import { startSeasonHost, type SeasonHost } from "./season-host.ts";
 
 const hour = 3_600_000;
 let season: SeasonHost;
@@ -19,9 +20,7 @@ beforeAll(async () => {
 afterAll(() => season[Symbol.asyncDispose]());
 
 const stagesOf = async (id: string) =>
-  (await season.items("work")).filter(
-    ({ PK, SK }) => PK === `NOMINATION#${id}` && SK.startsWith("STAGE#"),
-  );
+  (await season.items("work")).filter(({ PK, SK }) => PK === `NOMINATION#${id}` && SK.startsWith("STAGE#"));
 const eventKinds = async (id: string) =>
   (await season.items("work"))
     .filter(({ PK, SK }) => PK === `NOMINATION#${id}` && SK.startsWith("EVENT#"))

@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { expect, it } from "vitest";
 import { closeBrowsers, signedInBrowser } from "../../infra/scenarios/demo/browser.ts";
 import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";

@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { basename, join } from "node:path";
@@ -86,9 +87,7 @@ const callEveryRoute = async (cookie: string) => {
   const refusals = await entriesWith("Role refused");
   return replies.map((reply, index) => ({
     ...reply,
-    isRefused: refusals.some((line) =>
-      line.includes(`\\"handler\\":\\"${calls[index]?.handler}\\"`),
-    ),
+    isRefused: refusals.some((line) => line.includes(`\\"handler\\":\\"${calls[index]?.handler}\\"`)),
   }));
 };
 

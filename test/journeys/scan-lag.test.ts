@@ -1,11 +1,7 @@
 // @module-tag full
+
 import { afterAll, beforeAll, expect, it } from "vitest";
-import {
-  type BrowserPage,
-  type Form,
-  hasPendingUploads,
-  signedInBrowser,
-} from "../../infra/scenarios/demo/browser.ts";
+import { type BrowserPage, type Form, hasPendingUploads, signedInBrowser } from "../../infra/scenarios/demo/browser.ts";
 import { draftNomination } from "../../infra/scenarios/demo/steps/nominate.ts";
 import { makePng } from "../functions/adapters/inspection/make-images.ts";
 import { buildProposal } from "./create-nomination.ts";
@@ -37,8 +33,7 @@ async function prepareDossier(person: string) {
       forms.find(({ fields }) => fields.get("key")?.includes(`/${slot}/`))!,
       { fileName, mediaType: "image/png", bytes },
     );
-  for (const slot of ["achievement-report", "submission-letter", "minutes"])
-    await upload(slot, `${slot}.png`);
+  for (const slot of ["achievement-report", "submission-letter", "minutes"]) await upload(slot, `${slot}.png`);
   await finishScans();
   const openSummary = () => browser.open(`${path}/submit`);
   const submit = (page: BrowserPage) => browser.send(page, has("seen"));

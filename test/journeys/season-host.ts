@@ -1,14 +1,10 @@
 import { DynamoDBClient } from "@aws-sdk/client-dynamodb";
 import { DynamoDBDocumentClient, paginateScan } from "@aws-sdk/lib-dynamodb";
 import { operator } from "../../infra/local/access.ts";
-import {
-  demoStartMs,
-  loadBaseRegistry,
-  loadDemoRegistry,
-} from "../../infra/scenarios/demo/start-demo.ts";
-import { closeBrowsers } from "../../infra/scenarios/demo/browser.ts";
 import { startHost, type Host, type HostOptions } from "../../infra/local/host/host.ts";
 import { localConfig } from "../../infra/local/host/local-config.ts";
+import { closeBrowsers } from "../../infra/scenarios/demo/browser.ts";
+import { demoStartMs, loadBaseRegistry, loadDemoRegistry } from "../../infra/scenarios/demo/start-demo.ts";
 import { createTempFolder } from "../local/host/test-host.ts";
 
 /** A raw DynamoDB item. */
@@ -75,14 +71,9 @@ export const operatorClientConfig = (host: Host, service: keyof Host["endpoints"
 });
 
 const scanTable = async (host: Host, TableName: string): Promise<TableItem[]> => {
-  const client = DynamoDBDocumentClient.from(
-    new DynamoDBClient(operatorClientConfig(host, "dynamodb")),
-  );
+  const client = DynamoDBDocumentClient.from(new DynamoDBClient(operatorClientConfig(host, "dynamodb")));
   const items: TableItem[] = [];
-  for await (const { Items = [] } of paginateScan(
-    { client },
-    { TableName, ConsistentRead: true },
-  )) {
+  for await (const { Items = [] } of paginateScan({ client }, { TableName, ConsistentRead: true })) {
     items.push(...(Items as TableItem[]));
   }
   client.destroy();

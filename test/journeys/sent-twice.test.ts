@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { afterAll, beforeAll, expect, it } from "vitest";
 import {
   type BrowserPage,
@@ -43,8 +44,7 @@ const snapshot = async () => {
   return [work, await season.items("ballots"), await Promise.all(mails)];
 };
 
-const isMainForm = ({ method, action }: Form) =>
-  method === "POST" && !/\/(?:language|sign-out)$/u.test(action);
+const isMainForm = ({ method, action }: Form) => method === "POST" && !/\/(?:language|sign-out)$/u.test(action);
 
 /** Sends a page's form twice: the first time must change something, and the second nothing. */
 const sendTwice = async (

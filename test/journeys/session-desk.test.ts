@@ -1,12 +1,13 @@
 // @module-tag full
+
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { signedInBrowser, type Form } from "../../infra/scenarios/demo/browser.ts";
 import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
 import { fetchEmailsTo } from "../../infra/scenarios/demo/mailbox.ts";
-import { signedInBrowser, type Form } from "../../infra/scenarios/demo/browser.ts";
 import { openSession } from "../../infra/scenarios/demo/steps/vote.ts";
-import { startSeasonHost, type SeasonHost } from "./season-host.ts";
-import { findEmailedLinks, postForm, rawRequest, waitForReviewUrl } from "./http-helpers.ts";
 import { createSubmittedNomination, type TestNomination } from "./create-nomination.ts";
+import { findEmailedLinks, postForm, rawRequest, waitForReviewUrl } from "./http-helpers.ts";
+import { startSeasonHost, type SeasonHost } from "./season-host.ts";
 
 const title = "Hội đồng xét Bằng khen, đợt một";
 const newSessionPath = "/sessions/new?season=bang-khen-2022&body=council";
@@ -41,12 +42,9 @@ const act = async (session: string, name: string, values: Record<string, string>
   return page;
 };
 const subjectsTo = async (address: string) =>
-  (await fetchEmailsTo(season.url, address))
-    .map(({ subject }) => subject)
-    .filter((subject) => subject.includes(title));
+  (await fetchEmailsTo(season.url, address)).map(({ subject }) => subject).filter((subject) => subject.includes(title));
 const ballotOf = async (address: string) =>
-  (await findEmailedLinks(season.url, address, title)).find((link) => link.includes("/ballot/")) ??
-  "";
+  (await findEmailedLinks(season.url, address, title)).find((link) => link.includes("/ballot/")) ?? "";
 
 it("the desk previews, opens, sends reminders for, extends and cancels a session, and its nominees wait again", async () => {
   const client = await desk();

@@ -1,22 +1,16 @@
 // @module-tag full
+
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { createBrowser, type Form, signedInBrowser } from "../../infra/scenarios/demo/browser.ts";
 import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
 import { fetchEmailsTo, waitForEmailedLink } from "../../infra/scenarios/demo/mailbox.ts";
-import {
-  draftNomination,
-  requestHeadConfirmation,
-} from "../../infra/scenarios/demo/steps/nominate.ts";
 import { buildNominationInput, readDemoNominees } from "../../infra/scenarios/demo/nominees.ts";
+import { draftNomination, requestHeadConfirmation } from "../../infra/scenarios/demo/steps/nominate.ts";
 import { signByMail } from "../../infra/scenarios/demo/steps/sign.ts";
 import { castByMail, openSession } from "../../infra/scenarios/demo/steps/vote.ts";
 import { chairPolicy, maxReminders } from "../../schemas/catalogue/reminder-policy.ts";
 import { registrationApplicant as newcomer } from "../browser/cooperatives.ts";
-import {
-  createDraftNomination,
-  createSubmittedNomination,
-  type TestNomination,
-} from "./create-nomination.ts";
+import { createDraftNomination, createSubmittedNomination, type TestNomination } from "./create-nomination.ts";
 import { postForm, waitForReviewUrl } from "./http-helpers.ts";
 import { type SeasonHost, startSeasonHost } from "./season-host.ts";
 import { settleTie } from "./votes/play-cluster.ts";
@@ -44,15 +38,10 @@ const mailsTo = async (address: string, containing: string) =>
   (await fetchEmailsTo(host.url, address))
     .map(({ subject, text }) => `${subject} ${text}`.replaceAll(/\s+/g, " "))
     .filter((text) => text.includes(containing));
-const count = async (address: string, containing: string) =>
-  (await mailsTo(address, containing)).length;
+const count = async (address: string, containing: string) => (await mailsTo(address, containing)).length;
 const recordOf = async ({ id }: TestNomination) =>
   (await host.items("work")).find(({ PK, SK }) => PK === `NOMINATION#${id}` && SK === "NOMINATION");
-const answer = async (
-  address: string,
-  { name }: TestNomination,
-  fields: Record<string, string>,
-) => {
+const answer = async (address: string, { name }: TestNomination, fields: Record<string, string>) => {
   const url = await waitForReviewUrl(host.url, address, name);
   expect((await postForm(url, fields)).status).toBe(303);
   await host.settled();
@@ -103,11 +92,7 @@ beforeAll(async () => {
   const input = buildNominationInput(reporter, "dot-xuat-2022", "MERIT_BCH", []);
   const unconfirmed = { ...input, report: { ...reporter.report!, head } };
   headsOfficer = input.officer;
-  await requestHeadConfirmation(
-    host.url,
-    await draftNomination(host.url, unconfirmed),
-    unconfirmed,
-  );
+  await requestHeadConfirmation(host.url, await draftNomination(host.url, unconfirmed), unconfirmed);
 }, 300_000);
 afterAll(() => host[Symbol.asyncDispose]());
 
@@ -132,9 +117,7 @@ it("lets the desk confirm a newcomer whose province stays silent", async () => {
   await desk.send(await desk.open(link), postsTo(link), { answer: "confirmed" });
   await host.settled();
   const browser = await signedInBrowser(host.url, demoUsers.desk);
-  expect((await browser.open("/registry/organisations?province=Gia+Lai")).html).not.toContain(
-    "/registry/requests/",
-  );
+  expect((await browser.open("/registry/organisations?province=Gia+Lai")).html).not.toContain("/registry/requests/");
   expect((await browser.open(`/registry?q=${newcomer.email}`)).text).toContain(newcomer.unit);
 });
 
@@ -153,8 +136,7 @@ it("lets the desk open a silent cluster leader's vote, and reminds every voter a
   expect((await member.open("/sessions")).text).toContain(title);
   await member.send(await member.open(`/sessions/${id}`), postsTo(`/sessions/${id}/link`));
   expect(await count(forgetful, "/ballot/")).toBe(2);
-  for (const voter of [forgetful, second, third, leader])
-    await castByMail(host.url, voter, title, () => "agree");
+  for (const voter of [forgetful, second, third, leader]) await castByMail(host.url, voter, title, () => "agree");
   await host.advanceTime(2 * day + 2 * 3_600_000);
   await host.advanceTime(day);
   expect(await count(silentVoter, "Nhắc bỏ phiếu")).toBe(2);
@@ -180,8 +162,7 @@ it("passes a tie from the silent council chair to the chairman", async () => {
   );
   await host.settled();
   expect(await recordOf(flag)).toMatchObject({ current: 2 });
-  for (const rival of chosen)
-    await answer(demoUsers.desk, rival, { answer: "reject", reason: "Chưa đủ tiêu chuẩn." });
+  for (const rival of chosen) await answer(demoUsers.desk, rival, { answer: "reject", reason: "Chưa đủ tiêu chuẩn." });
   for (const rival of rivals) expect(await recordOf(rival)).toMatchObject({ state: "closed" });
 });
 
@@ -212,9 +193,7 @@ it("has reminded the officer and the head before the season closed, and calls it
   const { text } = await officer.open(`/nominations/${unsubmitted.id}`);
   expect(text).toContain("Đã lỡ hạn nộp");
   expect(text).not.toContain("có thể nộp");
-  expect(await count(returned.officer, "chờ đơn vị của ông/bà bổ sung và nộp lại")).toBe(
-    maxReminders,
-  );
+  expect(await count(returned.officer, "chờ đơn vị của ông/bà bổ sung và nộp lại")).toBe(maxReminders);
   expect(await recordOf(returned)).toMatchObject({ ending: "lapsed" });
 });
 
@@ -245,15 +224,11 @@ it("ends the season with the signature of a silent chairman's approved stand-in"
 });
 
 it("has sent nobody more than three reminders with one subject", async () => {
-  const reminders = (await fetchEmailsTo(host.url, "")).filter(({ subject }) =>
-    subject.startsWith("Nhắc"),
-  );
+  const reminders = (await fetchEmailsTo(host.url, "")).filter(({ subject }) => subject.startsWith("Nhắc"));
   const groups = Map.groupBy(
     reminders,
     ({ to, subject }) => `${JSON.stringify(to)} ${subject.replaceAll(/[\d/]/gu, "")}`,
   );
   expect(groups.size).toBeGreaterThan(5);
-  expect(
-    [...groups].filter(([, mails]) => mails.length > maxReminders).map(([key]) => key),
-  ).toEqual([]);
+  expect([...groups].filter(([, mails]) => mails.length > maxReminders).map(([key]) => key)).toEqual([]);
 });

@@ -1,17 +1,18 @@
 // @module-tag full
+
 import { readFileSync } from "node:fs";
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { manifest } from "../../functions/manifest.ts";
+import { signedInBrowser, type Form, pollUntil } from "../../infra/scenarios/demo/browser.ts";
 import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
 import { fetchEmailsTo } from "../../infra/scenarios/demo/mailbox.ts";
 import { reviewByMail } from "../../infra/scenarios/demo/steps/reviews.ts";
-import { signedInBrowser, type Form, pollUntil } from "../../infra/scenarios/demo/browser.ts";
 import { openSession, type SessionPlan } from "../../infra/scenarios/demo/steps/vote.ts";
 import { RegistryFile } from "../../schemas/registry/registry-file.ts";
-import { startSeasonHost, type SeasonHost } from "./season-host.ts";
-import { postForm, waitForReviewUrl } from "./http-helpers.ts";
 import { createSubmittedNomination, type TestNomination } from "./create-nomination.ts";
+import { postForm, waitForReviewUrl } from "./http-helpers.ts";
+import { startSeasonHost, type SeasonHost } from "./season-host.ts";
 
 const hour = 3_600_000;
 const day = 24 * hour;
@@ -44,11 +45,7 @@ const remind = async ({ id }: TestNomination) => {
   const page = await desk.send(trace, postsTo(`/desk/nominations/${id}/remind`));
   expect(page.text).toContain("Đã gửi thư nhắc");
 };
-const reviewBy = async (
-  address: string,
-  { name }: TestNomination,
-  fields: Record<string, string>,
-) => {
+const reviewBy = async (address: string, { name }: TestNomination, fields: Record<string, string>) => {
   const link = await waitForReviewUrl(season.url, address, name);
   expect((await postForm(link, fields)).status).toBe(303);
   await season.settled();
@@ -158,9 +155,7 @@ it("lists nominations with no eligible holder and offers a way to assign one", a
 
   // Gia Lai is left out of its cluster.
   const cluster = "/registry/clusters/2022/tay-nguyen";
-  const all = ["kon-tum", "dak-lak", "dak-nong", "lam-dong", "gia-lai"].map(
-    (province) => `lien-minh-htx-${province}`,
-  );
+  const all = ["kon-tum", "dak-lak", "dak-nong", "lam-dong", "gia-lai"].map((province) => `lien-minh-htx-${province}`);
   const setUp = async (members: readonly string[]) => {
     const filled = { members, leader: members[0] ?? "", deputy: "" };
     const page = await desk.send(await desk.open(cluster), postsTo(cluster), filled);
@@ -226,9 +221,7 @@ it("lists bounced emails and the quorum they put at risk, until the recipients a
   await openSession(season.url, { ...council, candidates: [one.name] });
   await waitForBounces(5);
   await season.advanceTime(hour);
-  expect(await stalledRow(one)).toMatch(
-    /Phiên bỏ phiếu sẽ thiếu người: thư mời chưa tới .*Phạm Văn Nhất/,
-  );
+  expect(await stalledRow(one)).toMatch(/Phiên bỏ phiếu sẽ thiếu người: thư mời chưa tới .*Phạm Văn Nhất/);
   expect(await stalledRow(one)).toContain("Mở phiên để gia hạn");
 
   // One member gets a new address, which a second person approves.
@@ -283,8 +276,7 @@ it("lists a nomination whose workflow cannot start, and the desk's button starts
   await broken.advanceTime(hour);
   expect(await stalledRow(one, broken)).toContain("Hệ thống không tự chuyển bước được cho hồ sơ");
   const desk = await signedInBrowser(broken.url, demoUsers.desk);
-  const run = (form: Form) =>
-    postsTo("/desk/several")(form) && (form.fields.get("n") ?? "").startsWith(one.id);
+  const run = (form: Form) => postsTo("/desk/several")(form) && (form.fields.get("n") ?? "").startsWith(one.id);
   const page = await desk.send(await desk.open("/desk"), run, { act: "run" });
   expect(page.text).toContain("Đã xử lý 1 hồ sơ");
   await broken.settled();

@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type BrowserPage, createBrowser } from "../../infra/scenarios/demo/browser.ts";
@@ -56,25 +57,22 @@ it.each<[keyof BrowserSeason["links"], string]>([
   ["pledged", "?edit=yes"],
   ["question", ""],
   ["office", ""],
-])(
-  "stores nothing when a robot submits the forms of the link %s%s as served",
-  async (link, suffix) => {
-    const robot = createBrowser(stage.url);
-    const served = await robot.open(stage.links[link] + suffix);
-    expect(submissionsOf(served).length).toBeGreaterThan(0);
-    const before = await storedItems();
+])("stores nothing when a robot submits the forms of the link %s%s as served", async (link, suffix) => {
+  const robot = createBrowser(stage.url);
+  const served = await robot.open(stage.links[link] + suffix);
+  expect(submissionsOf(served).length).toBeGreaterThan(0);
+  const before = await storedItems();
 
-    // The robot also submits the forms of each page that refuses it.
-    const submitAll = async (page: BrowserPage, depth: number): Promise<void> => {
-      for (const { form, button } of submissionsOf(page)) {
-        const refused = await robot.send(page, (one) => one === form, button);
-        expect([400, 422], refused.text).toContain(refused.status);
-        if (link === "seat") expect(refused.status).toBe(422);
-        if (depth > 1) await submitAll(refused, depth - 1);
-      }
-    };
-    await submitAll(served, 2);
+  // The robot also submits the forms of each page that refuses it.
+  const submitAll = async (page: BrowserPage, depth: number): Promise<void> => {
+    for (const { form, button } of submissionsOf(page)) {
+      const refused = await robot.send(page, (one) => one === form, button);
+      expect([400, 422], refused.text).toContain(refused.status);
+      if (link === "seat") expect(refused.status).toBe(422);
+      if (depth > 1) await submitAll(refused, depth - 1);
+    }
+  };
+  await submitAll(served, 2);
 
-    expect(await storedItems()).toEqual(before);
-  },
-);
+  expect(await storedItems()).toEqual(before);
+});

@@ -1,25 +1,25 @@
-import { paginateGetExecutionHistory, SFNClient } from "@aws-sdk/client-sfn";
 import { execFile } from "node:child_process";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
+import { paginateGetExecutionHistory, SFNClient } from "@aws-sdk/client-sfn";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { sha256Hex } from "../../functions/adapters/dynamodb/keys.ts";
 import { verifyPdfSignature } from "../../functions/adapters/signature/check-signature.ts";
-import { toLocalDate } from "../../schemas/values/dates.ts";
-import { isWorkingDay } from "../../schemas/values/working-days.ts";
-import { findChainBreak } from "../../schemas/values/audit-chain.ts";
-import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
+import { machineArn, localConfig } from "../../infra/local/host/local-config.ts";
+import { signedInBrowser } from "../../infra/scenarios/demo/browser.ts";
 import { collectDemoOutput, type DemoOutput } from "../../infra/scenarios/demo/collect-output.ts";
+import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
 import { fetchEmailsTo } from "../../infra/scenarios/demo/mailbox.ts";
 import { readDemoNominees } from "../../infra/scenarios/demo/nominees.ts";
 import type { TayNguyenResult } from "../../infra/scenarios/demo/play-tay-nguyen.ts";
 import { demoYearStartMs } from "../../infra/scenarios/demo/play-year.ts";
-import { signedInBrowser } from "../../infra/scenarios/demo/browser.ts";
-import { machineArn, localConfig } from "../../infra/local/host/local-config.ts";
 import { MailRecord } from "../../schemas/messaging/mail.ts";
 import { NominationEvent } from "../../schemas/nominations/event.ts";
+import { findChainBreak } from "../../schemas/values/audit-chain.ts";
+import { toLocalDate } from "../../schemas/values/dates.ts";
+import { isWorkingDay } from "../../schemas/values/working-days.ts";
 import { playDemoYearWithoutIdleMonths } from "./play-demo-year.ts";
 import { startSeasonHost, operatorClientConfig, type SeasonHost } from "./season-host.ts";
 
@@ -50,8 +50,7 @@ const eventsOf = async (id: string) =>
     .map((item) => NominationEvent.parse(item));
 
 const chosen = readDemoNominees().filter(({ standing }) => standing === "put-forward");
-const idOf = (nominee: string) =>
-  played.nominations[readDemoNominees().findIndex(({ id }) => id === nominee)] ?? "";
+const idOf = (nominee: string) => played.nominations[readDemoNominees().findIndex(({ id }) => id === nominee)] ?? "";
 
 it("honours the three real nominees in a single decision", async () => {
   expect(papers.awardeeNames.toSorted()).toEqual(chosen.map(({ name }) => name).toSorted());
@@ -129,9 +128,7 @@ it("produces a signature that OpenSSL verifies", async ({ skip }) => {
 
 it("records a nomination's events in order, including a return", async () => {
   const kinds = async (nominee: string) =>
-    (await eventsOf(idOf(nominee)))
-      .map(({ kind }) => kind)
-      .filter((kind) => !/file|desc/.test(kind));
+    (await eventsOf(idOf(nominee))).map(({ kind }) => kind).filter((kind) => !/file|desc/.test(kind));
   const voted = ["stage-opened", "voted"];
   const reviewed = ["stage-opened", "stage-approved"];
   const ending = ["stage-opened", "decision-drafted", "signed", "decided", "closed"];
@@ -179,19 +176,14 @@ it("includes the season in the fairness report", async () => {
 it("includes the season in its half-year results report", async () => {
   const desk = await signedInBrowser(season.url, demoUsers.desk);
   const { text } = await desk.open("/reports/results?year=2022&part=H2");
-  expect(text).toContain(
-    "đã khen thưởng 03 tập thể; 02 khen thưởng là cho các hợp tác xã (chiếm 66,6%).",
-  );
+  expect(text).toContain("đã khen thưởng 03 tập thể; 02 khen thưởng là cho các hợp tác xã (chiếm 66,6%).");
   expect(text).toMatch(/Tặng Cờ thi đua [^;]* cho 03 tập thể \(đợt xét: [^)]*\)\./u);
-  expect(text).toMatch(
-    /Có 01 lượt hồ sơ được trả lại để bổ sung; nội dung cần bổ sung: [^.]*01 lượt/u,
-  );
+  expect(text).toMatch(/Có 01 lượt hồ sơ được trả lại để bổ sung; nội dung cần bổ sung: [^.]*01 lượt/u);
   expect(text).toMatch(/Liên minh HTX tỉnh thẩm định: [\d,]+ ngày làm việc; Cụm thi đua/u);
 });
 
 it("keeps every event hash chain intact and verifies the season from stored data", async () => {
-  for (const id of played.nominations)
-    expect(findChainBreak(await eventsOf(id), sha256Hex)).toBeUndefined();
+  for (const id of played.nominations) expect(findChainBreak(await eventsOf(id), sha256Hex)).toBeUndefined();
   const asked = "01/2022";
   expect(await season.invoke("VerifyRecord", { asked })).toMatchObject({ outcome: "fits" });
 });
@@ -217,9 +209,7 @@ it("leaves no execution running", () => {
 
 it("logs no function error or failed request", async () => {
   const [functions = "", requests = ""] = await Promise.all(
-    ["functions", "requests"].map((name) =>
-      readFile(join(season.folder, "logs", `${name}.jsonl`), "utf8"),
-    ),
+    ["functions", "requests"].map((name) => readFile(join(season.folder, "logs", `${name}.jsonl`), "utf8")),
   );
   expect(functions).toContain("Invocation finished");
   expect(functions.split("\n").filter((line) => /"level":"ERROR"|failed/.test(line))).toEqual([]);

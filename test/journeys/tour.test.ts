@@ -1,12 +1,13 @@
 // @module-tag full
+
 import { expect, it } from "vitest";
+import { startHost } from "../../infra/local/host/host.ts";
 import { readProgress, stepNames } from "../../infra/scenarios/tour/progress.ts";
 import { playStep } from "../../infra/scenarios/tour/steps.ts";
 import { createRun } from "../../infra/scenarios/tour/tour-run.ts";
 import { findTourYear, openTourSeason } from "../../infra/scenarios/tour/tour-season.ts";
-import { startSeasonHost } from "./season-host.ts";
-import { startHost } from "../../infra/local/host/host.ts";
 import { unpackOldFolder } from "../local/migrations/old-folder.ts";
+import { startSeasonHost } from "./season-host.ts";
 
 it("finishes the tour five times, within the cluster's three flags a year", async () => {
   await using host = await startSeasonHost();

@@ -1,15 +1,16 @@
 // @module-tag full
+
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { deskMessages } from "../../functions/desk/board/desk.messages.ts";
+import { type Form, signedInBrowser, pollUntil } from "../../infra/scenarios/demo/browser.ts";
 import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
 import { fetchEmailsTo } from "../../infra/scenarios/demo/mailbox.ts";
 import { submitNomination } from "../../infra/scenarios/demo/steps/nominate.ts";
-import { type Form, signedInBrowser, pollUntil } from "../../infra/scenarios/demo/browser.ts";
-import { startSeasonHost, type SeasonHost } from "./season-host.ts";
-import { linkPattern, waitForReviewUrl, postForm, rawRequest } from "./http-helpers.ts";
 import { createSubmittedNomination, type TestNomination } from "./create-nomination.ts";
+import { linkPattern, waitForReviewUrl, postForm, rawRequest } from "./http-helpers.ts";
+import { startSeasonHost, type SeasonHost } from "./season-host.ts";
 
 const reviewer = demoUsers.reviewerIn["Gia Lai"];
 let season: SeasonHost;
@@ -19,13 +20,11 @@ beforeAll(async () => {
 }, 300_000);
 afterAll(() => season[Symbol.asyncDispose]());
 
-const linkOf = (address: string, { name }: TestNomination) =>
-  waitForReviewUrl(season.url, address, name);
+const linkOf = (address: string, { name }: TestNomination) => waitForReviewUrl(season.url, address, name);
 /** Returns all items of a nomination: its record, events and stages. */
 const recordOf = async ({ id }: TestNomination) =>
   (await season.items("work")).filter(({ PK }) => PK === `NOMINATION#${id}`);
-const eventKinds = async (nomination: TestNomination) =>
-  (await recordOf(nomination)).flatMap(({ kind }) => kind ?? []);
+const eventKinds = async (nomination: TestNomination) => (await recordOf(nomination)).flatMap(({ kind }) => kind ?? []);
 
 describe("an earlier review link stops working, with an explanation, after", () => {
   /** Expects a 410 with the given explanation, and that posting an answer changes nothing. */
@@ -94,9 +93,7 @@ describe("an earlier review link stops working, with an explanation, after", () 
       const response = await postForm(old, { answer: "approve", score: "90" });
       expect([response.status, response.text.includes("Hồ sơ đã có bản mới")]).toEqual([409, true]);
     }
-    expect((await eventKinds(nomination)).filter((kind) => kind === "stage-approved")).toHaveLength(
-      1,
-    );
+    expect((await eventKinds(nomination)).filter((kind) => kind === "stage-approved")).toHaveLength(1);
     const fresh = await linkOf("tccb2@lmhtxvn.example", nomination);
     expect((await postForm(fresh, { answer: "approve", score: "90" })).status).toBe(303);
   });
@@ -171,19 +168,12 @@ it("keeps task and link tokens out of logs, and sends each link to one person on
   for (const [token, people] of holders) expect([token, people.size]).toEqual([token, 1]);
 
   const items = await season.items("work");
-  const tasks = items.flatMap(({ taskToken }) =>
-    typeof taskToken === "string" ? [taskToken] : [],
-  );
+  const tasks = items.flatMap(({ taskToken }) => (typeof taskToken === "string" ? [taskToken] : []));
   expect(tasks.length).toBeGreaterThan(4);
   const logs = await Promise.all(
-    ["requests", "functions"].map((name) =>
-      readFile(join(season.folder, "logs", `${name}.jsonl`), "utf8"),
-    ),
+    ["requests", "functions"].map((name) => readFile(join(season.folder, "logs", `${name}.jsonl`), "utf8")),
   );
-  const everything = [
-    ...logs,
-    ...mails.map(({ text }) => text.replaceAll(new RegExp(linkPattern, "g"), "")),
-  ].join();
+  const everything = [...logs, ...mails.map(({ text }) => text.replaceAll(new RegExp(linkPattern, "g"), ""))].join();
   for (const secret of [...holders.keys(), ...tasks]) expect(everything).not.toContain(secret);
   expect(JSON.stringify(items)).not.toMatch(new RegExp([...holders.keys()].join("|")));
 });

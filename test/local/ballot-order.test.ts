@@ -7,11 +7,11 @@ import { expect, it, onTestFinished } from "vitest";
 import { openBallotTable } from "../../functions/adapters/dynamodb/ballots/ballot-table.ts";
 import { dynamoBallotBoxes } from "../../functions/adapters/dynamodb/ballots/dynamo-ballot-boxes.ts";
 import { createAccess } from "../../infra/local/access.ts";
-import { pollUntil } from "../../infra/scenarios/demo/browser.ts";
 import { databaseGlobalKey } from "../../infra/local/emulators/dynamodb/in-process-client.ts";
 import { startDynamodb } from "../../infra/local/emulators/dynamodb/start-dynamodb.ts";
 import { localConfig } from "../../infra/local/host/local-config.ts";
 import { tableDefinitions } from "../../infra/local/host/tables.ts";
+import { pollUntil } from "../../infra/scenarios/demo/browser.ts";
 import { anId } from "../support/a-session.ts";
 
 const table = localConfig.tables.ballots;
@@ -57,8 +57,7 @@ const orderOnDisk = async (folder: string, needles: readonly string[]) => {
   return [...needles].sort((one, two) => inBytes(one) - inBytes(two));
 };
 
-const erasesOrderTitle =
-  "erases the casting order from the database files soon after the last ballot";
+const erasesOrderTitle = "erases the casting order from the database files soon after the last ballot";
 
 it(erasesOrderTitle, async () => {
   const { folder, file, running, start } = await aDatabase();
@@ -68,9 +67,7 @@ it(erasesOrderTitle, async () => {
   // time.
   const before = await orderOnDisk(folder, envelopes);
   expect(before).not.toEqual([...envelopes].sort());
-  await pollUntil("an empty journal", async () =>
-    (await readFile(`${file}-wal`)).length === 0 ? true : undefined,
-  );
+  await pollUntil("an empty journal", async () => ((await readFile(`${file}-wal`)).length === 0 ? true : undefined));
   const after = await orderOnDisk(folder, envelopes);
   expect(after).not.toEqual(before);
   expect(after).not.toEqual(envelopes);
@@ -102,12 +99,9 @@ it("preserves every row, including those of other ballot boxes", async () => {
   onTestFinished(() => {
     database.close();
   });
-  const put = database.prepare(
-    `INSERT INTO "${table}" (pk, sk, item_json, item_size) VALUES (?, ?, ?, 1)`,
-  );
+  const put = database.prepare(`INSERT INTO "${table}" (pk, sk, item_json, item_size) VALUES (?, ?, ?, 1)`);
   database.exec("BEGIN");
-  for (let at = 0; at < 3_000; at += 1)
-    put.run(`S:BOX#${anId("s", at % 200)}#2`, `S:BALLOT#${at}`, `{"at":${at}}`);
+  for (let at = 0; at < 3_000; at += 1) put.run(`S:BOX#${anId("s", at % 200)}#2`, `S:BALLOT#${at}`, `{"at":${at}}`);
   database.exec("COMMIT");
   await castAll();
   const rows = () => database.prepare(`SELECT * FROM "${table}" ORDER BY pk, sk`).all();
@@ -126,11 +120,8 @@ it("erases the casting order at the next start from an older table with row ids"
       item_size INTEGER NOT NULL, cached_at REAL, hash_prefix TEXT NOT NULL DEFAULT '',
       PRIMARY KEY (pk, sk))`);
   const keys = voters.map((voter) => `of-${voter}`);
-  const put = database.prepare(
-    `INSERT INTO "${table}" (pk, sk, item_json, item_size) VALUES (?, ?, ?, 1)`,
-  );
-  for (const key of keys)
-    put.run("S:p", `S:${key}`, `{"at":"${key} ${"x".repeat(5_000)} ${key}!"}`);
+  const put = database.prepare(`INSERT INTO "${table}" (pk, sk, item_json, item_size) VALUES (?, ?, ?, 1)`);
+  for (const key of keys) put.run("S:p", `S:${key}`, `{"at":"${key} ${"x".repeat(5_000)} ${key}!"}`);
   database.close();
   const ends = keys.map((key) => ` ${key}!`);
   expect(await orderOnDisk(folder, ends)).toEqual(ends);

@@ -1,11 +1,5 @@
 // @module-tag full
-import {
-  DynamoDBClient,
-  GetItemCommand,
-  PutItemCommand,
-  QueryCommand,
-  ScanCommand,
-} from "@aws-sdk/client-dynamodb";
+
 import { spawn } from "node:child_process";
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import { once } from "node:events";
@@ -13,6 +7,7 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
+import { DynamoDBClient, GetItemCommand, PutItemCommand, QueryCommand, ScanCommand } from "@aws-sdk/client-dynamodb";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { createAccess, operator } from "../../infra/local/access.ts";
 import { findProcessesWithArgs } from "../../infra/local/emulators/dynamodb/processes.ts";
@@ -25,8 +20,7 @@ const itemOf = (pk: string) => ({ pk: { S: pk }, sk: { S: "x" } });
 const put = (pk: string) => new PutItemCommand({ TableName: "work", Item: itemOf(pk) });
 const get = (pk: string) => new GetItemCommand({ TableName: "work", Key: itemOf(pk) });
 
-const clientOf = (endpoint: string) =>
-  new DynamoDBClient({ endpoint, region: "local", credentials, maxAttempts: 5 });
+const clientOf = (endpoint: string) => new DynamoDBClient({ endpoint, region: "local", credentials, maxAttempts: 5 });
 
 const spawnHostIn = async (folder: string) => {
   const script = join(import.meta.dirname, "../support/host-of-dynamodb.ts");
@@ -110,9 +104,7 @@ describe("the embedded DynamoDB under faults", () => {
     before.destroy();
     host.kill("SIGKILL");
     await once(host, "exit");
-    expect(await findProcessesWithArgs(["--db-path", join(folder, "tables.sqlite")])).toEqual([
-      pid,
-    ]);
+    expect(await findProcessesWithArgs(["--db-path", join(folder, "tables.sqlite")])).toEqual([pid]);
 
     const database = await start();
     const living = await findProcessesWithArgs(["--db-path", join(folder, "tables.sqlite")]);
@@ -127,9 +119,7 @@ describe("the embedded DynamoDB under faults", () => {
   it("refuses a folder that a running host uses, and names that process", async () => {
     const { host, pid } = await spawnHostIn(folder);
     await expect(start()).rejects.toThrow(`in use by process ${host.pid}`);
-    expect(await findProcessesWithArgs(["--db-path", join(folder, "tables.sqlite")])).toEqual([
-      pid,
-    ]);
+    expect(await findProcessesWithArgs(["--db-path", join(folder, "tables.sqlite")])).toEqual([pid]);
     host.kill("SIGKILL");
     await once(host, "exit");
     await start();
@@ -137,9 +127,7 @@ describe("the embedded DynamoDB under faults", () => {
 
   it("names a corrupt file and starts nothing", async () => {
     await writeFile(join(folder, "tables.sqlite"), "not a database at all, ".repeat(100));
-    await expect(start()).rejects.toThrow(
-      /did not start on .*tables\.sqlite: .*not a valid SQLite database/,
-    );
+    await expect(start()).rejects.toThrow(/did not start on .*tables\.sqlite: .*not a valid SQLite database/);
     expect(await findProcessesWithArgs(["--db-path", join(folder, "tables.sqlite")])).toEqual([]);
   });
 

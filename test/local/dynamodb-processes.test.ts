@@ -1,14 +1,10 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { describe, expect, it, onTestFinished } from "vitest";
-import {
-  findProcessesWithArgs,
-  readProcessStartTime,
-} from "../../infra/local/emulators/dynamodb/processes.ts";
+import { findProcessesWithArgs, readProcessStartTime } from "../../infra/local/emulators/dynamodb/processes.ts";
 
 // Linux has `ps` too, so the way of the other systems is tested there as well.
-const platforms =
-  process.platform === "linux" ? (["linux", "darwin"] as const) : [process.platform];
+const platforms = process.platform === "linux" ? (["linux", "darwin"] as const) : [process.platform];
 
 describe.skipIf(process.platform === "win32").each(platforms)("the way of %s", (platform) => {
   it("identifies a running process by its start time", async () => {

@@ -47,10 +47,7 @@ const ofHolder = {
 
 describe("a read from the embedded database", () => {
   it.each([true, false])("goes on where a page ended, forward: %s", async (ScanIndexForward) => {
-    const lists = [
-      { TableName, KeyConditionExpression: "PK = :p", ExpressionAttributeValues: values },
-      ofHolder,
-    ];
+    const lists = [{ TableName, KeyConditionExpression: "PK = :p", ExpressionAttributeValues: values }, ofHolder];
     for (const list of lists) {
       const whole = (await ask("Query", { ...list, ScanIndexForward })).body["Items"] as object[];
       const seen: object[] = [];

@@ -1,3 +1,6 @@
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import {
   BatchGetItemCommand,
   BatchWriteItemCommand,
@@ -11,9 +14,6 @@ import {
   TransactGetItemsCommand,
   TransactWriteItemsCommand,
 } from "@aws-sdk/client-dynamodb";
-import { mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { Grants } from "../../functions/manifest.ts";
 import { createAccess, operator } from "../../infra/local/access.ts";
@@ -100,10 +100,7 @@ describe("the embedded DynamoDB", () => {
       "Caster",
       "put to the work within a transaction",
       new TransactWriteItemsCommand({
-        TransactItems: [
-          { Put: { TableName: "ballots", Item: key } },
-          { Put: { TableName: "work", Item: key } },
-        ],
+        TransactItems: [{ Put: { TableName: "ballots", Item: key } }, { Put: { TableName: "work", Item: key } }],
       }),
     ],
     [
@@ -162,9 +159,9 @@ describe("the embedded DynamoDB", () => {
       credentials: { accessKeyId: "LOCALSTRANGER", secretAccessKey: "x" },
     });
     clients.push(stranger);
-    await expect(
-      stranger.send(new GetItemCommand({ TableName: "work", Key: key })),
-    ).rejects.toMatchObject({ name: "UnrecognizedClientException" });
+    await expect(stranger.send(new GetItemCommand({ TableName: "work", Key: key }))).rejects.toMatchObject({
+      name: "UnrecognizedClientException",
+    });
   });
 
   it("names the variable to set when there is no binary for the platform", () => {

@@ -10,10 +10,8 @@ it("lets a program that used the embedded stores exit by itself, as the bench mu
     await (await startEmbeddedStores()).close();
     await stopIdleStores();
     process.once("beforeExit", () => console.log("nothing is left running"));`;
-  const { stdout } = await promisify(execFile)(
-    process.execPath,
-    ["--input-type=module", "--eval", program],
-    { timeout: 100_000 },
-  );
+  const { stdout } = await promisify(execFile)(process.execPath, ["--input-type=module", "--eval", program], {
+    timeout: 100_000,
+  });
   expect(stdout).toContain("nothing is left running");
 });

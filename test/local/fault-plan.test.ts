@@ -1,14 +1,10 @@
 import { describe, expect, it } from "vitest";
+import { createFigureStore } from "../../infra/local/host/monitoring/figures.ts";
 import { watchAlarms } from "../../infra/scenarios/faults/disruptions/naming.ts";
-import {
-  getKind,
-  kindNames,
-  planDisruptions,
-} from "../../infra/scenarios/faults/plan-disruptions.ts";
+import { getKind, kindNames, planDisruptions } from "../../infra/scenarios/faults/plan-disruptions.ts";
 import { judgeDisruption } from "../../infra/scenarios/faults/run-faults.ts";
 import { readScript, scenes } from "../../infra/scenarios/faults/scenes.ts";
 import { summariseDisruptions } from "../../infra/scenarios/faults/summarise-disruptions.ts";
-import { createFigureStore } from "../../infra/local/host/monitoring/figures.ts";
 
 describe("the plan of disruptions", () => {
   it("depends on the seed alone", async () => {
@@ -54,9 +50,7 @@ describe("a played disruption", () => {
   it("fails the run if nothing named it, or if it was mishandled", () => {
     expect(judge(["ServerErrors"])).toEqual([]);
     expect(judge([])).toEqual([expect.stringMatching(/^s3-paused .* neither an alarm/u)]);
-    expect(judge(["ServerErrors"], "a page answered 500")).toEqual([
-      expect.stringContaining("a page answered 500"),
-    ]);
+    expect(judge(["ServerErrors"], "a page answered 500")).toEqual([expect.stringContaining("a page answered 500")]);
   });
 
   it("is not named by an earlier disruption's alarm, or by an unrelated one", () => {

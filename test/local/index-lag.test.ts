@@ -45,10 +45,7 @@ describe("an index that lags", () => {
     await put("old", "a");
     await database.setIndexLag({ now: () => nowMs, nextDelayMs: () => 100 });
     await ask("TransactWriteItems", {
-      TransactItems: [
-        { Put: { TableName, Item: itemOf("new", "a") } },
-        { Delete: { TableName, Key: keyOf("old") } },
-      ],
+      TransactItems: [{ Put: { TableName, Item: itemOf("new", "a") } }, { Delete: { TableName, Key: keyOf("old") } }],
     });
 
     expect((await ask("GetItem", { TableName, Key: keyOf("new") })).body).toHaveProperty("Item");

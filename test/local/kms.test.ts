@@ -1,3 +1,7 @@
+import { createHash, createPrivateKey, createPublicKey, verify } from "node:crypto";
+import { mkdtemp, readFile, rm, stat, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import {
   DecryptCommand,
   DescribeKeyCommand,
@@ -8,10 +12,6 @@ import {
   KMSClient,
   SignCommand,
 } from "@aws-sdk/client-kms";
-import { createHash, createPrivateKey, createPublicKey, verify } from "node:crypto";
-import { mkdtemp, readFile, rm, stat, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { createAccess, operator } from "../../infra/local/access.ts";
 import type { Emulator } from "../../infra/local/emulators/emulator.ts";
@@ -84,9 +84,9 @@ describe("the embedded KMS", () => {
     const { PrivateKeyCiphertextBlob: CiphertextBlob } = await makeBallotKey("ECC_NIST_P256");
     const counter = clientAs("Counter");
     for (const EncryptionContext of [{ ...context, round: "2" }, { session: "2022-TN" }, {}]) {
-      await expect(
-        counter.send(new DecryptCommand({ CiphertextBlob, EncryptionContext })),
-      ).rejects.toMatchObject({ name: "InvalidCiphertextException" });
+      await expect(counter.send(new DecryptCommand({ CiphertextBlob, EncryptionContext }))).rejects.toMatchObject({
+        name: "InvalidCiphertextException",
+      });
     }
   });
 
@@ -98,9 +98,9 @@ describe("the embedded KMS", () => {
     const altered = [...blob.keys()].map((at) => blob.with(at, (blob[at] ?? 0) ^ 1));
     const counter = clientAs("Counter");
     for (const broken of [...altered, blob.subarray(0, 40), blob.subarray(0, -1)]) {
-      await expect(
-        counter.send(new DecryptCommand({ CiphertextBlob: broken })),
-      ).rejects.toMatchObject({ name: "InvalidCiphertextException" });
+      await expect(counter.send(new DecryptCommand({ CiphertextBlob: broken }))).rejects.toMatchObject({
+        name: "InvalidCiphertextException",
+      });
     }
     const { Plaintext } = await counter.send(new DecryptCommand({ CiphertextBlob: blob }));
     expect(Buffer.from(Plaintext!)).toEqual(plaintext);
@@ -108,21 +108,15 @@ describe("the embedded KMS", () => {
 
   it("returns a data key as plaintext and ciphertext", async () => {
     const client = clientAs(operator);
-    const made = await client.send(
-      new GenerateDataKeyCommand({ KeyId: "alias/ballots", KeySpec: "AES_256" }),
-    );
-    const { Plaintext } = await client.send(
-      new DecryptCommand({ CiphertextBlob: made.CiphertextBlob }),
-    );
+    const made = await client.send(new GenerateDataKeyCommand({ KeyId: "alias/ballots", KeySpec: "AES_256" }));
+    const { Plaintext } = await client.send(new DecryptCommand({ CiphertextBlob: made.CiphertextBlob }));
     expect(made.Plaintext).toHaveLength(32);
     expect(Plaintext).toEqual(made.Plaintext);
   });
 
   it("produces verifiable signatures for a raw message and for its digest", async () => {
     const signer = clientAs("Signer");
-    const { PublicKey, KeySpec } = await signer.send(
-      new GetPublicKeyCommand({ KeyId: "alias/decisions" }),
-    );
+    const { PublicKey, KeySpec } = await signer.send(new GetPublicKeyCommand({ KeyId: "alias/decisions" }));
     const key = createPublicKey({ key: Buffer.from(PublicKey!), format: "der", type: "spki" });
     expect([KeySpec, key.asymmetricKeyDetails?.modulusLength]).toEqual(["RSA_3072", 3072]);
 
@@ -195,8 +189,7 @@ describe("the embedded KMS", () => {
 
   it("finds a key by alias, id, key ARN and alias ARN", async () => {
     const client = clientAs(operator);
-    const describe = async (KeyId: string) =>
-      (await client.send(new DescribeKeyCommand({ KeyId }))).KeyMetadata;
+    const describe = async (KeyId: string) => (await client.send(new DescribeKeyCommand({ KeyId }))).KeyMetadata;
     const metadata = await describe("alias/decisions");
     expect(metadata).toMatchObject({ KeyUsage: "SIGN_VERIFY", KeyState: "Enabled" });
     const alias = metadata!.Arn!.replace(/key\/.*/, "alias/decisions");
@@ -218,9 +211,7 @@ describe("the keys of the embedded KMS", () => {
     await first.close();
 
     const second = await startKms({ folder: own, access });
-    const again = await clientAs("Signer", second).send(
-      new GetPublicKeyCommand({ KeyId: "alias/decisions" }),
-    );
+    const again = await clientAs("Signer", second).send(new GetPublicKeyCommand({ KeyId: "alias/decisions" }));
     for (const key of keys) expect(key).toEqual(again.PublicKey);
     await second.close();
     await rm(own, { recursive: true });

@@ -1,7 +1,7 @@
-import type { SESv2Client } from "@aws-sdk/client-sesv2";
 import { mkdtemp, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import type { SESv2Client } from "@aws-sdk/client-sesv2";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { createAccess, operator } from "../../infra/local/access.ts";
 import type { Bounce, OnBounced } from "../../infra/local/emulators/mail/bounces.ts";
@@ -73,9 +73,7 @@ describe('an email to an address starting with "bounce"', () => {
     const heard = Promise.withResolvers<Bounce>();
     await start(heard.resolve);
     expect((await heard.promise).mailId).toBe("m-1");
-    await vi.waitUntil(async () =>
-      (await readdir(folder)).every((name) => name.includes("bounced")),
-    );
+    await vi.waitUntil(async () => (await readdir(folder)).every((name) => name.includes("bounced")));
     await stop();
 
     const again: Bounce[] = [];

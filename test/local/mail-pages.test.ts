@@ -48,8 +48,6 @@ describe("the page of one email", () => {
 
   it("omits a body that the email lacks", () => {
     expect(renderMailPage({ locale, mail: { ...mail, html: "" }, base })).not.toContain("<iframe");
-    expect(renderMailPage({ locale, mail: { ...mail, text: "" }, base })).not.toContain(
-      "Bản chữ thuần",
-    );
+    expect(renderMailPage({ locale, mail: { ...mail, text: "" }, base })).not.toContain("Bản chữ thuần");
   });
 });

@@ -1,11 +1,11 @@
-import { SendEmailCommand, type SESv2Client } from "@aws-sdk/client-sesv2";
 import { mkdtemp, readdir, readFile, rename, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { SendEmailCommand, type SESv2Client } from "@aws-sdk/client-sesv2";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { createAccess } from "../../infra/local/access.ts";
-import { createVirtualClock, type VirtualClock } from "../../infra/local/host/clock.ts";
 import { startMail } from "../../infra/local/emulators/mail/start-mail.ts";
+import { createVirtualClock, type VirtualClock } from "../../infra/local/host/clock.ts";
 import { aFunction } from "../support/embedded-tables.ts";
 import { sendAsProduct, createSesClient } from "./embedded-mail.ts";
 
@@ -90,8 +90,7 @@ describe("the embedded SES", () => {
       await ses.send(aMail({ Destination: { ToAddresses: [`${name}@x.example`] } }));
       await clock.advance(1_000);
     }
-    const names = async (filter = {}) =>
-      (await mail.list(filter)).map(({ to }) => to.replace("@x.example", ""));
+    const names = async (filter = {}) => (await mail.list(filter)).map(({ to }) => to.replace("@x.example", ""));
     expect(await names()).toEqual(["tu", "an", "ba", "an"]);
     expect(await names({ limit: 2 })).toEqual(["tu", "an"]);
     expect(await names({ to: "AN@x.example" })).toEqual(["an", "an"]);
@@ -99,8 +98,7 @@ describe("the embedded SES", () => {
   });
 
   it("paginates by cursor, unaffected by new emails", async () => {
-    const send = (name: string) =>
-      ses.send(aMail({ Destination: { ToAddresses: [`${name}@x.example`] } }));
+    const send = (name: string) => ses.send(aMail({ Destination: { ToAddresses: [`${name}@x.example`] } }));
     for (const name of ["an", "ba", "an", "tu"]) await send(name);
     const first = await mail.list({ limit: 2 });
     const [newer, older] = await mail.list({ to: "an@x.example" });
@@ -159,36 +157,21 @@ describe("the embedded SES", () => {
     ["two senders", { FromEmailAddress: "a@vca.example, b@vca.example" }],
     ["a sender with a line break", { FromEmailAddress: "a@vca.example\r\nBcc: all@vca.example" }],
     ["no recipient", { Destination: { ToAddresses: [] } }],
-    [
-      "a recipient with a line break",
-      { Destination: { ToAddresses: ["a@vca.example\r\nBcc: all@vca.example"] } },
-    ],
-    [
-      "a recipient with a bare line feed",
-      { Destination: { ToAddresses: ["Y\nHoa <a@vca.example>"] } },
-    ],
+    ["a recipient with a line break", { Destination: { ToAddresses: ["a@vca.example\r\nBcc: all@vca.example"] } }],
+    ["a recipient with a bare line feed", { Destination: { ToAddresses: ["Y\nHoa <a@vca.example>"] } }],
     ["a recipient that is no address", { Destination: { BccAddresses: ["hoa"] } }],
     [
       "more recipients than SES takes",
       { Destination: { ToAddresses: Array.from({ length: 51 }, (_, at) => `p${at}@x.example`) } },
     ],
-    [
-      "a subject of two lines",
-      { Content: { Simple: { ...simple, Subject: { Data: "a\r\nBcc: all@vca.example" } } } },
-    ],
+    ["a subject of two lines", { Content: { Simple: { ...simple, Subject: { Data: "a\r\nBcc: all@vca.example" } } } }],
     ["a raw message without a sender", { Content: rawOf("To: a@b.example\n\nx") }],
     [
       "a raw message with two senders",
       { Content: rawOf("From: a@b.example\nFrom: c@d.example\nTo: a@b.example\n\nx") },
     ],
-    [
-      "a raw message whose sender is malformed",
-      { Content: rawOf("From: Suy Ton\nTo: a@b.example\n\nx") },
-    ],
-    [
-      "what it does not implement",
-      { Content: { Template: { TemplateName: "t", TemplateData: "{}" } } },
-    ],
+    ["a raw message whose sender is malformed", { Content: rawOf("From: Suy Ton\nTo: a@b.example\n\nx") }],
+    ["what it does not implement", { Content: { Template: { TemplateName: "t", TemplateData: "{}" } } }],
   ])("refuses %s", async (_what, more) => {
     await expect(ses.send(aMail(more))).rejects.toMatchObject({ name: "BadRequestException" });
     expect(await readdir(folder)).toEqual([]);
@@ -199,8 +182,7 @@ describe("the embedded SES", () => {
     const line = `${"x".repeat(70)}\r\n`;
     const limit = 10 * 1024 * 1024;
     const full = (head + line.repeat(limit / line.length)).padEnd(limit, "x");
-    const send = (text: string) =>
-      ses.send(aMail({ Content: { Raw: { Data: Buffer.from(text) } } }));
+    const send = (text: string) => ses.send(aMail({ Content: { Raw: { Data: Buffer.from(text) } } }));
     await expect(send(`${full}x`)).rejects.toMatchObject({ name: "BadRequestException" });
     await expect(send(full.repeat(2))).rejects.toMatchObject({
       $metadata: { httpStatusCode: 413 },

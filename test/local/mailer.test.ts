@@ -1,39 +1,34 @@
 // @module-tag full
+
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
-import { mkdtemp, rm } from "node:fs/promises";
 import { once } from "node:events";
+import { mkdtemp, rm } from "node:fs/promises";
 import { createServer, type ClientRequest } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import {
-  dynamoLinks,
-  storeLink,
-} from "../../functions/adapters/dynamodb/messaging/dynamo-links.ts";
+import { dynamoOperation } from "../../functions/adapters/dynamodb/dynamo-operation.ts";
+import { keys } from "../../functions/adapters/dynamodb/keys.ts";
+import { dynamoLinks, storeLink } from "../../functions/adapters/dynamodb/messaging/dynamo-links.ts";
 import { dynamoMailRecords } from "../../functions/adapters/dynamodb/messaging/dynamo-mail-records.ts";
-import {
-  kmsRecordVerifierLoader,
-  kmsRecordSigner,
-} from "../../functions/adapters/kms/kms-record-signing.ts";
 import { buildOutboxWrites } from "../../functions/adapters/dynamodb/messaging/mail-outbox.ts";
-import { sesMailer } from "../../functions/adapters/ses/ses-mailer.ts";
-import { systemRandom } from "../../functions/adapters/system.ts";
+import { dynamoOwnAlliance } from "../../functions/adapters/dynamodb/registry/dynamo-own-alliance.ts";
 import type { TableWrite } from "../../functions/adapters/dynamodb/table-writes.ts";
 import { dynamoWorkTable, type WorkTable } from "../../functions/adapters/dynamodb/work-table.ts";
-import { keys } from "../../functions/adapters/dynamodb/keys.ts";
+import { kmsRecordVerifierLoader, kmsRecordSigner } from "../../functions/adapters/kms/kms-record-signing.ts";
+import { sesMailer } from "../../functions/adapters/ses/ses-mailer.ts";
+import { systemRandom } from "../../functions/adapters/system.ts";
 import { Unavailable } from "../../functions/platform/pure/errors.ts";
 import type { Mailer } from "../../functions/ports/mail.ts";
 import { createAccess } from "../../infra/local/access.ts";
-import { createVirtualClock } from "../../infra/local/host/clock.ts";
 import { startMail } from "../../infra/local/emulators/mail/start-mail.ts";
+import { createVirtualClock } from "../../infra/local/host/clock.ts";
 import { localConfig } from "../../infra/local/host/local-config.ts";
 import { linkTokenPlaceholder, MailRecord, type Mail } from "../../schemas/messaging/mail.ts";
 import { captureLog } from "../support/captured-log.ts";
 import { startEmbeddedStores } from "../support/embedded-stores.ts";
-import { dynamoOwnAlliance } from "../../functions/adapters/dynamodb/registry/dynamo-own-alliance.ts";
-import { dynamoOperation } from "../../functions/adapters/dynamodb/dynamo-operation.ts";
 
 const clock = createVirtualClock(0);
 /**
@@ -79,15 +74,13 @@ const aMail = (id: string, more: Partial<Mail["to"]> & { subject?: string } = {}
 };
 /** A refresh callback that keeps every queued email unchanged. */
 const keepUnchanged = (one: Mail) => Promise.resolve(one);
-const deliveredSubjects = async (to: string) =>
-  (await mail.list({ to })).map(({ subject }) => subject);
+const deliveredSubjects = async (to: string) => (await mail.list({ to })).map(({ subject }) => subject);
 
 const signLink = (link: object) => kmsRecordSigner(localConfig.keys.access)(link);
 const linkStore = () =>
   dynamoLinks(dynamoWorkTable(stores.tableName), kmsRecordVerifierLoader(localConfig.keys.access));
 
-const operationOf = (installation: string) =>
-  dynamoOperation(dynamoWorkTable(stores.tableName), installation);
+const operationOf = (installation: string) => dynamoOperation(dynamoWorkTable(stores.tableName), installation);
 
 /** Creates a separate instance of the product's mailer with its own clock. */
 const mailerAt = (now: () => string, installation = "original", table: Partial<WorkTable> = {}) =>
@@ -114,10 +107,8 @@ const duringOutage = async (work: () => Promise<void>) => {
   await work();
   process.env["AWS_ENDPOINT_URL_SESV2"] = url;
 };
-const sendDuringOutageAt = (now: string, ...unsent: Mail[]) =>
-  duringOutage(() => mailerAt(() => now).send(...unsent));
-const sendDuringOutage = (...unsent: Mail[]) =>
-  sendDuringOutageAt("2022-10-10T01:00:00.000Z", ...unsent);
+const sendDuringOutageAt = (now: string, ...unsent: Mail[]) => duringOutage(() => mailerAt(() => now).send(...unsent));
+const sendDuringOutage = (...unsent: Mail[]) => sendDuringOutageAt("2022-10-10T01:00:00.000Z", ...unsent);
 
 const recordOf = (id: string) => dynamoWorkTable(stores.tableName).get(MailRecord, keys.mail(id));
 
@@ -134,9 +125,7 @@ describe("the mailer", () => {
   it("sends nothing to a person whose address was erased, and keeps no copy of it", async () => {
     const to = { personId: "y-xoa", email: "xoa@kon-tum.example" };
     const person = { id: to.personId, name: "Y Xóa", email: "y-xoa@erased.invalid" };
-    await dynamoWorkTable(stores.tableName).write([
-      { put: { ...keys.person(person.id), ...person } },
-    ]);
+    await dynamoWorkTable(stores.tableName).write([{ put: { ...keys.person(person.id), ...person } }]);
     const before = asked;
     await mailer.send(aMail("to-erased", to));
     expect(asked).toBe(before);
@@ -149,18 +138,13 @@ describe("the mailer", () => {
     const titled = (id: string) => aMail(id, { ...to, subject: id });
     await sendDuringOutage(titled("moved-queued"), titled("record-corrected-1-old"));
     const person = { id: to.personId, name: "Y Chuyển", email: "moi@kon-tum.example" };
-    await dynamoWorkTable(stores.tableName).write([
-      { put: { ...keys.person(person.id), ...person } },
-    ]);
+    await dynamoWorkTable(stores.tableName).write([{ put: { ...keys.person(person.id), ...person } }]);
     const later = mailerAt(() => "2022-10-10T02:00:00.000Z");
     await later.retryPending(keepUnchanged);
     await later.sendSecret(titled("moved-receipt"), "secret");
     await later.sendSecret({ ...titled("moved-code"), kind: "sign-in-code" }, "secret");
     await later.sendDigest([], titled("moved-digest"));
-    expect((await deliveredSubjects(to.email)).toSorted()).toEqual([
-      "moved-code",
-      "record-corrected-1-old",
-    ]);
+    expect((await deliveredSubjects(to.email)).toSorted()).toEqual(["moved-code", "record-corrected-1-old"]);
     expect((await deliveredSubjects(person.email)).toSorted()).toEqual([
       "moved-digest",
       "moved-queued",
@@ -181,10 +165,7 @@ describe("the mailer", () => {
     );
     await sendDuringOutage(...late);
     expect(await mailer.has("late-mail-one")).toBe(true);
-    expect(
-      await mailer.retryPending(keepUnchanged),
-      "the original sender may still be sending it",
-    ).toBe(0);
+    expect(await mailer.retryPending(keepUnchanged), "the original sender may still be sending it").toBe(0);
     expect(await mailerAt(() => "2022-10-13T01:00:00.000Z").retryPending(keepUnchanged)).toBe(3);
     expect(await mailerAt(() => "2022-10-13T02:00:00.000Z").retryPending(keepUnchanged)).toBe(0);
     await mailer.send(...late);
@@ -278,17 +259,12 @@ describe("the mailer", () => {
       ...aMail(`daily-an-202210${day}`, to),
       kind: "daily" as const,
     });
-    await duringOutage(() =>
-      mailerAt(() => "2022-10-10T01:00:00.000Z").sendDigest(held, daily(10)),
-    );
+    await duringOutage(() => mailerAt(() => "2022-10-10T01:00:00.000Z").sendDigest(held, daily(10)));
     expect(await records.listHeldForDigest("an")).toHaveLength(2);
     expect(await records.listDigestRecipients()).toEqual(["an"]);
     for (let time = 1; time <= 2; time += 1) await mailer.sendDigest(held, daily(11));
     expect(await deliveredSubjects(to.email)).toEqual(["Cần ý kiến"]);
-    expect([await records.listHeldForDigest("an"), await records.listDigestRecipients()]).toEqual([
-      [],
-      [],
-    ]);
+    expect([await records.listHeldForDigest("an"), await records.listDigestRecipients()]).toEqual([[], []]);
     expect(await recordOf("result-told-one")).toMatchObject({ state: "joined" });
     const dropped = () => Promise.resolve(undefined);
     expect(await mailerAt(() => "2022-10-11T01:00:00.000Z").retryPending(dropped)).toBe(1);
@@ -316,8 +292,7 @@ describe("the mailer", () => {
 
   it("clears a bounce once a later email on the same record, or a digest, reaches that person", async () => {
     const records = dynamoMailRecords(dynamoWorkTable(stores.tableName));
-    const lost = async () =>
-      [...(await records.listUndelivered("2022-10-10T01:30:00.000Z")).keys()].sort();
+    const lost = async () => [...(await records.listUndelivered("2022-10-10T01:30:00.000Z")).keys()].sort();
     const send = async (hour: number, id: string, personId: string, about = personId) => {
       const one = { ...aMail(id, { personId }), about: [about] };
       await mailerAt(() => `2022-10-10T0${hour}:00:00.000Z`).send(one);
@@ -416,13 +391,9 @@ describe("the mailer", () => {
       sent.includes("nobody@kon-tum.example") ? "MessageRejected" : undefined,
     );
     process.env["AWS_ENDPOINT_URL_SESV2"] = refused.url;
-    await mailerAt(() => "2022-10-10T01:00:00.000Z").send(
-      aMail("refused-mail", { email: "nobody@kon-tum.example" }),
-    );
+    await mailerAt(() => "2022-10-10T01:00:00.000Z").send(aMail("refused-mail", { email: "nobody@kon-tum.example" }));
     process.env["AWS_ENDPOINT_URL_SESV2"] = "http://127.0.0.1:1";
-    await mailerAt(() => "2022-10-10T01:00:00.000Z").send(
-      aMail("behind-refused", { email: "behind@kon-tum.example" }),
-    );
+    await mailerAt(() => "2022-10-10T01:00:00.000Z").send(aMail("behind-refused", { email: "behind@kon-tum.example" }));
     process.env["AWS_ENDPOINT_URL_SESV2"] = refused.url;
     expect(await mailerAt(() => "2022-10-10T02:00:00.000Z").retryPending(keepUnchanged)).toBe(1);
     expect(await deliveredSubjects("behind@kon-tum.example")).toHaveLength(1);
@@ -437,9 +408,7 @@ describe("the mailer", () => {
   it("retries after a short delay when throttled, without waiting for the sweep", async () => {
     const { AWS_ENDPOINT_URL_SESV2: url } = process.env;
     let full = 5; // Each of our attempts makes two SDK attempts.
-    const busy = await startRejectingSes(url!, () =>
-      full-- > 0 ? "TooManyRequestsException" : undefined,
-    );
+    const busy = await startRejectingSes(url!, () => (full-- > 0 ? "TooManyRequestsException" : undefined));
     process.env["AWS_ENDPOINT_URL_SESV2"] = busy.url;
     const many = ["one", "two", "three"].map((name) =>
       aMail(`one-of-many-${name}`, { email: `many-${name}@kon-tum.example` }),
@@ -568,8 +537,7 @@ describe("an emailed link", () => {
       ownAlliance: dynamoOwnAlliance(dynamoWorkTable(stores.tableName)),
     };
     await Promise.all(Array.from({ length: 100 }, () => storeLink(table, issuer, kept.link!)));
-    const countWorking = async () =>
-      (await linkStore().listUnrevoked("n-0000000000000009", "question")).length;
+    const countWorking = async () => (await linkStore().listUnrevoked("n-0000000000000009", "question")).length;
     await mailer.send(kept);
     expect([(await recordOf(kept.id))?.state, await countWorking()]).toEqual(["sent", 1]);
   });
@@ -592,9 +560,7 @@ describe("an emailed link", () => {
     await sendDuringOutageAt("2022-10-11T01:00:00.000Z", asked[1]!);
     const wanted = (one: Mail) => Promise.resolve(one.id === "asked-in-vain" ? undefined : one);
     expect(await mailerAt(() => "2022-10-13T01:00:00.000Z").retryPending(wanted)).toBe(3);
-    const came = await Promise.all(
-      asked.map(async ({ to }) => (await deliveredSubjects(to.email)).length),
-    );
+    const came = await Promise.all(asked.map(async ({ to }) => (await deliveredSubjects(to.email)).length));
     expect(came).toEqual([0, 1, 0]);
     expect(await recordOf("asked-in-vain")).toMatchObject({ state: "dropped" });
   });
@@ -621,9 +587,7 @@ describe("an emailed link", () => {
       helpLine: "024",
       privacyUrl: "https://suyton.example/privacy",
     };
-    await expect(sesMailer(cutOff, deps, from).send(mailWithLink("cut-off-link"))).rejects.toThrow(
-      Unavailable,
-    );
+    await expect(sesMailer(cutOff, deps, from).send(mailWithLink("cut-off-link"))).rejects.toThrow(Unavailable);
     await mailer.send(mailWithLink("cut-off-link"));
     expect(await revocationReason("cut-off-link")).toBeUndefined();
   });
@@ -653,9 +617,7 @@ const startRejectingSes = async (url: string, refusal: (mail: string) => string 
         return;
       }
       const headers = Object.fromEntries(
-        Object.entries(request.headers).filter(
-          ([name]) => !/^(host|connection|content-length)$/.test(name),
-        ),
+        Object.entries(request.headers).filter(([name]) => !/^(host|connection|content-length)$/.test(name)),
       ) as Record<string, string>;
       const answer = await fetch(new URL(request.url ?? "/", url), {
         method: "POST",

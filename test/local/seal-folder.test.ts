@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -13,14 +14,10 @@ import { startHost, type Host } from "../../infra/local/host/host.ts";
 import { localConfig } from "../../infra/local/host/local-config.ts";
 import { createEnvBuilder } from "../../infra/local/host/settings.ts";
 import { flagDecision } from "../functions/adapters/pdf/sample-decisions.ts";
+import { aCertificateChain } from "../support/a-certificate-chain.ts";
 import { certificatesToPem, privateKeyToPem } from "../support/a-certificate.ts";
 import { aSealPicture, aSignaturePicture } from "../support/a-picture.ts";
-import {
-  fakeTimestampResponder,
-  startTimestampServer,
-  timestampCertificates,
-} from "../support/a-time-authority.ts";
-import { aCertificateChain } from "../support/a-certificate-chain.ts";
+import { fakeTimestampResponder, startTimestampServer, timestampCertificates } from "../support/a-time-authority.ts";
 
 const { root, middle, own } = aCertificateChain();
 const time = timestampCertificates();
@@ -30,8 +27,7 @@ const seal = mkdtempSync(join(tmpdir(), "seal-"));
 const put = (name: string, content: string | Uint8Array) => {
   writeFileSync(join(seal, name), content);
 };
-const start = (env: Record<string, string>) =>
-  startHost({ dataDir: folder, port: 0, functions, env });
+const start = (env: Record<string, string>) => startHost({ dataDir: folder, port: 0, functions, env });
 
 describe("a host with an organisation's own seal", () => {
   let host: Host;
@@ -101,11 +97,7 @@ describe("a host with an organisation's own seal", () => {
 describe("a host with an unusable seal", () => {
   it.each<[string, Record<string, string>, string]>([
     ["is in a missing folder", { SEAL_DIR: "/nowhere/seal" }, "there is no such folder"],
-    [
-      "has an invalid timestamp authority URL",
-      { TSA_URL: "soon" },
-      "it must be the URL of a timestamp authority",
-    ],
+    ["has an invalid timestamp authority URL", { TSA_URL: "soon" }, "it must be the URL of a timestamp authority"],
   ])("does not start when it %s", async (_what, env, line) => {
     const dataDir = mkdtempSync(join(tmpdir(), "suy-ton-unsealed-"));
     const starting = startHost({ dataDir, port: 0, functions, env });

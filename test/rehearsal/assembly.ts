@@ -17,10 +17,7 @@ export type DeployedFunction = {
 };
 
 const Template = z.object({
-  Resources: z.record(
-    z.string(),
-    z.object({ Type: z.string(), Properties: z.unknown().optional() }),
-  ),
+  Resources: z.record(z.string(), z.object({ Type: z.string(), Properties: z.unknown().optional() })),
 });
 
 const Asset = z.object({ S3Key: z.string() });
@@ -59,15 +56,13 @@ export const readDeployedFunctions = (
 ): ReadonlyMap<string, DeployedFunction> => {
   const template = readFileSync(join(assembly, `${stackName}.template.json`), "utf8");
   const { Resources } = Template.parse(JSON.parse(template));
-  const folderOf = ({ S3Key }: z.infer<typeof Asset>) =>
-    join(assembly, `asset.${S3Key.replace(/\.zip$/u, "")}`);
+  const folderOf = ({ S3Key }: z.infer<typeof Asset>) => join(assembly, `asset.${S3Key.replace(/\.zip$/u, "")}`);
   return new Map(
     Object.entries(Resources)
       .filter(([, { Type }]) => Type === "AWS::Lambda::Function")
       .map(([id, { Properties }]) => {
         const name = id.replace(/^Functions(\w+)Function[0-9A-F]{8}$/u, "$1");
-        const { Code, Handler, Layers, MemorySize, Environment } =
-          FunctionProperties.parse(Properties);
+        const { Code, Handler, Layers, MemorySize, Environment } = FunctionProperties.parse(Properties);
         const [module = "", handlerName = ""] = Handler.split(".");
         const file = join(scratch, name, `${module}.js`);
         cpSync(folderOf(Code), join(scratch, name), { recursive: true });

@@ -1,9 +1,6 @@
 import { type BrowserPage, signedInBrowser } from "../../infra/scenarios/demo/browser.ts";
 import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
-import {
-  submitNomination,
-  uploadAndWaitForChecks,
-} from "../../infra/scenarios/demo/steps/nominate.ts";
+import { submitNomination, uploadAndWaitForChecks } from "../../infra/scenarios/demo/steps/nominate.ts";
 import { reviewByMail } from "../../infra/scenarios/demo/steps/reviews.ts";
 import { createDraftNomination } from "../journeys/create-nomination.ts";
 import { giaLaiSeason, loadProvincialSeason } from "../journeys/provincial-season.ts";
@@ -16,9 +13,7 @@ const reviewer = demoUsers.reviewerIn["Gia Lai"];
 const sheet = [
   "Mã;Loại;Tên đơn vị;Tỉnh, thành phố;Cán bộ lập hồ sơ;Thư điện tử của cán bộ;Khối;Vai trò",
   "htx-nam-yang;;HTX Nam Yang;;;;Khối thi đua số 1;Khối trưởng",
-  ...[1, 2, 3].map(
-    (n) => `;Hợp tác xã;HTX Ia Băng ${n};Gia Lai;Siu Băng;bang${n}@iabang.example;1;`,
-  ),
+  ...[1, 2, 3].map((n) => `;Hợp tác xã;HTX Ia Băng ${n};Gia Lai;Siu Băng;bang${n}@iabang.example;1;`),
 ].join("\n");
 
 function findPath({ links, title }: BrowserPage, part: string): string {
@@ -78,7 +73,6 @@ export async function playBlocMeeting(host: SeasonHost): Promise<string> {
   await submit(url, reviewer, path, { checked: "yes" });
   await host.settled();
   const table = await province.open("/blocs");
-  if (!table.text.includes("Đã có kết quả"))
-    throw new Error(`The bloc has no result: ${table.text}`);
+  if (!table.text.includes("Đã có kết quả")) throw new Error(`The bloc has no result: ${table.text}`);
   return path;
 }

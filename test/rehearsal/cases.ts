@@ -11,8 +11,8 @@ import {
 } from "../../infra/scenarios/demo/browser.ts";
 import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
 import { fetchEmailsTo, waitForEmailedLink } from "../../infra/scenarios/demo/mailbox.ts";
-import { uploadAndWaitForChecks } from "../../infra/scenarios/demo/steps/nominate.ts";
 import { readSampleDossier } from "../../infra/scenarios/demo/sample-documents.ts";
+import { uploadAndWaitForChecks } from "../../infra/scenarios/demo/steps/nominate.ts";
 import { officerOf } from "../browser/cooperatives.ts";
 import type { BrowserSeason } from "../browser/seed-browser-season.ts";
 import { anAuthenticator } from "../support/an-authenticator.ts";
@@ -41,23 +41,12 @@ const sendOn = async (browser: SimulatedBrowser, page: BrowserPage, fields: Fiel
 };
 
 /** Opens `path` as a user, or anonymously, and submits its form. */
-export const submit = async (
-  url: string,
-  as: string | undefined,
-  path: string,
-  fields: Fields = {},
-) => {
+export const submit = async (url: string, as: string | undefined, path: string, fields: Fields = {}) => {
   const browser = as === undefined ? createBrowser(url) : await signedInBrowser(url, as);
   return sendOn(browser, await browser.open(path), fields);
 };
 
-const upload = async (
-  url: string,
-  as: string,
-  path: string,
-  fileName: string,
-  bytes: Uint8Array,
-) => {
+const upload = async (url: string, as: string, path: string, fileName: string, bytes: Uint8Array) => {
   const browser = await signedInBrowser(url, as);
   const form = (await browser.open(path)).forms.find(({ multipart }) => multipart);
   if (!form) throw new Error(`${path} takes no file`);
@@ -87,17 +76,14 @@ export const cases: Readonly<Record<string, (season: BrowserSeason) => Promise<u
   "check a receipt": ({ url, sessions, receipt }) =>
     submit(url, undefined, `/receipts?session=${sessions.announced}`, { receipt }),
 
-  "find a person's data": ({ url }) =>
-    submit(url, administrator, "/registry/personal-data", { who: desk }),
+  "find a person's data": ({ url }) => submit(url, administrator, "/registry/personal-data", { who: desk }),
 
   "serve one province, then the whole country again": async ({ url }) => {
-    for (const province of ["Gia Lai", "all"])
-      await submit(url, administrator, "/registry/province", { province });
+    for (const province of ["Gia Lai", "all"]) await submit(url, administrator, "/registry/province", { province });
   },
 
   "read the API": async ({ url }) => {
-    for (const path of ["openapi.json", "awards"])
-      await createBrowser(url).download(`/api/v1/${path}`);
+    for (const path of ["openapi.json", "awards"]) await createBrowser(url).download(`/api/v1/${path}`);
   },
 
   "add a file to a dossier that its unit is asked to confirm": ({ url, nominations }) =>
@@ -105,9 +91,7 @@ export const cases: Readonly<Record<string, (season: BrowserSeason) => Promise<u
       url,
       nominations.written,
       reviewerIn["Gia Lai"],
-      readSampleDossier("htx-van-tai-dien-hong", "MERIT_BCH").filter(
-        ({ slot }) => slot === "minutes",
-      ),
+      readSampleDossier("htx-van-tai-dien-hong", "MERIT_BCH").filter(({ slot }) => slot === "minutes"),
     ),
 
   "propose a regulation": async ({ url }) => {
@@ -150,8 +134,7 @@ export const cases: Readonly<Record<string, (season: BrowserSeason) => Promise<u
   "ask for a new ballot link": async ({ url, sessions }) => {
     const voter = await signedInBrowser(url, voters["Gia Lai"]);
     const page = await voter.open(`/sessions/${sessions.open}`);
-    for (const path of ["/link", "/ballot"])
-      accepted(await voter.send(page, ({ action }) => action.endsWith(path)));
+    for (const path of ["/link", "/ballot"]) accepted(await voter.send(page, ({ action }) => action.endsWith(path)));
   },
 
   "ask for new links on the home page": async ({ url }) => {
@@ -169,15 +152,10 @@ export const cases: Readonly<Record<string, (season: BrowserSeason) => Promise<u
   },
 
   "ask an office whose address bounces": ({ url, nominations }) =>
-    submit(
-      url,
-      reviewerIn["Gia Lai"],
-      `/nominations/${nominations.inStage}/questions?whom=office`,
-      {
-        office: "Bảo hiểm xã hội huyện Đắk Đoa",
-        email: "bounce@bhxh.example",
-      },
-    ),
+    submit(url, reviewerIn["Gia Lai"], `/nominations/${nominations.inStage}/questions?whom=office`, {
+      office: "Bảo hiểm xã hội huyện Đắk Đoa",
+      email: "bounce@bhxh.example",
+    }),
 
   "compare a file with a decision": async ({ url, decision }) => {
     const bytes = await createBrowser(url).download(`${decision}/decision.pdf`);
@@ -190,15 +168,8 @@ export const cases: Readonly<Record<string, (season: BrowserSeason) => Promise<u
   },
 
   "save a staff list": async ({ url }) => {
-    const rows =
-      "Họ và tên;Liên minh;Vai trò;Email\nLê Thị Mai;Gia Lai;Cán bộ lập hồ sơ;mai@gialai.example";
-    const preview = await upload(
-      url,
-      administrator,
-      "/registry/sheet",
-      "can-bo.csv",
-      Buffer.from(rows),
-    );
+    const rows = "Họ và tên;Liên minh;Vai trò;Email\nLê Thị Mai;Gia Lai;Cán bộ lập hồ sơ;mai@gialai.example";
+    const preview = await upload(url, administrator, "/registry/sheet", "can-bo.csv", Buffer.from(rows));
     await sendOn(await signedInBrowser(url, administrator), preview, { reason: "Theo công văn" });
   },
 
@@ -211,9 +182,7 @@ export const cases: Readonly<Record<string, (season: BrowserSeason) => Promise<u
 
   "upload signed minutes and remove them": async ({ url, sessions }) => {
     const path = `/sessions/${sessions.announced}/minutes`;
-    const { bytes } = readSampleDossier("htx-nam-yang", "FLAG_VCA").find(({ fileName }) =>
-      fileName.endsWith(".pdf"),
-    )!;
+    const { bytes } = readSampleDossier("htx-nam-yang", "FLAG_VCA").find(({ fileName }) => fileName.endsWith(".pdf"))!;
     await upload(url, desk, path, "bien-ban.pdf", bytes);
     const browser = await signedInBrowser(url, desk);
     const remove = await pollUntil("the checked minutes", async () => {
@@ -234,8 +203,7 @@ export const cases: Readonly<Record<string, (season: BrowserSeason) => Promise<u
     accepted(await browser.send(codePage, ({ fields }) => fields.has("code"), { code }));
 
     const device = anAuthenticator(url);
-    const challengeOf = ({ html }: BrowserPage) =>
-      /data-challenge="([^"]+)"/u.exec(html)?.[1] ?? "";
+    const challengeOf = ({ html }: BrowserPage) => /data-challenge="([^"]+)"/u.exec(html)?.[1] ?? "";
     const page = await browser.open("/passkeys");
     const made = device.register(challengeOf(page));
     await sendOn(browser, page, { act: "add", name: "Điện thoại", made });

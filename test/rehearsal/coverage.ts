@@ -70,11 +70,9 @@ export const createCoverage = (
     const targets = findPossibleTargets(deployedRoutes, method, event.rawPath).join(" or ");
     if (targets !== name) faults.add(`The template routes ${routeKey} to ${targets}, not ${name}`);
     if (statusCode >= 500) faults.add(`${routeKey} responded with ${statusCode}`);
-    const isSentToSignIn =
-      String(headers?.["location"]).startsWith("/sign-in?") && !routeKey.includes("/sign-");
+    const isSentToSignIn = String(headers?.["location"]).startsWith("/sign-in?") && !routeKey.includes("/sign-");
     if (isSentToSignIn) return;
-    if (statusCode === 409 || (method === "POST" && formErrorStatuses.has(statusCode)))
-      reached.add(routeKey);
+    if (statusCode === 409 || (method === "POST" && formErrorStatuses.has(statusCode))) reached.add(routeKey);
     if (statusCode >= 400 && !(statusCode === 404 && notFoundRoutes.has(routeKey))) return;
     reached.add(routeKey);
     succeeded.add(routeKey);
@@ -92,8 +90,7 @@ export const createCoverage = (
       peakMb.set(name, Math.max(peakMb.get(name) ?? 0, usage.peakMb));
       if (error) {
         // The state machine retries a lost race.
-        if (error.name !== "StaleWrite")
-          faults.add(`${name} threw ${error.name}: ${error.message}`);
+        if (error.name !== "StaleWrite") faults.add(`${name} threw ${error.name}: ${error.message}`);
       } else if (typeof event === "object" && event !== null && "rawPath" in event) {
         recordRequest(name, event as APIGatewayProxyEventV2, result);
       } else if (showsRealWork[name]?.((result ?? {}) as Output) ?? true) worked.add(name);

@@ -55,13 +55,11 @@ export const explore = async (url: string, coverage: Coverage, starts: readonly 
   const read = (page: BrowserPage, as?: string) => {
     if (!/^<!doctype html/iu.test(page.html)) return;
     for (const { href } of page.links) follow(href, as);
-    for (const [, source = ""] of page.html.matchAll(/ src="(\/[^"]+)"/gu))
-      follow(url + source, as);
+    for (const [, source = ""] of page.html.matchAll(/ src="(\/[^"]+)"/gu)) follow(url + source, as);
     for (const form of page.forms) {
       const route = formRoute(form);
       if (form.method === "GET") follow(form.action, as);
-      else if (route)
-        formPages.set(route, [...(formPages.get(route) ?? []), { path: page.url, as }]);
+      else if (route) formPages.set(route, [...(formPages.get(route) ?? []), { path: page.url, as }]);
     }
   };
 
@@ -102,9 +100,7 @@ export const explore = async (url: string, coverage: Coverage, starts: readonly 
     const form = page.forms.find((one) => formRoute(one) === route);
     if (!form) return;
     const file = { fileName: "trong.csv", mediaType: "text/csv", bytes: Buffer.from("a;b\n") };
-    const sent = form.multipart
-      ? browser.upload(form, file)
-      : browser.send(page, (one) => one === form);
+    const sent = form.multipart ? browser.upload(form, file) : browser.send(page, (one) => one === form);
     read(await sent, as);
     if (route === "POST /sign-out") closeBrowsers();
   };

@@ -21,10 +21,7 @@ export const guessPaths = (pattern: string, known: Coverage["knownPaths"]): read
     const sameRecords = path.includes(`/${start.split("/").at(-2) ?? ""}/{${first}}`);
     return (path === pattern ? 100 : 0) + (sameRecords ? 10 : 0) + shared;
   };
-  const anyValue = Object.assign(
-    {},
-    ...[...known.values()].map((one) => one.parameters),
-  ) as Parameters;
+  const anyValue = Object.assign({}, ...[...known.values()].map((one) => one.parameters)) as Parameters;
   const paths = recent
     .filter(({ parameters }) => first in parameters)
     .toSorted((a, b) => score(b) - score(a))

@@ -1,5 +1,6 @@
 import { signedInBrowser, type BrowserPage } from "../../infra/scenarios/demo/browser.ts";
 import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
+import { waitForEmailedLink } from "../../infra/scenarios/demo/mailbox.ts";
 import { reviewByMail } from "../../infra/scenarios/demo/steps/reviews.ts";
 import {
   drawSubmission,
@@ -12,11 +13,10 @@ import {
 } from "../../infra/scenarios/demo/steps/submission.ts";
 import { officerOf } from "../browser/cooperatives.ts";
 import { createSubmittedNomination } from "../journeys/create-nomination.ts";
+import { createProvincialNomination, loadProvincialSeason } from "../journeys/provincial-season.ts";
 import type { SeasonHost } from "../journeys/season-host.ts";
 import { aSealPicture } from "../support/a-picture.ts";
 import { signAsProvince } from "../support/a-submission.ts";
-import { createProvincialNomination, loadProvincialSeason } from "../journeys/provincial-season.ts";
-import { waitForEmailedLink } from "../../infra/scenarios/demo/mailbox.ts";
 import { playBlocMeeting } from "./bloc-case.ts";
 import { accepted, submit } from "./cases.ts";
 

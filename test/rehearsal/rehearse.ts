@@ -59,19 +59,15 @@ const rehearse = async (scratch: string): Promise<number> => {
   const functions = readDeployedFunctions(assembly, scratch);
   const routes = await readDeployedRoutes((name) => readFile(join(assembly, name), "utf8"));
   const coverage = createCoverage(functions, routes);
-  const access = createAccessCheck(
-    readAccount(readFileSync(join(assembly, "suy-ton.template.json"), "utf8")),
-  );
+  const access = createAccessCheck(readAccount(readFileSync(join(assembly, "suy-ton.template.json"), "utf8")));
   for (const [name, play] of Object.entries(stages)) {
     if (options.stage && !options.stage.includes(name)) continue;
     closeBrowsers();
     coverage.knownPaths.clear();
     await timed(name, () =>
-      play(createFunctionProcesses(functions, coverage, access), coverage).catch(
-        (error: unknown) => {
-          coverage.recordFault(`The stage "${name}" stopped: ${String(error)}`);
-        },
-      ),
+      play(createFunctionProcesses(functions, coverage, access), coverage).catch((error: unknown) => {
+        coverage.recordFault(`The stage "${name}" stopped: ${String(error)}`);
+      }),
     );
   }
   if (options.stage?.includes("trial") ?? true) {

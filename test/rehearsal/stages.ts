@@ -1,20 +1,20 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import type { ExternalCode } from "../../infra/local/host/functions/function-runner.ts";
+import { startHost, type Host } from "../../infra/local/host/host.ts";
 import { closeBrowsers } from "../../infra/scenarios/demo/browser.ts";
 import { collectDemoOutput } from "../../infra/scenarios/demo/collect-output.ts";
 import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
 import { waitForEmailedLink } from "../../infra/scenarios/demo/mailbox.ts";
 import { readDemoNominees } from "../../infra/scenarios/demo/nominees.ts";
 import { demoYearStartMs } from "../../infra/scenarios/demo/play-year.ts";
-import type { ExternalCode } from "../../infra/local/host/functions/function-runner.ts";
-import { startHost, type Host } from "../../infra/local/host/host.ts";
+import { VerifyRecordOutput } from "../../schemas/audit/verification.ts";
 import { getStageRule } from "../../schemas/catalogue/stages.ts";
 import { workingDaysToTimeoutSeconds } from "../../schemas/values/working-days.ts";
-import { VerifyRecordOutput } from "../../schemas/audit/verification.ts";
 import { productPages } from "../browser/product-pages.ts";
 import { seedBrowserSeason } from "../browser/seed-browser-season.ts";
-import { playDemoYearWithoutIdleMonths } from "../journeys/play-demo-year.ts";
 import { externalEnv, issueExternally } from "../journeys/decisions/office.ts";
+import { playDemoYearWithoutIdleMonths } from "../journeys/play-demo-year.ts";
 import { startSeasonHost } from "../journeys/season-host.ts";
 import { playTie, settleTie } from "../journeys/votes/play-cluster.ts";
 import { playCouncil } from "../journeys/votes/play-council.ts";
@@ -82,9 +82,7 @@ const pages: Stage = async (code, coverage) => {
   cleanup.use(await registerWebhook(host.url));
   const season = await seedBrowserSeason(host);
   await playCases(cases, season, coverage);
-  const starts = productPages(season).filter(
-    ({ act, path }) => !act && !path.startsWith("/_local"),
-  );
+  const starts = productPages(season).filter(({ act, path }) => !act && !path.startsWith("/_local"));
   await explore(host.url, coverage, starts);
   const proposal = await waitForEmailedLink(host.url, demoUsers.chairman, "seat", "Trần Thị Phó");
   await submit(host.url, undefined, proposal, { answer: "refused" });

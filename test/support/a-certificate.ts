@@ -1,3 +1,4 @@
+import { generateKeyPairSync, randomBytes, sign, type KeyObject, type KeyPairKeyObjectResult } from "node:crypto";
 import {
   BitString,
   Integer,
@@ -9,13 +10,6 @@ import {
   Utf8String,
   fromBER,
 } from "asn1js";
-import {
-  generateKeyPairSync,
-  randomBytes,
-  sign,
-  type KeyObject,
-  type KeyPairKeyObjectResult,
-} from "node:crypto";
 import {
   AlgorithmIdentifier,
   BasicConstraints,
@@ -97,14 +91,12 @@ export const certificatesToPem = (...ders: readonly Uint8Array[]) =>
     .join("");
 
 /** Encodes a private key as PKCS #8 PEM. */
-export const privateKeyToPem = (key: KeyObject) =>
-  key.export({ type: "pkcs8", format: "pem" }).toString();
+export const privateKeyToPem = (key: KeyObject) => key.export({ type: "pkcs8", format: "pem" }).toString();
 
 const ecdsaOid = "1.2.840.10045.4.3.2";
 const rsaOid = "1.2.840.113549.1.1.11";
 
-const extension = (extnID: string, extnValue: ArrayBuffer) =>
-  new Extension({ extnID, critical: true, extnValue });
+const extension = (extnID: string, extnValue: ArrayBuffer) => new Extension({ extnID, critical: true, extnValue });
 
 const keyUsageBits = (first: number) => {
   const unusedBits = Math.clz32(first & -first) === 32 ? 0 : 31 - Math.clz32(first & -first);

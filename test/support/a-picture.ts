@@ -28,10 +28,7 @@ export const aSealPicture = (pixels = 426): Uint8Array =>
   aPicture(pixels, pixels, (x, y) => {
     const distance = Math.hypot(x - 0.5, y - 0.5);
     const ray = 0.12 + 0.06 * Math.cos(5 * Math.atan2(y - 0.5, x - 0.5));
-    const inked =
-      (distance < 0.5 && distance > 0.45) ||
-      (distance < 0.34 && distance > 0.325) ||
-      distance < ray;
+    const inked = (distance < 0.5 && distance > 0.45) || (distance < 0.34 && distance > 0.325) || distance < ray;
     return [200, 16, 30, inked ? 210 : 0];
   });
 

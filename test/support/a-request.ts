@@ -2,10 +2,10 @@ import { raw } from "hono/html";
 import type { AuthorisedRequest, PageRequest } from "../../functions/platform/page.ts";
 import type { Viewer } from "../../functions/platform/pure/page-context.ts";
 import { findDeskSeat } from "../../functions/platform/pure/permissions.ts";
+import { htmlReply, type Reply } from "../../functions/platform/reply.ts";
 import type { ParsedRequest } from "../../functions/platform/request.ts";
 import type { LinkPurpose } from "../../schemas/auth/link.ts";
 import type { RoleName } from "../../schemas/registry/registry.ts";
-import { htmlReply, type Reply } from "../../functions/platform/reply.ts";
 
 /** Builds a parsed request, by default a GET of the home page. */
 export const aRequest = (overrides: Partial<ParsedRequest> = {}): ParsedRequest => ({
@@ -34,10 +34,7 @@ export const aViewer = (...roles: readonly RoleName[]): Viewer => ({
 });
 
 /** Builds a page request, signed out unless `viewer` is given. */
-export const aPageRequest = (
-  overrides: Partial<ParsedRequest> = {},
-  viewer?: Viewer,
-): PageRequest => {
+export const aPageRequest = (overrides: Partial<ParsedRequest> = {}, viewer?: Viewer): PageRequest => {
   const request = aRequest(overrides);
   const pageContext = {
     language: request.language,
@@ -50,10 +47,7 @@ export const aPageRequest = (
 };
 
 /** Builds a page request from a signed-in viewer whom the route's audience has admitted. */
-export const aSignedInRequest = (
-  viewer: Viewer,
-  overrides: Partial<ParsedRequest> = {},
-): AuthorisedRequest => ({
+export const aSignedInRequest = (viewer: Viewer, overrides: Partial<ParsedRequest> = {}): AuthorisedRequest => ({
   ...aPageRequest(overrides, viewer),
   viewer,
   seat: findDeskSeat(viewer) ?? viewer.seats[0]!,

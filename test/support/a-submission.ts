@@ -14,9 +14,7 @@ export const aSubmissionDocument = (overrides: Partial<SubmissionFacts> = {}) =>
     signer: { name: "Trần Thị Bình", signsAs: "deputy" },
     alliance: { name: "Liên minh HTX tỉnh Bình Sơn", province: "Bình Sơn" },
     season: { kind: "annual", year: 2025 },
-    organisations: [
-      { id: "huong-sen", name: "HTX Nông nghiệp Hương Sen", place: "xã An Lạc, tỉnh Bình Sơn" },
-    ],
+    organisations: [{ id: "huong-sen", name: "HTX Nông nghiệp Hương Sen", place: "xã An Lạc, tỉnh Bình Sơn" }],
     nominations: [
       {
         award: "FLAG_VCA",

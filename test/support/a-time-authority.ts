@@ -1,4 +1,3 @@
-import { Integer, Null, ObjectIdentifier, OctetString, Sequence, Set, fromBER } from "asn1js";
 import { spawnSync } from "node:child_process";
 import { createHash, sign } from "node:crypto";
 import { once } from "node:events";
@@ -7,6 +6,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { Integer, Null, ObjectIdentifier, OctetString, Sequence, Set, fromBER } from "asn1js";
 import {
   AlgorithmIdentifier,
   Attribute,
@@ -24,12 +24,7 @@ import {
   TimeStampReq,
   TimeStampResp,
 } from "pkijs";
-import {
-  aCertificate,
-  certificatesToPem,
-  privateKeyToPem,
-  type TestCertificate,
-} from "./a-certificate.ts";
+import { aCertificate, certificatesToPem, privateKeyToPem, type TestCertificate } from "./a-certificate.ts";
 
 const timeStampingOid = "1.3.6.1.5.5.7.3.8";
 
@@ -58,10 +53,7 @@ export type TimestampFaults = {
 
 /** Creates an in-process RFC 3161 timestamp authority that needs no external tools. */
 export const fakeTimestampResponder =
-  (
-    { own, root }: { readonly own: TestCertificate; readonly root: TestCertificate },
-    faults: TimestampFaults = {},
-  ) =>
+  ({ own, root }: { readonly own: TestCertificate; readonly root: TestCertificate }, faults: TimestampFaults = {}) =>
   (query: Uint8Array): Uint8Array => {
     const { messageImprint, nonce } = new TimeStampReq({
       schema: fromBER(Uint8Array.from(query)).result,
@@ -97,13 +89,7 @@ export const fakeTimestampResponder =
  * Creates a timestamp authority backed by `openssl ts`, as an independent implementation. Needs
  * OpenSSL.
  */
-export const opensslResponder = ({
-  own,
-  root,
-}: {
-  readonly own: TestCertificate;
-  readonly root: TestCertificate;
-}) => {
+export const opensslResponder = ({ own, root }: { readonly own: TestCertificate; readonly root: TestCertificate }) => {
   const folder = mkdtempSync(join(tmpdir(), "time-authority-"));
   const file = (name: string, text = "") => {
     const path = join(folder, name);
@@ -186,11 +172,7 @@ const sha256 = () =>
 
 const octets = (bytes: Uint8Array) => new OctetString({ valueHex: Uint8Array.from(bytes).buffer });
 
-const signTimestampToken = (
-  body: Uint8Array,
-  own: TestCertificate,
-  root: TestCertificate,
-): ContentInfo => {
+const signTimestampToken = (body: Uint8Array, own: TestCertificate, root: TestCertificate): ContentInfo => {
   const [certificate, rootCertificate] = [own, root].map(
     ({ der }) => new Certificate({ schema: fromBER(Uint8Array.from(der)).result }),
   );

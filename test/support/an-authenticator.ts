@@ -24,9 +24,7 @@ export const anAuthenticator = (site = "https://suyton.example") => {
       rawId: base64(id),
       type: "public-key",
       clientExtensionResults: {},
-      response: Object.fromEntries(
-        Object.entries(response).map(([name, bytes]) => [name, base64(bytes)]),
-      ),
+      response: Object.fromEntries(Object.entries(response).map(([name, bytes]) => [name, base64(bytes)])),
     });
 
   return {

@@ -1,21 +1,21 @@
-import { anId } from "./a-session.ts";
-import { aProvincialSeason, provincialRegistry } from "./a-provincial-season.ts";
-import { writeWorkbook } from "../../functions/adapters/spreadsheets/write-workbook.ts";
 import { readSpreadsheet } from "../../functions/adapters/spreadsheets/read-table.ts";
-import { announceResult } from "../../functions/votes/results/announce-result.ts";
+import { writeWorkbook } from "../../functions/adapters/spreadsheets/write-workbook.ts";
+import { determineNextHolder } from "../../functions/nominations/stages/next-holder.ts";
 import { castBallot } from "../../functions/votes/ballot/cast-ballot.ts";
+import { announceResult } from "../../functions/votes/results/announce-result.ts";
 import { tallySession } from "../../functions/votes/results/tally-session.ts";
 import { inviteVoters } from "../../functions/votes/session/open/invite-voters.ts";
 import { openSessionRoute } from "../../functions/votes/session/open/open-session.ts";
-import { determineNextHolder } from "../../functions/nominations/stages/next-holder.ts";
 import type { Nomination } from "../../schemas/nominations/nomination.ts";
 import { RegistryFile } from "../../schemas/registry/registry-file.ts";
 import type { Cluster, Season } from "../../schemas/registry/registry.ts";
 import { aNominationInStage, stageRecordFor } from "./a-nomination.ts";
+import { aProvincialSeason, provincialRegistry } from "./a-provincial-season.ts";
 import { aBallotRequest, aSignedInRequest } from "./a-request.ts";
+import { anId } from "./a-session.ts";
+import type { DatabaseInterceptor } from "./embedded-stores.ts";
 import { parsePage } from "./page-reader.ts";
 import { storedFixture } from "./stored-fixture.ts";
-import type { DatabaseInterceptor } from "./embedded-stores.ts";
 
 export const range = (from: number, to: number): number[] =>
   Array.from({ length: to - from + 1 }, (_, index) => from + index);
@@ -25,11 +25,7 @@ export const unitName = (number: number): string => `HTX mẫu ${String(number).
 export const blocSeason = aProvincialSeason({ flagsPerCluster: 2, meritsPerCluster: 2 });
 
 /** Builds a bloc of Kon Tum from the sample units with these numbers. The first leads it. */
-export const aBloc = (
-  number: number,
-  units: readonly number[],
-  overrides: Partial<Cluster> = {},
-): Cluster => ({
+export const aBloc = (number: number, units: readonly number[], overrides: Partial<Cluster> = {}): Cluster => ({
   id: `lm-kon-tum-khoi-${number}`,
   allianceId: "lm-kon-tum",
   name: `Khối thi đua số ${number}`,
@@ -62,15 +58,14 @@ export async function blocFixture({
   const from = "2020-01-01";
   const numbers = range(1, units);
   const base = provincialRegistry;
-  const roles = [
-    ...range(1, officers).map((n) => ["officer", `mau-${n}`, `can-bo-${n}`]),
-    ...seats,
-  ].map(([role, organisationId, personId = "", since = from]) => ({
-    role,
-    organisationId,
-    personId,
-    from: since,
-  }));
+  const roles = [...range(1, officers).map((n) => ["officer", `mau-${n}`, `can-bo-${n}`]), ...seats].map(
+    ([role, organisationId, personId = "", since = from]) => ({
+      role,
+      organisationId,
+      personId,
+      from: since,
+    }),
+  );
   const newIds = new Set(
     roles.map(({ personId }) => personId).filter((id) => !base.people.some((one) => one.id === id)),
   );
@@ -86,15 +81,10 @@ export async function blocFixture({
         from,
       })),
     ],
-    people: [
-      ...base.people,
-      ...Array.from(newIds, (id) => ({ id, name: `Người ${id}`, email: `${id}@mau.example` })),
-    ],
+    people: [...base.people, ...Array.from(newIds, (id) => ({ id, name: `Người ${id}`, email: `${id}@mau.example` }))],
     roles: [...base.roles, ...roles],
     clusters: [...base.clusters, ...blocs],
-    seasons: base.seasons.map((one) =>
-      one.id === blocSeason.id ? { ...blocSeason, ...season } : one,
-    ),
+    seasons: base.seasons.map((one) => (one.id === blocSeason.id ? { ...blocSeason, ...season } : one)),
   });
   const deps = Object.assign(await storedFixture(registry, through), {
     makeWorkbook: writeWorkbook,
@@ -157,28 +147,17 @@ export async function blocFixture({
       });
       for (const unit of nominees) fields.append("nominations", anId("n", unit));
       const page = parsePage(await openSessionRoute(deps, request(who, openPath, fields)));
-      if (page.status === 303)
-        await inviteVoters(deps, { sessionId: id, round: 1, taskToken: "vote" });
+      if (page.status === 303) await inviteVoters(deps, { sessionId: id, round: 1, taskToken: "vote" });
       return page;
     },
     /** Casts a unit's ballot through its emailed link. It does not answer on itself. */
-    cast: async (
-      unit: number,
-      nominees: readonly number[],
-      agrees: (nominee: number) => boolean,
-    ) => {
+    cast: async (unit: number, nominees: readonly number[], agrees: (nominee: number) => boolean) => {
       const choices = nominees
         .filter((nominee) => nominee !== unit)
-        .map((nominee): [string, string] => [
-          `choice-${anId("n", nominee)}`,
-          agrees(nominee) ? "agree" : "disagree",
-        ]);
+        .map((nominee): [string, string] => [`choice-${anId("n", nominee)}`, agrees(nominee) ? "agree" : "disagree"]);
       const token = deps.mailedTokens("ballot", `can-bo-${unit}`).at(-1) ?? "";
       const page = parsePage(
-        await castBallot(
-          deps,
-          aBallotRequest(token, { step: "cast", ...Object.fromEntries(choices) }),
-        ),
+        await castBallot(deps, aBallotRequest(token, { step: "cast", ...Object.fromEntries(choices) })),
       );
       if (page.status >= 400) throw new Error(`Ballot of unit ${unit}: ${page.text}`);
     },

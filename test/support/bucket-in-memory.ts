@@ -12,8 +12,7 @@ export const lockedTextsInMemory = () => {
       return Promise.resolve();
     },
     find: (key) => Promise.resolve(stored.get(key)),
-    listKeys: (prefix) =>
-      Promise.resolve([...stored.keys()].filter((key) => key.startsWith(prefix))),
+    listKeys: (prefix) => Promise.resolve([...stored.keys()].filter((key) => key.startsWith(prefix))),
   };
   return { texts, stored };
 };
@@ -35,9 +34,7 @@ export const memoryArchive = () => {
     },
     listByPrefix: (name) =>
       Promise.resolve(
-        [...kept.values()].flatMap(({ file }) =>
-          name === "" || file.key.startsWith(`${name}/`) ? [file] : [],
-        ),
+        [...kept.values()].flatMap(({ file }) => (name === "" || file.key.startsWith(`${name}/`) ? [file] : [])),
       ),
   };
   return { archive, kept };

@@ -2,8 +2,7 @@ import { join } from "node:path";
 import { codeRoot } from "../../infra/installation.ts";
 
 /** The launcher's cache of compiled code. Node checks each entry against its source. */
-export const compileCacheFolder =
-  process.env["NODE_COMPILE_CACHE"] ?? join(codeRoot, "node_modules/.cache/node");
+export const compileCacheFolder = process.env["NODE_COMPILE_CACHE"] ?? join(codeRoot, "node_modules/.cache/node");
 
 /**
  * The environment of a child process that must inherit no setting. Without the cache, it would

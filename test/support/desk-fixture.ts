@@ -23,14 +23,12 @@ export const deskFixture = async (registry?: RegistryFile, intercept?: DatabaseI
   };
   const { nominations } = deps;
 
-  const nomination = async (number: number): Promise<Nomination> =>
-    (await deps.nominations.find(anId("n", number)))!;
+  const nomination = async (number: number): Promise<Nomination> => (await deps.nominations.find(anId("n", number)))!;
 
   return Object.assign(deps, {
     nominations: { ...nominations, save },
     nomination,
-    stage: async (number: number, visit = 1) =>
-      (await deps.nominations.findStage(anId("n", number), visit))!,
+    stage: async (number: number, visit = 1) => (await deps.nominations.findStage(anId("n", number), visit))!,
     /** Submits a dossier with one file and opens its stage, which emails the holder. */
     nominate: async (number: number, overrides: Partial<Nomination> = {}) => {
       const id = anId("n", number);
@@ -69,10 +67,7 @@ export const deskFixture = async (registry?: RegistryFile, intercept?: DatabaseI
     },
     /** Returns the review's current path under each link emailed to a person, oldest first. */
     tokens: (personId: string, number = 1) =>
-      deps
-        .mailedTokens("review", personId)
-        .map((token) => `${token}/${reviewPaths.get(anId("n", number)) ?? ""}`),
-    kinds: async (number: number) =>
-      (await deps.nominations.listEvents(anId("n", number))).map(({ kind }) => kind),
+      deps.mailedTokens("review", personId).map((token) => `${token}/${reviewPaths.get(anId("n", number)) ?? ""}`),
+    kinds: async (number: number) => (await deps.nominations.listEvents(anId("n", number))).map(({ kind }) => kind),
   });
 };

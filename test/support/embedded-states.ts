@@ -1,8 +1,8 @@
 import { SFNClient } from "@aws-sdk/client-sfn";
 import type { Access, AccessKeys } from "../../infra/local/access.ts";
-import type { VirtualClock } from "../../infra/local/host/clock.ts";
 import type { InvokeTask } from "../../infra/local/emulators/states/invoke.ts";
 import { startStates } from "../../infra/local/emulators/states/start-states.ts";
+import type { VirtualClock } from "../../infra/local/host/clock.ts";
 import { frozenClock } from "./frozen-clock.ts";
 
 type Options = {
@@ -14,12 +14,7 @@ type Options = {
 
 /** Starts the Step Functions emulator on a free port, with a factory of SDK clients for it. */
 export const startEmbeddedStates = async (options: Options = {}) => {
-  const {
-    file = ":memory:",
-    clock = frozenClock(),
-    access,
-    invoke = () => Promise.resolve({ payload: {} }),
-  } = options;
+  const { file = ":memory:", clock = frozenClock(), access, invoke = () => Promise.resolve({ payload: {} }) } = options;
   const states = await startStates({ file, clock, access, invoke });
   const clients: SFNClient[] = [];
 

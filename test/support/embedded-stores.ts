@@ -17,9 +17,7 @@ import { tableDefinitions } from "../../infra/local/host/tables.ts";
  * Starts the embedded DynamoDB and KMS with the product's tables, and points the environment at
  * them. `close` restores the environment and empties the stores for reuse.
  */
-export const startEmbeddedStores = async (
-  intercept: DatabaseInterceptor = (callDatabase) => callDatabase,
-) => {
+export const startEmbeddedStores = async (intercept: DatabaseInterceptor = (callDatabase) => callDatabase) => {
   const stores = idle.pop() ?? (await startStores());
   const { dynamodb, kms, keys, file } = stores;
   const originalEnv = { ...process.env };
@@ -129,9 +127,7 @@ const restoreSnapshot = (file: string, copy?: string): void => {
   withDatabase(file, (database) => {
     database.exec("PRAGMA synchronous = OFF");
     if (copy !== undefined) database.prepare("ATTACH ? AS filled").run(copy);
-    const listTables = database.prepare(
-      "SELECT name FROM sqlite_master WHERE type = 'table' AND name LIKE ?",
-    );
+    const listTables = database.prepare("SELECT name FROM sqlite_master WHERE type = 'table' AND name LIKE ?");
     database.exec("BEGIN IMMEDIATE");
     for (const { name } of listTables.all(`${localConfig.tables.work}%`)) {
       database.exec(`DELETE FROM main."${String(name)}"`);

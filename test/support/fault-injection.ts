@@ -35,10 +35,7 @@ export const interceptPorts = <TestDeps extends Ports>(
     return [
       name,
       Object.fromEntries(
-        Object.entries(port as Ports).map(([method, work]) => [
-          method,
-          intercept(method, work as () => unknown),
-        ]),
+        Object.entries(port as Ports).map(([method, work]) => [method, intercept(method, work as () => unknown)]),
       ),
     ];
   });
@@ -94,9 +91,7 @@ export const withEveryFault = async <TestDeps extends Ports, Subject>(
     if (name === undefined) break;
     callNames.push(name);
   }
-  const writeCalls = callNames.flatMap((name, index) =>
-    readOnlyCall.test(name) ? [] : [index + 1],
-  );
+  const writeCalls = callNames.flatMap((name, index) => (readOnlyCall.test(name) ? [] : [index + 1]));
   for (const call of writeCalls) await runWithFault({ call, side: "after" });
   return callNames.length + writeCalls.length;
 };

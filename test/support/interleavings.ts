@@ -28,9 +28,7 @@ export const runInterleavings = async <TestDeps extends Ports, Subject, Found>(
       actions.map((action) => (turn) => {
         // A call with a callback makes nested calls, which would deadlock if it held the turn.
         const scheduledDeps = interceptPorts(deps, (_name, work, values) =>
-          values.some((value) => typeof value === "function")
-            ? Promise.resolve(work())
-            : turn(work),
+          values.some((value) => typeof value === "function") ? Promise.resolve(work()) : turn(work),
         );
         return action(scheduledDeps, subject);
       }),
@@ -42,10 +40,7 @@ export const runInterleavings = async <TestDeps extends Ports, Subject, Found>(
 };
 
 /** Runs the actions, letting one call through at a time in an order that the seed determines. */
-const runScheduled = async (
-  seed: number,
-  actions: readonly ((turn: Schedule) => Promise<unknown>)[],
-) => {
+const runScheduled = async (seed: number, actions: readonly ((turn: Schedule) => Promise<unknown>)[]) => {
   const random = createSeededRandom(seed);
   // The first numbers of neighbouring seeds are similar.
   for (let skipped = 0; skipped < 5; skipped += 1) random();
@@ -59,10 +54,7 @@ const runScheduled = async (
     });
     return promise;
   };
-  const done = async (
-    action: (typeof actions)[number],
-    attemptsLeft = maxAttempts,
-  ): Promise<unknown> => {
+  const done = async (action: (typeof actions)[number], attemptsLeft = maxAttempts): Promise<unknown> => {
     try {
       return await action(turn);
     } catch (error) {

@@ -15,9 +15,7 @@ export const keyPairSigner = (
     publicKey: () => Promise.resolve(new Uint8Array(der)),
     sign: (digest) =>
       Promise.resolve(
-        new Uint8Array(
-          privateEncrypt({ key: privateKey, padding }, Buffer.concat([sha256Prefix, digest])),
-        ),
+        new Uint8Array(privateEncrypt({ key: privateKey, padding }, Buffer.concat([sha256Prefix, digest]))),
       ),
     ...(chain && { certificate: () => Promise.resolve(chain.map((each) => each.der)) }),
   };

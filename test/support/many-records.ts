@@ -28,8 +28,7 @@ export const cloneRecords = (file: string, nominations: number): void => {
             $id: id,
             $copy: copy,
             $first: firstCopyNumber + 1n,
-            $last:
-              firstCopyNumber + (isVoting(id) && copies > maxOpenVotes ? maxOpenVotes : copies),
+            $last: firstCopyNumber + (isVoting(id) && copies > maxOpenVotes ? maxOpenVotes : copies),
           });
         }
       }
@@ -45,9 +44,7 @@ const maxOpenVotes = 30n;
 
 const isUnfinishedSession = (database: DatabaseSync, id: string): boolean =>
   database
-    .prepare(
-      `SELECT 1 FROM "${localConfig.tables.work}" WHERE pk = ? AND item_json LIKE '%"duePK"%'`,
-    )
+    .prepare(`SELECT 1 FROM "${localConfig.tables.work}" WHERE pk = ? AND item_json LIKE '%"duePK"%'`)
     .get(`S:SESSION#${id}`) !== undefined;
 
 /** Twelve digits, which with the four-digit prefix give an id its required length. */
@@ -60,9 +57,7 @@ const originalIdPattern = /^htx-|^[nsd]-(?!\d{4}1\d{11}$)/;
 
 const listOriginalIds = (database: DatabaseSync, kind: string): string[] =>
   database
-    .prepare(
-      `SELECT substr(pk, ?) AS id FROM "${localConfig.tables.work}" WHERE sk = ? AND pk LIKE ?`,
-    )
+    .prepare(`SELECT substr(pk, ?) AS id FROM "${localConfig.tables.work}" WHERE sk = ? AND pk LIKE ?`)
     .all(kind.length + 4, `S:${kind}`, `S:${kind}#%`)
     .map(({ id }) => String(id))
     .filter((id) => originalIdPattern.test(id));

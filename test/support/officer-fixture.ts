@@ -1,21 +1,21 @@
 import { sha256Hex } from "../../functions/adapters/dynamodb/keys.ts";
-import { chainEvents } from "../../schemas/values/audit-chain.ts";
 import { StaleWrite } from "../../functions/platform/pure/errors.ts";
 import type { LinkStore } from "../../functions/ports/auth.ts";
 import type { DossierFileStore } from "../../functions/ports/files.ts";
 import type { NominationStore } from "../../functions/ports/nominations/nominations.ts";
 import type { Slot } from "../../schemas/catalogue/documents/slots.ts";
 import type { DossierFile, DossierVersion } from "../../schemas/files/dossier.ts";
+import { parseUploadKey, buildUploadKey } from "../../schemas/files/upload-key.ts";
 import type { NominationEvent } from "../../schemas/nominations/event.ts";
 import type { Nomination } from "../../schemas/nominations/nomination.ts";
 import type { StageRecord } from "../../schemas/nominations/stage.ts";
-import { parseUploadKey, buildUploadKey } from "../../schemas/files/upload-key.ts";
+import { chainEvents } from "../../schemas/values/audit-chain.ts";
 import { anAcceptedFile } from "./a-nomination.ts";
 import { anId } from "./a-session.ts";
-import { stubDeps } from "./stub-deps.ts";
-import { sampleRegistry } from "./sample-registry.ts";
 import { fakeOutbox } from "./outbox.ts";
 import { registryInMemory } from "./registry-in-memory.ts";
+import { sampleRegistry } from "./sample-registry.ts";
+import { stubDeps } from "./stub-deps.ts";
 import { uploadInboxInMemory } from "./upload-inbox.ts";
 
 const isOpen = ({ state, holder }: Nomination) => state !== "closed" && holder !== undefined;
@@ -65,8 +65,7 @@ export const officerFixture = () => {
     publicUrl: "http://suy-ton.example",
     earlierAwards: { listByOrganisation: () => Promise.resolve([]) },
     sessions: {
-      findClusterYear: (clusterId, year) =>
-        Promise.resolve({ clusterId, year, seasonIds: [], version: 0 }),
+      findClusterYear: (clusterId, year) => Promise.resolve({ clusterId, year, seasonIds: [], version: 0 }),
       find: () => Promise.resolve(undefined),
     },
     // No sweep runs in this fixture.
@@ -128,8 +127,7 @@ export const filesInMemory = () => {
       return Promise.resolve({ key: `dossiers/${nominationId}/${fileId}`, versionId: "kept" });
     },
     computeHash: () => Promise.reject(new Error("nothing is proved here")),
-    createViewUrl: (file) =>
-      Promise.resolve(`http://store.example/${file.key}?version=${file.versionId}`),
+    createViewUrl: (file) => Promise.resolve(`http://store.example/${file.key}?version=${file.versionId}`),
   };
   return { ...files, uploads, kept };
 };
@@ -153,10 +151,8 @@ export const nominationsInMemory = () => {
     save: ({ before, after, events: newEvents, stage, files: changed = [], dossier }) => {
       const stored = nominations.get(after.id);
       const stageKey = `${after.id} ${stage?.visit ?? 0}`;
-      const stageChanged =
-        stage !== undefined && (stages.get(stageKey)?.version ?? 0) !== stage.version;
-      const dossierExists =
-        dossier !== undefined && dossiers.has(`${dossier.nominationId} ${dossier.number}`);
+      const stageChanged = stage !== undefined && (stages.get(stageKey)?.version ?? 0) !== stage.version;
+      const dossierExists = dossier !== undefined && dossiers.has(`${dossier.nominationId} ${dossier.number}`);
       const stale = stored?.version !== before?.version || stageChanged || dossierExists;
       if (stale) return Promise.reject(new StaleWrite(after.id));
       const chained = chainEvents(after, newEvents, sha256Hex);
@@ -174,11 +170,9 @@ export const nominationsInMemory = () => {
       return Promise.resolve(saved);
     },
     findStage: (id, visit) => Promise.resolve(stages.get(`${id} ${visit}`)),
-    findCurrentStages: (open) =>
-      Promise.resolve(open.flatMap(({ id, visit }) => stages.get(`${id} ${visit}`) ?? [])),
+    findCurrentStages: (open) => Promise.resolve(open.flatMap(({ id, visit }) => stages.get(`${id} ${visit}`) ?? [])),
     listEvents: (id) => Promise.resolve(events.filter(({ nominationId }) => nominationId === id)),
-    listFiles: (id) =>
-      Promise.resolve([...files.values()].filter(({ nominationId }) => nominationId === id)),
+    listFiles: (id) => Promise.resolve([...files.values()].filter(({ nominationId }) => nominationId === id)),
     findWithFiles: async (id) => {
       const nomination = await store.find(id);
       return nomination && { nomination, files: await store.listFiles(id) };
@@ -194,22 +188,17 @@ export const nominationsInMemory = () => {
     listPublished: () => Promise.resolve({ items: [] }),
     findDossier: (id, version) => Promise.resolve(dossiers.get(`${id} ${version}`)),
     listByOwner: (ownerId) => listed((nomination) => nomination.ownerId === ownerId),
-    listCreatedSince: async (ownerId) =>
-      (await listed((nomination) => nomination.ownerId === ownerId)).items,
+    listCreatedSince: async (ownerId) => (await listed((nomination) => nomination.ownerId === ownerId)).items,
     listAllByOwner: async (ownerId) => (await store.listByOwner(ownerId)).items,
     listQueueEnds: async (seat) => ({ ...(await store.listByHolder(seat)), hasMore: false }),
     listQueuedReviews: (seat) => store.listByHolder(seat),
     listDraftsByWriter: () => Promise.resolve({ items: [] }),
     listByHolder: ({ role, organisationId }) =>
       listed(
-        ({ holder, state }) =>
-          state !== "closed" && holder?.role === role && holder.organisationId === organisationId,
+        ({ holder, state }) => state !== "closed" && holder?.role === role && holder.organisationId === organisationId,
       ),
     listByStage: (seasonId, stage) =>
-      listed(
-        (nomination) =>
-          nomination.seasonId === seasonId && nomination.route[nomination.current]?.name === stage,
-      ),
+      listed((nomination) => nomination.seasonId === seasonId && nomination.route[nomination.current]?.name === stage),
     listOpen: (_cursor, { matches = () => true } = {}) =>
       listed((nomination) => isOpen(nomination) && matches(nomination)),
     sweep: async (visitBatch) => {

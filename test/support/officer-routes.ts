@@ -1,19 +1,19 @@
 import { withdrawNomination } from "../../functions/desk/actions/withdraw-nomination.ts";
-import type { Viewer } from "../../functions/platform/pure/page-context.ts";
 import { describeNomination } from "../../functions/nominations/achievement-report/describe-nomination.ts";
-import { showDossier } from "../../functions/tracking/show-dossier.ts";
-import { listNominations } from "../../functions/nominations/list/list-nominations.ts";
-import { collectFiles } from "../../functions/tracking/draft/collect-files.ts";
 import { openFile } from "../../functions/nominations/documents/open-file.ts";
+import { listNominations } from "../../functions/nominations/list/list-nominations.ts";
 import { startNomination } from "../../functions/nominations/start/start-nomination.ts";
 import { submitNomination } from "../../functions/nominations/submit/submit-nomination.ts";
+import type { Viewer } from "../../functions/platform/pure/page-context.ts";
+import { collectFiles } from "../../functions/tracking/draft/collect-files.ts";
+import { showDossier } from "../../functions/tracking/show-dossier.ts";
 import type { Nomination } from "../../schemas/nominations/nomination.ts";
 import { aDraft } from "./a-nomination.ts";
 import { aSignedInRequest } from "./a-request.ts";
 import { anId } from "./a-session.ts";
-import { signedInAs } from "./sample-registry.ts";
 import { officerFixture } from "./officer-fixture.ts";
 import { parsePage } from "./page-reader.ts";
+import { signedInAs } from "./sample-registry.ts";
 
 /** The id of the draft that `officerRoutes` creates. */
 export const draftId = anId("n", 1);

@@ -74,16 +74,14 @@ export const fakeOutbox = (
     state: bounced.has(mail.id) ? ("bounced" as const) : ("sent" as const),
   });
   const mailRecords: MailRecordStore = {
-    listBySubject: (id) =>
-      Promise.resolve(mails.filter(({ about }) => about.includes(id)).map(recordOf)),
+    listBySubject: (id) => Promise.resolve(mails.filter(({ about }) => about.includes(id)).map(recordOf)),
     listUndelivered: () => {
       const records = mails.map(recordOf);
       const undelivered = records.filter(
         ({ state, personId }, index) =>
           state === "bounced" &&
           !records.some(
-            (other, otherIndex) =>
-              otherIndex > index && other.personId === personId && other.state === "sent",
+            (other, otherIndex) => otherIndex > index && other.personId === personId && other.state === "sent",
           ),
       );
       return Promise.resolve(Map.groupBy(undelivered, ({ about }) => about[0] ?? ""));

@@ -31,7 +31,6 @@ export const parsePage = (reply: Reply) => {
     })),
     forms: document.querySelectorAll("main form"),
     labelled,
-    hidden: (name: string) =>
-      document.querySelector(`input[name=${name}]`)?.getAttribute("value") ?? "",
+    hidden: (name: string) => document.querySelector(`input[name=${name}]`)?.getAttribute("value") ?? "",
   };
 };

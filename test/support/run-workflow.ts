@@ -1,5 +1,5 @@
-import { parseFunctionName } from "../../infra/local/emulators/states/invoke.ts";
 import { openStatesService } from "../../infra/local/emulators/states/api/states-service.ts";
+import { parseFunctionName } from "../../infra/local/emulators/states/invoke.ts";
 import { frozenClock } from "./frozen-clock.ts";
 import { invokeScripted, type TaskPayload, type ScriptedTask } from "./scripted-tasks.ts";
 
@@ -43,8 +43,7 @@ export const runWorkflow = async (source: string, options: Options) => {
     const taskInput = payload as TaskPayload | null;
     calls.push({ task: parseFunctionName(functionName), payload: taskInput ?? {} });
     const token = taskInput?.["taskToken"];
-    if (taskInput && typeof token === "string")
-      tokens.push({ state: state(), token, payload: taskInput });
+    if (taskInput && typeof token === "string") tokens.push({ state: state(), token, payload: taskInput });
     return scripted(functionName, payload);
   };
 
@@ -95,8 +94,7 @@ export const runWorkflow = async (source: string, options: Options) => {
     answer: (output: unknown, stateName?: string) =>
       send("SendTaskSuccess", stateName, { output: JSON.stringify(output) }),
     /** Sends task failure for the latest token. */
-    refuse: (error: string, cause = "", stateName?: string) =>
-      send("SendTaskFailure", stateName, { error, cause }),
+    refuse: (error: string, cause = "", stateName?: string) => send("SendTaskFailure", stateName, { error, cause }),
     stop: () => call("StopExecution", { executionArn }),
     close: service.close,
     /** The names of the states entered, in order. */

@@ -79,9 +79,7 @@ export const sampleRegistry = RegistryFile.parse({
   ],
   roles: [
     ...everyProvince.map(([id]) => seat("cluster-voter", `lm-${id}`, `an-${id}`)),
-    ...council.map((id, index) =>
-      seat(index === 0 ? "council-chair" : "council-member", nationalAllianceId, id),
-    ),
+    ...council.map((id, index) => seat(index === 0 ? "council-chair" : "council-member", nationalAllianceId, id)),
     seat("reviewer", "lm-kon-tum", "lan"),
     seat("reviewer", "lm-gia-lai", "binh"),
     seat("officer", "htx-po-ko", "hoa"),

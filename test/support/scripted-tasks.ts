@@ -16,8 +16,7 @@ export const alwaysReturns =
 export const returnsInOrder = (...results: readonly unknown[]): ScriptedTask => {
   const remaining = [...results];
   return () => {
-    if (remaining.length === 0)
-      throw taskError("ScriptExhausted", "asked more often than scripted");
+    if (remaining.length === 0) throw taskError("ScriptExhausted", "asked more often than scripted");
     const result = remaining.shift();
     if (result instanceof Error) throw result;
     return result;
@@ -25,8 +24,7 @@ export const returnsInOrder = (...results: readonly unknown[]): ScriptedTask => 
 };
 
 /** Creates an error with the given name, which is what Retry and Catch match on. */
-export const taskError = (name: string, message = name): Error =>
-  Object.assign(new Error(message), { name });
+export const taskError = (name: string, message = name): Error => Object.assign(new Error(message), { name });
 
 /**
  * Invokes scripted tasks in place of Lambda functions. A task that receives a task token needs no
@@ -38,8 +36,7 @@ export const invokeScripted =
     const taskInput = payload as TaskPayload | null;
     const task = tasks[parseFunctionName(functionName)];
     try {
-      if (!task && taskInput?.["taskToken"] === undefined)
-        throw taskError("Unscripted", functionName);
+      if (!task && taskInput?.["taskToken"] === undefined) throw taskError("Unscripted", functionName);
       const result: unknown = await task?.(taskInput ?? {});
       return { payload: JSON.parse(JSON.stringify(result ?? null)) };
     } catch (thrown) {

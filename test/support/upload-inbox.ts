@@ -8,10 +8,7 @@ export function uploadInboxInMemory() {
   const uploads = new Map<IncomingUpload, string>();
   const dropped = new Map<string, DroppedUpload>();
   const inbox: UploadInbox = {
-    list: (folder) =>
-      Promise.resolve(
-        [...uploads.keys()].filter(({ key }) => key.startsWith(`incoming/${folder}/`)),
-      ),
+    list: (folder) => Promise.resolve([...uploads.keys()].filter(({ key }) => key.startsWith(`incoming/${folder}/`))),
     readName: (upload) => Promise.resolve(uploads.get(upload) ?? ""),
     findDropped: (id) => Promise.resolve(dropped.get(id)),
     saveDropped: (upload) => {

@@ -3,10 +3,7 @@ import type { ReminderDeps } from "../../functions/work/reminders/reminder-round
 import { workSources } from "../../functions/work/reminders/sources.ts";
 
 /** Runs one of the sweep's reminder steps alone, and returns the number of emails. */
-export function runWorkSource(
-  deps: ReminderDeps,
-  step: (typeof workSources)[number][0],
-): Promise<number> {
+export function runWorkSource(deps: ReminderDeps, step: (typeof workSources)[number][0]): Promise<number> {
   const [, followUpAll] = workSources.find(([name]) => name === step)!;
   const findings = { news: new Map(), escalations: new Map() };
   return followUpAll(deps, { ...createSweepSteps(), findings });

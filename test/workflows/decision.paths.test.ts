@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { stateMachines } from "../../workflows/definitions.ts";
-import { alwaysReturns, returnsInOrder, type ScriptedTask } from "../support/scripted-tasks.ts";
 import { runWorkflow } from "../support/run-workflow.ts";
+import { alwaysReturns, returnsInOrder, type ScriptedTask } from "../support/scripted-tasks.ts";
 
 const day = 86_400_000;
 
@@ -19,12 +19,7 @@ describe("the decision machine", () => {
   it("issues and publishes once the chairman has signed", async () => {
     const decision = await run();
     await decision.answer({ outcome: "approved" });
-    expect(decision.visited).toEqual([
-      "Request signature",
-      "Signature given",
-      "Issue decision",
-      "Publish decision",
-    ]);
+    expect(decision.visited).toEqual(["Request signature", "Signature given", "Issue decision", "Publish decision"]);
     expect(decision.ending).toEqual({ status: "SUCCEEDED", output: { published: 3 } });
     await decision.close();
   });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { stateMachines } from "../../workflows/definitions.ts";
-import { alwaysReturns, returnsInOrder, type ScriptedTask } from "../support/scripted-tasks.ts";
 import { runWorkflow } from "../support/run-workflow.ts";
+import { alwaysReturns, returnsInOrder, type ScriptedTask } from "../support/scripted-tasks.ts";
 
 const day = 86_400_000;
 const fiveDays = { secondsToAnswer: (5 * day) / 1000 };
@@ -15,10 +15,7 @@ const flagRoute = [
 const advanced = { outcome: "advanced" };
 const returned = { outcome: "returned", reasons: [{ reason: "Thiếu chữ ký" }] };
 
-const run = (
-  tasks: Readonly<Record<string, ScriptedTask>> = {},
-  stages: readonly object[] = flagRoute,
-) =>
+const run = (tasks: Readonly<Record<string, ScriptedTask>> = {}, stages: readonly object[] = flagRoute) =>
   runWorkflow(stateMachines.nomination.source, {
     input: { nominationId: "n-1", stages },
     tasks: {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { stateMachines } from "../../workflows/definitions.ts";
-import { alwaysReturns, returnsInOrder, type ScriptedTask } from "../support/scripted-tasks.ts";
 import { runWorkflow } from "../support/run-workflow.ts";
+import { alwaysReturns, returnsInOrder, type ScriptedTask } from "../support/scripted-tasks.ts";
 
 const day = 86_400_000;
 
@@ -129,10 +129,7 @@ describe("the session machine", () => {
   it("reminds a chair who does not answer, and eventually continues without one", async () => {
     const session = await run({
       ...tiedTwice(),
-      EscalateChair: returnsInOrder(
-        { outcome: "waiting", secondsToAnswer: day / 1000 },
-        { outcome: "settled" },
-      ),
+      EscalateChair: returnsInOrder({ outcome: "waiting", secondsToAnswer: day / 1000 }, { outcome: "settled" }),
     });
     await session.answer({ outcome: "complete" });
     await session.clock.advance(day);

@@ -3,8 +3,8 @@ import type * as z from "zod";
 import { StageOutcome } from "../../schemas/nominations/nomination.ts";
 import * as schemas from "../../schemas/runtime/steps.ts";
 import { stateMachines, type MachineName, type TaskName } from "../../workflows/definitions.ts";
-import { returnsInOrder } from "../support/scripted-tasks.ts";
 import { runWorkflow } from "../support/run-workflow.ts";
+import { returnsInOrder } from "../support/scripted-tasks.ts";
 
 const inputs: Readonly<Record<TaskName, z.ZodType>> = {
   OpenStage: schemas.OpenStageInput,
@@ -68,14 +68,7 @@ const scenarios: readonly Scenario[] = [
       EscalateRevision: [{ outcome: "waiting", seconds: day }],
       ...closing,
     },
-    people: [
-      "silent",
-      returned,
-      "silent",
-      { outcome: "advanced" },
-      { outcome: "advanced" },
-      { outcome: "advanced" },
-    ],
+    people: ["silent", returned, "silent", { outcome: "advanced" }, { outcome: "advanced" }, { outcome: "advanced" }],
   },
   ...StageOutcome.options.map((option): Scenario => {
     const outcome = StageOutcome.parse({
@@ -99,10 +92,7 @@ const scenarios: readonly Scenario[] = [
     machine: "session",
     input: { sessionId: "s-0000000000000001", round: 1, secondsToAnswer: day },
     samples: {
-      TallySession: [
-        { outcome: "second-round", round: 2, secondsToAnswer: day },
-        { outcome: "final" },
-      ],
+      TallySession: [{ outcome: "second-round", round: 2, secondsToAnswer: day }, { outcome: "final" }],
       AnnounceResult: [{ chosen: 2 }],
       DraftDecisions: [{ decisionIds: ["d-0000000000000001"] }],
     },
@@ -121,13 +111,7 @@ const scenarios: readonly Scenario[] = [
       AnnounceResult: [{ chosen: 2 }],
       DraftDecisions: [{ decisionIds: [] }],
     },
-    people: [
-      { outcome: "extended", secondsToAnswer: day },
-      "silent",
-      "silent",
-      "silent",
-      { outcome: "settled" },
-    ],
+    people: [{ outcome: "extended", secondsToAnswer: day }, "silent", "silent", "silent", { outcome: "settled" }],
   },
   {
     life: "a decision signed after a reminder",
@@ -167,15 +151,12 @@ describe("payloads between workflow steps", () => {
     expect(ending).toMatchObject({ status: "SUCCEEDED" });
   });
 
-  it.each(scenarios)(
-    "come from samples that match each task's output schema: $life",
-    ({ samples }) => {
-      for (const [task, some] of Object.entries(samples)) {
-        const schema = outputs[task as keyof typeof outputs];
-        for (const sample of some) expect(schema.safeParse(sample).error, task).toBeUndefined();
-      }
-    },
-  );
+  it.each(scenarios)("come from samples that match each task's output schema: $life", ({ samples }) => {
+    for (const [task, some] of Object.entries(samples)) {
+      const schema = outputs[task as keyof typeof outputs];
+      for (const sample of some) expect(schema.safeParse(sample).error, task).toBeUndefined();
+    }
+  });
 
   it("are checked for every task of every machine", async () => {
     const called = (await Promise.all(scenarios.map(runScenario))).flatMap(({ calls }) =>

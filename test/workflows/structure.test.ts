@@ -1,9 +1,9 @@
-import jsonata from "jsonata";
 import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
+import jsonata from "jsonata";
 import { describe, expect, it } from "vitest";
-import * as errors from "../../functions/platform/pure/errors.ts";
 import { manifest, type FunctionSpec } from "../../functions/manifest.ts";
+import * as errors from "../../functions/platform/pure/errors.ts";
 import { type MachineName, stateMachines } from "../../workflows/definitions.ts";
 
 const root = new URL("../../", import.meta.url);
@@ -70,9 +70,7 @@ const writtenStates = machineFiles.flatMap(({ name, machine }) =>
 
 /** Returns the states that a state can transition to. */
 const nextStates = ({ Next, Default, Choices = [], Catch = [] }: WrittenState): string[] =>
-  [Next, Default, ...Choices.map((one) => one.Next), ...Catch.map((one) => one.Next)].flatMap(
-    (target) => target ?? [],
-  );
+  [Next, Default, ...Choices.map((one) => one.Next), ...Catch.map((one) => one.Next)].flatMap((target) => target ?? []);
 
 /** Returns every JSONata expression (`{% … %}`) nested in a value. */
 const expressionsIn = (value: unknown): string[] => {
@@ -80,9 +78,7 @@ const expressionsIn = (value: unknown): string[] => {
     const expression = /^\{%([\s\S]*)%\}$/u.exec(value)?.[1];
     return expression === undefined ? [] : [expression.trim()];
   }
-  return typeof value === "object" && value !== null
-    ? Object.values(value).flatMap(expressionsIn)
-    : [];
+  return typeof value === "object" && value !== null ? Object.values(value).flatMap(expressionsIn) : [];
 };
 
 const waits = writtenStates.filter(({ written }) => written.Resource?.endsWith("waitForTaskToken"));
@@ -107,10 +103,7 @@ describe.each(machineFiles)("the $name machine", ({ machine, source, tasks: name
   it("passes an independent ASL validator", () => {
     // The validator accepts ARNs but not their placeholders.
     const definition: unknown = JSON.parse(
-      source.replaceAll(
-        /\$\{(\w+)Arn\}/gu,
-        "arn:aws:lambda:ap-southeast-1:123456789012:function:$1",
-      ),
+      source.replaceAll(/\$\{(\w+)Arn\}/gu, "arn:aws:lambda:ap-southeast-1:123456789012:function:$1"),
     );
     const { isValid, errorsText } = aslValidator(definition);
     expect(errorsText()).toBe("");
@@ -148,15 +141,11 @@ describe.each(machineFiles)("the $name machine", ({ machine, source, tasks: name
   });
 
   it("reads only variables that it assigns", () => {
-    const assigned = Object.values(machine.States).flatMap(({ Assign = {} }) =>
-      Object.keys(Assign),
-    );
+    const assigned = Object.values(machine.States).flatMap(({ Assign = {} }) => Object.keys(Assign));
     const read = expressionsIn(machine).flatMap((expression) =>
       [...expression.matchAll(/\$([a-zA-Z]\w*)(?!\w*\()/gu)].map(([, name]) => name),
     );
-    expect([...new Set(read)].filter((name) => name !== "states").sort()).toEqual(
-      [...new Set(assigned)].sort(),
-    );
+    expect([...new Set(read)].filter((name) => name !== "states").sort()).toEqual([...new Set(assigned)].sort());
   });
 });
 
@@ -197,9 +186,7 @@ describe("a task", () => {
     const inManifest = Object.entries<FunctionSpec>(manifest)
       .filter(([, { on }]) => on === "task")
       .map(([name]) => name);
-    const inMachines = Object.values(stateMachines).flatMap((machine): string[] => [
-      ...machine.tasks,
-    ]);
+    const inMachines = Object.values(stateMachines).flatMap((machine): string[] => [...machine.tasks]);
     expect(inMachines.sort()).toEqual(inManifest.sort());
   });
 });
@@ -211,14 +198,9 @@ describe("every state", () => {
     }
   });
 
-  it.each(writtenStates)(
-    "names only errors that the product or AWS throws: $machine, $state",
-    ({ written }) => {
-      const names = [...(written.Retry ?? []), ...(written.Catch ?? [])].flatMap(
-        ({ ErrorEquals }) => ErrorEquals,
-      );
-      const foreign = names.filter((name) => !/^(States|Lambda|Sandbox)\./u.test(name));
-      expect(Object.keys(errors)).toEqual(expect.arrayContaining(foreign));
-    },
-  );
+  it.each(writtenStates)("names only errors that the product or AWS throws: $machine, $state", ({ written }) => {
+    const names = [...(written.Retry ?? []), ...(written.Catch ?? [])].flatMap(({ ErrorEquals }) => ErrorEquals);
+    const foreign = names.filter((name) => !/^(States|Lambda|Sandbox)\./u.test(name));
+    expect(Object.keys(errors)).toEqual(expect.arrayContaining(foreign));
+  });
 });

@@ -7,10 +7,10 @@ import {
   generateKeyPairSync,
   hkdfSync,
 } from "node:crypto";
-import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
-import type { Id } from "../../../schemas/primitives.ts";
 import type { Ballot } from "../../../schemas/ballots/ballot.ts";
 import type { AgreedBallot } from "../../../schemas/ballots/written-opinion.ts";
+import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
+import type { Id } from "../../../schemas/primitives.ts";
 import { InvalidInput } from "../../platform/pure/errors.ts";
 
 /**
@@ -24,9 +24,7 @@ export const envelopePartBytes = { publicKey: 91, tag: 16 } as const;
  * allowed reasons. It depends only on the number of candidates, so the size reveals nothing.
  */
 const paddedSizeBytes = (candidates: number): number =>
-  512 +
-  96 * candidates +
-  Math.min(3 * sessionRules.maxReasonLength * candidates, sessionRules.maxTotalReasonBytes);
+  512 + 96 * candidates + Math.min(3 * sessionRules.maxReasonLength * candidates, sessionRules.maxTotalReasonBytes);
 
 /** Derives an envelope's AES key and nonce from the ECDH shared secret. */
 export const deriveEnvelopeKey = (secret: Buffer, ephemeral: Buffer) => {
@@ -41,8 +39,7 @@ export const deriveEnvelopeKey = (secret: Buffer, ephemeral: Buffer) => {
 export const padToBallotSize = (content: unknown, candidates: number): Buffer => {
   const bytes = Buffer.from(JSON.stringify(content));
   const size = paddedSizeBytes(candidates);
-  if (bytes.length > size)
-    throw new InvalidInput(`The ballot exceeds the fixed size of ${size} bytes`);
+  if (bytes.length > size) throw new InvalidInput(`The ballot exceeds the fixed size of ${size} bytes`);
   return Buffer.concat([bytes, Buffer.alloc(size - bytes.length, " ")]);
 };
 

@@ -10,8 +10,7 @@ const byteLengths = { nonce: 12, tag: 16 } as const;
  * Derives the key from the scan's bytes, which are stored only in S3. The scan's hash, which is
  * stored in DynamoDB, does not reveal the key.
  */
-const deriveKey = (scan: Uint8Array): Buffer =>
-  createHmac("sha256", "suy-ton reading").update(scan).digest();
+const deriveKey = (scan: Uint8Array): Buffer => createHmac("sha256", "suy-ton reading").update(scan).digest();
 
 /**
  * Encrypts transcriptions of scanned opinions, padded to one size per session. The key is derived

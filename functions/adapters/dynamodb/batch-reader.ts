@@ -1,8 +1,8 @@
 import { randomInt } from "node:crypto";
 import { setImmediate, setTimeout as sleep } from "node:timers/promises";
-import { createCachedReader } from "../../platform/request-cache.ts";
 import { Unavailable } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
+import { createCachedReader } from "../../platform/request-cache.ts";
 import { callAws } from "../aws-errors.ts";
 import { isStorableKey } from "./key-limits.ts";
 import { type ItemKey, isRegistryKey } from "./keys.ts";
@@ -22,8 +22,7 @@ const maxBackoffMs = 1_000;
 /** Responses in a row that bring no progress, after which the read fails. */
 const maxStalls = 5;
 
-const toCacheKey = (key: Readonly<Record<string, unknown>>) =>
-  JSON.stringify([key["PK"], key["SK"]]);
+const toCacheKey = (key: Readonly<Record<string, unknown>>) => JSON.stringify([key["PK"], key["SK"]]);
 
 /**
  * Creates an item reader that deduplicates concurrent reads, batches them into one DynamoDB
@@ -57,11 +56,7 @@ export const createBatchReader = (client: TableClient, TableName: string): ReadI
     });
 };
 
-const fetchItems = async (
-  client: TableClient,
-  TableName: string,
-  keys: readonly ItemKey[],
-): Promise<Item[]> => {
+const fetchItems = async (client: TableClient, TableName: string, keys: readonly ItemKey[]): Promise<Item[]> => {
   const [Key, ...others] = keys;
   if (Key && others.length === 0) {
     const response = await callAws(client.get({ TableName, Key, ConsistentRead: true }));

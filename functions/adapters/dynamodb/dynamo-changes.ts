@@ -1,5 +1,5 @@
-import type { NominationEvent } from "../../../schemas/nominations/event.ts";
 import { ChangeFeedEntry, WebhookEventKind } from "../../../schemas/messaging/webhook.ts";
+import type { NominationEvent } from "../../../schemas/nominations/event.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { ChangeFeed } from "../../ports/webhooks.ts";
 import { indexPartitions } from "./index-partitions.ts";
@@ -9,11 +9,7 @@ import type { WorkTable } from "./work-table.ts";
 
 const batchSize = 100;
 
-const buildFeedCursor = ({
-  at,
-  nominationId,
-  number,
-}: Pick<NominationEvent, "at" | "nominationId" | "number">) =>
+const buildFeedCursor = ({ at, nominationId, number }: Pick<NominationEvent, "at" | "nominationId" | "number">) =>
   `${at}#${nominationId}#${String(number).padStart(6, "0")}`;
 
 /**

@@ -1,21 +1,21 @@
 import * as z from "zod";
 import { Decision, DecisionReference } from "../../../schemas/decision.ts";
+import type { RegisterEntry } from "../../../schemas/documents/external-signing.ts";
 import { Id } from "../../../schemas/primitives.ts";
 import { Organisation, PastAward } from "../../../schemas/registry/registry.ts";
+import { endedDecisionDigest } from "../../../schemas/rules/decisions/decision-digest.rules.ts";
+import { yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
-import { endedDecisionDigest } from "../../../schemas/rules/decisions/decision-digest.rules.ts";
 import type { DecisionStore, NumberBounds } from "../../ports/decisions.ts";
 import type { Clock } from "../../ports/system.ts";
-import { buildChainHeadWrite, buildFinalHashWrites } from "./nominations/dynamo-pending-heads.ts";
 import { indexPartitions } from "./index-partitions.ts";
 import { sha256Hex, keys } from "./keys.ts";
 import { buildOutboxWrites } from "./messaging/mail-outbox.ts";
+import { buildChainHeadWrite, buildFinalHashWrites } from "./nominations/dynamo-pending-heads.ts";
 import { buildGrantSumWrites } from "./report-sums.ts";
 import type { TableWrite } from "./table-writes.ts";
 import type { WorkTable } from "./work-table.ts";
-import type { RegisterEntry } from "../../../schemas/documents/external-signing.ts";
-import { yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 
 /**
  * All decisions of the Alliance are numbered in one series per year, identified by this
@@ -115,10 +115,7 @@ export const dynamoDecisions = (table: WorkTable, clock: Clock): DecisionStore =
   };
 
   /** A reservation counts only while its decision still has the number entered, so none is deleted. */
-  const buildReservationWrites = async ({
-    id,
-    external,
-  }: Decision): Promise<TableWrite[] | undefined> => {
+  const buildReservationWrites = async ({ id, external }: Decision): Promise<TableWrite[] | undefined> => {
     if (!external?.entry) return [];
     const key = reservationKey(external.entry);
     const { decisionId = id, version = 0 } = (await table.get(Reservation, key)) ?? {};
@@ -141,25 +138,17 @@ export const dynamoDecisions = (table: WorkTable, clock: Clock): DecisionStore =
       return counter && findByNumber(counter.last, year);
     },
     save: async (decision, mails = []) => {
-      await table.write([
-        ...buildDecisionWrites(decision),
-        ...buildOutboxWrites(mails, clock.now()),
-      ]);
+      await table.write([...buildDecisionWrites(decision), ...buildOutboxWrites(mails, clock.now())]);
       return { ...decision, version: decision.version + 1 };
     },
     saveWithEntry: async (decision, mails = []) => {
       const reservation = await buildReservationWrites(decision);
       if (!reservation) return false;
-      await table.write([
-        ...reservation,
-        ...buildDecisionWrites(decision),
-        ...buildOutboxWrites(mails, clock.now()),
-      ]);
+      await table.write([...reservation, ...buildDecisionWrites(decision), ...buildOutboxWrites(mails, clock.now())]);
       return true;
     },
     saveMany: (decisions) => table.write(decisions.flatMap(buildDecisionWrites)),
-    arePlacesRecovered: async () =>
-      (await table.get(z.object({}), recoveredPlacesKey)) !== undefined,
+    arePlacesRecovered: async () => (await table.get(z.object({}), recoveredPlacesKey)) !== undefined,
     markPlacesRecovered: () => table.write([{ put: recoveredPlacesKey }]),
     findByFileHash: async (sha256) => {
       const issued = await table.get(DecisionPointer, keys.issuedFile(sha256));
@@ -197,10 +186,8 @@ export const dynamoDecisions = (table: WorkTable, clock: Clock): DecisionStore =
       }),
     listPageBySeason: (seasonId, limit, cursor) =>
       table.queryLagging(Decision, { ...seasonQuery(seasonId), limit, cursor }),
-    listUnfinished: () =>
-      table.queryAllLagging(Decision, { ...unfinishedQuery, isRechecked: true }),
-    listUnfinishedPage: (limit, cursor) =>
-      table.queryLagging(Decision, { ...unfinishedQuery, limit, cursor }),
+    listUnfinished: () => table.queryAllLagging(Decision, { ...unfinishedQuery, isRechecked: true }),
+    listUnfinishedPage: (limit, cursor) => table.queryLagging(Decision, { ...unfinishedQuery, limit, cursor }),
   };
 };
 

@@ -1,16 +1,14 @@
 import type { Id } from "../../../schemas/primitives.ts";
+import { isSessionUnfinished } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { BlocMeeting } from "../../../schemas/votes/bloc-meeting.ts";
 import { SessionSummary } from "../../../schemas/votes/session.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
-import { isSessionUnfinished } from "../../../schemas/rules/votes/rounds.rules.ts";
 import type { SessionStore } from "../../ports/votes/sessions.ts";
 import { buildClusterYearWrite, findClusterYear } from "./ballots/cluster-years.ts";
 import { createMeetingMethods, meetingKey } from "./ballots/dynamo-bloc-meetings.ts";
 import { indexPartitions } from "./index-partitions.ts";
 import { keys } from "./keys.ts";
-import type { TableWrite } from "./table-writes.ts";
-import type { WorkTable } from "./work-table.ts";
 import {
   assembleSession,
   SessionItem,
@@ -19,6 +17,8 @@ import {
   BodySessionsRow,
   unfinishedSessions,
 } from "./session-items.ts";
+import type { TableWrite } from "./table-writes.ts";
+import type { WorkTable } from "./work-table.ts";
 
 /**
  * Creates the DynamoDB session store. Each session has one partition, holding the session item
@@ -43,13 +43,9 @@ export const dynamoSessions = (table: WorkTable): SessionStore => {
   const listBySeason: SessionStore["listBySeason"] = (seasonId) =>
     table.queryTracked(SessionSummary, seasonQuery(seasonId));
 
-  const bodySessionsKey = ({
-    seasonId,
-    body,
-    clusterId,
-  }: Parameters<SessionStore["listByBody"]>[0]) => keys.bodySessions(seasonId, body, clusterId);
-  const loadSummaries = (ids: readonly Id[]) =>
-    table.getMany(SessionSummary, ids.map(keys.session));
+  const bodySessionsKey = ({ seasonId, body, clusterId }: Parameters<SessionStore["listByBody"]>[0]) =>
+    keys.bodySessions(seasonId, body, clusterId);
+  const loadSummaries = (ids: readonly Id[]) => table.getMany(SessionSummary, ids.map(keys.session));
 
   return {
     find,
@@ -72,9 +68,7 @@ export const dynamoSessions = (table: WorkTable): SessionStore => {
       const bodySessions = await table.get(BodySessionsRow, key);
       const version = bodySessions?.version ?? 0;
       if (version !== snapshot.openings)
-        throw new StaleWrite(
-          `Another session was opened in season ${seasonId} while opening ${session.id}`,
-        );
+        throw new StaleWrite(`Another session was opened in season ${seasonId} while opening ${session.id}`);
       const sessionIds = [...(bodySessions?.sessionIds ?? []), session.id];
       const writes: TableWrite[] = [
         ...buildSessionWrites(session),
@@ -101,9 +95,7 @@ export const dynamoSessions = (table: WorkTable): SessionStore => {
       const bodySessions = await table.get(BodySessionsRow, bodySessionsKey(scope));
       const ids = bodySessions?.sessionIds ?? [];
       const idsToLoad =
-        ids.length > maxUnfilteredSessions
-          ? (await loadSummaries(ids)).filter(predicate).map(({ id }) => id)
-          : ids;
+        ids.length > maxUnfilteredSessions ? (await loadSummaries(ids)).filter(predicate).map(({ id }) => id) : ids;
       const [loaded, meetings] = await Promise.all([
         mapInBatches(idsToLoad, find),
         table.getMany(BlocMeeting, (bodySessions?.meetingIds ?? []).map(meetingKey)),
@@ -127,8 +119,7 @@ export const dynamoSessions = (table: WorkTable): SessionStore => {
     listPageBySeason: (seasonId, limit, cursor) =>
       table.queryLagging(SessionSummary, { ...seasonQuery(seasonId), limit, cursor }),
 
-    listUnfinished: (only) =>
-      table.queryTracked(SessionSummary, only ? nationalQuery : unfinishedQuery),
+    listUnfinished: (only) => table.queryTracked(SessionSummary, only ? nationalQuery : unfinishedQuery),
     listUnfinishedPage: (limit) => table.queryLagging(SessionSummary, { ...nationalQuery, limit }),
   };
 };

@@ -1,17 +1,13 @@
 import * as z from "zod";
+import { AttemptCounter, OneTimeCredential, WebSession } from "../../../schemas/auth/web-session.ts";
 import { Digest, Instant } from "../../../schemas/primitives.ts";
-import {
-  AttemptCounter,
-  OneTimeCredential,
-  WebSession,
-} from "../../../schemas/auth/web-session.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { WebSessionStore } from "../../ports/auth.ts";
 import type { Clock, Random } from "../../ports/system.ts";
+import type { RecordVerifier, RecordSigner } from "../kms/kms-record-signing.ts";
 import { buildAddressKeys } from "./indexes/address-keys.ts";
 import { sha256Hex, keys } from "./keys.ts";
-import type { RecordVerifier, RecordSigner } from "../kms/kms-record-signing.ts";
 import type { TableWrite } from "./table-writes.ts";
 import type { WorkTable } from "./work-table.ts";
 
@@ -145,9 +141,7 @@ export const dynamoWebSessions = (
       );
     },
     isKnownBrowser: async (browser, email) =>
-      unlessExpired(
-        await table.get(KnownBrowserRow, keys.knownBrowser(sha256Hex(browser + email))),
-      ) !== undefined,
+      unlessExpired(await table.get(KnownBrowserRow, keys.knownBrowser(sha256Hex(browser + email)))) !== undefined,
   };
 };
 

@@ -38,8 +38,7 @@ export const indexPartitions = {
    * Officers, of whom there are tens of thousands, have their own partition. All other roles share
    * one.
    */
-  queueOfRole: (role: string) =>
-    role === "officer" ? indexPartitions.queueOfLegacyRole(role) : "ROLES",
+  queueOfRole: (role: string) => (role === "officer" ? indexPartitions.queueOfLegacyRole(role) : "ROLES"),
   /** Older seat rows have one partition per role. */
   queueOfLegacyRole: (role: string) => `ROLE#${role}`,
   /**
@@ -57,8 +56,7 @@ export const indexPartitions = {
    * Nominations to review are separate from those to vote on, of which hundreds may wait for a
    * session.
    */
-  holderOfSeat: (seat: Seat, votes = false) =>
-    `SEAT#${seat.role}@${seat.organisationId}${votes ? "#VOTES" : ""}`,
+  holderOfSeat: (seat: Seat, votes = false) => `SEAT#${seat.role}@${seat.organisationId}${votes ? "#VOTES" : ""}`,
   /**
    * Open nominations are sharded, because a partition accepts only a limited number of writes per
    * second.

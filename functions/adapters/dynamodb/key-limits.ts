@@ -2,6 +2,7 @@
  * DynamoDB refuses a whole request for one empty or oversized key, and a URL, a form or a file can
  * supply one. The table applies these functions, so a store need not check its keys.
  */
+
 import { maxKeyBytes, workTable } from "../../../schemas/runtime/tables.ts";
 import type { ItemKey } from "./keys.ts";
 
@@ -19,9 +20,7 @@ export const isStorableKey = ({ PK, SK }: ItemKey): boolean =>
   isKeyValue(PK, maxKeyBytes.partition) && isKeyValue(SK, maxKeyBytes.sort);
 
 /** An index key need not be unique, so a long one is cut, here and in the queries for it. */
-export function truncateIndexKeys(
-  attributes: Readonly<Record<string, unknown>>,
-): Record<string, unknown> {
+export function truncateIndexKeys(attributes: Readonly<Record<string, unknown>>): Record<string, unknown> {
   const result = { ...attributes };
   const truncate = (name: string, maxBytes: number) => {
     const value = result[name];

@@ -1,8 +1,8 @@
 import { createHash } from "node:crypto";
-import { registryLayoutKey } from "../../../schemas/runtime/tables.ts";
+import { oneTimeCredentialKey } from "../../../schemas/auth/web-session.ts";
 import type { CampaignYearKey } from "../../../schemas/registry/pledge.ts";
 import type { Seat } from "../../../schemas/registry/registry.ts";
-import { oneTimeCredentialKey } from "../../../schemas/auth/web-session.ts";
+import { registryLayoutKey } from "../../../schemas/runtime/tables.ts";
 
 export type ItemKey = { readonly PK: string; readonly SK: string };
 

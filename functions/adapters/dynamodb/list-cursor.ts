@@ -23,9 +23,7 @@ export const decodeCursor = (
   const isValid =
     Object.keys(key).length === names.size &&
     [...names].every((name) =>
-      name in partition
-        ? key[name] === partition[name]
-        : isKeyValue(key[name] ?? "", maxKeyBytes.sort),
+      name in partition ? key[name] === partition[name] : isKeyValue(key[name] ?? "", maxKeyBytes.sort),
     );
   return isValid ? key : undefined;
 };
@@ -46,11 +44,9 @@ export const toKeyRange = (prefix: string, throughPrefix = prefix): KeyRange => 
 
 /** DynamoDB orders strings by their UTF-8 bytes. */
 export const isInRange = (key: string, { from, to }: KeyRange): boolean =>
-  Buffer.compare(Buffer.from(from), Buffer.from(key)) <= 0 &&
-  Buffer.compare(Buffer.from(key), Buffer.from(to)) <= 0;
+  Buffer.compare(Buffer.from(from), Buffer.from(key)) <= 0 && Buffer.compare(Buffer.from(key), Buffer.from(to)) <= 0;
 
-export const getCursorAttribute = (cursor: string, name: string): string | undefined =>
-  parseCursor(cursor)?.[name];
+export const getCursorAttribute = (cursor: string, name: string): string | undefined => parseCursor(cursor)?.[name];
 
 const parseCursor = (cursor: string): KeyAttributes | undefined => {
   try {

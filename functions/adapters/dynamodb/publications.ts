@@ -16,8 +16,7 @@ const publishedPageSize = 1_200;
 export const createPublicationMethods = (
   table: WorkTable,
 ): Pick<NominationStore, "listObjections" | "listOpenObjections" | "listPublished"> => ({
-  listObjections: (id) =>
-    table.queryAll(Objection, { partition: keys.nomination(id).PK, prefix: "OBJECTION#" }),
+  listObjections: (id) => table.queryAll(Objection, { partition: keys.nomination(id).PK, prefix: "OBJECTION#" }),
   listOpenObjections: () => table.queryAllLagging(Objection, objectionsQuery),
   listPublished: (at, cursor) =>
     table.query(PublishedNomination, {
@@ -33,17 +32,10 @@ export const createPublicationMethods = (
  * Builds the write for a nomination's public listing, if that changed during the publication
  * period.
  */
-export const buildPublicationWrites = (
-  before: Nomination | undefined,
-  after: Nomination,
-): TableWrite[] => {
+export const buildPublicationWrites = (before: Nomination | undefined, after: Nomination): TableWrite[] => {
   if (!after.published || after.published.until < after.updatedAt) return [];
   const entry = PublishedNomination.parse(after);
-  if (
-    before?.published &&
-    JSON.stringify(entry) === JSON.stringify(PublishedNomination.parse(before))
-  )
-    return [];
+  if (before?.published && JSON.stringify(entry) === JSON.stringify(PublishedNomination.parse(before))) return [];
   const { until } = entry.published;
   const ttl = Math.ceil(Date.parse(until) / 1000);
   return [{ put: { ...keys.published(until, after.id), ttl, ...entry } }];

@@ -1,6 +1,6 @@
 import { type Nomination, ReportedNomination } from "../../../schemas/nominations/nomination.ts";
-import { canBeSubmitted, UnsubmittedNomination } from "../../../schemas/submissions/unsubmitted.ts";
 import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
+import { canBeSubmitted, UnsubmittedNomination } from "../../../schemas/submissions/unsubmitted.ts";
 import { indexPartitions } from "./index-partitions.ts";
 import { keys } from "./keys.ts";
 import { buildNameIndexKeys } from "./nominations/name-index.ts";
@@ -37,14 +37,10 @@ const buildListFields = (nomination: Nomination) => ({
  * Builds the writes for a nomination's report row and totals, on first submission and whenever the
  * row changes.
  */
-export const buildReportWrites = (
-  before: Nomination | undefined,
-  after: Nomination,
-): TableWrite[] => {
+export const buildReportWrites = (before: Nomination | undefined, after: Nomination): TableWrite[] => {
   if (after.dossierVersion === 0) return [];
   const entry = ReportedNomination.parse(after);
-  const previous =
-    before && before.dossierVersion > 0 ? ReportedNomination.parse(before) : undefined;
+  const previous = before && before.dossierVersion > 0 ? ReportedNomination.parse(before) : undefined;
   const listed = buildListFields(after);
   const isSameEntry = JSON.stringify(entry) === JSON.stringify(previous);
   const wasListed = before && buildListFields(before);

@@ -1,22 +1,12 @@
 import type { Decision } from "../../../schemas/decision.ts";
 import type { ReportedNomination, Nomination } from "../../../schemas/nominations/nomination.ts";
-import type { Organisation } from "../../../schemas/registry/registry.ts";
-import {
-  AwardSum,
-  SessionRankComparisons,
-  GrantSum,
-  NominationSum,
-  StageSum,
-} from "../../../schemas/report-sums.ts";
-import type { Session } from "../../../schemas/votes/session.ts";
 import type { StageRecord } from "../../../schemas/nominations/stage.ts";
+import type { Organisation } from "../../../schemas/registry/registry.ts";
+import { AwardSum, SessionRankComparisons, GrantSum, NominationSum, StageSum } from "../../../schemas/report-sums.ts";
 import { awardSumKey, nominationSumDeltas } from "../../../schemas/rules/fairness-sums.rules.ts";
+import { grantSumDeltas, grantSumKey, stageSumDelta } from "../../../schemas/rules/result-sums.rules.ts";
 import { compareVotesWithScores } from "../../../schemas/rules/votes/votes-and-scores.rules.ts";
-import {
-  grantSumDeltas,
-  grantSumKey,
-  stageSumDelta,
-} from "../../../schemas/rules/result-sums.rules.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import type { ReportSumStore } from "../../ports/reports.ts";
 import { type ItemKey, keys } from "./keys.ts";
 import { encodeCursor } from "./list-cursor.ts";
@@ -28,8 +18,7 @@ import type { WorkTable } from "./work-table.ts";
  * record that it counts, so nothing is counted twice.
  */
 export const dynamoReportSums = (table: WorkTable): ReportSumStore => ({
-  listNominationSums: () =>
-    table.queryAll(NominationSum, { partition: keys.nominationSum("", "", "").PK }),
+  listNominationSums: () => table.queryAll(NominationSum, { partition: keys.nominationSum("", "", "").PK }),
   listAwardSums: () => table.queryAll(AwardSum, { partition: keys.awardSum("").PK }),
   listComparedSessions: async (year, limit) => {
     const { PK: partition } = keys.comparedSession("", "");
@@ -38,8 +27,7 @@ export const dynamoReportSums = (table: WorkTable): ReportSumStore => ({
     return (await table.query(SessionRankComparisons, query)).items;
   },
   listGrantSums: (prefix) => table.queryAll(GrantSum, { partition: keys.grantSum("").PK, prefix }),
-  listStageSums: (prefix) =>
-    table.queryAll(StageSum, { partition: keys.stageSum("", "", "").PK, prefix }),
+  listStageSums: (prefix) => table.queryAll(StageSum, { partition: keys.stageSum("", "", "").PK, prefix }),
 });
 
 /** Builds the writes that apply a nomination's change to the report totals. */
@@ -74,13 +62,8 @@ export const buildComparisonWrites = (session: Session): TableWrite[] => {
  * Builds the writes that add a newly numbered decision's awards to the report totals, or subtract
  * them.
  */
-export const buildGrantSumWrites = (
-  decision: Decision,
-  organisations: readonly Organisation[],
-): TableWrite[] =>
-  grantSumDeltas(decision, organisations).map((sum) =>
-    buildIncrement(keys.grantSum(grantSumKey(sum)), sum),
-  );
+export const buildGrantSumWrites = (decision: Decision, organisations: readonly Organisation[]): TableWrite[] =>
+  grantSumDeltas(decision, organisations).map((sum) => buildIncrement(keys.grantSum(grantSumKey(sum)), sum));
 
 /** Builds the write that adds a stage's first answer to the report totals. */
 export const buildStageSumWrites = (nomination: Nomination, stage: StageRecord): TableWrite[] => {
@@ -89,10 +72,7 @@ export const buildStageSumWrites = (nomination: Nomination, stage: StageRecord):
 };
 
 /** Builds an update that sets the string fields and increments the non-zero counters. */
-const buildIncrement = (
-  key: ItemKey,
-  sum: Readonly<Record<string, string | number | undefined>>,
-): TableWrite => {
+const buildIncrement = (key: ItemKey, sum: Readonly<Record<string, string | number | undefined>>): TableWrite => {
   const set: Record<string, string> = {};
   const add: Record<string, number> = {};
   for (const [name, value] of Object.entries(sum)) {

@@ -1,20 +1,11 @@
 import * as z from "zod";
 import { Id } from "../../../schemas/primitives.ts";
-import {
-  Candidate,
-  CandidateResult,
-  Session,
-  SessionResult,
-  Voter,
-} from "../../../schemas/votes/session.ts";
-import {
-  endedSessionDigest,
-  sessionOpeningDigest,
-} from "../../../schemas/rules/votes/session-digests.rules.ts";
-import { buildChainHeadWrite, buildFinalHashWrites } from "./nominations/dynamo-pending-heads.ts";
+import { endedSessionDigest, sessionOpeningDigest } from "../../../schemas/rules/votes/session-digests.rules.ts";
+import { Candidate, CandidateResult, Session, SessionResult, Voter } from "../../../schemas/votes/session.ts";
 import { indexPartitions } from "./index-partitions.ts";
 import { buildLeaveWrite } from "./indexes/tracked-lists.ts";
 import { sha256Hex, keys } from "./keys.ts";
+import { buildChainHeadWrite, buildFinalHashWrites } from "./nominations/dynamo-pending-heads.ts";
 import { buildComparisonWrites } from "./report-sums.ts";
 import type { TableWrite } from "./table-writes.ts";
 
@@ -38,9 +29,7 @@ export const buildSessionWrites = (session: Session): TableWrite[] => [
     },
     when: session.version === 0 ? "absent" : { version: session.version },
   },
-  ...(isUnfinished(session)
-    ? []
-    : [buildLeaveWrite(unfinishedSessions, keys.session(session.id), session.closesAt)]),
+  ...(isUnfinished(session) ? [] : [buildLeaveWrite(unfinishedSessions, keys.session(session.id), session.closesAt)]),
   ...splitIntoParts(session).map((part): TableWrite => ({
     put: { ...keys.sessionPart(session.id, buildPartSortKey(part)), ...part },
   })),
@@ -72,9 +61,7 @@ const isUnfinished = ({ state, taskToken, done = false }: Session): boolean =>
 
 const buildPartSortKey = (part: SessionPart): string => {
   const position = String(part.at).padStart(3, "0");
-  return part.of === "results"
-    ? `RESULTS#${part.round}#${position}`
-    : `${part.of.toUpperCase()}#${position}`;
+  return part.of === "results" ? `RESULTS#${part.round}#${position}` : `${part.of.toUpperCase()}#${position}`;
 };
 
 /*
@@ -151,9 +138,7 @@ const buildSessionItem = (session: Session): z.infer<typeof SessionItem> => {
   };
 };
 
-export function assembleSession(
-  stored: readonly z.infer<typeof StoredSession>[],
-): Session | undefined {
+export function assembleSession(stored: readonly z.infer<typeof StoredSession>[]): Session | undefined {
   const head = stored.find((row) => row.item === "session");
   if (!head) return undefined;
   const { item: _item, ...fields } = head;
@@ -169,9 +154,7 @@ export function assembleSession(
     results: head.results.map((result) =>
       SessionResult.parse({
         ...result,
-        candidates: parts.flatMap((row) =>
-          row.of === "results" && row.round === result.round ? row.things : [],
-        ),
+        candidates: parts.flatMap((row) => (row.of === "results" && row.round === result.round ? row.things : [])),
       }),
     ),
   };

@@ -38,11 +38,9 @@ export function createTableClient(timeoutMs?: number) {
     get: (input: GetCommandInput) => client.send(new GetCommand(input)),
     batchGet: (input: BatchGetCommandInput) => client.send(new BatchGetCommand(input)),
     query: (input: QueryCommandInput) => client.send(new QueryCommand(input)),
-    scan: (input: ScanCommandInput & { readonly Limit: number }) =>
-      client.send(new ScanCommand(input)),
+    scan: (input: ScanCommandInput & { readonly Limit: number }) => client.send(new ScanCommand(input)),
     put: (input: PutCommandInput) => write([input.Item], () => client.send(new PutCommand(input))),
-    update: (input: UpdateCommandInput) =>
-      write([input.Key], () => client.send(new UpdateCommand(input))),
+    update: (input: UpdateCommandInput) => write([input.Key], () => client.send(new UpdateCommand(input))),
     transact: (input: TransactWriteCommandInput) =>
       write(listWrittenItems(input), () => client.send(new TransactWriteCommand(input))),
   };
@@ -51,10 +49,7 @@ export function createTableClient(timeoutMs?: number) {
 const listWrittenItems = ({ TransactItems = [] }: TransactWriteCommandInput): Attributes[] =>
   TransactItems.map(({ Put, Update, Delete }) => Put?.Item ?? Update?.Key ?? Delete?.Key);
 
-async function write<Result>(
-  items: readonly Attributes[],
-  send: () => Promise<Result>,
-): Promise<Result> {
+async function write<Result>(items: readonly Attributes[], send: () => Promise<Result>): Promise<Result> {
   try {
     const result = await retryConflicts(send);
     invalidateRequestCache(items.some((item) => isRegistryKey({ SK: String(item?.["SK"]) })));

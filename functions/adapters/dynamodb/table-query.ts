@@ -45,8 +45,7 @@ export function resolveBounds(query: IndexQuery | TableQuery) {
   const { index, prefix, throughPrefix, cursor } = query;
   const partition = truncateKey(query.partition, maxKeyBytes.partition);
   const range = prefix === undefined ? undefined : toKeyRange(prefix, throughPrefix);
-  const { partitionKey, sortKey } =
-    workTable.indexes.find(({ name }) => name === index) ?? workTable;
+  const { partitionKey, sortKey } = workTable.indexes.find(({ name }) => name === index) ?? workTable;
   const start = decodeCursor(cursor, { [partitionKey]: partition }, [sortKey, ...tableKeyNames]);
   // DynamoDB rejects a start key outside the range, so such a cursor restarts the list.
   const canResume = !range || isInRange(start?.[sortKey] ?? "", range);
@@ -61,8 +60,7 @@ export function createQueryRunner(client: TableClient, TableName: string) {
     const filter = buildFilter(query);
     const { partitionKey, sortKey, partition, range, start } = resolveBounds(query);
     // DynamoDB rejects an empty key, and a range that starts after its end. Neither holds anything.
-    if (partition === "" || (range && !isInRange(range.from, range)))
-      return { rows: [], matched: 0, scanned: 0 };
+    if (partition === "" || (range && !isInRange(range.from, range))) return { rows: [], matched: 0, scanned: 0 };
     // A range equals begins_with on DynamoDB. The embedded database answers begins_with by
     // scanning the partition and ignoring case, but a range by its index.
     const bounds = range?.from ? "BETWEEN :s AND :t" : "<= :t";
@@ -76,9 +74,7 @@ export function createQueryRunner(client: TableClient, TableName: string) {
         "#p": partitionKey,
         ...(prefix !== undefined && { "#s": sortKey }),
         ...filter.names,
-        ...Object.fromEntries(
-          (projection ?? []).map((attribute, position) => [`#o${position}`, attribute]),
-        ),
+        ...Object.fromEntries((projection ?? []).map((attribute, position) => [`#o${position}`, attribute])),
       },
       ExpressionAttributeValues: {
         ":p": partition,
@@ -97,9 +93,7 @@ export function createQueryRunner(client: TableClient, TableName: string) {
   };
 }
 
-export async function readAllPages(
-  readPage: (cursor: string | undefined) => Promise<RowPage>,
-): Promise<Row[]> {
+export async function readAllPages(readPage: (cursor: string | undefined) => Promise<RowPage>): Promise<Row[]> {
   const rows: Row[] = [];
   let cursor: string | undefined;
   do {

@@ -46,11 +46,7 @@ const buildCondition = (when: Condition | undefined) => {
   if (when === "absent") return { ConditionExpression: "attribute_not_exists(PK)" };
   if (when === "present") return { ConditionExpression: "attribute_exists(PK)" };
   const [name, value] =
-    "version" in when
-      ? ["version", when.version]
-      : "state" in when
-        ? ["state", when.state]
-        : ["until", when.until];
+    "version" in when ? ["version", when.version] : "state" in when ? ["state", when.state] : ["until", when.until];
   if (value === undefined)
     return {
       ConditionExpression: "attribute_not_exists(#was)",
@@ -92,9 +88,7 @@ export const toTransactItem = (TableName: string, write: TableWrite): TransactIt
       ...condition,
       UpdateExpression: [
         `SET ${entries.map((_, index) => `#f${index} = :f${index}`).join(", ")}`,
-        ...(added.length > 0
-          ? [`ADD ${added.map((_, index) => `#a${index} :a${index}`).join(", ")}`]
-          : []),
+        ...(added.length > 0 ? [`ADD ${added.map((_, index) => `#a${index} :a${index}`).join(", ")}`] : []),
       ].join(" "),
       ExpressionAttributeNames: {
         ...("ExpressionAttributeNames" in condition && condition.ExpressionAttributeNames),
@@ -119,22 +113,15 @@ export const getWriteKey = (write: TableWrite): ItemKey => {
 export type Put = Extract<TableWrite, { readonly put: unknown }>;
 
 /** A put or update that can be sent without a transaction. */
-export type StandaloneWrite = Extract<
-  TableWrite,
-  { readonly put: unknown } | { readonly set: unknown }
->;
+export type StandaloneWrite = Extract<TableWrite, { readonly put: unknown } | { readonly set: unknown }>;
 
 /**
  * Returns the sole write if it can skip the transaction, which costs twice as much. Deletes and
  * increments cannot: after a lost response, reading the item would not show whether they were
  * applied.
  */
-export const asStandaloneWrite = ([write, ...others]: readonly TableWrite[]):
-  | StandaloneWrite
-  | undefined =>
-  write && others.length === 0 && ("put" in write || ("set" in write && !write.add))
-    ? write
-    : undefined;
+export const asStandaloneWrite = ([write, ...others]: readonly TableWrite[]): StandaloneWrite | undefined =>
+  write && others.length === 0 && ("put" in write || ("set" in write && !write.add)) ? write : undefined;
 
 /**
  * Merges unconditional updates of the same item, because a transaction may include each item only
@@ -161,8 +148,7 @@ const isIncrement = (write: TableWrite): write is Increment =>
 
 const sumIncrements = (first: Increment, second: Increment): Increment => {
   const add = { ...first.add };
-  for (const [name, amount] of Object.entries(second.add ?? {}))
-    add[name] = (add[name] ?? 0) + amount;
+  for (const [name, amount] of Object.entries(second.add ?? {})) add[name] = (add[name] ?? 0) + amount;
   return { at: first.at, set: { ...first.set, ...second.set }, add };
 };
 
@@ -170,19 +156,15 @@ const sumIncrements = (first: Increment, second: Increment): Increment => {
  * Joins transactions into one, adding up the increments of a shared item and keeping one of equal
  * checks. Returns undefined if they share an item in another way, or have too many items.
  */
-export const combineTransactions = (
-  transactions: readonly (readonly TableWrite[])[],
-): TableWrite[] | undefined => {
+export const combineTransactions = (transactions: readonly (readonly TableWrite[])[]): TableWrite[] | undefined => {
   const byKey = new Map<string, TableWrite>();
   for (const write of transactions.flatMap(mergeUpdates)) {
     const { PK, SK } = getWriteKey(write);
     const key = JSON.stringify([PK, SK]);
     const earlier = byKey.get(key);
     if (!earlier) byKey.set(key, write);
-    else if (isIncrement(earlier) && isIncrement(write))
-      byKey.set(key, sumIncrements(earlier, write));
-    else if (!("check" in write) || canonicalJson(earlier) !== canonicalJson(write))
-      return undefined;
+    else if (isIncrement(earlier) && isIncrement(write)) byKey.set(key, sumIncrements(earlier, write));
+    else if (!("check" in write) || canonicalJson(earlier) !== canonicalJson(write)) return undefined;
   }
   return byKey.size <= maxTransactionItems ? [...byKey.values()] : undefined;
 };

@@ -1,21 +1,22 @@
 import { ConditionalCheckFailedException } from "@aws-sdk/client-dynamodb";
 import type * as z from "zod";
-import type { Page } from "../../ports/paging.ts";
+import { PositiveInt } from "../../../schemas/primitives.ts";
+import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { noteOwnWrites } from "../../platform/own-writes.ts";
 import { InvalidInput } from "../../platform/pure/errors.ts";
-import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
+import type { Page } from "../../ports/paging.ts";
 import { callAws } from "../aws-errors.ts";
-import { isStorableKey, truncateIndexKeys } from "./key-limits.ts";
-import type { ItemKey } from "./keys.ts";
-import { encodeCursor } from "./list-cursor.ts";
+import { createBatchReader } from "./batch-reader.ts";
+import { createBatchWriter } from "./batch-writer.ts";
 import { resolveClaims } from "./indexes/claims.ts";
 import { createIndexReader } from "./indexes/index-reader.ts";
 import { buildMemberWrites } from "./indexes/tracked-lists.ts";
 import { listWrittenRows } from "./indexes/written-rows.ts";
-import { createQueryRunner, readAllPages, type RowPage, type TableQuery } from "./table-query.ts";
-import { createBatchReader } from "./batch-reader.ts";
+import { isStorableKey, truncateIndexKeys } from "./key-limits.ts";
+import type { ItemKey } from "./keys.ts";
+import { encodeCursor } from "./list-cursor.ts";
 import { createTableClient } from "./table-client.ts";
-import { createBatchWriter } from "./batch-writer.ts";
+import { createQueryRunner, readAllPages, type RowPage, type TableQuery } from "./table-query.ts";
 import {
   toTransactItem,
   getWriteKey,
@@ -25,7 +26,6 @@ import {
   mergeUpdates,
   type TableWrite,
 } from "./table-writes.ts";
-import { PositiveInt } from "../../../schemas/primitives.ts";
 
 /** A client for the main DynamoDB table, with schema-validated reads and conditional writes. */
 export type WorkTable = ReturnType<typeof dynamoWorkTable>;
@@ -34,10 +34,7 @@ export type WorkTable = ReturnType<typeof dynamoWorkTable>;
 const parseCache = new WeakMap<object, WeakMap<z.ZodType, object>>();
 
 /** Parses a DynamoDB row with a schema, caching the result per row object. */
-export const parseRow = <Schema extends z.ZodType>(
-  schema: Schema,
-  row: object,
-): z.output<Schema> => {
+export const parseRow = <Schema extends z.ZodType>(schema: Schema, row: object): z.output<Schema> => {
   const bySchema = parseCache.get(row) ?? new WeakMap<z.ZodType, object>();
   parseCache.set(row, bySchema);
   const cached = bySchema.get(schema);
@@ -50,10 +47,7 @@ export const parseRow = <Schema extends z.ZodType>(
 
 const parsePage =
   <Query>(readPage: (query: Query) => Promise<RowPage>) =>
-  async <Schema extends z.ZodType>(
-    schema: Schema,
-    query: Query,
-  ): Promise<Page<z.output<Schema>>> => {
+  async <Schema extends z.ZodType>(schema: Schema, query: Query): Promise<Page<z.output<Schema>>> => {
     const { rows, lastKey } = await readPage(query);
     const next = encodeCursor(lastKey);
     return { items: rows.map((row) => parseRow(schema, row)), ...(next !== undefined && { next }) };
@@ -62,11 +56,7 @@ const parsePage =
 /** The result reads all pages of a query, or only one page of up to `limit` items. */
 const collectPages =
   <Query>(readPage: (query: Query) => Promise<RowPage>) =>
-  async <Schema extends z.ZodType>(
-    schema: Schema,
-    query: Query,
-    limit?: number,
-  ): Promise<z.output<Schema>[]> => {
+  async <Schema extends z.ZodType>(schema: Schema, query: Query, limit?: number): Promise<z.output<Schema>[]> => {
     const rows =
       limit === undefined
         ? await readAllPages((cursor) => readPage({ ...query, cursor }))
@@ -97,8 +87,7 @@ export const dynamoWorkTable = (TableName: string) => {
     } catch (error) {
       // The SDK retries after a lost response, so the condition may have failed against our own
       // first attempt.
-      const wasRetried =
-        error instanceof ConditionalCheckFailedException && (error.$metadata.attempts ?? 1) > 1;
+      const wasRetried = error instanceof ConditionalCheckFailedException && (error.$metadata.attempts ?? 1) > 1;
       if (!wasRetried || !(await isApplied(write))) throw error;
     }
   };
@@ -114,28 +103,20 @@ export const dynamoWorkTable = (TableName: string) => {
   };
 
   return {
-    get: async <Schema extends z.ZodType>(
-      schema: Schema,
-      key: ItemKey,
-    ): Promise<z.output<Schema> | undefined> => {
+    get: async <Schema extends z.ZodType>(schema: Schema, key: ItemKey): Promise<z.output<Schema> | undefined> => {
       const item = await read(key);
       return item && parseRow(schema, item);
     },
 
     /** Reads the items with these keys, omitting those that do not exist. */
-    getMany: async <Schema extends z.ZodType>(
-      schema: Schema,
-      keys: readonly ItemKey[],
-    ): Promise<z.output<Schema>[]> =>
+    getMany: async <Schema extends z.ZodType>(schema: Schema, keys: readonly ItemKey[]): Promise<z.output<Schema>[]> =>
       (await Promise.all(keys.map(read))).flatMap((item) => (item ? [parseRow(schema, item)] : [])),
 
     /** Reads one page of a partition of the table, with strong consistency. */
     query: parsePage<TableQuery>(runQuery),
 
     /** Counts the items that match a query, and the items scanned. */
-    count: async (
-      request: TableQuery,
-    ): Promise<{ readonly matched: number; readonly scanned: number }> => {
+    count: async (request: TableQuery): Promise<{ readonly matched: number; readonly scanned: number }> => {
       let [matched, scanned] = [0, 0];
       let cursor: string | undefined;
       do {
@@ -164,8 +145,7 @@ export const dynamoWorkTable = (TableName: string) => {
     queryTracked: async <Schema extends z.ZodType>(
       schema: Schema,
       request: Parameters<typeof queryTracked>[0],
-    ): Promise<z.output<Schema>[]> =>
-      (await queryTracked(request)).map((row) => parseRow(schema, row)),
+    ): Promise<z.output<Schema>[]> => (await queryTracked(request)).map((row) => parseRow(schema, row)),
 
     /** Increments a counter and returns its value. A retry may skip a value, but none is returned twice. */
     nextNumber: async (Key: ItemKey): Promise<number> => {

@@ -1,6 +1,6 @@
-import { TransactionCanceledException, type CancellationReason } from "@aws-sdk/client-dynamodb";
 import { randomInt } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
+import { TransactionCanceledException, type CancellationReason } from "@aws-sdk/client-dynamodb";
 
 const maxAttempts = 16;
 const maxBackoffMs = 1000;
@@ -15,8 +15,7 @@ export const retryConflicts = async <Result>(write: () => Promise<Result>): Prom
       return await write();
     } catch (error) {
       const isConflict =
-        isRetryableCancellation(error) ||
-        (error instanceof Error && error.name === "TransactionConflictException");
+        isRetryableCancellation(error) || (error instanceof Error && error.name === "TransactionConflictException");
       if (attempt === maxAttempts || !isConflict) throw error;
       await sleep(randomInt(1, Math.min(maxBackoffMs, 25 * 2 ** attempt)));
     }

@@ -25,8 +25,7 @@ export const readExif = (jpeg: Buffer): Exif => {
   const readTag = (directory: number, tag: number): number => {
     const end = Math.min(tiff.length, directory + 2 + read(directory, 2) * 12);
     for (let offset = directory + 2; directory > 0 && offset < end; offset += 12) {
-      if (read(offset, 2) === tag)
-        return read(offset + 8, read(offset + 2, 2) === shortType ? 2 : 4);
+      if (read(offset, 2) === tag) return read(offset + 8, read(offset + 2, 2) === shortType ? 2 : 4);
     }
     return 0;
   };
@@ -45,8 +44,7 @@ const findExifBlock = (jpeg: Buffer): Buffer => {
   // Application segments (E0 to EF) precede the image data.
   for (let offset = 2; offset + 4 <= jpeg.length && jpeg.readUInt16BE(offset) >> 4 === 0xf_fe;) {
     const end = offset + 2 + jpeg.readUInt16BE(offset + 2);
-    if (jpeg.toString("latin1", offset + 4, offset + 10) === "Exif\0\0")
-      return jpeg.subarray(offset + 10, end);
+    if (jpeg.toString("latin1", offset + 4, offset + 10) === "Exif\0\0") return jpeg.subarray(offset + 10, end);
     offset = end;
   }
   return Buffer.alloc(0);

@@ -1,20 +1,20 @@
 import { createHash } from "node:crypto";
-import { reportHandledError } from "../../platform/report-failure.ts";
 import type { FileType } from "../../../schemas/files/dossier.ts";
 import { type FileInspection, mediaTypes } from "../../../schemas/files/inspection.ts";
+import { reportHandledError } from "../../platform/report-failure.ts";
+import { inspectHeic } from "./inspect-heic.ts";
+import { inspectJpeg, inspectPng } from "./inspect-picture.ts";
+import { inspectWebp } from "./inspect-webp.ts";
+import { inspectWord } from "./inspect-word.ts";
 import {
   type InspectionBudget,
   type InspectionLimits,
   createInspectionBudget,
   defaultInspectionLimits,
 } from "./inspection-budget.ts";
-import { inspectHeic } from "./inspect-heic.ts";
 import { inspectPdf } from "./pdf/inspect-pdf.ts";
-import { inspectJpeg, inspectPng } from "./inspect-picture.ts";
-import { inspectWord } from "./inspect-word.ts";
 import { Refusal } from "./refusal.ts";
 import { makeThumbnail } from "./thumbnail.ts";
-import { inspectWebp } from "./inspect-webp.ts";
 
 /** An uploaded file's content and declared media type. */
 type UploadedFile = {
@@ -24,10 +24,7 @@ type UploadedFile = {
   readonly limits?: Partial<InspectionLimits>;
 };
 
-const inspectors: Record<
-  FileType,
-  (bytes: Buffer, budget: InspectionBudget) => Promise<number | null>
-> = {
+const inspectors: Record<FileType, (bytes: Buffer, budget: InspectionBudget) => Promise<number | null>> = {
   pdf: inspectPdf,
   docx: inspectWord,
   jpeg: inspectJpeg,
@@ -77,8 +74,7 @@ const detectAllowedType = (content: Buffer, declaredType: string): FileType => {
   const declared = parseDeclaredType(declaredType);
   const sniffed = sniffContent(content);
   if (!sniffed) throw new Refusal("unknown-type");
-  if ("unsupported" in sniffed)
-    throw buildUnsupportedRefusal(content, sniffed.unsupported, declared);
+  if ("unsupported" in sniffed) throw buildUnsupportedRefusal(content, sniffed.unsupported, declared);
   return sniffed.kind;
 };
 

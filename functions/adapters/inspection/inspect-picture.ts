@@ -1,11 +1,6 @@
 import { crc32 } from "node:zlib";
 import type { InspectionBudget } from "./inspection-budget.ts";
-import {
-  Refusal,
-  assertSafeTrailingData,
-  assertNoHiddenPdf,
-  assertNoHiddenZip,
-} from "./refusal.ts";
+import { Refusal, assertSafeTrailingData, assertNoHiddenPdf, assertNoHiddenZip } from "./refusal.ts";
 
 const maxScans = 200;
 
@@ -29,8 +24,7 @@ const findImageEnd = (bytes: Buffer, budget: InspectionBudget): number => {
   for (;;) {
     budget.spend();
     // Decoders skip fill bytes, and the zeros with which some scanners pad a segment.
-    while (bytes[offset] === 0 || (bytes[offset] === 0xff && bytes[offset + 1] === 0xff))
-      offset += 1;
+    while (bytes[offset] === 0 || (bytes[offset] === 0xff && bytes[offset + 1] === 0xff)) offset += 1;
     const marker = bytes[offset + 1];
     if (bytes[offset] !== 0xff || marker === undefined) throw new Refusal("damaged", "jpeg");
     if (marker === 0xd9) {
@@ -53,8 +47,7 @@ const findImageEnd = (bytes: Buffer, budget: InspectionBudget): number => {
 };
 
 /** SOF0 to SOF15, excluding the three codes in that range that are not frame markers. */
-const isFrameMarker = (marker: number) =>
-  marker >= 0xc0 && marker <= 0xcf && ![0xc4, 0xc8, 0xcc].includes(marker);
+const isFrameMarker = (marker: number) => marker >= 0xc0 && marker <= 0xcf && ![0xc4, 0xc8, 0xcc].includes(marker);
 
 const checkSize = (frame: Buffer, budget: InspectionBudget) => {
   if (frame.length < 6) throw new Refusal("damaged", "jpeg");
@@ -65,11 +58,7 @@ const checkSize = (frame: Buffer, budget: InspectionBudget) => {
 
 /** Finds the end of a scan. Within entropy-coded data, FF is followed by 00 or a restart marker. */
 const findScanEnd = (bytes: Buffer, start: number, budget: InspectionBudget): number => {
-  for (
-    let offset = bytes.indexOf(0xff, start);
-    offset >= 0;
-    offset = bytes.indexOf(0xff, offset + 1)
-  ) {
+  for (let offset = bytes.indexOf(0xff, start); offset >= 0; offset = bytes.indexOf(0xff, offset + 1)) {
     budget.spend();
     const next = bytes[offset + 1] ?? 0;
     const coded = next === 0x00 || next === 0xff || (next >= 0xd0 && next <= 0xd7);
@@ -109,8 +98,7 @@ const readChunks = (bytes: Buffer, budget: InspectionBudget): Chunk[] => {
     const end = offset + 8 + bytes.readUInt32BE(offset);
     if (end + 4 > bytes.length) break;
     const type = bytes.toString("latin1", offset + 4, offset + 8);
-    if (crc32(bytes.subarray(offset + 4, end)) !== bytes.readUInt32BE(end))
-      throw new Refusal("damaged", "png");
+    if (crc32(bytes.subarray(offset + 4, end)) !== bytes.readUInt32BE(end)) throw new Refusal("damaged", "png");
     if (type === "IEND") {
       assertSafeTrailingData(bytes.subarray(end + 4));
       return chunks;

@@ -1,10 +1,5 @@
 import type { InspectionBudget } from "./inspection-budget.ts";
-import {
-  Refusal,
-  assertNoHiddenPdf,
-  assertNoHiddenZip,
-  assertSafeTrailingData,
-} from "./refusal.ts";
+import { Refusal, assertNoHiddenPdf, assertNoHiddenZip, assertSafeTrailingData } from "./refusal.ts";
 
 /** Validates the chunks of a WebP picture (RFC 9649) and rejects a truncated or oversized one. */
 // oxlint-disable-next-line typescript/require-await -- one shape for all inspectors
@@ -33,8 +28,7 @@ const fourteenBits = 0x3f_ff;
 
 /** Reads the size from an extended, lossy or lossless header. Zero for any other chunk. */
 const countPixels = (type: string, data: Buffer): number => {
-  if (type === "VP8X" && data.length >= 10)
-    return (data.readUIntLE(4, 3) + 1) * (data.readUIntLE(7, 3) + 1);
+  if (type === "VP8X" && data.length >= 10) return (data.readUIntLE(4, 3) + 1) * (data.readUIntLE(7, 3) + 1);
   if (type === "VP8 " && data.length >= 10)
     return (data.readUInt16LE(6) & fourteenBits) * (data.readUInt16LE(8) & fourteenBits);
   if (type !== "VP8L" || data.length < 5) return 0;

@@ -1,8 +1,8 @@
 import type { InspectionBudget } from "./inspection-budget.ts";
+import { isLocalPath, isProgram } from "./link-targets.ts";
 import { Refusal, assertNoHiddenPdf } from "./refusal.ts";
 import { iterateXmlTags } from "./xml-tags.ts";
 import { readZipEntries, readZipEntry, streamZipEntry, type ZipEntry } from "./zip-entries.ts";
-import { isLocalPath, isProgram } from "./link-targets.ts";
 
 const contentTypes = "[Content_Types].xml";
 const wordMain = "application/vnd.openxmlformats-officedocument.wordprocessingml.document.main+xml";
@@ -25,8 +25,7 @@ export const inspectWord = async (bytes: Buffer, budget: InspectionBudget): Prom
   if (!types) throw new Refusal("unknown-type", "zip");
   checkContentTypes(readZipEntry(types, budget), wordMain, budget);
   for (const entry of entries) await checkEntry(entry, budget);
-  if (!entries.some(({ name }) => name.startsWith("word/document")))
-    throw new Refusal("damaged", "no-document");
+  if (!entries.some(({ name }) => name.startsWith("word/document"))) throw new Refusal("damaged", "no-document");
   return null;
 };
 
@@ -39,8 +38,7 @@ const checkContentTypes = (xml: Buffer, mainType: string, budget: InspectionBudg
     if (/^(?!image\/).*xml$/i.test(type) && !isXml(name)) throw new Refusal("damaged", "part-name");
     types.push(type);
   }
-  if (types.some((type) => /macroEnabled|vbaProject|vbaData/i.test(type)))
-    throw new Refusal("macros");
+  if (types.some((type) => /macroEnabled|vbaProject|vbaData/i.test(type))) throw new Refusal("macros");
   if (types.some((type) => /activeX/i.test(type))) throw new Refusal("active-content", "ActiveX");
   if (types.includes(mainType)) return;
   const other = otherKinds.find(([pattern]) => types.some((type) => pattern.test(type)));
@@ -111,13 +109,9 @@ const checkRelationships = (part: string, bytes: Buffer, budget: InspectionBudge
     if (/vba|macro/i.test(type)) throw new Refusal("macros");
     const isLocal = isLocalPath(target) && !isProgram(target);
     const isChartSource =
-      type === "oleObject" &&
-      external &&
-      part.startsWith("word/charts/") &&
-      /\.xlsx?$|^[\w ]+$/i.test(target);
+      type === "oleObject" && external && part.startsWith("word/charts/") && /\.xlsx?$|^[\w ]+$/i.test(target);
     const activeLabel = Object.hasOwn(activeParts, type) ? activeParts[type] : undefined;
-    if (activeLabel !== undefined && !isChartSource)
-      throw new Refusal("active-content", activeLabel);
+    if (activeLabel !== undefined && !isChartSource) throw new Refusal("active-content", activeLabel);
     if (type === "hyperlink" && safeHyperlink.test(target)) continue;
     if (["hyperlink", "image"].includes(type) && pastedStub.test(target)) continue;
     const mayLeavePackage =
@@ -127,8 +121,7 @@ const checkRelationships = (part: string, bytes: Buffer, budget: InspectionBudge
 };
 
 /** Fields that start a program or fetch another file. */
-const activeFieldPattern =
-  /^\s*(DDEAUTO|DDE|INCLUDETEXT|INCLUDEPICTURE|INCLUDE|IMPORT|LINK|DATABASE|RD)\b/i;
+const activeFieldPattern = /^\s*(DDEAUTO|DDE|INCLUDETEXT|INCLUDEPICTURE|INCLUDE|IMPORT|LINK|DATABASE|RD)\b/i;
 
 /**
  * Rejects a part with an active field, even if the field's name is split across runs or nested
@@ -148,8 +141,7 @@ const checkFields = (bytes: Buffer, budget: InspectionBudget) => {
     const field = openFields.at(-1);
     if (step === "begin") {
       // A field name computed by another field is only used for obfuscation.
-      if (field && !field.inResult && field.instruction.trim() === "")
-        throw new Refusal("active-content", "field");
+      if (field && !field.inResult && field.instruction.trim() === "") throw new Refusal("active-content", "field");
       openFields.push({ instruction: "", inResult: false });
     }
     if (!field) continue;
@@ -165,8 +157,7 @@ const storedPicturePattern = /^\s*INCLUDEPICTURE\s+"([^"]+)"(?:\s+\\\*\s*\w+)*\s
 
 const rejectActiveField = (instruction: string) => {
   const source = storedPicturePattern.exec(instruction)?.[1];
-  if (source && (/^https?:/i.test(source) || pastedStub.test(source) || isLocalPath(source)))
-    return;
+  if (source && (/^https?:/i.test(source) || pastedStub.test(source) || isLocalPath(source))) return;
   const fieldName = activeFieldPattern.exec(instruction)?.[1];
   if (fieldName !== undefined) throw new Refusal("active-content", fieldName.toUpperCase());
 };

@@ -72,10 +72,8 @@ export const createInspectionBudget = (limits: InspectionLimits) => {
 
   const charge = (compressed: number, decompressed: number) => {
     const ratio = decompressed / Math.max(compressed, 1);
-    if (inflated + decompressed > limits.inflatedBytes)
-      throw new Refusal("decompression-bomb", "size");
-    if (decompressed > suspiciousSizeBytes && ratio > suspiciousRatio)
-      throw new Refusal("decompression-bomb", "ratio");
+    if (inflated + decompressed > limits.inflatedBytes) throw new Refusal("decompression-bomb", "size");
+    if (decompressed > suspiciousSizeBytes && ratio > suspiciousRatio) throw new Refusal("decompression-bomb", "ratio");
   };
 
   /** Decompresses a whole part into memory, for parsing. */

@@ -26,16 +26,11 @@ const maxZipTailBytes = 22 + 0xff_ff;
  */
 export const assertNoHiddenZip = (bytes: Buffer) => {
   const tail = bytes.subarray(Math.max(0, bytes.length - maxZipTailBytes));
-  for (
-    let offset = tail.lastIndexOf(endOfZip);
-    offset >= 0;
-    offset = findPreviousEndRecord(tail, offset)
-  ) {
+  for (let offset = tail.lastIndexOf(endOfZip); offset >= 0; offset = findPreviousEndRecord(tail, offset)) {
     if (offset + 22 > tail.length) continue;
     const end = bytes.length - tail.length + offset;
     const directory = end - tail.readUInt32LE(offset + 12);
-    const hasDirectory =
-      directory >= 0 && bytes.subarray(directory, directory + 4).equals(centralHeader);
+    const hasDirectory = directory >= 0 && bytes.subarray(directory, directory + 4).equals(centralHeader);
     if (hasDirectory) throw new Refusal("polyglot", "zip");
   }
 };
@@ -48,8 +43,7 @@ const embeddedDocumentPattern = /%PDF-[12]\.|<\?php\s|<script[\s>]|<html[\s>]|<s
  * scanners add padding, so only HTML, a script or a second document is rejected.
  */
 export const assertSafeTrailingData = (tail: Buffer): void => {
-  if (embeddedDocumentPattern.test(tail.toString("latin1")))
-    throw new Refusal("polyglot", "trailing-data");
+  if (embeddedDocumentPattern.test(tail.toString("latin1"))) throw new Refusal("polyglot", "trailing-data");
 };
 
 const findPreviousEndRecord = (tail: Buffer, offset: number) =>

@@ -1,7 +1,7 @@
 import jpeg from "jpeg-js";
 import { PNG } from "pngjs";
-import { reportHandledError } from "../../platform/report-failure.ts";
 import type { FileType, Thumbnail } from "../../../schemas/files/dossier.ts";
+import { reportHandledError } from "../../platform/report-failure.ts";
 import { readExif } from "./exif.ts";
 
 /** Four bytes per pixel: red, green, blue, alpha. */
@@ -28,16 +28,12 @@ export const makeThumbnail = (bytes: Buffer, type: FileType): Thumbnail | undefi
   const { orientation, preview } = type === "jpeg" ? readExif(bytes) : { orientation: 1 };
   // Prefer the photo itself: an image editor may have left the Exif preview of the unedited photo.
   const bitmap =
-    tryDecode(type === "jpeg" ? decodeJpeg : decodePng, bytes) ??
-    (preview && tryDecode(decodeJpeg, preview));
+    tryDecode(type === "jpeg" ? decodeJpeg : decodePng, bytes) ?? (preview && tryDecode(decodeJpeg, preview));
   return bitmap && encode(applyOrientation(shrink(bitmap), orientation));
 };
 
 /** The decoders throw above their limits and on variants they lack. The file is then listed by name only. */
-const tryDecode = (
-  decode: (bytes: Buffer) => Bitmap | undefined,
-  bytes: Buffer,
-): Bitmap | undefined => {
+const tryDecode = (decode: (bytes: Buffer) => Bitmap | undefined, bytes: Buffer): Bitmap | undefined => {
   try {
     const bitmap = decode(bytes);
     return bitmap && bitmap.width * bitmap.height > 0 ? bitmap : undefined;
@@ -55,9 +51,7 @@ const decodeJpeg = (bytes: Buffer): Bitmap =>
   });
 
 const decodePng = (bytes: Buffer): Bitmap | undefined =>
-  bytes.readUInt32BE(16) * bytes.readUInt32BE(20) > maxDecodedMegapixels * 1e6
-    ? undefined
-    : PNG.sync.read(bytes);
+  bytes.readUInt32BE(16) * bytes.readUInt32BE(20) > maxDecodedMegapixels * 1e6 ? undefined : PNG.sync.read(bytes);
 
 /** Averages the source pixels of each target pixel, on white where they are transparent. */
 const shrink = (source: Bitmap): Bitmap => {

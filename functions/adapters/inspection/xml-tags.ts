@@ -15,10 +15,7 @@ export type XmlTag = {
 };
 
 /** Iterates over the XML tags of a Word part. Rejects a DOCTYPE, because it can define entities. */
-export const iterateXmlTags = function* (
-  bytes: Buffer,
-  budget: InspectionBudget,
-): Generator<XmlTag> {
+export const iterateXmlTags = function* (bytes: Buffer, budget: InspectionBudget): Generator<XmlTag> {
   const xml = decodeXml(bytes);
   for (let offset = xml.indexOf("<"); offset >= 0;) {
     budget.spend();
@@ -99,8 +96,7 @@ const readAttribute = (tag: string, attributeName: string): string | undefined =
   const attribute = /\s+([^\s=/"']+)\s*=\s*(?:"([^"]*)"|'([^']*)')/y;
   attribute.lastIndex = tag.search(/[\s/]|$/);
   for (let match = attribute.exec(tag); match; match = attribute.exec(tag))
-    if (localName(match[1] ?? "") === attributeName)
-      return decodeXmlEntities(match[2] ?? match[3] ?? "");
+    if (localName(match[1] ?? "") === attributeName) return decodeXmlEntities(match[2] ?? match[3] ?? "");
   return undefined;
 };
 

@@ -30,8 +30,7 @@ export const readZipEntries = (bytes: Buffer, budget: InspectionBudget): readonl
     throw new Refusal("polyglot", "trailing-data");
   const count = bytes.readUInt16LE(end + 10);
   const directory = bytes.readUInt32LE(end + 16);
-  if (count > maxEntries || directory === 0xff_ff_ff_ff)
-    throw new Refusal("decompression-bomb", "entries");
+  if (count > maxEntries || directory === 0xff_ff_ff_ff) throw new Refusal("decompression-bomb", "entries");
   if (directory + bytes.readUInt32LE(end + 12) !== end) throw new Refusal("polyglot", "zip");
 
   const spans: Span[] = [];
@@ -67,8 +66,7 @@ const readEntry = (bytes: Buffer, offset: number, nameEnd: number, directory: nu
   const from = bytes.readUInt32LE(offset + 42);
   if (from + 30 > directory || bytes.readUInt32LE(from) !== 0x04_03_4b_50) throw zipError();
   const localName = from + 30 + bytes.readUInt16LE(from + 26);
-  if (!bytes.subarray(from + 30, localName).equals(bytes.subarray(offset + 46, nameEnd)))
-    throw zipError();
+  if (!bytes.subarray(from + 30, localName).equals(bytes.subarray(offset + 46, nameEnd))) throw zipError();
   const start = localName + bytes.readUInt16LE(from + 28);
   const to = start + packedSize;
   if (to > directory) throw zipError();
@@ -90,8 +88,7 @@ const checkSpans = (spans: readonly Span[], directory: number) => {
   let previous = 0;
   for (const { from, to } of [...spans].sort((a, b) => a.from - b.from)) {
     if (from < previous) throw new Refusal("decompression-bomb", "overlap");
-    if (from - previous > 24 || (previous === 0 && from > 0))
-      throw new Refusal("polyglot", "hidden-data");
+    if (from - previous > 24 || (previous === 0 && from > 0)) throw new Refusal("polyglot", "hidden-data");
     previous = to;
   }
   if (directory - previous > 24) throw new Refusal("polyglot", "hidden-data");
@@ -114,8 +111,6 @@ export const streamZipEntry = async (
   onChunk?: (chunk: Buffer) => void,
 ): Promise<void> => {
   if (entry.stored) onChunk?.(entry.compressed);
-  const size = entry.stored
-    ? entry.compressed.length
-    : await budget.measureCharged(entry.compressed, "raw", onChunk);
+  const size = entry.stored ? entry.compressed.length : await budget.measureCharged(entry.compressed, "raw", onChunk);
   if (size !== entry.size) throw zipError();
 };

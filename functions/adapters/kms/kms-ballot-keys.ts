@@ -1,26 +1,16 @@
-import {
-  DecryptCommand,
-  GenerateDataKeyPairWithoutPlaintextCommand,
-  KMSClient,
-} from "@aws-sdk/client-kms";
-import {
-  createDecipheriv,
-  createPrivateKey,
-  createPublicKey,
-  diffieHellman,
-  type KeyObject,
-} from "node:crypto";
-import { clientOptions } from "../../../schemas/runtime/aws-clients.ts";
-import { reportHandledError } from "../../platform/report-failure.ts";
-import type { Id } from "../../../schemas/primitives.ts";
+import { createDecipheriv, createPrivateKey, createPublicKey, diffieHellman, type KeyObject } from "node:crypto";
+import { DecryptCommand, GenerateDataKeyPairWithoutPlaintextCommand, KMSClient } from "@aws-sdk/client-kms";
 import { Ballot } from "../../../schemas/ballots/ballot.ts";
 import type { RoundKey } from "../../../schemas/ballots/round-key.ts";
 import { AgreedBallot } from "../../../schemas/ballots/written-opinion.ts";
+import type { Id } from "../../../schemas/primitives.ts";
+import { clientOptions } from "../../../schemas/runtime/aws-clients.ts";
 import { IllegalMove, Unavailable } from "../../platform/pure/errors.ts";
+import { reportHandledError } from "../../platform/report-failure.ts";
 import type { BallotKeys } from "../../ports/votes/ballots.ts";
 import { callAws } from "../aws-errors.ts";
-import type { RecordVerifier } from "./kms-record-signing.ts";
 import { deriveEnvelopeKey, envelopePartBytes } from "../crypto/encrypt-ballot.ts";
+import type { RecordVerifier } from "./kms-record-signing.ts";
 import { hasValidBallotSignature } from "./sign-ballots.ts";
 
 const buildEncryptionContext = (sessionId: Id, round: number) => ({
@@ -35,20 +25,12 @@ const signedBallotsContext = { ballots: "stamped" };
  * Creates the ballot key service. KMS generates and decrypts each key pair, bound to its session
  * and round by the encryption context.
  */
-export const kmsBallotKeys = (
-  KeyId: string,
-  loadVerifier: () => Promise<RecordVerifier>,
-): BallotKeys => {
+export const kmsBallotKeys = (KeyId: string, loadVerifier: () => Promise<RecordVerifier>): BallotKeys => {
   const client = new KMSClient(clientOptions());
 
-  const decryptPrivateKey = async (
-    { wrappedKey }: RoundKey,
-    EncryptionContext: Record<string, string>,
-  ) => {
+  const decryptPrivateKey = async ({ wrappedKey }: RoundKey, EncryptionContext: Record<string, string>) => {
     const CiphertextBlob = Buffer.from(wrappedKey, "base64");
-    const { Plaintext } = await callAws(
-      client.send(new DecryptCommand({ KeyId, CiphertextBlob, EncryptionContext })),
-    );
+    const { Plaintext } = await callAws(client.send(new DecryptCommand({ KeyId, CiphertextBlob, EncryptionContext })));
     if (!Plaintext) throw new Unavailable("KMS returned no plaintext for the ballot key");
     return createPrivateKey({ key: Buffer.from(Plaintext), format: "der", type: "pkcs8" });
   };
@@ -56,12 +38,10 @@ export const kmsBallotKeys = (
   /** The private key of a round, and whether its box requires signed ballots (data format 2 and later). */
   const loadPrivateKey = async (key: RoundKey, sessionId: Id) => {
     const context = buildEncryptionContext(sessionId, key.round);
-    const stamped = await decryptPrivateKey(key, { ...context, ...signedBallotsContext }).catch(
-      (error: unknown) => {
-        if (error instanceof Error && error.name === "InvalidCiphertextException") return undefined;
-        throw error;
-      },
-    );
+    const stamped = await decryptPrivateKey(key, { ...context, ...signedBallotsContext }).catch((error: unknown) => {
+      if (error instanceof Error && error.name === "InvalidCiphertextException") return undefined;
+      throw error;
+    });
     return {
       privateKey: stamped ?? (await decryptPrivateKey(key, context)),
       stamped: stamped !== undefined,
@@ -104,9 +84,7 @@ export const kmsBallotKeys = (
             sealed.findIndex(({ id }) => id === ballot.id) === index),
       );
       return {
-        ballots: validBallots.map(({ envelope }) =>
-          Ballot.parse(decryptEnvelope(envelope, privateKey)),
-        ),
+        ballots: validBallots.map(({ envelope }) => Ballot.parse(decryptEnvelope(envelope, privateKey))),
         refused: sealed.length - validBallots.length,
         stamped,
       };

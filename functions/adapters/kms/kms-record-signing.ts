@@ -1,5 +1,5 @@
-import { GetPublicKeyCommand, KMSClient, SignCommand } from "@aws-sdk/client-kms";
 import { createHash, createPublicKey, type KeyObject, verify } from "node:crypto";
+import { GetPublicKeyCommand, KMSClient, SignCommand } from "@aws-sdk/client-kms";
 import { clientOptions } from "../../../schemas/runtime/aws-clients.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { Unavailable } from "../../platform/pure/errors.ts";
@@ -39,9 +39,7 @@ export const kmsRecordVerifierLoader = (KeyId: string): (() => Promise<RecordVer
   const loadVerifier = async (): Promise<RecordVerifier> => {
     const { PublicKey } = await callAws(client.send(new GetPublicKeyCommand({ KeyId })));
     if (!PublicKey) throw new Unavailable("KMS returned no public key");
-    return createVerifier(
-      createPublicKey({ key: Buffer.from(PublicKey), format: "der", type: "spki" }),
-    );
+    return createVerifier(createPublicKey({ key: Buffer.from(PublicKey), format: "der", type: "spki" }));
   };
   let cached: Promise<RecordVerifier> | undefined;
   return () =>
@@ -67,5 +65,4 @@ function createVerifier(key: KeyObject): RecordVerifier {
   };
 }
 
-const hashRecord = (record: object): Buffer =>
-  createHash("sha256").update(canonicalJson(record)).digest();
+const hashRecord = (record: object): Buffer => createHash("sha256").update(canonicalJson(record)).digest();

@@ -1,7 +1,7 @@
 import { GetPublicKeyCommand, KMSClient } from "@aws-sdk/client-kms";
+import { clientOptions } from "../../../schemas/runtime/aws-clients.ts";
 import type { VotingKeyProbe } from "../../ports/operation.ts";
 import { callAws } from "../aws-errors.ts";
-import { clientOptions } from "../../../schemas/runtime/aws-clients.ts";
 
 /**
  * Creates a probe of signing keys. Reading the public key fails whenever signing would, because KMS
@@ -10,8 +10,6 @@ import { clientOptions } from "../../../schemas/runtime/aws-clients.ts";
 export const kmsKeyProbe = (keyIds: readonly string[]): VotingKeyProbe => {
   const client = new KMSClient(clientOptions());
   return async () => {
-    await Promise.all(
-      keyIds.map((KeyId) => callAws(client.send(new GetPublicKeyCommand({ KeyId })))),
-    );
+    await Promise.all(keyIds.map((KeyId) => callAws(client.send(new GetPublicKeyCommand({ KeyId })))));
   };
 };

@@ -8,10 +8,8 @@ export const kmsBallotSigner = (keyId: string): BallotSigner => {
   return async (ballot) => ({ ...ballot, stamp: await sign(signedFields(ballot)) });
 };
 
-export const hasValidBallotSignature = (
-  verifySignature: RecordVerifier,
-  ballot: EncryptedBallot,
-): boolean => ballot.stamp !== undefined && verifySignature(signedFields(ballot), ballot.stamp);
+export const hasValidBallotSignature = (verifySignature: RecordVerifier, ballot: EncryptedBallot): boolean =>
+  ballot.stamp !== undefined && verifySignature(signedFields(ballot), ballot.stamp);
 
 /**
  * The signed fields: the envelope and its storage key. Nothing that reveals the voter, time or

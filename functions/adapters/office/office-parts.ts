@@ -2,24 +2,17 @@
 export const xmlDeclaration = '<?xml version="1.0" encoding="UTF-8" standalone="yes"?>\n';
 
 /** The XML namespace for relationships between the parts of an Office file. */
-export const relationshipsNamespace =
-  "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
+export const relationshipsNamespace = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
 const packageNamespace = "http://schemas.openxmlformats.org/package/2006";
 
-export const renderContentTypes = (
-  parts: readonly (readonly [name: string, type: string])[],
-): string => {
-  const overrides = parts.map(
-    ([name, type]) => `<Override PartName="/${name}" ContentType="${type}+xml"/>`,
-  );
+export const renderContentTypes = (parts: readonly (readonly [name: string, type: string])[]): string => {
+  const overrides = parts.map(([name, type]) => `<Override PartName="/${name}" ContentType="${type}+xml"/>`);
   const rels = "application/vnd.openxmlformats-package.relationships+xml";
   return `${xmlDeclaration}<Types xmlns="${packageNamespace}/content-types"><Default Extension="rels" ContentType="${rels}"/><Default Extension="xml" ContentType="application/xml"/>${overrides.join("")}</Types>`;
 };
 
 /** Renders a `.rels` part. Targets get the ids `rId1`, `rId2` and so on. */
-export const renderRelationships = (
-  targets: readonly (readonly [type: string, target: string])[],
-): string => {
+export const renderRelationships = (targets: readonly (readonly [type: string, target: string])[]): string => {
   const elements = targets.map(
     ([type, target], index) =>
       `<Relationship Id="rId${index + 1}" Type="${relationshipsNamespace}/${type}" Target="${target}"/>`,

@@ -31,9 +31,7 @@ export const packZip = (parts: readonly ZipPart[]): Promise<Uint8Array> =>
   });
 
 /** Stores files in a ZIP archive uncompressed, because PDFs and photos are compressed already. */
-export const packFiles = (
-  files: readonly { readonly name: string; readonly bytes: Uint8Array }[],
-): Uint8Array =>
+export const packFiles = (files: readonly { readonly name: string; readonly bytes: Uint8Array }[]): Uint8Array =>
   zipSync(Object.fromEntries(files.map(({ name, bytes }) => [name, bytes])), {
     level: 0,
     mtime: modifiedAt,

@@ -70,11 +70,7 @@ export const documentStyles: IStylesOptions = {
 };
 
 /** Builds a paragraph of one run, without the characters that XML forbids. */
-export const textParagraph = (
-  text: string,
-  layout: IParagraphOptions = {},
-  run: IRunOptions = {},
-): Paragraph =>
+export const textParagraph = (text: string, layout: IParagraphOptions = {}, run: IRunOptions = {}): Paragraph =>
   new Paragraph({
     ...layout,
     children: [new TextRun({ ...run, text: stripInvalidXmlChars(text) })],

@@ -9,11 +9,7 @@ const buildCell = (width: number, children: readonly Paragraph[]): TableCell =>
   new TableCell({ width: { size: width, type: "dxa" }, children });
 
 /** Lays out two columns across the page, without borders. `leftWidth` is in twips. */
-export const buildTwoColumns = (
-  leftWidth: number,
-  left: readonly Paragraph[],
-  right: readonly Paragraph[],
-): Table =>
+export const buildTwoColumns = (leftWidth: number, left: readonly Paragraph[], right: readonly Paragraph[]): Table =>
   new Table({
     width: { size: textWidth, type: "dxa" },
     columnWidths: [leftWidth, textWidth - leftWidth],
@@ -31,9 +27,7 @@ export const buildTwoColumns = (
 /** Builds a bordered table whose header row repeats on every page. Numbers align right. */
 export const buildDataTable = (table: WordTable): Table => {
   const { columns, rows, total } = table;
-  const isNumeric = columns.map((_, column) =>
-    rows.every((row) => typeof row[column] === "number"),
-  );
+  const isNumeric = columns.map((_, column) => rows.every((row) => typeof row[column] === "number"));
   const widths = computeColumnWidths(table, isNumeric);
   const buildRow = (cells: readonly SheetCell[], kind: "header" | "data" | "total"): TableRow =>
     new TableRow({
@@ -42,11 +36,8 @@ export const buildDataTable = (table: WordTable): Table => {
       children: widths.map((width, column) => {
         const cell = cells[column] ?? "";
         const text = typeof cell === "number" ? cell.toLocaleString("vi-VN") : cell;
-        const alignment =
-          kind === "header" ? "center" : isNumeric[column] === true ? "right" : "left";
-        return buildCell(width, [
-          textParagraph(text, { alignment }, { bold: kind !== "data", ...fontSize(12) }),
-        ]);
+        const alignment = kind === "header" ? "center" : isNumeric[column] === true ? "right" : "left";
+        return buildCell(width, [textParagraph(text, { alignment }, { bold: kind !== "data", ...fontSize(12) })]);
       }),
     });
   return new Table({
@@ -62,20 +53,13 @@ export const buildDataTable = (table: WordTable): Table => {
 };
 
 /** Numeric columns are narrow; text columns share the rest by their longest cell. */
-const computeColumnWidths = (
-  { columns, rows }: WordTable,
-  isNumeric: readonly boolean[],
-): number[] => {
+const computeColumnWidths = ({ columns, rows }: WordTable, isNumeric: readonly boolean[]): number[] => {
   const shares = columns.map((title, column) => {
     if (isNumeric[column] === true) return 0;
-    const lengths = [title, ...rows.map((row) => row[column])].map(
-      (cell) => String(cell ?? "").length,
-    );
+    const lengths = [title, ...rows.map((row) => row[column])].map((cell) => String(cell ?? "").length);
     return Math.min(40, Math.max(16, ...lengths));
   });
   const totalShares = shares.reduce((sum, share) => sum + share, 0);
   const remaining = textWidth - numberColumnWidth * isNumeric.filter(Boolean).length;
-  return shares.map((share) =>
-    share === 0 ? numberColumnWidth : Math.floor((remaining * share) / totalShares),
-  );
+  return shares.map((share) => (share === 0 ? numberColumnWidth : Math.floor((remaining * share) / totalShares)));
 };

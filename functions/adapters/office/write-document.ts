@@ -1,9 +1,5 @@
 import { Document, Header, Packer, PageNumber, Paragraph, type Table, TextRun } from "docx";
-import type {
-  WordDocument,
-  WordParagraph,
-  WordTable,
-} from "../../../schemas/documents/word-document.ts";
+import type { WordDocument, WordParagraph, WordTable } from "../../../schemas/documents/word-document.ts";
 import { stripInvalidXmlChars } from "./office-parts.ts";
 import {
   centred,
@@ -85,11 +81,7 @@ const buildSignatureBlock = ({ recipients, signature }: WordDocument): Table =>
     [
       textParagraph("Nơi nhận:", {}, { bold: true, italics: true, ...fontSize(12) }),
       ...recipients.map((recipient, index) =>
-        textParagraph(
-          `- ${recipient}${index === recipients.length - 1 ? "." : ";"}`,
-          {},
-          fontSize(11),
-        ),
+        textParagraph(`- ${recipient}${index === recipients.length - 1 ? "." : ";"}`, {}, fontSize(11)),
       ),
     ],
     signature.map((line) => textParagraph(line, centred, { bold: true })),

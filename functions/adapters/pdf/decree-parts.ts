@@ -1,10 +1,10 @@
 import type { DecisionDocument, SignatureBlock } from "../../../schemas/documents/document.ts";
+import { nationalHeading } from "../../../schemas/documents/national-heading.ts";
 import { type HorizontalSpan, fullWidth, fontSizes } from "./drawing/measures.ts";
-import { sideBySide, keepWithNext, type LayoutBlock } from "./layout/layout-block.ts";
 import type { StructureTag } from "./file/tag.ts";
+import { sideBySide, keepWithNext, type LayoutBlock } from "./layout/layout-block.ts";
 import { layoutUnderline, layoutText } from "./layout/text-block.ts";
 import type { TextRun } from "./layout/typeset.ts";
-import { nationalHeading } from "../../../schemas/documents/national-heading.ts";
 
 const left: HorizontalSpan = { x: fullWidth.x, width: 182 };
 const right: HorizontalSpan = { x: fullWidth.x + 182, width: fullWidth.width - 182 };
@@ -55,12 +55,7 @@ export const layoutLetterhead = (head: LetterheadData): LayoutBlock[] => {
 };
 
 /** Lays out the document type in capitals, its subject, and a short rule below. */
-export const layoutTitle = (
-  kind: string,
-  subject: string,
-  size: number,
-  gap = 16,
-): LayoutBlock[] => {
+export const layoutTitle = (kind: string, subject: string, size: number, gap = 16): LayoutBlock[] => {
   const runs = (text: string): TextRun[] => [{ text, style: "bold", size }];
   const tag: StructureTag = { role: "H1" };
   return keepWithNext([
@@ -74,10 +69,7 @@ export const layoutTitle = (
  * Lays out the recipient list (`Nơi nhận:`), each line with a leading hyphen and closing
  * punctuation.
  */
-export const layoutRecipients = (
-  recipients: readonly string[],
-  box: HorizontalSpan,
-): LayoutBlock[] => {
+export const layoutRecipients = (recipients: readonly string[], box: HorizontalSpan): LayoutBlock[] => {
   const list: StructureTag = { role: "L" };
   return [
     ...layoutText([{ text: "Nơi nhận:", style: "boldItalic", size: 12 }], box),
@@ -101,8 +93,7 @@ export const layoutSignatureColumn = (
   { above, instead, title, name }: SignatureBlock,
   { box, size, signatureSpace }: Column,
 ): LayoutBlock[] => {
-  const line = (text: string) =>
-    layoutText([{ text, style: "bold", size }], box, { align: "centre" });
+  const line = (text: string) => layoutText([{ text, style: "bold", size }], box, { align: "centre" });
   const before = [above, instead].filter((text) => text !== undefined);
   return [...before.flatMap(line), ...line(title), signatureSpace, ...line(name)];
 };

@@ -1,22 +1,15 @@
-import type {
-  CertificateHolder,
-  PrintedCertificates,
-} from "../../../schemas/documents/certificate-document.ts";
-import {
-  certificateColours,
-  drawCertificateBorder,
-  certificateTextInset,
-} from "./drawing/certificate-border.ts";
-import { layoutVerificationBlock } from "./verification-block.ts";
+import type { CertificateHolder, PrintedCertificates } from "../../../schemas/documents/certificate-document.ts";
+import { nationalHeading } from "../../../schemas/documents/national-heading.ts";
 import { formatOfficialDate, formatDocumentNumber, layoutSignatureColumn } from "./decree-parts.ts";
+import { certificateColours, drawCertificateBorder, certificateTextInset } from "./drawing/certificate-border.ts";
 import { type HorizontalSpan, mm, a4Portrait, type PageSize } from "./drawing/measures.ts";
-import { type PdfBuilder, createPdfBuilder } from "./file/pdf-builder.ts";
 import type { Pen } from "./drawing/pen.ts";
+import { type PdfBuilder, createPdfBuilder } from "./file/pdf-builder.ts";
 import { type LayoutBlock, stackBlocks } from "./layout/layout-block.ts";
-import { layoutSealArea } from "./seal-area.ts";
 import { layoutUnderline, layoutText } from "./layout/text-block.ts";
 import type { TextRun } from "./layout/typeset.ts";
-import { nationalHeading } from "../../../schemas/documents/national-heading.ts";
+import { layoutSealArea } from "./seal-area.ts";
+import { layoutVerificationBlock } from "./verification-block.ts";
 
 /** A4 landscape. */
 const landscape: PageSize = { width: a4Portrait.height, height: a4Portrait.width };
@@ -52,17 +45,9 @@ export const drawCertificates = async (content: PrintedCertificates): Promise<Ui
   return document.finish();
 };
 
-const drawTexts = (
-  pen: Pen,
-  content: PrintedCertificates,
-  holder: CertificateHolder,
-  document: PdfBuilder,
-) => {
+const drawTexts = (pen: Pen, content: PrintedCertificates, holder: CertificateHolder, document: PdfBuilder) => {
   const signatureBlock = stackBlocks(layoutSignature(content, document, signature));
-  const [above, below] = [
-    layoutDecisionNumber(content, recordBox),
-    layoutQrCode(content, recordBox),
-  ];
+  const [above, below] = [layoutDecisionNumber(content, recordBox), layoutQrCode(content, recordBox)];
   const roll = bottom - below.height - rollHeight;
 
   const head = layoutHeading(content, inner);
@@ -110,16 +95,10 @@ const layoutQrCode = ({ verifyUrl }: PrintedCertificates, box: HorizontalSpan): 
   stackBlocks(layoutVerificationBlock({ verifyUrl }, box));
 
 /** Lays out the place, date, title, signature and seal area, and name, at the lower right. */
-const layoutSignature = (
-  content: PrintedCertificates,
-  document: PdfBuilder,
-  box: HorizontalSpan,
-): LayoutBlock[] => [
-  ...layoutText(
-    [{ text: `${content.place}, ${formatOfficialDate(content.date)}`, style: "italic", size: 14 }],
-    box,
-    { align: "centre" },
-  ),
+const layoutSignature = (content: PrintedCertificates, document: PdfBuilder, box: HorizontalSpan): LayoutBlock[] => [
+  ...layoutText([{ text: `${content.place}, ${formatOfficialDate(content.date)}`, style: "italic", size: 14 }], box, {
+    align: "centre",
+  }),
   ...layoutSignatureColumn(content.signature, {
     box,
     size: 14,
@@ -138,10 +117,7 @@ const withoutSignatureField = (block: LayoutBlock): LayoutBlock => ({
 type Text = Pick<PrintedCertificates, "authority" | "act" | "award" | "inscription" | "merit">;
 
 /** Lays out the state name, motto and awarding authority at the top. */
-const layoutHeading = (
-  { authority }: Pick<Text, "authority">,
-  box: HorizontalSpan,
-): LayoutBlock => {
+const layoutHeading = ({ authority }: Pick<Text, "authority">, box: HorizontalSpan): LayoutBlock => {
   const line = (text: string, size: number, gap = 0) =>
     layoutText([{ text, style: "bold", size }], box, { align: "centre", gap });
   const motto = { text: nationalHeading.motto, style: "bold", size: 15 } as const;
@@ -157,12 +133,7 @@ const layoutHeading = (
  * Lays out the award, awardee and citation. All text shrinks together until it fits the height, and
  * a long name also shrinks until it fits in three lines.
  */
-const layoutBody = (
-  text: Text,
-  holder: CertificateHolder,
-  box: HorizontalSpan,
-  height: number,
-): LayoutBlock => {
+const layoutBody = (text: Text, holder: CertificateHolder, box: HorizontalSpan, height: number): LayoutBlock => {
   for (const scale of scales) {
     const body = stackBlocks(layoutBodyAtScale(text, holder, box, scale));
     if (body.height <= height) return body;
@@ -188,16 +159,10 @@ const layoutBodyAtScale = (
   };
   return [
     ...fitText({ text: text.act, style: "regular", size: 18 }, 0),
-    ...withColour(
-      fitText({ text: text.award, style: "bold", size: 46 }, 2, 1),
-      certificateColours.red,
-    ),
+    ...withColour(fitText({ text: text.award, style: "bold", size: 46 }, 2, 1), certificateColours.red),
     ...(text.inscription === undefined
       ? []
-      : withColour(
-          fitText({ text: text.inscription, style: "bold", size: 20 }, 0),
-          certificateColours.red,
-        )),
+      : withColour(fitText({ text: text.inscription, style: "bold", size: 20 }, 0), certificateColours.red)),
     ...fitText({ text: name, style: "bold", size: 30 }, 12, maxNameLines),
     ...(about === undefined ? [] : fitText({ text: about, style: "regular", size: 16 }, 4, 3)),
     ...fitText({ text: merit, style: "italic", size: 18 }, 10, 3),

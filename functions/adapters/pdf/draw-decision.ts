@@ -1,10 +1,6 @@
-import type {
-  Appendix,
-  Article,
-  DecisionDocument,
-  PrintedAwardee,
-} from "../../../schemas/documents/document.ts";
-import { layoutVerificationBlock } from "./verification-block.ts";
+import { signingCapacities } from "../../../schemas/catalogue/documents/signing-capacities.ts";
+import type { Appendix, Article, DecisionDocument, PrintedAwardee } from "../../../schemas/documents/document.ts";
+import { type BodyStyle, tighterStyles, usualStyle } from "./decision-styles.ts";
 import {
   formatOfficialDate,
   withEndPunctuation,
@@ -15,30 +11,21 @@ import {
   layoutRecipients,
   layoutSignatureColumn,
 } from "./decree-parts.ts";
-import { drawPages, paginate } from "./layout/draw-pages.ts";
 import { fullWidth, mm } from "./drawing/measures.ts";
 import { type PdfBuilder, createPdfBuilder, type SealImages } from "./file/pdf-builder.ts";
-import { sideBySide, keepWithNext, type LayoutBlock, spacer } from "./layout/layout-block.ts";
-import { layoutSealArea } from "./seal-area.ts";
-import { layoutTable } from "./layout/table.ts";
 import type { StructureTag } from "./file/tag.ts";
-import {
-  layoutParagraph,
-  layoutUnderline,
-  type TextBlockOptions,
-  layoutText,
-} from "./layout/text-block.ts";
+import { drawPages, paginate } from "./layout/draw-pages.ts";
+import { sideBySide, keepWithNext, type LayoutBlock, spacer } from "./layout/layout-block.ts";
+import { layoutTable } from "./layout/table.ts";
+import { layoutParagraph, layoutUnderline, type TextBlockOptions, layoutText } from "./layout/text-block.ts";
 import type { TextRun } from "./layout/typeset.ts";
-import { signingCapacities } from "../../../schemas/catalogue/documents/signing-capacities.ts";
-import { type BodyStyle, tighterStyles, usualStyle } from "./decision-styles.ts";
+import { layoutSealArea } from "./seal-area.ts";
+import { layoutVerificationBlock } from "./verification-block.ts";
 
 /**
  * Renders a decision as an unsigned PDF. The output is deterministic for the same data and images.
  */
-export const drawDecision = async (
-  content: DecisionDocument,
-  images: SealImages = {},
-): Promise<Uint8Array> => {
+export const drawDecision = async (content: DecisionDocument, images: SealImages = {}): Promise<Uint8Array> => {
   const { signature: _signature, ...sealOnly } = images;
   const document = await createPdfBuilder(
     {
@@ -53,14 +40,9 @@ export const drawDecision = async (
     content.signature.title === signingCapacities.own.title ? images : sealOnly,
   );
   const layOut = (style: BodyStyle) =>
-    paginate([
-      ...layoutLetterhead(content),
-      ...layoutBody(content, style),
-      ...layoutClosing(content, document, style),
-    ]);
+    paginate([...layoutLetterhead(content), ...layoutBody(content, style), ...layoutClosing(content, document, style)]);
   const usual = layOut(usualStyle);
-  const onePage =
-    usual.length === 2 ? tighterStyles.map(layOut).find((pages) => pages.length === 1) : undefined;
+  const onePage = usual.length === 2 ? tighterStyles.map(layOut).find((pages) => pages.length === 1) : undefined;
   drawPages(document, content.mode, onePage ?? usual);
   if (content.appendix) {
     drawPages(document, content.mode, paginate(layoutAppendix(content, content.appendix)));
@@ -82,11 +64,7 @@ type Closing = Pick<DecisionDocument, "recipients" | "signature" | "mode" | "iss
  * Lays out recipients and the QR code on the left, and the signature and seal on the right.
  * Overflow from the left continues below.
  */
-const layoutClosing = (
-  content: Closing,
-  document: PdfBuilder,
-  { size, gap = 14 }: BodyStyle,
-): LayoutBlock[] => {
+const layoutClosing = (content: Closing, document: PdfBuilder, { size, gap = 14 }: BodyStyle): LayoutBlock[] => {
   const signatureSpace = layoutSealArea(content, document, right);
   const signatureBlocks = layoutSignatureColumn(content.signature, {
     box: right,
@@ -95,10 +73,7 @@ const layoutClosing = (
   });
   const height = signatureBlocks.reduce((total, block) => total + block.height, 0);
 
-  const items = [
-    ...layoutRecipients(content.recipients, left),
-    ...layoutVerificationBlock(content, left),
-  ];
+  const items = [...layoutRecipients(content.recipients, left), ...layoutVerificationBlock(content, left)];
   const fitting = countFitting(items, height);
   return [
     { ...sideBySide(signatureBlocks, items.slice(0, fitting)), gap, keep: true },
@@ -108,9 +83,7 @@ const layoutClosing = (
 
 const countFitting = (blocks: readonly LayoutBlock[], availableHeight: number): number => {
   let used = 0;
-  const overflowIndex = blocks.findIndex(
-    ({ gap = 0, height }) => (used += gap + height) > availableHeight,
-  );
+  const overflowIndex = blocks.findIndex(({ gap = 0, height }) => (used += gap + height) > availableHeight);
   return overflowIndex === -1 ? blocks.length : overflowIndex;
 };
 
@@ -140,10 +113,7 @@ const layoutBody = (content: Body, { size, paragraph, gap }: BodyStyle): LayoutB
     ...centred(content.authority, { role: "P" }),
     ...content.bases.flatMap((basis, index) => {
       const mark = index === content.bases.length - 1 ? "." : ";";
-      return layoutParagraph(
-        [{ text: withEndPunctuation(basis, mark), style: "italic", size }],
-        paragraph,
-      );
+      return layoutParagraph([{ text: withEndPunctuation(basis, mark), style: "italic", size }], paragraph);
     }),
     ...centred("QUYẾT ĐỊNH:", { role: "H2" }),
     ...before,
@@ -156,20 +126,12 @@ const layoutBody = (content: Body, { size, paragraph, gap }: BodyStyle): LayoutB
 /**
  * Builds the text runs for each paragraph of one article (`Điều`), including its list of awardees.
  */
-const buildArticleRuns = (
-  article: Article,
-  order: number,
-  isLast: boolean,
-  size: number,
-): TextRun[][] => {
+const buildArticleRuns = (article: Article, order: number, isLast: boolean, size: number): TextRun[][] => {
   const listed = article.awardees ?? [];
   const texts = [
     ...article.paragraphs,
     ...listed.map((awardee, index) =>
-      withEndPunctuation(
-        `${index + 1}. ${formatAwardee(awardee)}`,
-        index === listed.length - 1 ? "." : ";",
-      ),
+      withEndPunctuation(`${index + 1}. ${formatAwardee(awardee)}`, index === listed.length - 1 ? "." : ";"),
     ),
   ];
   return texts.map((text, index) => {
@@ -184,13 +146,7 @@ const formatAwardee = ({ name, kind, place, merit, note }: PrintedAwardee) => {
   return merit === undefined ? awardee : `${awardee}. Thành tích: ${merit}`;
 };
 
-const fields = [
-  "name",
-  "kind",
-  "place",
-  "merit",
-  "note",
-] as const satisfies readonly (keyof PrintedAwardee)[];
+const fields = ["name", "kind", "place", "merit", "note"] as const satisfies readonly (keyof PrintedAwardee)[];
 
 const defaultColumnTitles = {
   name: "Họ và tên / Tên tập thể",
@@ -207,9 +163,7 @@ const columnShares = { name: 6, kind: 4, place: 6.5, merit: 8, note: 3.5 } as co
  * 01.
  */
 export const buildAppendixTable = ({ columns, rows }: Pick<Appendix, "columns" | "rows">) => {
-  const shown = fields.filter(
-    (field) => field === "name" || rows.some((row) => row[field] !== undefined),
-  );
+  const shown = fields.filter((field) => field === "name" || rows.some((row) => row[field] !== undefined));
   return {
     columns: [
       { title: "TT", share: shown.includes("merit") ? 1.8 : 1.2, align: "centre" } as const,
@@ -218,10 +172,7 @@ export const buildAppendixTable = ({ columns, rows }: Pick<Appendix, "columns" |
         share: columnShares[field],
       })),
     ],
-    rows: rows.map((row, index) => [
-      String(index + 1).padStart(2, "0"),
-      ...shown.map((field) => row[field] ?? ""),
-    ]),
+    rows: rows.map((row, index) => [String(index + 1).padStart(2, "0"), ...shown.map((field) => row[field] ?? "")]),
   };
 };
 

@@ -6,16 +6,10 @@ import {
   layoutRecipients,
   layoutSignatureColumn,
 } from "./decree-parts.ts";
-import { drawPages, paginate, signedByHand } from "./layout/draw-pages.ts";
 import { fullWidth, type HorizontalSpan, mm } from "./drawing/measures.ts";
 import { createPdfBuilder } from "./file/pdf-builder.ts";
-import {
-  sideBySide,
-  keepWithNext,
-  spacer,
-  stackBlocks,
-  type LayoutBlock,
-} from "./layout/layout-block.ts";
+import { drawPages, paginate, signedByHand } from "./layout/draw-pages.ts";
+import { sideBySide, keepWithNext, spacer, stackBlocks, type LayoutBlock } from "./layout/layout-block.ts";
 import { layoutTable } from "./layout/table.ts";
 import { layoutParagraph, layoutText } from "./layout/text-block.ts";
 
@@ -55,30 +49,21 @@ export const drawLetter = async (content: LetterDocument): Promise<Uint8Array> =
   return document.finish();
 };
 
-const layoutPart = (
-  { heading, paragraphs, table: tableData }: LetterSection,
-  isLast: boolean,
-): LayoutBlock[] => {
+const layoutPart = ({ heading, paragraphs, table: tableData }: LetterSection, isLast: boolean): LayoutBlock[] => {
   const prose = paragraphs.map((text, index) => {
-    const ended =
-      isLast && index === paragraphs.length - 1 ? withEndPunctuation(text, "./.") : text;
+    const ended = isLast && index === paragraphs.length - 1 ? withEndPunctuation(text, "./.") : text;
     return layoutParagraph([{ text: ended, style: "regular", size }]);
   });
   const text = prose.flat();
   return [
-    ...(heading === undefined
-      ? []
-      : keepWithNext(layoutParagraph([{ text: heading, style: "bold", size }]))),
+    ...(heading === undefined ? [] : keepWithNext(layoutParagraph([{ text: heading, style: "bold", size }]))),
     // The signature must not be on a page without any body text.
     ...(isLast ? [...text.slice(0, -2), ...keepWithNext(text.slice(-2))] : text),
     ...(tableData === undefined ? [] : layoutNumberedTable(tableData)),
   ];
 };
 
-const layoutNumberedTable = ({
-  columns,
-  rows,
-}: NonNullable<LetterSection["table"]>): LayoutBlock[] => [
+const layoutNumberedTable = ({ columns, rows }: NonNullable<LetterSection["table"]>): LayoutBlock[] => [
   { ...spacer(6), keep: true },
   ...layoutTable(
     [{ title: "TT", share: 1.1, align: "centre" }, ...columns],
@@ -95,9 +80,7 @@ const right = { x: fullWidth.x + 74 * mm, width: fullWidth.width - 74 * mm };
 const layoutClosing = ({ endorsement, recipients, signature }: LetterDocument): LayoutBlock[] => [
   {
     ...sideBySide(
-      endorsement
-        ? layoutSignature({ ...endorsement, name: "" }, left)
-        : layoutRecipients(recipients, left),
+      endorsement ? layoutSignature({ ...endorsement, name: "" }, left) : layoutRecipients(recipients, left),
       layoutSignature(signature, right),
     ),
     gap: 14,

@@ -1,5 +1,4 @@
 import type { MinutesDocument, MinutesRound } from "../../../schemas/documents/minutes-document.ts";
-import { layoutVerificationBlock } from "./verification-block.ts";
 import {
   withEndPunctuation,
   layoutLetterhead,
@@ -8,19 +7,14 @@ import {
   layoutRecipients,
   layoutSignatureColumn,
 } from "./decree-parts.ts";
-import { drawPages, paginate, signedByHand } from "./layout/draw-pages.ts";
 import { fullWidth, mm } from "./drawing/measures.ts";
-import { layoutMemberTable, layoutNomineeTable } from "./minutes-tables.ts";
 import { createPdfBuilder } from "./file/pdf-builder.ts";
-import {
-  sideBySide,
-  keepWithNext,
-  type LayoutBlock,
-  spacer,
-  stackBlocks,
-} from "./layout/layout-block.ts";
+import { drawPages, paginate, signedByHand } from "./layout/draw-pages.ts";
+import { sideBySide, keepWithNext, type LayoutBlock, spacer, stackBlocks } from "./layout/layout-block.ts";
 import { layoutParagraph, layoutText } from "./layout/text-block.ts";
 import type { TextRun } from "./layout/typeset.ts";
+import { layoutMemberTable, layoutNomineeTable } from "./minutes-tables.ts";
+import { layoutVerificationBlock } from "./verification-block.ts";
 
 /**
  * Renders a session's minutes as a PDF, to be signed by the secretary and chair. The output is
@@ -36,11 +30,7 @@ export const drawMinutes = async (content: MinutesDocument): Promise<Uint8Array>
     data: content,
   });
   const size = 13;
-  const blocks = [
-    ...layoutLetterhead(content),
-    ...layoutBody(content, size),
-    ...layoutClosing(content, size),
-  ];
+  const blocks = [...layoutLetterhead(content), ...layoutBody(content, size), ...layoutClosing(content, size)];
   drawPages(document, signedByHand.mode, paginate(blocks));
   return document.finish();
 };
@@ -75,9 +65,7 @@ const layoutCoSigners = (
   size: number,
 ): LayoutBlock[] => {
   if (members.length === 0) return [];
-  const rows = Array.from({ length: Math.ceil(members.length / 3) }, (_, row) =>
-    members.slice(row * 3, row * 3 + 3),
-  );
+  const rows = Array.from({ length: Math.ceil(members.length / 3) }, (_, row) => members.slice(row * 3, row * 3 + 3));
   const width = fullWidth.width / 3;
   return [
     ...keepWithNext(
@@ -98,10 +86,7 @@ const layoutCoSigners = (
             : layoutText([{ text: unit, style: "regular", size: 11 }], box, { align: "centre" })),
         ];
       });
-      return columns.reduce<LayoutBlock>(
-        (all, column) => sideBySide([all], [stackBlocks(column)]),
-        spacer(0),
-      );
+      return columns.reduce<LayoutBlock>((all, column) => sideBySide([all], [stackBlocks(column)]), spacer(0));
     }),
   ];
 };
@@ -116,9 +101,7 @@ const layoutBody = (content: MinutesDocument, size: number): LayoutBlock[] => {
     ...layoutTitle("BIÊN BẢN", content.subject, size),
     spacer(6),
     ...layout.prose(
-      content.bases.map((basis, index) =>
-        withEndPunctuation(basis, index === content.bases.length - 1 ? "." : ";"),
-      ),
+      content.bases.map((basis, index) => withEndPunctuation(basis, index === content.bases.length - 1 ? "." : ";")),
       "italic",
     ),
     ...layout.prose(content.opening),
@@ -137,8 +120,7 @@ const layoutBody = (content: MinutesDocument, size: number): LayoutBlock[] => {
 };
 
 const createLayout = (size: number): MinutesLayout => ({
-  heading: (text) =>
-    keepWithNext(layoutParagraph([{ text, style: "bold", size }], { tag: { role: "H2" } })),
+  heading: (text) => keepWithNext(layoutParagraph([{ text, style: "bold", size }], { tag: { role: "H2" } })),
   prose: (texts, style = "regular") =>
     texts.flatMap((text) => {
       const lines = layoutParagraph([{ text, style, size }]);
@@ -196,9 +178,7 @@ const layoutVote = (content: MinutesDocument, layout: MinutesLayout): LayoutBloc
         ]
       : []),
     ...layout.prose(unanimous === undefined ? [] : [unanimous]),
-    ...(returned
-      ? keepWithNext(layout.prose(["Lý do trả lại hồ sơ (phiếu kín, không ghi người nêu)"], "bold"))
-      : []),
+    ...(returned ? keepWithNext(layout.prose(["Lý do trả lại hồ sơ (phiếu kín, không ghi người nêu)"], "bold")) : []),
     ...(returned ?? []).flatMap(({ name, reasons }) => [
       ...layout.prose([`${name}:`, ...reasons.map((reason) => `- ${reason}`)]),
     ]),

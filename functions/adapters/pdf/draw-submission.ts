@@ -7,12 +7,12 @@ import {
   layoutTitle,
   withEndPunctuation,
 } from "./decree-parts.ts";
-import { drawPages, paginate, signedByHand } from "./layout/draw-pages.ts";
-import { keepWithNext, type LayoutBlock, sideBySide, spacer } from "./layout/layout-block.ts";
 import { fullWidth, mm } from "./drawing/measures.ts";
 import { createPdfBuilder } from "./file/pdf-builder.ts";
-import { layoutTable } from "./layout/table.ts";
 import type { StructureTag } from "./file/tag.ts";
+import { drawPages, paginate, signedByHand } from "./layout/draw-pages.ts";
+import { keepWithNext, type LayoutBlock, sideBySide, spacer } from "./layout/layout-block.ts";
+import { layoutTable } from "./layout/table.ts";
 import { layoutParagraph, layoutText, layoutUnderline } from "./layout/text-block.ts";
 
 const size = 13;
@@ -103,12 +103,7 @@ const layoutAppendix = (appendix: SubmissionDocument["appendix"]): LayoutBlock[]
       ]),
       ...layoutTable(
         columns,
-        rows.map(({ name, unit, merit }, index) => [
-          String(index + 1).padStart(2, "0"),
-          name,
-          unit,
-          merit,
-        ]),
+        rows.map(({ name, unit, merit }, index) => [String(index + 1).padStart(2, "0"), name, unit, merit]),
         fullWidth,
         size,
       ),

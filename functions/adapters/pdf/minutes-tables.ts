@@ -1,8 +1,4 @@
-import type {
-  MinutesMember,
-  MinutesNominee,
-  MinutesDocument,
-} from "../../../schemas/documents/minutes-document.ts";
+import type { MinutesMember, MinutesNominee, MinutesDocument } from "../../../schemas/documents/minutes-document.ts";
 import { fullWidth } from "./drawing/measures.ts";
 import type { LayoutBlock } from "./layout/layout-block.ts";
 import { layoutTable, type PdfTableColumn } from "./layout/table.ts";
@@ -41,21 +37,13 @@ export const layoutMemberTable = ({ members }: Pick<MinutesDocument, "members">)
     formatCount(index + 1),
     member.instead === undefined ? member.name : `${member.name} (${member.instead})`,
     member.unit === undefined ? member.role : `${member.role}, ${member.unit}`,
-    [
-      ...(member.attended ? [`${attendanceLabels[member.attended]}.`] : []),
-      formatParticipation(member),
-    ].join(" "),
+    [...(member.attended ? [`${attendanceLabels[member.attended]}.`] : []), formatParticipation(member)].join(" "),
     member.recusedFrom ?? "",
   ]);
   return layoutTable(columns, rows, fullWidth, size);
 };
 
-const formatParticipation = ({
-  presence,
-  deputy,
-  enteredBy,
-  comparedBy,
-}: MinutesMember): string => {
+const formatParticipation = ({ presence, deputy, enteredBy, comparedBy }: MinutesMember): string => {
   const label = [
     presenceLabels[presence],
     ...(enteredBy === undefined ? [] : [`${enteredBy} nhập`]),
@@ -81,8 +69,8 @@ export const layoutNomineeTable = (nominees: readonly MinutesNominee[]): LayoutB
   const rows = nominees.map((nominee) => [
     formatCount(nominee.row),
     formatNomineeName(nominee),
-    ...[nominee.agree, nominee.disagree, nominee.return, nominee.abstain, nominee.absent].map(
-      (count) => String(count ?? "–"),
+    ...[nominee.agree, nominee.disagree, nominee.return, nominee.abstain, nominee.absent].map((count) =>
+      String(count ?? "–"),
     ),
     `${formatCount(nominee.needed)}/${formatCount(nominee.basis)}`,
     formatOutcome(nominee),

@@ -1,7 +1,7 @@
 import type { DecisionDocument } from "../../../schemas/documents/document.ts";
 import { type HorizontalSpan, mm } from "./drawing/measures.ts";
-import type { PdfBuilder } from "./file/pdf-builder.ts";
 import { formatPdfNumber, type Pen, type Rectangle } from "./drawing/pen.ts";
+import type { PdfBuilder } from "./file/pdf-builder.ts";
 import type { LayoutBlock } from "./layout/layout-block.ts";
 import { measureText, splitGraphemes } from "./shaping/shape-text.ts";
 
@@ -16,11 +16,7 @@ type SealAreaData = Pick<DecisionDocument, "mode" | "issuer">;
  * Lays out the area between the signer's title and name: the signature is centred and the seal
  * overlaps its left third. Blank in a draft.
  */
-export const layoutSealArea = (
-  content: SealAreaData,
-  document: PdfBuilder,
-  box: HorizontalSpan,
-): LayoutBlock => ({
+export const layoutSealArea = (content: SealAreaData, document: PdfBuilder, box: HorizontalSpan): LayoutBlock => ({
   height: sealDiameter + 2 * mm,
   draw: (pen, top) => {
     if (content.mode === "draft") return;
@@ -84,9 +80,7 @@ const drawMockSignature = (pen: Pen, x: number, y: number): void => {
   const matrix = `${formatPdfNumber(signatureSize.width / 100, 4)} 0 0 ${formatPdfNumber(signatureSize.height / 100, 4)}`;
   const curvePath = curves.map((curve) => `${curve.join(" ")} c`).join(" ");
   const path = `${start.join(" ")} m ${curvePath} ${flourish} S`;
-  pen.raw(
-    `/inked gs 0.06 0.2 0.66 RG 1 J 1 j ${matrix} ${formatPdfNumber(x)} ${formatPdfNumber(y)} cm 1.3 w ${path}`,
-  );
+  pen.raw(`/inked gs 0.06 0.2 0.66 RG 1 J 1 j ${matrix} ${formatPdfNumber(x)} ${formatPdfNumber(y)} cm 1.3 w ${path}`);
 };
 
 const red = "0.82 0.06 0.1";
@@ -97,8 +91,7 @@ const red = "0.82 0.06 0.1";
  */
 const drawMockSeal = (pen: Pen, x: number, y: number, issuer: string): void => {
   const radius = sealDiameter / 2;
-  const ring = (ringRadius: number, width: number) =>
-    `${formatPdfNumber(width)} w ${circlePath(x, y, ringRadius)} S`;
+  const ring = (ringRadius: number, width: number) => `${formatPdfNumber(width)} w ${circlePath(x, y, ringRadius)} S`;
   const rings = [ring(radius - 1.2, 2.4), ring(radius - 4, 0.6), ring(radius * 0.62, 0.8)];
 
   const around = { x, y, radius: radius * 0.705 };

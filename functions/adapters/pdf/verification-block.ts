@@ -1,9 +1,9 @@
 import type { DecisionDocument } from "../../../schemas/documents/document.ts";
-import { buildQrCode } from "./drawing/qr-code.ts";
 import { mm, type HorizontalSpan } from "./drawing/measures.ts";
 import { formatPdfNumber, type Pen } from "./drawing/pen.ts";
-import { stackBlocks, type LayoutBlock } from "./layout/layout-block.ts";
+import { buildQrCode } from "./drawing/qr-code.ts";
 import type { StructureTag } from "./file/tag.ts";
+import { stackBlocks, type LayoutBlock } from "./layout/layout-block.ts";
 import { layoutText } from "./layout/text-block.ts";
 
 const qrCodeSize = 21 * mm;
@@ -14,10 +14,7 @@ type VerificationData = Pick<DecisionDocument, "verifyUrl">;
  * Lays out the QR code and URL with which a reader verifies the document. Empty if there is no URL.
  * Nghị định 30/2020/NĐ-CP has no place for hashes, so only the page behind the URL shows them.
  */
-export const layoutVerificationBlock = (
-  { verifyUrl }: VerificationData,
-  column: HorizontalSpan,
-): LayoutBlock[] => {
+export const layoutVerificationBlock = ({ verifyUrl }: VerificationData, column: HorizontalSpan): LayoutBlock[] => {
   if (verifyUrl === undefined) return [];
   const box = { x: column.x + qrCodeSize + 6, width: column.width - qrCodeSize - 6 };
   const text = `Kiểm tra văn bản: ${verifyUrl}`;
@@ -53,7 +50,5 @@ const drawQrCode = (pen: Pen, url: string, x: number, y: number) => {
   // Use unit squares with rows running downwards, so that rounding leaves no gaps between
   // neighbours.
   const square = formatPdfNumber(qrCodeSize / code.size, 4);
-  pen.raw(
-    `${square} 0 0 -${square} ${formatPdfNumber(x)} ${formatPdfNumber(y)} cm 0 g ${bars.join(" ")} f`,
-  );
+  pen.raw(`${square} 0 0 -${square} ${formatPdfNumber(x)} ${formatPdfNumber(y)} cm 0 g ${bars.join(" ")} f`);
 };

@@ -1,6 +1,6 @@
 import { provide } from "../../platform/inject.ts";
-import { dynamoLinks, storeLink } from "../dynamodb/messaging/dynamo-links.ts";
 import { dynamoWebSessions } from "../dynamodb/dynamo-web-sessions.ts";
+import { dynamoLinks, storeLink } from "../dynamodb/messaging/dynamo-links.ts";
 import { systemClock, systemRandom } from "../system.ts";
 import { workTable, accessVerifier, accessSigning } from "./table-and-keys.ts";
 
@@ -9,11 +9,7 @@ export const links = provide("links", () => dynamoLinks(workTable(), () => acces
 export const issueLink = provide(
   "issueLink",
   () => (link) =>
-    storeLink(
-      workTable(),
-      { clock: systemClock, random: systemRandom, stamp: accessSigning.stamp },
-      link,
-    ),
+    storeLink(workTable(), { clock: systemClock, random: systemRandom, stamp: accessSigning.stamp }, link),
 );
 
 export const webSessions = provide("webSessions", () =>

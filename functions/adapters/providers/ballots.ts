@@ -1,14 +1,6 @@
+import { provide } from "../../platform/inject.ts";
 import { once } from "../../platform/request-cache.ts";
 import { readSetting } from "../../platform/setting.ts";
-import { provide } from "../../platform/inject.ts";
-import { openBallotTable } from "../dynamodb/ballots/ballot-table.ts";
-import { dynamoBallotBoxes } from "../dynamodb/ballots/dynamo-ballot-boxes.ts";
-import { dynamoLastCheck } from "../dynamodb/ballots/dynamo-last-check.ts";
-import { kmsKeyProbe } from "../kms/probe-keys.ts";
-import { dynamoSeating } from "../dynamodb/ballots/dynamo-seating.ts";
-import { kmsBallotKeys } from "../kms/kms-ballot-keys.ts";
-import { kmsRecordVerifierLoader, kmsRecordSigner } from "../kms/kms-record-signing.ts";
-import { s3ParticipationLog } from "../s3/s3-participation-log.ts";
 import {
   deriveBallotId,
   deriveEntryCode,
@@ -17,18 +9,22 @@ import {
   encryptPendingBallot,
 } from "../crypto/encrypt-ballot.ts";
 import { transcriptionEncryptor } from "../crypto/encrypt-transcription.ts";
+import { openBallotTable } from "../dynamodb/ballots/ballot-table.ts";
+import { dynamoBallotBoxes } from "../dynamodb/ballots/dynamo-ballot-boxes.ts";
+import { dynamoLastCheck } from "../dynamodb/ballots/dynamo-last-check.ts";
+import { dynamoSeating } from "../dynamodb/ballots/dynamo-seating.ts";
+import { kmsBallotKeys } from "../kms/kms-ballot-keys.ts";
+import { kmsRecordVerifierLoader, kmsRecordSigner } from "../kms/kms-record-signing.ts";
+import { kmsKeyProbe } from "../kms/probe-keys.ts";
 import { kmsBallotSigner } from "../kms/sign-ballots.ts";
+import { s3ParticipationLog } from "../s3/s3-participation-log.ts";
 
 const ballotTable = once(() => openBallotTable(readSetting("BALLOT_TABLE_NAME")));
 
-export const ballotBoxes = provide("ballotBoxes", () =>
-  dynamoBallotBoxes(ballotTable(), readSetting("TABLE_NAME")),
-);
+export const ballotBoxes = provide("ballotBoxes", () => dynamoBallotBoxes(ballotTable(), readSetting("TABLE_NAME")));
 
 /** Provides the store of voters' deputies and successors. */
-export const seating = provide("seating", () =>
-  dynamoSeating(ballotTable(), readSetting("TABLE_NAME")),
-);
+export const seating = provide("seating", () => dynamoSeating(ballotTable(), readSetting("TABLE_NAME")));
 
 /** Provides ballot encryption and the derivation of receipts. */
 export const ballotEncryptor = provide("ballotEncryptor", () => ({

@@ -1,9 +1,9 @@
+import { DocumentMode } from "../../../schemas/documents/document.ts";
 import { provide } from "../../platform/inject.ts";
+import { readSetting } from "../../platform/setting.ts";
 import { dynamoDecisions } from "../dynamodb/dynamo-decisions.ts";
 import { systemClock } from "../system.ts";
 import { workTable } from "./table-and-keys.ts";
-import { readSetting } from "../../platform/setting.ts";
-import { DocumentMode } from "../../../schemas/documents/document.ts";
 
 export const decisions = provide("decisions", () => dynamoDecisions(workTable(), systemClock));
 

@@ -1,13 +1,13 @@
+import { describeDocumentData } from "../../../schemas/rules/decisions/produced-document.rules.ts";
+import { provide } from "../../platform/inject.ts";
 import { once } from "../../platform/request-cache.ts";
 import { readSetting } from "../../platform/setting.ts";
-import { provide } from "../../platform/inject.ts";
+import { indexRendered } from "../index-rendered.ts";
+import { kmsRecordSigner, kmsRecordVerifierLoader } from "../kms/kms-record-signing.ts";
+import { lockedReceipts } from "../s3/locked-receipts.ts";
 import { lockedIssuedIndex, lockedNumberRegister } from "../s3/locked-registers.ts";
 import { s3LockedTexts } from "../s3/s3-locked-texts.ts";
-import { indexRendered } from "../index-rendered.ts";
-import { describeDocumentData } from "../../../schemas/rules/decisions/produced-document.rules.ts";
 import { systemClock } from "../system.ts";
-import { lockedReceipts } from "../s3/locked-receipts.ts";
-import { kmsRecordSigner, kmsRecordVerifierLoader } from "../kms/kms-record-signing.ts";
 
 const lockedTexts = once(() => s3LockedTexts(readSetting("DECISION_BUCKET"), systemClock));
 
@@ -29,9 +29,7 @@ const indexPdf = <Content>(render: (content: Content) => Promise<Uint8Array>) =>
 
 // The PDF renderers are by far the largest modules, so they are imported on demand.
 export const drawCertificates = provide("drawCertificates", () =>
-  indexPdf(async (content) =>
-    (await import("../pdf/draw-certificates.ts")).drawCertificates(content),
-  ),
+  indexPdf(async (content) => (await import("../pdf/draw-certificates.ts")).drawCertificates(content)),
 );
 
 /** Provides the decision PDF renderer, without the organisation's seal images. */

@@ -1,8 +1,8 @@
 import { routes } from "../../../schemas/routes/routes.ts";
-import { readSetting } from "../../platform/setting.ts";
 import { provide } from "../../platform/inject.ts";
-import { dynamoMailRecords } from "../dynamodb/messaging/dynamo-mail-records.ts";
+import { readSetting } from "../../platform/setting.ts";
 import { dynamoOperation } from "../dynamodb/dynamo-operation.ts";
+import { dynamoMailRecords } from "../dynamodb/messaging/dynamo-mail-records.ts";
 import { sesMailer } from "../ses/ses-mailer.ts";
 import { systemClock, systemRandom } from "../system.ts";
 import { ownAlliance } from "./own-alliance.ts";

@@ -1,5 +1,5 @@
-import { readSetting } from "../../platform/setting.ts";
 import { provide } from "../../platform/inject.ts";
+import { readSetting } from "../../platform/setting.ts";
 import { dynamoDataFormat } from "../dynamodb/migrations/dynamo-data-format.ts";
 import { tableScanner } from "../dynamodb/migrations/scan-table.ts";
 import { dynamoPendingHeads } from "../dynamodb/nominations/dynamo-pending-heads.ts";
@@ -8,8 +8,8 @@ import { kmsRecordVerifierLoader, kmsRecordSigner } from "../kms/kms-record-sign
 import { s3Checkpoints } from "../s3/s3-checkpoints.ts";
 import { kmsKeyFingerprintLoader } from "../signature/kms-signer.ts";
 import { systemClock } from "../system.ts";
-import { workTable, accessSigning } from "./table-and-keys.ts";
 import { signingKey } from "./signatures.ts";
+import { workTable, accessSigning } from "./table-and-keys.ts";
 
 /**
  * Provides the import of a registry data file. It is separate from `registry` because it recounts

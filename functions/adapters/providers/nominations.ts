@@ -10,8 +10,6 @@ export const reportSums = provide("reportSums", () => dynamoReportSums(workTable
 
 export const nominations = provide("nominations", () => dynamoNominations(workTable()));
 
-export const peopleLists = provide("peopleLists", () =>
-  dynamoPeopleLists(workTable(), systemClock),
-);
+export const peopleLists = provide("peopleLists", () => dynamoPeopleLists(workTable(), systemClock));
 
 export const submissions = provide("submissions", () => dynamoSubmissions(workTable()));

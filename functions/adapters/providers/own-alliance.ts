@@ -3,6 +3,4 @@ import { readDefaultAlliance } from "../../platform/setting.ts";
 import { dynamoOwnAlliance } from "../dynamodb/registry/dynamo-own-alliance.ts";
 import { workTable } from "./table-and-keys.ts";
 
-export const ownAlliance = provide("ownAlliance", () =>
-  dynamoOwnAlliance(workTable(), readDefaultAlliance()),
-);
+export const ownAlliance = provide("ownAlliance", () => dynamoOwnAlliance(workTable(), readDefaultAlliance()));

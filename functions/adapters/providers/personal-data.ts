@@ -3,6 +3,4 @@ import { dynamoPersonalData } from "../dynamodb/personal-data/dynamo-personal-da
 import { systemClock } from "../system.ts";
 import { workTable } from "./table-and-keys.ts";
 
-export const personalData = provide("personalData", () =>
-  dynamoPersonalData(workTable(), systemClock),
-);
+export const personalData = provide("personalData", () => dynamoPersonalData(workTable(), systemClock));

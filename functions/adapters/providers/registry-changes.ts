@@ -11,15 +11,11 @@ export const importedAwards = provide("importedAwards", () =>
   dynamoImportedAwards(workTable(), () => accessVerifier()()),
 );
 
-export const registrySheets = provide("registrySheets", () =>
-  dynamoRegistrySheets(workTable(), systemClock),
-);
+export const registrySheets = provide("registrySheets", () => dynamoRegistrySheets(workTable(), systemClock));
 
 export const seatChanges = provide("seatChanges", () => dynamoSeatChanges(workTable()));
 
-export const earlierAwards = provide("earlierAwards", () =>
-  dynamoEarlierAwards(workTable(), systemClock),
-);
+export const earlierAwards = provide("earlierAwards", () => dynamoEarlierAwards(workTable(), systemClock));
 
 /** Provides the parser for uploaded spreadsheets. */
 export const readTable = provide("readTable", () => async (file, search) => {

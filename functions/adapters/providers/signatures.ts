@@ -1,13 +1,10 @@
+import { createAtFirstCall, provide } from "../../platform/inject.ts";
 import { once } from "../../platform/request-cache.ts";
 import { readSetting } from "../../platform/setting.ts";
-import { createAtFirstCall, provide } from "../../platform/inject.ts";
 import { buildQrCode } from "../pdf/drawing/qr-code.ts";
 import { s3DecisionArchive } from "../s3/s3-decision-archive.ts";
 import { kmsKeyFingerprintLoader } from "../signature/kms-signer.ts";
-import {
-  readDecisionData,
-  readClaimedDocument as readClaimed,
-} from "../signature/read-decision-data.ts";
+import { readDecisionData, readClaimedDocument as readClaimed } from "../signature/read-decision-data.ts";
 import { s3SealFilesLoader } from "../signature/s3-seal.ts";
 
 /** Provides the function that reads what a PDF says about itself. */
@@ -88,9 +85,7 @@ export const readSignature = provide("readSignature", () => async (pdf, roots) =
 export const extractDecisionData = provide("extractDecisionData", () => readDecisionData);
 
 /** Provides the fingerprint of the key that signs decisions. */
-export const signingKey = provide("signingKey", () =>
-  kmsKeyFingerprintLoader(readSetting("SIGNING_KEY_ID")),
-);
+export const signingKey = provide("signingKey", () => kmsKeyFingerprintLoader(readSetting("SIGNING_KEY_ID")));
 
 /** Provides the write-once archive of issued decision PDFs. */
 export const archive = provide("archive", () => s3DecisionArchive(readSetting("DECISION_BUCKET")));

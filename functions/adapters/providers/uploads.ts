@@ -1,13 +1,13 @@
-import { readSetting, readStoreProxyOrigin } from "../../platform/setting.ts";
 import { provide } from "../../platform/inject.ts";
+import { readSetting, readStoreProxyOrigin } from "../../platform/setting.ts";
+import { dynamoDroppedUploads } from "../dynamodb/nominations/dynamo-dropped-uploads.ts";
 import { inspectFile } from "../inspection/inspect-file.ts";
 import { extractWordText } from "../inspection/word-text.ts";
 import { s3DossierFiles } from "../s3/s3-dossier-files.ts";
-import { systemRandom, systemClock } from "../system.ts";
 import { s3IncomingUploads } from "../s3/s3-incoming-uploads.ts";
-import { dynamoDroppedUploads } from "../dynamodb/nominations/dynamo-dropped-uploads.ts";
-import { workTable } from "./table-and-keys.ts";
 import { s3SignedCopies } from "../s3/s3-signed-copies.ts";
+import { systemRandom, systemClock } from "../system.ts";
+import { workTable } from "./table-and-keys.ts";
 
 export const files = provide("files", () =>
   s3DossierFiles(readSetting("DOSSIER_BUCKET"), systemRandom, readStoreProxyOrigin()),

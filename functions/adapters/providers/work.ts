@@ -1,16 +1,14 @@
 import { provide } from "../../platform/inject.ts";
-import { dynamoWaitingCounts } from "../dynamodb/desk/dynamo-waiting-counts.ts";
-import { dynamoTaskSources } from "../dynamodb/desk/dynamo-task-sources.ts";
 import { dynamoStalls } from "../dynamodb/desk/dynamo-stalls.ts";
+import { dynamoTaskSources } from "../dynamodb/desk/dynamo-task-sources.ts";
+import { dynamoWaitingCounts } from "../dynamodb/desk/dynamo-waiting-counts.ts";
 import { systemClock } from "../system.ts";
-import { workTable } from "./table-and-keys.ts";
 import { ownAlliance } from "./own-alliance.ts";
+import { workTable } from "./table-and-keys.ts";
 
 export const stalls = provide("stalls", () => dynamoStalls(workTable()));
 
 /** Provides the reads behind a person's list of tasks. */
-export const taskSources = provide("taskSources", () =>
-  dynamoTaskSources(workTable(), systemClock, ownAlliance.get()),
-);
+export const taskSources = provide("taskSources", () => dynamoTaskSources(workTable(), systemClock, ownAlliance.get()));
 
 export const waitingCounts = provide("waitingCounts", () => dynamoWaitingCounts(workTable()));

@@ -37,8 +37,7 @@ export const lockedNumberRegister = (texts: LockedTexts): NumberRegister => ({
 
 /** Creates the index of issued files by hash, and of decisions by the units that they honour. */
 export const lockedIssuedIndex = (texts: LockedTexts): IssuedIndex => ({
-  addDocument: (sha256, document) =>
-    texts.putIfAbsent(`issued/files/${sha256}.json`, JSON.stringify(document)),
+  addDocument: (sha256, document) => texts.putIfAbsent(`issued/files/${sha256}.json`, JSON.stringify(document)),
   findDocument: async (sha256) => {
     const text = await texts.find(`issued/files/${sha256}.json`);
     return text === undefined ? undefined : ProducedDocument.parse(JSON.parse(text));

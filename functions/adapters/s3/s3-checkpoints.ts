@@ -1,17 +1,13 @@
-import {
-  GetObjectCommand,
-  type GetObjectCommandOutput,
-  PutObjectCommand,
-} from "@aws-sdk/client-s3";
-import { createS3Client } from "./s3-client.ts";
-import { reportHandledError } from "../../platform/report-failure.ts";
+import { GetObjectCommand, type GetObjectCommandOutput, PutObjectCommand } from "@aws-sdk/client-s3";
 import { type LoadedCheckpoint, SignedCheckpoint } from "../../../schemas/audit/checkpoint.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
+import { reportHandledError } from "../../platform/report-failure.ts";
 import type { CheckpointStore } from "../../ports/audit.ts";
 import type { StoredFileRef } from "../../ports/decisions.ts";
 import { callAws, mapAwsError } from "../aws-errors.ts";
 import type { RecordVerifier } from "../kms/kms-record-signing.ts";
+import { createS3Client } from "./s3-client.ts";
 import { listFirstVersions, objectLockSeconds } from "./s3-versions.ts";
 
 type Signing = {
@@ -24,8 +20,7 @@ const Prefix = "checkpoints/";
  * S3 lists keys in ascending order, so numbers are subtracted from this to put the newest first.
  */
 const maxNumber = 9_999_999_999;
-const buildKey = (number: number) =>
-  `${Prefix}${String(maxNumber - number).padStart(10, "0")}.json`;
+const buildKey = (number: number) => `${Prefix}${String(maxNumber - number).padStart(10, "0")}.json`;
 const parseNumber = (key: string) => maxNumber - Number.parseInt(key.slice(Prefix.length), 10);
 
 /**
@@ -36,9 +31,7 @@ export const s3Checkpoints = (Bucket: string, { sign, check }: Signing): Checkpo
   const client = createS3Client();
 
   const read = async ({ key, versionId }: StoredFileRef): Promise<LoadedCheckpoint> => {
-    const { Body } = await callAws(
-      client.send(new GetObjectCommand({ Bucket, Key: key, VersionId: versionId })),
-    );
+    const { Body } = await callAws(client.send(new GetObjectCommand({ Bucket, Key: key, VersionId: versionId })));
     const { success, data } = SignedCheckpoint.safeParse(tryParseJson(await readText(Body)));
     const isAuthentic = success && (await check())(data.checkpoint, data.signature);
     return { number: parseNumber(key), checkpoint: isAuthentic ? data.checkpoint : undefined };

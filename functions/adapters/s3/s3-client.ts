@@ -6,11 +6,7 @@ import { ExternalS3 } from "../../../schemas/runtime/external-s3.ts";
 const timeoutMs = 15_000;
 
 /** S3 asks for a retry after these, but the SDK does not retry every 4xx response. */
-const retryableCodes = new Set([
-  "ConditionalRequestConflict",
-  "OperationAborted",
-  "RequestTimeTooSkewed",
-]);
+const retryableCodes = new Set(["ConditionalRequestConflict", "OperationAborted", "RequestTimeTooSkewed"]);
 
 /** Creates an S3 client with timeouts, which also retries the errors in `retryableCodes`. */
 export const createS3Client = (): S3Client => {

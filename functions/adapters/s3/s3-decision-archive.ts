@@ -1,9 +1,9 @@
-import { GetObjectCommand, PutObjectCommand } from "@aws-sdk/client-s3";
 import { createHash } from "node:crypto";
-import { createS3Client } from "./s3-client.ts";
+import { GetObjectCommand, PutObjectCommand } from "@aws-sdk/client-s3";
 import type { IssuedFile } from "../../../schemas/decision.ts";
 import type { DecisionArchive, StoredFileRef } from "../../ports/decisions.ts";
 import { callAws, mapAwsError } from "../aws-errors.ts";
+import { createS3Client } from "./s3-client.ts";
 import { listFirstVersions } from "./s3-versions.ts";
 
 /**
@@ -44,8 +44,7 @@ export const s3DecisionArchive = (Bucket: string, folder = "decisions"): Decisio
         );
         return { key, versionId: VersionId ?? "null", sha256, size: bytes.length };
       } catch (error) {
-        if (error instanceof Error && error.name === "PreconditionFailed")
-          return describeExisting(key);
+        if (error instanceof Error && error.name === "PreconditionFailed") return describeExisting(key);
         throw mapAwsError(error);
       }
     },

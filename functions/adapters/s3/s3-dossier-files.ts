@@ -1,21 +1,17 @@
+import { createHash } from "node:crypto";
 import { GetObjectCommand, PutObjectCommand } from "@aws-sdk/client-s3";
 import { createPresignedPost } from "@aws-sdk/s3-presigned-post";
 import { getSignedUrl } from "@aws-sdk/s3-request-presigner";
-import { createHash } from "node:crypto";
-import { createS3Client } from "./s3-client.ts";
 import { maxDossierFileBytes } from "../../../schemas/files/dossier.ts";
+import { parseUploadKey, buildUploadKey, type UploadTarget } from "../../../schemas/files/upload-key.ts";
 import { Id, Slug } from "../../../schemas/primitives.ts";
-import {
-  parseUploadKey,
-  buildUploadKey,
-  type UploadTarget,
-} from "../../../schemas/files/upload-key.ts";
+import { Altered } from "../../platform/pure/errors.ts";
+import { contentDisposition } from "../../platform/pure/files/content-disposition.ts";
+import { fileNameForType } from "../../platform/pure/files/file-name.ts";
 import type { DossierFileStore, UploadForm } from "../../ports/files.ts";
 import type { Random } from "../../ports/system.ts";
-import { Altered } from "../../platform/pure/errors.ts";
-import { fileNameForType } from "../../platform/pure/files/file-name.ts";
 import { callAws } from "../aws-errors.ts";
-import { contentDisposition } from "../../platform/pure/files/content-disposition.ts";
+import { createS3Client } from "./s3-client.ts";
 
 /** On AWS a form also ends with the function's credentials, so pages promise only an hour. */
 const formExpirySeconds = 12 * 3600;
@@ -26,11 +22,7 @@ const viewUrlExpirySeconds = 300;
  * copied to `dossiers/` and referenced by version id. With `proxyOrigin`, browsers reach the store
  * through a proxy there, which restores the signed host name.
  */
-export const s3DossierFiles = (
-  Bucket: string,
-  random: Random,
-  proxyOrigin?: string,
-): DossierFileStore => {
+export const s3DossierFiles = (Bucket: string, random: Random, proxyOrigin?: string): DossierFileStore => {
   const client = createS3Client();
   const toBrowserUrl = (url: string) =>
     proxyOrigin === undefined ? url : proxyOrigin + url.slice(new URL(url).origin.length);
@@ -66,10 +58,7 @@ export const s3DossierFiles = (
     return hash.digest("hex");
   };
 
-  const createIndexedForm = async (
-    target: Omit<UploadTarget, "formId" | "index">,
-    returnTo: string,
-  ) => {
+  const createIndexedForm = async (target: Omit<UploadTarget, "formId" | "index">, returnTo: string) => {
     const key = buildUploadKey({ ...target, formId: random.id("f") });
     // This suffix makes the SDK sign the key as a prefix, so that an index can be appended.
     const form = await createForm(`${key}\${filename}`, returnTo);
@@ -82,10 +71,7 @@ export const s3DossierFiles = (
     createAnswerUploadForm: (nominationId, question, returnTo) =>
       createIndexedForm({ nominationId, slot: "evidence", question }, returnTo),
     createOpinionUploadForm: (sessionId, personId, returnTo, mode) =>
-      createForm(
-        `incoming/${sessionId}/${personId}/${random.id("f")}${mode ? "/add" : ""}`,
-        returnTo,
-      ),
+      createForm(`incoming/${sessionId}/${personId}/${random.id("f")}${mode ? "/add" : ""}`, returnTo),
 
     parseOpinionKey: (key) => {
       const [folder, session, person, file, ...rest] = key.split("/");
@@ -94,8 +80,7 @@ export const s3DossierFiles = (
       const sessionId = Id.safeParse(session);
       const personId = Slug.safeParse(person);
       const isExtraPage = rest.join("/") === "add";
-      if (folder !== "incoming" || (rest.length > 0 && !isExtraPage) || !Id.safeParse(file).success)
-        return;
+      if (folder !== "incoming" || (rest.length > 0 && !isExtraPage) || !Id.safeParse(file).success) return;
       if (!sessionId.data?.startsWith("s-") || !personId.success) return;
       return { sessionId: sessionId.data, personId: personId.data, isExtraPage };
     },
@@ -104,13 +89,7 @@ export const s3DossierFiles = (
 
     download: async (Key, VersionId) => {
       const command = new GetObjectCommand({ Bucket, Key, VersionId });
-      const {
-        Body,
-        ContentLength = 0,
-        ContentType = "",
-        LastModified,
-        Metadata,
-      } = await callAws(client.send(command));
+      const { Body, ContentLength = 0, ContentType = "", LastModified, Metadata } = await callAws(client.send(command));
       if (!Body) return undefined;
       if (ContentLength > maxDossierFileBytes) {
         await Body.transformToWebStream().cancel();
@@ -185,8 +164,6 @@ const fromQuotedPrintable = (text = "") =>
   Buffer.from(
     text
       .replaceAll("_", " ")
-      .replace(/=([0-9a-f]{2})/giu, (_, hex: string) =>
-        String.fromCharCode(Number.parseInt(hex, 16)),
-      ),
+      .replace(/=([0-9a-f]{2})/giu, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16))),
     "latin1",
   );

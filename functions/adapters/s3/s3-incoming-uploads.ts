@@ -1,5 +1,5 @@
-import { HeadObjectCommand } from "@aws-sdk/client-s3";
 import { hash } from "node:crypto";
+import { HeadObjectCommand } from "@aws-sdk/client-s3";
 import { deriveFileId } from "../../../schemas/files/upload-key.ts";
 import type { UploadInbox } from "../../ports/files.ts";
 import { callAws } from "../aws-errors.ts";
@@ -16,13 +16,10 @@ export function s3IncomingUploads(Bucket: string): Pick<UploadInbox, "list" | "r
   return {
     // Without script, a form that is used twice writes two versions of one key.
     list: (folder) =>
-      Array.fromAsync(
-        listVersions(client, { Bucket, Prefix: `incoming/${folder}/` }),
-        (version) => ({
-          ...version,
-          id: deriveFileId((text) => hash("sha256", text), version),
-        }),
-      ),
+      Array.fromAsync(listVersions(client, { Bucket, Prefix: `incoming/${folder}/` }), (version) => ({
+        ...version,
+        id: deriveFileId((text) => hash("sha256", text), version),
+      })),
 
     readName: async ({ key: Key, versionId: VersionId }) => {
       try {

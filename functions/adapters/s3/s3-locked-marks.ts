@@ -1,12 +1,12 @@
 import { GetObjectCommand, PutObjectCommand } from "@aws-sdk/client-s3";
 import * as z from "zod";
-import { createS3Client } from "./s3-client.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { callAws, mapAwsError } from "../aws-errors.ts";
 import { sha256Hex } from "../dynamodb/keys.ts";
 import type { RecordVerifier, RecordSigner } from "../kms/kms-record-signing.ts";
+import { createS3Client } from "./s3-client.ts";
 import { listFirstVersions, objectLockSeconds } from "./s3-versions.ts";
 
 /** A signer and verifier for stored records, to detect ones that this application did not write. */
@@ -60,12 +60,8 @@ export const s3LockedMarks = (Bucket: string, { stamp, check }: RecordSigning): 
       for await (const file of listFirstVersions(client, { Bucket, Prefix })) files.push(file);
       const verifySignature = files.length === 0 ? undefined : await check();
       const personIds = await mapInBatches(files, async ({ key, versionId }) => {
-        const { Body } = await callAws(
-          client.send(new GetObjectCommand({ Bucket, Key: key, VersionId: versionId })),
-        );
-        const { data } = StoredMark.safeParse(
-          JSON.parse(Body ? await callAws(Body.transformToString()) : "{}"),
-        );
+        const { Body } = await callAws(client.send(new GetObjectCommand({ Bucket, Key: key, VersionId: versionId })));
+        const { data } = StoredMark.safeParse(JSON.parse(Body ? await callAws(Body.transformToString()) : "{}"));
         const { personId = "", stamp: signature = "" } = data ?? {};
         return verifySignature?.({ ...of, personId }, signature) ? [personId] : [];
       });

@@ -11,22 +11,14 @@ type Stores = {
 };
 
 /** The copies lie outside `decisions/`, where every file must bear the system's signature. */
-export function s3SignedCopies(
-  bucket: string,
-  { reader, downloadUpload }: Stores,
-): SignedCopyArchive {
+export function s3SignedCopies(bucket: string, { reader, downloadUpload }: Stores): SignedCopyArchive {
   const archive = s3DecisionArchive(bucket, "issued/copies");
   const find = async (sha256: string) =>
-    (await archive.listByPrefix(sha256)).find(({ key }) =>
-      key.endsWith(`copies/${sha256}/decision.pdf`),
-    );
+    (await archive.listByPrefix(sha256)).find(({ key }) => key.endsWith(`copies/${sha256}/decision.pdf`));
   return {
     lock: async ({ key, versionId }, sha256, retainUntil) => {
       const upload = await downloadUpload(key, versionId);
-      if (
-        typeof upload !== "object" ||
-        createHash("sha256").update(upload.bytes).digest("hex") !== sha256
-      )
+      if (typeof upload !== "object" || createHash("sha256").update(upload.bytes).digest("hex") !== sha256)
         throw new Altered(key);
       await archive.saveIfAbsent(`${sha256}/decision.pdf`, upload.bytes, retainUntil);
     },

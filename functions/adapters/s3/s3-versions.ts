@@ -1,8 +1,4 @@
-import {
-  ListObjectVersionsCommand,
-  type ListObjectVersionsCommandOutput,
-  type S3Client,
-} from "@aws-sdk/client-s3";
+import { ListObjectVersionsCommand, type ListObjectVersionsCommandOutput, type S3Client } from "@aws-sdk/client-s3";
 import type { StoredFileRef } from "../../ports/decisions.ts";
 import { callAws } from "../aws-errors.ts";
 
@@ -33,10 +29,7 @@ export const listFirstVersions = async function* (
 };
 
 /** Iterates over every version under a prefix, in key order and newest first within a key. */
-export const listVersions = async function* (
-  client: S3Client,
-  options: ListOptions,
-): AsyncGenerator<StoredFileRef> {
+export const listVersions = async function* (client: S3Client, options: ListOptions): AsyncGenerator<StoredFileRef> {
   let markers: { KeyMarker?: string; VersionIdMarker?: string } | undefined = {};
   while (markers) {
     const page: ListObjectVersionsCommandOutput = await callAws(

@@ -8,19 +8,15 @@ import { StaleWrite } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { Mailer } from "../../ports/mail.ts";
-import {
-  type LinkIssuerDeps,
-  issueMailLink,
-  insertMailSecret,
-} from "../dynamodb/messaging/dynamo-links.ts";
 import { indexPartitions } from "../dynamodb/index-partitions.ts";
 import { keys } from "../dynamodb/keys.ts";
+import { type LinkIssuerDeps, issueMailLink, insertMailSecret } from "../dynamodb/messaging/dynamo-links.ts";
 import { buildMailItem, buildPendingMailRecord } from "../dynamodb/messaging/mail-outbox.ts";
-import { parseMailRecord, reportMailFailure } from "./mail-failures.ts";
 import { maxTransactionItems, type TableWrite } from "../dynamodb/table-writes.ts";
 import type { WorkTable } from "../dynamodb/work-table.ts";
-import type { SenderSettings } from "./ses-sender.ts";
 import { withCurrentAddress } from "./current-address.ts";
+import { parseMailRecord, reportMailFailure } from "./mail-failures.ts";
+import type { SenderSettings } from "./ses-sender.ts";
 
 /**
  * After SES fails, sending pauses for this long, so that a long list does not wait on an outage
@@ -42,11 +38,7 @@ const sweepGraceSeconds = 300;
 const retryWindowSeconds = 14 * 86_400;
 
 /** Kinds of email without a link that repeat daily until the task is done. */
-const recurringKinds = new Set<MailKind>([
-  "reminder",
-  "waiting-for-session",
-  "waiting-for-decision",
-]);
+const recurringKinds = new Set<MailKind>(["reminder", "waiting-for-session", "waiting-for-decision"]);
 
 /**
  * Creates the SES mailer. Each email stays in the outbox with its content until it is sent, so
@@ -72,8 +64,7 @@ export const sesMailer = (
   };
 
   /** Reads both at once, so that the footer's alliance shares the recipient's request. */
-  const address = (mail: Mail) =>
-    Promise.all([withCurrentAddress(table, mail), deps.ownAlliance.load()]);
+  const address = (mail: Mail) => Promise.all([withCurrentAddress(table, mail), deps.ownAlliance.load()]);
 
   /** Sends one email and returns whether SES accepted it. */
   const sendViaSes = async (mail: Mail, alliance: OwnAlliance | undefined): Promise<boolean> => {
@@ -126,11 +117,7 @@ export const sesMailer = (
       put: buildMailItem({ ...fields, state: "joined", sentAt }),
     }));
     const extraWrites = [...prepared.revocations, ...joined];
-    await recordOutcome(
-      record,
-      { state: "sent", sentAt },
-      extraWrites.splice(0, maxTransactionItems - 1),
-    );
+    await recordOutcome(record, { state: "sent", sentAt }, extraWrites.splice(0, maxTransactionItems - 1));
     // After an interruption here, the next digest repeats the remaining notices.
     while (extraWrites.length > 0) await table.write(extraWrites.splice(0, maxTransactionItems));
     return true;
@@ -164,9 +151,7 @@ export const sesMailer = (
       const mail = { ...digest, heldIds: held.map(({ id }) => id) };
       const at = clock.now();
       try {
-        await table.write([
-          { put: buildMailItem(buildPendingMailRecord(mail, at)), when: "absent" },
-        ]);
+        await table.write([{ put: buildMailItem(buildPendingMailRecord(mail, at)), when: "absent" }]);
         await deliver(mail, at);
       } catch (error) {
         // A concurrent invocation already sent it.
@@ -184,10 +169,7 @@ export const sesMailer = (
       await table.write([{ put: buildMailItem(record) }]);
       const [addressed, alliance] = await address(mail);
       const sent = await sendViaSes(insertMailSecret(addressed, secret), alliance);
-      await recordOutcome(
-        record,
-        sent ? { state: "sent", sentAt: clock.now() } : { state: "dropped" },
-      );
+      await recordOutcome(record, sent ? { state: "sent", sentAt: clock.now() } : { state: "dropped" });
       return sent;
     },
 
@@ -217,14 +199,11 @@ export const sesMailer = (
           await recordOutcome(record, { state: "dropped" });
           return true;
         }
-        const current = waitingByPerson
-          .get(personId)
-          ?.some((queued) => supersedes(queued, mail, at))
+        const current = waitingByPerson.get(personId)?.some((queued) => supersedes(queued, mail, at))
           ? undefined
           : await refresh(mail);
         const triedSince = at > liveSince ? at : liveSince;
-        const isExpired =
-          (mail.link?.expires ?? addSeconds(triedSince, retryWindowSeconds)) <= clock.now();
+        const isExpired = (mail.link?.expires ?? addSeconds(triedSince, retryWindowSeconds)) <= clock.now();
         if (current && !isExpired) return deliver(current, at);
         await recordOutcome(record, { state: current ? "bounced" : "dropped" });
         return true;
@@ -233,8 +212,7 @@ export const sesMailer = (
         ({ at, kind }) => (at < cutoff || at <= liveSince) && (!only?.kind || kind === only.kind),
       );
       const retry = async (record: MailRecord) =>
-        !isOutOfTime() &&
-        sendAgain(record).catch((error: unknown) => reportMailFailure(error, record));
+        !isOutOfTime() && sendAgain(record).catch((error: unknown) => reportMailFailure(error, record));
       const results = await mapInBatches(due, retry, 5);
       return results.filter(Boolean).length;
     },
@@ -242,11 +220,7 @@ export const sesMailer = (
 };
 
 /** Returns whether a later queued email asks the same person for the same thing. */
-const supersedes = (
-  { at, waiting }: MailRecord,
-  { kind, to, subject, link }: Mail,
-  since: string,
-) => {
+const supersedes = ({ at, waiting }: MailRecord, { kind, to, subject, link }: Mail, since: string) => {
   if (at <= since || waiting?.to.personId !== to.personId) return false;
   const { link: newer } = waiting;
   return link

@@ -1,8 +1,8 @@
-import { SESv2Client, SendEmailCommand } from "@aws-sdk/client-sesv2";
 import { randomInt } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Mail } from "../../../schemas/messaging/mail.ts";
+import { SESv2Client, SendEmailCommand } from "@aws-sdk/client-sesv2";
 import { formatMailAddress } from "../../../schemas/messaging/mail-header.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { OwnAlliance } from "../../../schemas/runtime/env.ts";
 import { trialStackName } from "../../../schemas/runtime/trial.ts";
 import { createAtFirstCall } from "../../platform/inject.ts";
@@ -33,9 +33,7 @@ type Outgoing = { readonly mail: Mail; readonly alliance: OwnAlliance | undefine
 function chooseTransport(ses: MailTransport): MailTransport {
   const { TRIAL_MAIL_BUCKET: bucket, INSTALLATION_ID: installation = "" } = process.env;
   if (!bucket || !installation.endsWith(`/${trialStackName}`)) return ses;
-  return createAtFirstCall(async () =>
-    (await import("./trial-transport.ts")).trialTransport(bucket, ses),
-  );
+  return createAtFirstCall(async () => (await import("./trial-transport.ts")).trialTransport(bucket, ses));
 }
 
 /** Creates a function that hands one email to SES. It logs and counts a failure. */
@@ -54,12 +52,7 @@ export const sesSender = ({ from, helpLine, privacyUrl }: SenderSettings) => {
 
   const send = async ({ mail, alliance }: Outgoing, attempt = 1): Promise<SendOutcome> => {
     try {
-      const { text, html } = withMailLayout(
-        mail,
-        alliance?.helpLine ?? helpLine,
-        privacyUrl,
-        alliance?.name,
-      );
+      const { text, html } = withMailLayout(mail, alliance?.helpLine ?? helpLine, privacyUrl, alliance?.name);
       const toContent = (Data: string) => ({ Data, Charset: "UTF-8" });
       await transport({
         to: mail.to.email,

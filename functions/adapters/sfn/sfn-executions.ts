@@ -20,8 +20,7 @@ type MachineArns = {
 };
 
 /** An execution name can be used only once, so a restart appends its run number to the id. */
-const buildExecutionName = ({ id, runs = 1 }: ExecutionRef): string =>
-  runs === 1 ? id : `${id}-${runs}`;
+const buildExecutionName = ({ id, runs = 1 }: ExecutionRef): string => (runs === 1 ? id : `${id}-${runs}`);
 
 const hasErrorName = (error: unknown, ...names: readonly string[]) =>
   error instanceof Error && names.includes(error.name);
@@ -35,9 +34,7 @@ export const sfnWorkflowClient = (arns: MachineArns): WorkflowClient => {
 
   const start = async (stateMachineArn: string, name: string, input: object) => {
     try {
-      await client.send(
-        new StartExecutionCommand({ stateMachineArn, name, input: JSON.stringify(input) }),
-      );
+      await client.send(new StartExecutionCommand({ stateMachineArn, name, input: JSON.stringify(input) }));
     } catch (error) {
       // The execution is running or has finished, so starting it again is a no-op.
       if (!hasErrorName(error, "ExecutionAlreadyExists")) throw mapAwsError(error);
@@ -65,13 +62,10 @@ export const sfnWorkflowClient = (arns: MachineArns): WorkflowClient => {
 
     resume: async (taskToken, result) => {
       try {
-        await client.send(
-          new SendTaskSuccessCommand({ taskToken, output: JSON.stringify(result) }),
-        );
+        await client.send(new SendTaskSuccessCommand({ taskToken, output: JSON.stringify(result) }));
         return "resumed";
       } catch (error) {
-        if (hasErrorName(error, "TaskTimedOut", "TaskDoesNotExist", "InvalidToken"))
-          return "already-gone";
+        if (hasErrorName(error, "TaskTimedOut", "TaskDoesNotExist", "InvalidToken")) return "already-gone";
         throw mapAwsError(error);
       }
     },
@@ -82,17 +76,12 @@ export const sfnWorkflowClient = (arns: MachineArns): WorkflowClient => {
         (["FAILED", "TIMED_OUT", "ABORTED"] as const).map((statusFilter) =>
           callAws(
             Array.fromAsync(
-              paginateListExecutions(
-                { client, pageSize: maxListResults },
-                { stateMachineArn, statusFilter },
-              ),
+              paginateListExecutions({ client, pageSize: maxListResults }, { stateMachineArn, statusFilter }),
             ),
           ),
         ),
       );
-      const names = new Set(
-        lists.flat().flatMap(({ executions = [] }) => executions.map(({ name }) => name)),
-      );
+      const names = new Set(lists.flat().flatMap(({ executions = [] }) => executions.map(({ name }) => name)));
       return (record) => names.has(buildExecutionName(record));
     },
 

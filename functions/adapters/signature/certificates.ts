@@ -1,5 +1,5 @@
-import { fromBER } from "asn1js";
 import { X509Certificate } from "node:crypto";
+import { fromBER } from "asn1js";
 import { Certificate } from "pkijs";
 
 type TrustOptions = {

@@ -1,5 +1,5 @@
-import { fromBER } from "asn1js";
 import { createHash, verify, X509Certificate } from "node:crypto";
+import { fromBER } from "asn1js";
 import { Certificate, ContentInfo, SignedData, type SignerInfo } from "pkijs";
 import { reportHandledError } from "../../platform/report-failure.ts";
 import { getCommonName, oid } from "./certificates.ts";
@@ -144,8 +144,7 @@ const readSignatureFields = (pdf: Uint8Array, { start, end }: SignedRange) => {
   const file = Buffer.from(pdf.buffer, pdf.byteOffset, pdf.length);
   const from = Math.max(0, file.lastIndexOf(" obj", start, "latin1"));
   const to = file.indexOf("endobj", end, "latin1");
-  const dictionary =
-    file.toString("latin1", from, start) + file.toString("latin1", end, Math.max(to, end));
+  const dictionary = file.toString("latin1", from, start) + file.toString("latin1", end, Math.max(to, end));
   const text = (key: string) => {
     const hex = new RegExp(`/${key}\\s*<feff((?:[0-9a-f]{4})*)>`, "iu").exec(dictionary)?.[1] ?? "";
     return Buffer.from(hex, "hex").swap16().toString("utf16le");
@@ -182,8 +181,7 @@ const verifyCms = async (padded: Uint8Array, digest: Uint8Array): Promise<CmsVer
     .filter((entry) => entry instanceof Certificate)
     .map((entry) => Buffer.from(entry.toSchema().toBER()));
   const [leaf, ...intermediates] = chain;
-  if (!info?.signedAttrs || !leaf)
-    throw new TypeError("CMS lacks signed attributes or a certificate");
+  if (!info?.signedAttrs || !leaf) throw new TypeError("CMS lacks signed attributes or a certificate");
 
   const certificate = new X509Certificate(leaf);
   const signature = Buffer.from(info.signature.getValue());
@@ -196,16 +194,8 @@ const verifyCms = async (padded: Uint8Array, digest: Uint8Array): Promise<CmsVer
   const valid =
     Buffer.compare(rewritten, cms) === 0 &&
     padded.subarray(cms.length).every((byte) => byte === 0) &&
-    verify(
-      "sha256",
-      new Uint8Array(info.signedAttrs.encodedValue),
-      certificate.publicKey,
-      signature,
-    );
-  const certificates = [
-    certificate,
-    ...intermediates.map((der) => new X509Certificate(der)),
-  ] as const;
+    verify("sha256", new Uint8Array(info.signedAttrs.encodedValue), certificate.publicKey, signature);
+  const certificates = [certificate, ...intermediates.map((der) => new X509Certificate(der))] as const;
   return { valid, certificates, signature, stamp };
 };
 

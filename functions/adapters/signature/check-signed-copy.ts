@@ -24,11 +24,8 @@ export const checkSignedCopy: SignedCopyChecker = async ({ signed, drawn, at }) 
   }
   if (ranges.length > maxSignatures) return { outcome: "unsupported" };
   const results = ranges.map((range) => verifyRange(signed, range));
-  for (const { outcome } of results)
-    if (outcome === "broken" || outcome === "unsupported") return { outcome };
-  const certificates = results.flatMap((result) =>
-    result.outcome === "signed" ? [result.certificate] : [],
-  );
+  for (const { outcome } of results) if (outcome === "broken" || outcome === "unsupported") return { outcome };
+  const certificates = results.flatMap((result) => (result.outcome === "signed" ? [result.certificate] : []));
   if (certificates.length === 0) return { outcome: "unsigned" };
   if (ranges.at(-1)?.signedLength !== signed.length) return { outcome: "appended" };
   const now = new Date(at);
@@ -37,8 +34,7 @@ export const checkSignedCopy: SignedCopyChecker = async ({ signed, drawn, at }) 
   if (!certificates.every(allowsSigning)) return { outcome: "certificate-usage" };
   // A signature over an earlier revision must cover these pages too, not only the final file.
   for (const { signedLength } of ranges)
-    if (!(await showsSamePages(signed.subarray(0, signedLength), drawn)))
-      return { outcome: "other-document" };
+    if (!(await showsSamePages(signed.subarray(0, signedLength), drawn))) return { outcome: "other-document" };
   return { outcome: "verified", certificates: certificates.map(readClaims) };
 };
 
@@ -48,10 +44,7 @@ export const readSigners = (pdf: Uint8Array): CertificateClaims[] =>
     .map((range) => verifyRange(pdf, range))
     .flatMap((result) => (result.outcome === "signed" ? readClaims(result.certificate) : []));
 
-const verifyRange = (
-  pdf: Uint8Array,
-  { start, end, signedLength }: SignedRange,
-): ForeignCmsResult => {
+const verifyRange = (pdf: Uint8Array, { start, end, signedLength }: SignedRange): ForeignCmsResult => {
   const gap = Buffer.from(pdf.subarray(start, end)).toString("latin1");
   // Anything else in the gap would be unsigned content.
   if (!/^<[0-9a-fA-F]+>$/.test(gap)) return { outcome: "broken" };
@@ -66,9 +59,7 @@ const allowsSigning = ({ extensions = [] }: Certificate): boolean => {
   const usage = extensions.find(({ extnID }) => extnID === oid.keyUsage);
   if (!usage) return true;
   const { result } = fromBER(usage.extnValue.getValue());
-  return (
-    result instanceof BitString && ((result.valueBlock.valueHexView[0] ?? 0) & signingBits) !== 0
-  );
+  return result instanceof BitString && ((result.valueBlock.valueHexView[0] ?? 0) & signingBits) !== 0;
 };
 
 const readClaims = ({ subject, issuer, notAfter }: Certificate): CertificateClaims => ({

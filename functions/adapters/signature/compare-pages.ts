@@ -37,16 +37,11 @@ const loadPages = async (pdf: Uint8Array): Promise<PDFPage[]> =>
 
 const hasOnlySignatureFields = (page: PDFPage): boolean => {
   const { context } = page.doc;
-  const annotations = (page.node.Annots()?.asArray() ?? []).map((entry) =>
-    context.lookup(entry, PDFDict),
-  );
+  const annotations = (page.node.Annots()?.asArray() ?? []).map((entry) => context.lookup(entry, PDFDict));
   const area = annotations
     .map((annotation) => annotation.lookup(PDFName.of("Rect"), PDFArray).asRectangle())
     .reduce((sum, { width, height }) => sum + Math.abs(width * height), 0);
-  return (
-    annotations.every(isSignatureField) &&
-    area <= maxSignatureAreaShare * page.getWidth() * page.getHeight()
-  );
+  return annotations.every(isSignatureField) && area <= maxSignatureAreaShare * page.getWidth() * page.getHeight();
 };
 
 const isSignatureField = (annotation: PDFDict): boolean =>
@@ -56,12 +51,7 @@ const isSignatureField = (annotation: PDFDict): boolean =>
   );
 
 /** Entries that say how a stream is stored, or that viewers ignore. */
-const storageKeys: ReadonlySet<string> = new Set([
-  "/Length",
-  "/Filter",
-  "/DecodeParms",
-  "/ProcSet",
-]);
+const storageKeys: ReadonlySet<string> = new Set(["/Length", "/Filter", "/DecodeParms", "/ProcSet"]);
 /** Our own pages nest less deeply. The limit also ends a circle of references. */
 const maxDepth = 16;
 
@@ -111,5 +101,4 @@ const hashContent = (stream: PDFObject | undefined): string[] => {
   return /^[qQ\s]*$/u.test(operators) ? [] : [sha256(operators)];
 };
 
-const sha256 = (data: string | Uint8Array): string =>
-  createHash("sha256").update(data).digest("hex");
+const sha256 = (data: string | Uint8Array): string => createHash("sha256").update(data).digest("hex");

@@ -1,5 +1,5 @@
-import { Null, ObjectIdentifier, OctetString, Sequence, Set, fromBER } from "asn1js";
 import { createHash } from "node:crypto";
+import { Null, ObjectIdentifier, OctetString, Sequence, Set, fromBER } from "asn1js";
 import {
   AlgorithmIdentifier,
   Attribute,
@@ -27,11 +27,7 @@ export const createDetachedCmsBuilder = (chain: readonly Uint8Array[]) => {
   if (!leaf) throw new TypeError("Cannot sign with an empty certificate chain");
   const certificates = chain.map((der) => new Certificate({ schema: parseAsn1(der) }));
 
-  return async (
-    digest: Uint8Array,
-    sign: DigestSigner["sign"],
-    timeStamper?: TimeStamper,
-  ): Promise<Uint8Array> => {
+  return async (digest: Uint8Array, sign: DigestSigner["sign"], timeStamper?: TimeStamper): Promise<Uint8Array> => {
     const attributes = buildSignedAttributes(digest, leaf);
     const toSign = new Set({ value: attributes.map((attribute) => attribute.toSchema()) }).toBER();
     const signature = await sign(createHash("sha256").update(new Uint8Array(toSign)).digest());

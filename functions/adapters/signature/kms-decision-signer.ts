@@ -1,17 +1,17 @@
 import { createHash, createPublicKey, X509Certificate } from "node:crypto";
-import { reportFailure } from "../../platform/report-failure.ts";
 import { timeStampRules } from "../../../schemas/catalogue/documents/time-stamp-rules.ts";
 import { IllegalMove, Unavailable } from "../../platform/pure/errors.ts";
+import { reportFailure } from "../../platform/report-failure.ts";
 import type { DecisionSigner } from "../../ports/decisions.ts";
 import { parsePemCertificates, isRootCertificate } from "./certificates.ts";
 import { createDetachedCmsBuilder, type TimeStamper } from "./detached-cms.ts";
 import { kmsSigner, type DigestSigner } from "./kms-signer.ts";
 import { getSampleCertificate } from "./mock-certificate.ts";
 import type { SealFiles } from "./s3-seal.ts";
-import { validateSealFiles } from "./validate-seal.ts";
 import type { SignatureMetadata } from "./signature-facts.ts";
 import { addSignaturePlaceholder } from "./signature-placeholder.ts";
 import { type TimeAuthority, createTimeAuthorityClient } from "./time-authority.ts";
+import { validateSealFiles } from "./validate-seal.ts";
 
 type Options = {
   /**
@@ -42,8 +42,7 @@ export const kmsDecisionSigner = (keyId: string, { seal, time }: Options = {}): 
       hasTimeAuthority: !!time,
     };
     const errors = validateSealFiles(await seal(), details);
-    if (errors.length > 0)
-      throw new IllegalMove(`Seal configuration is invalid: ${errors.join("; ")}`);
+    if (errors.length > 0) throw new IllegalMove(`Seal configuration is invalid: ${errors.join("; ")}`);
     validatedDay = day;
   };
   const loadTimeAuthority = async () => {
@@ -114,14 +113,9 @@ const embedSignature = async (
       .update(bytes.subarray(0, contentsRange.start))
       .update(bytes.subarray(contentsRange.end));
     const signature = await cms(covered.digest(), signer.sign, timeStamper);
-    if (timeStamper && signature.length > reservedBytes)
-      return signWithReserve(signature.length + slackBytes);
-    if (signature.length > reservedBytes)
-      throw new RangeError("Signature is longer than the space reserved for it");
-    bytes.set(
-      Buffer.from(Buffer.from(signature).toString("hex"), "latin1"),
-      contentsRange.start + 1,
-    );
+    if (timeStamper && signature.length > reservedBytes) return signWithReserve(signature.length + slackBytes);
+    if (signature.length > reservedBytes) throw new RangeError("Signature is longer than the space reserved for it");
+    bytes.set(Buffer.from(Buffer.from(signature).toString("hex"), "latin1"), contentsRange.start + 1);
     return bytes;
   };
   return signWithReserve(timeStamper ? blank.length + timeStampReserveBytes : blank.length);
@@ -130,10 +124,7 @@ const embedSignature = async (
 /**
  * Returns the key's signature length in bytes. Throws if the key does not match the certificate.
  */
-const getSignatureLength = async (
-  signer: DigestSigner,
-  [leaf]: readonly Uint8Array[],
-): Promise<number> => {
+const getSignatureLength = async (signer: DigestSigner, [leaf]: readonly Uint8Array[]): Promise<number> => {
   const key = createPublicKey({
     key: Buffer.from(await signer.publicKey()),
     format: "der",

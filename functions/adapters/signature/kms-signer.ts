@@ -1,5 +1,5 @@
-import { GetPublicKeyCommand, KMSClient, SignCommand } from "@aws-sdk/client-kms";
 import { createHash } from "node:crypto";
+import { GetPublicKeyCommand, KMSClient, SignCommand } from "@aws-sdk/client-kms";
 import { clientOptions } from "../../../schemas/runtime/aws-clients.ts";
 import type { SigningKeyFingerprintLoader } from "../../ports/decisions.ts";
 import { callAws } from "../aws-errors.ts";

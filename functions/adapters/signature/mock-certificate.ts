@@ -1,3 +1,4 @@
+import { createHash, type X509Certificate } from "node:crypto";
 import {
   BitString,
   Integer,
@@ -9,7 +10,6 @@ import {
   Utf8String,
   fromBER,
 } from "asn1js";
-import { createHash, type X509Certificate } from "node:crypto";
 import {
   AlgorithmIdentifier,
   BasicConstraints,
@@ -42,8 +42,7 @@ export const getSampleCertificate = async (signer: DigestSigner): Promise<Uint8A
 };
 
 /** Returns whether a certificate has the name of this application's sample certificate. */
-export const isSampleCertificate = (certificate: X509Certificate): boolean =>
-  getCommonName(certificate) === commonName;
+export const isSampleCertificate = (certificate: X509Certificate): boolean => getCommonName(certificate) === commonName;
 
 const issueCertificate = async (
   signer: DigestSigner,

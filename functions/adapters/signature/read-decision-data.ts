@@ -1,33 +1,26 @@
-import { reportHandledError } from "../../platform/report-failure.ts";
 import { IssuedDocument } from "../../../schemas/decision.ts";
 import { describeDocumentData } from "../../../schemas/rules/decisions/produced-document.rules.ts";
+import { reportHandledError } from "../../platform/report-failure.ts";
 import type { ClaimedDocumentReader, DecisionDataReader } from "../../ports/decisions.ts";
-import {
-  createInspectionBudget,
-  defaultInspectionLimits,
-} from "../inspection/inspection-budget.ts";
+import { createInspectionBudget, defaultInspectionLimits } from "../inspection/inspection-budget.ts";
 import { findPdfObjects } from "../inspection/pdf/pdf-objects.ts";
-import { decompressStream } from "../inspection/pdf/pdf-streams.ts";
 import { hasDictName } from "../inspection/pdf/pdf-reader.ts";
+import { decompressStream } from "../inspection/pdf/pdf-streams.ts";
 
 /**
  * Extracts the JSON data embedded in a decision PDF. Returns undefined unless there is exactly one
  * valid attachment.
  */
-export const readDecisionData: DecisionDataReader = (pdf) =>
-  IssuedDocument.safeParse(readEmbeddedJson(pdf)).data;
+export const readDecisionData: DecisionDataReader = (pdf) => IssuedDocument.safeParse(readEmbeddedJson(pdf)).data;
 
 /** Describes any PDF of this system from its embedded data. */
-export const readClaimedDocument: ClaimedDocumentReader = (pdf) =>
-  describeDocumentData(readEmbeddedJson(pdf));
+export const readClaimedDocument: ClaimedDocumentReader = (pdf) => describeDocumentData(readEmbeddedJson(pdf));
 
 const readEmbeddedJson = (pdf: Uint8Array): unknown => {
   try {
     const budget = createInspectionBudget(defaultInspectionLimits);
     const { streams } = findPdfObjects(Buffer.from(pdf.buffer, pdf.byteOffset, pdf.length), budget);
-    const attached = streams.filter(({ dictionary }) =>
-      hasDictName(dictionary, "Type", "EmbeddedFile"),
-    );
+    const attached = streams.filter(({ dictionary }) => hasDictName(dictionary, "Type", "EmbeddedFile"));
     const [data, ...others] = attached;
     if (!data || others.length > 0) return undefined;
     return JSON.parse(decompressStream(data, budget).toString("utf8"));

@@ -1,15 +1,10 @@
 import type { X509Certificate } from "node:crypto";
+import type { TrustedRoots } from "../../../schemas/audit/signing-keys.ts";
 import type { SignatureReader } from "../../ports/decisions.ts";
-import {
-  getCommonName,
-  parsePemCertificates,
-  isRootCertificate,
-  validateCertificateChain,
-} from "./certificates.ts";
+import { getCommonName, parsePemCertificates, isRootCertificate, validateCertificateChain } from "./certificates.ts";
 import { verifyPdfSignature, type SignatureTimeStamp } from "./check-signature.ts";
 import { isSampleCertificate } from "./mock-certificate.ts";
 import type { SealFiles } from "./s3-seal.ts";
-import type { TrustedRoots } from "../../../schemas/audit/signing-keys.ts";
 
 /**
  * Creates the function that verifies a PDF's last signature and, if a seal is configured, its
@@ -27,8 +22,7 @@ export const createSignatureReader =
     // one, use the time that the signer claims.
     const at = stamp?.valid === true ? stamp.at : new Date(claimed ?? NaN);
     const [leaf] = certificates;
-    const faults =
-      signerRoots && validateCertificateChain(certificates, { roots: signerRoots, at });
+    const faults = signerRoots && validateCertificateChain(certificates, { roots: signerRoots, at });
     const timestamp = stamp ? describeTimeStamp(stamp, timeRoots) : null;
     return {
       ...result,

@@ -1,5 +1,5 @@
-import { fromBER } from "asn1js";
 import { createHash, verify, X509Certificate } from "node:crypto";
+import { fromBER } from "asn1js";
 import {
   Certificate,
   ContentInfo,
@@ -36,8 +36,7 @@ export const readTimeStamp = (token: Uint8Array): TimeStamp => {
   const body = new Uint8Array(inner.eContent.getValue());
   const tokenInfo = new TSTInfo({ schema: fromBER(body).result });
   const imprint = tokenInfo.messageImprint;
-  if (imprint.hashAlgorithm.algorithmId !== oid.sha256)
-    throw new TypeError("Time stamp imprint does not use SHA-256");
+  if (imprint.hashAlgorithm.algorithmId !== oid.sha256) throw new TypeError("Time stamp imprint does not use SHA-256");
   const certificates = (signed.certificates ?? []).filter((entry) => entry instanceof Certificate);
   const signerCertificate = certificates.find((entry) => isSignerCertificate(entry, info));
   return {
@@ -48,17 +47,13 @@ export const readTimeStamp = (token: Uint8Array): TimeStamp => {
       signerCertificate !== undefined &&
       isTimeStampingCertificate(signerCertificate) &&
       isSignatureValid(info, body, signerCertificate),
-    certificates: [
-      signerCertificate,
-      ...certificates.filter((entry) => entry !== signerCertificate),
-    ]
+    certificates: [signerCertificate, ...certificates.filter((entry) => entry !== signerCertificate)]
       .filter((entry) => entry !== undefined)
       .map(asX509),
   };
 };
 
-const asX509 = (certificate: Certificate) =>
-  new X509Certificate(Buffer.from(certificate.toSchema().toBER()));
+const asX509 = (certificate: Certificate) => new X509Certificate(Buffer.from(certificate.toSchema().toBER()));
 
 const isSignerCertificate = (certificate: Certificate, { sid }: SignerInfo): boolean => {
   const signerId: unknown = sid;
@@ -83,11 +78,7 @@ const isTimeStampingCertificate = (certificate: Certificate): boolean => {
  * Returns whether the signed attributes match the body and certificate, and were signed with the
  * certificate's key.
  */
-const isSignatureValid = (
-  info: SignerInfo,
-  body: Uint8Array,
-  signerCertificate: Certificate,
-): boolean => {
+const isSignatureValid = (info: SignerInfo, body: Uint8Array, signerCertificate: Certificate): boolean => {
   const { signedAttrs, digestAlgorithm, signature } = info;
   const hash = hashes.get(digestAlgorithm.algorithmId);
   if (!signedAttrs || hash === undefined) return false;
@@ -122,18 +113,13 @@ export const encodeAttributeValue = (value: unknown): Uint8Array => {
  * Checks the certificate's hash in the signed attributes, which prevents substituting another
  * certificate for the same key.
  */
-const referencesCertificate = (
-  value: (type: string) => Buffer | undefined,
-  signerCertificate: Certificate,
-) => {
+const referencesCertificate = (value: (type: string) => Buffer | undefined, signerCertificate: Certificate) => {
   const der = Buffer.from(signerCertificate.toSchema().toBER());
   return [
     { type: oid.signingCertificateV2, hashes: ["sha256", "sha384", "sha512"] },
     { type: oid.signingCertificate, hashes: ["sha1"] },
   ].some((entry) =>
-    entry.hashes.some(
-      (hash) => value(entry.type)?.includes(createHash(hash).update(der).digest()) === true,
-    ),
+    entry.hashes.some((hash) => value(entry.type)?.includes(createHash(hash).update(der).digest()) === true),
   );
 };
 

@@ -1,6 +1,6 @@
 import { GetObjectCommand } from "@aws-sdk/client-s3";
-import { createS3Client } from "../s3/s3-client.ts";
 import { mapAwsError } from "../aws-errors.ts";
+import { createS3Client } from "../s3/s3-client.ts";
 
 /** The organisation's seal images and certificates, from the `seal/` folder in S3. */
 export type SealFiles = {

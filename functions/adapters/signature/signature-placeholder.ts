@@ -1,13 +1,4 @@
-import {
-  PDFArray,
-  PDFDict,
-  PDFHexString,
-  PDFName,
-  PDFString,
-  PDFDocument,
-  ParseSpeeds,
-  type PDFRef,
-} from "pdf-lib";
+import { PDFArray, PDFDict, PDFHexString, PDFName, PDFString, PDFDocument, ParseSpeeds, type PDFRef } from "pdf-lib";
 import { formatPdfDate, type SignatureMetadata } from "./signature-facts.ts";
 
 /** The byte range of the signature's hex string, including its angle brackets. */
@@ -109,12 +100,7 @@ const setByteRange = (bytes: Uint8Array, from: number, { start, end }: ContentsR
 };
 
 const findOffset = (bytes: Uint8Array, text: string, from: number): number => {
-  const position = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).indexOf(
-    text,
-    from,
-    "latin1",
-  );
-  if (position === -1)
-    throw new RangeError("Signature placeholder was not found in the prepared PDF");
+  const position = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).indexOf(text, from, "latin1");
+  if (position === -1) throw new RangeError("Signature placeholder was not found in the prepared PDF");
   return position;
 };

@@ -1,13 +1,10 @@
-import { fromBER, Integer, Null, OctetString } from "asn1js";
 import { createHash, randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
+import { fromBER, Integer, Null, OctetString } from "asn1js";
 import { AlgorithmIdentifier, MessageImprint, PKIStatus, TimeStampReq, TimeStampResp } from "pkijs";
-import { reportHandledError } from "../../platform/report-failure.ts";
-import {
-  timeStampRules,
-  type TimeStampRules,
-} from "../../../schemas/catalogue/documents/time-stamp-rules.ts";
+import { timeStampRules, type TimeStampRules } from "../../../schemas/catalogue/documents/time-stamp-rules.ts";
 import { Unavailable } from "../../platform/pure/errors.ts";
+import { reportHandledError } from "../../platform/report-failure.ts";
 import { oid, validateCertificateChain } from "./certificates.ts";
 import { readTimeStamp } from "./read-time-stamp.ts";
 
@@ -38,10 +35,9 @@ export const createTimeAuthorityClient =
         return await requestTimeStamp(url, roots, signature, { at, rules });
       } catch (error) {
         if (attempt >= rules.maxAttempts) {
-          throw new Unavailable(
-            `Time-stamping authority gave no valid response in ${attempt} attempts`,
-            { cause: error },
-          );
+          throw new Unavailable(`Time-stamping authority gave no valid response in ${attempt} attempts`, {
+            cause: error,
+          });
         }
         reportHandledError(error, "Request timestamp");
         await sleep(rules.retryDelaySeconds * 1000);

@@ -1,15 +1,10 @@
-import { BitString, fromBER } from "asn1js";
 import { createPublicKey, type X509Certificate } from "node:crypto";
 import { inflateSync } from "node:zlib";
+import { BitString, fromBER } from "asn1js";
 import { Certificate } from "pkijs";
 import type { SealCheck } from "../../ports/decisions.ts";
 import { callAws } from "../aws-errors.ts";
-import {
-  parsePemCertificates,
-  isRootCertificate,
-  oid,
-  validateCertificateChain,
-} from "./certificates.ts";
+import { parsePemCertificates, isRootCertificate, oid, validateCertificateChain } from "./certificates.ts";
 import { kmsSigner } from "./kms-signer.ts";
 import type { SealFiles } from "./s3-seal.ts";
 
@@ -25,11 +20,7 @@ type SealCheckContext = {
  * Creates the check of the configured seal and certificate against the KMS signing key. Needs no
  * permission to sign.
  */
-export const kmsSealCheck = (
-  keyId: string,
-  seal: () => Promise<SealFiles>,
-  hasTimeAuthority: boolean,
-): SealCheck => {
+export const kmsSealCheck = (keyId: string, seal: () => Promise<SealFiles>, hasTimeAuthority: boolean): SealCheck => {
   const signer = kmsSigner(keyId);
   return async (at) =>
     validateSealFiles(await seal(), {
@@ -54,14 +45,10 @@ export const validateSealFiles = (
   ...(files.seal
     ? validateImage("seal.png", files.seal, { width: 36, height: 36 })
     : ["seal.png is missing or not readable"]),
-  ...(files.signature
-    ? validateImage("signature.png", files.signature, { width: 48, height: 19 })
-    : []),
+  ...(files.signature ? validateImage("signature.png", files.signature, { width: 48, height: 19 }) : []),
   ...(hasTimeAuthority
     ? validatePemFile("time-roots.pem", files.timeRoots, (roots) =>
-        roots.every(isRootCertificate)
-          ? []
-          : ["time-roots.pem contains a certificate that is not a root"],
+        roots.every(isRootCertificate) ? [] : ["time-roots.pem contains a certificate that is not a root"],
       )
     : []),
 ];
@@ -81,20 +68,13 @@ const validatePemFile = (
   return certificates.length === 0 ? [`${name} contains no certificate`] : validate(certificates);
 };
 
-const validateLeafCertificate = (
-  [leaf]: readonly X509Certificate[],
-  publicKey: Uint8Array,
-): string[] => {
+const validateLeafCertificate = ([leaf]: readonly X509Certificate[], publicKey: Uint8Array): string[] => {
   if (!leaf) return [];
   const key = createPublicKey({ key: Buffer.from(publicKey), format: "der", type: "spki" });
   const parsed = new Certificate({ schema: fromBER(Uint8Array.from(leaf.raw)).result });
   return [
-    ...(leaf.publicKey.equals(key)
-      ? []
-      : ["the first certificate in certificate.pem does not match the signing key"]),
-    ...(canSignDocuments(parsed)
-      ? []
-      : ["the first certificate in certificate.pem is not for signing (key usage)"]),
+    ...(leaf.publicKey.equals(key) ? [] : ["the first certificate in certificate.pem does not match the signing key"]),
+    ...(canSignDocuments(parsed) ? [] : ["the first certificate in certificate.pem is not for signing (key usage)"]),
   ];
 };
 
@@ -131,8 +111,7 @@ const validateImage = (name: string, png: Uint8Array, printedSize: PrintedSize):
   if (!file.subarray(0, 8).equals(pngSignature)) {
     return [`${name} is not a PNG: export the image as a PNG with a transparent background`];
   }
-  if (file.length > maxImageBytes)
-    return [`${name} is ${file.length} bytes; the maximum is ${maxImageBytes}`];
+  if (file.length > maxImageBytes) return [`${name} is ${file.length} bytes; the maximum is ${maxImageBytes}`];
   const [width, height] = [file.readUInt32BE(16), file.readUInt32BE(20)];
   const [depth, colours, , , interlaced] = file.subarray(24, 29);
   if (depth !== 8 || colours !== 6 || interlaced !== 0) {

@@ -1,12 +1,6 @@
-import { fromBER, OctetString } from "asn1js";
 import { constants, createHash, verify, X509Certificate } from "node:crypto";
-import {
-  Certificate,
-  ContentInfo,
-  IssuerAndSerialNumber,
-  SignedData,
-  type SignerInfo,
-} from "pkijs";
+import { fromBER, OctetString } from "asn1js";
+import { Certificate, ContentInfo, IssuerAndSerialNumber, SignedData, type SignerInfo } from "pkijs";
 import { oid } from "./certificates.ts";
 import { encodeAttributeValue, readTimeStamp } from "./read-time-stamp.ts";
 
@@ -77,9 +71,7 @@ const subjectKeyIdentifierOid = "2.5.29.14";
 const belongsToSigner = (certificate: Certificate, { sid }: SignerInfo): boolean => {
   const id: unknown = sid;
   if (id instanceof IssuerAndSerialNumber)
-    return (
-      certificate.issuer.isEqual(id.issuer) && certificate.serialNumber.isEqual(id.serialNumber)
-    );
+    return certificate.issuer.isEqual(id.issuer) && certificate.serialNumber.isEqual(id.serialNumber);
   const keyId = certificate.extensions?.find(({ extnID }) => extnID === subjectKeyIdentifierOid);
   // Both values have a two-byte header with different tags.
   const claimed = Buffer.from(encodeAttributeValue(id)).subarray(2);

@@ -55,15 +55,13 @@ export const createCellFormatter = (
   uses1904Dates: boolean,
 ): CellFormatter => {
   const code = customCode ?? builtInFormats[id] ?? "General";
-  if (/^(?:general|@|)$/iu.test(code) || code.length > maxFormatChars || !isValidFormat(code))
-    return (value) => value;
+  if (/^(?:general|@|)$/iu.test(code) || code.length > maxFormatChars || !isValidFormat(code)) return (value) => value;
   const isDate = isDateFormat(code);
   // A format's fourth section applies to text, so ";;;" hides it.
   const formatsText = code.includes("@") || code.split(";").length > 3;
   // In Excel a currency's locale, as in [$$-409], does not change the separators.
   const pattern = isDate ? code : code.replaceAll(/\[\$([^\]-]*)-[^\]]*\]/gu, '"$1"');
-  const display = (value: number | string): string =>
-    format(pattern, value, { locale: "vi", throws: false }).trim();
+  const display = (value: number | string): string => format(pattern, value, { locale: "vi", throws: false }).trim();
   return (value) => {
     if (typeof value === "string") return formatsText ? display(value) : value;
     if (!isDate) return display(value);

@@ -16,11 +16,7 @@ const sampleChars = 2 ** 17;
 const otherFormat = /[^\P{Cc}\t-\r\u001a\u0080-\u009f]|^\s*(?:%PDF-|\{\\rtf|<[!?a-z])/iu;
 
 /** Reads the non-empty rows of a CSV file, numbered as a spreadsheet numbers them. */
-export const readCsv = (
-  bytes: Buffer,
-  { score }: TableSearch,
-  budget: TableBudget,
-): Table | UnreadableFile => {
+export const readCsv = (bytes: Buffer, { score }: TableSearch, budget: TableBudget): Table | UnreadableFile => {
   const decoded = decodeText(bytes).replace(/^\uFEFF+/u, "");
   if (otherFormat.test(decoded.slice(0, 64))) return { outcome: "not-a-table" };
   const invalidAt = decoded.indexOf("\uFFFD");
@@ -62,8 +58,7 @@ const parseRows = (
         number = records + emptyLines;
         const spaced = hasSpacedSeparator(source.toString("latin1", start, end), options.delimiter);
         start = end;
-        if (cells.some((cell) => cell !== ""))
-          add({ number, cells: cells.map(unwrapText), ...(spaced && { spaced }) });
+        if (cells.some((cell) => cell !== "")) add({ number, cells: cells.map(unwrapText), ...(spaced && { spaced }) });
         return null;
       },
     });
@@ -99,8 +94,7 @@ const detectDelimiter = (text: string, score: TableSearch["score"]): string =>
       parseRows(sample, { delimiter, to: sampleRecords }, (row) => {
         rows.push(row);
       });
-      const split =
-        rows.filter(({ cells }) => cells.length > 1).length + Number(sample.includes(delimiter));
+      const split = rows.filter(({ cells }) => cells.length > 1).length + Number(sample.includes(delimiter));
       return { delimiter, rank: score(toTable(rows)) * 1_000 * sampleRecords + split };
     })
     .reduce((best, next) => (next.rank > best.rank ? next : best)).delimiter;

@@ -1,9 +1,4 @@
-import type {
-  ColumnRange,
-  MergedRange,
-  Table,
-  TableCell,
-} from "../../../schemas/documents/table.ts";
+import type { ColumnRange, MergedRange, Table, TableCell } from "../../../schemas/documents/table.ts";
 import { Refusal } from "../inspection/refusal.ts";
 import type { ZipEntry } from "../inspection/zip-entries.ts";
 import { type CellFormatter, toSerialDay } from "./display-cell.ts";
@@ -25,11 +20,7 @@ const maxColumns = 16_384;
 const maxRanges = 200_000;
 
 /** Reads the displayed cells of a worksheet, with its merged and hidden ranges. */
-export const readSheet = async (
-  entry: ZipEntry,
-  workbook: WorkbookContext,
-  budget: TableBudget,
-): Promise<Table> => {
+export const readSheet = async (entry: ZipEntry, workbook: WorkbookContext, budget: TableBudget): Promise<Table> => {
   const { rows, add } = budget.collectRows();
   const merges: MergedRange[] = [];
   const hiddenColumns: ColumnRange[] = [];

@@ -22,9 +22,7 @@ export const readSpreadsheet: SpreadsheetReader = async (file, search = anyTable
   try {
     if (bytes.toString("latin1", 0, 2) === "PK") return await readWorkbook(bytes, search, budget);
     const table = readCsv(bytes, search, budget);
-    return "outcome" in table
-      ? table
-      : { outcome: "read", ...table, hiddenSheets: [], otherSheets: [] };
+    return "outcome" in table ? table : { outcome: "read", ...table, hiddenSheets: [], otherSheets: [] };
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
     if (error.reason === "encrypted") return { outcome: "password" };

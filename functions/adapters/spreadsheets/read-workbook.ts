@@ -1,12 +1,7 @@
 import type { Table, UnreadableFile } from "../../../schemas/documents/table.ts";
 import type { TableSearch, UploadedTable } from "../../ports/documents.ts";
 import { Refusal } from "../inspection/refusal.ts";
-import {
-  readZipEntries,
-  readZipEntry,
-  streamZipEntry,
-  type ZipEntry,
-} from "../inspection/zip-entries.ts";
+import { readZipEntries, readZipEntry, streamZipEntry, type ZipEntry } from "../inspection/zip-entries.ts";
 import { type CellFormatter, createCellFormatter } from "./display-cell.ts";
 import { readSheet } from "./read-sheet.ts";
 import { copyCellText, isTrue, streamXml } from "./stream-xml.ts";
@@ -58,10 +53,7 @@ export const readWorkbook = async (
   return { outcome: "read", ...best.table, hiddenSheets, otherSheets };
 };
 
-const nameOtherArchive = (
-  findPart: PartFinder,
-  budget: TableBudget,
-): "ods" | "old" | "not-a-table" => {
+const nameOtherArchive = (findPart: PartFinder, budget: TableBudget): "ods" | "old" | "not-a-table" => {
   if (findPart("xl/workbook.bin")) return "old";
   const entry = findPart("mimetype");
   const mediaType = entry ? readZipEntry(entry, budget.zip).toString("latin1") : "";
@@ -74,18 +66,14 @@ const readSheetList = async (findPart: PartFinder, budget: TableBudget) => {
     open: (_name, attribute) => {
       budget.zip.spend(styleCost);
       const target = attribute("Target") ?? "";
-      parts.set(
-        attribute("Id"),
-        findPart(target.startsWith("/") ? target.slice(1) : `xl/${target}`),
-      );
+      parts.set(attribute("Id"), findPart(target.startsWith("/") ? target.slice(1) : `xl/${target}`));
     },
   });
   const sheets: SheetEntry[] = [];
   const settings = { activeIndex: 0, uses1904Dates: false, recalculatesOnLoad: false };
   await streamXml(findPart("xl/workbook.xml"), budget, {
     open: (name, attribute, parent) => {
-      if (name === "workbookPr" && parent === "workbook")
-        settings.uses1904Dates = isTrue(attribute("date1904"));
+      if (name === "workbookPr" && parent === "workbook") settings.uses1904Dates = isTrue(attribute("date1904"));
       if (name === "calcPr") settings.recalculatesOnLoad = isTrue(attribute("fullCalcOnLoad"));
       if (name === "workbookView") settings.activeIndex = Number(attribute("activeTab") ?? 0);
       if (name !== "sheet") return;
@@ -99,10 +87,7 @@ const readSheetList = async (findPart: PartFinder, budget: TableBudget) => {
   return { sheets, ...settings };
 };
 
-const readSharedStrings = async (
-  entry: ZipEntry | undefined,
-  budget: TableBudget,
-): Promise<string[]> => {
+const readSharedStrings = async (entry: ZipEntry | undefined, budget: TableBudget): Promise<string[]> => {
   const strings: string[] = [];
   await streamXml(entry, budget, {
     open: (name) => {

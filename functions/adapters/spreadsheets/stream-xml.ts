@@ -52,9 +52,7 @@ const createParser = ({ open, close }: XmlListener): sax.SAXParser => {
   };
   parser.onopentag = ({ name, attributes }: sax.Tag): void => {
     const attribute: AttributeReader = (wanted) =>
-      wanted === "id"
-        ? Object.entries(attributes).find(([key]) => localName(key) === wanted)?.[1]
-        : attributes[wanted];
+      wanted === "id" ? Object.entries(attributes).find(([key]) => localName(key) === wanted)?.[1] : attributes[wanted];
     open(localName(name), attribute, path.at(-1) ?? "");
     if (path.push(localName(name)) > maxDepth) refuse();
     text = "";
@@ -80,7 +78,5 @@ export const isTrue = (value: string | undefined): boolean => value === "1" || v
  */
 export const copyCellText = (text: string): string =>
   Buffer.from(
-    text.replaceAll(/_x([\dA-Fa-f]{4})_/gu, (_, code: string) =>
-      String.fromCharCode(Number.parseInt(code, 16)),
-    ),
+    text.replaceAll(/_x([\dA-Fa-f]{4})_/gu, (_, code: string) => String.fromCharCode(Number.parseInt(code, 16))),
   ).toString();

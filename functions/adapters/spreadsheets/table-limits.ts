@@ -1,8 +1,5 @@
 import type { TableRow } from "../../../schemas/documents/table.ts";
-import {
-  createInspectionBudget,
-  defaultInspectionLimits,
-} from "../inspection/inspection-budget.ts";
+import { createInspectionBudget, defaultInspectionLimits } from "../inspection/inspection-budget.ts";
 import { Refusal } from "../inspection/refusal.ts";
 
 /** Non-empty rows of a sheet, hidden ones included. The country has about 35,000 cooperatives. */
@@ -33,8 +30,7 @@ export const createTableBudget = (maxVisibleRows: number) => {
     const add = (row: TableRow): void => {
       zip.spend(row.cells.length);
       if (!row.hidden) visible += 1;
-      if (rows.push(row) > maxTableRows || visible > maxVisibleRows)
-        throw new Refusal("decompression-bomb", "rows");
+      if (rows.push(row) > maxTableRows || visible > maxVisibleRows) throw new Refusal("decompression-bomb", "rows");
     };
     return { rows, add };
   };

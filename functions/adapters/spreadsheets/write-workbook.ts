@@ -43,9 +43,7 @@ const renderWorkbookContentTypes = (sheets: readonly Sheet[]): string =>
   renderContentTypes([
     ["xl/workbook.xml", `${sheetType}.sheet.main`],
     ["xl/styles.xml", `${sheetType}.styles`],
-    ...sheets.map(
-      (_, index) => [`xl/worksheets/sheet${index + 1}.xml`, `${sheetType}.worksheet`] as const,
-    ),
+    ...sheets.map((_, index) => [`xl/worksheets/sheet${index + 1}.xml`, `${sheetType}.worksheet`] as const),
   ]);
 
 const renderWorkbookXml = (sheets: readonly Sheet[]): string => {
@@ -103,11 +101,7 @@ const renderSheetChunks = function* (sheet: Sheet): Generator<string> {
   yield "</worksheet>";
 };
 
-const renderCell = (
-  cell: SheetCell | SheetDay,
-  address: string,
-  style: number | undefined,
-): string => {
+const renderCell = (cell: SheetCell | SheetDay, address: string, style: number | undefined): string => {
   if (cell === null) return "";
   if (typeof cell === "object")
     return `<c r="${address}" s="${dateStyle}"><v>${Date.parse(cell.day) / 86_400_000 + daysBefore1970}</v></c>`;
@@ -126,10 +120,7 @@ const minColumnWidth = 8;
 const dateLength = "12/10/2026".length;
 
 const computeColumnWidth = (title: string, rows: Sheet["rows"], index: number): number => {
-  const longest = rows.reduce(
-    (length, row) => Math.max(length, displayLength(row[index] ?? "")),
-    title.length,
-  );
+  const longest = rows.reduce((length, row) => Math.max(length, displayLength(row[index] ?? "")), title.length);
   return Math.min(maxColumnWidth, Math.max(minColumnWidth, longest + 2));
 };
 

@@ -1,9 +1,9 @@
 import type { Webhook, ChangeFeedEntry } from "../../../schemas/messaging/webhook.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import { CallHooksInput, CallHooksOutput } from "../../../schemas/runtime/steps.ts";
+import { addSeconds } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { addSeconds } from "../../../schemas/values/dates.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { step } from "../../platform/step.ts";
@@ -58,17 +58,14 @@ const deliverPending = async (deps: DeliveryDeps, hook: Webhook, deadline: Insta
     const cursor = delivered.at(-1)?.placeSK;
     const next: Webhook = {
       ...rest,
-      ...(cursor === undefined
-        ? { told: current.told, toldAt: current.toldAt }
-        : { told: cursor, toldAt: at }),
+      ...(cursor === undefined ? { told: current.told, toldAt: current.toldAt } : { told: cursor, toldAt: at }),
       ...(failureReason !== undefined && {
         failing: { since: failing?.since ?? at, why: failureReason },
       }),
     };
     taken += delivered.length;
     if (!(await saveProgress(deps, next))) return { taken, failed: false };
-    if (failureReason !== undefined || at >= deadline)
-      return { taken, failed: failureReason !== undefined };
+    if (failureReason !== undefined || at >= deadline) return { taken, failed: failureReason !== undefined };
     current = { ...next, version: next.version + 1 };
   }
 };
@@ -76,11 +73,7 @@ const deliverPending = async (deps: DeliveryDeps, hook: Webhook, deadline: Insta
 /**
  * Delivers changes until one fails. Returns the delivered changes and the failure reason, if any.
  */
-const deliverBatch = async (
-  deps: DeliveryDeps,
-  hook: Webhook,
-  batch: readonly ChangeFeedEntry[],
-) => {
+const deliverBatch = async (deps: DeliveryDeps, hook: Webhook, batch: readonly ChangeFeedEntry[]) => {
   const ids = [...new Set(batch.map(({ nominationId }) => nominationId))];
   const nominations = await deps.nominations.findMany(ids);
   const delivered: ChangeFeedEntry[] = [];

@@ -42,8 +42,7 @@ export const hooksMessages = defineMessages({
       refused: (status: string) => `phần mềm nhận tin trả lời lỗi ${status}`,
     } satisfies FailureMessages,
     problems: {
-      address:
-        "Ghi địa chỉ đầy đủ, bắt đầu bằng https:// và có tên miền; không dùng địa chỉ số, không kèm mật khẩu",
+      address: "Ghi địa chỉ đầy đủ, bắt đầu bằng https:// và có tên miền; không dùng địa chỉ số, không kèm mật khẩu",
       many: `Đã có ${maxHooks} địa chỉ; hãy bỏ một địa chỉ không dùng nữa trước`,
     },
     said: {
@@ -87,8 +86,7 @@ export const hooksMessages = defineMessages({
       refused: (status) => `the other system responded with error ${status}`,
     },
     problems: {
-      address:
-        "Enter a full address that starts with https:// and has a domain name, with no IP address or password",
+      address: "Enter a full address that starts with https:// and has a domain name, with no IP address or password",
       many: `The limit of ${maxHooks} addresses has been reached. Remove an unused one first`,
     },
     said: {

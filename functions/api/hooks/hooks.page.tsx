@@ -1,13 +1,13 @@
 import type { Webhook } from "../../../schemas/messaging/webhook.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { formatDateTime, toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { Button } from "../../platform/components/forms/button.tsx";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { CsrfField } from "../../platform/components/forms/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { formatDateTime, toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import { type StateOf, defineForm } from "../../platform/forms/form.rules.ts";
@@ -52,11 +52,7 @@ export const HooksPage = ({ hooks, notice, failureReason = "", form }: Props) =>
       <PageHead title={messages.title} lead={messages.lead} />
       <section aria-labelledby="known">
         <h2 id="known">{messages.known}</h2>
-        {hooks.length === 0 ? (
-          <p class="empty">{messages.none}</p>
-        ) : (
-          hooks.map((hook) => <HookDetails hook={hook} />)
-        )}
+        {hooks.length === 0 ? <p class="empty">{messages.none}</p> : hooks.map((hook) => <HookDetails hook={hook} />)}
       </section>
       <section aria-labelledby="new">
         <h2 id="new">{messages.newTitle}</h2>
@@ -123,10 +119,7 @@ const HookActionForm = ({ hook, kind, act }: HookActionFormProps) => {
 const formatDeliveryStatus = ({ failing, toldAt }: Webhook, language: Language): string => {
   const messages = hooksMessages[language];
   if (failing) {
-    return messages.failing(
-      formatDateTime(failing.since, language),
-      formatFailureReason(failing.why, language),
-    );
+    return messages.failing(formatDateTime(failing.since, language), formatFailureReason(failing.why, language));
   }
   return toldAt === undefined ? messages.never : messages.toldAt(formatDateTime(toldAt, language));
 };

@@ -1,6 +1,6 @@
+import { NationalStageNameSchema } from "../../../schemas/catalogue-codes.ts";
 import type { WebhookPayload, ChangeFeedEntry } from "../../../schemas/messaging/webhook.ts";
 import { NationalEnding, type Nomination } from "../../../schemas/nominations/nomination.ts";
-import { NationalStageNameSchema } from "../../../schemas/catalogue-codes.ts";
 
 /** Maximum number of registered webhooks. */
 export const maxHooks = 20;
@@ -15,8 +15,7 @@ export const parseHookUrl = (input: string, publicUrl: string): string | undefin
   const { protocol, hostname, username, password, hash, href } = new URL(input);
   if (username !== "" || password !== "" || hash !== "") return undefined;
   const hasDomainName = /^[a-z\d.-]+\.[a-z][a-z\d-]*$/u.test(hostname);
-  const isLocalDevelopment =
-    hostname === "localhost" && new URL(publicUrl).hostname === "localhost";
+  const isLocalDevelopment = hostname === "localhost" && new URL(publicUrl).hostname === "localhost";
   return isLocalDevelopment || (protocol === "https:" && hasDomainName) ? href : undefined;
 };
 

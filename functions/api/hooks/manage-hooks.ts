@@ -1,6 +1,6 @@
 import type { Webhook } from "../../../schemas/messaging/webhook.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
 import { serveForm } from "../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
@@ -10,8 +10,8 @@ import { StaleWrite } from "../../platform/pure/errors.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import { seeOther, type Reply } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
-import { HooksPage, type HookNotice, hookForm } from "./hooks.page.tsx";
 import { hooksMessages } from "./hooks.messages.ts";
+import { HooksPage, type HookNotice, hookForm } from "./hooks.page.tsx";
 import { maxHooks, parseHookUrl } from "./hooks.rules.ts";
 
 const dependencies = [
@@ -79,18 +79,13 @@ const addHook = (
  * Converts a base64url token to a `whsec_` secret in standard base64, which verification libraries
  * expect.
  */
-const toWebhookSecret = (token: string) =>
-  `whsec_${token.replaceAll("-", "+").replaceAll("_", "/")}=`;
+const toWebhookSecret = (token: string) => `whsec_${token.replaceAll("-", "+").replaceAll("_", "/")}=`;
 
 /**
  * Removes or tests a webhook. Returns the value of the redirect's `said` parameter, followed by
  * `&why=` after a failed test.
  */
-const removeOrTestHook = async (
-  deps: ManageHooksDeps,
-  hook: Webhook,
-  form: URLSearchParams,
-): Promise<string> => {
+const removeOrTestHook = async (deps: ManageHooksDeps, hook: Webhook, form: URLSearchParams): Promise<string> => {
   if (form.get("act") === "end") {
     try {
       await deps.hooks.save({ ...hook, ended: true });
@@ -103,15 +98,11 @@ const removeOrTestHook = async (
   const at = deps.clock.now();
   const body = JSON.stringify({ type: "test", timestamp: at, data: {} });
   const failureReason = await deps.callHook(hook, { id: deps.random.id("h"), at, body });
-  return failureReason === undefined
-    ? "taken"
-    : `not-taken&why=${encodeURIComponent(failureReason)}`;
+  return failureReason === undefined ? "taken" : `not-taken&why=${encodeURIComponent(failureReason)}`;
 };
 
 const parseNotice = (value: string | null): HookNotice | undefined =>
-  (["added", "changed", "ended", "known", "not-taken", "taken"] as const).find(
-    (notice) => notice === value,
-  );
+  (["added", "changed", "ended", "known", "not-taken", "taken"] as const).find((notice) => notice === value);
 
 export const handler = page({
   name: "manage-hooks",

@@ -14,10 +14,7 @@ type TrackedSeat = LoggedSeat & {
  * unapproved email address. An address is approved by a second person, by a registry file, or by
  * the administrator during initial setup.
  */
-export const findUnapprovedAddresses = (
-  events: readonly SeatEvent[],
-  today: LocalDate,
-): TrackedSeat[] => {
+export const findUnapprovedAddresses = (events: readonly SeatEvent[], today: LocalDate): TrackedSeat[] => {
   const seats = new Map<string, TrackedSeat>();
   const proposals: SeatEvent[] = [];
   for (const event of events) {
@@ -26,12 +23,9 @@ export const findUnapprovedAddresses = (
     for (const seat of seatsInLog([event])) {
       const key = [seat.role, seat.organisationId, seat.personId, seat.from].join(" ");
       const tracked = seats.get(key);
-      const isAssignment =
-        (kind === "passed" || kind === "appointed") && facts["to"] === seat.personId;
+      const isAssignment = (kind === "passed" || kind === "appointed") && facts["to"] === seat.personId;
       if (!tracked || (isAssignment && seat.until === undefined)) {
-        const proposal = proposals.find(
-          (candidate) => candidate.facts["proposal"] === facts["proposal"],
-        );
+        const proposal = proposals.find((candidate) => candidate.facts["proposal"] === facts["proposal"]);
         seats.set(key, {
           ...seat,
           approvedEmail: (isAssignment ? proposal?.facts["email"] : undefined) ?? seat.email,
@@ -68,10 +62,7 @@ const mayChangeAddress = (
       proposal.facts["to"] === facts["person"] &&
       ["fromEmail", "email", "reason"].every((fact) => proposal.facts[fact] === facts[fact]),
   );
-  return (
-    wasProposed ||
-    [...seats.values()].every(({ personId, filledBy }) => personId === actor || filledBy === actor)
-  );
+  return wasProposed || [...seats.values()].every(({ personId, filledBy }) => personId === actor || filledBy === actor);
 };
 
 const actorPersonId = ({ actor }: SeatEvent): string => ("personId" in actor ? actor.personId : "");

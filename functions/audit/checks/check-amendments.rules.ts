@@ -1,7 +1,7 @@
-import type { AmendmentSummary, Decision } from "../../../schemas/decision.ts";
 import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
-import { buildAmendmentEntry } from "../../decisions/archive/legal-status.rules.ts";
+import type { AmendmentSummary, Decision } from "../../../schemas/decision.ts";
 import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
+import { buildAmendmentEntry } from "../../decisions/archive/legal-status.rules.ts";
 import { listDifferences } from "./differences.rules.ts";
 
 /** A decision and the other decisions that it refers to or that amend it. */
@@ -19,9 +19,7 @@ export const checkAmendments = ({ decision, others }: AmendmentsEvidence): Verif
   differences: [
     ...diffAmendedDecision(decision, others),
     ...(decision.amendedBy ?? []).flatMap((entry) => diffAmendingDecision(decision, entry, others)),
-    ...others
-      .filter((other) => isUnlistedAmendment(other, decision))
-      .map(describeUnlistedAmendment),
+    ...others.filter((other) => isUnlistedAmendment(other, decision)).map(describeUnlistedAmendment),
   ],
 });
 
@@ -54,11 +52,7 @@ const diffAmendedDecision = (decision: Decision, others: readonly Decision[]): s
   ];
 };
 
-const diffAmendingDecision = (
-  decision: Decision,
-  entry: AmendmentSummary,
-  others: readonly Decision[],
-): string[] => {
+const diffAmendingDecision = (decision: Decision, entry: AmendmentSummary, others: readonly Decision[]): string[] => {
   const name = formatDecisionNumber(entry.number);
   const other = others.find(({ id }) => id === entry.by);
   if (!other) return [`the amending decision ${name} (${entry.by}) is missing`];
@@ -68,10 +62,7 @@ const diffAmendingDecision = (
 };
 
 /** Compares a stored `formatAmendedBy` entry with the entry derived from the amending decision. */
-const diffAmendmentEntry = (
-  entry: AmendmentSummary,
-  { amends, number, date, ...amending }: Decision,
-): string[] => {
+const diffAmendmentEntry = (entry: AmendmentSummary, { amends, number, date, ...amending }: Decision): string[] => {
   const name = formatDecisionNumber(entry.number);
   if (!amends || number === undefined || date === undefined) {
     return [`${name} is listed as an amendment but was never issued`];
@@ -87,9 +78,7 @@ const diffAmendmentEntry = (
 
 /** Whether a published decision amends `other` but is missing from its `formatAmendedBy` list. */
 const isUnlistedAmendment = ({ id, state, amends }: Decision, other: Decision): boolean =>
-  state === "published" &&
-  amends?.decisionId === other.id &&
-  !(other.amendedBy ?? []).some(({ by }) => by === id);
+  state === "published" && amends?.decisionId === other.id && !(other.amendedBy ?? []).some(({ by }) => by === id);
 
 const describeUnlistedAmendment = ({ id, number }: Decision): string =>
   `${number === undefined ? id : formatDecisionNumber(number)} amends this decision but is not listed as an amendment`;

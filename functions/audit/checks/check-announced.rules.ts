@@ -1,10 +1,7 @@
+import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 import type { EventKind } from "../../../schemas/nominations/event.ts";
 import type { CandidateResult, Session } from "../../../schemas/votes/session.ts";
-import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
-import {
-  mayHaveBeenFrozen,
-  wasCertainlyFrozen,
-} from "../../nominations/eligibility/freeze.rules.ts";
+import { mayHaveBeenFrozen, wasCertainlyFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import { buildAnnouncement, isResultOfSession } from "../../votes/results/announcement.rules.ts";
 import { finalResults, unredactedResults } from "../../votes/results/results.rules.ts";
 import { type NominationRecord, isWithdrawnOrLapsed } from "./check-nominations.rules.ts";
@@ -14,10 +11,7 @@ import { listDifferences } from "./differences.rules.ts";
  * Compares a session with its nominees' audit chains: the dossier voted on, and the figures and
  * text of the result. Skips nominees that are not in `records`.
  */
-export const checkAnnouncedResults = (
-  session: Session,
-  records: readonly NominationRecord[],
-): VerificationCheck => {
+export const checkAnnouncedResults = (session: Session, records: readonly NominationRecord[]): VerificationCheck => {
   const published = finalResults(session);
   const unredacted = unredactedResults(session);
   const nomineeRecords = records.filter(({ nomination }) =>
@@ -31,9 +25,7 @@ export const checkAnnouncedResults = (
       );
       // Data formats 1 and 2 recorded counts and ranks in the chain regardless of turnout.
       const matchesLegacy =
-        !session.rules &&
-        full !== undefined &&
-        diffAnnouncedResult(session, full, record).length === 0;
+        !session.rules && full !== undefined && diffAnnouncedResult(session, full, record).length === 0;
       return [
         ...diffListedDossier(session, record),
         ...(result && !matchesLegacy ? diffAnnouncedResult(session, result, record) : []),
@@ -44,16 +36,12 @@ export const checkAnnouncedResults = (
   };
 };
 
-const diffListedDossier = (
-  session: Session,
-  { nomination, events }: NominationRecord,
-): string[] => {
+const diffListedDossier = (session: Session, { nomination, events }: NominationRecord): string[] => {
   const listed = session.candidates.find(({ nominationId }) => nominationId === nomination.id);
   if (!listed) return [];
   const submitted = events.find(
     ({ kind, facts }) =>
-      (kind === "submitted" || kind === "resubmitted") &&
-      facts["version"] === String(listed.dossierVersion),
+      (kind === "submitted" || kind === "resubmitted") && facts["version"] === String(listed.dossierVersion),
   );
   return listDifferences([
     { what: `${listed.name}, award voted on`, recorded: listed.award, found: nomination.award },
@@ -65,11 +53,7 @@ const diffListedDossier = (
   ]);
 };
 
-const diffAnnouncedResult = (
-  session: Session,
-  result: CandidateResult,
-  { events }: NominationRecord,
-): string[] => {
+const diffAnnouncedResult = (session: Session, result: CandidateResult, { events }: NominationRecord): string[] => {
   const expected = buildAnnouncement(session, result)?.event;
   const sessionEvents = events.filter((event) => isResultOfSession(event, session.id));
   const [first, ...duplicates] = sessionEvents;
@@ -79,15 +63,12 @@ const diffAnnouncedResult = (
   if (!first) {
     // No event is expected before the announcement, or for a nomination withdrawn after the count.
     // Older records also lack the `undecided` event.
-    const mayBeAbsent =
-      session.state !== "announced" || isWithdrawnOrLapsed(events) || expected.kind === "undecided";
+    const mayBeAbsent = session.state !== "announced" || isWithdrawnOrLapsed(events) || expected.kind === "undecided";
     return mayBeAbsent ? [] : [`${result.name}: the result is missing from the chain`];
   }
   const { kind, facts, actor } = first;
   return [
-    ...(duplicates.length > 0
-      ? [`${result.name}: the chain records the result more than once`]
-      : []),
+    ...(duplicates.length > 0 ? [`${result.name}: the chain records the result more than once`] : []),
     ...listDifferences([
       { what: `${result.name}, in the chain`, recorded: kind, found: expected.kind },
       {
@@ -120,12 +101,8 @@ const diffWithdrawal = (session: Session, { nomination, events }: NominationReco
   const marked = session.withdrawn?.find(({ nominationId }) => nominationId === nomination.id);
   const until = marked?.at ?? session.results.at(-1)?.countedAt ?? "";
   const since = session.calledAt ?? session.opensAt;
-  const hasLeft = events.some(
-    ({ kind, at }) => leavingEventKinds.includes(kind) && since <= at && at <= until,
-  );
-  return hasLeft
-    ? []
-    : [`${nomination.nominee.name}: counted as withdrawn, but the chain records no withdrawal`];
+  const hasLeft = events.some(({ kind, at }) => leavingEventKinds.includes(kind) && since <= at && at <= until);
+  return hasLeft ? [] : [`${nomination.nominee.name}: counted as withdrawn, but the chain records no withdrawal`];
 };
 
 /**
@@ -139,9 +116,7 @@ const diffFreeze = (
 ): string[] => {
   const name = candidates.find(({ nominationId }) => nominationId === id)?.name ?? id;
   const counted = results.flatMap(({ countedAt, candidates: all }) =>
-    all
-      .filter(({ nominationId }) => nominationId === id)
-      .map((candidate) => ({ ...candidate, countedAt })),
+    all.filter(({ nominationId }) => nominationId === id).map((candidate) => ({ ...candidate, countedAt })),
   );
   const isHeldBack = heldBack?.nominationIds.includes(id) === true;
   return [

@@ -1,18 +1,10 @@
+import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 import type { BallotBox } from "../../../schemas/ballots/ballot-box.ts";
 import type { Ballot } from "../../../schemas/ballots/ballot.ts";
-import type { Session, SessionResult } from "../../../schemas/votes/session.ts";
-import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
+import { remainingCandidates, roundVoters, withdrawnIds } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
-import {
-  sessionListDigest,
-  votersDigest,
-  findBallotBoxProblem,
-} from "../../votes/results/check-ballots.rules.ts";
-import {
-  remainingCandidates,
-  roundVoters,
-  withdrawnIds,
-} from "../../../schemas/rules/votes/rounds.rules.ts";
+import type { Session, SessionResult } from "../../../schemas/votes/session.ts";
+import { sessionListDigest, votersDigest, findBallotBoxProblem } from "../../votes/results/check-ballots.rules.ts";
 import { listDifferences } from "./differences.rules.ts";
 
 /** The contents of a counted round's ballot box, as read for an audit. */
@@ -56,11 +48,7 @@ export const checkBallotBox = (
   ],
 });
 
-const diffBoxCounts = (
-  session: Session,
-  result: SessionResult,
-  contents: BoxContents,
-): string[] => {
+const diffBoxCounts = (session: Session, result: SessionResult, contents: BoxContents): string[] => {
   const { box, markers, sealed, ballots } = contents;
   const undecryptable = sealed - ballots.length - contents.refused;
   return [
@@ -96,32 +84,23 @@ const diffVoters = (
   const eligibleNominees = markers.map((personId) => {
     const recused = votersById.get(personId)?.recusedFrom ?? [];
     return joinNominationIds(
-      remainingCandidates(session, round).filter(
-        (candidate) => !recused.includes(candidate.nominationId),
-      ),
+      remainingCandidates(session, round).filter((candidate) => !recused.includes(candidate.nominationId)),
     );
   });
   const answered = ballots.map(({ answers }) =>
     joinNominationIds(answers.filter(({ nominationId }) => !withdrawn.has(nominationId))),
   );
   const unrecorded = successions.filter(
-    ({ personId, at }) =>
-      !session.passed?.some((handover) => handover.personId === personId && handover.at === at),
+    ({ personId, at }) => !session.passed?.some((handover) => handover.personId === personId && handover.at === at),
   ).length;
   return [
-    ...(unrecorded > 0
-      ? [`${unrecorded} seats had a different voter, but the session records no handover`]
-      : []),
-    ...(unknownVoters > 0
-      ? [`${unknownVoters} voter markers do not belong to an eligible voter`]
-      : []),
+    ...(unrecorded > 0 ? [`${unrecorded} seats had a different voter, but the session records no handover`] : []),
+    ...(unknownVoters > 0 ? [`${unknownVoters} voter markers do not belong to an eligible voter`] : []),
     ...(inPlace < markers.length
       ? [`${markers.length - inPlace} voter markers are stored under another person's key`]
       : []),
     // Compare only a complete box. Missing ballots are reported by the other checks.
-    ...(markers.length === sealed &&
-    sealed === ballots.length &&
-    !hasSameItems(eligibleNominees, answered)
+    ...(markers.length === sealed && sealed === ballots.length && !hasSameItems(eligibleNominees, answered)
       ? ["the nominees on the ballots differ from those the marked voters may vote on"]
       : []),
     ...(voters !== undefined && voters !== votersDigest(markers, sha256)

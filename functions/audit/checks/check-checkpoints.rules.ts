@@ -1,8 +1,8 @@
 import type { Checkpoint, ChainHead, LoadedCheckpoint } from "../../../schemas/audit/checkpoint.ts";
-import type { Instant } from "../../../schemas/primitives.ts";
-import type { Session } from "../../../schemas/votes/session.ts";
 import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
+import type { Instant } from "../../../schemas/primitives.ts";
 import { canonicalJson, genesisHash } from "../../../schemas/values/audit-chain.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 
 /** The head of a hash chain, with the checkpoint that recorded it. */
 type CheckpointedHead = ChainHead & { readonly by: Pick<Checkpoint, "number" | "at"> };
@@ -46,16 +46,12 @@ export const replayCheckpoints = (
           const predecessor = byNumber.get(number - 1);
           if (number > 1 && !predecessor) return [];
           const previous = predecessor ? sha256(canonicalJson(predecessor)) : genesisHash;
-          return entry.previous === previous
-            ? []
-            : [`checkpoint ${number} is not chained to the previous one`];
+          return entry.previous === previous ? [] : [`checkpoint ${number} is not chained to the previous one`];
         }),
       ],
     },
     sealed: {
-      heads: signed.flatMap(({ heads, number, at }) =>
-        heads.map((head) => ({ ...head, by: { number, at } })),
-      ),
+      heads: signed.flatMap(({ heads, number, at }) => heads.map((head) => ({ ...head, by: { number, at } }))),
       first: signed[0]?.at,
       last: last?.at,
     },
@@ -80,10 +76,7 @@ const checkpointMarginMs = 3_600_000;
 /**
  * Compares the current state of each hash chain with every head that a checkpoint recorded for it.
  */
-export const checkChainHeads = (
-  chains: readonly CurrentChain[],
-  sealed: CheckpointedHeads,
-): VerificationCheck => {
+export const checkChainHeads = (chains: readonly CurrentChain[], sealed: CheckpointedHeads): VerificationCheck => {
   const withHeads = chains.map((chain) => ({
     chain,
     heads: sealed.heads.filter(({ kind, id }) => kind === chain.kind && id === chain.id),
@@ -102,16 +95,12 @@ export const checkChainHeads = (
   };
 };
 
-const diffCheckpointedHeads = (
-  { kind, called, parts }: CurrentChain,
-  heads: readonly CheckpointedHead[],
-): string[] => {
+const diffCheckpointedHeads = ({ kind, called, parts }: CurrentChain, heads: readonly CheckpointedHead[]): string[] => {
   const mismatch = heads.find(({ count, head }) => parts[count - 1]?.hash !== head);
   if (!mismatch) return [];
   const { count, by } = mismatch;
   const checkpointLabel = `checkpoint ${by.number} of ${by.at}`;
-  if (kind === "decision")
-    return [`${called}: the file differs from the one recorded by ${checkpointLabel}`];
+  if (kind === "decision") return [`${called}: the file differs from the one recorded by ${checkpointLabel}`];
   return parts.length < count
     ? [
         `${called}: ${checkpointLabel} recorded ${count} entries, but only ${parts.length} remain: the last ones were removed`,
@@ -120,8 +109,7 @@ const diffCheckpointedHeads = (
 };
 
 /** Returns the id under which checkpoints record a round's ballot box. */
-export const boxCheckpointId = (sessionId: string, round: number): string =>
-  `${sessionId} ${round}`;
+export const boxCheckpointId = (sessionId: string, round: number): string => `${sessionId} ${round}`;
 
 /**
  * Checks that no round counted fewer ballots than a checkpoint saw in its box. Detects a ballot
@@ -131,13 +119,11 @@ export const checkNoBallotsRemoved = (
   sessions: readonly Session[],
   { heads }: CheckpointedHeads,
 ): VerificationCheck => ({
-  checked:
-    "Ballots counted, compared with the number that checkpoints recorded while each box was open.",
+  checked: "Ballots counted, compared with the number that checkpoints recorded while each box was open.",
   differences: sessions.flatMap(({ id, title, results }) =>
     results.flatMap(({ round, present }) => {
       const higherHead = heads.find(
-        ({ kind, id: box, count }) =>
-          kind === "box" && box === boxCheckpointId(id, round) && count > present,
+        ({ kind, id: box, count }) => kind === "box" && box === boxCheckpointId(id, round) && count > present,
       );
       return higherHead
         ? [
@@ -162,8 +148,6 @@ const diffUncheckpointedEntries = (
   if (at === undefined || first === undefined || last === undefined) return [];
   const shouldBeCovered = heads.length > 0 || at >= first;
   return shouldBeCovered && Date.parse(at) + checkpointMarginMs < Date.parse(last)
-    ? [
-        `${called}: entry ${coveredCount + 1} of ${at} is in no checkpoint, although later checkpoints exist`,
-      ]
+    ? [`${called}: entry ${coveredCount + 1} of ${at} is in no checkpoint, although later checkpoints exist`]
     : [];
 };

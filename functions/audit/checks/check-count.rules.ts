@@ -1,11 +1,11 @@
-import type { Ballot } from "../../../schemas/ballots/ballot.ts";
-import type { CandidateResult, Session, SessionResult } from "../../../schemas/votes/session.ts";
 import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
+import type { Ballot } from "../../../schemas/ballots/ballot.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { tallyRound, type CandidateTally } from "../../votes/results/tally.rules.ts";
+import type { CandidateResult, Session, SessionResult } from "../../../schemas/votes/session.ts";
 import { describeResult } from "../../votes/results/results.rules.ts";
 import { hasTooFewBallots } from "../../votes/results/secrecy.rules.ts";
+import { tallyRound, type CandidateTally } from "../../votes/results/tally.rules.ts";
 import { listDifferences } from "./differences.rules.ts";
 
 /** Functions that derive the codes of published votes and the result digest. */
@@ -45,9 +45,7 @@ export const checkCount = (
             found: readFigure(found, what),
           })),
         ),
-        ...listDifferences([
-          { what: "nominees", recorded: nominationIds(stored), found: nominationIds(candidates) },
-        ]),
+        ...listDifferences([{ what: "nominees", recorded: nominationIds(stored), found: nominationIds(candidates) }]),
         ...candidates.flatMap((counted) => {
           const mismatches = diffFigures(stored.find(sameNominee(counted)), counted, round);
           return mismatches.length > 0 && (!recount.quorate || hasTooFewBallots(counted))
@@ -86,11 +84,7 @@ const sameNominee =
 const nominationIds = (candidates: readonly { readonly nominationId: string }[]) =>
   candidates.map(({ nominationId }) => nominationId);
 
-const diffFigures = (
-  stored: CandidateResult | undefined,
-  counted: CandidateTally,
-  round: number,
-): string[] => {
+const diffFigures = (stored: CandidateResult | undefined, counted: CandidateTally, round: number): string[] => {
   if (!stored) return [`${counted.name}: no result is recorded`];
   const figures = new Set([...Object.keys(counted), ...Object.keys(stored)]);
   return listDifferences([
@@ -124,9 +118,7 @@ const diffPublishedVotes = (
   );
   const found = votes.map(({ entry }) => canonicalJson(entry));
   const stored = entries.map((entry) => canonicalJson(entry));
-  const returnReasons = votes.flatMap(({ answer }) =>
-    answer.choice === "return" ? [answer.reason] : [],
-  );
+  const returnReasons = votes.flatMap(({ answer }) => (answer.choice === "return" ? [answer.reason] : []));
   const added = stored.filter((entry) => !found.includes(entry)).length;
   const lost = found.filter((entry) => !stored.includes(entry)).length;
   return [

@@ -1,20 +1,14 @@
+import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 import type { Decision, DecisionReference } from "../../../schemas/decision.ts";
 import type { NominationEvent } from "../../../schemas/nominations/event.ts";
-import type { Session } from "../../../schemas/votes/session.ts";
-import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
+import { formatDecisionNumber, yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
-import {
-  mayHaveBeenFrozen,
-  wasCertainlyFrozen,
-} from "../../nominations/eligibility/freeze.rules.ts";
-import {
-  formatDecisionNumber,
-  yearOf,
-} from "../../../schemas/rules/decisions/decision-number.rules.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
+import { earliestDate } from "../../decisions/external/signing.rules.ts";
+import { mayHaveBeenFrozen, wasCertainlyFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import { finalResults } from "../../votes/results/results.rules.ts";
 import { isWithdrawnOrLapsed, type NominationRecord } from "./check-nominations.rules.ts";
 import { listDifferences } from "./differences.rules.ts";
-import { earliestDate } from "../../decisions/external/signing.rules.ts";
 
 type DecisionEvidence = {
   readonly decision: Decision;
@@ -62,22 +56,14 @@ function diffDate(decision: Decision): string[] {
   const { approval, date, signedCopy } = decision;
   if (date === undefined) return [];
   if (!signedCopy)
-    return listDifferences([
-      { what: "date", recorded: date, found: approval && toLocalDate(approval.at) },
-    ]);
+    return listDifferences([{ what: "date", recorded: date, found: approval && toLocalDate(approval.at) }]);
   const isInRange = earliestDate(decision) <= date && date <= toLocalDate(signedCopy.confirmer.at);
   return isInRange ? [] : [`the date ${date} is not between the approval and the confirmation`];
 }
 
-const diffAwardeesWithVote = (
-  decision: Decision,
-  session: Session,
-  records: readonly NominationRecord[],
-): string[] => {
+const diffAwardeesWithVote = (decision: Decision, session: Session, records: readonly NominationRecord[]): string[] => {
   const { awardees, award } = decision;
-  const chosen = finalResults(session).filter(
-    (result) => result.award === award && result.outcome === "chosen",
-  );
+  const chosen = finalResults(session).filter((result) => result.award === award && result.outcome === "chosen");
   const awardeeIds = new Set(awardees.map(({ nominationId }) => nominationId));
   return [
     ...awardees
@@ -107,8 +93,7 @@ const isDeferredToOtherDecision = (
   nominationId: string,
 ): boolean => {
   const events = records.find(({ nomination }) => nomination.id === nominationId)?.events ?? [];
-  const isOtherDecision = ({ kind, facts }: NominationEvent) =>
-    kind === "decided" && facts["decision"] !== id;
+  const isOtherDecision = ({ kind, facts }: NominationEvent) => kind === "decided" && facts["decision"] !== id;
   return mayHaveBeenFrozen(events, openedAt) || events.some(isOtherDecision);
 };
 
@@ -119,16 +104,11 @@ const diffAwardee = (
   const record = records.find(({ nomination }) => nomination.id === nominationId);
   if (!record) return [`${nominee.name}: the nomination ${nominationId} is missing`];
   const { nomination, events } = record;
-  const decided = events.find(
-    ({ facts }) => facts["decision"] === decision.id && "number" in facts,
-  );
+  const decided = events.find(({ facts }) => facts["decision"] === decision.id && "number" in facts);
   const signedAt = decision.approval?.at;
-  const wasFrozenAtSigning =
-    signedAt !== undefined && !decision.amends && wasCertainlyFrozen(events, signedAt);
+  const wasFrozenAtSigning = signedAt !== undefined && !decision.amends && wasCertainlyFrozen(events, signedAt);
   const expectsNumber = decision.state === "published" && !hasWithdrawn(records, nominationId);
-  const freezeDifferences = wasFrozenAtSigning
-    ? [`${nominee.name}: was frozen when the decision was signed`]
-    : [];
+  const freezeDifferences = wasFrozenAtSigning ? [`${nominee.name}: was frozen when the decision was signed`] : [];
   const fieldDifferences = listDifferences([
     { what: `${nominee.name}: nominee`, recorded: nominee, found: nomination.nominee },
     { what: `${nominee.name}: award`, recorded: decision.award, found: nomination.award },
@@ -159,13 +139,7 @@ type NumberSeries = {
 };
 
 /** Checks that a year's decision numbers have no gaps or duplicates. */
-export const checkNumberSeries = ({
-  year,
-  only,
-  given,
-  all,
-  archived = [],
-}: NumberSeries): VerificationCheck => ({
+export const checkNumberSeries = ({ year, only, given, all, archived = [] }: NumberSeries): VerificationCheck => ({
   checked: `Numbers of ${year} ${only ? `that the system has used (${only.length})` : `from 1 to ${given.length}`}: each belongs to exactly one decision.`,
   differences: given.flatMap((decision, index) => {
     const number = only?.[index] ?? index + 1;
@@ -174,17 +148,13 @@ export const checkNumberSeries = ({
       return [`${name} was issued and its file is in the archive, but the tables lack it`];
     if (!decision) return [`${name} is a gap: no decision is registered for it`];
     const decisionIds = new Set(
-      [decision, ...all]
-        .filter((item) => item.number === number && isInYear(item, year))
-        .map(({ id }) => id),
+      [decision, ...all].filter((item) => item.number === number && isInYear(item, year)).map(({ id }) => id),
     );
     return [
       ...(decision.number === number && isInYear(decision, year)
         ? []
         : [`${name} is registered for ${decision.id}, which has a different number`]),
-      ...(decisionIds.size > 1
-        ? [`${name} is used by ${[...decisionIds].sort().join(" and ")}`]
-        : []),
+      ...(decisionIds.size > 1 ? [`${name} is used by ${[...decisionIds].sort().join(" and ")}`] : []),
     ];
   }),
 });

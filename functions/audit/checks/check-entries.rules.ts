@@ -1,9 +1,9 @@
+import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 import { earlierAwardDigest } from "../../../schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "../../../schemas/earlier-awards/earlier-award.ts";
 import type { LegalChange } from "../../../schemas/law/legal-register.ts";
 import type { SeatEvent } from "../../../schemas/registry/seat-change.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
-import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 
 /** Checks that the earlier awards that count are exactly those that the seat log shows as confirmed. */
 export const checkEarlierAwards = (
@@ -22,10 +22,7 @@ export const checkEarlierAwards = (
 };
 
 /** Checks that the stored edits of the legal register are exactly those in the seat log. */
-export const checkLegalChanges = (
-  changes: readonly LegalChange[],
-  events: readonly SeatEvent[],
-): VerificationCheck[] =>
+export const checkLegalChanges = (changes: readonly LegalChange[], events: readonly SeatEvent[]): VerificationCheck[] =>
   compareWithLog(
     "Edits of the legal register",
     new Map(changes.map((change) => [`Edit ${change.number}`, canonicalJson(change)])),
@@ -46,7 +43,5 @@ const compareWithLog = (
   const differences = ids
     .filter((id) => stored.get(id) !== logged.get(id))
     .map((id) => `${id}: the stored record differs from the log`);
-  return ids.length === 0
-    ? []
-    : [{ checked: `${subject}: ${stored.size}, each compared with the log.`, differences }];
+  return ids.length === 0 ? [] : [{ checked: `${subject}: ${stored.size}, each compared with the log.`, differences }];
 };

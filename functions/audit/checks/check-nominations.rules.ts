@@ -1,9 +1,9 @@
+import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 import type { AcceptedFile, DossierFile, DossierVersion } from "../../../schemas/files/dossier.ts";
-import { isSummaryTrue } from "../../../schemas/rules/history-summary.rules.ts";
 import type { EventKind, NominationEvent } from "../../../schemas/nominations/event.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { StageRecord } from "../../../schemas/nominations/stage.ts";
-import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
+import { isSummaryTrue } from "../../../schemas/rules/history-summary.rules.ts";
 import { findChainBreak } from "../../../schemas/values/audit-chain.ts";
 import { hashDossier } from "../../nominations/submit/submission.rules.ts";
 import { listDifferences } from "./differences.rules.ts";
@@ -49,8 +49,7 @@ const diffDossierVersion = (
   const accepted = dossierFiles.filter((file): file is AcceptedFile => file.state === "accepted");
   const submitted = events.find(
     ({ kind, facts }) =>
-      (kind === "submitted" || kind === "resubmitted") &&
-      facts["version"] === String(dossier.number),
+      (kind === "submitted" || kind === "resubmitted") && facts["version"] === String(dossier.number),
   );
   return listDifferences([
     { what: `${name}: files`, recorded: dossier.fileIds.length, found: accepted.length },
@@ -97,16 +96,11 @@ export const checkAuditChains = (
   };
 };
 
-const diffAuditChain = (
-  { nomination, events }: NominationRecord,
-  sha256: (text: string) => string,
-): string[] => {
+const diffAuditChain = ({ nomination, events }: NominationRecord, sha256: (text: string) => string): string[] => {
   const name = formatNominationLabel(nomination);
   const broken = findChainBreak(events, sha256);
   // Later amendments are recorded with other event kinds.
-  const decisionEvent = events.findLast(
-    ({ kind, facts }) => decisionEventKinds.has(kind) && "decision" in facts,
-  );
+  const decisionEvent = events.findLast(({ kind, facts }) => decisionEventKinds.has(kind) && "decision" in facts);
   const decided = events.findLast(({ kind }) => kind === "decided")?.facts;
   return [
     ...(broken === undefined ? [] : [`${name}: the chain breaks at event ${broken}`]),

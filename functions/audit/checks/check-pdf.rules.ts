@@ -1,5 +1,5 @@
-import type { Decision } from "../../../schemas/decision.ts";
 import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
+import type { Decision } from "../../../schemas/decision.ts";
 import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { listDifferences } from "./differences.rules.ts";
 
@@ -48,15 +48,11 @@ export const checkArchivedPdf = (
     differences: [
       ...(pdf.valid ? [] : ["the signature does not match the signed bytes"]),
       ...(pdf.coversWholeFile ? [] : ["the signature does not cover the whole file"]),
-      ...(pdf.signedBy === signingKey || pdf.hasReceipt
-        ? []
-        : ["the file was not signed with the system's key"]),
+      ...(pdf.signedBy === signingKey || pdf.hasReceipt ? [] : ["the file was not signed with the system's key"]),
       ...(number !== undefined && pdf.reason.includes(formatDecisionNumber(number))
         ? []
         : ["the signature refers to a different number"]),
-      ...(approval && pdf.reason.includes(approval.at)
-        ? []
-        : ["the signature refers to a different approval"]),
+      ...(approval && pdf.reason.includes(approval.at) ? [] : ["the signature refers to a different approval"]),
     ],
   },
   {

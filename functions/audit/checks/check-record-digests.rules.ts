@@ -7,11 +7,7 @@ import {
   openNominationHashKey,
 } from "../../../schemas/rules/record-hashes.rules.ts";
 import type { NominationRecord } from "./check-nominations.rules.ts";
-import {
-  listArrangements,
-  listFormsBeforeMergers,
-  listFormsWithObjection,
-} from "./earlier-forms.rules.ts";
+import { listArrangements, listFormsBeforeMergers, listFormsWithObjection } from "./earlier-forms.rules.ts";
 
 /**
  * Compares each stored record of a nomination with the digest in the audit event that wrote it (the
@@ -29,17 +25,14 @@ export const checkRecordDigests = (
     sum(comparisons.map((comparison) => comparison.older)),
   ];
   const caveat =
-    older === 0
-      ? ""
-      : `; ${older} older records have no such digest, so their original content cannot be proved`;
+    older === 0 ? "" : `; ${older} older records have no such digest, so their original content cannot be proved`;
   return {
     checked: `${all - older} records of nominations, answers, files and dossiers: each compared with the digest in the event that wrote it${caveat}.`,
     differences: comparisons.flatMap(({ differences }) => differences),
   };
 };
 
-const sum = (numbers: readonly number[]): number =>
-  numbers.reduce((total, value) => total + value, 0);
+const sum = (numbers: readonly number[]): number => numbers.reduce((total, value) => total + value, 0);
 
 /** Returns the digests that the events hold for each record, oldest first. */
 const listRecordedDigests = ({ nomination, events }: NominationRecord) => {
@@ -73,9 +66,7 @@ const compareDigests = (
   const latestForms = [current, ...homes.map((form) => hash({ nomination: form }))];
   const earlierForms = [
     ...latestForms,
-    ...homes
-      .flatMap((form) => listFormsWithObjection(form, events))
-      .map((form) => hash({ nomination: form })),
+    ...homes.flatMap((form) => listFormsWithObjection(form, events)).map((form) => hash({ nomination: form })),
     ...files
       .filter(({ id }) => new Set(recorded.get(fileHashKey(id))).size > 1)
       .flatMap(listArrangements)
@@ -85,9 +76,7 @@ const compareDigests = (
     recorded
       .get(name)
       ?.every((digest, index, all) =>
-        (index === all.length - 1 ? latestForms : earlierForms).some(
-          (form) => form[name] === digest,
-        ),
+        (index === all.length - 1 ? latestForms : earlierForms).some((form) => form[name] === digest),
       ) ?? false;
 
   const names = [...new Set([...Object.keys(current), ...recorded.keys()])];
@@ -98,9 +87,6 @@ const compareDigests = (
     older: older.length,
     differences: names
       .filter((name) => !older.includes(name) && !isIntact(name))
-      .map(
-        (name) =>
-          `${nomination.nominee.name} (${nomination.id}): ${name} was changed after it was recorded`,
-      ),
+      .map((name) => `${nomination.nominee.name} (${nomination.id}): ${name} was changed after it was recorded`),
   };
 };

@@ -1,11 +1,11 @@
+import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 import type { Decision } from "../../../schemas/decision.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Seat } from "../../../schemas/registry/registry.ts";
 import type { SeatEvent, SeatLogHead } from "../../../schemas/registry/seat-change.ts";
-import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
+import { type LoggedSeat, seatsInLog } from "../../../schemas/rules/registry/seat-log.rules.ts";
 import { findChainBreak } from "../../../schemas/values/audit-chain.ts";
 import { toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
-import { type LoggedSeat, seatsInLog } from "../../../schemas/rules/registry/seat-log.rules.ts";
 import { findUnapprovedAddresses } from "./approved-addresses.rules.ts";
 import { listDifferences } from "./differences.rules.ts";
 
@@ -63,11 +63,7 @@ const formatSeatLabel = ({ role, organisationId, personId, email }: LoggedSeat):
  * Checks that a decision's signer held the signing seat on the day of signing. A seat handed over
  * during a day is logged as held until the day before, so that is accepted too.
  */
-export const checkSigner = (
-  { approval }: Decision,
-  { events }: SeatLog,
-  signingSeat: Seat,
-): VerificationCheck[] => {
+export const checkSigner = ({ approval }: Decision, { events }: SeatLog, signingSeat: Seat): VerificationCheck[] => {
   if (!approval || events.length === 0) return [];
   const day = toLocalDate(approval.at);
   const dayBefore = new Date(Date.parse(day) - 86_400_000).toISOString().slice(0, 10);

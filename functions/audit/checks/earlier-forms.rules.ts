@@ -21,10 +21,7 @@ export const listArrangements = (file: DossierFile): DossierFile[] =>
     : [];
 
 /** An objection may be answered after the nomination has ended, which clears `objected`. */
-export const listFormsWithObjection = (
-  nomination: Nomination,
-  events: readonly NominationEvent[],
-): Nomination[] =>
+export const listFormsWithObjection = (nomination: Nomination, events: readonly NominationEvent[]): Nomination[] =>
   events.flatMap(({ kind, at }) => (kind === "objected" ? [{ ...nomination, objected: at }] : []));
 
 /**
@@ -36,13 +33,11 @@ export const listFormsBeforeMergers = (
   alliances: ReadonlyMap<string, Organisation>,
 ): Nomination[] => {
   const predecessorsOf = (id: string) => organisationLineage(id, alliances).slice(1);
-  const hasProvinceOfAlliance =
-    alliances.get(nomination.allianceId)?.province === nomination.province;
-  const homes = (hasProvinceOfAlliance ? predecessorsOf(nomination.allianceId) : []).map(
-    ({ id, province }) => ({ allianceId: id, province }),
-  );
+  const hasProvinceOfAlliance = alliances.get(nomination.allianceId)?.province === nomination.province;
+  const homes = (hasProvinceOfAlliance ? predecessorsOf(nomination.allianceId) : []).map(({ id, province }) => ({
+    allianceId: id,
+    province,
+  }));
   const owners = predecessorsOf(nomination.ownerId).map(({ id }) => ({ ownerId: id }));
-  return [{}, ...homes].flatMap((home) =>
-    [{}, ...owners].map((owner) => ({ ...nomination, ...home, ...owner })),
-  );
+  return [{}, ...homes].flatMap((home) => [{}, ...owners].map((owner) => ({ ...nomination, ...home, ...owner })));
 };

@@ -1,9 +1,9 @@
-import { reportHandledError } from "../../platform/report-failure.ts";
+import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
-import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
+import { reportHandledError } from "../../platform/report-failure.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { NominationRecord } from "../checks/check-nominations.rules.ts";
@@ -31,13 +31,8 @@ export async function loadNominationRecords(
     return record.found ? [] : [`the nomination ${id} is missing`];
   });
   return {
-    records: results.flatMap(({ record }) =>
-      record.outcome === "read" ? (record.found ?? []) : [],
-    ),
-    checks:
-      differences.length > 0
-        ? [{ checked: `Records of ${ids.length} nominations.`, differences }]
-        : [],
+    records: results.flatMap(({ record }) => (record.outcome === "read" ? (record.found ?? []) : [])),
+    checks: differences.length > 0 ? [{ checked: `Records of ${ids.length} nominations.`, differences }] : [],
   };
 }
 
@@ -68,9 +63,7 @@ const loadRelatedRecords = async (
     nominations.listEvents(id),
     nominations.listFiles(id),
     nominations.findCurrentStages(stageKeys),
-    Promise.all(
-      Array.from({ length: dossierVersion }, (_, index) => nominations.findDossier(id, index + 1)),
-    ),
+    Promise.all(Array.from({ length: dossierVersion }, (_, index) => nominations.findDossier(id, index + 1))),
   ]);
   return {
     nomination,
@@ -96,10 +89,7 @@ const unrelatedErrorNames =
  * Runs a read of data that may have been tampered with, and returns a failure as `corrupt` instead
  * of throwing. Infrastructure and programming errors are rethrown.
  */
-export const tryRead = async <Value>(
-  label: string,
-  read: () => Promise<Value>,
-): Promise<ReadResult<Value>> => {
+export const tryRead = async <Value>(label: string, read: () => Promise<Value>): Promise<ReadResult<Value>> => {
   try {
     return { outcome: "read", found: await read() };
   } catch (error) {

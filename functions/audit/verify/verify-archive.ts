@@ -1,17 +1,14 @@
-import {
-  formatDecisionNumber,
-  yearOf,
-} from "../../../schemas/rules/decisions/decision-number.rules.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
+import { formatDecisionNumber, yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { listArchivedNumbers, uniqueNumbers } from "../../decisions/archive/archived-decisions.ts";
 import type { SignedFileDeps } from "../../decisions/archive/signed-file.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { verifyAwardRows } from "./verify-award-rows.ts";
 import { verifyImportedAwards } from "./verify-imported-awards.ts";
-import { verifyAgainstSignedFile, verifyMissingDecision } from "./verify-signed.ts";
 import { loadAllDecisionHeads } from "./verify-numbers.ts";
+import { verifyAgainstSignedFile, verifyMissingDecision } from "./verify-signed.ts";
 
 /** No season can be of an earlier year. */
 const firstAwardYear = 2000;
@@ -21,8 +18,7 @@ const firstAwardYear = 2000;
  * archive or its own signature. After a restore it names the decisions and awards that the tables lack.
  */
 export async function verifyArchive(
-  deps: SignedFileDeps &
-    Pick<Deps, "clock" | "decisions" | "importedAwards" | "nominations" | "signedCopies">,
+  deps: SignedFileDeps & Pick<Deps, "clock" | "decisions" | "importedAwards" | "nominations" | "signedCopies">,
 ): Promise<readonly VerificationCheck[]> {
   const recorded = (await loadAllDecisionHeads(deps)).flatMap(({ number, date }) =>
     number === undefined || date === undefined ? [] : { number, year: yearOf(date) },

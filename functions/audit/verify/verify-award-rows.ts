@@ -1,17 +1,11 @@
+import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 import type { Decision } from "../../../schemas/decision.ts";
 import type { NumberInYear } from "../../../schemas/documents/produced-document.ts";
 import type { PastAward } from "../../../schemas/registry/registry.ts";
-import {
-  formatDecisionNumber,
-  yearOf,
-} from "../../../schemas/rules/decisions/decision-number.rules.ts";
+import { formatDecisionNumber, yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { isSameName } from "../../../schemas/values/normalise-text.ts";
-import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
-import {
-  listSignedAwards,
-  parseCitedDecision,
-} from "../../decisions/archive/signed-awards.rules.ts";
+import { listSignedAwards, parseCitedDecision } from "../../decisions/archive/signed-awards.rules.ts";
 import { loadVerifiedDecision, type SignedFileDeps } from "../../decisions/archive/signed-file.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";
@@ -38,10 +32,7 @@ export async function verifyAwardRows(
 }
 
 /** Verifies the rows of a published decision, or of the decision that it amends. */
-export async function verifyRowsOfDecision(
-  deps: RowDeps,
-  decision: Decision,
-): Promise<readonly VerificationCheck[]> {
+export async function verifyRowsOfDecision(deps: RowDeps, decision: Decision): Promise<readonly VerificationCheck[]> {
   const { number, date } = decision.amends ?? decision;
   if (decision.state !== "published" || number === undefined || date === undefined) return [];
   return [await verifyAwardRows(deps, [{ number, year: yearOf(date) }])];

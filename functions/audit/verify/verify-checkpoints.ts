@@ -1,14 +1,11 @@
-import type { Decision } from "../../../schemas/decision.ts";
-import type { Session } from "../../../schemas/votes/session.ts";
 import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
+import type { Decision } from "../../../schemas/decision.ts";
 import { endedDecisionDigest } from "../../../schemas/rules/decisions/decision-digest.rules.ts";
 import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
-import {
-  endedSessionDigest,
-  sessionOpeningDigest,
-} from "../../../schemas/rules/votes/session-digests.rules.ts";
-import { legacyOpeningDigest } from "../../votes/results/check-ballots.rules.ts";
+import { endedSessionDigest, sessionOpeningDigest } from "../../../schemas/rules/votes/session-digests.rules.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import type { Deps } from "../../ports/deps.ts";
+import { legacyOpeningDigest } from "../../votes/results/check-ballots.rules.ts";
 import {
   checkNoBallotsRemoved,
   checkChainHeads,
@@ -54,11 +51,7 @@ export async function verifyCheckpoints(
   ];
 }
 
-const buildChains = ({
-  records = [],
-  sessions = [],
-  decisions = [],
-}: AuditedRecords): CurrentChain[] => [
+const buildChains = ({ records = [], sessions = [], decisions = [] }: AuditedRecords): CurrentChain[] => [
   ...records.map(({ nomination, events }): CurrentChain => ({
     kind: "nomination",
     id: nomination.id,
@@ -101,9 +94,7 @@ const buildOpeningChains = (
     const { id, title, opensAt, calledAt: at = opensAt } = session;
     const expectsCheckpoint = first !== undefined && first <= at;
     const legacyDigest = legacyOpeningDigest(session, sha256);
-    const usesLegacyDigest = heads.some(
-      (item) => item.kind === "list" && item.id === id && item.head === legacyDigest,
-    );
+    const usesLegacyDigest = heads.some((item) => item.kind === "list" && item.id === id && item.head === legacyDigest);
     return {
       kind: "list",
       id,
@@ -135,9 +126,7 @@ const buildFinishedRecordChains = (
       hash: endedDecisionDigest(item, sha256),
     })),
   ].flatMap(({ id, name, hash }) =>
-    hash === undefined
-      ? []
-      : [{ kind: "record", id, called: `${name}, full record`, parts: [{ hash }] }],
+    hash === undefined ? [] : [{ kind: "record", id, called: `${name}, full record`, parts: [{ hash }] }],
   );
 
 /**

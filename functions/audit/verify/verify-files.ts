@@ -1,5 +1,5 @@
-import type { AcceptedFile } from "../../../schemas/files/dossier.ts";
 import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
+import type { AcceptedFile } from "../../../schemas/files/dossier.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { NominationRecord } from "../checks/check-nominations.rules.ts";

@@ -1,6 +1,6 @@
+import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 import { yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
-import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { tryRead } from "./read-records.ts";
@@ -19,10 +19,7 @@ export async function verifyImportedAwards({
   const result = await tryRead("an imported award", async () =>
     (await mapInBatches(years, importedAwards.listUnauthentic))
       .flat()
-      .map(
-        ({ award, key }) =>
-          `the imported award at ${key} has no valid signature: ${describeRow(award)}`,
-      ),
+      .map(({ award, key }) => `the imported award at ${key} has no valid signature: ${describeRow(award)}`),
   );
   return {
     checked: "Awards from a registry file compared with the signatures made when they were loaded.",

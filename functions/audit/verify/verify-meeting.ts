@@ -30,12 +30,8 @@ export async function verifyMeeting(
   return {
     checked,
     differences: [
-      ...(confirmed && !authorIds.includes(confirmed.personId)
-        ? []
-        : ["no second person confirmed it"]),
-      ...(minutes.length === 0
-        ? ["its minutes are missing"]
-        : await diffStoredFiles(deps, minutes)),
+      ...(confirmed && !authorIds.includes(confirmed.personId) ? [] : ["no second person confirmed it"]),
+      ...(minutes.length === 0 ? ["its minutes are missing"] : await diffStoredFiles(deps, minutes)),
       ...findConferenceFaults(meeting).map(({ kind, count, entry }) =>
         blocMeetingMessages.en.faults[kind](count, entry?.name ?? ""),
       ),
@@ -44,11 +40,7 @@ export async function verifyMeeting(
   };
 }
 
-function diffResult(
-  meeting: BlocMeeting,
-  hash: string,
-  { nomination, events }: NominationRecord,
-): string[] {
+function diffResult(meeting: BlocMeeting, hash: string, { nomination, events }: NominationRecord): string[] {
   const event = events.find(({ facts }) => facts["meeting"] === meeting.id);
   if (!event) return [];
   const { name } = nomination.nominee;

@@ -1,29 +1,25 @@
+import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 import type { EncryptedBallot } from "../../../schemas/ballots/ballot-box.ts";
+import type { RoundKey } from "../../../schemas/ballots/round-key.ts";
 import type { Decision } from "../../../schemas/decision.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import type { Session, SessionResult } from "../../../schemas/votes/session.ts";
-import type { RoundKey } from "../../../schemas/ballots/round-key.ts";
-import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
-import { withCountedElectorate } from "../../votes/seats/seats.rules.ts";
-import type { DecryptedBallots } from "../../ports/votes/ballots.ts";
 import type { Deps } from "../../ports/deps.ts";
+import type { DecryptedBallots } from "../../ports/votes/ballots.ts";
+import { withCountedElectorate } from "../../votes/seats/seats.rules.ts";
 import { checkAnnouncedResults } from "../checks/check-announced.rules.ts";
 import { checkBallotBox, type BoxContents } from "../checks/check-ballot-box.rules.ts";
 import { checkCount } from "../checks/check-count.rules.ts";
+import { checkAuditChains, checkDossiers, type NominationRecord } from "../checks/check-nominations.rules.ts";
 import { checkRecordDigests } from "../checks/check-record-digests.rules.ts";
-import {
-  checkAuditChains,
-  checkDossiers,
-  type NominationRecord,
-} from "../checks/check-nominations.rules.ts";
 import { tryRead, loadNominationRecords } from "./read-records.ts";
 import { verifyCheckpoints } from "./verify-checkpoints.ts";
 import { verifyDossierFiles } from "./verify-files.ts";
+import { verifyMeeting } from "./verify-meeting.ts";
 import { verifyOpinions } from "./verify-opinions.ts";
 import { verifyAppliedRegulations } from "./verify-seats.ts";
 import { verifySubmissions } from "./verify-submissions.ts";
-import { verifyMeeting } from "./verify-meeting.ts";
 
 /** The checks, plus the loaded records so that callers can run further checks on them. */
 type VerifyNominationsResult = {
@@ -58,8 +54,7 @@ export async function verifyNominations(
   decisions: readonly Decision[] = [],
 ): Promise<VerifyNominationsResult> {
   const { records, checks } = await loadNominationRecords(deps, ids);
-  const listNamed = (fact: string) =>
-    records.flatMap(({ events }) => events.flatMap(({ facts }) => facts[fact] ?? []));
+  const listNamed = (fact: string) => records.flatMap(({ events }) => events.flatMap(({ facts }) => facts[fact] ?? []));
   const sessionIds = new Set([...extraSessionIds, ...listNamed("session")]);
   const meetingIds = [...new Set(listNamed("meeting"))];
   const recounted = [];
@@ -83,10 +78,7 @@ export async function verifyNominations(
   };
 }
 
-type RecountDeps = Pick<
-  Deps,
-  "ballotBoxes" | "ballotKeys" | "ballotEncryptor" | "participationLog" | "hasher"
->;
+type RecountDeps = Pick<Deps, "ballotBoxes" | "ballotKeys" | "ballotEncryptor" | "participationLog" | "hasher">;
 
 /** The session, or undefined if it is missing or corrupt, and the checks run on it. */
 type RecountResult = {
@@ -130,28 +122,16 @@ const missingSessionResult = (id: Id, reason: string): RecountResult => ({
  * Checks that every finished round has a result. An open round stays encrypted, and the report says
  * so.
  */
-const checkRoundsCounted = ({
-  id,
-  title,
-  bodyName,
-  state,
-  round,
-  results,
-}: Session): VerificationCheck => {
+const checkRoundsCounted = ({ id, title, bodyName, state, round, results }: Session): VerificationCheck => {
   const counted = results.map((result) => result.round);
-  const expected = Array.from(
-    { length: state === "open" ? round - 1 : round },
-    (_, index) => index + 1,
-  );
+  const expected = Array.from({ length: state === "open" ? round - 1 : round }, (_, index) => index + 1);
   const openRoundNote = state === "open" ? ` Round ${round} is open: its ballots stay sealed.` : "";
   const isConsistent = state === "cancelled" || counted.join() === expected.join();
   return {
     checked: `Session ${id}: ${title}, ${bodyName}, ${state}, ${results.length} rounds counted.${openRoundNote}`,
     differences: isConsistent
       ? []
-      : [
-          `rounds ${expected.join(", ")} should have a result, but results exist for ${counted.join(", ") || "none"}`,
-        ],
+      : [`rounds ${expected.join(", ")} should have a result, but results exist for ${counted.join(", ") || "none"}`],
   };
 };
 
@@ -162,9 +142,7 @@ async function recountRound(
   result: SessionResult,
 ): Promise<readonly VerificationCheck[]> {
   const session = withCountedElectorate(storedSession, result);
-  const boxRead = await tryRead(`the box of round ${result.round}`, () =>
-    loadBoxContents(deps, session, result.round),
-  );
+  const boxRead = await tryRead(`the box of round ${result.round}`, () => loadBoxContents(deps, session, result.round));
   if (boxRead.outcome === "corrupt") return [unreadableBoxCheck(result, boxRead.why)];
   if (typeof boxRead.found === "string") return [unreadableBoxCheck(result, boxRead.found)];
   const tools = { code: deps.ballotEncryptor.deriveEntryCode, sha256: deps.hasher };
@@ -189,8 +167,7 @@ async function verifyCasts(
   const lost = casts.found.filter((personId) => !markers.includes(personId)).length;
   return {
     checked,
-    differences:
-      lost === 0 ? [] : [`${lost} members voted, but their ballots were removed from the box`],
+    differences: lost === 0 ? [] : [`${lost} members voted, but their ballots were removed from the box`],
   };
 }
 
@@ -212,17 +189,12 @@ const loadBoxContents = async (
   if (box.state !== "closed") return "the box is open, but a result is recorded";
   const tookPart = await ballotBoxes.listMarkers(session.id, round);
   const markers = tookPart.map(({ personId }) => personId);
-  const inPlace = await mapInBatches(markers, (personId) =>
-    ballotBoxes.hasVoted(session.id, round, personId),
-  );
+  const inPlace = await mapInBatches(markers, (personId) => ballotBoxes.hasVoted(session.id, round, personId));
   const sealed = await ballotBoxes.listBallots(session.id, round);
-  const roundBallots = sealed.filter(
-    (item) => item.sessionId === session.id && item.round === round,
-  );
+  const roundBallots = sealed.filter((item) => item.sessionId === session.id && item.round === round);
   const { ballots, refused, stamped } = await decryptBallots(deps, session, roundBallots, key);
   const ids = new Set(sealed.map(({ id }) => id));
-  const ballotIdFor = (receipt: string) =>
-    deps.ballotEncryptor.deriveBallotId(session.id, round, receipt);
+  const ballotIdFor = (receipt: string) => deps.ballotEncryptor.deriveBallotId(session.id, round, receipt);
   return {
     box,
     markers,

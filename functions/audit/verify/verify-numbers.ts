@@ -1,9 +1,6 @@
 import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 import type { Decision, DecisionReference } from "../../../schemas/decision.ts";
-import {
-  type ArchiveDeps,
-  listArchivedNumbers,
-} from "../../decisions/archive/archived-decisions.ts";
+import { type ArchiveDeps, listArchivedNumbers } from "../../decisions/archive/archived-decisions.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { checkNumberSeries, isInYear } from "../checks/check-decision.rules.ts";
@@ -25,15 +22,11 @@ export async function verifyNumberSeries(
     ]);
     const archived = files.map((entry) => entry.number);
     const isShared =
-      signedCopy !== undefined ||
-      all.some((head) => head.signedMode === "external" && isInYear(head, year));
+      signedCopy !== undefined || all.some((head) => head.signedMode === "external" && isInYear(head, year));
     const only = isShared
       ? [...new Set([...claimed, ...archived, number])].filter((used) => used <= number)
       : undefined;
-    const ids = await decisions.listIdsByNumber(
-      year,
-      only ?? Array.from({ length: number }, (_, index) => index + 1),
-    );
+    const ids = await decisions.listIdsByNumber(year, only ?? Array.from({ length: number }, (_, index) => index + 1));
     const headsById = new Map(all.map((item) => [item.id, item]));
     const registered = await mapInBatches(ids, async (id) =>
       id === undefined ? undefined : (headsById.get(id) ?? decisions.find(id)),

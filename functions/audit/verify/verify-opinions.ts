@@ -1,7 +1,7 @@
-import type { VoterMarker } from "../../../schemas/ballots/ballot-box.ts";
-import type { Session, SessionResult } from "../../../schemas/votes/session.ts";
 import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
+import type { VoterMarker } from "../../../schemas/ballots/ballot-box.ts";
 import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
+import type { Session, SessionResult } from "../../../schemas/votes/session.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { listDifferences } from "../checks/differences.rules.ts";
 import { tryRead } from "./read-records.ts";
@@ -35,9 +35,7 @@ const checkOpinions = (
   { round, opinions = [], tookPart = [], mandates = [] }: SessionResult,
   { markers, stored }: StoredOpinions,
 ): VerificationCheck => {
-  const written = markers.flatMap(({ personId, how }) =>
-    how?.by === "written" ? [{ personId, ...how }] : [],
-  );
+  const written = markers.flatMap(({ personId, how }) => (how?.by === "written" ? [{ personId, ...how }] : []));
   const singleReaderCount = written.filter(({ comparedBy }) => comparedBy === undefined).length;
   const counted = opinions.filter(({ end }) => end === "counted");
   const lapsed = opinions.filter(({ end }) => end === "lapsed");
@@ -57,25 +55,17 @@ const checkOpinions = (
             electorate.some((voter) => voter.personId === personId) &&
             !mandates.some(({ memberId }) => memberId === personId),
         )
-        .map(
-          ({ personId }) =>
-            `two readers agreed on the opinion of ${personId}, but it was not counted`,
-        ),
+        .map(({ personId }) => `two readers agreed on the opinion of ${personId}, but it was not counted`),
       ...written
         .filter(({ personId, enteredBy, comparedBy }) => {
           const people = [personId, enteredBy, comparedBy];
           return comparedBy !== undefined && new Set(people).size < people.length;
         })
-        .map(
-          ({ personId }) =>
-            `the opinion of ${personId} was not checked by an independent second reader`,
-        ),
+        .map(({ personId }) => `the opinion of ${personId} was not checked by an independent second reader`),
       ...listDifferences([
         {
           what: "ballots cast on behalf of members",
-          recorded: tookPart
-            .filter(({ how }) => how)
-            .map(({ personId, how }) => ({ personId, how })),
+          recorded: tookPart.filter(({ how }) => how).map(({ personId, how }) => ({ personId, how })),
           found: markers.filter(({ how }) => how).map(({ personId, how }) => ({ personId, how })),
         },
         {
@@ -100,5 +90,4 @@ const checkOpinions = (
   };
 };
 
-const formatIds = (ids: readonly string[]): string =>
-  [...new Set(ids)].sort().join(", ") || "nobody";
+const formatIds = (ids: readonly string[]): string => [...new Set(ids)].sort().join(", ") || "nobody";

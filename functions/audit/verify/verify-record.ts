@@ -1,24 +1,20 @@
+import { VerifyRecordInput, VerifyRecordOutput, type VerificationCheck } from "../../../schemas/audit/verification.ts";
 import type { Decision, DecisionReference } from "../../../schemas/decision.ts";
-import {
-  VerifyRecordInput,
-  VerifyRecordOutput,
-  type VerificationCheck,
-} from "../../../schemas/audit/verification.ts";
+import { yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import * as providers from "../../adapters/providers.ts";
+import { archiveDependencies } from "../../decisions/archive/archived-decisions.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { step } from "../../platform/step.ts";
-import { yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { tryRead } from "./read-records.ts";
 import { parseAuditSubject } from "./parse-subject.rules.ts";
+import { tryRead } from "./read-records.ts";
 import { verifyArchive } from "./verify-archive.ts";
 import { verifyMissingRecord } from "./verify-checkpoints.ts";
 import { verifyNominations } from "./verify-nominations.ts";
+import { loadAllDecisionHeads } from "./verify-numbers.ts";
 import { verifySeats } from "./verify-seats.ts";
 import { verifyMissingDecision } from "./verify-signed.ts";
 import { verifyWholeDecision } from "./verify-whole-decision.ts";
-import { archiveDependencies } from "../../decisions/archive/archived-decisions.ts";
-import { loadAllDecisionHeads } from "./verify-numbers.ts";
 
 const dependencies = [
   ...archiveDependencies,
@@ -74,9 +70,7 @@ async function verifyRecord(
         return verifySeats(deps);
       case "decision": {
         const decision = await decisions.find(subject.id);
-        return decision
-          ? verifyWholeDecision(deps, decision)
-          : verifyMissingRecord(deps, subject.id);
+        return decision ? verifyWholeDecision(deps, decision) : verifyMissingRecord(deps, subject.id);
       }
       case "nomination": {
         const nomination = await nominations.find(subject.id);
@@ -85,17 +79,13 @@ async function verifyRecord(
           : verifyMissingRecord(deps, subject.id);
       }
       case "meeting": {
-        const ids = (await sessions.findMeeting(subject.id))?.entries.map(
-          ({ nominationId }) => nominationId,
-        );
+        const ids = (await sessions.findMeeting(subject.id))?.entries.map(({ nominationId }) => nominationId);
         return ids && (await verifyNominations(deps, ids)).checks;
       }
       case "session": {
         const session = await sessions.find(subject.id);
         const ids = session?.candidates.map(({ nominationId }) => nominationId);
-        return ids
-          ? (await verifyNominations(deps, ids, [subject.id])).checks
-          : verifyMissingRecord(deps, subject.id);
+        return ids ? (await verifyNominations(deps, ids, [subject.id])).checks : verifyMissingRecord(deps, subject.id);
       }
     }
   };

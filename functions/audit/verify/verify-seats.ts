@@ -1,15 +1,15 @@
+import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { Decision } from "../../../schemas/decision.ts";
-import type { Session } from "../../../schemas/votes/session.ts";
-import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { isDecidingRole } from "../../../schemas/rules/registry/seat-log.rules.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
+import { signingSeat } from "../../decisions/sign/signature-work.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
+import { checkEarlierAwards, checkLegalChanges } from "../checks/check-entries.rules.ts";
 import { checkAppliedRegulations, checkRegulations } from "../checks/check-regulations.rules.ts";
 import { checkSeats, checkSigner, type SeatLog } from "../checks/check-seats.rules.ts";
 import { tryRead } from "./read-records.ts";
-import { checkEarlierAwards, checkLegalChanges } from "../checks/check-entries.rules.ts";
-import { signingSeat } from "../../decisions/sign/signature-work.rules.ts";
 
 /**
  * Verifies the current holders of decision-making seats, the voting regulations, the legal
@@ -29,11 +29,7 @@ export async function verifySeats(
     ...checkSeats(log, held, today, deps.hasher),
     checkRegulations(regulations, log.events),
     ...checkLegalChanges(await deps.registry.listLegalChanges(), log.events),
-    ...checkEarlierAwards(
-      await deps.earlierAwards.listByState("confirmed"),
-      log.events,
-      deps.hasher,
-    ),
+    ...checkEarlierAwards(await deps.earlierAwards.listByState("confirmed"), log.events, deps.hasher),
   ];
 }
 

@@ -1,14 +1,11 @@
-import type { Decision } from "../../../schemas/decision.ts";
 import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
+import type { Decision } from "../../../schemas/decision.ts";
+import type { SignedCopy } from "../../../schemas/documents/external-signing.ts";
+import { formatDecisionNumber, yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { type SignedFileDeps, loadVerifiedDecision } from "../../decisions/archive/signed-file.ts";
-import {
-  formatDecisionNumber,
-  yearOf,
-} from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { listDifferences } from "../checks/differences.rules.ts";
 import { tryRead } from "./read-records.ts";
-import type { SignedCopy } from "../../../schemas/documents/external-signing.ts";
 
 type NumberAndDate = Pick<Decision, "number" | "date">;
 
@@ -21,25 +18,20 @@ export async function verifyAgainstSignedFile(
   if (number === undefined || date === undefined || decision.state === "numbered") return [];
   const checked =
     "Record compared with the signed file: number, date, signer, award, awardees, digests and later amendments.";
-  const result = await tryRead("a signed file", () =>
-    loadVerifiedDecision(deps, number, yearOf(date), decision),
-  );
+  const result = await tryRead("a signed file", () => loadVerifiedDecision(deps, number, yearOf(date), decision));
   if (result.outcome === "corrupt") return [{ checked, differences: [result.why] }];
   if (!result.found) {
     const name = formatDecisionNumber(number);
     return [
       {
         checked,
-        differences: [
-          `expected exactly one file with the number ${name} and the system's signature`,
-        ],
+        differences: [`expected exactly one file with the number ${name} and the system's signature`],
       },
     ];
   }
   const { paper, contradictions, amendedBy } = result.found;
   if (!paper) {
-    const reason =
-      "the file embeds no record (data format 1), and the stored record does not reproduce its text";
+    const reason = "the file embeds no record (data format 1), and the stored record does not reproduce its text";
     return [{ checked, differences: [reason] }];
   }
   const listedIds = new Set((decision.amendedBy ?? []).map(({ by }) => by));
@@ -68,8 +60,7 @@ async function verifySignedCopy(
   const result = await tryRead("the signed copy", () => signedCopies.isIntact(sha256));
   return {
     checked: `Signed copy (${kind}) with SHA-256 ${sha256}, confirmed by ${confirmer.name} at ${confirmer.at}. Its ink and certificates are not checked.`,
-    differences:
-      result.outcome === "read" && result.found ? [] : ["the signed copy is missing or changed"],
+    differences: result.outcome === "read" && result.found ? [] : ["the signed copy is missing or changed"],
   };
 }
 

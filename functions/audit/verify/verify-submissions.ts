@@ -1,6 +1,6 @@
+import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import type { ProvinceSubmission } from "../../../schemas/submissions/province-submission.ts";
-import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { buildSubmissionReference } from "../../nominations/province-submission/province-submission.rules.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
@@ -27,8 +27,7 @@ export function verifySubmissions(
   return mapInBatches(listed, ({ id, group }) => verifySubmission(deps, id, group), 2);
 }
 
-const findIssueFacts = ({ events }: NominationRecord) =>
-  events.find(({ kind }) => kind === "submission-issued")?.facts;
+const findIssueFacts = ({ events }: NominationRecord) => events.find(({ kind }) => kind === "submission-issued")?.facts;
 
 const verifySubmission = async (
   deps: SubmissionDeps,

@@ -1,15 +1,15 @@
+import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 import type { Decision } from "../../../schemas/decision.ts";
 import type { Id } from "../../../schemas/primitives.ts";
-import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
+import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { ArchiveDeps } from "../../decisions/archive/archived-decisions.ts";
 import { composeDecision } from "../../decisions/document/compose-decision.ts";
 import { digestAuditChains } from "../../decisions/record/listed-nominations.ts";
 import { fingerprintDraft } from "../../decisions/sign/draft-fingerprint.rules.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
-import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
-import { finalResults } from "../../votes/results/results.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
+import { finalResults } from "../../votes/results/results.rules.ts";
 import { checkAmendments } from "../checks/check-amendments.rules.ts";
 import { checkDecision } from "../checks/check-decision.rules.ts";
 import { checkArchivedPdf, type InspectedPdf } from "../checks/check-pdf.rules.ts";
@@ -17,9 +17,9 @@ import { listDifferences } from "../checks/differences.rules.ts";
 import { tryRead, loadNominationRecords } from "./read-records.ts";
 import { verifyRowsOfDecision } from "./verify-award-rows.ts";
 import { verifyNominations } from "./verify-nominations.ts";
+import { verifyNumberSeries } from "./verify-numbers.ts";
 import { verifySeatOfSigner } from "./verify-seats.ts";
 import { verifyAgainstSignedFile } from "./verify-signed.ts";
-import { verifyNumberSeries } from "./verify-numbers.ts";
 
 /**
  * Verifies a decision and everything it is based on: PDF, number, awardees, audit chains, dossiers
@@ -65,19 +65,13 @@ export async function verifyWholeDecision(
   const { records } = await loadNominationRecords(deps, others);
   const nominations = {
     listEvents: (id: Id) =>
-      Promise.resolve([
-        ...(underlying.records.find(({ nomination }) => nomination.id === id)?.events ?? []),
-      ]),
+      Promise.resolve([...(underlying.records.find(({ nomination }) => nomination.id === id)?.events ?? [])]),
   };
   const decisionCheck = checkDecision({
     decision,
     session,
     records: [...underlying.records, ...records],
-    chains: await digestAuditChains(
-      { nominations, hasher: deps.hasher },
-      ids,
-      approval?.at ?? openedAt,
-    ),
+    chains: await digestAuditChains({ nominations, hasher: deps.hasher }, ids, approval?.at ?? openedAt),
   });
   return [
     decisionCheck,
@@ -117,10 +111,7 @@ async function verifyDraft(
   return [{ checked, differences }];
 }
 
-async function verifyArchivedPdf(
-  deps: ArchiveDeps,
-  decision: Decision,
-): Promise<readonly VerificationCheck[]> {
+async function verifyArchivedPdf(deps: ArchiveDeps, decision: Decision): Promise<readonly VerificationCheck[]> {
   const { file, state } = decision;
   if (!file) {
     const expectsPdf = state === "issued" || state === "published";
@@ -132,15 +123,11 @@ async function verifyArchivedPdf(
     ];
   }
   const result = await tryRead("the archived PDF", () => deps.archive.read(file));
-  if (result.outcome === "corrupt")
-    return [{ checked: "Archived PDF.", differences: [result.why] }];
+  if (result.outcome === "corrupt") return [{ checked: "Archived PDF.", differences: [result.why] }];
   return checkArchivedPdf(decision, await inspectPdf(deps, result.found), await deps.signingKey());
 }
 
-const inspectPdf = async (
-  { readSignature, receipts }: ArchiveDeps,
-  bytes: Uint8Array,
-): Promise<InspectedPdf> => {
+const inspectPdf = async ({ readSignature, receipts }: ArchiveDeps, bytes: Uint8Array): Promise<InspectedPdf> => {
   const receipt = await receipts.find((await readSignature(bytes, {})).digest);
   const { signer, ...found } = await readSignature(bytes, receipt?.roots);
   return {

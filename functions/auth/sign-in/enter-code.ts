@@ -1,4 +1,7 @@
 import * as providers from "../../adapters/providers.ts";
+import { readCarriedInput } from "../../platform/forms/kept-input.ts";
+import { ResendPage } from "../../platform/forms/resend.page.tsx";
+import { createCsrfToken } from "../../platform/http/authentication.ts";
 import { readBrowserId, withBrowserCookie } from "../../platform/http/browser-cookie.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
@@ -8,9 +11,6 @@ import { htmlReply, type Reply } from "../../platform/reply.ts";
 import { startWebSession } from "../start-web-session.ts";
 import { EnterCodePage } from "./sign-in.page.tsx";
 import { isLongSecret, sanitiseLinkCode, codeRateLimits, parseCode } from "./sign-in.rules.ts";
-import { readCarriedInput } from "../../platform/forms/kept-input.ts";
-import { ResendPage } from "../../platform/forms/resend.page.tsx";
-import { createCsrfToken } from "../../platform/http/authentication.ts";
 
 const dependencies = [providers.random, providers.registry, providers.webSessions];
 
@@ -18,14 +18,10 @@ const dependencies = [providers.random, providers.registry, providers.webSession
  * Verifies an emailed sign-in code and starts a session. The emailed link only prefills the form,
  * so that email scanners cannot sign anyone in.
  */
-export async function enterCode(
-  deps: DepsFrom<typeof dependencies>,
-  request: PageRequest,
-): Promise<Reply> {
+export async function enterCode(deps: DepsFrom<typeof dependencies>, request: PageRequest): Promise<Reply> {
   const { pageContext, method, query, form, cookies } = request;
   const browser = readBrowserId(cookies);
-  const formInput =
-    method === "GET" ? sanitiseLinkCode(query.get("code")) : (form.get("code") ?? "");
+  const formInput = method === "GET" ? sanitiseLinkCode(query.get("code")) : (form.get("code") ?? "");
   const kept = readCarriedInput(request);
   // The emailed link was opened in another tab.
   if (kept && pageContext.viewer) return htmlReply(pageContext, ResendPage, { kept });
@@ -42,23 +38,14 @@ export async function enterCode(
     return isLongSecret(formInput) ? withBrowserCookie(request, deps.random, reply) : reply;
   }
   const consent = readConsent(form);
-  if (consent === "missing")
-    return htmlReply(pageContext, EnterCodePage, { ...pageProps, consent }, 422);
+  if (consent === "missing") return htmlReply(pageContext, EnterCodePage, { ...pageProps, consent }, 422);
 
   const refuse = async (refused: "code" | "elsewhere" | "tooOften") =>
-    htmlReply(
-      pageContext,
-      EnterCodePage,
-      { ...pageProps, refused },
-      refused === "tooOften" ? 429 : 422,
-    );
+    htmlReply(pageContext, EnterCodePage, { ...pageProps, refused }, refused === "tooOften" ? 429 : 422);
   const parsed = parseCode(formInput, browser);
   if ("refused" in parsed) return refuse(parsed.refused);
   const rateLimitKey = `codes typed by ${browser ?? ""}`;
-  if (
-    parsed.guessable &&
-    !(await deps.webSessions.tryConsumeRateLimit(rateLimitKey, codeRateLimits.code))
-  ) {
+  if (parsed.guessable && !(await deps.webSessions.tryConsumeRateLimit(rateLimitKey, codeRateLimits.code))) {
     return refuse("tooOften");
   }
   const grant = await deps.webSessions.consumePendingSignIn(parsed.secret, browser);

@@ -1,24 +1,20 @@
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
-import {
-  buildBrowserCookie,
-  readBrowserId,
-  withBrowserCookie,
-} from "../../platform/http/browser-cookie.ts";
+import { readCarriedInput } from "../../platform/forms/kept-input.ts";
+import { ResendPage } from "../../platform/forms/resend.page.tsx";
+import { serveForm } from "../../platform/forms/serve-form.ts";
+import { buildBrowserCookie, readBrowserId, withBrowserCookie } from "../../platform/http/browser-cookie.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { sameSitePath } from "../../platform/pure/same-site-path.ts";
 import { htmlReply, seeOther, type Reply } from "../../platform/reply.ts";
+import { signInForm } from "../../platform/site/sign-in-form.rules.ts";
 import { sendOneTimeCode, checkCodeLimits } from "../one-time-code.ts";
 import { resendGuestLinks } from "./resend-guest-links.ts";
 import { notRegisteredMail, signInCodeMail } from "./sign-in.mails.ts";
+import { signInMessages } from "./sign-in.messages.ts";
 import { RequestCodePage, EnterCodePage } from "./sign-in.page.tsx";
 import { publicMailLimits, signInTtlSeconds } from "./sign-in.rules.ts";
-import { readCarriedInput } from "../../platform/forms/kept-input.ts";
-import { ResendPage } from "../../platform/forms/resend.page.tsx";
-import { signInForm } from "../../platform/site/sign-in-form.rules.ts";
-import { signInMessages } from "./sign-in.messages.ts";
-import { serveForm } from "../../platform/forms/serve-form.ts";
 
 const dependencies = [
   providers.clock,
@@ -98,8 +94,7 @@ const sendSignInMail = async (
   const person = await deps.registry.findPersonByEmail(email);
   if (isCrowded) {
     const { registered } = publicMailLimits;
-    if (!person || !(await deps.webSessions.tryConsumeRateLimit("registered mail", registered)))
-      return false;
+    if (!person || !(await deps.webSessions.tryConsumeRateLimit("registered mail", registered))) return false;
   }
   if (!person) {
     const id = `sign-in-${hasher(random.token()).slice(0, 16)}`;

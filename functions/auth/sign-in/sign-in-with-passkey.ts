@@ -1,36 +1,24 @@
+import { addSeconds } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
 import { buildBrowserCookie, readBrowserId } from "../../platform/http/browser-cookie.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
-import { addSeconds } from "../../../schemas/values/dates.ts";
 import { sameSitePath } from "../../platform/pure/same-site-path.ts";
 import { htmlReply, type Reply, seeOther } from "../../platform/reply.ts";
 import { startWebSession } from "../start-web-session.ts";
 import { PasskeySignInPage } from "./sign-in.page.tsx";
 import { signInTtlSeconds } from "./sign-in.rules.ts";
 
-const dependencies = [
-  providers.clock,
-  providers.passkeys,
-  providers.random,
-  providers.registry,
-  providers.webSessions,
-];
+const dependencies = [providers.clock, providers.passkeys, providers.random, providers.registry, providers.webSessions];
 
 /** Signs a user in with a passkey alone. Each page load issues a single-use challenge. */
-export async function signInWithPasskey(
-  deps: DepsFrom<typeof dependencies>,
-  request: PageRequest,
-): Promise<Reply> {
+export async function signInWithPasskey(deps: DepsFrom<typeof dependencies>, request: PageRequest): Promise<Reply> {
   const { pageContext, method, query, form, cookies } = request;
   const browser = readBrowserId(cookies) ?? deps.random.token();
   const postedChallenge = form.get("challenge") ?? "";
   const grant =
-    method === "POST"
-      ? await deps.webSessions.consumePendingSignIn(challengeKey(browser, postedChallenge))
-      : undefined;
-  const passkey =
-    grant && (await deps.passkeys.verify(undefined, form.get("proof") ?? "", postedChallenge));
+    method === "POST" ? await deps.webSessions.consumePendingSignIn(challengeKey(browser, postedChallenge)) : undefined;
+  const passkey = grant && (await deps.passkeys.verify(undefined, form.get("proof") ?? "", postedChallenge));
   const person = passkey && (await deps.registry.findPerson(passkey.personId));
   if (grant && person) return startWebSession(deps, request, person, grant.returnTo);
 
@@ -44,12 +32,7 @@ export async function signInWithPasskey(
     expires,
   });
   const refused = method === "POST";
-  const reply = await htmlReply(
-    pageContext,
-    PasskeySignInPage,
-    { returnTo, challenge, refused },
-    refused ? 422 : 200,
-  );
+  const reply = await htmlReply(pageContext, PasskeySignInPage, { returnTo, challenge, refused }, refused ? 422 : 200);
   return { ...reply, cookies: [buildBrowserCookie(browser)] };
 }
 

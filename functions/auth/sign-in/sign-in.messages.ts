@@ -32,8 +32,7 @@ export const signInMessages = defineMessages({
       tooOften:
         "Đã có quá nhiều mã được yêu cầu cho địa chỉ này hoặc ở trình duyệt này. Chưa gửi thêm thư nào; mã đã gửi vẫn dùng được trong mười phút. Xin thử lại sau một giờ, hoặc dùng khóa truy cập.",
       code: "Mã này chưa đúng, đã dùng rồi, đã hết hạn hoặc được yêu cầu ở trình duyệt khác. Hãy xem lại thư mới nhất, hoặc gửi mã mới",
-      codesTooOften:
-        "Đã nhập quá nhiều mã ở trình duyệt này. Xin thử lại sau một giờ, hoặc dùng khóa truy cập",
+      codesTooOften: "Đã nhập quá nhiều mã ở trình duyệt này. Xin thử lại sau một giờ, hoặc dùng khóa truy cập",
     },
     passkeyTitle: "Đăng nhập bằng khóa truy cập",
     passkeyLead:
@@ -74,8 +73,7 @@ export const signInMessages = defineMessages({
       tooOften:
         "Too many codes have been requested for this address or from this browser. No further email was sent; earlier codes still work for ten minutes. Try again in an hour, or use a passkey.",
       code: "This code is wrong, already used, expired, or was requested in another browser. Check the latest email, or send a new code",
-      codesTooOften:
-        "Too many codes were entered in this browser. Try again in an hour, or use a passkey",
+      codesTooOften: "Too many codes were entered in this browser. Try again in an hour, or use a passkey",
     },
     passkeyTitle: "Sign in with a passkey",
     passkeyLead:

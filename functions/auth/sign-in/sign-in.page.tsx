@@ -2,23 +2,23 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import { Button, ButtonLink } from "../../platform/components/forms/button.tsx";
 import { consentErrors, ConsentField } from "../../platform/components/forms/consent.tsx";
 import { ErrorSummary } from "../../platform/components/forms/field.tsx";
+import { CarriedFields } from "../../platform/components/forms/kept-input.tsx";
+import { passkeyFormAttributes } from "../../platform/components/forms/passkey-fields.tsx";
+import { SignInForm } from "../../platform/components/forms/sign-in-form.tsx";
 import { HelpLine } from "../../platform/components/help-line.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { passkeyFormAttributes } from "../../platform/components/forms/passkey-fields.tsx";
-import { SignInForm } from "../../platform/components/forms/sign-in-form.tsx";
-import type { Consent } from "../../platform/pure/consent.ts";
-import { homeMessages } from "../../platform/site/home.messages.ts";
-import { passkeyMessages } from "../../platform/messages/passkey.messages.ts";
-import { codeForm } from "../code-form.rules.ts";
-import { isLongSecret } from "./sign-in.rules.ts";
-import { signInMessages } from "./sign-in.messages.ts";
-import { CarriedFields } from "../../platform/components/forms/kept-input.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { formMessages } from "../../platform/forms/form.messages.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import type { KeptInput } from "../../platform/forms/kept-input.rules.ts";
+import { passkeyMessages } from "../../platform/messages/passkey.messages.ts";
+import type { Consent } from "../../platform/pure/consent.ts";
+import { homeMessages } from "../../platform/site/home.messages.ts";
+import { codeForm } from "../code-form.rules.ts";
+import { signInMessages } from "./sign-in.messages.ts";
+import { isLongSecret } from "./sign-in.rules.ts";
 
 type Props = {
   readonly returnTo: string;
@@ -65,12 +65,7 @@ export const EnterCodePage = (props: CodeProps) => {
     return <OtherBrowserPage code={formInput} />;
   }
   const message = refused === "tooOften" ? messages.errors.codesTooOften : messages.errors.code;
-  const form = codeForm(
-    language,
-    messages,
-    isLongSecret(formInput) ? "" : formInput,
-    refused && message,
-  );
+  const form = codeForm(language, messages, isLongSecret(formInput) ? "" : formInput, refused && message);
   const errors = refused ? form.errors : consentErrors(consent, language);
   const sent = props.isCrowded ? messages.crowded : messages.sent;
   const lead = byLink ? messages.linkLead : email === "" ? messages.codeLead : sent(email);
@@ -171,9 +166,7 @@ export const PasskeySignInPage = ({ returnTo, challenge, refused }: PasskeyProps
         <Button>{messages.signIn}</Button>
       </form>
       <p>
-        <a href={`${routes.signIn()}?${new URLSearchParams({ to: returnTo }).toString()}`}>
-          {messages.byMail}
-        </a>
+        <a href={`${routes.signIn()}?${new URLSearchParams({ to: returnTo }).toString()}`}>{messages.byMail}</a>
       </p>
     </Layout>
   );

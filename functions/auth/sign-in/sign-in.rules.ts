@@ -38,17 +38,13 @@ export const isLongSecret = (input: string): boolean => /^[\w-]{43}$/.test(input
 export const parseCode = (
   input: string,
   browser: string | undefined,
-):
-  | { readonly secret: string; readonly guessable: boolean }
-  | { readonly refused: "code" | "elsewhere" } => {
+): { readonly secret: string; readonly guessable: boolean } | { readonly refused: "code" | "elsewhere" } => {
   // A pasted code may have words around it, and some phone keyboards type full-width digits.
   const code = isLongSecret(input) ? "" : input.normalize("NFKC").replaceAll(/\D/gu, "");
   if (!/^\d{8}$/.test(code)) {
     return isLongSecret(input) ? { secret: input, guessable: false } : { refused: "code" };
   }
-  return browser === undefined
-    ? { refused: "elsewhere" }
-    : { secret: browser + code, guessable: true };
+  return browser === undefined ? { refused: "elsewhere" } : { secret: browser + code, guessable: true };
 };
 
 /**

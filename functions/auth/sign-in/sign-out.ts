@@ -1,11 +1,11 @@
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
+import { isValidCsrfToken } from "../../platform/http/authentication.ts";
 import { readBrowserId } from "../../platform/http/browser-cookie.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { Forbidden } from "../../platform/pure/errors.ts";
 import { seeOther, type Reply } from "../../platform/reply.ts";
-import { isValidCsrfToken } from "../../platform/http/authentication.ts";
 
 const dependencies = [providers.webSessions];
 

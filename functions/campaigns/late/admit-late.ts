@@ -1,20 +1,20 @@
 import { Line } from "../../../schemas/primitives.ts";
 import type { CampaignYear, Pledge } from "../../../schemas/registry/pledge.ts";
 import type { Organisation } from "../../../schemas/registry/registry.ts";
+import type { UnitNamePart } from "../../../schemas/registry/unit-search.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
+import { compareUnitNames } from "../../../schemas/values/name-order.ts";
+import { matchesSearch } from "../../../schemas/values/normalise-text.ts";
 import * as providers from "../../adapters/providers.ts";
 import { serveForm } from "../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
-import { toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import { matchesSearch } from "../../../schemas/values/normalise-text.ts";
-import { compareUnitNames } from "../../../schemas/values/name-order.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
 import { type Reply } from "../../platform/reply.ts";
-import { findResponsibleAlliance } from "../home-alliance.ts";
 import type { Deps } from "../../ports/deps.ts";
-import type { UnitNamePart } from "../../../schemas/registry/unit-search.ts";
+import { findResponsibleAlliance } from "../home-alliance.ts";
 import { lateAdmissionMail } from "../pledge.mails.ts";
 import { lateAdmissionMessages } from "./late.messages.ts";
 import { LateAdmissionPage, lateAdmissionForm } from "./late.page.tsx";
@@ -27,19 +27,13 @@ type AdmitLateDeps = DepsFrom<typeof dependencies>;
  * Handles the page on which the desk lets a unit register after the deadline. A reason is required;
  * if the unit was already admitted, the first reason is kept.
  */
-export async function admitLate(
-  deps: AdmitLateDeps,
-  request: SignedInRequest<{ campaign: string }>,
-): Promise<Reply> {
+export async function admitLate(deps: AdmitLateDeps, request: SignedInRequest<{ campaign: string }>): Promise<Reply> {
   const { pageContext, viewer, params, query, form } = request;
   const { registry, clock } = deps;
   const fields = request.method === "POST" ? form : query;
   const search = readSearchTerm(fields);
   const where = fields.has("anywhere") ? "anywhere" : "end";
-  const [years, searchResult] = await Promise.all([
-    registry.listCampaignYears(),
-    searchUnits(deps, search, where),
-  ]);
+  const [years, searchResult] = await Promise.all([registry.listCampaignYears(), searchUnits(deps, search, where)]);
   const { found } = searchResult;
   const year = years.find(({ id }) => id === params.campaign);
   if (!year) throw new NotFound("Campaign year was not found");
@@ -77,8 +71,7 @@ export async function admitLate(
   });
 }
 
-const readSearchTerm = (fields: URLSearchParams): string =>
-  Line.parse(fields.get("q") ?? "").slice(0, 80);
+const readSearchTerm = (fields: URLSearchParams): string => Line.parse(fields.get("q") ?? "").slice(0, 80);
 
 /**
  * Searches for units that can sign a pledge, by part of the unit's name or by an officer's name.
@@ -97,14 +90,9 @@ const searchUnits = async (
   const ids = [...new Set(officers.holders.map(({ role }) => role.organisationId))];
   const units = await registry.findOrganisations(ids);
   const matchingAlliances = alliances.filter(
-    (alliance) =>
-      isInForce(alliance, today) &&
-      !ids.includes(alliance.id) &&
-      matchesSearch(alliance.name, search),
+    (alliance) => isInForce(alliance, today) && !ids.includes(alliance.id) && matchesSearch(alliance.name, search),
   );
-  const found = [...units, ...matchingAlliances].toSorted((a, b) =>
-    compareUnitNames(a.name, b.name),
-  );
+  const found = [...units, ...matchingAlliances].toSorted((a, b) => compareUnitNames(a.name, b.name));
   return { found, more: officers.hasMore };
 };
 
@@ -117,9 +105,7 @@ const notifyUnit = async (
   const holders = await registry.listHoldersByOrganisation(unit.id, toLocalDate(clock.now()));
   const signers = holders.filter(({ role }) => ["officer", "cluster-voter"].includes(role.role));
   const url = `${publicUrl}${routes.campaignUnit(year.id, unit.id)}`;
-  await mailer.send(
-    ...signers.map(({ person }) => lateAdmissionMail(year, { unit, to: person, url, reason })),
-  );
+  await mailer.send(...signers.map(({ person }) => lateAdmissionMail(year, { unit, to: person, url, reason })));
 };
 
 export const handler = page({

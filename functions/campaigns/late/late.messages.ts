@@ -36,8 +36,7 @@ export const lateAdmissionMessages = defineMessages({
     more: "More units match than are listed here. Type more of the name, for example “Nông nghiệp Tân Tiến” instead of “Tân Tiến”, or the officer’s email address.",
     unit: "Unit",
     reason: "Reason",
-    reasonHint:
-      "Visible to everyone who can see the list of registrations or the unit’s nominations.",
+    reasonHint: "Visible to everyone who can see the list of registrations or the unit’s nominations.",
     then: "The unit’s officers will receive an email with a link to the registration page.",
     act: "Allow late registration",
     back: "Back to registrations",

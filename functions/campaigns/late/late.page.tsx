@@ -1,7 +1,7 @@
-import type { UnitNamePart } from "../../../schemas/registry/unit-search.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import type { CampaignYear } from "../../../schemas/registry/pledge.ts";
 import type { Organisation } from "../../../schemas/registry/registry.ts";
+import type { UnitNamePart } from "../../../schemas/registry/unit-search.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { Button } from "../../platform/components/forms/button.tsx";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
@@ -9,9 +9,9 @@ import { TextField } from "../../platform/components/forms/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { field } from "../../platform/forms/field.rules.ts";
-import { pagePathname } from "../../platform/pure/page-context.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import { type FormState, defineForm } from "../../platform/forms/form.rules.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { lateAdmissionMessages } from "./late.messages.ts";
 
 /** The form that lets one of the found units register late. */
@@ -67,14 +67,10 @@ export const LateAdmissionPage = ({ year, search, where, found, more, form }: Pr
         />
         <Button kind={found.length > 0 ? "secondary" : "primary"}>{messages.find}</Button>
       </form>
-      {search !== "" && (more || found.length === 0) && (
-        <p role="status">{more ? messages.more : messages.none}</p>
-      )}
+      {search !== "" && (more || found.length === 0) && <p role="status">{more ? messages.more : messages.none}</p>}
       {search !== "" && where === "end" && (
         <p>
-          <a href={`${pagePathname(pageContext)}?q=${encodeURIComponent(search)}&anywhere=yes`}>
-            {messages.anywhere}
-          </a>
+          <a href={`${pagePathname(pageContext)}?q=${encodeURIComponent(search)}&anywhere=yes`}>{messages.anywhere}</a>
         </p>
       )}
       {found.length > 0 && (

@@ -1,7 +1,8 @@
-import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
 import { toCampaignYearId } from "../../../schemas/registry/pledge.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
+import { withErrors } from "../../platform/forms/form.rules.ts";
 import { serveForm } from "../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type AuthorisedRequest } from "../../platform/page.ts";
@@ -10,43 +11,27 @@ import { IllegalMove, StaleWrite } from "../../platform/pure/errors.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
-import { withErrors } from "../../platform/forms/form.rules.ts";
-import { buildPledgeInvitations } from "../pledge-invitations.ts";
 import { resolveCampaign } from "../choose-campaign.rules.ts";
+import { buildPledgeInvitations } from "../pledge-invitations.ts";
+import { launchMessages } from "./launch.messages.ts";
 import { LaunchCampaignPage } from "./launch.page.tsx";
 import { defaultLaunchForm, toLaunchForm, launchForm } from "./launch.rules.ts";
-import { launchMessages } from "./launch.messages.ts";
 
-const dependencies = [
-  providers.clock,
-  providers.hasher,
-  providers.mailer,
-  providers.publicUrl,
-  providers.registry,
-];
+const dependencies = [providers.clock, providers.hasher, providers.mailer, providers.publicUrl, providers.registry];
 
 /**
  * Opens a campaign's registration for a year and emails a link to each alliance in that year's
  * clusters. A later deadline for an already open year extends it and reminds the alliances that
  * have not signed. Idempotent: resubmitting the form only sends emails that have not gone out.
  */
-export function launchCampaign(
-  deps: DepsFrom<typeof dependencies>,
-  request: AuthorisedRequest,
-): Promise<Reply> {
+export function launchCampaign(deps: DepsFrom<typeof dependencies>, request: AuthorisedRequest): Promise<Reply> {
   return retryOnConflict(() => serveLaunchForm(deps, request));
 }
 
-async function serveLaunchForm(
-  deps: DepsFrom<typeof dependencies>,
-  request: AuthorisedRequest,
-): Promise<Reply> {
+async function serveLaunchForm(deps: DepsFrom<typeof dependencies>, request: AuthorisedRequest): Promise<Reply> {
   const { pageContext, seat, method, query, form } = request;
   const { registry, clock, hasher } = deps;
-  const [seasons, years] = await Promise.all([
-    registry.listSeasons(),
-    registry.listCampaignYears(),
-  ]);
+  const [seasons, years] = await Promise.all([registry.listSeasons(), registry.listCampaignYears()]);
   const campaigns = await registry.findCampaignsForSeasons([...years, ...seasons]);
   const today = toLocalDate(clock.now());
   const definition = launchForm(pageContext.language, campaigns, today);
@@ -72,19 +57,13 @@ async function serveLaunchForm(
       const clusters = await registry.listClusters(year.year);
       if (clusters.length === 0) {
         const refused = withErrors(posted, { year: errors["no-clusters"] });
-        return htmlReply(
-          pageContext,
-          LaunchCampaignPage,
-          { form: refused, yearWithoutClusters: year.year },
-          422,
-        );
+        return htmlReply(pageContext, LaunchCampaignPage, { form: refused, yearWithoutClusters: year.year }, 422);
       }
 
       const id = toCampaignYearId({ campaignId: campaign.id, year: year.year }, hasher);
       const existing = years.find((candidate) => candidate.id === id);
       const compared = existing && definition.parse(form, toLaunchForm(existing));
-      if (compared?.status === 409)
-        return htmlReply(pageContext, LaunchCampaignPage, { form: compared }, 409);
+      if (compared?.status === 409) return htmlReply(pageContext, LaunchCampaignPage, { form: compared }, 409);
       // Once registration is open, the pledge text cannot change and the deadline cannot move
       // earlier.
       if (existing && (existing.pledge !== year.pledge || existing.until > year.until))
@@ -95,16 +74,11 @@ async function serveLaunchForm(
         const name = `${launchMessages.vi.title}: ${year.name}, ${year.year}, đến hết ${formatShortDate(year.until)}`;
         const auditEntry = { actor: actorFromSeat(seat), facts: { name } };
         try {
-          await registry.launchCampaignYear(
-            launched,
-            campaignExists ? undefined : campaign,
-            auditEntry,
-          );
+          await registry.launchCampaignYear(launched, campaignExists ? undefined : campaign, auditEntry);
         } catch (error) {
           // A concurrent request opened or extended the same year. Validate the form again against
           // the new state.
-          if (error instanceof IllegalMove)
-            throw new StaleWrite(`Campaign year ${id} changed`, { cause: error });
+          if (error instanceof IllegalMove) throw new StaleWrite(`Campaign year ${id} changed`, { cause: error });
           throw error;
         }
       }

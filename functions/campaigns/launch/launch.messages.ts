@@ -17,12 +17,9 @@ export const launchMessages = defineMessages({
     errors: {
       until: "Ghi ngày cuối cùng để đăng ký, từ hôm nay đến hết năm thi đua",
       pledge: "Ghi lời giao ước, tối đa 3000 ký tự",
-      expired:
-        "Phong trào này không còn hiệu lực vào ngày cuối cùng để đăng ký; chọn phong trào khác",
-      taken:
-        "Phong trào này đã mở đăng ký cho năm đó. Chỉ gia hạn được: giữ nguyên lời giao ước và ghi ngày muộn hơn",
-      "no-clusters":
-        "Năm này chưa có cụm thi đua nào, nên chưa biết mời ai. Hãy lập cụm trước, rồi mở đăng ký",
+      expired: "Phong trào này không còn hiệu lực vào ngày cuối cùng để đăng ký; chọn phong trào khác",
+      taken: "Phong trào này đã mở đăng ký cho năm đó. Chỉ gia hạn được: giữ nguyên lời giao ước và ghi ngày muộn hơn",
+      "no-clusters": "Năm này chưa có cụm thi đua nào, nên chưa biết mời ai. Hãy lập cụm trước, rồi mở đăng ký",
     },
     clusters: (year: string) => `Lập cụm thi đua năm ${year}`,
   },

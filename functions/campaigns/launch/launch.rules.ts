@@ -2,8 +2,8 @@ import type { LocalDate, Language } from "../../../schemas/primitives.ts";
 import type { CampaignYear } from "../../../schemas/registry/pledge.ts";
 import type { Campaign } from "../../../schemas/registry/registry.ts";
 import { isInForce } from "../../../schemas/values/dates.ts";
-import { type FieldInput, defineForm } from "../../platform/forms/form.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
+import { type FieldInput, defineForm } from "../../platform/forms/form.rules.ts";
 import { resolveCampaign, campaignFields, checkNewCampaign } from "../choose-campaign.rules.ts";
 import { launchMessages } from "./launch.messages.ts";
 
@@ -17,16 +17,10 @@ const minRegistrationDays = 14;
  * Returns the default launch form: the year to register for as of `today`, with a deadline of 28
  * February or two weeks from today, whichever is later.
  */
-export const defaultLaunchForm = (
-  campaigns: readonly Campaign[],
-  pledge: string,
-  today: LocalDate,
-): FieldInput => {
+export const defaultLaunchForm = (campaigns: readonly Campaign[], pledge: string, today: LocalDate): FieldInput => {
   const [thisYear = 0, month = 0] = today.split("-").map(Number);
   const year = month >= nextYearFromMonth ? thisYear + 1 : thisYear;
-  const earliestDeadline = new Date(Date.parse(today) + minRegistrationDays * 86_400_000)
-    .toISOString()
-    .slice(0, 10);
+  const earliestDeadline = new Date(Date.parse(today) + minRegistrationDays * 86_400_000).toISOString().slice(0, 10);
   const usualDeadline = `${year}-02-28`;
   return {
     year: String(year),
@@ -45,11 +39,7 @@ export const toLaunchForm = ({ year, until, pledge, campaignId }: CampaignYear):
 });
 
 /** The form that opens a campaign's registration for a year, or extends its deadline. */
-export const launchForm = (
-  language: Language,
-  campaigns: readonly Campaign[],
-  today: LocalDate,
-) => {
+export const launchForm = (language: Language, campaigns: readonly Campaign[], today: LocalDate) => {
   const messages = launchMessages[language];
   const { errors } = messages;
   return defineForm(

@@ -8,9 +8,9 @@ import { NotFound } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { xlsxReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { resolveRegistrationScope } from "./registration-scope.ts";
 import { buildRegistrationsWorkbook } from "./registered-workbook.rules.ts";
 import { registeredMessages } from "./registered.messages.ts";
+import { resolveRegistrationScope } from "./registration-scope.ts";
 
 const dependencies = [providers.makeWorkbook, providers.registry];
 
@@ -26,8 +26,7 @@ export async function downloadRegistered(
   const { year, alliance, alliances } = await resolveRegistrationScope(deps, viewer, query);
   if (!year) throw new NotFound("No campaign year has been opened for registration");
   const selectedAlliances =
-    (alliance && [alliance]) ??
-    (alliances === "all" ? await loadAlliancesWithPledges(deps, year) : alliances);
+    (alliance && [alliance]) ?? (alliances === "all" ? await loadAlliancesWithPledges(deps, year) : alliances);
   const pledgesByAlliance = await mapInBatches(selectedAlliances, async ({ id, name }) => {
     const pledges: Pledge[] = [];
     let cursor: string | undefined;
@@ -53,10 +52,7 @@ export async function downloadRegistered(
   );
 }
 
-const loadAlliancesWithPledges = async (
-  { registry }: Pick<Deps, "registry">,
-  year: CampaignYear,
-) => {
+const loadAlliancesWithPledges = async ({ registry }: Pick<Deps, "registry">, year: CampaignYear) => {
   const sums = await registry.listPledgeSums(year);
   return registry.findOrganisations(sums.map(({ allianceId }) => allianceId));
 };

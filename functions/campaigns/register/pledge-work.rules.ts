@@ -6,10 +6,7 @@ import type { Obligation } from "../../../schemas/work/obligation.ts";
 import type { WorkRecords } from "../../../schemas/work/work-records.ts";
 import { registrationState } from "../pledge.rules.ts";
 
-export function pledgeWork(
-  { year, seat, pledge }: WorkRecords["pledge"],
-  now: Instant,
-): Obligation<"pledge">[] {
+export function pledgeWork({ year, seat, pledge }: WorkRecords["pledge"], now: Instant): Obligation<"pledge">[] {
   const state = registrationState(year, pledge, toLocalDate(now));
   if (pledge?.signed || state === "over") return [];
   const due = endOfDay(year.until);
@@ -19,11 +16,9 @@ export function pledgeWork(
       subject: { id: year.id, name: String(year.year), detail: year.name },
       responsible: [seat],
       since: "",
-      deadline:
-        state === "open" ? deadlineFacts({ party: "pledger", since: "", due }, now) : undefined,
+      deadline: state === "open" ? deadlineFacts({ party: "pledger", since: "", due }, now) : undefined,
       // A reviewer signs only for an alliance without a voter, and only through the link.
-      href:
-        seat.role === "reviewer" ? undefined : routes.campaignUnit(year.id, seat.organisationId),
+      href: seat.role === "reviewer" ? undefined : routes.campaignUnit(year.id, seat.organisationId),
       listHref: seat.role === "officer" ? routes.nominations() : undefined,
       digest: "never",
     },

@@ -1,19 +1,13 @@
 import * as providers from "../../adapters/providers.ts";
+import { showDeadLink } from "../../auth/dead-link.ts";
+import { resolveLink } from "../../auth/resolve-link.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import type { Reply } from "../../platform/reply.ts";
-import { showDeadLink } from "../../auth/dead-link.ts";
-import { resolveLink } from "../../auth/resolve-link.ts";
 import { signPledge } from "./sign-pledge.ts";
 
-const dependencies = [
-  providers.clock,
-  providers.links,
-  providers.mailer,
-  providers.publicUrl,
-  providers.registry,
-];
+const dependencies = [providers.clock, providers.links, providers.mailer, providers.publicUrl, providers.registry];
 
 /** Handles an alliance's emailed registration link: GET shows the pledge, POST signs it. */
 export async function registerByLink(
@@ -32,9 +26,7 @@ export async function registerByLink(
   ]);
   const year = years.find(({ id }) => id === subjectId);
   if (!year || !unit || !person)
-    throw new NotFound(
-      `Campaign year ${subjectId}, or the organisation or person of its pledge link, was not found`,
-    );
+    throw new NotFound(`Campaign year ${subjectId}, or the organisation or person of its pledge link, was not found`);
   return signPledge(deps, request, { year, unit, person });
 }
 

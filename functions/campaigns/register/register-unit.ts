@@ -20,16 +20,11 @@ export async function registerUnit(
   const { viewer, params } = request;
   const { registry } = deps;
   const id = params.unit;
-  const [years, unit] = await Promise.all([
-    registry.listCampaignYears(),
-    registry.findOrganisation(id),
-  ]);
+  const [years, unit] = await Promise.all([registry.listCampaignYears(), registry.findOrganisation(id)]);
   const year = years.find((candidate) => candidate.id === params.campaign);
   const seat = findViewerSeat(viewer, ["officer", "cluster-voter"], id);
   if (!year || !unit || !seat)
-    throw new NotFound(
-      "Campaign year or unit was not found, or the viewer may not sign for the unit",
-    );
+    throw new NotFound("Campaign year or unit was not found, or the viewer may not sign for the unit");
   return signPledge(deps, request, { year, unit, person: viewer.person });
 }
 

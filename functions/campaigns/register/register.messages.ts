@@ -4,8 +4,7 @@ import { defineMessages } from "../../platform/messages/catalogue.ts";
 export const registerMessages = defineMessages({
   vi: {
     title: (year: number) => `Đăng ký thi đua năm ${year}`,
-    lead: (until: string) =>
-      `Chọn danh hiệu, ghi vài con số, rồi ký. Đến hết ${until} ông/bà vẫn sửa được.`,
+    lead: (until: string) => `Chọn danh hiệu, ghi vài con số, rồi ký. Đến hết ${until} ông/bà vẫn sửa được.`,
     late: (reason: string, by: string) =>
       `Đơn vị được đăng ký muộn. Lý do: ${reason} (${by}). Ký xong thì không sửa được nữa.`,
     titles: "Đơn vị phấn đấu đạt danh hiệu nào?",
@@ -22,8 +21,7 @@ export const registerMessages = defineMessages({
     pledge: "Giao ước thi đua",
     position: "Chức vụ của ông/bà",
     positionHint: "Ví dụ: Giám đốc",
-    signing: (name: string) =>
-      `Người xác nhận: ${name}. Xác nhận được ghi nhận trên hệ thống, không phải là chữ ký.`,
+    signing: (name: string) => `Người xác nhận: ${name}. Xác nhận được ghi nhận trên hệ thống, không phải là chữ ký.`,
     choice: "Tôi đã xem lại và đồng ý ký giao ước này",
     sign: "Ký giao ước thi đua",
     errors: {
@@ -34,8 +32,7 @@ export const registerMessages = defineMessages({
       position: "Ghi chức vụ của ông/bà, ví dụ: Giám đốc",
     },
     doneTitle: "Đã ghi nhận đăng ký và giao ước thi đua",
-    done: (until: string) =>
-      `Ông/bà không cần làm gì thêm. Đến hết ${until} vẫn sửa được ở trang này.`,
+    done: (until: string) => `Ông/bà không cần làm gì thêm. Đến hết ${until} vẫn sửa được ở trang này.`,
     final: "Ông/bà không cần làm gì thêm. Hết hạn đăng ký, nên điều đã đăng ký được giữ nguyên.",
     aims: "Danh hiệu phấn đấu",
     signed: "Đã ghi nhận",
@@ -54,8 +51,7 @@ export const registerMessages = defineMessages({
     titles: "Which titles is your unit aiming for?",
     titlesHint: "Choose one or more.",
     targets: "Targets for the year",
-    targetsHint:
-      "Enter at least one figure. Leave blank any target that does not apply to your unit.",
+    targetsHint: "Enter at least one figure. Leave blank any target that does not apply to your unit.",
     target: (name: string, unit: string) => (unit === "" ? name : `${name} (${unit})`),
     expected: (target: string) => `The cluster expects: ${target}`,
     other: "Add other targets",
@@ -66,8 +62,7 @@ export const registerMessages = defineMessages({
     pledge: "The pledge",
     position: "Your position",
     positionHint: "For example: Director",
-    signing: (name: string) =>
-      `Confirmed by ${name}. The confirmation is recorded; it is not a signature.`,
+    signing: (name: string) => `Confirmed by ${name}. The confirmation is recorded; it is not a signature.`,
     choice: "I have checked this pledge and agree to sign it",
     sign: "Sign the pledge",
     errors: {
@@ -78,8 +73,7 @@ export const registerMessages = defineMessages({
       position: "Enter your position, for example: Director",
     },
     doneTitle: "Registration and pledge recorded",
-    done: (until: string) =>
-      `There is nothing more for you to do. You can change it here until the end of ${until}.`,
+    done: (until: string) => `There is nothing more for you to do. You can change it here until the end of ${until}.`,
     final: "There is nothing more for you to do. Registration has closed, so the pledge is final.",
     aims: "Aims at",
     signed: "Recorded",

@@ -44,18 +44,9 @@ export const PledgeFormPage = (props: Props) => {
       <PageHead
         title={title}
         caption={unit.name}
-        lead={
-          late
-            ? messages.late(late.reason, late.by)
-            : messages.lead(formatLongDate(year.until, language))
-        }
+        lead={late ? messages.late(late.reason, late.by) : messages.lead(formatLongDate(year.until, language))}
       />
-      <ConfirmStep
-        form={form}
-        action={pagePathname(pageContext)}
-        submitLabel={messages.sign}
-        draftChoices
-      >
+      <ConfirmStep form={form} action={pagePathname(pageContext)} submitLabel={messages.sign} draftChoices>
         <FormField form={form} name="titles" />
         <h2>{messages.targets}</h2>
         <p class="hint">{messages.targetsHint}</p>

@@ -1,7 +1,7 @@
 import { nationalAwardCodes, getAward } from "../../../schemas/catalogue/awards.ts";
 import { scoreRules } from "../../../schemas/catalogue/votes/score-rules.ts";
-import type { Pledge, PledgeTarget } from "../../../schemas/registry/pledge.ts";
 import { type Language, Line } from "../../../schemas/primitives.ts";
+import type { Pledge, PledgeTarget } from "../../../schemas/registry/pledge.ts";
 import type { FieldDefinition } from "../../platform/forms/field-types.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import {
@@ -38,13 +38,9 @@ export const listTargetRows = ({ fields }: FormState): number[] =>
   possibleRows.filter((row) => `figure-${row}` in fields);
 
 /** Converts a unit's pledge to form input: the predefined targets, its own, and empty rows. */
-const toPledgeInput = (
-  pledge: Pledge | undefined,
-  predefined: readonly PredefinedTarget[],
-): FieldInput => {
+const toPledgeInput = (pledge: Pledge | undefined, predefined: readonly PredefinedTarget[]): FieldInput => {
   const pledged = pledge?.targets ?? [];
-  const isSame = (a: PredefinedTarget, b: PredefinedTarget) =>
-    a.name === b.name && a.unit === b.unit;
+  const isSame = (a: PredefinedTarget, b: PredefinedTarget) => a.name === b.name && a.unit === b.unit;
   const custom = pledged.filter((target) => !predefined.some((other) => isSame(other, target)));
   const blank = Array.from({ length: blankTargetRows }, () => ({ name: "", unit: "" }));
   const rows = [...predefined, ...custom, ...blank].flatMap((target, row): [string, string][] => {
@@ -52,10 +48,7 @@ const toPledgeInput = (
     return [
       [`name-${row}`, target.name],
       [`unit-${row}`, target.unit],
-      [
-        `figure-${row}`,
-        figure === undefined ? "" : formatFigureForInput(figure, fieldForUnit(target.unit)),
-      ],
+      [`figure-${row}`, figure === undefined ? "" : formatFigureForInput(figure, fieldForUnit(target.unit))],
     ];
   });
   return {
@@ -66,8 +59,7 @@ const toPledgeInput = (
 };
 
 /** The label does not say "optional", because one of the targets is required. */
-const mayBeEmpty = <Value>(definition: FieldDefinition<Value | undefined>) =>
-  field.ifEmpty(undefined, definition);
+const mayBeEmpty = <Value>(definition: FieldDefinition<Value | undefined>) => field.ifEmpty(undefined, definition);
 
 /** The fields of one target. A predefined one is labelled with its name and unit. */
 const targetFields = (
@@ -92,17 +84,13 @@ const targetFields = (
     );
   const text = { ...section, maxChars: 300 };
   return [
-    [
-      `name-${row}`,
-      mayBeEmpty(field.note({ ...text, label: messages.name, hint: messages.nameHint })),
-    ],
+    [`name-${row}`, mayBeEmpty(field.note({ ...text, label: messages.name, hint: messages.nameHint }))],
     [
       `figure-${row}`,
       {
         control: figure("").control,
         // The row's unit decides how its figure is read.
-        read: (input, name) =>
-          figure(Line.parse(input.get(`unit-${row}`) ?? "")).read(input, name, language),
+        read: (input, name) => figure(Line.parse(input.get(`unit-${row}`) ?? "")).read(input, name, language),
       },
     ],
     [`unit-${row}`, mayBeEmpty(field.note({ ...text, label: messages.unit, width: "medium" }))],
@@ -119,8 +107,7 @@ const pledgeForm = (
   const { errors } = messages;
   const rows = possibleRows.filter((row) => inputs.some((input) => input.has(`figure-${row}`)));
   const describe = (row: number): PredefinedTarget | undefined => {
-    const text = (part: string) =>
-      inputs.find((input) => input.has(`figure-${row}`))?.get(`${part}-${row}`) ?? "";
+    const text = (part: string) => inputs.find((input) => input.has(`figure-${row}`))?.get(`${part}-${row}`) ?? "";
     const target = predefined[row];
     return target && { ...target, name: text("name"), unit: text("unit") };
   };
@@ -145,8 +132,7 @@ const pledgeForm = (
   return defineForm(language, fields, (values) => {
     const hasFigure = (row: number) => values[`figure-${row}`] !== undefined;
     // An invalid figure is missing from `values`, and has its own error.
-    if (rows.every((row) => `figure-${row}` in values && !hasFigure(row)))
-      return { "figure-0": errors.targets };
+    if (rows.every((row) => `figure-${row}` in values && !hasFigure(row))) return { "figure-0": errors.targets };
     const unnamed = rows.filter((row) => hasFigure(row) && values[`name-${row}`] === undefined);
     return Object.fromEntries(unnamed.map((row) => [`name-${row}`, errors.name]));
   });
@@ -183,11 +169,7 @@ export const parsePledgeForm = (
 };
 
 /** Restores the posted row wherever merging put a figure under another target's name. */
-const keepRowsWhole = (
-  merged: URLSearchParams,
-  posted: URLSearchParams,
-  stored: URLSearchParams,
-): URLSearchParams => {
+const keepRowsWhole = (merged: URLSearchParams, posted: URLSearchParams, stored: URLSearchParams): URLSearchParams => {
   const input = new URLSearchParams(merged);
   for (const row of possibleRows.filter((index) => posted.has(`figure-${index}`))) {
     const names = rowParts.map((part) => `${part}-${row}`);
@@ -199,16 +181,10 @@ const keepRowsWhole = (
 };
 
 /** Returns what a valid form registers. Targets without a figure are omitted. */
-export const toRegistration = (
-  values: Values<PledgeFields>,
-): Pick<Pledge, "targets" | "titles"> => ({
+export const toRegistration = (values: Values<PledgeFields>): Pick<Pledge, "targets" | "titles"> => ({
   titles: [...values.titles],
   targets: possibleRows.flatMap((row) => {
-    const [name, unit = "", figure] = [
-      values[`name-${row}`],
-      values[`unit-${row}`],
-      values[`figure-${row}`],
-    ] as const;
+    const [name, unit = "", figure] = [values[`name-${row}`], values[`unit-${row}`], values[`figure-${row}`]] as const;
     return name === undefined || figure === undefined ? [] : [{ name, unit, figure }];
   }),
 });

@@ -1,6 +1,6 @@
+import type { Workbook } from "../../../schemas/documents/workbook.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import type { CampaignYear, Pledge } from "../../../schemas/registry/pledge.ts";
-import type { Workbook } from "../../../schemas/documents/workbook.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { pledgedTitleNames } from "../pledge-format.rules.ts";
 import { registeredMessages } from "./registered.messages.ts";
@@ -17,9 +17,7 @@ export const buildRegistrationsWorkbook = (
 ): Workbook => {
   const messages = registeredMessages[language];
   const notes = [`${messages.title(year.year)}: ${year.name}`];
-  const units = pledgesByAlliance.flatMap(({ alliance, pledges }) =>
-    pledges.map((pledge) => ({ alliance, pledge })),
-  );
+  const units = pledgesByAlliance.flatMap(({ alliance, pledges }) => pledges.map((pledge) => ({ alliance, pledge })));
   return {
     sheets: [
       {
@@ -50,21 +48,9 @@ export const buildRegistrationsWorkbook = (
       {
         name: messages.targets,
         notes,
-        columns: [
-          messages.alliance,
-          messages.unit,
-          messages.targets,
-          messages.figure,
-          messages.measure,
-        ],
+        columns: [messages.alliance, messages.unit, messages.targets, messages.figure, messages.measure],
         rows: units.flatMap(({ alliance, pledge }) =>
-          pledge.targets.map(({ name, figure, unit }) => [
-            alliance,
-            pledge.name,
-            name,
-            figure,
-            unit,
-          ]),
+          pledge.targets.map(({ name, figure, unit }) => [alliance, pledge.name, name, figure, unit]),
         ),
       },
     ],

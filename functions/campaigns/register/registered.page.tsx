@@ -1,13 +1,13 @@
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { CampaignYear, Pledge } from "../../../schemas/registry/pledge.ts";
 import type { Organisation } from "../../../schemas/registry/registry.ts";
-import { ButtonLink } from "../../platform/components/forms/button.tsx";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { toLocalDate, formatLongDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
+import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { toLocalDate, formatLongDate, formatShortDate } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
 import { findDeskSeat } from "../../platform/pure/permissions.ts";
 import { lateAdmissionMessages } from "../late/late.messages.ts";
 import { formatTarget, pledgedTitleNames } from "../pledge-format.rules.ts";
@@ -78,9 +78,7 @@ export const RegisteredPage = (props: Props) => {
         lead={today > year.until ? messages.closed(until) : messages.open(until)}
       />
       <p>
-        <a href={`${routes.campaignsSheet()}?year=${year.id}${allianceParam}`}>
-          {messages.download}
-        </a>
+        <a href={`${routes.campaignsSheet()}?year=${year.id}${allianceParam}`}>{messages.download}</a>
       </p>
       {view.alliance ? (
         <UnitsTable {...props} year={year} {...view} />
@@ -120,10 +118,7 @@ export const RegisteredPage = (props: Props) => {
 
 type SectionProps = Omit<Props, "view" | "year"> & { readonly year: CampaignYear };
 
-const AlliancesTable = ({
-  year,
-  rows,
-}: SectionProps & { readonly rows: readonly AllianceRow[] }) => {
+const AlliancesTable = ({ year, rows }: SectionProps & { readonly rows: readonly AllianceRow[] }) => {
   const { language } = usePageContext();
   const messages = registeredMessages[language];
   return (
@@ -138,11 +133,7 @@ const AlliancesTable = ({
           { key: "pledged", title: messages.pledged, numeric: true },
         ]}
         rows={rows.map(({ alliance, own, pledged }) => ({
-          alliance: (
-            <a href={`${routes.campaigns()}?year=${year.id}&alliance=${alliance.id}`}>
-              {alliance.name}
-            </a>
-          ),
+          alliance: <a href={`${routes.campaigns()}?year=${year.id}&alliance=${alliance.id}`}>{alliance.name}</a>,
           own: own?.signed ? formatShortDate(toLocalDate(own.signed.at)) : messages.notYet,
           pledged: String(pledged),
         }))}
@@ -189,9 +180,7 @@ const UnitsTable = ({ year, alliance, pledges, next }: UnitsTableProps) => {
       />
       <div class="acts">
         {next !== undefined && (
-          <a href={`${listUrl}&alliance=${alliance.id}&after=${encodeURIComponent(next)}`}>
-            {messages.more}
-          </a>
+          <a href={`${listUrl}&alliance=${alliance.id}&after=${encodeURIComponent(next)}`}>{messages.more}</a>
         )}
         {findDeskSeat(viewer) && <a href={listUrl}>{messages.all}</a>}
       </div>

@@ -30,9 +30,7 @@ export async function resolveRegistrationScope(
   if (!isDesk && reviewerSeats.length === 0)
     throw new Forbidden("Only the desk and reviewers may list campaign registrations");
   const requestedId = query.get("alliance");
-  const allianceIds = isDesk
-    ? [requestedId ?? []].flat()
-    : reviewerSeats.map(({ organisationId }) => organisationId);
+  const allianceIds = isDesk ? [requestedId ?? []].flat() : reviewerSeats.map(({ organisationId }) => organisationId);
   const [years, organisations] = await Promise.all([
     registry.listCampaignYears(),
     registry.findOrganisations(allianceIds),
@@ -50,7 +48,6 @@ export async function resolveRegistrationScope(
         ? alliances[0]
         : undefined
       : alliances.find(({ id }) => id === requestedId);
-  if (requestedId !== null && !alliance)
-    throw new NotFound("Alliance was not found or is not visible to the viewer");
+  if (requestedId !== null && !alliance) throw new NotFound("Alliance was not found or is not visible to the viewer");
   return { years, year, alliance, alliances: isDesk ? "all" : alliances };
 }

@@ -1,11 +1,11 @@
 import type { CampaignYear, Pledge } from "../../../schemas/registry/pledge.ts";
 import type { Organisation } from "../../../schemas/registry/registry.ts";
+import { formatDateTime, formatLongDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { formatDateTime, formatLongDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { formatTarget, pledgedTitleNames } from "../pledge-format.rules.ts";
 import { registerMessages } from "./register.messages.ts";
@@ -48,11 +48,7 @@ export const PledgeStatusPage = ({ year, unit, pledge, open }: Props) => {
             { label: messages.pledge, value: year.pledge },
             {
               label: messages.signed,
-              value: messages.signedBy(
-                signed.name,
-                signed.position,
-                formatDateTime(signed.at, language),
-              ),
+              value: messages.signedBy(signed.name, signed.position, formatDateTime(signed.at, language)),
             },
           ]}
         />

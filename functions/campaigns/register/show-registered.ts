@@ -1,14 +1,14 @@
 import type { CampaignYear } from "../../../schemas/registry/pledge.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { compareAlliances, compareUnitNames } from "../../../schemas/values/name-order.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { compareAlliances, compareUnitNames } from "../../../schemas/values/name-order.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { resolveRegistrationScope } from "./registration-scope.ts";
 import { type AllianceRow, RegisteredPage } from "./registered.page.tsx";
+import { resolveRegistrationScope } from "./registration-scope.ts";
 
 const dependencies = [providers.clock, providers.registry];
 
@@ -51,19 +51,10 @@ const loadAllianceRows = async (
   year: CampaignYear,
   onlyIds: readonly string[] | undefined,
 ): Promise<AllianceRow[]> => {
-  const [clusters, sums] = await Promise.all([
-    registry.listClusters(year.year),
-    registry.listPledgeSums(year),
-  ]);
-  const candidateIds = [
-    ...clusters.flatMap(({ members }) => members),
-    ...sums.map(({ allianceId }) => allianceId),
-  ];
+  const [clusters, sums] = await Promise.all([registry.listClusters(year.year), registry.listPledgeSums(year)]);
+  const candidateIds = [...clusters.flatMap(({ members }) => members), ...sums.map(({ allianceId }) => allianceId)];
   const ids = onlyIds ?? [...new Set(candidateIds)];
-  const [alliances, own] = await Promise.all([
-    registry.findOrganisations(ids),
-    registry.findPledges(year, ids),
-  ]);
+  const [alliances, own] = await Promise.all([registry.findOrganisations(ids), registry.findPledges(year, ids)]);
   return alliances.toSorted(compareAlliances).map((alliance) => ({
     alliance,
     own: own.find(({ organisationId }) => organisationId === alliance.id),

@@ -1,18 +1,19 @@
 import { defaultPledgeTargets } from "../../../schemas/catalogue/default-targets.ts";
 import type { CampaignYear, Pledge } from "../../../schemas/registry/pledge.ts";
 import type { Organisation, Person } from "../../../schemas/registry/registry.ts";
-import type { PageRequest } from "../../platform/page.ts";
+import { clusterSeat } from "../../../schemas/rules/registry/cluster.rules.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
+import type { FormState } from "../../platform/forms/form.rules.ts";
+import type { PageRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
-import { clusterSeat } from "../../../schemas/rules/registry/cluster.rules.ts";
+import type { Deps } from "../../ports/deps.ts";
 import { findResponsibleAlliance } from "../home-alliance.ts";
 import { registrationState } from "../pledge.rules.ts";
-import type { Deps } from "../../ports/deps.ts";
-import type { FormState } from "../../platform/forms/form.rules.ts";
+import { PledgeFormPage } from "./register.page.tsx";
 import {
   editPledgeForm,
   parsePledgeForm,
@@ -20,7 +21,6 @@ import {
   type PredefinedTarget,
   toRegistration,
 } from "./register.rules.ts";
-import { PledgeFormPage } from "./register.page.tsx";
 import { PledgeStatusPage } from "./registration.page.tsx";
 
 /** The campaign year, the unit being registered and its signer. */
@@ -37,20 +37,14 @@ type PledgeContext = {
  */
 export function signPledge(
   deps: Pick<Deps, "clock" | "registry">,
-  {
-    pageContext,
-    method,
-    form,
-    query,
-  }: Pick<PageRequest, "form" | "pageContext" | "method" | "query">,
+  { pageContext, method, form, query }: Pick<PageRequest, "form" | "pageContext" | "method" | "query">,
   { year, unit, person }: PledgeContext,
 ): Promise<Reply> {
   return retryOnConflict(async () => {
     const { registry, clock } = deps;
     const { language } = pageContext;
     const responsibleAlliance = await findResponsibleAlliance(deps, unit);
-    if (!responsibleAlliance)
-      throw new NotFound(`No alliance is responsible for organisation ${unit.id}`);
+    if (!responsibleAlliance) throw new NotFound(`No alliance is responsible for organisation ${unit.id}`);
     const [[pledge], predefined] = await Promise.all([
       registry.findPledges(year, [unit.id]),
       loadPredefinedTargets(deps, year, unit, responsibleAlliance),
@@ -72,12 +66,10 @@ export function signPledge(
     };
     const showForm = (state: FormState<PledgeFields>, asksConsent: boolean, status = 200) =>
       htmlReply(pageContext, PledgeFormPage, { ...pageProps, form: state, asksConsent }, status);
-    if (method === "GET")
-      return showForm(editPledgeForm(language, predefined, pledge), pledge?.signed !== undefined);
+    if (method === "GET") return showForm(editPledgeForm(language, predefined, pledge), pledge?.signed !== undefined);
 
     const { own, compared } = parsePledgeForm(language, predefined, pledge, form);
-    const refuse = () =>
-      showForm(compared, compared.status === 409 || form.has("consentAsked"), compared.status);
+    const refuse = () => showForm(compared, compared.status === 409 || form.has("consentAsked"), compared.status);
     if (!own.values) return refuse();
     const registration = toRegistration(own.values);
     const signer = { personId: person.id, name: person.name, position: own.values.position };
@@ -110,16 +102,10 @@ const loadPredefinedTargets = async (
   { kind }: Organisation,
   responsibleAlliance: Pick<Pledge, "allianceId">,
 ): Promise<readonly PredefinedTarget[]> => {
-  const [clusters, scales] = await Promise.all([
-    registry.listClusters(year),
-    registry.listScales(year),
-  ]);
+  const [clusters, scales] = await Promise.all([registry.listClusters(year), registry.listScales(year)]);
   const { clusterId } = clusterSeat(clusters, responsibleAlliance);
   const scale = scales.find((candidate) => candidate.clusterId === clusterId);
-  return (
-    scale?.criteria.map(({ name, unit, target }) => ({ name, unit, target })) ??
-    defaultPledgeTargets(kind)
-  );
+  return scale?.criteria.map(({ name, unit, target }) => ({ name, unit, target })) ?? defaultPledgeTargets(kind);
 };
 
 const isSamePledge = (

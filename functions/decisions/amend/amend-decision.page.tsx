@@ -6,8 +6,8 @@ import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { Form, FormField, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import { DecisionText } from "../document/decision-text.page.tsx";
-import { amendMessages } from "./amend.messages.ts";
 import type { AmendFormSpec } from "./amend-form.rules.ts";
+import { amendMessages } from "./amend.messages.ts";
 
 /** Props shared by the amendment form and its preview page. */
 export type AmendView = AmendFormSpec & {
@@ -33,11 +33,7 @@ export const AmendDecisionPage = (view: AmendView) => {
       <Form form={form} action={routes.decisionAmendment(decisionId, act)}>
         <input type="hidden" name="decision" value={formId} />
         {act === "revoke" ? (
-          <FormField
-            form={form}
-            name="scope"
-            more={{ named: <FormField form={form} name="who" /> }}
-          />
+          <FormField form={form} name="scope" more={{ named: <FormField form={form} name="who" /> }} />
         ) : (
           <ChangeRows {...view} />
         )}
@@ -83,11 +79,7 @@ export const AmendPreviewPage = (view: AmendView & { readonly paper: DecisionDoc
   const messages = amendMessages[language];
   return (
     <Layout title={messages.previewTitle}>
-      <PageHead
-        title={messages.previewTitle}
-        caption={messages.titles[act](number)}
-        lead={messages.previewLead}
-      />
+      <PageHead title={messages.previewTitle} caption={messages.titles[act](number)} lead={messages.previewLead} />
       <DecisionText paper={paper} />
       <Form form={form} class="confirm" action={routes.decisionAmendment(decisionId, act)}>
         <h2>{messages.sendTitle}</h2>

@@ -1,40 +1,37 @@
 import { amendingProvisions } from "../../../schemas/catalogue/amending-provisions.ts";
 import type { Decision } from "../../../schemas/decision.ts";
-import { AmendingAct } from "../../../schemas/nominations/nomination.ts";
 import type { DecisionDocument } from "../../../schemas/documents/document.ts";
+import { AmendingAct } from "../../../schemas/nominations/nomination.ts";
 import { Id, type LocalDate } from "../../../schemas/primitives.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
+import { toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
+import { formatAwardeeCount } from "../../nominations/letters/grant.rules.ts";
 import { UnsavedInputPage } from "../../platform/components/forms/unsaved-input.tsx";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type AuthorisedRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
-import { toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
 import { InvalidInput, NotFound } from "../../platform/pure/errors.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
+import { withoutAcademicTitles } from "../../platform/pure/people/academic-titles.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
-import { formatAwardeeCount } from "../../nominations/letters/grant.rules.ts";
-import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
 import type { Deps } from "../../ports/deps.ts";
+import { unrevokedAwardees, findAmendmentBlocker } from "../archive/legal-status.rules.ts";
 import { currentAwardeeLines } from "../document/awardee-lines.rules.ts";
 import { composeDecision } from "../document/compose-decision.ts";
 import { decisionSubject } from "../document/decision-names.rules.ts";
+import { decisionDetailMessages } from "../record/decision.messages.ts";
 import { loadDecision } from "../record/find-decision.ts";
-import { unrevokedAwardees, findAmendmentBlocker } from "../archive/legal-status.rules.ts";
+import { signingSeat } from "../sign/signature-work.rules.ts";
 import { AmendDecisionPage, AmendPreviewPage, type AmendView } from "./amend-decision.page.tsx";
-import { editMerit } from "./edit-merit.ts";
 import { fillAmendForm, listRows, parseAmendForm } from "./amend-form.rules.ts";
 import { amendMessages } from "./amend.messages.ts";
-import { decisionDetailMessages } from "../record/decision.messages.ts";
-import { buildAmendment, startAmendment } from "./start-amendment.ts";
+import { editMerit } from "./edit-merit.ts";
 import { respellAwardees } from "./respell-awardees.ts";
-import { withoutAcademicTitles } from "../../platform/pure/people/academic-titles.ts";
-import { signingSeat } from "../sign/signature-work.rules.ts";
+import { buildAmendment, startAmendment } from "./start-amendment.ts";
 
-type AmendRequest = Pick<
-  AuthorisedRequest<{ id: string; act: string }>,
-  "pageContext" | "params" | "method" | "form"
->;
+type AmendRequest = Pick<AuthorisedRequest<{ id: string; act: string }>, "pageContext" | "params" | "method" | "form">;
 
 const dependencies = [
   providers.clock,
@@ -60,14 +57,7 @@ export async function amendDecision(
   const decisionPath = routes.decision(decision.id);
   if (method === "GET") {
     if (findAmendmentBlocker(decision) !== undefined) return seeOther(decisionPath);
-    const view = await loadAmendView(
-      deps,
-      pageContext,
-      decision,
-      act.data,
-      form,
-      deps.random.id("d"),
-    );
+    const view = await loadAmendView(deps, pageContext, decision, act.data, form, deps.random.id("d"));
     return htmlReply(pageContext, AmendDecisionPage, view);
   }
   const formId = Id.safeParse(form.get("decision"));
@@ -86,11 +76,9 @@ export async function amendDecision(
   };
   if (findAmendmentBlocker(decision) !== undefined) return refuse();
   const action = form.get("action");
-  if (action === "more" || action === "edit")
-    return htmlReply(pageContext, AmendDecisionPage, view);
+  if (action === "more" || action === "edit") return htmlReply(pageContext, AmendDecisionPage, view);
   const parsed = parseAmendForm(view, form);
-  if (!parsed.values)
-    return htmlReply(pageContext, AmendDecisionPage, { ...view, form: parsed.form }, 422);
+  if (!parsed.values) return htmlReply(pageContext, AmendDecisionPage, { ...view, form: parsed.form }, 422);
   const amendment = { ...parsed.values, id: formId.data, original: decision.id, act: act.data };
   if (action === "preview") {
     const built = await buildAmendment(deps, amendment);
@@ -100,8 +88,7 @@ export async function amendDecision(
       paper: await composeDraft(deps, built.decision),
     });
   }
-  if (action !== "send")
-    throw new InvalidInput('Form field "action" must be more, edit, preview or send');
+  if (action !== "send") throw new InvalidInput('Form field "action" must be more, edit, preview or send');
   return (await startAmendment(deps, amendment)) === "drafted"
     ? seeOther(`${routes.decision(formId.data)}?said=drafted`)
     : refuse();
@@ -155,8 +142,7 @@ const composeDraft = async (
  * known.
  */
 const findProvisionCitation = (act: AmendingAct, day: LocalDate): string | undefined =>
-  amendingProvisions.find((provision) => provision.acts.includes(act) && isInForce(provision, day))
-    ?.citation;
+  amendingProvisions.find((provision) => provision.acts.includes(act) && isInForce(provision, day))?.citation;
 
 /** The acts `merit` and `spelling` edit a draft; every other act amends an issued decision. */
 function routeByAct(

@@ -3,12 +3,7 @@ import type { AmendingAct } from "../../../schemas/nominations/nomination.ts";
 import { type Id, type Language, Line } from "../../../schemas/primitives.ts";
 import type { FieldDefinition } from "../../platform/forms/field-types.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
-import {
-  defineForm,
-  type Fields,
-  type FormState,
-  withErrors,
-} from "../../platform/forms/form.rules.ts";
+import { defineForm, type Fields, type FormState, withErrors } from "../../platform/forms/form.rules.ts";
 import type { CurrentAwardeeLine } from "../document/awardee-lines.rules.ts";
 import { amendMessages } from "./amend.messages.ts";
 
@@ -46,8 +41,7 @@ export const listRows = (input: URLSearchParams): readonly number[] => {
 };
 
 /** Revoked awardees cannot be selected. */
-const activeLines = ({ lines }: AmendFormSpec) =>
-  lines.filter(({ revokedBy }) => revokedBy === undefined);
+const activeLines = ({ lines }: AmendFormSpec) => lines.filter(({ revokedBy }) => revokedBy === undefined);
 
 const joinParts = (...parts: readonly (string | undefined)[]): string =>
   parts.filter((part) => part !== undefined).join(", ");
@@ -148,15 +142,11 @@ export const parseAmendForm = (
     part: AwardeeLinePart.catch("name").parse(rows.values?.[`part-${index}`]),
     to: rows.values?.[`to-${index}`] ?? "",
   }));
-  const rowErrors = withErrors(
-    rows,
-    rows.values && spec.act !== "revoke" ? checkChanges(spec, changes) : {},
-  ).errors;
+  const rowErrors = withErrors(rows, rows.values && spec.act !== "revoke" ? checkChanges(spec, changes) : {}).errors;
   const form = { ...fillAmendForm(spec, posted), errors: [...rowErrors, ...main.errors] };
   if (!main.values || form.errors.length > 0) return { form };
   const { scope, who = [], reason, basis, askedBy } = main.values;
-  const nominationIds =
-    scope === "whole" ? activeLines(spec).map(({ nominationId }) => nominationId) : who;
+  const nominationIds = scope === "whole" ? activeLines(spec).map(({ nominationId }) => nominationId) : who;
   const filled = changes.filter(({ to }) => to !== "");
   return {
     form,

@@ -42,8 +42,7 @@ export const amendMessages = defineMessages({
     askedByHint: "Ví dụ: Liên minh Hợp tác xã tỉnh Lâm Đồng tại Công văn số 12/CV-LMHTX.",
     preview: "Xem dự thảo",
     previewTitle: "Xem lại dự thảo",
-    previewLead:
-      "Đây là nội dung Chủ tịch sẽ đọc và ký. Chưa có gì được gửi đi; số và ngày được cấp khi ký.",
+    previewLead: "Đây là nội dung Chủ tịch sẽ đọc và ký. Chưa có gì được gửi đi; số và ngày được cấp khi ký.",
     sendTitle: "Khi trình ký",
     send: "Trình Chủ tịch ký",
     consequence:

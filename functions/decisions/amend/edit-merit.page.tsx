@@ -24,11 +24,7 @@ export const meritForm = (language: Language, kind: NomineeKind) => {
     merit: field.optional({
       control,
       read: (input, name) =>
-        read(
-          new URLSearchParams({ [name]: normaliseMerit(input.get(name) ?? "") }),
-          name,
-          language,
-        ),
+        read(new URLSearchParams({ [name]: normaliseMerit(input.get(name) ?? "") }), name, language),
     }),
   });
 };
@@ -54,10 +50,7 @@ export const EditMeritPage = ({ decision, awardee, form }: Props) => {
         </Notice>
       )}
       <PageHead title={messages.title} caption={labelNominee(nominee)} lead={messages.lead} />
-      <Form
-        form={form}
-        action={`${routes.decisionAmendment(decision.id, "merit")}?nomination=${nominationId}`}
-      >
+      <Form form={form} action={`${routes.decisionAmendment(decision.id, "merit")}?nomination=${nominationId}`}>
         <input type="hidden" name="seen" value={stored} />
         <FormFields form={form} />
         <div class="acts">

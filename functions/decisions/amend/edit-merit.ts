@@ -1,12 +1,12 @@
 import type { Decision } from "../../../schemas/decision.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { normaliseMerit, withMerit } from "../../nominations/achievement-report/merit.rules.ts";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
 import type { AuthorisedRequest } from "../../platform/page.ts";
 import { InvalidInput, NotFound } from "../../platform/pure/errors.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { htmlReply, type Reply, seeOther } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
-import { normaliseMerit, withMerit } from "../../nominations/achievement-report/merit.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { loadDecision } from "../record/find-decision.ts";
 import { EditMeritPage, meritForm } from "./edit-merit.page.tsx";

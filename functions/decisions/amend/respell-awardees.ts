@@ -1,22 +1,17 @@
 import { routes } from "../../../schemas/routes/routes.ts";
-import { serveForm } from "../../platform/forms/serve-form.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { UnsavedInputPage } from "../../platform/components/forms/unsaved-input.tsx";
+import { serveForm } from "../../platform/forms/serve-form.ts";
 import type { AuthorisedRequest } from "../../platform/page.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { htmlReply, type Reply, seeOther } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { withLocalities, currentAwardeeLines } from "../document/awardee-lines.rules.ts";
+import { spellingMessages } from "../document/spelling.messages.ts";
+import { listLateParts, listUnprintableParts, respellAwardee, spellingForm } from "../document/spelling.rules.ts";
 import { loadDecision } from "../record/find-decision.ts";
 import { RespellAwardeesPage } from "./respell-awardees.page.tsx";
-import { spellingMessages } from "../document/spelling.messages.ts";
-import {
-  listLateParts,
-  listUnprintableParts,
-  respellAwardee,
-  spellingForm,
-} from "../document/spelling.rules.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
 
 /**
  * Lets the desk replace the characters that an unsigned decision cannot print. A name is locked once
@@ -31,16 +26,9 @@ export function respellAwardees(
     const decision = await loadDecision(deps, params.id);
     const decisionPath = routes.decision(decision.id);
     const ids = decision.awardees.map(({ nominee }) => nominee.organisationId);
-    const [units, alliances] = await Promise.all([
-      deps.registry.findOrganisations(ids),
-      deps.registry.listAlliances(),
-    ]);
-    const lines = currentAwardeeLines(
-      withLocalities(decision, alliances, toLocalDate(deps.clock.now())),
-      units,
-    );
-    const parts =
-      decision.state !== "waiting" || decision.amends ? {} : listUnprintableParts(lines);
+    const [units, alliances] = await Promise.all([deps.registry.findOrganisations(ids), deps.registry.listAlliances()]);
+    const lines = currentAwardeeLines(withLocalities(decision, alliances, toLocalDate(deps.clock.now())), units);
+    const parts = decision.state !== "waiting" || decision.amends ? {} : listUnprintableParts(lines);
     const { language } = pageContext;
     const fields = listLateParts(language, lines, parts, request.form);
     if (Object.keys(fields).length > 0) {
@@ -56,9 +44,7 @@ export function respellAwardees(
       render: (form) => RespellAwardeesPage({ decisionId: decision.id, form }),
       save: async (values) => {
         const change = { at: deps.clock.now(), by: actorFromSeat(seat) };
-        const awardees = decision.awardees.map((awardee) =>
-          respellAwardee(awardee, values, change),
-        );
+        const awardees = decision.awardees.map((awardee) => respellAwardee(awardee, values, change));
         await deps.decisions.save({ ...decision, awardees });
         return decisionPath;
       },

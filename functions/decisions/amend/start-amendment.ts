@@ -2,20 +2,13 @@ import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import type { Decision, AwardeeLineChange } from "../../../schemas/decision.ts";
 import type { AmendingAct } from "../../../schemas/nominations/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
+import { dueAfterWorkingDays, workingDaysToTimeoutSeconds } from "../../../schemas/values/working-days.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import {
-  dueAfterWorkingDays,
-  workingDaysToTimeoutSeconds,
-} from "../../../schemas/values/working-days.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
+import { unrevokedAwardees, type AmendmentBlocker, findAmendmentBlocker } from "../archive/legal-status.rules.ts";
 import { currentAwardeeLines } from "../document/awardee-lines.rules.ts";
 import { decisionSubject } from "../document/decision-names.rules.ts";
-import {
-  unrevokedAwardees,
-  type AmendmentBlocker,
-  findAmendmentBlocker,
-} from "../archive/legal-status.rules.ts";
 
 /** A request to correct, change or revoke an issued decision. */
 export type AmendmentInput = {
@@ -80,8 +73,7 @@ export const buildAmendment = async (
 > => {
   const original = await decisions.find(input.original);
   const season = original && (await registry.findSeason(original.seasonId));
-  if (!original || !season)
-    throw new NotFound(`Decision ${input.original} or its season was not found`);
+  if (!original || !season) throw new NotFound(`Decision ${input.original} or its season was not found`);
   const refusal = findAmendmentBlocker(original);
   if (refusal !== undefined) return { outcome: refusal };
   const { number, date, seasonId, award, year } = original;
@@ -90,13 +82,10 @@ export const buildAmendment = async (
   const ids = original.awardees.map(({ nominee }) => nominee.organisationId);
   const lines = currentAwardeeLines(original, await registry.findOrganisations(ids));
   const changes = input.changes.flatMap((change): AwardeeLineChange[] => {
-    const from = lines.find((entry) => entry.nominationId === change.nominationId)?.line[
-      change.part
-    ];
+    const from = lines.find((entry) => entry.nominationId === change.nominationId)?.line[change.part];
     return change.to === from ? [] : [{ ...change, from: from ?? "" }];
   });
-  const affectedIds =
-    input.act === "revoke" ? input.nominationIds : changes.map((entry) => entry.nominationId);
+  const affectedIds = input.act === "revoke" ? input.nominationIds : changes.map((entry) => entry.nominationId);
   const activeAwardees = unrevokedAwardees(original);
   const awardees = activeAwardees.filter(({ nominationId }) => affectedIds.includes(nominationId));
   const affectedLines = awardees.flatMap(
@@ -126,9 +115,7 @@ export const buildAmendment = async (
         basis,
         askedBy,
         subject: decisionSubject(original, season.kind),
-        changes: changes.filter((entry) =>
-          awardees.some(({ nominationId }) => nominationId === entry.nominationId),
-        ),
+        changes: changes.filter((entry) => awardees.some(({ nominationId }) => nominationId === entry.nominationId)),
         lines: affectedLines,
         whole: awardees.length === activeAwardees.length,
       },

@@ -1,12 +1,12 @@
 import type { IssuedDocument } from "../../../schemas/decision.ts";
 import type { NumberInYear } from "../../../schemas/documents/produced-document.ts";
 import { yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
+import * as providers from "../../adapters/providers.ts";
+import type { DepsFrom } from "../../platform/inject.ts";
 import { Unavailable } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { reportHandledError } from "../../platform/report-failure.ts";
 import type { StoredFileRef } from "../../ports/decisions.ts";
-import * as providers from "../../adapters/providers.ts";
-import type { DepsFrom } from "../../platform/inject.ts";
 
 /** Dependencies for reading an archived file and verifying its signature. */
 export const archiveDependencies = [
@@ -27,10 +27,7 @@ export type SignedFile = {
 };
 
 /** Reads an archived file. Returns undefined unless the system signed the whole file. */
-export async function readSignedFile(
-  deps: ArchiveDeps,
-  file: StoredFileRef,
-): Promise<SignedFile | undefined> {
+export async function readSignedFile(deps: ArchiveDeps, file: StoredFileRef): Promise<SignedFile | undefined> {
   const signed = await readFileOfAnyKey(deps, file);
   return signed && (await isOwnFile(deps, signed)) ? signed : undefined;
 }
@@ -39,8 +36,7 @@ export async function readSignedFile(
 export const isOwnFile = async (
   { receipts, signingKey }: ArchiveDeps,
   { signer, sha256 }: SignedFile,
-): Promise<boolean> =>
-  signer.publicKey === (await signingKey()) || (await receipts.find(sha256)) !== undefined;
+): Promise<boolean> => signer.publicKey === (await signingKey()) || (await receipts.find(sha256)) !== undefined;
 
 export async function readFileOfAnyKey(
   { archive, extractDecisionData, readSignature }: ArchiveDeps,
@@ -69,16 +65,11 @@ export async function loadLegacyFiles(deps: ArchiveDeps, year?: number): Promise
 
 const readLegacyFiles = async (deps: ArchiveDeps, files: readonly StoredFileRef[]) => {
   const legacy = files.filter(({ key }) => !numberedFolder.test(key));
-  return (await mapInBatches(legacy, (file) => readSignedFile(deps, file))).filter(
-    (file) => file !== undefined,
-  );
+  return (await mapInBatches(legacy, (file) => readSignedFile(deps, file))).filter((file) => file !== undefined);
 };
 
 /** Lists the numbers that have a file in the archive, in one year or in all, oldest first. */
-export async function listArchivedNumbers(
-  deps: ArchiveDeps,
-  onlyYear?: number,
-): Promise<NumberInYear[]> {
+export async function listArchivedNumbers(deps: ArchiveDeps, onlyYear?: number): Promise<NumberInYear[]> {
   const files = await deps.archive.listByPrefix(String(onlyYear ?? ""));
   const legacy = await readLegacyFiles(deps, files);
   return uniqueNumbers([

@@ -1,7 +1,7 @@
 import { organisationLineage } from "../../../schemas/rules/award-history.rules.ts";
-import { loadLineages } from "../../work/load-lineages.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";
+import { loadLineages } from "../../work/load-lineages.ts";
 import { isAwardOfLineage, type SignedAward } from "./signed-awards.rules.ts";
 
 /**
@@ -14,9 +14,7 @@ export async function resolveAwardeeUnits(
 ): Promise<{ readonly units: (string | undefined)[]; readonly isContradicted: boolean }> {
   const unsigned = lines.filter(({ isUnitSigned, row }) => !isUnitSigned && row.organisationId);
   const known = await loadLineages(deps, [
-    ...new Set(
-      unsigned.flatMap(({ isCollective, row }) => (isCollective ? row.organisationId : [])),
-    ),
+    ...new Set(unsigned.flatMap(({ isCollective, row }) => (isCollective ? row.organisationId : []))),
   ]);
   const moved = await mapInBatches(unsigned, async (line) => {
     const nomination = await deps.nominations.find(line.nominationId);
@@ -26,8 +24,7 @@ export async function resolveAwardeeUnits(
   const isLinked = (line: SignedAward): boolean =>
     line.isUnitSigned
       ? line.isCollective
-      : !movedLines.has(line) &&
-        isAwardOfLineage(line, organisationLineage(line.row.organisationId, known));
+      : !movedLines.has(line) && isAwardOfLineage(line, organisationLineage(line.row.organisationId, known));
   return {
     units: lines.map((line) => (isLinked(line) ? line.row.organisationId : undefined)),
     isContradicted: movedLines.size > 0,

@@ -16,9 +16,7 @@ export const unrevokedAwardees = <Entry extends AwardeeRef>({
   awardees,
   amendedBy = [],
 }: AwardeeList<Entry>): Entry[] => {
-  const revokedIds = new Set(
-    amendedBy.flatMap(({ act, nominationIds }) => (act === "revoke" ? nominationIds : [])),
-  );
+  const revokedIds = new Set(amendedBy.flatMap(({ act, nominationIds }) => (act === "revoke" ? nominationIds : [])));
   return awardees.filter(({ nominationId }) => !revokedIds.has(nominationId));
 };
 

@@ -55,10 +55,7 @@ export const isAwardOfLineage = (
   return isUnitSigned || signedNames.some((name) => names.includes(name));
 };
 
-const citationPattern = new RegExp(
-  `^0*([1-9]\\d{0,5})/${decisionCode}, (\\d{4})-\\d\\d-\\d\\d$`,
-  "u",
-);
+const citationPattern = new RegExp(`^0*([1-9]\\d{0,5})/${decisionCode}, (\\d{4})-\\d\\d-\\d\\d$`, "u");
 
 /** Returns the Alliance's decision that an award's row cites, if it cites one. */
 export const parseCitedDecision = ({ citation = "" }: PastAward): NumberInYear | undefined => {

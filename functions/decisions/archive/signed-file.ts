@@ -1,26 +1,14 @@
 import { type AmendmentSummary, type Decision, IssuedDocument } from "../../../schemas/decision.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { formatDecisionNumber, yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
+import { formatOfficialDate } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
-import {
-  formatDecisionNumber,
-  yearOf,
-} from "../../../schemas/rules/decisions/decision-number.rules.ts";
-import { formatOfficialDate } from "../../../schemas/values/dates.ts";
 import type { Deps } from "../../ports/deps.ts";
-import {
-  type ArchiveDeps,
-  loadLegacyFiles,
-  readSignedFile,
-  type SignedFile,
-} from "./archived-decisions.ts";
 import { composeDecision } from "../document/compose-decision.ts";
-import {
-  findSignedMismatches,
-  amendmentFromSignedDocument,
-  type SignedDocument,
-} from "./signed-record.rules.ts";
+import { type ArchiveDeps, loadLegacyFiles, readSignedFile, type SignedFile } from "./archived-decisions.ts";
+import { findSignedMismatches, amendmentFromSignedDocument, type SignedDocument } from "./signed-record.rules.ts";
 
 /** Dependencies for reading an archived decision file and verifying its signature. */
 export type SignedFileDeps = ArchiveDeps & Pick<Deps, "registry" | "sessions">;
@@ -53,21 +41,15 @@ export async function loadVerifiedDecision(
   year: number,
   decision: Decision | undefined,
 ): Promise<VerifiedDecision | undefined> {
-  const candidates = await mapInBatches(
-    await deps.archive.listByPrefix(decisionArchiveFolder(number, year)),
-    (each) => readSignedFile(deps, each),
+  const candidates = await mapInBatches(await deps.archive.listByPrefix(decisionArchiveFolder(number, year)), (each) =>
+    readSignedFile(deps, each),
   );
   const files = candidates.filter((file) => file !== undefined);
-  const hasNumber = ({ paper }: SignedFile) =>
-    paper.number === number && yearOf(paper.date) === year;
-  const readRecordedFile = async () =>
-    decision?.file && (await readSignedFile(deps, decision.file));
+  const hasNumber = ({ paper }: SignedFile) => paper.number === number && yearOf(paper.date) === year;
+  const readRecordedFile = async () => decision?.file && (await readSignedFile(deps, decision.file));
   const [match, ...duplicates] = files.filter(hasNumber);
   const recorded = match ?? (await readRecordedFile());
-  const file =
-    recorded && hasNumber(recorded)
-      ? recorded
-      : (await loadLegacyFiles(deps, year)).find(hasNumber);
+  const file = recorded && hasNumber(recorded) ? recorded : (await loadLegacyFiles(deps, year)).find(hasNumber);
   // If two files have the same number, neither can be trusted.
   if (!file || duplicates.length > 0) return undefined;
   const paper = await attachSignedRecord(deps, file, decision);
@@ -76,9 +58,7 @@ export async function loadVerifiedDecision(
     record?.amends?.decisionId === paper.record.decisionId ? { ...content, record } : [],
   );
   const legacyMarks = await mapInBatches(
-    (decision?.amendedBy ?? []).filter(
-      ({ by }) => !amendmentDocuments.some(({ record }) => record.decisionId === by),
-    ),
+    (decision?.amendedBy ?? []).filter(({ by }) => !amendmentDocuments.some(({ record }) => record.decisionId === by)),
     (amendment) => loadLegacyAmendment(deps, paper, amendment),
   );
   const amendedBy = [
@@ -98,9 +78,7 @@ export async function loadVerifiedDecision(
         : []),
       ...(decision?.amendedBy ?? []).flatMap((recorded) => {
         const found = amendedBy.find(({ by }) => by === recorded.by);
-        return canonicalJson(found) === canonicalJson(recorded)
-          ? []
-          : [{ what: "what was amended", recorded, found }];
+        return canonicalJson(found) === canonicalJson(recorded) ? [] : [{ what: "what was amended", recorded, found }];
       }),
     ],
   };
@@ -129,8 +107,7 @@ async function loadLegacyAmendment(
   const amending = await deps.decisions.find(by);
   const file = amending?.file && (await readSignedFile(deps, amending.file));
   const paper = file && (await attachSignedRecord(deps, file, amending));
-  const mark =
-    paper?.record.amends?.decisionId === record.decisionId && amendmentFromSignedDocument(paper);
+  const mark = paper?.record.amends?.decisionId === record.decisionId && amendmentFromSignedDocument(paper);
   return mark ? [mark] : [];
 }
 

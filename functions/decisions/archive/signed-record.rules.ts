@@ -1,9 +1,4 @@
-import type {
-  AmendmentSummary,
-  Decision,
-  IssuedDocument,
-  SignedRecord,
-} from "../../../schemas/decision.ts";
+import type { AmendmentSummary, Decision, IssuedDocument, SignedRecord } from "../../../schemas/decision.ts";
 import type { PrintedAwardee } from "../../../schemas/documents/document.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { formatAwardeeLines } from "../document/awardee-lines.rules.ts";
@@ -12,10 +7,7 @@ import { formatAwardeeLines } from "../document/awardee-lines.rules.ts";
  * Builds the record that is embedded in a decision's PDF and signed with it. Returns undefined
  * before approval.
  */
-export const buildSignedRecord = (
-  decision: Decision,
-  printed: readonly PrintedAwardee[],
-): SignedRecord | undefined => {
+export const buildSignedRecord = (decision: Decision, printed: readonly PrintedAwardee[]): SignedRecord | undefined => {
   const { id, award, year, sessionId, approval, awardees, amends, signedCopy } = decision;
   if (!approval) return undefined;
   const { name, signsAs, at, by, draft } = approval;
@@ -73,10 +65,7 @@ export const findSignedMismatches = (
   decision: Decision,
   { number, date, signature, audit, record }: SignedDocument,
 ): FactComparison[] => {
-  const stored = buildSignedRecord(
-    decision,
-    decision.amends?.lines ?? formatAwardeeLines(decision, []),
-  );
+  const stored = buildSignedRecord(decision, decision.amends?.lines ?? formatAwardeeLines(decision, []));
   const hasUnits = record.awardees.some(({ organisationId }) => organisationId !== undefined);
   // Places are ignored, because they come from the registry and may have changed.
   const withoutPlaces = (all: SignedRecord["awardees"] = []) =>
@@ -113,11 +102,7 @@ export const findSignedMismatches = (
  * Derives the `formatAmendedBy` entry for the original decision from an amendment's signed file. Returns
  * undefined if the file is not an amendment.
  */
-export const amendmentFromSignedDocument = ({
-  number,
-  date,
-  record,
-}: SignedDocument): AmendmentSummary | undefined =>
+export const amendmentFromSignedDocument = ({ number, date, record }: SignedDocument): AmendmentSummary | undefined =>
   record.amends && {
     by: record.decisionId,
     act: record.amends.act,

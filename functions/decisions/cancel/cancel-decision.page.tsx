@@ -3,15 +3,15 @@ import type { Language } from "../../../schemas/primitives.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
-import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { UnsavedInput } from "../../platform/components/forms/unsaved-input.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import { type StateOf, defineForm } from "../../platform/forms/form.rules.ts";
 import { decisionCaption } from "../document/decision-names.rules.ts";
-import { decisionDetailMessages } from "../record/decision.messages.ts";
 import { signingMessages } from "../external/signing.messages.ts";
+import { decisionDetailMessages } from "../record/decision.messages.ts";
 
 export const cancelDecisionForm = (language: Language, isApproved = false) => {
   const messages = decisionDetailMessages[language];
@@ -24,10 +24,7 @@ export const cancelDecisionForm = (language: Language, isApproved = false) => {
       maxChars: 500,
       rows: 3,
     }),
-    unsent: field.when(
-      isApproved,
-      field.consent({ label: signingMessages[language].notSentOut, value: "yes" }),
-    ),
+    unsent: field.when(isApproved, field.consent({ label: signingMessages[language].notSentOut, value: "yes" })),
   });
 };
 

@@ -7,19 +7,12 @@ import { page, type AuthorisedRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import { isUnsigned } from "../external/signing.rules.ts";
 import { cancelUnsignedDecision } from "../record/end-decision.ts";
 import { loadDecision } from "../record/find-decision.ts";
-import {
-  CancelDecisionPage,
-  TooLateToCancelPage,
-  cancelDecisionForm,
-} from "./cancel-decision.page.tsx";
-import { isUnsigned } from "../external/signing.rules.ts";
+import { CancelDecisionPage, TooLateToCancelPage, cancelDecisionForm } from "./cancel-decision.page.tsx";
 
-type CancelRequest = Pick<
-  AuthorisedRequest<{ id: string }>,
-  "pageContext" | "seat" | "params" | "method" | "form"
->;
+type CancelRequest = Pick<AuthorisedRequest<{ id: string }>, "pageContext" | "seat" | "params" | "method" | "form">;
 
 const dependencies = [providers.clock, providers.decisions, providers.executions, providers.links];
 
@@ -27,10 +20,7 @@ const dependencies = [providers.clock, providers.decisions, providers.executions
  * Shows the cancellation form on GET and cancels the draft on POST. Responds with 409 if it has
  * already been signed.
  */
-async function cancelDecision(
-  deps: DepsFrom<typeof dependencies>,
-  request: CancelRequest,
-): Promise<Reply> {
+async function cancelDecision(deps: DepsFrom<typeof dependencies>, request: CancelRequest): Promise<Reply> {
   const { pageContext, seat, params } = request;
   const decision = await loadDecision(deps, params.id);
   const cancelled = `${routes.decision(decision.id)}?said=cancelled`;

@@ -31,9 +31,7 @@ export async function loadCertificates(
   if (!season) throw new NotFound(`Season ${decision.seasonId} was not found`);
   const signedMode = paper?.mode ?? decision.signedMode;
   const mode = (signedMode === undefined ? isMock : signedMode === "mock") ? "mock" : "configured";
-  const signedPlaces = paper
-    ? readSignedPlaces(paper, decision, season.kind)
-    : decision.signedPlaces;
+  const signedPlaces = paper ? readSignedPlaces(paper, decision, season.kind) : decision.signedPlaces;
   const facts = {
     decision: { ...decision, signedPlaces },
     season,

@@ -1,6 +1,8 @@
 import { Id } from "../../../schemas/primitives.ts";
-import * as providers from "../../adapters/providers.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { organisationLineage } from "../../../schemas/rules/award-history.rules.ts";
+import * as providers from "../../adapters/providers.ts";
+import { loadReadableNomination, mayReadNomination } from "../../nominations/dossier/find-nomination.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
@@ -9,12 +11,7 @@ import { toFileSlug } from "../../platform/pure/files/file-name.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { findDeskSeat } from "../../platform/pure/permissions.ts";
 import { pdfReply, type Reply } from "../../platform/reply.ts";
-import {
-  loadReadableNomination,
-  mayReadNomination,
-} from "../../nominations/dossier/find-nomination.ts";
 import { loadCertificates } from "./load-certificates.ts";
-import { organisationLineage } from "../../../schemas/rules/award-history.rules.ts";
 
 type PrintRequest = Pick<SignedInRequest<{ id: string }>, "viewer" | "params" | "pageContext">;
 
@@ -40,9 +37,7 @@ export async function printCertificates(
     ? await loadReadableNomination(deps, viewer, params.id)
     : undefined;
   if (nomination && nomination.ending !== "decided")
-    throw new NotFound(
-      `Nomination ${nomination.id} has no certificate because it did not end in a decision`,
-    );
+    throw new NotFound(`Nomination ${nomination.id} has no certificate because it did not end in a decision`);
   const decisionId = nomination ? nomination.decisionId : Id.safeParse(params.id).data;
   const certificates = await loadCertificates(deps, {
     decisionId,
@@ -52,9 +47,7 @@ export async function printCertificates(
   });
   if (!certificates) throw new NotFound("The decision has no matching certificate to print");
   const [holder] = certificates.holders;
-  const name = toFileSlug(
-    `${certificates.award} ${nomination && holder ? holder.rollNumber : certificates.number}`,
-  );
+  const name = toFileSlug(`${certificates.award} ${nomination && holder ? holder.rollNumber : certificates.number}`);
   return pdfReply(await deps.drawCertificates(certificates), `${name}.pdf`);
 }
 
@@ -71,21 +64,15 @@ async function loadOwnAwardeeIds(
     deps.registry.listAlliances(),
   ]);
   const alliancesById = new Map(alliances.map((alliance) => [alliance.id, alliance]));
-  const provinces = seatIds
-    .flatMap((id) => organisationLineage(id, alliancesById))
-    .map(({ province }) => province);
+  const provinces = seatIds.flatMap((id) => organisationLineage(id, alliancesById)).map(({ province }) => province);
   // Narrowed first, so that a national list costs only the reads of one province.
   const candidates = await deps.nominations.findMany(
     (decision?.awardees ?? [])
-      .filter(
-        ({ nominee, province }) =>
-          seatIds.includes(nominee.organisationId) || provinces.includes(province),
-      )
+      .filter(({ nominee, province }) => seatIds.includes(nominee.organisationId) || provinces.includes(province))
       .map(({ nominationId }) => nominationId),
   );
   const ids: Id[] = [];
-  for (const candidate of candidates)
-    if (await mayReadNomination(deps, viewer, candidate)) ids.push(candidate.id);
+  for (const candidate of candidates) if (await mayReadNomination(deps, viewer, candidate)) ids.push(candidate.id);
   if (ids.length === 0) throw new Forbidden("The decision lists none of the viewer's awardees");
   return ids;
 }

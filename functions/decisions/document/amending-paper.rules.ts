@@ -1,9 +1,5 @@
 import type { Amendment, Decision, AwardeeLineChange } from "../../../schemas/decision.ts";
-import type {
-  Article,
-  DecisionDocument,
-  PrintedAwardee,
-} from "../../../schemas/documents/document.ts";
+import type { Article, DecisionDocument, PrintedAwardee } from "../../../schemas/documents/document.ts";
 import type { SeasonKind } from "../../../schemas/registry/registry.ts";
 import { formatAwardeeCount, formatAwardeeKinds } from "../../nominations/letters/grant.rules.ts";
 import { formatFullCitation, decisionSubject } from "./decision-names.rules.ts";
@@ -64,11 +60,7 @@ export const buildAmendmentText = (
  * Inserts the provision, the original decision and the requester after the laws and before the
  * proposer, who comes last.
  */
-const buildLegalBases = (
-  decision: Decision,
-  amends: Amendment,
-  bases: readonly string[],
-): string[] => [
+const buildLegalBases = (decision: Decision, amends: Amendment, bases: readonly string[]): string[] => [
   ...bases.slice(0, -1),
   `Căn cứ ${stripBasisPrefix(amends.basis)}`,
   `Căn cứ ${formatFullCitation(amends, decision)} ${lowerFirst(amends.subject)}`,
@@ -76,10 +68,7 @@ const buildLegalBases = (
   ...bases.slice(-1),
 ];
 
-const buildChangesArticle = (
-  decision: Decision,
-  { act, changes, ...amends }: Amendment,
-): Article => {
+const buildChangesArticle = (decision: Decision, { act, changes, ...amends }: Amendment): Article => {
   const cited = formatFullCitation(amends, decision);
   const verb = act === "correct" ? "Đính chính" : "Sửa đổi, bổ sung";
   return {
@@ -141,5 +130,4 @@ const buildEffectParagraphs = (decision: Decision, amends: Amendment): string[] 
 
 const lowerFirst = (text: string): string => text.charAt(0).toLocaleLowerCase("vi") + text.slice(1);
 const trimEndPunctuation = (text: string): string => text.replace(/[\s.;,]+$/u, "");
-const stripBasisPrefix = (text: string): string =>
-  trimEndPunctuation(text).replace(/^căn cứ\s+/iu, "");
+const stripBasisPrefix = (text: string): string => trimEndPunctuation(text).replace(/^căn cứ\s+/iu, "");

@@ -3,6 +3,8 @@ import type { PrintedAwardee } from "../../../schemas/documents/document.ts";
 import type { Id, LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { asOf } from "../../../schemas/rules/registry/former-facts.rules.ts";
+import { successorsOn } from "../../../schemas/rules/registry/successors.rules.ts";
+import { isInForce } from "../../../schemas/values/dates.ts";
 import {
   completeAddress,
   formatLegacyLocality,
@@ -10,8 +12,6 @@ import {
   namesLocality,
   stripCityPrefix,
 } from "../../../schemas/values/province-name.ts";
-import { successorsOn } from "../../../schemas/rules/registry/successors.rules.ts";
-import { isInForce } from "../../../schemas/values/dates.ts";
 
 /**
  * An awardee's line with all amendments applied, and the id of the decision that revoked the award,
@@ -30,10 +30,7 @@ type AwardeeUnit = Pick<Organisation, "formerly" | "id" | "name" | "place">;
  * of the signed file, if given, take precedence over the registry.
  */
 export const currentAwardeeLines = (
-  decision: Pick<
-    Decision,
-    "approval" | "awardees" | "amends" | "amendedBy" | "localities" | "signedPlaces"
-  >,
+  decision: Pick<Decision, "approval" | "awardees" | "amends" | "amendedBy" | "localities" | "signedPlaces">,
   organisations: readonly AwardeeUnit[],
   signedLines?: readonly PrintedAwardee[],
 ): CurrentAwardeeLine[] => {
@@ -55,9 +52,7 @@ export const applyAmendmentsToLines = (
   ids.flatMap((nominationId, index) => {
     const line = printed[index];
     if (!line) return [];
-    const amendments = amendedBy.filter(({ nominationIds }) =>
-      nominationIds.includes(nominationId),
-    );
+    const amendments = amendedBy.filter(({ nominationIds }) => nominationIds.includes(nominationId));
     return {
       nominationId,
       line: amendments
@@ -84,11 +79,7 @@ export const formatAwardeeLines = (
   const units = new Map(organisations.map((unit) => [unit.id, asOf(unit, approval?.at)]));
   return awardees.map((awardee, index) => {
     const unit = units.get(awardee.nominee.organisationId);
-    const { place: registered = "", ...line } = formatAwardeeLine(
-      awardee,
-      unit?.place,
-      localities?.[awardee.province],
-    );
+    const { place: registered = "", ...line } = formatAwardeeLine(awardee, unit?.place, localities?.[awardee.province]);
     const place = signedPlaces?.[index] ?? registered;
     return place === "" ? line : { ...line, place };
   });
@@ -120,24 +111,15 @@ const containsProvince = (text: string, province: string): boolean =>
   text.toLocaleLowerCase("vi").includes(stripCityPrefix(province).toLocaleLowerCase("vi"));
 
 /** Gives a draft the names that its provinces have on a day. An amendment has its own lines. */
-export function withLocalities(
-  decision: Decision,
-  alliances: readonly Organisation[],
-  day: LocalDate,
-): Decision {
+export function withLocalities(decision: Decision, alliances: readonly Organisation[], day: LocalDate): Decision {
   if (decision.approval || decision.amends) return decision;
   const successors = successorsOn(alliances, day);
-  const localities = [...new Set(decision.awardees.map(({ province }) => province))].map(
-    (province) => {
-      const alliance = alliances
-        .filter((one) => one.province === province)
-        .map((one) => successors.get(one.id) ?? one)
-        .find((one) => isInForce(one, day));
-      return [
-        province,
-        alliance ? formatLocality(alliance) : formatLegacyLocality(province),
-      ] as const;
-    },
-  );
+  const localities = [...new Set(decision.awardees.map(({ province }) => province))].map((province) => {
+    const alliance = alliances
+      .filter((one) => one.province === province)
+      .map((one) => successors.get(one.id) ?? one)
+      .find((one) => isInForce(one, day));
+    return [province, alliance ? formatLocality(alliance) : formatLegacyLocality(province)] as const;
+  });
   return { ...decision, localities: Object.fromEntries(localities) };
 }

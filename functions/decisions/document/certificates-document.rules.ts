@@ -1,26 +1,22 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
 import { signingBodies } from "../../../schemas/catalogue/documents/signing-capacities.ts";
+import type { Decision } from "../../../schemas/decision.ts";
 import type { CertificatesDocument } from "../../../schemas/documents/certificate-document.ts";
 import type { PrintedAwardee } from "../../../schemas/documents/document.ts";
-import type { Decision } from "../../../schemas/decision.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import type { Organisation, Season } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import {
-  decisionCode,
-  formatDecisionNumber,
-  yearOf,
-} from "../../../schemas/rules/decisions/decision-number.rules.ts";
+import { decisionCode, formatDecisionNumber, yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import {
   inscribeYear,
   addressHolder,
   certificateHeadline,
   certificateMessages,
 } from "../../nominations/letters/certificate.rules.ts";
-import { currentAwardeeLines } from "./awardee-lines.rules.ts";
-import { signatureBlock } from "../sign/signer.rules.ts";
-import { decisionWording } from "./wording.rules.ts";
 import { printedAwardName } from "../../nominations/letters/grant.rules.ts";
+import { signatureBlock } from "../sign/signer.rules.ts";
+import { currentAwardeeLines } from "./awardee-lines.rules.ts";
+import { decisionWording } from "./wording.rules.ts";
 
 type CertificateFacts = {
   readonly decision: Decision;
@@ -43,19 +39,17 @@ export const buildCertificatesDocument = (
   const { award, number, date, approval, file } = decision;
   if (!file || number === undefined || date === undefined || !approval) return undefined;
   if (decision.amends) return undefined;
-  const holders = currentAwardeeLines(decision, organisations, signedLines).flatMap(
-    (current, index) => {
-      const { nominationId, line, revokedBy } = current;
-      if (revokedBy !== undefined || (only && !only.includes(nominationId))) return [];
-      const about = [line.kind, line.place].filter((part) => part !== undefined).join(", ");
-      return {
-        name: addressHolder(line.name, decision.awardees[index]?.nominee),
-        ...(about !== "" && { about }),
-        ...(line.merit !== undefined && { merit: line.merit }),
-        rollNumber: formatRollNumber(number, index + 1, yearOf(date)),
-      };
-    },
-  );
+  const holders = currentAwardeeLines(decision, organisations, signedLines).flatMap((current, index) => {
+    const { nominationId, line, revokedBy } = current;
+    if (revokedBy !== undefined || (only && !only.includes(nominationId))) return [];
+    const about = [line.kind, line.place].filter((part) => part !== undefined).join(", ");
+    return {
+      name: addressHolder(line.name, decision.awardees[index]?.nominee),
+      ...(about !== "" && { about }),
+      ...(line.merit !== undefined && { merit: line.merit }),
+      rollNumber: formatRollNumber(number, index + 1, yearOf(date)),
+    };
+  });
   if (holders.length === 0) return undefined;
   const { authority } = signingBodies[getAward(award).signedFor];
   const meritText = decisionWording(decision, season.kind, date).merits;

@@ -1,13 +1,13 @@
 import type { Decision, IssuedDocument } from "../../../schemas/decision.ts";
 import type { DocumentMode } from "../../../schemas/documents/document.ts";
+import { buildLegalRegister } from "../../../schemas/law/legal-register.rules.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { NotFound } from "../../platform/pure/errors.ts";
 import type { CouncilResult } from "../../nominations/letters/bases.rules.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { buildDecisionDocument } from "./decision-document.rules.ts";
 import type { Signer } from "../sign/signer.rules.ts";
-import { buildLegalRegister } from "../../../schemas/law/legal-register.rules.ts";
+import { buildDecisionDocument } from "./decision-document.rules.ts";
 
 /**
  * The signer, the day that determines which regulations are cited, and whether the document is a

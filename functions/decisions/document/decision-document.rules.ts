@@ -1,24 +1,19 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
 import { signingBodies } from "../../../schemas/catalogue/documents/signing-capacities.ts";
 import type { Decision, IssuedDocument } from "../../../schemas/decision.ts";
-import type {
-  Article,
-  DecisionDocument,
-  PrintedAwardee,
-  DocumentMode,
-} from "../../../schemas/documents/document.ts";
+import type { Article, DecisionDocument, PrintedAwardee, DocumentMode } from "../../../schemas/documents/document.ts";
+import type { LegalRegister } from "../../../schemas/law/legal-register.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation, SeasonKind } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { formatAwardeeCount, formatAwardeeKinds } from "../../nominations/letters/grant.rules.ts";
-import { proceduralLegalBases, type CouncilResult } from "../../nominations/letters/bases.rules.ts";
 import { decisionCode, yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
-import { buildAmendmentText } from "./amending-paper.rules.ts";
-import { formatAwardeeLines } from "./awardee-lines.rules.ts";
+import { proceduralLegalBases, type CouncilResult } from "../../nominations/letters/bases.rules.ts";
+import { formatAwardeeCount, formatAwardeeKinds } from "../../nominations/letters/grant.rules.ts";
 import { buildSignedRecord } from "../archive/signed-record.rules.ts";
 import { signatureBlock, type Signer } from "../sign/signer.rules.ts";
+import { buildAmendmentText } from "./amending-paper.rules.ts";
+import { formatAwardeeLines } from "./awardee-lines.rules.ts";
 import { decisionWording } from "./wording.rules.ts";
-import type { LegalRegister } from "../../../schemas/law/legal-register.ts";
 
 export type DecisionFacts = {
   readonly decision: Decision;
@@ -90,10 +85,7 @@ const buildGrantingDocument = (facts: DecisionFacts): DecisionDocument => {
       : { number: null, date: null }),
     subject: `Về việc ${grant}`,
     authority,
-    bases: [
-      ...wording.bases,
-      ...proceduralLegalBases(council, decision.submissions, wording.bases),
-    ],
+    bases: [...wording.bases, ...proceduralLegalBases(council, decision.submissions, wording.bases)],
     articles: [
       buildFirstArticle(decision, wording, rows),
       ...wording.closingArticles.map((text) => ({ paragraphs: [text] })),
@@ -134,10 +126,7 @@ const buildFirstArticle = (
     const awardeeText = [name, kind, place].filter((part) => part !== undefined).join(", ");
     const sentence = `${upperFirst(grant)} cho ${awardeeText}`;
     return {
-      paragraphs:
-        merit === undefined
-          ? [`${sentence}, ${merits}.`]
-          : [`${sentence}.`, `Thành tích: ${merit}.`],
+      paragraphs: merit === undefined ? [`${sentence}, ${merits}.`] : [`${sentence}.`, `Thành tích: ${merit}.`],
     };
   }
   const citation = first?.merit === undefined ? ` ${merits}` : "";

@@ -3,20 +3,17 @@ import { signingBodies } from "../../../schemas/catalogue/documents/signing-capa
 import type { Amendment, DecisionCancellation, Decision } from "../../../schemas/decision.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import type { SeasonKind } from "../../../schemas/registry/registry.ts";
+import { type NumberAndDate } from "../../../schemas/rules/decisions/decision-citation.rules.ts";
+import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { formatOfficialDate } from "../../../schemas/values/dates.ts";
 import { formatAwardeeCount, formatGrantSubject } from "../../nominations/letters/grant.rules.ts";
-import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { decisionDetailMessages } from "../record/decision.messages.ts";
-import { type NumberAndDate } from "../../../schemas/rules/decisions/decision-citation.rules.ts";
 
 /**
  * Formats the full citation used in official documents: `Quyết định số 05/QĐ-LMHTXVN ngày 08 tháng
  * 5 năm 2019 của Chủ tịch …`.
  */
-export const formatFullCitation = (
-  { number, date }: NumberAndDate,
-  { award }: Pick<Decision, "award">,
-): string => {
+export const formatFullCitation = ({ number, date }: NumberAndDate, { award }: Pick<Decision, "award">): string => {
   const { decidedBy } = signingBodies[getAward(award).signedFor];
   return `Quyết định số ${formatDecisionNumber(number)} ${formatOfficialDate(date)} của ${decidedBy}`;
 };
@@ -26,9 +23,7 @@ export const formatFullCitation = (
  * decision.
  */
 export const decisionSubject = (decision: Decision, season: SeasonKind): string =>
-  decision.amends
-    ? amendingSubject(decision, decision.amends)
-    : formatGrantSubject(decision, season);
+  decision.amends ? amendingSubject(decision, decision.amends) : formatGrantSubject(decision, season);
 
 const amendingSubject = (decision: Decision, amends: Amendment): string => {
   const citation = formatFullCitation(amends, decision);
@@ -45,32 +40,21 @@ const amendingSubject = (decision: Decision, amends: Amendment): string => {
 };
 
 /** Returns a short label for lists and emails: the award's name, or what the decision amends. */
-export const decisionLabel = (
-  { award, amends }: Pick<Decision, "award" | "amends">,
-  language: Language,
-): string => {
+export const decisionLabel = ({ award, amends }: Pick<Decision, "award" | "amends">, language: Language): string => {
   if (!amends) return getAward(award).name[language];
-  const text = decisionDetailMessages[language].amending[amends.act](
-    formatDecisionNumber(amends.number),
-  );
+  const text = decisionDetailMessages[language].amending[amends.act](formatDecisionNumber(amends.number));
   return text.charAt(0).toLocaleUpperCase(language) + text.slice(1);
 };
 
 /** The label for a page's caption, with the award's short name. */
-export const decisionCaption = (
-  decision: Pick<Decision, "award" | "amends">,
-  language: Language,
-): string =>
+export const decisionCaption = (decision: Pick<Decision, "award" | "amends">, language: Language): string =>
   decision.amends ? decisionLabel(decision, language) : shortAwardName(decision.award)[language];
 
 /**
  * Returns why a draft decision was cancelled: the desk's reason, or a standard sentence for an
  * automatic cancellation.
  */
-export const formatCancellationReason = (
-  { why, reason = "" }: DecisionCancellation,
-  language: Language,
-): string => {
+export const formatCancellationReason = ({ why, reason = "" }: DecisionCancellation, language: Language): string => {
   const messages = decisionDetailMessages[language];
   switch (why) {
     case "nobody-left":

@@ -1,11 +1,11 @@
 import type { LegalRowOf } from "../../../schemas/law/legal-register.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { FoldedList } from "../../platform/components/folded-list.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { abridgeNames } from "../../platform/messages/long-list.messages.ts";
 import { findDeskSeat } from "../../platform/pure/permissions.ts";
 import { draftWarningMessages } from "./draft-warnings.messages.ts";
-import { FoldedList } from "../../platform/components/folded-list.tsx";
-import { abridgeNames } from "../../platform/messages/long-list.messages.ts";
 
 /** What should be corrected before a draft is signed. Only a certain repeat also blocks the signature. */
 export type DraftWarnings = {
@@ -40,8 +40,7 @@ export const DraftWarningNotices = ({ repeated, texts, addresses }: DraftWarning
               <ul lang="vi">
                 {part.map(({ id, name, abolished }) => (
                   <li>
-                    <DeskLink href={routes.registryOrganisation(id)} text={name} />:{" "}
-                    {abolished.join(", ")}
+                    <DeskLink href={routes.registryOrganisation(id)} text={name} />: {abolished.join(", ")}
                   </li>
                 ))}
               </ul>

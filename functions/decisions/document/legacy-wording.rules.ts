@@ -3,11 +3,7 @@ import type { Decision } from "../../../schemas/decision.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { SeasonKind } from "../../../schemas/registry/registry.ts";
 import { isInForce } from "../../../schemas/values/dates.ts";
-import {
-  formatAwardeeKinds,
-  formatGrantPhrase,
-  formatMerits,
-} from "../../nominations/letters/grant.rules.ts";
+import { formatAwardeeKinds, formatGrantPhrase, formatMerits } from "../../nominations/letters/grant.rules.ts";
 
 /** The phrases of a decision that depend on when it was signed. */
 type DecisionWording = {
@@ -26,11 +22,7 @@ type DecisionWording = {
  * Returns the wording of data formats 1 and 2. Verification composes those decisions again and
  * compares the text, so nothing here may change, not even a wrong citation.
  */
-export const legacyWording = (
-  decision: Decision,
-  season: SeasonKind,
-  day: LocalDate,
-): DecisionWording => ({
+export const legacyWording = (decision: Decision, season: SeasonKind, day: LocalDate): DecisionWording => ({
   bases: legacyBases.filter((basis) => isInForce(basis, day)).map(({ text }) => text),
   grant: formatLegacyGrant(decision, season),
   merits:

@@ -1,12 +1,12 @@
+import { awardNameOn, listAwardNames } from "../../../schemas/catalogue/award-names.ts";
 import type { AwardCode, NomineeKind } from "../../../schemas/catalogue/awards.ts";
 import { prizeRoundingDong } from "../../../schemas/catalogue/prizes.ts";
 import type { LegalTerms } from "../../../schemas/decision.ts";
+import { catalogueRegister, selectLegalRows } from "../../../schemas/law/legal-register.rules.ts";
+import type { LegalRegister } from "../../../schemas/law/legal-register.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import { isInForce } from "../../../schemas/values/dates.ts";
 import { charterLegalBases, standardLegalBases } from "../../nominations/letters/bases.rules.ts";
-import { catalogueRegister, selectLegalRows } from "../../../schemas/law/legal-register.rules.ts";
-import type { LegalRegister } from "../../../schemas/law/legal-register.ts";
-import { awardNameOn, listAwardNames } from "../../../schemas/catalogue/award-names.ts";
 
 /**
  * Returns the legal bases and prize money for a decision signed on `day`. The Charter comes first,
@@ -36,9 +36,7 @@ const calculatePrize = (
   day: LocalDate,
   register: LegalRegister,
 ): number | undefined => {
-  const salary = selectLegalRows(register, "salary").find(
-    (row) => !row.unconfirmed && isInForce(row, day),
-  );
+  const salary = selectLegalRows(register, "salary").find((row) => !row.unconfirmed && isInForce(row, day));
   const tenths = selectLegalRows(register, "multiple").find(
     (row) => !row.unconfirmed && row.awards.includes(award) && isInForce(row, day),
   )?.tenths[kind];

@@ -1,15 +1,12 @@
 import type { Decision } from "../../../schemas/decision.ts";
-import {
-  buildLegalRegister,
-  listUnconfirmedTexts,
-} from "../../../schemas/law/legal-register.rules.ts";
+import { buildLegalRegister, listUnconfirmedTexts } from "../../../schemas/law/legal-register.rules.ts";
 import { isInForce, toLocalDate } from "../../../schemas/values/dates.ts";
+import { normaliseForSearch } from "../../../schemas/values/normalise-text.ts";
 import { findAbolishedPlaces, formatLocality } from "../../../schemas/values/province-name.ts";
+import { listRepeatedProposals } from "../../nominations/eligibility/duplicates.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { formatAwardeeLines, withLocalities } from "./awardee-lines.rules.ts";
 import type { DraftWarnings } from "./draft-warnings.page.tsx";
-import { normaliseForSearch } from "../../../schemas/values/normalise-text.ts";
-import { listRepeatedProposals } from "../../nominations/eligibility/duplicates.rules.ts";
 
 /** Undefined once the text can no longer change. */
 export async function loadDraftWarnings(
@@ -18,9 +15,7 @@ export async function loadDraftWarnings(
 ): Promise<DraftWarnings | undefined> {
   if (decision.state !== "waiting") return undefined;
   const day = toLocalDate(clock.now());
-  const unitIds = decision.amends
-    ? []
-    : decision.awardees.map(({ nominee }) => nominee.organisationId);
+  const unitIds = decision.amends ? [] : decision.awardees.map(({ nominee }) => nominee.organisationId);
   const [units, alliances, legalChanges] = await Promise.all([
     registry.findOrganisations([...new Set(unitIds)]),
     registry.listAlliances(),

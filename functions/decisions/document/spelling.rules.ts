@@ -1,11 +1,7 @@
 import { type Awardee, AwardeeLinePart, type Decision } from "../../../schemas/decision.ts";
 import type { Actor } from "../../../schemas/nominations/event.ts";
 import { type Instant, type Language, Line } from "../../../schemas/primitives.ts";
-import {
-  findUnprintable,
-  findUnprintableTexts,
-  type UnprintableText,
-} from "../../../schemas/values/printable.ts";
+import { findUnprintable, findUnprintableTexts, type UnprintableText } from "../../../schemas/values/printable.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { formMessages } from "../../platform/forms/form.messages.ts";
 import { defineForm, type Fields } from "../../platform/forms/form.rules.ts";
@@ -16,10 +12,7 @@ import { spellingMessages } from "./spelling.messages.ts";
  * Lists the texts of a decision's content that block its signature. An amendment may quote what was
  * already issued, or a name that printed as boxes could never be corrected.
  */
-export const findSigningObstacles = (
-  { amends }: Pick<Decision, "amends">,
-  content: unknown,
-): UnprintableText[] => {
+export const findSigningObstacles = ({ amends }: Pick<Decision, "amends">, content: unknown): UnprintableText[] => {
   const issued = findUnprintableTexts([amends?.lines, amends?.subject]);
   const quoted = new Set(issued.flatMap(({ characters }) => characters));
   return findUnprintableTexts(content).filter(({ characters }) =>
@@ -28,9 +21,7 @@ export const findSigningObstacles = (
 };
 
 /** The parts of awardees' lines that cannot be printed, by the name of their form field. */
-export const listUnprintableParts = (
-  lines: readonly CurrentAwardeeLine[],
-): Readonly<Record<string, string>> =>
+export const listUnprintableParts = (lines: readonly CurrentAwardeeLine[]): Readonly<Record<string, string>> =>
   Object.fromEntries(
     lines.flatMap(({ nominationId, line }) =>
       AwardeeLinePart.options.flatMap((part) => {
@@ -58,17 +49,13 @@ export const spellingForm = (language: Language, parts: Readonly<Record<string, 
   defineForm(
     language,
     Object.fromEntries(
-      Object.entries(parts).map(([name, label]) => [
-        name,
-        field.line({ label, maxChars: maxPartChars }),
-      ]),
+      Object.entries(parts).map(([name, label]) => [name, field.line({ label, maxChars: maxPartChars })]),
     ),
     (values) =>
       Object.fromEntries(
         Object.entries(parts).map(([name, before]) => [
           name,
-          !keepsPrintableWords(before, values[name] ?? before) &&
-            spellingMessages[language].keepOtherWords,
+          !keepsPrintableWords(before, values[name] ?? before) && spellingMessages[language].keepOtherWords,
         ]),
       ),
   );
@@ -102,8 +89,7 @@ export const listLateParts = (
     lines.flatMap(({ nominationId, line }) =>
       AwardeeLinePart.options.flatMap((part) => {
         const [name, stored] = [`${part}-${nominationId}`, line[part] ?? ""];
-        if (name in editable || Line.parse(posted.get(name) ?? stored) === Line.parse(stored))
-          return [];
+        if (name in editable || Line.parse(posted.get(name) ?? stored) === Line.parse(stored)) return [];
         const label = `${formMessages[language].saved}: ${stored}`;
         return [[name, field.line({ label, maxChars: maxPartChars })]];
       }),

@@ -1,14 +1,10 @@
 import type { Decision, LegalTerms } from "../../../schemas/decision.ts";
+import type { LegalRegister } from "../../../schemas/law/legal-register.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { SeasonKind } from "../../../schemas/registry/registry.ts";
-import {
-  formatAwardeeKinds,
-  formatGrantPhrase,
-  formatMerits,
-} from "../../nominations/letters/grant.rules.ts";
+import { formatAwardeeKinds, formatGrantPhrase, formatMerits } from "../../nominations/letters/grant.rules.ts";
 import { legacyWording } from "./legacy-wording.rules.ts";
 import { legalTermsOn } from "./legal-terms.rules.ts";
-import type { LegalRegister } from "../../../schemas/law/legal-register.ts";
 
 /**
  * Returns the phrases of a decision. A signed decision uses the legal terms stored at signing; one
@@ -44,10 +40,7 @@ const kindNames = [
 ] as const;
 
 /** Names amounts only if every awardee's is known, so that nobody appears to receive nothing. */
-const formatPrizeSentence = (
-  { awardees }: Decision,
-  prizeDong: LegalTerms["prizeDong"],
-): string => {
+const formatPrizeSentence = ({ awardees }: Decision, prizeDong: LegalTerms["prizeDong"]): string => {
   const amounts = kindNames
     .filter(([kind]) => awardees.some(({ nominee }) => nominee.kind === kind))
     .map(([kind, name]) => {
@@ -60,5 +53,4 @@ const formatPrizeSentence = (
     : `Tiền thưởng kèm theo là ${amounts.join(" và ")}, trích từ ${fund}.`;
 };
 
-const formatDong = (dong: number): string =>
-  `${String(dong).replace(/\B(?=(?:\d{3})+$)/gu, ".")} đồng`;
+const formatDong = (dong: number): string => `${String(dong).replace(/\B(?=(?:\d{3})+$)/gu, ".")} đồng`;

@@ -32,12 +32,8 @@ export async function loadNominationsAwaitingDraft(
   const paging = { limit: scanLimit, cursor };
   const { items: found, ...rest } = await nominations.listByStage(seasonId, "decision", paging);
   const ids = new Set(found.flatMap(({ decisionId }) => decisionId ?? []));
-  const claimingDecisions = await Promise.all(
-    [...ids].filter((id) => id !== ownDecisionId).map(decisions.find),
-  );
-  const claims = new Map(
-    claimingDecisions.flatMap((claim) => (claim ? [[claim.id, claim] as const] : [])),
-  );
+  const claimingDecisions = await Promise.all([...ids].filter((id) => id !== ownDecisionId).map(decisions.find));
+  const claims = new Map(claimingDecisions.flatMap((claim) => (claim ? [[claim.id, claim] as const] : [])));
   const items = found.flatMap((nomination) => {
     const claim = claims.get(nomination.decisionId ?? "");
     const isOwn = ownDecisionId !== undefined && nomination.decisionId === ownDecisionId;

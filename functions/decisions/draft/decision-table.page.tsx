@@ -1,22 +1,22 @@
-import { signatureDue } from "../../../schemas/rules/deadline.rules.ts";
 import type { Decision } from "../../../schemas/decision.ts";
 import type { Season } from "../../../schemas/registry/registry.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { signatureDue } from "../../../schemas/rules/deadline.rules.ts";
+import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
+import { toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
+import { formatAwardeeCount } from "../../nominations/letters/grant.rules.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { SelectField } from "../../platform/components/forms/field.tsx";
 import { FilterRow } from "../../platform/components/forms/filter-row.tsx";
+import { PageLinks } from "../../platform/components/page-links.tsx";
 import { type IconName, StateTag } from "../../platform/components/state-tag.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
-import { formatAwardeeCount } from "../../nominations/letters/grant.rules.ts";
-import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
-import { decisionLabel, formatCancellationReason } from "../document/decision-names.rules.ts";
-import { decisionDetailMessages } from "../record/decision.messages.ts";
-import { formatSigner } from "../sign/signer.rules.ts";
 import { decisionLegalStatus, unrevokedAwardees } from "../archive/legal-status.rules.ts";
-import { decisionListMessages } from "../record/decisions.messages.ts";
-import { PageLinks } from "../../platform/components/page-links.tsx";
+import { decisionLabel, formatCancellationReason } from "../document/decision-names.rules.ts";
 import { isUnsigned } from "../external/signing.rules.ts";
+import { decisionDetailMessages } from "../record/decision.messages.ts";
+import { decisionListMessages } from "../record/decisions.messages.ts";
+import { formatSigner } from "../sign/signer.rules.ts";
 
 type Props = {
   readonly now: string;

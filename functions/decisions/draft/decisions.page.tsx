@@ -3,17 +3,17 @@ import type { Decision } from "../../../schemas/decision.ts";
 import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import type { Season } from "../../../schemas/registry/registry.ts";
-import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
+import { formatAwardeeCount } from "../../nominations/letters/grant.rules.ts";
+import { FoldedList } from "../../platform/components/folded-list.tsx";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { formatAwardeeCount } from "../../nominations/letters/grant.rules.ts";
-import { DecisionTable } from "./decision-table.page.tsx";
-import { decisionListMessages } from "../record/decisions.messages.ts";
 import { PageLinks } from "../../platform/components/page-links.tsx";
-import { FoldedList } from "../../platform/components/folded-list.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { decisionListMessages } from "../record/decisions.messages.ts";
+import { DecisionTable } from "./decision-table.page.tsx";
 
 type Props = {
   readonly now: string;
@@ -40,14 +40,7 @@ type Props = {
  * Renders the desk's decisions page: nominations awaiting a decision, drafts awaiting signature and
  * issued decisions.
  */
-export const DecisionsPage = ({
-  groups,
-  frozen,
-  nextPages,
-  nextSeasons,
-  result,
-  ...lists
-}: Props) => {
+export const DecisionsPage = ({ groups, frozen, nextPages, nextSeasons, result, ...lists }: Props) => {
   const { language } = usePageContext();
   const messages = decisionListMessages[language];
   return (
@@ -92,12 +85,7 @@ export const DecisionsPage = ({
         </section>
       )}
       <DecisionTable {...lists} />
-      <PageLinks
-        next={nextSeasons}
-        parameter="seasons"
-        label={messages.gatherTitle}
-        note={messages.olderSeasons}
-      />
+      <PageLinks next={nextSeasons} parameter="seasons" label={messages.gatherTitle} note={messages.olderSeasons} />
     </Layout>
   );
 };

@@ -1,25 +1,25 @@
-import { extendDeadline } from "../../../schemas/rules/deadline.rules.ts";
+import { AwardCodeSchema } from "../../../schemas/catalogue-codes.ts";
 import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
 import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import type { Awardee } from "../../../schemas/decision.ts";
 import type { Actor } from "../../../schemas/nominations/event.ts";
 import type { ListedNomination, Nomination } from "../../../schemas/nominations/nomination.ts";
-import { AwardCodeSchema } from "../../../schemas/catalogue-codes.ts";
 import { Id, Slug } from "../../../schemas/primitives.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { extendDeadline } from "../../../schemas/rules/deadline.rules.ts";
+import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
 import * as providers from "../../adapters/providers.ts";
+import { withMerit } from "../../nominations/achievement-report/merit.rules.ts";
+import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type AuthorisedRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { InvalidInput, StaleWrite } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
-import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
 import { seeOther, type Reply } from "../../platform/reply.ts";
-import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { startDecision } from "./start-decision.ts";
 import { loadNominationsAwaitingDraft } from "./awaiting-draft.ts";
-import { withMerit } from "../../nominations/achievement-report/merit.rules.ts";
+import { startDecision } from "./start-decision.ts";
 
 const dependencies = [
   providers.clock,
@@ -88,10 +88,7 @@ export async function draftDecisionForGroup(
   return "drafted";
 }
 
-const loadOriginalVote = async (
-  { decisions }: Pick<Deps, "decisions">,
-  { before }: DraftDecisionInput,
-) => {
+const loadOriginalVote = async ({ decisions }: Pick<Deps, "decisions">, { before }: DraftDecisionInput) => {
   const cancelled = before === undefined ? undefined : await decisions.find(before);
   return {
     ...(cancelled?.sessionId !== undefined && { sessionId: cancelled.sessionId }),
@@ -111,9 +108,7 @@ const claimAwardees = async (
       // A nomination claimed by an earlier attempt no longer refers to the cancelled decision.
       (decisionId === input.id || before?.id === input.before),
   );
-  const claimResults = await mapInBatches(candidates, ({ nomination }) =>
-    claimNomination(deps, nomination, input),
-  );
+  const claimResults = await mapInBatches(candidates, ({ nomination }) => claimNomination(deps, nomination, input));
   const claimed = claimResults.filter((nomination) => nomination !== undefined);
   const [awardees, edited] = await Promise.all([
     loadAwardees(deps, claimed),
@@ -121,9 +116,7 @@ const claimAwardees = async (
   ]);
   return awardees.map((awardee) => {
     const earlier = edited.find(({ nominationId }) => nominationId === awardee.nominationId);
-    return earlier
-      ? { ...withMerit(awardee, earlier.merit ?? ""), meritEdit: earlier.meritEdit }
-      : awardee;
+    return earlier ? { ...withMerit(awardee, earlier.merit ?? ""), meritEdit: earlier.meritEdit } : awardee;
   });
 };
 
@@ -134,9 +127,7 @@ const loadEditedAwardees = async (
   { before }: DraftDecisionInput,
 ): Promise<Awardee[]> => {
   const ids = [before, ...candidates.map(({ nomination }) => nomination.decisionId)];
-  const drafts = await mapInBatches([...new Set(ids.filter((id) => id !== undefined))], (id) =>
-    decisions.find(id),
-  );
+  const drafts = await mapInBatches([...new Set(ids.filter((id) => id !== undefined))], (id) => decisions.find(id));
   return drafts.flatMap((draft) => draft?.awardees.filter(({ meritEdit }) => meritEdit) ?? []);
 };
 
@@ -169,9 +160,7 @@ const claimNomination = async (
       before: nomination,
       after: { ...extended, decisionId: id, updatedAt: at },
       events:
-        nomination.decisionId === id
-          ? []
-          : [{ kind: "decision-drafted", at, actor, facts: { decision: id, due } }],
+        nomination.decisionId === id ? [] : [{ kind: "decision-drafted", at, actor, facts: { decision: id, due } }],
       ...(stage && { stage: { ...stage, due } }),
     });
   } catch (error) {

@@ -2,17 +2,17 @@ import { type AwardCode, isNationalAward } from "../../../schemas/catalogue/awar
 import type { Awardee } from "../../../schemas/decision.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
-import type { Session } from "../../../schemas/votes/session.ts";
 import { DraftDecisionsInput, DraftDecisionsOutput } from "../../../schemas/runtime/steps.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import * as providers from "../../adapters/providers.ts";
+import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { NotFound, StaleWrite } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
-import { step } from "../../platform/step.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
-import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
-import { finalResults } from "../../votes/results/results.rules.ts";
+import { step } from "../../platform/step.ts";
 import type { Deps } from "../../ports/deps.ts";
+import { finalResults } from "../../votes/results/results.rules.ts";
 import { type NewDecision, startDecision } from "./start-decision.ts";
 
 const dependencies = [

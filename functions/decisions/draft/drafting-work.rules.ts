@@ -5,11 +5,7 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
 import { deskSeat, type Obligation } from "../../../schemas/work/obligation.ts";
 import type { DossierRecord } from "../../../schemas/work/work-records.ts";
-import {
-  aboutStage,
-  administratorTakesOver,
-  currentStageName,
-} from "../../nominations/dossier/dossier-work.rules.ts";
+import { aboutStage, administratorTakesOver, currentStageName } from "../../nominations/dossier/dossier-work.rules.ts";
 
 /** Longer than any Lambda timeout: by then the claiming request has saved its decision or never will. */
 const claimTimeoutSeconds = 120;
@@ -32,10 +28,7 @@ export function findDrafter(
   return isBeingSaved || route.some(({ name }) => name === "council-vote") ? "system" : "desk";
 }
 
-export function draftingWork(
-  dossier: DossierRecord,
-  now: Instant,
-): Obligation<"decision" | "takeOver">[] {
+export function draftingWork(dossier: DossierRecord, now: Instant): Obligation<"decision" | "takeOver">[] {
   const { nomination, season, decision } = dossier;
   if (currentStageName(dossier) !== "decision" || !season) return [];
   const drafter = findDrafter(nomination, decision, now);

@@ -1,18 +1,18 @@
 import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import type { Season } from "../../../schemas/registry/registry.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
+import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
-import { htmlReply, type Reply } from "../../platform/reply.ts";
-import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
-import type { Deps } from "../../ports/deps.ts";
-import { DecisionsPage, type UndecidedGroup } from "./decisions.page.tsx";
-import { loadNominationsAwaitingDraft, type NominationAwaitingDraft } from "./awaiting-draft.ts";
-import { yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
 import { slicePage } from "../../platform/pure/slice-page.ts";
+import { htmlReply, type Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { loadNominationsAwaitingDraft, type NominationAwaitingDraft } from "./awaiting-draft.ts";
+import { DecisionsPage, type UndecidedGroup } from "./decisions.page.tsx";
 
 type ListRequest = Pick<SignedInRequest, "pageContext" | "viewer" | "query">;
 
@@ -39,9 +39,7 @@ export async function listDecisions(
   const [seasons, counts, latest] = await Promise.all([
     deps.registry.listSeasons(),
     deps.nominations.countOpen(),
-    query.has("season")
-      ? undefined
-      : deps.decisions.findLatest(yearOf(toLocalDate(deps.clock.now()))),
+    query.has("season") ? undefined : deps.decisions.findLatest(yearOf(toLocalDate(deps.clock.now()))),
   ]);
   const chosen = seasons.find(({ id }) => id === query.get("season"));
   const season = chosen ?? seasons.find(({ id }) => id === latest?.seasonId) ?? seasons[0];
@@ -116,8 +114,7 @@ const groupUndecided = (
   for (const { season, from, items: all } of seasons) {
     frozen.push(...all.map(({ nomination }) => nomination).filter(isFrozen));
     const undecided = all.filter(({ nomination }) => !isFrozen(nomination));
-    const keyOf = ({ nomination, before }: NominationAwaitingDraft) =>
-      `${nomination.award} ${before?.id ?? ""}`;
+    const keyOf = ({ nomination, before }: NominationAwaitingDraft) => `${nomination.award} ${before?.id ?? ""}`;
     for (const key of new Set(undecided.map(keyOf))) {
       const members = undecided.filter((item) => keyOf(item) === key);
       const [first] = members;

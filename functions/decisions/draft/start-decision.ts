@@ -1,17 +1,11 @@
 import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import type { Awardee, Decision } from "../../../schemas/decision.ts";
-import { NotFound, StaleWrite } from "../../platform/pure/errors.ts";
-import {
-  dueAfterWorkingDays,
-  workingDaysToTimeoutSeconds,
-} from "../../../schemas/values/working-days.ts";
 import { compareKinds, compareNames, compareNominees } from "../../../schemas/values/name-order.ts";
+import { dueAfterWorkingDays, workingDaysToTimeoutSeconds } from "../../../schemas/values/working-days.ts";
+import { NotFound, StaleWrite } from "../../platform/pure/errors.ts";
 import type { Deps } from "../../ports/deps.ts";
 
-export type NewDecision = Pick<
-  Decision,
-  "id" | "seasonId" | "award" | "awardees" | "sessionId" | "tallyDigest"
->;
+export type NewDecision = Pick<Decision, "id" | "seasonId" | "award" | "awardees" | "sessionId" | "tallyDigest">;
 
 const { workingDays } = getStageRule("decision");
 
@@ -20,12 +14,7 @@ const { workingDays } = getStageRule("decision");
  * existing record is kept and a running execution is not restarted.
  */
 export async function startDecision(
-  {
-    decisions,
-    executions,
-    registry,
-    clock,
-  }: Pick<Deps, "clock" | "decisions" | "executions" | "registry">,
+  { decisions, executions, registry, clock }: Pick<Deps, "clock" | "decisions" | "executions" | "registry">,
   draft: NewDecision,
 ): Promise<void> {
   const season = await registry.findSeason(draft.seasonId);
@@ -51,8 +40,6 @@ export async function startDecision(
 /** The order of the printed list and of the roll of honour: by kind, province and name. */
 function compareAwardees(a: Awardee, b: Awardee): number {
   return (
-    compareKinds(a.nominee, b.nominee) ||
-    compareNames(a.province, b.province) ||
-    compareNominees(a.nominee, b.nominee)
+    compareKinds(a.nominee, b.nominee) || compareNames(a.province, b.province) || compareNominees(a.nominee, b.nominee)
   );
 }

@@ -48,33 +48,18 @@ export async function findDateError(
   language: Language,
 ): Promise<string | undefined> {
   const { errors } = signingMessages[language];
-  if (date < earliestDate(decision))
-    return errors.tooEarly(formatShortDate(earliestDate(decision)));
+  if (date < earliestDate(decision)) return errors.tooEarly(formatShortDate(earliestDate(decision)));
   if (date > toLocalDate(clock.now())) return errors.future;
-  const terms = legalTermsOn(
-    decision.award,
-    date,
-    buildLegalRegister(await registry.listLegalChanges()),
-  );
+  const terms = legalTermsOn(decision.award, date, buildLegalRegister(await registry.listLegalChanges()));
   // An amendment prints no prize.
   const printed = decision.amends ? { ...decision.legalTerms, bases: terms.bases } : terms;
-  return canonicalJson(printed) === canonicalJson(decision.legalTerms)
-    ? undefined
-    : errors.otherTerms;
+  return canonicalJson(printed) === canonicalJson(decision.legalTerms) ? undefined : errors.otherTerms;
 }
 
 /** Refuses only what cannot be the signed decision. The confirmer judges every other outcome. */
 export async function checkUpload(
   deps: DrawDeps &
-    Pick<
-      Deps,
-      | "checkSignedCopy"
-      | "clock"
-      | "extractDecisionData"
-      | "files"
-      | "readClaimedDocument"
-      | "readSigners"
-    >,
+    Pick<Deps, "checkSignedCopy" | "clock" | "extractDecisionData" | "files" | "readClaimedDocument" | "readSigners">,
   decision: SigningDecision,
   entry: RegisterEntry,
   upload: AcceptedFile,
@@ -82,8 +67,7 @@ export async function checkUpload(
   if (upload.type !== "pdf") return "not-pdf";
   const signed = await readStored(deps, upload);
   const isSystemFile = deps.readClaimedDocument(signed) !== undefined;
-  const mismatch =
-    isSystemFile && findEmbeddedMismatch(decision, entry, deps.extractDecisionData(signed));
+  const mismatch = isSystemFile && findEmbeddedMismatch(decision, entry, deps.extractDecisionData(signed));
   if (mismatch) return mismatch;
   const { drawn: stored } = decision.external;
   const drawn = await (stored ? readStored(deps, stored) : drawUnsealed(deps, decision, entry));

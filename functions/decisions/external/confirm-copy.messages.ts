@@ -57,8 +57,7 @@ export const confirmCopyMessages = defineMessages({
       appended: "Data was added after the last digital signature",
       "certificate-period": "A certificate has expired or is not valid yet",
       "certificate-usage": "A certificate is not meant for signing",
-      "other-document":
-        "The digital signatures are intact, but the pages differ from the system’s file",
+      "other-document": "The digital signatures are intact, but the pages differ from the system’s file",
     },
     ownEyes:
       "The system cannot check the visible text, ink, the seal or who holds a certificate. A signature’s picture can cover an awardee’s name.",
@@ -74,8 +73,7 @@ export const confirmCopyMessages = defineMessages({
       return: "Send it back",
     },
     errors: {
-      number:
-        "The sender entered another number. Read it again; if yours is right, send the copy back.",
+      number: "The sender entered another number. Read it again; if yours is right, send the copy back.",
       date: "The sender entered another date. Read it again; if yours is right, send the copy back.",
       replaced: "The file has just been replaced. Open the new one and compare again.",
       pending: "A new file is being checked, so this one cannot be confirmed.",

@@ -111,17 +111,11 @@ export function ConfirmationStatePage({ decision, state, form }: StateProps) {
   const { number, date } = decision;
   return (
     <Layout title={messages.title}>
-      <PageHead
-        title={messages.title}
-        caption={decisionCaption(decision, language)}
-        lead={messages.states[state]}
-      />
+      <PageHead title={messages.title} caption={decisionCaption(decision, language)} lead={messages.states[state]} />
       <UnsavedInput form={form} />
       <div class="acts">
         {number !== undefined && date !== undefined && (
-          <ButtonLink href={routes.verifyDecision(number, yearOf(date))}>
-            {messages.verify}
-          </ButtonLink>
+          <ButtonLink href={routes.verifyDecision(number, yearOf(date))}>{messages.verify}</ButtonLink>
         )}
         <a href={routes.home()}>{messages.home}</a>
       </div>

@@ -1,8 +1,4 @@
-import type {
-  Filing,
-  RegisterEntry,
-  SignedCopy,
-} from "../../../schemas/documents/external-signing.ts";
+import type { Filing, RegisterEntry, SignedCopy } from "../../../schemas/documents/external-signing.ts";
 import type { AcceptedFile } from "../../../schemas/files/dossier.ts";
 import type { Person } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
@@ -27,21 +23,12 @@ import { findEarlierIssue } from "../issue/number-decision.ts";
 import { loadDecision } from "../record/find-decision.ts";
 import { loadFrozenAwardees } from "../record/listed-nominations.ts";
 import { confirmCopyMessages } from "./confirm-copy.messages.ts";
-import {
-  ConfirmCopyPage,
-  type ConfirmationState,
-  ConfirmationStatePage,
-} from "./confirm-copy.page.tsx";
+import { ConfirmCopyPage, type ConfirmationState, ConfirmationStatePage } from "./confirm-copy.page.tsx";
 import { confirmCopyForm } from "./signing-forms.rules.ts";
 import { findConfirmers, releaseForIssue, saveSigningStep } from "./signing-steps.ts";
 import { signingWork } from "./signing-work.rules.ts";
 import { signingMessages } from "./signing.messages.ts";
-import {
-  type SigningDecision,
-  findCurrentUpload,
-  isSecondPerson,
-  isSigning,
-} from "./signing.rules.ts";
+import { type SigningDecision, findCurrentUpload, isSecondPerson, isSigning } from "./signing.rules.ts";
 
 const dependencies = [
   ...archiveDependencies,
@@ -76,18 +63,11 @@ async function confirmCopy(deps: ConfirmDeps, request: ConfirmRequest): Promise<
   const upload = findCurrentUpload(decision);
   if (upload && method === "GET" && query.has("file")) {
     const redirect = seeOther(await deps.files.createViewUrl(upload));
-    return isFramedRequest(request)
-      ? allowFraming(redirect, { hasFrames: true, isFramed: true })
-      : redirect;
+    return isFramedRequest(request) ? allowFraming(redirect, { hasFrames: true, isFramed: true }) : redirect;
   }
   const posted = confirmCopyForm(pageContext.language).parse(form);
   const showState = (state: ConfirmationState, status: number) =>
-    htmlReply(
-      pageContext,
-      ConfirmationStatePage,
-      { decision, state, form: posted },
-      method === "GET" ? 200 : status,
-    );
+    htmlReply(pageContext, ConfirmationStatePage, { decision, state, form: posted }, method === "GET" ? 200 : status);
   if (!isSigning(decision) || !entry || !filing || !upload) {
     const { answer, reason } = posted.values ?? {};
     const isRepeated =
@@ -95,15 +75,10 @@ async function confirmCopy(deps: ConfirmDeps, request: ConfirmRequest): Promise<
         ? decision.signedCopy?.sha256 === form.get("sha256")
         : returned && returned.reason === reason;
     if (isRepeated) return seeOther(routes.decisionConfirm(decision.id));
-    return showState(
-      decision.signedCopy ? "confirmed" : returned && !decision.cancelled ? "returned" : "none",
-      409,
-    );
+    return showState(decision.signedCopy ? "confirmed" : returned && !decision.cancelled ? "returned" : "none", 409);
   }
   const copy = { decision, entry, filing, upload };
-  return (await mayConfirm(deps, copy, viewer))
-    ? serveAnswerForm(deps, request, copy)
-    : showState("others", 403);
+  return (await mayConfirm(deps, copy, viewer)) ? serveAnswerForm(deps, request, copy) : showState("others", 403);
 }
 
 async function mayConfirm(deps: ConfirmDeps, { decision, filing }: FiledCopy, viewer: Viewer) {
@@ -187,7 +162,5 @@ async function saveConfirmation(
 export const handler = page({
   name: "confirm-copy",
   for: audiences.copyConfirmers,
-  run: inject(dependencies, (deps, request: ConfirmRequest) =>
-    retryOnConflict(() => confirmCopy(deps, request)),
-  ),
+  run: inject(dependencies, (deps, request: ConfirmRequest) => retryOnConflict(() => confirmCopy(deps, request))),
 });

@@ -82,10 +82,7 @@ export function FileCopyPage(props: Props) {
                 : messages.refusals.nobody}
             </p>
           </Notice>
-          <Fold
-            title={messages.change}
-            open={postedForm !== undefined || external.files.at(-1)?.state === "refused"}
-          >
+          <Fold title={messages.change} open={postedForm !== undefined || external.files.at(-1)?.state === "refused"}>
             {steps}
           </Fold>
         </>
@@ -104,10 +101,7 @@ function DrawStep({ decision, form }: Props) {
   const { drawn } = decision.external;
   const hasUpload = findCurrentUpload(decision) !== undefined;
   const download = drawn && (
-    <ButtonLink
-      href={`${routes.decisionIssue(decision.id)}?file=unsealed`}
-      kind={hasUpload ? "secondary" : "primary"}
-    >
+    <ButtonLink href={`${routes.decisionIssue(decision.id)}?file=unsealed`} kind={hasUpload ? "secondary" : "primary"}>
       {messages.download}
     </ButtonLink>
   );
@@ -137,8 +131,7 @@ function UploadStep({ decision, uploadForm }: Props) {
   const messages = signingMessages[language];
   const upload = findCurrentUpload(decision);
   const last = decision.external.files.at(-1);
-  const refusal =
-    last?.state === "refused" && describeFileRefusal(last.reason, language, last.details);
+  const refusal = last?.state === "refused" && describeFileRefusal(last.reason, language, last.details);
   return (
     <section class="card" aria-labelledby="upload">
       <h2 id="upload">{messages.uploadTitle}</h2>

@@ -4,10 +4,7 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import * as providers from "../../adapters/providers.ts";
 import { uploadReturnQuery } from "../../nominations/documents/files.rules.ts";
-import {
-  discardUpload,
-  loadUploadStatus,
-} from "../../nominations/documents/pending/pending-uploads.ts";
+import { discardUpload, loadUploadStatus } from "../../nominations/documents/pending/pending-uploads.ts";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
 import { serveForm } from "../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
@@ -68,8 +65,7 @@ async function fileCopy(deps: FilingDeps, request: FilingRequest): Promise<Reply
   }
   if (query.has("file")) return openFile(deps, decision, query.get("file"));
   const issued = await findEarlierIssue(deps, decision);
-  if (issued && method === "GET")
-    return htmlReply(pageContext, ArchivedCopyPage, { entry: issued });
+  if (issued && method === "GET") return htmlReply(pageContext, ArchivedCopyPage, { entry: issued });
   if (issued) {
     await releaseForIssue(deps, decision);
     return seeOther(decisionPath);
@@ -90,9 +86,7 @@ async function removeUpload(deps: FilingDeps, decision: SigningDecision, form: U
   const { id, external } = decision;
   await discardUpload(deps, id, form);
   const fileId = form.get("remove");
-  const files = external.files.map((file) =>
-    file.id === fileId ? { ...file, removed: true } : file,
-  );
+  const files = external.files.map((file) => (file.id === fileId ? { ...file, removed: true } : file));
   const filing = findCurrentUpload(decision)?.id === fileId ? undefined : external.filing;
   await deps.decisions.save({ ...decision, external: { ...external, files, filing } });
   return seeOther(routes.decisionIssue(id));
@@ -108,21 +102,12 @@ async function serveEntryForm(deps: FilingDeps, request: FilingRequest, decision
   const uploadStatus = await loadUploadStatus(deps, request, { ownerId: id, files, isOpen: true });
   const show = async (form: StateOf<typeof entryForm>, status: number, refusal?: CopyRefusal) => {
     const [uploadForm, frozen, confirmers] = await Promise.all([
-      deps.files.createUploadForm(
-        id,
-        slot,
-        `${deps.publicUrl}${path}?${uploadReturnQuery(slot, files)}`,
-      ),
+      deps.files.createUploadForm(id, slot, `${deps.publicUrl}${path}?${uploadReturnQuery(slot, files)}`),
       loadFrozenAwardees(deps, decision),
       filing && findConfirmers(deps, decision, filing),
     ]);
     const props = { decision, form, refusal, uploadForm, uploadStatus, frozen };
-    return htmlReply(
-      pageContext,
-      FileCopyPage,
-      { ...props, confirmers: confirmers?.people },
-      status,
-    );
+    return htmlReply(pageContext, FileCopyPage, { ...props, confirmers: confirmers?.people }, status);
   };
   return serveForm(request, {
     form: entryForm(language),
@@ -184,8 +169,7 @@ async function sendForConfirmation(
   const upload = findCurrentUpload(decision);
   if (upload?.sha256 !== form.get("sha256")) return "changed";
   const isRepeated =
-    external.filing?.by.id === viewer.person.id &&
-    canonicalJson(external.entry) === canonicalJson(entry);
+    external.filing?.by.id === viewer.person.id && canonicalJson(external.entry) === canonicalJson(entry);
   if (isRepeated) return "saved";
   const checked = await checkUpload(deps, decision, entry, upload);
   if (typeof checked === "string") return checked;
@@ -193,15 +177,11 @@ async function sendForConfirmation(
   const { askedRole, people } = await findConfirmers(deps, decision, sender);
   if (people.length === 0) return "nobody";
   const filing = { ...sender, ...checked, askedRole };
-  return (await saveSigningStep(deps, decision, { ...external, entry, filing }))
-    ? "saved"
-    : "used-number";
+  return (await saveSigningStep(deps, decision, { ...external, entry, filing })) ? "saved" : "used-number";
 }
 
 export const handler = page({
   name: "file-copy",
   for: audiences.desk,
-  run: inject(dependencies, (deps, request: FilingRequest) =>
-    retryOnConflict(() => fileCopy(deps, request)),
-  ),
+  run: inject(dependencies, (deps, request: FilingRequest) => retryOnConflict(() => fileCopy(deps, request))),
 });

@@ -1,8 +1,5 @@
 import type { Language } from "../../../schemas/primitives.ts";
-import {
-  formatDecisionNumber,
-  parseDecisionNumber,
-} from "../../../schemas/rules/decisions/decision-number.rules.ts";
+import { formatDecisionNumber, parseDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm } from "../../platform/forms/form.rules.ts";
 import { confirmCopyMessages } from "./confirm-copy.messages.ts";
@@ -11,15 +8,12 @@ import { signingMessages } from "./signing.messages.ts";
 function entryFields(language: Language) {
   const { number, numberHint, date, errors } = signingMessages[language];
   return {
-    number: field.refine(
-      field.note({ label: number, hint: numberHint, maxChars: 60, width: "medium" }),
-      (text) => {
-        const { number: value } = parseDecisionNumber(text);
-        return value === undefined
-          ? { error: errors.unreadableNumber }
-          : { value, understood: formatDecisionNumber(value) };
-      },
-    ),
+    number: field.refine(field.note({ label: number, hint: numberHint, maxChars: 60, width: "medium" }), (text) => {
+      const { number: value } = parseDecisionNumber(text);
+      return value === undefined
+        ? { error: errors.unreadableNumber }
+        : { value, understood: formatDecisionNumber(value) };
+    }),
     date: field.date({ label: date }),
   };
 }

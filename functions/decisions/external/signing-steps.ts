@@ -31,21 +31,14 @@ export async function findConfirmers(
   };
 }
 
-async function listHolders(
-  { clock, registry }: Pick<Deps, "clock" | "registry">,
-  seats: readonly Seat[],
-) {
+async function listHolders({ clock, registry }: Pick<Deps, "clock" | "registry">, seats: readonly Seat[]) {
   const today = toLocalDate(clock.now());
   const holders = await Promise.all(seats.map((seat) => registry.listSeatHolders(seat, today)));
   return [...new Map(holders.flat().map(({ person }) => [person.id, person])).values()];
 }
 
 /** Saves the next step and emails those who take it. False if another decision has its number. */
-export async function saveSigningStep(
-  deps: StepDeps,
-  before: Decision,
-  external: ExternalSigning,
-): Promise<boolean> {
+export async function saveSigningStep(deps: StepDeps, before: Decision, external: ExternalSigning): Promise<boolean> {
   const now = deps.clock.now();
   const decision = startSigningStep(before, external, now);
   const season = (await deps.registry.findSeason(decision.seasonId)) ?? { name: decision.seasonId };
@@ -71,10 +64,7 @@ export async function followConfirmerSeats(deps: StepDeps, decision: Decision): 
 }
 
 /** Lets the workflow go on to number, archive and publish the decision. */
-export async function releaseForIssue(
-  deps: Pick<Deps, "decisions" | "executions">,
-  decision: Decision,
-): Promise<void> {
+export async function releaseForIssue(deps: Pick<Deps, "decisions" | "executions">, decision: Decision): Promise<void> {
   const saved = await deps.decisions.save({ ...decision, state: "approved", resumed: false });
   await resumeDecisionWorkflow(deps, saved);
 }

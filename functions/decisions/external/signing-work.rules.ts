@@ -45,10 +45,7 @@ export function signingWork(
     since,
     deadline: {
       ...deadline,
-      passedOn:
-        passesOn && passesOn.at <= now
-          ? { at: passesOn.at, to: "administrator" as const }
-          : undefined,
+      passedOn: passesOn && passesOn.at <= now ? { at: passesOn.at, to: "administrator" as const } : undefined,
     },
     blockedBy: isOnHold ? "hold" : undefined,
     digest: "reminders-only",

@@ -42,10 +42,7 @@ export function signingStepEmail(facts: DecisionMailFacts, publicUrl: string, no
     `${subject}, ${deadlinePhrase(signatureDue(decision), now)}: ${decisionEmailLabel(decision)}`,
     [
       paragraph(body),
-      decisionFactsBlock(
-        facts,
-        returned && !filing ? [{ label: "Lý do trả lại", value: returned.reason }] : [],
-      ),
+      decisionFactsBlock(facts, returned && !filing ? [{ label: "Lý do trả lại", value: returned.reason }] : []),
       { kind: "button", label: button, url: `${publicUrl}${path}` },
     ],
   );

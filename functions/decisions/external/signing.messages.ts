@@ -6,8 +6,7 @@ export const signingMessages = defineMessages({
     lead: (name: string, day: string) =>
       `${name} đã đồng ý ban hành ngày ${day}. Quyết định được công bố sau khi người thứ hai xác nhận bản đã ký.`,
     drawTitle: "1. Lấy bản để ký",
-    drawHint:
-      "Ký số: ghi số và ngày theo sổ văn bản đi. Ký giấy: có thể để trống cả hai, văn thư ghi sau khi ký.",
+    drawHint: "Ký số: ghi số và ngày theo sổ văn bản đi. Ký giấy: có thể để trống cả hai, văn thư ghi sau khi ký.",
     number: "Số quyết định",
     numberHint: "Ví dụ: 178 hoặc 178/QĐ-LMHTXVN.",
     date: "Ngày của quyết định",
@@ -36,8 +35,7 @@ export const signingMessages = defineMessages({
     recover: "Ghi lại theo bản đã lưu trữ",
     closed: "Quyết định này không còn chờ bản đã ký.",
     back: "Về trang quyết định",
-    notSentOut:
-      "Văn bản chưa phát hành. (Văn bản đã phát hành thì phải xác nhận rồi thu hồi, không hủy.)",
+    notSentOut: "Văn bản chưa phát hành. (Văn bản đã phát hành thì phải xác nhận rồi thu hồi, không hủy.)",
     events: {
       filed: "Gửi bản đã ký để xác nhận",
       returned: "Trả lại bản đã ký",
@@ -47,10 +45,8 @@ export const signingMessages = defineMessages({
       unreadableNumber: "Chưa đọc được số quyết định. Xin ghi như 178 hoặc 178/QĐ-LMHTXVN.",
       noNumber: "Xin ghi số của quyết định.",
       noDate: "Xin ghi ngày của quyết định.",
-      usedNumber:
-        "Số này đã dùng cho một quyết định khác trong cùng năm. Xin xem lại sổ văn bản đi.",
-      tooEarly: (day: string) =>
-        `Ngày của quyết định không được trước ngày đồng ý ban hành, ${day}.`,
+      usedNumber: "Số này đã dùng cho một quyết định khác trong cùng năm. Xin xem lại sổ văn bản đi.",
+      tooEarly: (day: string) => `Ngày của quyết định không được trước ngày đồng ý ban hành, ${day}.`,
       future: "Ngày của quyết định không được sau hôm nay.",
       otherTerms:
         "Vào ngày này, căn cứ pháp lý hoặc tiền thưởng khác với bản đã được đồng ý. Xin hủy và lập lại dự thảo.",
@@ -59,10 +55,8 @@ export const signingMessages = defineMessages({
     refusals: {
       changed: "Tệp vừa được thay hoặc chưa được tải lên. Xin xem lại tệp rồi gửi.",
       "not-pdf": "Tệp này không phải PDF. Xin quét tất cả các trang thành một tệp PDF.",
-      original:
-        "Đây là bản tải về, chưa ký. Xin tải lên tệp đã ký số hoặc bản quét đã ký, đóng dấu.",
-      broken:
-        "Chữ ký số trong tệp bị hỏng: tệp đã thay đổi sau khi ký. Xin ký lại, rồi tải lên đúng tệp vừa ký.",
+      original: "Đây là bản tải về, chưa ký. Xin tải lên tệp đã ký số hoặc bản quét đã ký, đóng dấu.",
+      broken: "Chữ ký số trong tệp bị hỏng: tệp đã thay đổi sau khi ký. Xin ký lại, rồi tải lên đúng tệp vừa ký.",
       "other-decision": "Tệp này là quyết định hoặc văn bản khác. Xin ký bản lấy ở bước 1.",
       "other-number":
         "Tệp này in số hoặc ngày khác với số, ngày vừa ghi. Xin ghi lại cho đúng, hoặc tạo lại bản để ký.",
@@ -105,8 +99,7 @@ export const signingMessages = defineMessages({
     recover: "Record it from the archive",
     closed: "This decision no longer awaits a signed copy.",
     back: "Back to the decision",
-    notSentOut:
-      "The paper has not been sent out. (One that has must be confirmed and then revoked.)",
+    notSentOut: "The paper has not been sent out. (One that has must be confirmed and then revoked.)",
     events: {
       filed: "Signed copy sent for confirmation",
       returned: "Signed copy sent back",
@@ -119,21 +112,17 @@ export const signingMessages = defineMessages({
       usedNumber: "Another decision of that year has this number. Check the register.",
       tooEarly: (day) => `The date cannot be before the approval on ${day}.`,
       future: "The date cannot be after today.",
-      otherTerms:
-        "On this date the legal bases or the prize differ from the approved ones. Cancel and draft again.",
+      otherTerms: "On this date the legal bases or the prize differ from the approved ones. Cancel and draft again.",
     },
     refusedTitle: "It was not sent",
     refusals: {
       changed: "The file has just been replaced, or is missing. Check it, then send.",
       "not-pdf": "This file is not a PDF. Scan all pages into one PDF.",
-      original:
-        "This is the unsigned download. Upload the digitally signed file, or a scan of the signed paper.",
+      original: "This is the unsigned download. Upload the digitally signed file, or a scan of the signed paper.",
       broken:
         "The file’s digital signature is broken: it changed after signing. Sign again, and upload that very file.",
-      "other-decision":
-        "This file is another decision or document. Have the copy from step 1 signed.",
-      "other-number":
-        "This file bears another number or date than you entered. Correct them, or make the copy again.",
+      "other-decision": "This file is another decision or document. Have the copy from step 1 signed.",
+      "other-number": "This file bears another number or date than you entered. Correct them, or make the copy again.",
       nobody:
         "Nobody independent of you can confirm it. Ask a colleague to send it, or an administrator to appoint the council’s chair.",
     },

@@ -1,9 +1,5 @@
 import type { Decision, DecisionApproval, IssuedDocument } from "../../../schemas/decision.ts";
-import type {
-  ExternalSigning,
-  Filing,
-  RegisterEntry,
-} from "../../../schemas/documents/external-signing.ts";
+import type { ExternalSigning, Filing, RegisterEntry } from "../../../schemas/documents/external-signing.ts";
 import type { AcceptedFile } from "../../../schemas/files/dossier.ts";
 import type { Instant, LocalDate } from "../../../schemas/primitives.ts";
 import type { Account } from "../../../schemas/registry/registry.ts";
@@ -20,13 +16,10 @@ export type SigningDecision = Decision & {
 };
 
 export const isSigning = (decision: Decision): decision is SigningDecision =>
-  decision.state === "signing" &&
-  decision.approval !== undefined &&
-  decision.external !== undefined;
+  decision.state === "signing" && decision.approval !== undefined && decision.external !== undefined;
 
 /** Whether the workflow's first task still waits, and the desk can still cancel. */
-export const isUnsigned = ({ state }: Pick<Decision, "state">): boolean =>
-  state === "waiting" || state === "signing";
+export const isUnsigned = ({ state }: Pick<Decision, "state">): boolean => state === "waiting" || state === "signing";
 
 export const findCurrentUpload = ({ external }: Decision): AcceptedFile | undefined =>
   currentFiles(external?.files ?? [])[0];
@@ -37,11 +30,7 @@ export const earliestDate = ({ external, approval, openedAt }: Decision): LocalD
 const workingDays = { signing: 5, confirming: 3 };
 
 /** Hands the decision to the desk, or to the confirmer if it is filed, with a new deadline. */
-export function startSigningStep(
-  decision: Decision,
-  external: ExternalSigning,
-  at: Instant,
-): Decision {
+export function startSigningStep(decision: Decision, external: ExternalSigning, at: Instant): Decision {
   const to = dueAfterWorkingDays(at, workingDays[external.filing ? "confirming" : "signing"]);
   const extension = { at, from: signatureDue(decision), to, reason: "external-signing" } as const;
   const extensions = [...(decision.extensions ?? []), extension];
@@ -56,8 +45,7 @@ export const isSecondPerson = (
   { approval }: Decision,
   { by, at }: Pick<Filing, "at" | "by">,
   person: Account,
-): boolean =>
-  person.id === approval?.personId ? !areOnePerson(by, person) : areIndependent(by, person, at);
+): boolean => (person.id === approval?.personId ? !areOnePerson(by, person) : areIndependent(by, person, at));
 
 /** Says why a PDF that embeds this data is not the decision's. A scan embeds none. */
 export function findEmbeddedMismatch(
@@ -65,8 +53,7 @@ export function findEmbeddedMismatch(
   entry: RegisterEntry,
   paper: IssuedDocument | undefined,
 ): "other-decision" | "other-number" | undefined {
-  if (paper?.record?.decisionId !== id || paper.record.approval.draft !== approval.draft)
-    return "other-decision";
+  if (paper?.record?.decisionId !== id || paper.record.approval.draft !== approval.draft) return "other-decision";
   const isSameEntry = paper.number === entry.number && paper.date === entry.date;
   return paper.number === null || isSameEntry ? undefined : "other-number";
 }

@@ -1,37 +1,26 @@
 import type { DecisionApproval, Decision, IssuedFile } from "../../../schemas/decision.ts";
 import type { Id, Instant, LocalDate } from "../../../schemas/primitives.ts";
+import { formatDecisionNumber, yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
+import type { NumberedDecision } from "../../../schemas/rules/decisions/issued-award.rules.ts";
 import { IssueDecisionInput, IssueDecisionOutput } from "../../../schemas/runtime/steps.ts";
-import * as providers from "../../adapters/providers.ts";
-import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
+import * as providers from "../../adapters/providers.ts";
+import { tryWriteAuditCheckpoint } from "../../platform/audit-checkpoint.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { IllegalMove, NotFound } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
-import { tryWriteAuditCheckpoint } from "../../platform/audit-checkpoint.ts";
-import { step } from "../../platform/step.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
-import {
-  formatDecisionNumber,
-  yearOf,
-} from "../../../schemas/rules/decisions/decision-number.rules.ts";
+import { step } from "../../platform/step.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { composeDecision } from "../document/compose-decision.ts";
-import {
-  digestAuditChains,
-  loadFrozenAwardees,
-  recordDecisionEvent,
-} from "../record/listed-nominations.ts";
+import { archiveDependencies, type ArchiveDeps, readSignedFile } from "../archive/archived-decisions.ts";
 import { decisionArchiveFolder } from "../archive/signed-file.ts";
+import { composeDecision } from "../document/compose-decision.ts";
+import { findCurrentUpload } from "../external/signing.rules.ts";
+import { writeReceipt } from "../keys/receipts.ts";
+import { digestAuditChains, loadFrozenAwardees, recordDecisionEvent } from "../record/listed-nominations.ts";
+import { signerActor } from "../sign/signer.rules.ts";
 import { indexDecision } from "./index-decision.ts";
 import { numberDecision, type NumberingDeps } from "./number-decision.ts";
-import { signerActor } from "../sign/signer.rules.ts";
-import {
-  archiveDependencies,
-  type ArchiveDeps,
-  readSignedFile,
-} from "../archive/archived-decisions.ts";
-import { writeReceipt } from "../keys/receipts.ts";
-import type { NumberedDecision } from "../../../schemas/rules/decisions/issued-award.rules.ts";
-import { findCurrentUpload } from "../external/signing.rules.ts";
 
 /**
  * Commendation decisions are retained permanently, but the archive's object lock needs an end date.
@@ -75,9 +64,7 @@ export async function issueDecision(
   if (!numbered.file) {
     const numberInYear = { number, year: yearOf(date) };
     if (!(await deps.numbers.claim(numberInYear, decisionId)))
-      throw new IllegalMove(
-        `Number ${number} of ${numberInYear.year} belongs to another decision than ${decisionId}`,
-      );
+      throw new IllegalMove(`Number ${number} of ${numberInYear.year} belongs to another decision than ${decisionId}`);
     const signed = { ...numbered, number, date };
     const until = addSeconds(deps.clock.now(), retentionSeconds);
     const { bytes, paper } =
@@ -111,9 +98,7 @@ async function createFile(
   if (isRecordCopy) {
     const upload = findCurrentUpload(decision);
     if (!upload || !signedCopy)
-      throw new IllegalMove(
-        `Decision ${id} has no signed copy: finish it in the seal mode that numbered it`,
-      );
+      throw new IllegalMove(`Decision ${id} has no signed copy: finish it in the seal mode that numbered it`);
     await deps.signedCopies.lock(upload, signedCopy.sha256, retainUntil);
   }
   const paper = await composeDecision(deps, decision, {
@@ -200,10 +185,7 @@ const ensureChainDigest = async (
  * Adds a `signed` event to each open nomination. The nominations of an amendment are closed and get
  * their event on publication.
  */
-const recordSignedEvents = async (
-  deps: Pick<Deps, "clock" | "nominations">,
-  decision: Decision,
-): Promise<void> => {
+const recordSignedEvents = async (deps: Pick<Deps, "clock" | "nominations">, decision: Decision): Promise<void> => {
   const event = {
     kind: "signed",
     actor: signerActor(decision),

@@ -1,32 +1,23 @@
 import type { Decision } from "../../../schemas/decision.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import { yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
+import type { NumberedDecision } from "../../../schemas/rules/decisions/issued-award.rules.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { IllegalMove } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";
-import {
-  type ArchiveDeps,
-  listArchivedNumbers,
-  readSignedFile,
-} from "../archive/archived-decisions.ts";
+import { type ArchiveDeps, listArchivedNumbers, readSignedFile } from "../archive/archived-decisions.ts";
 import { findSignedMismatches } from "../archive/signed-record.rules.ts";
-import type { NumberedDecision } from "../../../schemas/rules/decisions/issued-award.rules.ts";
-import { IllegalMove } from "../../platform/pure/errors.ts";
 import { startSigningStep } from "../external/signing.rules.ts";
 
-export type NumberingDeps = ArchiveDeps &
-  Pick<Deps, "clock" | "decisions" | "mode" | "numbers" | "sealCheck">;
+export type NumberingDeps = ArchiveDeps & Pick<Deps, "clock" | "decisions" | "mode" | "numbers" | "sealCheck">;
 
 /**
  * Numbers a decision above every number in the locked bucket, which a restore of the tables does
  * not roll back. A decision that was issued before such a restore gets its own number back, and
  * one that was signed elsewhere gets the number on its paper.
  */
-export async function numberDecision(
-  deps: NumberingDeps,
-  decision: Decision,
-  date: LocalDate,
-): Promise<Decision> {
+export async function numberDecision(deps: NumberingDeps, decision: Decision, date: LocalDate): Promise<Decision> {
   if (decision.number !== undefined) return decision;
   const year = yearOf(date);
   const issued = await findEarlierIssue(deps, decision);
@@ -44,18 +35,14 @@ export async function numberDecision(
 }
 
 /** Throws before a number is taken. The hourly sweep starts the failed workflow again. */
-async function assertSystemCanSign(
-  { clock, decisions, mode, sealCheck }: NumberingDeps,
-  decision: Decision,
-) {
+async function assertSystemCanSign({ clock, decisions, mode, sealCheck }: NumberingDeps, decision: Decision) {
   if (mode === "external") {
     // It was approved under another mode, and waited, as it does for an expired certificate.
     await decisions.save(startSigningStep(decision, { files: [] }, clock.now()));
     throw new IllegalMove(`Decision ${decision.id} now waits for the office to sign it`);
   }
   const faults = (await sealCheck?.(clock.now())) ?? [];
-  if (faults.length > 0)
-    throw new IllegalMove(`Decision ${decision.id} waits for a usable seal: ${faults.join("; ")}`);
+  if (faults.length > 0) throw new IllegalMove(`Decision ${decision.id} waits for a usable seal: ${faults.join("; ")}`);
 }
 
 /** Returns the decision as it was signed, if the archive has its file with the same content. */

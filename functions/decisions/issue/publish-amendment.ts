@@ -1,17 +1,14 @@
 import type { Amendment, Awardee } from "../../../schemas/decision.ts";
+import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
+import { type NumberedDecision, buildPastAward } from "../../../schemas/rules/decisions/issued-award.rules.ts";
+import { buildMailsForOfficers } from "../../nominations/dossier/recipients.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
-import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
-import { buildMailsForOfficers } from "../../nominations/dossier/recipients.ts";
 import type { Deps } from "../../ports/deps.ts";
+import { buildAmendmentEntry } from "../archive/legal-status.rules.ts";
 import { awardAmendedEmail } from "../record/amendment.mails.ts";
 import { recordDecisionEvent } from "../record/listed-nominations.ts";
 import { signerActor } from "../sign/signer.rules.ts";
-import { buildAmendmentEntry } from "../archive/legal-status.rules.ts";
-import {
-  type NumberedDecision,
-  buildPastAward,
-} from "../../../schemas/rules/decisions/issued-award.rules.ts";
 
 /**
  * Applies an issued amendment: marks the original decision and clears its `pending` flag, updates
@@ -23,12 +20,8 @@ export async function publishAmendment(
   amends: Amendment,
 ): Promise<void> {
   const original = await markOriginalAsAmended(deps, decision, amends);
-  await deps.registry.recordAwards(
-    decision.awardees.map((awardee) => buildPastAward(original, awardee)),
-  );
-  await mapInBatches(decision.awardees, (awardee) =>
-    recordAndNotify(deps, decision, amends, awardee),
-  );
+  await deps.registry.recordAwards(decision.awardees.map((awardee) => buildPastAward(original, awardee)));
+  await mapInBatches(decision.awardees, (awardee) => recordAndNotify(deps, decision, amends, awardee));
 }
 
 /**
@@ -78,8 +71,6 @@ const recordAndNotify = async (
   const nomination = await deps.nominations.find(nominationId);
   if (!nomination) return;
   await deps.mailer.send(
-    ...(await buildMailsForOfficers(deps, nomination, (facts) =>
-      awardAmendedEmail(facts, decision, amends),
-    )),
+    ...(await buildMailsForOfficers(deps, nomination, (facts) => awardAmendedEmail(facts, decision, amends))),
   );
 };

@@ -1,22 +1,19 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { Decision } from "../../../schemas/decision.ts";
 import type { Id } from "../../../schemas/primitives.ts";
+import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
+import { type NumberedDecision, buildPastAward } from "../../../schemas/rules/decisions/issued-award.rules.ts";
 import { PublishDecisionInput, PublishDecisionOutput } from "../../../schemas/runtime/steps.ts";
-import * as providers from "../../adapters/providers.ts";
-import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
+import * as providers from "../../adapters/providers.ts";
+import { recordAnswerAndResume } from "../../nominations/stages/answer-stage.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { IllegalMove, NotFound, Unavailable } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { step } from "../../platform/step.ts";
-import { recordAnswerAndResume } from "../../nominations/stages/answer-stage.ts";
-import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { decisionNotIssuedEmail, decisionPublishedEmail } from "../record/decision.mails.ts";
 import { signerActor } from "../sign/signer.rules.ts";
-import {
-  type NumberedDecision,
-  buildPastAward,
-} from "../../../schemas/rules/decisions/issued-award.rules.ts";
 import { publishAmendment } from "./publish-amendment.ts";
 
 const dependencies = [
@@ -71,15 +68,12 @@ const applyToNominations = async (
   deps: Pick<Deps, "clock" | "executions" | "nominations" | "registry">,
   decision: NumberedDecision,
 ): Promise<void> => {
-  await deps.registry.recordAwards(
-    decision.awardees.map((awardee) => buildPastAward(decision, awardee)),
-  );
+  await deps.registry.recordAwards(decision.awardees.map((awardee) => buildPastAward(decision, awardee)));
   const outcomes = await mapInBatches(decision.awardees, ({ nominationId }) =>
     applyToNomination(deps, decision, nominationId),
   );
   const pendingCount = outcomes.filter((outcome) => outcome === "not there yet").length;
-  if (pendingCount > 0)
-    throw new Unavailable(`${pendingCount} nominations have not reached the decision yet`);
+  if (pendingCount > 0) throw new Unavailable(`${pendingCount} nominations have not reached the decision yet`);
 };
 
 const applyToNomination = async (

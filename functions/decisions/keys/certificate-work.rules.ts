@@ -9,10 +9,7 @@ const warningDays = [30, 7, 0];
 export const countDueWarnings = (expiresAt: Instant, now: Instant): number =>
   warningDays.filter((days) => addSeconds(now, days * 86_400) > expiresAt).length;
 
-export function certificateWork(
-  { expiresAt }: WorkRecords["certificate"],
-  now: Instant,
-): Obligation<"certificate">[] {
+export function certificateWork({ expiresAt }: WorkRecords["certificate"], now: Instant): Obligation<"certificate">[] {
   if (countDueWarnings(expiresAt, now) === 0) return [];
   return [
     {

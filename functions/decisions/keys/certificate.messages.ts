@@ -21,11 +21,7 @@ export const certificateExpiryMessages = defineMessages({
   },
 });
 
-export function formatCertificateExpiry(
-  expiresAt: Instant,
-  now: Instant,
-  language: Language,
-): string {
+export function formatCertificateExpiry(expiresAt: Instant, now: Instant, language: Language): string {
   const { expired, expires } = certificateExpiryMessages[language];
   return (expiresAt < now ? expired : expires)(formatShortDate(toLocalDate(expiresAt)));
 }

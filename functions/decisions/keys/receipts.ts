@@ -1,19 +1,12 @@
 import { yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
-import {
-  type ArchiveDeps,
-  readFileOfAnyKey,
-  type SignedFile,
-} from "../archive/archived-decisions.ts";
+import { type ArchiveDeps, readFileOfAnyKey, type SignedFile } from "../archive/archived-decisions.ts";
 
 type ReceiptDeps = ArchiveDeps & Pick<Deps, "decisions">;
 
 /** Idempotent. */
-export async function writeReceipt(
-  { readSignature, receipts }: ArchiveDeps,
-  bytes: Uint8Array,
-): Promise<void> {
+export async function writeReceipt({ readSignature, receipts }: ArchiveDeps, bytes: Uint8Array): Promise<void> {
   const { digest: sha256, roots } = await readSignature(bytes);
   if (!(await receipts.find(sha256))) await receipts.add({ sha256, roots });
 }

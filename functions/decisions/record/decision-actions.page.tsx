@@ -6,10 +6,10 @@ import { CsrfField } from "../../platform/components/forms/field.tsx";
 import { LinkList } from "../../platform/components/link-list.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { findAmendmentBlocker } from "../archive/legal-status.rules.ts";
-import { decisionDetailMessages } from "./decision.messages.ts";
 import { confirmCopyMessages } from "../external/confirm-copy.messages.ts";
 import { signingMessages } from "../external/signing.messages.ts";
 import { isSecondPerson } from "../external/signing.rules.ts";
+import { decisionDetailMessages } from "./decision.messages.ts";
 
 type Props = {
   readonly decision: Decision;
@@ -33,8 +33,7 @@ export const DecisionActions = ({ decision, reminderRefusal }: Props) => {
   if (state === "waiting" && reminderRefusal) {
     return (
       <p>
-        {messages.noReminder[reminderRefusal]}{" "}
-        <a href={routes.decisionCancel(id)}>{messages.cancel}</a>
+        {messages.noReminder[reminderRefusal]} <a href={routes.decisionCancel(id)}>{messages.cancel}</a>
       </p>
     );
   }
@@ -82,18 +81,13 @@ export function SigningActions({ decision }: Props) {
   const { language, viewer } = usePageContext();
   const { id, external } = decision;
   const { title, filedTitle } = signingMessages[language];
-  const mayConfirm =
-    viewer && external?.filing && isSecondPerson(decision, external.filing, viewer.person);
+  const mayConfirm = viewer && external?.filing && isSecondPerson(decision, external.filing, viewer.person);
   return (
     <div class="acts">
       {mayConfirm ? (
-        <ButtonLink href={routes.decisionConfirm(id)}>
-          {confirmCopyMessages[language].title}
-        </ButtonLink>
+        <ButtonLink href={routes.decisionConfirm(id)}>{confirmCopyMessages[language].title}</ButtonLink>
       ) : (
-        <ButtonLink href={routes.decisionIssue(id)}>
-          {external?.filing ? filedTitle : title}
-        </ButtonLink>
+        <ButtonLink href={routes.decisionIssue(id)}>{external?.filing ? filedTitle : title}</ButtonLink>
       )}
       <a href={routes.decisionCancel(id)}>{decisionDetailMessages[language].cancel}</a>
     </div>

@@ -1,11 +1,11 @@
 import type { Decision } from "../../../schemas/decision.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { Timeline, type TimelineItem } from "../../platform/components/timeline.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
 import { formatCancellationReason } from "../document/decision-names.rules.ts";
-import { decisionDetailMessages } from "./decision.messages.ts";
 import { signingMessages } from "../external/signing.messages.ts";
+import { decisionDetailMessages } from "./decision.messages.ts";
 
 type Props = { readonly decision: Decision };
 
@@ -13,15 +13,7 @@ type Props = { readonly decision: Decision };
 export const DecisionHistory = ({ decision }: Props) => {
   const { language } = usePageContext();
   const messages = decisionDetailMessages[language];
-  const {
-    openedAt,
-    remindedAt,
-    approval,
-    publishedAt,
-    cancelled,
-    number,
-    amendedBy = [],
-  } = decision;
+  const { openedAt, remindedAt, approval, publishedAt, cancelled, number, amendedBy = [] } = decision;
   const { events } = signingMessages[language];
   const { filing, returned } = decision.external ?? {};
   const confirmer = decision.signedCopy?.confirmer;
@@ -29,9 +21,7 @@ export const DecisionHistory = ({ decision }: Props) => {
     { at: openedAt, title: messages.events.opened },
     ...(remindedAt === undefined ? [] : [{ at: remindedAt, title: messages.events.reminded }]),
     ...(approval ? [{ at: approval.at, title: messages.events.signed, by: approval.name }] : []),
-    ...(returned
-      ? [{ at: returned.at, title: events.returned, by: returned.name, detail: returned.reason }]
-      : []),
+    ...(returned ? [{ at: returned.at, title: events.returned, by: returned.name, detail: returned.reason }] : []),
     ...(filing ? [{ at: filing.at, title: events.filed, by: filing.by.name }] : []),
     ...(confirmer ? [{ at: confirmer.at, title: events.confirmed, by: confirmer.name }] : []),
     ...(approval && number !== undefined && !confirmer
@@ -65,9 +55,7 @@ export const DecisionHistory = ({ decision }: Props) => {
               <li>
                 {messages.events[act]}
                 {": "}
-                <a href={routes.decision(by)}>
-                  {messages.byNumber(formatDecisionNumber(amendmentNumber))}
-                </a>
+                <a href={routes.decision(by)}>{messages.byNumber(formatDecisionNumber(amendmentNumber))}</a>
               </li>
             ))}
           </ul>

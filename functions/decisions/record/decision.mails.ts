@@ -1,19 +1,16 @@
-import { signatureDue } from "../../../schemas/rules/deadline.rules.ts";
 import type { Decision } from "../../../schemas/decision.ts";
 import type { Mail, MailKind } from "../../../schemas/messaging/mail.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Person, Season } from "../../../schemas/registry/registry.ts";
-import { type MailBlock, renderMailBody } from "../../platform/mails/mail-body.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { signatureDue } from "../../../schemas/rules/deadline.rules.ts";
+import { formatDecisionNumber, yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
 import { formatAwardeeCount } from "../../nominations/letters/grant.rules.ts";
-import {
-  formatDecisionNumber,
-  yearOf,
-} from "../../../schemas/rules/decisions/decision-number.rules.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
+import { deadlinePhrase } from "../../platform/mails/deadline-phrase.rules.ts";
+import { type MailBlock, renderMailBody } from "../../platform/mails/mail-body.ts";
 import { decisionLabel } from "../document/decision-names.rules.ts";
 import { amendmentMessages } from "./amendment.mails.ts";
-import { deadlinePhrase } from "../../platform/mails/deadline-phrase.rules.ts";
 
 /** Emails are in Vietnamese, because most recipients have not chosen a language. */
 const messages = {
@@ -27,10 +24,8 @@ const messages = {
   date: "Ngày ký",
   signer: "Người ký",
   asked: {
-    subject: (due: string, award: string, count: string) =>
-      `Cần ký, ${due}: Quyết định tặng ${award} cho ${count}`,
-    again: (due: string, award: string, count: string) =>
-      `Nhắc: cần ký, ${due}: Quyết định tặng ${award} cho ${count}`,
+    subject: (due: string, award: string, count: string) => `Cần ký, ${due}: Quyết định tặng ${award} cho ${count}`,
+    again: (due: string, award: string, count: string) => `Nhắc: cần ký, ${due}: Quyết định tặng ${award} cho ${count}`,
     amending: (due: string, name: string) => `Cần ký, ${due}: ${name}`,
     amendingAgain: (due: string, name: string) => `Nhắc: cần ký, ${due}: ${name}`,
     ask: "Ban Tổ chức cán bộ trình ông/bà ký quyết định dưới đây. Xin mở đường dẫn, đọc toàn văn dự thảo và danh sách, rồi ký.",
@@ -38,14 +33,12 @@ const messages = {
     button: "Xem dự thảo và ký",
     consequence:
       "Sau khi ông/bà đồng ý, quyết định được cấp số, ký, đóng dấu và lưu trữ; mọi người có liên quan được báo qua thư.",
-    silence:
-      "Đường dẫn này chỉ dành riêng cho ông/bà; không cần tài khoản. Nếu chưa ký, không có gì được ban hành.",
+    silence: "Đường dẫn này chỉ dành riêng cho ông/bà; không cần tài khoản. Nếu chưa ký, không có gì được ban hành.",
   },
   decided: {
     subject: (number: string, award: string) => `Đã ban hành Quyết định số ${number}: ${award}`,
     body: "Quyết định dưới đây đã được ký, cấp số, lưu trữ và công bố. Kết quả đã được ghi vào từng hồ sơ và báo cho cán bộ của các đơn vị. Ông/bà không cần làm gì thêm.",
-    wrong:
-      "Quyết định này ghi tên ông/bà là người ký. Nếu ông/bà không ký, xin gọi ngay số điện thoại ở cuối thư.",
+    wrong: "Quyết định này ghi tên ông/bà là người ký. Nếu ông/bà không ký, xin gọi ngay số điện thoại ở cuối thư.",
     button: "Xem quyết định",
   },
   sentBack: {
@@ -80,11 +73,7 @@ export type DecisionMailFacts = {
 export const signatureRequestEmail = (
   facts: DecisionMailFacts,
   link: string,
-  {
-    occasion,
-    again,
-    now,
-  }: { readonly occasion: string; readonly again: boolean; readonly now: Instant },
+  { occasion, again, now }: { readonly occasion: string; readonly again: boolean; readonly now: Instant },
 ): Mail => {
   const { decision, to } = facts;
   const due = signatureDue(decision);
@@ -96,9 +85,7 @@ export const signatureRequestEmail = (
     signatureRequestSubject(decision, deadlinePhrase(due, now), again),
     [
       paragraph(again ? messages.asked.late : messages.asked.ask),
-      decisionFactsBlock(facts, [
-        { label: messages.due, value: due < now ? messages.missed(day) : day },
-      ]),
+      decisionFactsBlock(facts, [{ label: messages.due, value: due < now ? messages.missed(day) : day }]),
       { kind: "button", label: messages.asked.button, url: link },
       paragraph(messages.asked.consequence),
       paragraph(messages.asked.silence),
@@ -206,9 +193,7 @@ export const decisionFactsBlock = (
       label: decision.amends ? amendmentMessages.concerned : messages.honoured,
       value: formatAwardeeCount(decision.awardees),
     },
-    ...(decision.amends
-      ? [{ label: amendmentMessages.reason, value: decision.amends.reason }]
-      : []),
+    ...(decision.amends ? [{ label: amendmentMessages.reason, value: decision.amends.reason }] : []),
     ...extraRows,
   ],
 });

@@ -33,8 +33,7 @@ export const decisionDetailMessages = defineMessages({
       revoked: "Đã bị thu hồi",
     },
     actsTitle: "Sửa quyết định đã ban hành",
-    actsLead:
-      "Bản đã ban hành được giữ nguyên. Mỗi lần sửa là một quyết định mới, có số, ngày và chữ ký riêng.",
+    actsLead: "Bản đã ban hành được giữ nguyên. Mỗi lần sửa là một quyết định mới, có số, ngày và chữ ký riêng.",
     acts: {
       correct: "Đính chính",
       change: "Sửa đổi, bổ sung",
@@ -46,13 +45,11 @@ export const decisionDetailMessages = defineMessages({
       revoke: "Hủy bỏ khen thưởng của một số đối tượng hoặc toàn bộ.",
     },
     blocked: {
-      "not-published":
-        "Quyết định chưa công bố xong nên chưa sửa được. Xin mở lại trang này sau ít phút.",
+      "not-published": "Quyết định chưa công bố xong nên chưa sửa được. Xin mở lại trang này sau ít phút.",
       "amends-another":
         "Đây là quyết định sửa một quyết định khác. Nếu cần sửa tiếp, hãy lập quyết định mới từ quyết định gốc.",
       revoked: "Quyết định không còn ai được khen thưởng nên không còn gì để sửa.",
-      pending:
-        "Một quyết định sửa quyết định này đang chờ ký. Xin chờ ban hành, hoặc hủy dự thảo đó trước.",
+      pending: "Một quyết định sửa quyết định này đang chờ ký. Xin chờ ban hành, hoặc hủy dự thảo đó trước.",
     },
     seePending: "Xem dự thảo đang chờ ký",
     /** Labels of an amending decision in lists and emails. */
@@ -94,8 +91,7 @@ export const decisionDetailMessages = defineMessages({
     remind: "Nhắc Chủ tịch ký",
     noReminder: {
       before: "Hôm nay đã nhắc người ký rồi.",
-      enough:
-        "Đã hết lượt nhắc qua thư; xin gọi điện, hoặc đề nghị người quản trị danh bạ cử người ký thay.",
+      enough: "Đã hết lượt nhắc qua thư; xin gọi điện, hoặc đề nghị người quản trị danh bạ cử người ký thay.",
       unheld: "Chưa có ai được ký quyết định này, nên chưa nhắc được.",
       changed: "Quyết định không còn chờ ký.",
     },
@@ -184,11 +180,9 @@ export const decisionDetailMessages = defineMessages({
     },
     blocked: {
       "not-published": "It is still being published. Open this page again in a few minutes.",
-      "amends-another":
-        "This decision amends another. To make further changes, start from the original.",
+      "amends-another": "This decision amends another. To make further changes, start from the original.",
       revoked: "All of its awards have been revoked, so there is nothing to change.",
-      pending:
-        "An amendment to this decision is awaiting signature. Wait for it, or cancel that draft first.",
+      pending: "An amendment to this decision is awaiting signature. Wait for it, or cancel that draft first.",
     },
     seePending: "See the pending draft",
     amending: {
@@ -229,13 +223,11 @@ export const decisionDetailMessages = defineMessages({
     remind: "Remind the chairman",
     noReminder: {
       before: "The signer was reminded today.",
-      enough:
-        "The email reminders are used up. Please phone, or ask an administrator to name another signer.",
+      enough: "The email reminders are used up. Please phone, or ask an administrator to name another signer.",
       unheld: "Nobody may sign this decision yet, so nobody can be reminded.",
       changed: "The decision no longer awaits its signature.",
     },
-    remindNext:
-      "The chairman receives a new email, and the link in the previous one stops working.",
+    remindNext: "The chairman receives a new email, and the link in the previous one stops working.",
     cancel: "Cancel the draft",
     merit: "Merit",
     standardMerit: "Standard citation.",

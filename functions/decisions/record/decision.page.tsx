@@ -1,34 +1,31 @@
-import { signatureDue } from "../../../schemas/rules/deadline.rules.ts";
 import type { Decision } from "../../../schemas/decision.ts";
-import { ButtonLink } from "../../platform/components/forms/button.tsx";
+import type { Instant } from "../../../schemas/primitives.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { signatureDue } from "../../../schemas/rules/deadline.rules.ts";
+import { formatDecisionNumber, yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
+import { formatDateTime } from "../../../schemas/values/dates.ts";
+import type { ReminderRefusal } from "../../../schemas/work/obligation.ts";
+import { formatAwardeeCount } from "../../nominations/letters/grant.rules.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
+import { FoldedList } from "../../platform/components/folded-list.tsx";
+import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { formatDateTime } from "../../../schemas/values/dates.ts";
-import { formatAwardeeCount } from "../../nominations/letters/grant.rules.ts";
-import {
-  formatDecisionNumber,
-  yearOf,
-} from "../../../schemas/rules/decisions/decision-number.rules.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
+import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
+import { abridgeNames } from "../../platform/messages/long-list.messages.ts";
+import { decisionLegalStatus } from "../archive/legal-status.rules.ts";
 import type { CurrentAwardeeLine } from "../document/awardee-lines.rules.ts";
 import { decisionCaption } from "../document/decision-names.rules.ts";
-import { decisionListMessages } from "./decisions.messages.ts";
-import { decisionLegalStatus } from "../archive/legal-status.rules.ts";
+import { DraftWarningNotices, type DraftWarnings } from "../document/draft-warnings.page.tsx";
+import { SigningHoldNotice } from "../external/hold-notice.page.tsx";
+import { ExpiredCertificateNotice } from "../keys/certificate-notice.page.tsx";
 import { DecisionActions, SigningActions } from "./decision-actions.page.tsx";
 import { DecisionHistory } from "./decision-history.page.tsx";
 import { decisionDetailMessages } from "./decision.messages.ts";
+import { decisionListMessages } from "./decisions.messages.ts";
 import { SpellingNotice } from "./spelling-notice.page.tsx";
-import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
-import type { ReminderRefusal } from "../../../schemas/work/obligation.ts";
-import { DraftWarningNotices, type DraftWarnings } from "../document/draft-warnings.page.tsx";
-import type { Instant } from "../../../schemas/primitives.ts";
-import { ExpiredCertificateNotice } from "../keys/certificate-notice.page.tsx";
-import { FoldedList } from "../../platform/components/folded-list.tsx";
-import { SigningHoldNotice } from "../external/hold-notice.page.tsx";
-import { abridgeNames } from "../../platform/messages/long-list.messages.ts";
 
 /**
  * The notice shown after a desk action, passed in the `said` query parameter. `before` means that a
@@ -63,9 +60,7 @@ export const DecisionPage = (view: DecisionView) => {
   const messages = decisionDetailMessages[language];
   const isInOffice = decision.state === "signing";
   const title =
-    decision.number === undefined
-      ? messages.draftTitle
-      : messages.title(formatDecisionNumber(decision.number));
+    decision.number === undefined ? messages.draftTitle : messages.title(formatDecisionNumber(decision.number));
   return (
     <Layout title={title}>
       {notice !== undefined && (
@@ -76,11 +71,7 @@ export const DecisionPage = (view: DecisionView) => {
           <p>{messages.notices[notice].next}</p>
         </Notice>
       )}
-      <PageHead
-        title={title}
-        caption={`${decisionCaption(decision, language)} · ${season}`}
-        lead={subject}
-      />
+      <PageHead title={title} caption={`${decisionCaption(decision, language)} · ${season}`} lead={subject} />
       <SpellingNotice decision={decision} lines={view.lines} names={[season, view.signer]} />
       {!decision.file && !decision.cancelled && !decision.external && (
         <ExpiredCertificateNotice expiresAt={view.certificateExpiresAt} />
@@ -109,9 +100,7 @@ export const DecisionPage = (view: DecisionView) => {
           <ButtonLink href={routes.verifyDecisionPdf(decision.number, yearOf(decision.date))}>
             {messages.file}
           </ButtonLink>
-          <a href={routes.verifyDecision(decision.number, yearOf(decision.date))}>
-            {messages.check}
-          </a>
+          <a href={routes.verifyDecision(decision.number, yearOf(decision.date))}>{messages.check}</a>
         </div>
       )}
       <AwardeeTable {...view} />
@@ -129,8 +118,7 @@ const DecisionSummary = ({ decision, signer }: DecisionView) => {
   const { language } = pageContext;
   const messages = decisionDetailMessages[language];
   const { state, openedAt, amends } = decision;
-  const standing =
-    state === "published" ? messages.standings[decisionLegalStatus(decision)] : undefined;
+  const standing = state === "published" ? messages.standings[decisionLegalStatus(decision)] : undefined;
   return (
     <SummaryList
       rows={[
@@ -215,11 +203,7 @@ const AwardeeTable = ({ decision, lines }: DecisionView) => {
           <DataTable
             caption={title}
             captionHidden
-            columns={
-              decision.amendedBy
-                ? [...columns, { key: "standing", title: messages.standing }]
-                : columns
-            }
+            columns={decision.amendedBy ? [...columns, { key: "standing", title: messages.standing }] : columns}
             rows={part}
           />
         )}

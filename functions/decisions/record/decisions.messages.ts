@@ -79,8 +79,7 @@ export const decisionListMessages = defineMessages({
     number: "Number",
     date: "Signed on",
     approvedOn: "Approved on",
-    certificates: (count: number) =>
-      `Download ${count} ${count === 1 ? "certificate" : "certificates"} (PDF)`,
+    certificates: (count: number) => `Download ${count} ${count === 1 ? "certificate" : "certificates"} (PDF)`,
     late: "overdue",
     states: {
       waiting: "Waiting for the chairman",

@@ -36,8 +36,7 @@ const saveCancellation = (
     const decision = await decisions.find(id);
     if (!decision) throw new NotFound(`Decision ${id} was not found`);
     if (decision.state === "cancelled") return { outcome: "already", decision };
-    const isOpen =
-      cancelled.why === "by-desk" ? isUnsigned(decision) : decision.state === "waiting";
+    const isOpen = cancelled.why === "by-desk" ? isUnsigned(decision) : decision.state === "waiting";
     if (!isOpen) return { outcome: "signed", decision };
     const ended: Decision = { ...decision, state: "cancelled", cancelled };
     await decisions.saveMany([ended, ...(await loadReleasedOriginal(decisions, decision))]);
@@ -47,10 +46,7 @@ const saveCancellation = (
 /**
  * Returns the decision that this one was to amend, with `pending` cleared; empty if there is none.
  */
-const loadReleasedOriginal = async (
-  { find }: Deps["decisions"],
-  { id, amends }: Decision,
-): Promise<Decision[]> => {
+const loadReleasedOriginal = async ({ find }: Deps["decisions"], { id, amends }: Decision): Promise<Decision[]> => {
   const original = amends && (await find(amends.decisionId));
   if (original?.pending !== id) return [];
   const { pending: _pending, ...withoutPending } = original;

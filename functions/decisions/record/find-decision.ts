@@ -4,10 +4,7 @@ import { NotFound } from "../../platform/pure/errors.ts";
 import type { Deps } from "../../ports/deps.ts";
 
 /** Throws `NotFound` for an id from a URL that names no decision. */
-export async function loadDecision(
-  { decisions }: Pick<Deps, "decisions">,
-  id: string | undefined,
-): Promise<Decision> {
+export async function loadDecision({ decisions }: Pick<Deps, "decisions">, id: string | undefined): Promise<Decision> {
   const parsedId = Id.safeParse(id);
   const decision = parsedId.success ? await decisions.find(parsedId.data) : undefined;
   if (!decision) throw new NotFound("The decision named in the URL was not found");

@@ -1,18 +1,18 @@
 import type { Decision } from "../../../schemas/decision.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { listManualReminders } from "../../../schemas/rules/deadline.rules.ts";
+import type { ReminderRefusal } from "../../../schemas/work/obligation.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { latestMailPerRecipient } from "../../platform/mails/unreached.rules.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
 import { seeOther, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { loadEligibleSigners, buildSignatureRequestEmails } from "../sign/ask-signer.ts";
-import { loadDecision } from "./find-decision.ts";
-import { listManualReminders } from "../../../schemas/rules/deadline.rules.ts";
-import type { ReminderRefusal } from "../../../schemas/work/obligation.ts";
 import { findSignerReminderRefusal } from "../sign/signature-work.rules.ts";
+import { loadDecision } from "./find-decision.ts";
 
 const dependencies = [
   providers.clock,
@@ -38,15 +38,9 @@ export async function remindSigner(
   const { version } = decision;
   if (form.get("form") !== String(version)) return redirectWith("changed");
   const now = deps.clock.now();
-  const signers = (await loadEligibleSigners(deps, decision)).eligible.map(
-    ({ person }) => person.id,
-  );
+  const signers = (await loadEligibleSigners(deps, decision)).eligible.map(({ person }) => person.id);
   const hasBounced = await hasBouncedEmail(deps, decision, signers);
-  const refusal = findSignerReminderRefusal(
-    decision,
-    { hasSigner: signers.length > 0, hasBounced },
-    now,
-  );
+  const refusal = findSignerReminderRefusal(decision, { hasSigner: signers.length > 0, hasBounced }, now);
   if (refusal) return redirectWith(refusal);
   const mails = await buildSignatureRequestEmails(deps, decision, true, `m${version}`);
   // A reminder that replaces a bounced one does not count again.
@@ -72,10 +66,7 @@ async function hasBouncedEmail(
     mailRecords.listBySubject(id),
     mailRecords.listUndelivered(clock.now()),
   ]);
-  const mails = [
-    ...latestMailPerRecipient(own),
-    ...signers.flatMap((signer) => undelivered.get(signer) ?? []),
-  ];
+  const mails = [...latestMailPerRecipient(own), ...signers.flatMap((signer) => undelivered.get(signer) ?? [])];
   return mails.some(({ state, personId }) => state === "bounced" && signers.includes(personId));
 }
 

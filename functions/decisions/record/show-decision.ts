@@ -1,29 +1,23 @@
 import type { Decision } from "../../../schemas/decision.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import {
-  findUnreachedRecipients,
-  latestMailPerRecipient,
-} from "../../platform/mails/unreached.rules.ts";
+import { findUnreachedRecipients, latestMailPerRecipient } from "../../platform/mails/unreached.rules.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
-import { loadEligibleSigners } from "../sign/ask-signer.ts";
 import { withLocalities, currentAwardeeLines } from "../document/awardee-lines.rules.ts";
 import { decisionSubject } from "../document/decision-names.rules.ts";
-import { loadDecision } from "./find-decision.ts";
-import { loadFrozenAwardees } from "./listed-nominations.ts";
-import { DecisionPage, type DecisionNotice } from "./decision.page.tsx";
-import { findSignerReminderRefusal } from "../sign/signature-work.rules.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { loadDraftWarnings } from "../document/load-draft-warnings.ts";
 import { isUnsigned } from "../external/signing.rules.ts";
+import { loadEligibleSigners } from "../sign/ask-signer.ts";
+import { findSignerReminderRefusal } from "../sign/signature-work.rules.ts";
+import { DecisionPage, type DecisionNotice } from "./decision.page.tsx";
+import { loadDecision } from "./find-decision.ts";
+import { loadFrozenAwardees } from "./listed-nominations.ts";
 
-type ShowDecisionRequest = Pick<
-  SignedInRequest<{ id: string }>,
-  "pageContext" | "params" | "query"
->;
+type ShowDecisionRequest = Pick<SignedInRequest<{ id: string }>, "pageContext" | "params" | "query">;
 
 const dependencies = [
   providers.clock,
@@ -45,15 +39,8 @@ export async function showDecision(
     loadDecision(deps, params.id),
     deps.operation.load(),
   ]);
-  const [
-    season,
-    organisations,
-    { eligible, conflictingNames },
-    mails,
-    frozen,
-    alliances,
-    warnings,
-  ] = await loadRelatedData(deps, decision);
+  const [season, organisations, { eligible, conflictingNames }, mails, frozen, alliances, warnings] =
+    await loadRelatedData(deps, decision);
   if (!season) throw new NotFound(`Season ${decision.seasonId} was not found`);
   const signers = eligible.map(({ person }) => person.id);
   const hasBounced = latestMailPerRecipient(mails).some(
@@ -63,10 +50,7 @@ export async function showDecision(
     decision,
     subject: decisionSubject(decision, season.kind),
     season: season.name,
-    lines: currentAwardeeLines(
-      withLocalities(decision, alliances, toLocalDate(deps.clock.now())),
-      organisations,
-    ),
+    lines: currentAwardeeLines(withLocalities(decision, alliances, toLocalDate(deps.clock.now())), organisations),
     warnings,
     certificateExpiresAt,
     signer: eligible[0]?.person.name,

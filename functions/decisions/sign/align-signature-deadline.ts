@@ -2,11 +2,11 @@ import type { Decision } from "../../../schemas/decision.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import { extendDeadline, signatureDue } from "../../../schemas/rules/deadline.rules.ts";
+import { awaitsSignedCopy } from "../../../schemas/values/wait.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { isUnsigned } from "../external/signing.rules.ts";
-import { awaitsSignedCopy } from "../../../schemas/values/wait.ts";
 
 type AlignDeps = Pick<Deps, "decisions" | "nominations">;
 
@@ -15,27 +15,20 @@ type AlignDeps = Pick<Deps, "decisions" | "nominations">;
  * signature, so the time granted when it is lifted applies to the whole decision. Idempotent.
  * Returns the decision, unless it no longer awaits its signature.
  */
-export async function alignSignatureDeadline(
-  deps: AlignDeps,
-  id: Id | undefined,
-): Promise<Decision | undefined> {
+export async function alignSignatureDeadline(deps: AlignDeps, id: Id | undefined): Promise<Decision | undefined> {
   if (id === undefined) return undefined;
   return retryOnConflict(async () => {
     const stored = await deps.decisions.find(id);
     if (!stored || !isUnsigned(stored)) return undefined;
     if (stored.amends) return stored;
-    const found = await deps.nominations.findMany(
-      stored.awardees.map(({ nominationId }) => nominationId),
-    );
+    const found = await deps.nominations.findMany(stored.awardees.map(({ nominationId }) => nominationId));
     const listed = found.filter((nomination) => awaitsSignature(nomination, id));
     const decision = await adoptLiftedHolds(deps, stored, listed);
     const due = signatureDue(decision);
     // The nominations must name the office's step even if it ends on the same day as the last one.
     const isNewStep = decision.extensions?.at(-1)?.reason === "external-signing";
     await mapInBatches(
-      listed.filter(
-        (nomination) => nomination.due !== due || (isNewStep && !awaitsSignedCopy(nomination.wait)),
-      ),
+      listed.filter((nomination) => nomination.due !== due || (isNewStep && !awaitsSignedCopy(nomination.wait))),
       (nomination) => moveDeadline(deps, nomination, decision),
     );
     return decision;
@@ -52,8 +45,7 @@ const adoptLiftedHolds = async (
 ): Promise<Decision> => {
   const from = signatureDue(decision);
   const stepStart =
-    decision.extensions?.findLast(({ reason }) => reason === "external-signing")?.at ??
-    decision.openedAt;
+    decision.extensions?.findLast(({ reason }) => reason === "external-signing")?.at ?? decision.openedAt;
   const latest = listed
     .flatMap(({ wait }) => wait?.extensions?.at(-1) ?? [])
     .filter(({ reason, at, to }) => reason === "hold-lifted" && at >= stepStart && to > from)
@@ -64,11 +56,7 @@ const adoptLiftedHolds = async (
   return decisions.save({ ...decision, due: latest.to, extensions });
 };
 
-const moveDeadline = async (
-  { nominations }: AlignDeps,
-  before: Nomination,
-  decision: Decision,
-): Promise<void> => {
+const moveDeadline = async ({ nominations }: AlignDeps, before: Nomination, decision: Decision): Promise<void> => {
   const to = signatureDue(decision);
   const { at = decision.openedAt, reason = "decision-drafted" } = decision.extensions?.at(-1) ?? {};
   const stage = await nominations.findStage(before.id, before.visit);

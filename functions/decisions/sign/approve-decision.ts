@@ -1,23 +1,23 @@
-import type { DecisionApproval, Awardee, Decision } from "../../../schemas/decision.ts";
 import type { Link } from "../../../schemas/auth/link.ts";
+import type { DecisionApproval, Awardee, Decision } from "../../../schemas/decision.ts";
+import { buildLegalRegister } from "../../../schemas/law/legal-register.rules.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
+import { lacksSubmission } from "../../../schemas/submissions/unsubmitted.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { NotFound, StaleWrite } from "../../platform/pure/errors.ts";
 import { resolveLink, type DeadLinkReason, type LinkDeps } from "../../auth/resolve-link.ts";
 import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
-import type { Deps } from "../../ports/deps.ts";
-import { legalTermsOn } from "../document/legal-terms.rules.ts";
-import type { Signer } from "./signer.rules.ts";
-import { withoutAcademicTitles } from "../../platform/pure/people/academic-titles.ts";
 import { listSubmissionCitations } from "../../nominations/province-submission/province-submission.rules.ts";
-import { lacksSubmission } from "../../../schemas/submissions/unsubmitted.ts";
-import { buildLegalRegister } from "../../../schemas/law/legal-register.rules.ts";
+import { NotFound, StaleWrite } from "../../platform/pure/errors.ts";
+import { withoutAcademicTitles } from "../../platform/pure/people/academic-titles.ts";
+import type { Deps } from "../../ports/deps.ts";
 import { findConflictingAwardees } from "../../work/records/signer-conflicts.ts";
-import { signingSeat } from "./signature-work.rules.ts";
-import { withLocalities } from "../document/awardee-lines.rules.ts";
 import type { ArchiveDeps } from "../archive/archived-decisions.ts";
+import { withLocalities } from "../document/awardee-lines.rules.ts";
+import { legalTermsOn } from "../document/legal-terms.rules.ts";
 import { releaseForIssue, saveSigningStep } from "../external/signing-steps.ts";
 import { findEarlierIssue } from "../issue/number-decision.ts";
+import { signingSeat } from "./signature-work.rules.ts";
+import type { Signer } from "./signer.rules.ts";
 
 /** The current state of a decision that awaits signature. */
 type SignableDecision = {
@@ -62,16 +62,13 @@ export async function resolveSignLink(
   if (decision.state === "cancelled") return { outcome: "dead", why: "cancelled" };
   if (decision.state !== "waiting") return { outcome: "signed", decision };
   // An amendment's nominations are all closed, and all of them stay on the list.
-  const listedIds = decision.amends
-    ? []
-    : decision.awardees.map(({ nominationId }) => nominationId);
+  const listedIds = decision.amends ? [] : decision.awardees.map(({ nominationId }) => nominationId);
   const [conflicting, found, alliances] = await Promise.all([
     person ? findConflictingAwardees(deps, decision, person) : [],
     deps.nominations.findMany(listedIds),
     deps.registry.listAlliances(),
   ]);
-  if (decision.amends)
-    return { outcome: "waiting", link, decision, withdrawn: [], frozen: [], conflicting };
+  if (decision.amends) return { outcome: "waiting", link, decision, withdrawn: [], frozen: [], conflicting };
   const isStillOpen = ({ nominationId }: Awardee) =>
     found.some(({ id, state }) => id === nominationId && state !== "closed");
   const submissions = listSubmissionCitations(found.filter(({ state }) => state !== "closed"));
@@ -120,27 +117,15 @@ export const loadSignerForLink = async (
  */
 export async function approveDecision(
   deps: ArchiveDeps &
-    Pick<
-      Deps,
-      | "clock"
-      | "decisions"
-      | "executions"
-      | "mailer"
-      | "mode"
-      | "operation"
-      | "publicUrl"
-      | "registry"
-    >,
+    Pick<Deps, "clock" | "decisions" | "executions" | "mailer" | "mode" | "operation" | "publicUrl" | "registry">,
   decision: Decision,
   approval: DecisionApproval,
 ): Promise<void> {
-  if (decision.state !== "waiting")
-    throw new StaleWrite(`Decision ${decision.id} is ${decision.state}, not waiting`);
+  if (decision.state !== "waiting") throw new StaleWrite(`Decision ${decision.id} is ${decision.state}, not waiting`);
   const register = buildLegalRegister(await deps.registry.listLegalChanges());
   const legalTerms = legalTermsOn(decision.award, toLocalDate(approval.at), register);
   const approved = { ...decision, approval, legalTerms };
-  if (deps.mode !== "external" || (await findEarlierIssue(deps, approved)))
-    return releaseForIssue(deps, approved);
+  if (deps.mode !== "external" || (await findEarlierIssue(deps, approved))) return releaseForIssue(deps, approved);
   // A paper may have been signed after an approval that the restore has lost.
   const { isHeld, liveSince = "" } = await deps.operation.load();
   const wasRestored = isHeld || liveSince > decision.openedAt;

@@ -1,15 +1,15 @@
-import { signatureDue } from "../../../schemas/rules/deadline.rules.ts";
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { Decision } from "../../../schemas/decision.ts";
 import { linkTokenPlaceholder, type Mail } from "../../../schemas/messaging/mail.ts";
-import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { signatureDue } from "../../../schemas/rules/deadline.rules.ts";
+import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { SeatHolder } from "../../ports/registry/registry.ts";
-import { signatureRequestEmail } from "../record/decision.mails.ts";
 import { findConflictingAwardees } from "../../work/records/signer-conflicts.ts";
-import { noEligibleSignerEmail } from "./signer-conflicts.mails.ts";
+import { signatureRequestEmail } from "../record/decision.mails.ts";
 import { signingSeat } from "./signature-work.rules.ts";
+import { noEligibleSignerEmail } from "./signer-conflicts.mails.ts";
 
 /**
  * How long a signing link stays valid after the due date, so that a late signature is still
@@ -43,11 +43,11 @@ export async function buildSignatureRequestEmails(
     );
   }
   return eligible.map(({ person: to }) => ({
-    ...signatureRequestEmail(
-      { decision, season, to },
-      `${publicUrl}${routes.signLink(linkTokenPlaceholder)}`,
-      { occasion, again: isReminder, now: clock.now() },
-    ),
+    ...signatureRequestEmail({ decision, season, to }, `${publicUrl}${routes.signLink(linkTokenPlaceholder)}`, {
+      occasion,
+      again: isReminder,
+      now: clock.now(),
+    }),
     link: {
       ...signingSeat,
       purpose: "sign",

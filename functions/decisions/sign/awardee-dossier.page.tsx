@@ -1,15 +1,15 @@
 import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
 import type { AcceptedFile, DossierVersion } from "../../../schemas/files/dossier.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { DossierReading } from "../../nominations/dossier/view/dossier-reading.page.tsx";
-import type { RecordedAward } from "../../nominations/eligibility/declared-awards.rules.ts";
 import type { StageResult } from "../../nominations/dossier/view/stage-results.rules.ts";
+import type { RecordedAward } from "../../nominations/eligibility/declared-awards.rules.ts";
+import { RequestsSection } from "../../nominations/questions/council-requests.page.tsx";
+import type { CouncilRequest } from "../../nominations/questions/council-requests.rules.ts";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
-import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
-import type { CouncilRequest } from "../../nominations/questions/council-requests.rules.ts";
-import { RequestsSection } from "../../nominations/questions/council-requests.page.tsx";
 
 type Props = {
   readonly nomination: Nomination;
@@ -28,11 +28,7 @@ export const AwardeeDossierPage = ({ requests, ...reading }: Props) => {
   const { nominee, award, province, scoreSheet } = reading.nomination;
   return (
     <Layout title={nominee.name} script="viewer">
-      <PageHead
-        title={labelNominee(nominee)}
-        caption={shortAwardName(award)[language]}
-        lead={province}
-      />
+      <PageHead title={labelNominee(nominee)} caption={shortAwardName(award)[language]} lead={province} />
       <DossierReading
         award={award}
         {...reading}
@@ -40,10 +36,7 @@ export const AwardeeDossierPage = ({ requests, ...reading }: Props) => {
         scores={scoreSheet}
         pledge={undefined}
       />
-      <RequestsSection
-        requests={requests}
-        fileUrl={(file) => `${pagePathname(pageContext)}/files/${file}`}
-      />
+      <RequestsSection requests={requests} fileUrl={(file) => `${pagePathname(pageContext)}/files/${file}`} />
     </Layout>
   );
 };

@@ -1,13 +1,13 @@
 import { signatureDue } from "../../../schemas/rules/deadline.rules.ts";
 import { EscalateSignatureInput, EscalateSignatureOutput } from "../../../schemas/runtime/steps.ts";
+import { secondsBetween } from "../../../schemas/values/dates.ts";
+import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { secondsBetween } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
 import { step } from "../../platform/step.ts";
-import { cancelIfNoAwardeesLeft } from "../record/end-decision.ts";
 import { isUnsigned } from "../external/signing.rules.ts";
+import { cancelIfNoAwardeesLeft } from "../record/end-decision.ts";
 
 /** How often an overdue decision is looked at again. */
 const checkWorkingDays = 20;
@@ -36,8 +36,7 @@ export async function escalateSignature(
   if (!isUnsigned(decision)) return { outcome: "approved", seconds: 1 };
   const now = deps.clock.now();
   const due = signatureDue(decision);
-  if (decision.due !== undefined && decision.due > due)
-    await deps.decisions.save({ ...decision, due });
+  if (decision.due !== undefined && decision.due > due) await deps.decisions.save({ ...decision, due });
   const until = now < due ? due : dueAfterWorkingDays(now, checkWorkingDays);
   return { outcome: "waiting", seconds: secondsBetween(now, until) };
 }

@@ -1,14 +1,14 @@
 import type { Decision } from "../../../schemas/decision.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
-import { formatAwardeeCount } from "../../nominations/letters/grant.rules.ts";
 import { summaryCardMessages } from "../../nominations/dossier/view/summary-card.messages.ts";
+import { formatAwardeeCount } from "../../nominations/letters/grant.rules.ts";
 import { Fold } from "../../platform/components/fold.tsx";
 import { StateTag } from "../../platform/components/state-tag.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { publishedResults } from "../../votes/results/secrecy.rules.ts";
 import { signMessages } from "./sign.messages.ts";
-import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 
 type Props = {
   readonly decision: Decision;

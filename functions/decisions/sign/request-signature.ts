@@ -3,8 +3,8 @@ import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { step } from "../../platform/step.ts";
-import { buildSignatureRequestEmails } from "./ask-signer.ts";
 import { isUnsigned } from "../external/signing.rules.ts";
+import { buildSignatureRequestEmails } from "./ask-signer.ts";
 
 const dependencies = [
   providers.clock,
@@ -33,8 +33,7 @@ export async function requestSignature(
     return { parked: false };
   }
   const saved = await deps.decisions.save({ ...decision, taskToken });
-  if (saved.state === "waiting")
-    await deps.mailer.send(...(await buildSignatureRequestEmails(deps, saved, false)));
+  if (saved.state === "waiting") await deps.mailer.send(...(await buildSignatureRequestEmails(deps, saved, false)));
   return { parked: true };
 }
 

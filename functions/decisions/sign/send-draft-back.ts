@@ -1,6 +1,6 @@
+import type { Link } from "../../../schemas/auth/link.ts";
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { Decision } from "../../../schemas/decision.ts";
-import type { Link } from "../../../schemas/auth/link.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import type { Deps } from "../../ports/deps.ts";
@@ -20,10 +20,7 @@ type SendBackInput = {
  * false if the draft was signed or cancelled first.
  */
 export async function sendDraftBack(
-  deps: Pick<
-    Deps,
-    "clock" | "decisions" | "executions" | "links" | "mailer" | "publicUrl" | "registry"
-  >,
+  deps: Pick<Deps, "clock" | "decisions" | "executions" | "links" | "mailer" | "publicUrl" | "registry">,
   { decision, link, seasonName, signer, reason }: SendBackInput,
 ): Promise<boolean> {
   const at = deps.clock.now();
@@ -33,9 +30,7 @@ export async function sendDraftBack(
   if ((await cancelUnsignedDecision(deps, decision.id, cancellation)) !== "cancelled") return false;
   const facts = { decision, season: { name: seasonName } };
   await deps.mailer.send(
-    ...desk.map(({ person }) =>
-      draftSentBackEmail({ ...facts, to: person }, deps.publicUrl, { signer, reason }),
-    ),
+    ...desk.map(({ person }) => draftSentBackEmail({ ...facts, to: person }, deps.publicUrl, { signer, reason })),
   );
   return true;
 }

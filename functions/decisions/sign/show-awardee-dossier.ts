@@ -1,14 +1,15 @@
+import * as providers from "../../adapters/providers.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
 import { resolveLink } from "../../auth/resolve-link.ts";
-import * as providers from "../../adapters/providers.ts";
 import { filesOfVersion } from "../../nominations/documents/file-order.rules.ts";
-import { loadAwardHistories } from "../../nominations/eligibility/past-awards.ts";
-import { parseSubmissionFileName } from "../../nominations/province-submission/province-submission.rules.ts";
 import {
   redirectToSubmissionFile,
   redirectToSubmittedFile,
 } from "../../nominations/documents/redirect-to-submitted-file.ts";
 import { listStageResults } from "../../nominations/dossier/view/stage-results.rules.ts";
+import { loadAwardHistories } from "../../nominations/eligibility/past-awards.ts";
+import { parseSubmissionFileName } from "../../nominations/province-submission/province-submission.rules.ts";
+import { extractRequests, findAddendumFile } from "../../nominations/questions/council-requests.rules.ts";
 import { fileOpenerFor } from "../../platform/http/file-reply.ts";
 import { frameable, htmlReplyWithFrames } from "../../platform/http/framing.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
@@ -16,15 +17,8 @@ import { page, type PageRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import type { Reply } from "../../platform/reply.ts";
 import { AwardeeDossierPage } from "./awardee-dossier.page.tsx";
-import {
-  extractRequests,
-  findAddendumFile,
-} from "../../nominations/questions/council-requests.rules.ts";
 
-type LinkRequest = Pick<
-  PageRequest<{ id: string; file?: string }>,
-  "params" | "pageContext" | "query"
-> & {
+type LinkRequest = Pick<PageRequest<{ id: string; file?: string }>, "params" | "pageContext" | "query"> & {
   readonly token: string;
 };
 
@@ -41,10 +35,7 @@ const dependencies = [
 ];
 
 /** Serves the dossier of an awardee, or one of its files, to the holder of a signing link. */
-export async function showAwardeeDossier(
-  deps: DepsFrom<typeof dependencies>,
-  request: LinkRequest,
-): Promise<Reply> {
+export async function showAwardeeDossier(deps: DepsFrom<typeof dependencies>, request: LinkRequest): Promise<Reply> {
   const { token, params, pageContext } = request;
   const resolved = await resolveLink(deps, token, "sign");
   if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
@@ -56,8 +47,7 @@ export async function showAwardeeDossier(
   const { id, dossierVersion, nominee, provinceSubmission } = nomination;
   const open = fileOpenerFor(deps, request);
   const submissionFile = parseSubmissionFileName(params.file);
-  if (submissionFile)
-    return redirectToSubmissionFile(deps, provinceSubmission, submissionFile, open);
+  if (submissionFile) return redirectToSubmissionFile(deps, provinceSubmission, submissionFile, open);
   const [dossier, allFiles, events] = await Promise.all([
     deps.nominations.findDossier(id, dossierVersion),
     deps.nominations.listFiles(id),
@@ -66,8 +56,7 @@ export async function showAwardeeDossier(
   const addendum = findAddendumFile(events, params.file);
   if (addendum) return open(addendum, await deps.files.createViewUrl(addendum));
   const files = dossier ? filesOfVersion(dossier, allFiles) : [];
-  if (params.file !== undefined)
-    return redirectToSubmittedFile(deps, dossier, files, params.file, open);
+  if (params.file !== undefined) return redirectToSubmittedFile(deps, dossier, files, params.file, open);
   const histories = await loadAwardHistories(deps, [{ nominationId: id, ...nominee }]);
   return htmlReplyWithFrames(pageContext, AwardeeDossierPage, {
     nomination,

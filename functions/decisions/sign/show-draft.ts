@@ -1,14 +1,13 @@
+import { routes } from "../../../schemas/routes/routes.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
+import { deadLinkReply } from "../../auth/dead-link.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { pdfReply, seeOther, type Reply } from "../../platform/reply.ts";
-
 import { composeDecision } from "../document/compose-decision.ts";
 import { resolveSignLink, loadSignerForLink } from "./approve-decision.ts";
-import { deadLinkReply } from "../../auth/dead-link.ts";
 
 type LinkRequest = Pick<PageRequest, "pageContext"> & { readonly token: string };
 
@@ -34,8 +33,7 @@ export async function showDraft(
   }
   if (resolved.outcome === "signed") return seeOther(routes.signLink(token));
   const { decision, link } = resolved;
-  if (decision.awardees.length === 0)
-    throw new NotFound(`Decision ${decision.id} has no awardees left`);
+  if (decision.awardees.length === 0) throw new NotFound(`Decision ${decision.id} has no awardees left`);
   const day = toLocalDate(deps.clock.now());
   const signer = await loadSignerForLink(deps.registry, link, day);
   const paper = await composeDecision(deps, decision, { signer, day, mode: "draft" });

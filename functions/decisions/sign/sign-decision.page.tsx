@@ -1,42 +1,39 @@
-import { signatureDue } from "../../../schemas/rules/deadline.rules.ts";
 import type { Awardee, Decision } from "../../../schemas/decision.ts";
 import type { DecisionDocument } from "../../../schemas/documents/document.ts";
+import type { Instant } from "../../../schemas/primitives.ts";
+import { signatureDue } from "../../../schemas/rules/deadline.rules.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
+import type { UnprintableText } from "../../../schemas/values/printable.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
+import { MissingSubmissionNotice } from "../../nominations/dossier/view/dossier-parts.page.tsx";
 import { ChoiceButton } from "../../platform/components/forms/button.tsx";
 import { CsrfField } from "../../platform/components/forms/field.tsx";
-import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import { Notice } from "../../platform/components/notice.tsx";
 import {
   passkeyFormAttributes,
   type PasskeyRequest,
   PasskeyFields,
   PasskeyRejectedNotice,
 } from "../../platform/components/forms/passkey-fields.tsx";
+import { UnprintableNotice } from "../../platform/components/forms/unprintable-notice.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { SummaryList } from "../../platform/components/summary-list.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { FormField, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
-import { SummaryList } from "../../platform/components/summary-list.tsx";
+import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
+import { abridgeNames } from "../../platform/messages/long-list.messages.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
+import { type LateRequests, LateRequestsNotice } from "../../votes/ballot/requests/late-requests.page.tsx";
 import { decisionCaption, decisionLabel } from "../document/decision-names.rules.ts";
 import { DecisionText } from "../document/decision-text.page.tsx";
-import type { DraftPart } from "./draft-fingerprint.rules.ts";
-import type { signForm } from "./sign-form.rules.ts";
-import type { UnprintableText } from "../../../schemas/values/printable.ts";
-import { UnprintableNotice } from "../../platform/components/forms/unprintable-notice.tsx";
-import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { spellingMessages } from "../document/spelling.messages.ts";
-import { MissingSubmissionNotice } from "../../nominations/dossier/view/dossier-parts.page.tsx";
-import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
-import type { Session } from "../../../schemas/votes/session.ts";
-import { EvidenceCard } from "./evidence.page.tsx";
-import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
-import {
-  type LateRequests,
-  LateRequestsNotice,
-} from "../../votes/ballot/requests/late-requests.page.tsx";
 import { DraftWarningNotices, type DraftWarnings } from "../document/draft-warnings.page.tsx";
-import type { Instant } from "../../../schemas/primitives.ts";
-import { ExpiredCertificateNotice } from "../keys/certificate-notice.page.tsx";
+import { spellingMessages } from "../document/spelling.messages.ts";
 import { signWording } from "../external/approval.messages.ts";
-import { abridgeNames } from "../../platform/messages/long-list.messages.ts";
+import { ExpiredCertificateNotice } from "../keys/certificate-notice.page.tsx";
+import type { DraftPart } from "./draft-fingerprint.rules.ts";
+import { EvidenceCard } from "./evidence.page.tsx";
+import type { signForm } from "./sign-form.rules.ts";
 
 type Props = {
   readonly decision: Decision;
@@ -113,9 +110,7 @@ export const SignDecisionPage = (props: Props) => {
     return (
       <Layout title={messages.blocked.frozen.title}>
         <PageHead title={messages.blocked.frozen.title} caption={season} />
-        <UnprintableNotice texts={props.unprintable}>
-          {spellingMessages[language].forSigner}
-        </UnprintableNotice>
+        <UnprintableNotice texts={props.unprintable}>{spellingMessages[language].forSigner}</UnprintableNotice>
       </Layout>
     );
   }
@@ -177,10 +172,7 @@ export const SignDecisionPage = (props: Props) => {
               ),
             }}
           />
-          <ChoiceButton
-            label={messages.send}
-            labels={{ sign: messages.act, return: messages.sendBack.act }}
-          />
+          <ChoiceButton label={messages.send} labels={{ sign: messages.act, return: messages.sendBack.act }} />
         </form>
       </div>
     </Layout>

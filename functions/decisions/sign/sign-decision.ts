@@ -1,18 +1,22 @@
-import type { Awardee, Decision, DecisionApproval } from "../../../schemas/decision.ts";
 import type { Link } from "../../../schemas/auth/link.ts";
+import type { Awardee, Decision, DecisionApproval } from "../../../schemas/decision.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
+import { deadLinkReply } from "../../auth/dead-link.ts";
+import { listCertainRepeats } from "../../nominations/eligibility/duplicates.rules.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
-import { InvalidInput } from "../../platform/pure/errors.ts";
 import { derivePasskeyChallenge } from "../../platform/pure/challenge.ts";
+import { InvalidInput } from "../../platform/pure/errors.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
-
-import { composeDecision } from "../document/compose-decision.ts";
-import { resumeDecisionWorkflow } from "../record/end-decision.ts";
-import type { Signer } from "./signer.rules.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
+import { loadLateRequests } from "../../votes/ballot/requests/late-requests.ts";
+import { archiveDependencies } from "../archive/archived-decisions.ts";
+import { composeDecision } from "../document/compose-decision.ts";
+import { loadDraftWarnings } from "../document/load-draft-warnings.ts";
+import { findSigningObstacles } from "../document/spelling.rules.ts";
+import { resumeDecisionWorkflow } from "../record/end-decision.ts";
 import { approveDecision, resolveSignLink, loadSignerForLink } from "./approve-decision.ts";
 import {
   changedDraftParts,
@@ -21,16 +25,11 @@ import {
   serializeDraftFingerprint,
   type DraftPart,
 } from "./draft-fingerprint.rules.ts";
-import { DecisionSignedPage, DraftSentBackPage } from "./signed.page.tsx";
 import { sendDraftBack } from "./send-draft-back.ts";
 import { SignDecisionPage } from "./sign-decision.page.tsx";
 import { signForm } from "./sign-form.rules.ts";
-import { findSigningObstacles } from "../document/spelling.rules.ts";
-import { deadLinkReply } from "../../auth/dead-link.ts";
-import { loadLateRequests } from "../../votes/ballot/requests/late-requests.ts";
-import { loadDraftWarnings } from "../document/load-draft-warnings.ts";
-import { archiveDependencies } from "../archive/archived-decisions.ts";
-import { listCertainRepeats } from "../../nominations/eligibility/duplicates.rules.ts";
+import { DecisionSignedPage, DraftSentBackPage } from "./signed.page.tsx";
+import type { Signer } from "./signer.rules.ts";
 
 type LinkRequest = Pick<PageRequest, "method" | "form" | "pageContext"> & {
   readonly token: string;
@@ -57,17 +56,11 @@ const dependencies = [
 /**
  * Handles the chairman's signing link: shows the draft on GET and on POST signs it or sends it back.
  */
-export function signDecision(
-  deps: DepsFrom<typeof dependencies>,
-  request: LinkRequest,
-): Promise<Reply> {
+export function signDecision(deps: DepsFrom<typeof dependencies>, request: LinkRequest): Promise<Reply> {
   return retryOnConflict(() => serveSignForm(deps, request));
 }
 
-async function serveSignForm(
-  deps: DepsFrom<typeof dependencies>,
-  request: LinkRequest,
-): Promise<Reply> {
+async function serveSignForm(deps: DepsFrom<typeof dependencies>, request: LinkRequest): Promise<Reply> {
   const { pageContext, method, form, token } = request;
   const { clock, hasher, registry } = deps;
   const resolved = await resolveSignLink(deps, token);
@@ -115,8 +108,7 @@ async function serveSignForm(
       : seeOther(signPath);
   }
   const isIncomplete = unticked || action === "return";
-  const session =
-    decision.sessionId === undefined ? undefined : await deps.sessions.find(decision.sessionId);
+  const session = decision.sessionId === undefined ? undefined : await deps.sessions.find(decision.sessionId);
   const awardeeIds = decision.awardees.map(({ nominationId }) => nominationId);
   const lateRequests = session && (await loadLateRequests(deps, session, awardeeIds));
   const options = { signer, day: toLocalDate(at), mode: "draft" } as const;
@@ -152,12 +144,7 @@ async function serveSignForm(
     const status = changed || unproven ? 409 : isIncomplete ? 422 : 200;
     // After any other refusal nothing is selected, so that the signer chooses again.
     const state = isIncomplete ? parsed : definition.blank();
-    return htmlReply(
-      pageContext,
-      SignDecisionPage,
-      { ...facts, ...passkeyProps, form: state },
-      status,
-    );
+    return htmlReply(pageContext, SignDecisionPage, { ...facts, ...passkeyProps, form: state }, status);
   };
   if (!isPost || action === "return") return showForm();
 
@@ -168,8 +155,7 @@ async function serveSignForm(
   if (draft.digest !== submitted.digest) return showForm(changedDraftParts(submitted, draft));
   if (!parsed.values) return showForm();
   const assertion = form.getAll("proof").join();
-  const proven =
-    allow.length > 0 && (await deps.passkeys.verify(link.personId, assertion, proof.challenge));
+  const proven = allow.length > 0 && (await deps.passkeys.verify(link.personId, assertion, proof.challenge));
   if (allow.length > 0 && !proven) return showForm(undefined, true);
   const by = proven ? "passkey" : "mailed-link";
   const approval = buildApproval(signer, link, { at, draft: draft.digest, by });
@@ -182,11 +168,7 @@ const listRepeatedAwardees = ({ amends, award, awardees }: Decision): Awardee[] 
   amends ? [] : listCertainRepeats(awardees.map((awardee) => ({ ...awardee, award })));
 
 /** Builds the document from the same data as its PDF; undefined until that PDF exists. */
-async function loadIssuedDecision(
-  deps: DepsFrom<typeof dependencies>,
-  decision: Decision,
-  isMock: boolean,
-) {
+async function loadIssuedDecision(deps: DepsFrom<typeof dependencies>, decision: Decision, isMock: boolean) {
   const { approval, date, file } = decision;
   if (!approval || date === undefined || !file) return undefined;
   const mode = decision.signedMode ?? (isMock ? "mock" : "configured");

@@ -6,11 +6,9 @@ export const signMessages = defineMessages({
     asks: (due: string) =>
       `Ban Tổ chức cán bộ trình ông/bà ký quyết định dưới đây, hạn ${due}. Đây là nội dung sẽ được ban hành; số và ngày do hệ thống cấp khi ký.`,
     withdrawnTitle: "Danh sách đã thay đổi",
-    withdrawn: (names: string) =>
-      `Đề nghị của các đối tượng sau đã được rút nên không còn trong quyết định: ${names}.`,
+    withdrawn: (names: string) => `Đề nghị của các đối tượng sau đã được rút nên không còn trong quyết định: ${names}.`,
     nobodyTitle: "Không còn ai trong danh sách",
-    nobody:
-      "Mọi đề nghị trong quyết định này đã được rút, nên không có gì để ký. Ông/bà không cần làm gì thêm.",
+    nobody: "Mọi đề nghị trong quyết định này đã được rút, nên không có gì để ký. Ông/bà không cần làm gì thêm.",
     blocked: {
       frozen: {
         title: "Chưa ký được quyết định này",
@@ -20,8 +18,7 @@ export const signMessages = defineMessages({
       },
       repeated: {
         title: "Chưa ký được quyết định này",
-        lead: (names: string) =>
-          `Đối tượng sau có hai hồ sơ nên được ghi hai lần: ${names}. Chưa có gì được ghi.`,
+        lead: (names: string) => `Đối tượng sau có hai hồ sơ nên được ghi hai lần: ${names}. Chưa có gì được ghi.`,
         next: "Xin báo Ban Tổ chức cán bộ để đơn vị rút hồ sơ thừa. Sau đó ông/bà mở lại đường dẫn này và ký.",
       },
       own: {
@@ -94,11 +91,9 @@ export const signMessages = defineMessages({
     asks: (due: string) =>
       `The appraisal desk asks you to sign the decision below before ${due}. This is the text that will be issued, in Vietnamese as required by law. The number and date are assigned when you sign.`,
     withdrawnTitle: "The list has changed",
-    withdrawn: (names: string) =>
-      `These nominations were withdrawn and are no longer in the decision: ${names}.`,
+    withdrawn: (names: string) => `These nominations were withdrawn and are no longer in the decision: ${names}.`,
     nobodyTitle: "Nobody is left on the list",
-    nobody:
-      "Every nomination in this decision was withdrawn, so there is nothing to sign and nothing for you to do.",
+    nobody: "Every nomination in this decision was withdrawn, so there is nothing to sign and nothing for you to do.",
     blocked: {
       frozen: {
         title: "This decision cannot be signed yet",

@@ -4,11 +4,7 @@ import type { Decision } from "../../../schemas/decision.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Seat } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import {
-  countDueReminders,
-  listManualReminders,
-  signatureDeadline,
-} from "../../../schemas/rules/deadline.rules.ts";
+import { countDueReminders, listManualReminders, signatureDeadline } from "../../../schemas/rules/deadline.rules.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import {
   administratorSeat,
@@ -28,19 +24,13 @@ export const signingSeat: Seat = { role: "chairman", organisationId: nationalAll
 type SignatureWork = Obligation<"confirmCopy" | "fileCopy" | "sign" | "standIn">;
 
 /** Nobody can sign in the chairman's place, so the administrators are asked to name a stand-in. */
-export function signatureWork(
-  { decision, isOnHold }: WorkRecords["decision"],
-  now: Instant,
-): SignatureWork[] {
+export function signatureWork({ decision, isOnHold }: WorkRecords["decision"], now: Instant): SignatureWork[] {
   const { id, state, award, awardees, amends, openedAt } = decision;
   if (state === "cancelled" || state === "published") return [];
   if (state === "signing") return [signingWork({ decision, isOnHold: isOnHold === true }, now)];
   const deadline = signatureDeadline(decision, now);
   const { passesOn } = deadline;
-  const passedOn =
-    passesOn && passesOn.at <= now
-      ? ({ at: passesOn.at, to: "administrator" } as const)
-      : undefined;
+  const passedOn = passesOn && passesOn.at <= now ? ({ at: passesOn.at, to: "administrator" } as const) : undefined;
   return [
     {
       kind: "sign",
@@ -85,8 +75,7 @@ export function findSignerReminderRefusal(
   if (decision.state !== "waiting") return "changed";
   if (!hasSigner) return "unheld";
   const byHand = listManualReminders(decision);
-  if (byHand.some((at) => toLocalDate(at) === toLocalDate(now)))
-    return hasBounced ? undefined : "before";
+  if (byHand.some((at) => toLocalDate(at) === toLocalDate(now))) return hasBounced ? undefined : "before";
   const automatic = countDueReminders(signatureDeadline(decision, now), now);
   return automatic + byHand.length >= maxReminders && !hasBounced ? "enough" : undefined;
 }

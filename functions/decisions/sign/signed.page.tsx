@@ -1,28 +1,25 @@
 import type { Decision } from "../../../schemas/decision.ts";
 import type { DecisionDocument, QrCodeShape } from "../../../schemas/documents/document.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import {
-  formatDecisionNumber,
-  yearOf,
-} from "../../../schemas/rules/decisions/decision-number.rules.ts";
-import { addSeconds, formatDateTime, formatShortDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { formatDecisionNumber, yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
+import { addSeconds, formatDateTime, formatShortDate } from "../../../schemas/values/dates.ts";
 import { formatAwardeeCount } from "../../nominations/letters/grant.rules.ts";
-import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { Ceremony } from "../../platform/components/documents/ceremony.tsx";
+import { VerifyCard } from "../../platform/components/documents/verify-card.tsx";
 import { Fold } from "../../platform/components/fold.tsx";
+import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import { VerifyCard } from "../../platform/components/documents/verify-card.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { issuedMessages } from "../../platform/messages/issued.messages.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { decisionCaption } from "../document/decision-names.rules.ts";
 import { DecisionText } from "../document/decision-text.page.tsx";
-import { signMessages } from "./sign.messages.ts";
-import { ExpiredCertificateNotice } from "../keys/certificate-notice.page.tsx";
 import { signWording } from "../external/approval.messages.ts";
+import { ExpiredCertificateNotice } from "../keys/certificate-notice.page.tsx";
+import { signMessages } from "./sign.messages.ts";
 
 type Props = {
   readonly decision: Decision;
@@ -30,9 +27,7 @@ type Props = {
   readonly certificateExpiresAt?: Instant | undefined;
   readonly now: Instant;
   /** Undefined until the PDF exists. */
-  readonly issued:
-    | { readonly paper: DecisionDocument; readonly url: string; readonly code: QrCodeShape }
-    | undefined;
+  readonly issued: { readonly paper: DecisionDocument; readonly url: string; readonly code: QrCodeShape } | undefined;
   /** Number of passkeys that the signer has registered. */
   readonly passkeyCount: number;
 };

@@ -1,5 +1,6 @@
 import type { Mail } from "../../../schemas/messaging/mail.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { abridgeNames } from "../../platform/messages/long-list.messages.ts";
 import {
   decisionEmailLabel,
   type DecisionMailFacts,
@@ -7,7 +8,6 @@ import {
   buildDecisionEmail,
   paragraph,
 } from "../record/decision.mails.ts";
-import { abridgeNames } from "../../platform/messages/long-list.messages.ts";
 
 /** Emails are in Vietnamese, because most recipients have not chosen a language. */
 const messages = {

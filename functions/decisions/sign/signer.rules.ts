@@ -1,13 +1,13 @@
 import { type AwardCode, getAward } from "../../../schemas/catalogue/awards.ts";
-import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import {
   signingBodies,
   type SigningCapacity,
   signingCapacities,
 } from "../../../schemas/catalogue/documents/signing-capacities.ts";
+import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { Decision } from "../../../schemas/decision.ts";
-import type { Actor } from "../../../schemas/nominations/event.ts";
 import type { SignatureBlock } from "../../../schemas/documents/document.ts";
+import type { Actor } from "../../../schemas/nominations/event.ts";
 
 /** A signer's name and signing capacity. Without `signsAs`, the person signs in their own name. */
 export type Signer = { readonly name: string; readonly signsAs?: SigningCapacity | undefined };
@@ -16,10 +16,7 @@ export type Signer = { readonly name: string; readonly signsAs?: SigningCapacity
  * Builds the signature block of a decision, such as `TM. BAN CHẤP HÀNH / KT. CHỦ TỊCH / PHÓ CHỦ
  * TỊCH / Trần Thị B`.
  */
-export const signatureBlock = (
-  award: AwardCode,
-  { name, signsAs = "own" }: Signer,
-): SignatureBlock => {
+export const signatureBlock = (award: AwardCode, { name, signsAs = "own" }: Signer): SignatureBlock => {
   const { above } = signingBodies[getAward(award).signedFor];
   const { line, title } = signingCapacities[signsAs];
   return {

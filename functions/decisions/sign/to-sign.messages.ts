@@ -30,8 +30,7 @@ export const pendingSignatureMessages = defineMessages({
     },
   },
   en: {
-    title: (count) =>
-      `${count} ${count === 1 ? "decision awaits" : "decisions await"} your signature`,
+    title: (count) => `${count} ${count === 1 ? "decision awaits" : "decisions await"} your signature`,
     titleOfPart: "Decisions awaiting your signature",
     none: "Nothing awaits your signature",
     noneLead: "When a decision is ready to sign, you receive an email and it appears here.",

@@ -1,19 +1,19 @@
 import type { Decision } from "../../../schemas/decision.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
 import { signatureDue } from "../../../schemas/rules/deadline.rules.ts";
-import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
+import { formatDateTime } from "../../../schemas/values/dates.ts";
+import { formatAwardeeCount } from "../../nominations/letters/grant.rules.ts";
 import { Button } from "../../platform/components/forms/button.tsx";
 import { CsrfField } from "../../platform/components/forms/field.tsx";
-import type { UnreachedRecipient } from "../../platform/mails/unreached.rules.ts";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { SummaryList } from "../../platform/components/summary-list.tsx";
-import { formatDateTime } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
-import { formatAwardeeCount } from "../../nominations/letters/grant.rules.ts";
-import { decisionLabel } from "../document/decision-names.rules.ts";
 import { PageLinks } from "../../platform/components/page-links.tsx";
+import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
+import type { UnreachedRecipient } from "../../platform/mails/unreached.rules.ts";
+import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
+import { decisionLabel } from "../document/decision-names.rules.ts";
 import { pendingSignatureMessages } from "./to-sign.messages.ts";
 
 /**
@@ -54,10 +54,7 @@ export const PendingSignaturesPage = ({ email, waiting, next, now, notice }: Pro
   return (
     <Layout title={title}>
       {notice && (
-        <Notice
-          kind={notice === "sent" ? "done" : "warning"}
-          title={messages.notices[notice].title}
-        >
+        <Notice kind={notice === "sent" ? "done" : "warning"} title={messages.notices[notice].title}>
           <p>{messages.notices[notice].next}</p>
         </Notice>
       )}

@@ -11,8 +11,8 @@ import { Forbidden } from "../../platform/pure/errors.ts";
 import { findViewerSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { buildSignatureRequestEmails } from "./ask-signer.ts";
-import { PendingSignaturesPage, resendLinkOutcomes } from "./to-sign.page.tsx";
 import { signingSeat } from "./signature-work.rules.ts";
+import { PendingSignaturesPage, resendLinkOutcomes } from "./to-sign.page.tsx";
 
 const dependencies = [
   providers.clock,

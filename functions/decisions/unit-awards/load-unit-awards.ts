@@ -1,18 +1,14 @@
 import type { NumberInYear } from "../../../schemas/documents/produced-document.ts";
 import type { Organisation, PastAward } from "../../../schemas/registry/registry.ts";
 import { lineageNames, selectNomineeAwards } from "../../../schemas/rules/award-history.rules.ts";
+import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { loadPastAwards } from "../../nominations/eligibility/past-awards.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { uniqueNumbers } from "../archive/archived-decisions.ts";
 import { resolveAwardeeUnits } from "../archive/awardee-units.ts";
-import {
-  isAwardOfLineage,
-  listSignedAwards,
-  parseCitedDecision,
-} from "../archive/signed-awards.rules.ts";
+import { isAwardOfLineage, listSignedAwards, parseCitedDecision } from "../archive/signed-awards.rules.ts";
 import { loadVerifiedDecision, type SignedFileDeps } from "../archive/signed-file.ts";
-import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 
 /** A unit's awards, newest first. */
 export type UnitAwards = {
@@ -22,8 +18,7 @@ export type UnitAwards = {
   readonly unsigned: readonly PastAward[];
 };
 
-type UnitAwardDeps = SignedFileDeps &
-  Pick<Deps, "decisions" | "importedAwards" | "issued" | "nominations">;
+type UnitAwardDeps = SignedFileDeps & Pick<Deps, "decisions" | "importedAwards" | "issued" | "nominations">;
 
 /**
  * Loads the awards of a unit and its predecessors. The locked index and the table's rows only say

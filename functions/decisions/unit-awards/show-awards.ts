@@ -1,16 +1,16 @@
 import { Slug } from "../../../schemas/primitives.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { organisationLineage } from "../../../schemas/rules/award-history.rules.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
 import { loadLineages } from "../../work/load-lineages.ts";
-import { organisationLineage } from "../../../schemas/rules/award-history.rules.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
+import { archiveDependencies } from "../archive/archived-decisions.ts";
 import { loadUnitAwards } from "./load-unit-awards.ts";
 import { AwardRecordPage } from "./unit-awards.page.tsx";
-import { archiveDependencies } from "../archive/archived-decisions.ts";
 
 const dependencies = [
   ...archiveDependencies,
@@ -34,9 +34,7 @@ export async function showAwards(
   { pageContext, params }: Pick<PageRequest<{ unit: string }>, "pageContext" | "params">,
 ): Promise<Reply> {
   const id = Slug.safeParse(params.unit);
-  const lineage = id.success
-    ? organisationLineage(id.data, await loadLineages(deps, [id.data]))
-    : [];
+  const lineage = id.success ? organisationLineage(id.data, await loadLineages(deps, [id.data])) : [];
   const [unit, ...predecessors] = lineage;
   if (!unit) throw new NotFound("The unit named in the URL was not found");
   const url = `${deps.publicUrl}${routes.unitAwards(unit.id)}`;

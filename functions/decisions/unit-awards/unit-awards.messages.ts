@@ -22,8 +22,7 @@ export const awardRecordMessages = defineMessages({
     unsignedHint:
       "Các dòng này được nhập vào hệ thống, không có quyết định ký số kèm theo và không tính vào số lần ở trên. Muốn chắc chắn, hãy xem bản gốc của quyết định.",
     code: "Mã QR dẫn đến trang này",
-    check:
-      "Bản in có thể đã cũ. Quét mã để xem bản mới nhất, rồi bấm vào số quyết định để kiểm tra.",
+    check: "Bản in có thể đã cũ. Quét mã để xem bản mới nhất, rồi bấm vào số quyết định để kiểm tra.",
   },
   en: {
     sample: "A sample decision without legal effect",
@@ -46,7 +45,6 @@ export const awardRecordMessages = defineMessages({
     unsignedHint:
       "These rows were entered into the system. No signed decision covers them, and they are not counted above. To be sure, ask for the original decision.",
     code: "QR code leading to this page",
-    check:
-      "A printout may be out of date. Scan the code for the current page, then select a decision to verify it.",
+    check: "A printout may be out of date. Scan the code for the current page, then select a decision to verify it.",
   },
 });

@@ -1,15 +1,15 @@
 import type { QrCodeShape } from "../../../schemas/documents/document.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation, PastAward } from "../../../schemas/registry/registry.ts";
-import { DataTable } from "../../platform/components/data-table.tsx";
-import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { formatOfficialDate } from "../../../schemas/values/dates.ts";
 import { awardTitle } from "../../nominations/eligibility/past-awards.rules.ts";
-import { describeAwardDecision } from "./unit-awards.rules.ts";
-import { awardRecordMessages } from "./unit-awards.messages.ts";
+import { DataTable } from "../../platform/components/data-table.tsx";
 import { QrCode } from "../../platform/components/documents/qr-code.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { awardRecordMessages } from "./unit-awards.messages.ts";
+import { describeAwardDecision } from "./unit-awards.rules.ts";
 
 type ListedAward = PastAward & { readonly isSample?: boolean };
 
@@ -38,11 +38,7 @@ export const AwardRecordPage = (props: Props) => {
   ).length;
   return (
     <Layout title={unit.name}>
-      <PageHead
-        title={unit.name}
-        caption={messages.over}
-        lead={messages.lead(validCount, formatOfficialDate(day))}
-      />
+      <PageHead title={unit.name} caption={messages.over} lead={messages.lead(validCount, formatOfficialDate(day))} />
       <SummaryList
         rows={[
           { label: messages.place, value: unit.place ?? unit.province },
@@ -51,12 +47,8 @@ export const AwardRecordPage = (props: Props) => {
             : [{ label: messages.registrationNumber, value: unit.registrationNumber }]),
         ]}
       />
-      {unit.until !== undefined && unit.until < day && (
-        <p>{messages.until(formatOfficialDate(unit.until))}</p>
-      )}
-      {predecessors.length > 0 && (
-        <p>{messages.before(predecessors.map(({ name }) => name).join(", "))}</p>
-      )}
+      {unit.until !== undefined && unit.until < day && <p>{messages.until(formatOfficialDate(unit.until))}</p>}
+      {predecessors.length > 0 && <p>{messages.before(predecessors.map(({ name }) => name).join(", "))}</p>}
       <AwardTable {...props} caption={messages.over} rows={awards.signed} />
       {awards.unsigned.length > 0 && (
         <section aria-labelledby="unsigned">

@@ -1,8 +1,8 @@
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { comparisonMessages } from "./comparison.messages.ts";
 import type { FileComparison } from "./file-comparison.rules.ts";
 import { RecognisedFileNotice } from "./recognised-file.page.tsx";
-import { comparisonMessages } from "./comparison.messages.ts";
 
 type ComparisonNoticeProps = {
   readonly compared: FileComparison;

@@ -57,8 +57,7 @@ export const comparisonMessages = defineMessages({
     },
     before: {
       title: "This file is the decision before it was amended",
-      next: (number: string) =>
-        `It is decision ${number} as issued; the decision on this page amends it.`,
+      next: (number: string) => `It is decision ${number} as issued; the decision on this page amends it.`,
     },
     other: {
       title: "This file is another decision",

@@ -1,6 +1,6 @@
 import type { IssuedFile } from "../../../schemas/decision.ts";
-import type { RecognisedFile } from "./recognised-file.rules.ts";
 import type { RelatedDecision } from "./published-facts.rules.ts";
+import type { RecognisedFile } from "./recognised-file.rules.ts";
 
 /**
  * SHA-256 digests of a visitor's file. `start` covers only as many leading bytes as the issued file
@@ -30,9 +30,8 @@ const sha256Pattern = /^[0-9a-f]{64}$/;
  * Checks `Sec-Fetch-Site` for a same-origin request. A forged document could link to a URL with the
  * genuine file's digest, so digests are trusted only if the file was chosen on this site.
  */
-export const isSameOriginRequest = (
-  headers: Readonly<Record<string, string | undefined>>,
-): boolean => headers["sec-fetch-site"] === "same-origin";
+export const isSameOriginRequest = (headers: Readonly<Record<string, string | undefined>>): boolean =>
+  headers["sec-fetch-site"] === "same-origin";
 
 /** Parses file digests from a query string. Returns undefined if `file` is missing or malformed. */
 export const parseFileDigests = (query: URLSearchParams): FileDigests | undefined => {
@@ -50,10 +49,8 @@ export const compareFileDigests = (
   amends: Pick<RelatedDecision, "path"> | undefined,
 ): FileComparison => {
   if (digests.sha256 === issued?.sha256) return { outcome: "same" };
-  if (digests.start !== undefined && digests.start === issued?.sha256)
-    return { outcome: "appended" };
-  if (recognised && recognised.kind !== "decision")
-    return { outcome: "document", file: recognised };
+  if (digests.start !== undefined && digests.start === issued?.sha256) return { outcome: "appended" };
+  if (recognised && recognised.kind !== "decision") return { outcome: "document", file: recognised };
   if (recognised && !recognised.isOnRecord) return { outcome: "edited" };
   const other = recognised?.decision;
   if (!other) return { outcome: "different" };

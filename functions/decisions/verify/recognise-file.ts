@@ -1,12 +1,9 @@
 import type { ProducedDocument } from "../../../schemas/documents/produced-document.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import {
-  formatDecisionNumber,
-  yearOf,
-} from "../../../schemas/rules/decisions/decision-number.rules.ts";
-import { judgeCertificates, type RecognisedFile } from "./recognised-file.rules.ts";
-import { loadVerifiedDecision, type SignedFileDeps } from "../archive/signed-file.ts";
+import { formatDecisionNumber, yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
+import { loadVerifiedDecision, type SignedFileDeps } from "../archive/signed-file.ts";
+import { judgeCertificates, type RecognisedFile } from "./recognised-file.rules.ts";
 
 /**
  * Finds out what a visitor's file is. `claimed` is what the file says about itself, which is known
@@ -31,8 +28,7 @@ export async function recogniseFile(
     of: { number, year },
   };
   const file = verified?.paper?.record.signedCopy ?? verified?.file;
-  if (document.kind === "decision")
-    return { kind: "decision", isOnRecord: file?.sha256 === sha256, decision };
+  if (document.kind === "decision") return { kind: "decision", isOnRecord: file?.sha256 === sha256, decision };
   const certificates = judgeCertificates(document, verified?.paper, verified?.amendedBy ?? []);
   return { kind: "certificates", isOnRecord, decision, certificates };
 }

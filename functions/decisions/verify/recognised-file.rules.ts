@@ -1,8 +1,5 @@
 import type { AmendmentSummary } from "../../../schemas/decision.ts";
-import type {
-  NumberInYear,
-  ProducedDocument,
-} from "../../../schemas/documents/produced-document.ts";
+import type { NumberInYear, ProducedDocument } from "../../../schemas/documents/produced-document.ts";
 import { certificateHeadline, isPrintedName } from "../../nominations/letters/certificate.rules.ts";
 import { listSignedAwards } from "../archive/signed-awards.rules.ts";
 import type { SignedDocument } from "../archive/signed-record.rules.ts";
@@ -36,9 +33,7 @@ export const judgeCertificates = (
     const line = awards[Number(/\.(\d+)\//u.exec(rollNumber)?.[1]) - 1];
     if (!line) return "unlisted";
     const { nominee, correctedTo = nominee, revokedBy } = line.row;
-    const renames = changes.filter(
-      (c) => c.nominationId === line.nominationId && c.part === "name",
-    );
+    const renames = changes.filter((c) => c.nominationId === line.nominationId && c.part === "name");
     const signedNames = [nominee, ...renames.map(({ to }) => to)];
     if (!signedNames.some((signed) => isPrintedName(name, signed))) return "unlisted";
     if (revokedBy !== undefined) return "revoked";

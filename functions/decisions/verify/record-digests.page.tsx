@@ -10,9 +10,7 @@ export const RecordDigests = ({ digests }: Props) => {
   const { language } = usePageContext();
   const messages = verifyMessages[language].records;
   const rows = (["tally", "chain"] as const).flatMap((name) =>
-    digests?.[name] === undefined
-      ? []
-      : [{ label: messages[name], value: <code>{digests[name]}</code> }],
+    digests?.[name] === undefined ? [] : [{ label: messages[name], value: <code>{digests[name]}</code> }],
   );
   return rows.length === 0 ? null : (
     <details>

@@ -1,15 +1,11 @@
 import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { type SignedFileDeps, loadVerifiedDecision } from "../archive/signed-file.ts";
-import {
-  type FileComparison,
-  compareFileDigests,
-  type FileDigests,
-} from "./file-comparison.rules.ts";
-import { listSignedLines } from "../archive/signed-awards.rules.ts";
 import { resolveAwardeeUnits } from "../archive/awardee-units.ts";
-import type { RecognisedFile } from "./recognised-file.rules.ts";
+import { listSignedLines } from "../archive/signed-awards.rules.ts";
+import { type SignedFileDeps, loadVerifiedDecision } from "../archive/signed-file.ts";
+import { type FileComparison, compareFileDigests, type FileDigests } from "./file-comparison.rules.ts";
 import { type DecisionVerification, buildPublishedFacts } from "./published-facts.rules.ts";
+import type { RecognisedFile } from "./recognised-file.rules.ts";
 
 export type VerificationDeps = SignedFileDeps & Pick<Deps, "decisions" | "nominations">;
 
@@ -40,11 +36,7 @@ export async function loadDecisionVerification(
       bytes: file.bytes,
     },
     isSample: file.paper.mode === "mock",
-    proof: paper
-      ? isContradicted || contradictions.length > 0
-        ? "contradicted"
-        : "confirmed"
-      : "unread",
+    proof: paper ? (isContradicted || contradictions.length > 0 ? "contradicted" : "confirmed") : "unread",
     ...(!decision && { recordMissing: true }),
     facts: paper && buildPublishedFacts(paper, amendedBy, decision?.state),
     honoured: (paper?.record.awardees ?? []).map(({ nominee: kind }) => ({ nominee: { kind } })),
@@ -53,13 +45,7 @@ export async function loadDecisionVerification(
 }
 
 /** Builds the JSON representation of a verification result, with the same facts as the page. */
-export const toVerificationJson = ({
-  number,
-  proof,
-  recordMissing,
-  facts,
-  file,
-}: DecisionVerification) => ({
+export const toVerificationJson = ({ number, proof, recordMissing, facts, file }: DecisionVerification) => ({
   number,
   proof,
   ...(recordMissing && { recordMissing }),

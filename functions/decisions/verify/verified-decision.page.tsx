@@ -1,20 +1,20 @@
-import { ButtonLink } from "../../platform/components/forms/button.tsx";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { formatLongDate, formatShortDate } from "../../../schemas/values/dates.ts";
+import { amendmentMessages } from "../../nominations/dossier/nomination.messages.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
+import { FoldedList } from "../../platform/components/folded-list.tsx";
+import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { formatLongDate, formatShortDate } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
-import { amendmentMessages } from "../../nominations/dossier/nomination.messages.ts";
+import { ComparisonNotice } from "./comparison-notice.page.tsx";
 import type { FileComparison } from "./file-comparison.rules.ts";
 import type { DecisionVerification, PublishedFacts } from "./published-facts.rules.ts";
-import { ComparisonNotice } from "./comparison-notice.page.tsx";
 import { RecordDigests } from "./record-digests.page.tsx";
 import { CompareForm, compareScriptProps } from "./verify-form.page.tsx";
 import { verifyMessages } from "./verify.messages.ts";
-import { FoldedList } from "../../platform/components/folded-list.tsx";
 
 type Props = DecisionVerification & {
   /** Localised count of the awardees. */
@@ -50,9 +50,7 @@ export const VerifiedDecisionPage = (props: Props) => {
         <section aria-labelledby="issued-file">
           <h2 id="issued-file">{messages.fileTitle}</h2>
           <p>
-            <ButtonLink href={`${pagePathname(pageContext)}/decision.pdf`}>
-              {messages.file}
-            </ButtonLink>
+            <ButtonLink href={`${pagePathname(pageContext)}/decision.pdf`}>{messages.file}</ButtonLink>
           </p>
           <details>
             <summary>{messages.digest}</summary>
@@ -110,10 +108,7 @@ const AmendedDecisionLink = ({ facts: { amends } }: FactsProps) => {
     amends && (
       <p>
         {messages.amends[amends.act]}{" "}
-        <a href={amends.path}>
-          {amendmentMessages[language].related(amends.number, formatShortDate(amends.date))}
-        </a>
-        .
+        <a href={amends.path}>{amendmentMessages[language].related(amends.number, formatShortDate(amends.date))}</a>.
       </p>
     )
   );
@@ -123,10 +118,7 @@ const AmendmentsNotice = ({ facts }: FactsProps) => {
   const { language } = usePageContext();
   const messages = verifyMessages[language];
   return (
-    <Notice
-      kind={facts.standing === "amended" ? "warning" : "problem"}
-      title={messages.changedTitles[facts.standing]}
-    >
+    <Notice kind={facts.standing === "amended" ? "warning" : "problem"} title={messages.changedTitles[facts.standing]}>
       <p>{messages.realBody(formatShortDate(facts.date), facts.signer)}</p>
       {facts.amendedBy.map(({ act, number, date, path }) => (
         <p>
@@ -167,12 +159,8 @@ const AwardeeTable = ({ facts, count, units }: AwardeesProps) => {
   const columns = [
     { key: "name", title: messages.name },
     ...(awardees.some(({ kind }) => kind) ? [{ key: "kind", title: messages.kind } as const] : []),
-    ...(awardees.some(({ place }) => place)
-      ? [{ key: "place", title: messages.place } as const]
-      : []),
-    ...(awardees.some(({ merit }) => merit)
-      ? [{ key: "merit", title: messages.merit } as const]
-      : []),
+    ...(awardees.some(({ place }) => place) ? [{ key: "place", title: messages.place } as const] : []),
+    ...(awardees.some(({ merit }) => merit) ? [{ key: "merit", title: messages.merit } as const] : []),
   ] as const;
   const rows = awardees.map(({ name, kind = "", place = "", merit = "", revokedBy }, index) => ({
     name:
@@ -210,10 +198,5 @@ const AwardeeTable = ({ facts, count, units }: AwardeesProps) => {
 };
 
 /** Renders an awardee's name, linked to the award record if it is a unit. */
-const AwardeeName = ({
-  name,
-  unit,
-}: {
-  readonly name: string;
-  readonly unit: string | undefined;
-}) => (unit === undefined ? <>{name}</> : <a href={routes.unitAwards(unit)}>{name}</a>);
+const AwardeeName = ({ name, unit }: { readonly name: string; readonly unit: string | undefined }) =>
+  unit === undefined ? <>{name}</> : <a href={routes.unitAwards(unit)}>{name}</a>;

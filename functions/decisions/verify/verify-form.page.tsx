@@ -1,3 +1,5 @@
+import { routes } from "../../../schemas/routes/routes.ts";
+import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { Button, ButtonLink } from "../../platform/components/forms/button.tsx";
 import {
   fieldAriaAttributes,
@@ -10,8 +12,6 @@ import { HelpLine } from "../../platform/components/help-line.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
 import { comparisonMessages } from "./comparison.messages.ts";
 import { RecognisedFileNotice } from "./recognised-file.page.tsx";
 import type { RecognisedFile } from "./recognised-file.rules.ts";
@@ -200,6 +200,4 @@ export const CompareForm = ({ action, size, errors = [] }: CompareFormProps) => 
  * is after a hash that matched nothing, because an older document is recognised by its content.
  */
 export const compareScriptProps = (outcome: unknown): { readonly script?: "compare" } =>
-  outcome === "linked" || outcome === "unknown" || outcome === "different"
-    ? {}
-    : { script: "compare" };
+  outcome === "linked" || outcome === "unknown" || outcome === "different" ? {} : { script: "compare" };

@@ -26,8 +26,7 @@ export const verifyMessages = defineMessages({
         next: "Tệp trong kho lưu trữ đã mất hoặc không khớp với chữ ký số của Liên minh, nên trang này không hiện nội dung nào. Xin báo cho Ban Tổ chức cán bộ, Liên minh Hợp tác xã Việt Nam.",
       },
       unread: {
-        title:
-          "Tệp đúng là bản Liên minh đã ký số, nhưng hệ thống không tự đối chiếu được danh sách",
+        title: "Tệp đúng là bản Liên minh đã ký số, nhưng hệ thống không tự đối chiếu được danh sách",
         next: "Quyết định này được ban hành trước khi dữ liệu được ký kèm, và hồ sơ trong hệ thống nay ghi khác tệp. Hãy mở tệp quyết định ở dưới: chỉ tệp ấy là đúng.",
       },
       contradicted: {
@@ -80,8 +79,7 @@ export const verifyMessages = defineMessages({
     changedTitles: {
       "in-force": "",
       amended: "Quyết định này do Liên minh HTX Việt Nam ban hành và đã được sửa",
-      "partly-revoked":
-        "Quyết định này do Liên minh HTX Việt Nam ban hành nhưng đã bị thu hồi một phần",
+      "partly-revoked": "Quyết định này do Liên minh HTX Việt Nam ban hành nhưng đã bị thu hồi một phần",
       revoked: "Quyết định này do Liên minh HTX Việt Nam ban hành nhưng đã bị thu hồi",
     },
     amends: {
@@ -103,8 +101,7 @@ export const verifyMessages = defineMessages({
       "Năm là năm ghi trong ngày của quyết định, không phải năm xét khen thưởng.",
       "Ký hiệu phải là QĐ-LMHTXVN. Quyết định của cơ quan khác, hoặc ban hành trước khi dùng hệ thống, không có ở đây.",
     ],
-    doubt:
-      "Nếu mọi thứ đều đúng mà vẫn không tìm thấy, xin hỏi Ban Tổ chức cán bộ, Liên minh Hợp tác xã Việt Nam.",
+    doubt: "Nếu mọi thứ đều đúng mà vẫn không tìm thấy, xin hỏi Ban Tổ chức cán bộ, Liên minh Hợp tác xã Việt Nam.",
     again: "Kiểm tra quyết định khác",
   },
   en: {
@@ -113,8 +110,7 @@ export const verifyMessages = defineMessages({
     number: "Decision number",
     numberHint: "For example 178, 178/2019 or 178/QĐ-LMHTXVN.",
     year: "Year",
-    yearHint:
-      "The year in the date of the decision, for example 2019. Leave it empty if you do not know it.",
+    yearHint: "The year in the date of the decision, for example 2019. Leave it empty if you do not know it.",
     chooseYear: "Numbers start again each year. Choose the year in the date of the decision.",
     act: "Check the decision",
     numberWrong: "The number could not be read. Type it like 178 or 178/QĐ-LMHTXVN.",
@@ -165,8 +161,7 @@ export const verifyMessages = defineMessages({
     fileTitle: "The file",
     file: "Open the decision (PDF)",
     digest: "SHA-256 of the file",
-    digestHint:
-      "Compute the SHA-256 of your file. If it equals this value, your file is identical to the issued one.",
+    digestHint: "Compute the SHA-256 of your file. If it equals this value, your file is identical to the issued one.",
     compareTitle: "Do you have the file?",
     compareLead:
       "Choose or drop the file here to check whether it is identical to the issued one. Your browser does the check, so the file stays on your device. If your browser cannot, the file is uploaded, compared and discarded.",

@@ -21,8 +21,7 @@ export const bulkActionMessages = defineMessages({
     hints: {
       remind:
         "Mỗi người nhận một thư, kèm đường dẫn mới tới tất cả việc đang chờ. Nơi được hỏi mà chưa trả lời cũng được nhắc.",
-      reassign:
-        "Ở bước sau, ông/bà chọn nơi nhận và ghi lý do. Đường dẫn của nơi đang giữ khi đó không còn dùng được.",
+      reassign: "Ở bước sau, ông/bà chọn nơi nhận và ghi lý do. Đường dẫn của nơi đang giữ khi đó không còn dùng được.",
       run: "Câu trả lời đã ghi vẫn nguyên; không ai phải làm lại việc gì.",
     },
     noSeat: "Không có nơi nào nhận được tất cả. Hãy chọn ít hồ sơ hơn.",
@@ -51,8 +50,7 @@ export const bulkActionMessages = defineMessages({
     hints: {
       remind:
         "Each person receives one email, with a new link to everything that awaits them. Anyone who was consulted and has not answered is reminded too.",
-      reassign:
-        "You choose the reviewer and give the reason next. The current holder’s links then stop working.",
+      reassign: "You choose the reviewer and give the reason next. The current holder’s links then stop working.",
       run: "Recorded answers stay; nobody has to do anything again.",
     },
     noSeat: "No reviewer can take all of them. Select fewer.",

@@ -1,16 +1,16 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
-import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
+import { DataTable } from "../../platform/components/data-table.tsx";
 import { RadioGroup } from "../../platform/components/forms/choices.tsx";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
-import { DataTable } from "../../platform/components/data-table.tsx";
 import { ErrorSummary } from "../../platform/components/forms/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { FormFields } from "../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
-import type { reassignForm, SeatChoice } from "./reassign.rules.ts";
+import { bulkActionMessages } from "./bulk-action.messages.ts";
 import {
   selectionValue,
   type SelectedNomination,
@@ -18,7 +18,7 @@ import {
   type BulkAction,
   bulkActions,
 } from "./bulk-action.rules.ts";
-import { bulkActionMessages } from "./bulk-action.messages.ts";
+import type { reassignForm, SeatChoice } from "./reassign.rules.ts";
 
 type Props = {
   readonly chosen: readonly SelectedNomination[];
@@ -47,12 +47,7 @@ export const BulkActionPage = (props: Props) => {
             hint: messages.hints[act],
             ...(act === "reassign" &&
               props.choices && {
-                more:
-                  props.choices.length === 0 ? (
-                    <p>{messages.noSeat}</p>
-                  ) : (
-                    <FormFields form={form} />
-                  ),
+                more: props.choices.length === 0 ? <p>{messages.noSeat}</p> : <FormFields form={form} />,
               }),
           },
         ];
@@ -93,9 +88,7 @@ export const BulkActionPage = (props: Props) => {
 const HoldersTable = ({ chosen }: Props) => {
   const { language } = usePageContext();
   const messages = bulkActionMessages[language];
-  const byHolder = Map.groupBy(chosen, ({ holder }) =>
-    [holder.organisation, ...holder.people].join("\n"),
-  );
+  const byHolder = Map.groupBy(chosen, ({ holder }) => [holder.organisation, ...holder.people].join("\n"));
   return (
     <DataTable
       caption={messages.caption}

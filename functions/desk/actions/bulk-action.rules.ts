@@ -1,15 +1,14 @@
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { StageRecord } from "../../../schemas/nominations/stage.ts";
-import type { SeatChoice } from "./reassign.rules.ts";
-import type { DeskRow } from "../board/desk.rules.ts";
 import { nominationFormId, canReassignStage } from "../../nominations/stages/desk-actions.rules.ts";
+import type { DeskRow } from "../board/desk.rules.ts";
+import type { SeatChoice } from "./reassign.rules.ts";
 
 /** Actions that the desk can apply to several nominations at once. `run` restarts the workflow. */
 export const bulkActions = ["remind", "reassign", "run"] as const;
 export type BulkAction = (typeof bulkActions)[number];
 
-export const parseBulkAction = (text: string | null): BulkAction | undefined =>
-  bulkActions.find((act) => act === text);
+export const parseBulkAction = (text: string | null): BulkAction | undefined => bulkActions.find((act) => act === text);
 
 /** Maximum number of nominations in one bulk action: one page of the board. */
 export const maxBulkSelection = 50;
@@ -37,9 +36,5 @@ export const canApplyBulkAction = (
   return act === "reassign" ? canReassignStage(nomination) : mayRemind;
 };
 
-export const commonSeatChoices = (
-  choices: readonly (readonly SeatChoice[])[],
-): readonly SeatChoice[] =>
-  (choices[0] ?? []).filter(({ value }) =>
-    choices.every((list) => list.some((seat) => seat.value === value)),
-  );
+export const commonSeatChoices = (choices: readonly (readonly SeatChoice[])[]): readonly SeatChoice[] =>
+  (choices[0] ?? []).filter(({ value }) => choices.every((list) => list.some((seat) => seat.value === value)));

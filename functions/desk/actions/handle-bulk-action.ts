@@ -1,6 +1,7 @@
-import * as providers from "../../adapters/providers.ts";
 import type { PersonRole } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import * as providers from "../../adapters/providers.ts";
+import { reconcileNomination } from "../../nominations/stages/reconcile-nomination.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type AuthorisedRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
@@ -8,16 +9,8 @@ import { StaleWrite } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { reportFailure } from "../../platform/report-failure.ts";
+import { findReminderRefusal } from "../../work/stalls/help.rules.ts";
 import { buildDeskRows } from "../board/desk-rows.ts";
-import { reassignReview, loadReassignmentChoices } from "./reassign-review.ts";
-import { reconcileNomination } from "../../nominations/stages/reconcile-nomination.ts";
-import {
-  reassignForm,
-  type Reassignment,
-  type SeatChoice,
-  toReassignment,
-} from "./reassign.rules.ts";
-import { sendReminders } from "./remind.ts";
 import { BulkActionPage } from "./bulk-action.page.tsx";
 import {
   type SelectedNomination,
@@ -28,7 +21,9 @@ import {
   type BulkAction,
   parseBulkAction,
 } from "./bulk-action.rules.ts";
-import { findReminderRefusal } from "../../work/stalls/help.rules.ts";
+import { reassignReview, loadReassignmentChoices } from "./reassign-review.ts";
+import { reassignForm, type Reassignment, type SeatChoice, toReassignment } from "./reassign.rules.ts";
+import { sendReminders } from "./remind.ts";
 
 const dependencies = [
   providers.clock,
@@ -68,8 +63,7 @@ export async function handleBulkAction(
   // Eligible seats are loaded only once reassignment is chosen, so show the form again with them.
   if (choices && !form.has("to")) return htmlReply(pageContext, BulkActionPage, props);
   const reassignment = choices && toReassignment(parsed, choices);
-  if (choices && !reassignment)
-    return htmlReply(pageContext, BulkActionPage, { ...props, form: parsed }, 422);
+  if (choices && !reassignment) return htmlReply(pageContext, BulkActionPage, { ...props, form: parsed }, 422);
 
   // Skip nominations that changed after the page was shown, which makes a duplicate submission
   // harmless.
@@ -85,11 +79,7 @@ export async function handleBulkAction(
           )
         ).count
       : (
-          await mapInBatches(
-            eligible,
-            (item) => applyBulkAction(deps, item, { act, reassignment, by: seat }),
-            6,
-          )
+          await mapInBatches(eligible, (item) => applyBulkAction(deps, item, { act, reassignment, by: seat }), 6)
         ).filter(Boolean).length;
   return seeOther(`${routes.desk()}?said=several&done=${count}&left=${values.length - count}`);
 }
@@ -123,8 +113,7 @@ const loadCommonSeats = async (
   commonSeatChoices(
     await mapInBatches(
       chosen.filter((item) => canApplyBulkAction("reassign", item)),
-      async ({ nomination, stage }) =>
-        stage ? loadReassignmentChoices(deps, nomination, stage.stage) : [],
+      async ({ nomination, stage }) => (stage ? loadReassignmentChoices(deps, nomination, stage.stage) : []),
     ),
   );
 

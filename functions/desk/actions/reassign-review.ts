@@ -1,18 +1,18 @@
 import type { StageName } from "../../../schemas/catalogue/stages.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
-import type { PersonRole } from "../../../schemas/registry/registry.ts";
 import type { StageRecord } from "../../../schemas/nominations/stage.ts";
+import type { PersonRole } from "../../../schemas/registry/registry.ts";
+import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { compareUnitNames } from "../../../schemas/values/name-order.ts";
-import { actorFromSeat } from "../../platform/pure/permissions.ts";
-import { loadRecusalCheck, loadRecusedHolders } from "../../nominations/stages/recusals.ts";
-import type { Deps } from "../../ports/deps.ts";
+import { seatKey } from "../../../schemas/work/obligation.ts";
 import { reviewingRoles } from "../../nominations/stages/pending-work.ts";
 import { applyReassignment } from "../../nominations/stages/reassignment.rules.ts";
-import type { SeatChoice } from "./reassign.rules.ts";
-import { seatKey } from "../../../schemas/work/obligation.ts";
-import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
+import { loadRecusalCheck, loadRecusedHolders } from "../../nominations/stages/recusals.ts";
+import { actorFromSeat } from "../../platform/pure/permissions.ts";
+import type { Deps } from "../../ports/deps.ts";
 import { sendDigestToHolders, type DailyDigestDeps } from "../../work/digest/send-digest.ts";
+import type { SeatChoice } from "./reassign.rules.ts";
 
 /**
  * Reassigns a review to another seat and notifies its holders through the daily digest. Throws
@@ -54,9 +54,7 @@ export async function loadReassignmentChoices(
   const { registry, clock } = deps;
   const { holder, ownerId, nominee } = nomination;
   const day = toLocalDate(clock.now());
-  const seats = (await registry.listNonOfficerSeats(day)).filter(({ role }) =>
-    reviewingRoles.includes(role),
-  );
+  const seats = (await registry.listNonOfficerSeats(day)).filter(({ role }) => reviewingRoles.includes(role));
   const [isRecused, people, organisations] = await Promise.all([
     loadRecusalCheck(deps, nomination, stage),
     registry.findPeople(seats.map(({ personId }) => personId)),
@@ -69,8 +67,7 @@ export async function loadReassignmentChoices(
   const mayRead = ({ role, organisationId }: PersonRole) =>
     !isProvincial(nomination) || role === "desk" || organisationId === nomination.allianceId;
   const holders = reviewers.filter(
-    ({ person, role }) =>
-      mayRead(role) && !excludedIds.includes(role.organisationId) && !isRecused(person),
+    ({ person, role }) => mayRead(role) && !excludedIds.includes(role.organisationId) && !isRecused(person),
   );
   const names = new Map(organisations.map(({ id, name }) => [id, name]));
   const choices = new Map<string, SeatChoice>();

@@ -1,5 +1,7 @@
 import { routes } from "../../../schemas/routes/routes.ts";
+import { seatKey } from "../../../schemas/work/obligation.ts";
 import * as providers from "../../adapters/providers.ts";
+import { nominationFormId, canReassignStage } from "../../nominations/stages/desk-actions.rules.ts";
 import { UnsavedInputPage } from "../../platform/components/forms/unsaved-input.tsx";
 import { serveForm } from "../../platform/forms/serve-form.ts";
 import { inject } from "../../platform/inject.ts";
@@ -9,11 +11,9 @@ import { IllegalMove, NotFound } from "../../platform/pure/errors.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { deskReturnUrl } from "../board/desk.rules.ts";
 import { reassignReview, loadReassignmentChoices } from "./reassign-review.ts";
-import { ReassignPage } from "./reassign.page.tsx";
 import { reassignMessages } from "./reassign.messages.ts";
+import { ReassignPage } from "./reassign.page.tsx";
 import { reassignForm, toReassignment } from "./reassign.rules.ts";
-import { seatKey } from "../../../schemas/work/obligation.ts";
-import { nominationFormId, canReassignStage } from "../../nominations/stages/desk-actions.rules.ts";
 
 /**
  * Shows the reassignment form on GET and reassigns the review on POST. A duplicate submission has

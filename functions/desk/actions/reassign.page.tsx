@@ -1,15 +1,15 @@
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
+import { nominationFormId } from "../../nominations/stages/desk-actions.rules.ts";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { pagePathname } from "../../platform/pure/page-context.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
-import type { reassignForm } from "./reassign.rules.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { reassignMessages } from "./reassign.messages.ts";
-import { nominationFormId } from "../../nominations/stages/desk-actions.rules.ts";
-import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
+import type { reassignForm } from "./reassign.rules.ts";
 
 type Props = {
   readonly nomination: Nomination;
@@ -25,10 +25,7 @@ export const ReassignPage = ({ nomination, holder, form }: Props) => {
   return (
     <Layout title={messages.title}>
       <FormProblems form={form} />
-      <PageHead
-        title={messages.title}
-        lead={messages.lead(labelNominee(nomination.nominee), holder)}
-      />
+      <PageHead title={messages.title} lead={messages.lead(labelNominee(nomination.nominee), holder)} />
       <ConfirmStep
         action={pagePathname(pageContext)}
         submitLabel={messages.act}

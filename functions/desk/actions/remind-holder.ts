@@ -1,4 +1,5 @@
 import * as providers from "../../adapters/providers.ts";
+import { nominationFormId } from "../../nominations/stages/desk-actions.rules.ts";
 import { inject } from "../../platform/inject.ts";
 import { page, type AuthorisedRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
@@ -6,7 +7,6 @@ import { NotFound } from "../../platform/pure/errors.ts";
 import { seeOther, type Reply } from "../../platform/reply.ts";
 import { deskReturnUrl } from "../board/desk.rules.ts";
 import { sendReminders } from "./remind.ts";
-import { nominationFormId } from "../../nominations/stages/desk-actions.rules.ts";
 
 /** Handles the desk's remind button: emails a nomination's holder, once a day and within the limit. */
 export async function remindHolder(

@@ -1,23 +1,23 @@
 import type { Mail, MailRecord } from "../../../schemas/messaging/mail.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
-import type { Person, PersonRole } from "../../../schemas/registry/registry.ts";
 import type { StageRecord } from "../../../schemas/nominations/stage.ts";
+import type { LocalDate } from "../../../schemas/primitives.ts";
+import type { Person, PersonRole } from "../../../schemas/registry/registry.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { StaleWrite } from "../../platform/pure/errors.ts";
-import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
-import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { buildQuestionReminders } from "../../nominations/questions/question-reminders.ts";
 import { loadRecusedHolders } from "../../nominations/stages/recusals.ts";
 import type { PendingStage } from "../../nominations/stages/waiting.rules.ts";
+import { StaleWrite } from "../../platform/pure/errors.ts";
+import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
+import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { applyReminderLimit } from "./reminder-limit.ts";
-import type { LocalDate } from "../../../schemas/primitives.ts";
 import { manualReminderMail, manualReminderId } from "../../work/digest/digest.mails.ts";
 import { findStageWork, type Work } from "../../work/kinds.rules.ts";
 import { loadAsked } from "../../work/load-asked.ts";
 import { loadDossiers } from "../../work/records/load-dossiers.ts";
 import { wasRemindedToday, isRemindable } from "../../work/stalls/help.rules.ts";
 import type { WaitDeps } from "../../work/stalls/load-waits.ts";
+import { applyReminderLimit } from "./reminder-limit.ts";
 
 type RemindDeps = WaitDeps & Pick<Deps, "links" | "mailer" | "publicUrl">;
 
@@ -51,9 +51,7 @@ export async function sendReminders(
     .filter((dossier) => isRemindable(findStageWork(dossier, deps.clock.now())))
     .map(({ nomination }) => nomination);
   const { allowed, hasReachedLimit } = await applyReminderLimit(deps, remindable);
-  const pending = (
-    await mapInBatches(allowed, (nomination) => planReminder(deps, nomination))
-  ).flat();
+  const pending = (await mapInBatches(allowed, (nomination) => planReminder(deps, nomination))).flat();
   const plans = pending.filter(({ people }) => people.length > 0);
   await mapInBatches(
     pending.filter(({ people }) => isCurrent && people.length === 0),
@@ -61,12 +59,8 @@ export async function sendReminders(
   );
   const { idFor, recordsOf } = await loadTodaysReminders(deps, plans);
   const unsent = plans.filter((plan) => recordsOf(plan).includes(undefined));
-  const recorded = isCurrent
-    ? (await mapInBatches(unsent, (plan) => recordReminder(deps, plan, seat))).flat()
-    : [];
-  const people = new Map(
-    recorded.flatMap((plan) => plan.people.map((person) => [person.id, person])),
-  );
+  const recorded = isCurrent ? (await mapInBatches(unsent, (plan) => recordReminder(deps, plan, seat))).flat() : [];
+  const people = new Map(recorded.flatMap((plan) => plan.people.map((person) => [person.id, person])));
   const reminderEmails = [...people.values()].map((to) =>
     manualReminderMail(
       { id: idFor(to), to, publicUrl: deps.publicUrl, now: deps.clock.now() },
@@ -76,8 +70,7 @@ export async function sendReminders(
   await deps.mailer.send(...reminderEmails, ...recorded.flatMap(({ others }) => others));
   const earlierRecords = plans.filter((plan) => !unsent.includes(plan)).flatMap(recordsOf);
   return {
-    count: recorded.filter((plan) => nominations.some(({ id }) => id === plan.nomination.id))
-      .length,
+    count: recorded.filter((plan) => nominations.some(({ id }) => id === plan.nomination.id)).length,
     hasReachedLimit,
     unheld: pending.length - plans.length,
     earlier: earlierRecords.filter((record) => record !== undefined),
@@ -126,11 +119,7 @@ const loadTodaysReminders = async (deps: RemindDeps, plans: readonly ReminderPla
   const records = new Map(found.map((record) => [record.id, record]));
   const idFor = ({ id }: Person): string => {
     const candidateIds = manualReminderIds(id, day);
-    return (
-      candidateIds.find((mailId) => records.get(mailId)?.state !== "bounced") ??
-      candidateIds.at(-1) ??
-      ""
-    );
+    return candidateIds.find((mailId) => records.get(mailId)?.state !== "bounced") ?? candidateIds.at(-1) ?? "";
   };
   const recordsOf = ({ people, others }: ReminderPlan): (MailRecord | undefined)[] =>
     [...people.map(idFor), ...others.map(({ id }) => id)].map((id) => records.get(id));
@@ -147,10 +136,7 @@ const recordReminder = async (
 ): Promise<ReminderPlan[]> => {
   const { nomination: before, stage } = plan;
   const at = clock.now();
-  const remindedAt = [
-    ...(before.wait?.remindedAt ?? []),
-    ...(wasRemindedToday(before, at) ? [] : [at]),
-  ];
+  const remindedAt = [...(before.wait?.remindedAt ?? []), ...(wasRemindedToday(before, at) ? [] : [at])];
   const facts = { stage: stage.stage, organisation: stage.holder.organisationId };
   try {
     const nomination = await nominations.save({
@@ -167,10 +153,7 @@ const recordReminder = async (
 };
 
 /** Stores the recusals that leave nobody to remind, so that the desk's pages show the cause. */
-const saveRecusals = async (
-  { nominations }: RemindDeps,
-  { nomination, stage }: ReminderPlan,
-): Promise<void> => {
+const saveRecusals = async ({ nominations }: RemindDeps, { nomination, stage }: ReminderPlan): Promise<void> => {
   if (!stage.recused?.length) return;
   try {
     await nominations.save({ before: nomination, after: nomination, stage, events: [] });
@@ -184,11 +167,7 @@ const saveRecusals = async (
  * Recomputes recusals, because a reviewer may have gained a conflict of interest since the review
  * opened.
  */
-const refreshRecusals = async (
-  deps: RemindDeps,
-  nomination: Nomination,
-  found: StageRecord,
-): Promise<StageRecord> =>
+const refreshRecusals = async (deps: RemindDeps, nomination: Nomination, found: StageRecord): Promise<StageRecord> =>
   found.kind === "review"
     ? { ...found, recused: await loadRecusedHolders(deps, nomination, found.stage, found.holder) }
     : found;

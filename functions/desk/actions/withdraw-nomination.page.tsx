@@ -1,14 +1,14 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
+import { dossierMessages } from "../../nominations/dossier/dossier.messages.ts";
+import { nominationMessages } from "../../nominations/dossier/nomination.messages.ts";
 import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { dossierMessages } from "../../nominations/dossier/dossier.messages.ts";
-import { nominationMessages } from "../../nominations/dossier/nomination.messages.ts";
 import { withdrawMessages } from "./withdraw.messages.ts";
-import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 
 type Props = {
   readonly nomination: Nomination;
@@ -41,11 +41,7 @@ export const WithdrawNominationPage = ({ nomination, blocker }: Props) => {
   const title = isDraft ? messages.discardTitle : messages.withdrawTitle;
   return (
     <Layout title={title}>
-      <PageHead
-        title={title}
-        caption={over}
-        lead={isDraft ? messages.discardLead : messages.withdrawLead}
-      />
+      <PageHead title={title} caption={over} lead={isDraft ? messages.discardLead : messages.withdrawLead} />
       <ConfirmStep
         action={routes.nominationWithdraw(nomination.id)}
         submitLabel={isDraft ? messages.discardAct : messages.withdrawAct}

@@ -1,21 +1,21 @@
 import type { Decision } from "../../../schemas/decision.ts";
 import type { Actor } from "../../../schemas/nominations/event.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import type { Id, Instant } from "../../../schemas/primitives.ts";
 import type { PersonRole } from "../../../schemas/registry/registry.ts";
-import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
 import { cancelIfNoAwardeesLeft } from "../../decisions/record/end-decision.ts";
 import { findActiveDecision } from "../../decisions/record/listed-nominations.ts";
+import { loadNominationForAuthor } from "../../nominations/dossier/find-nomination.ts";
+import { recordAnswerAndResume, resumeWorkflow } from "../../nominations/stages/answer-stage.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { Forbidden, IllegalMove, NotFound, StaleWrite } from "../../platform/pure/errors.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
-import { recordAnswerAndResume, resumeWorkflow } from "../../nominations/stages/answer-stage.ts";
-import { loadNominationForAuthor } from "../../nominations/dossier/find-nomination.ts";
 import { reportFailure } from "../../platform/report-failure.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { removeFromVote } from "../../votes/results/record-withdrawals.ts";
@@ -46,12 +46,7 @@ export async function withdrawNomination(
   if (method === "GET") {
     if (nomination.state !== "closed") {
       const blocker = isSigned(await findActiveDecision(deps, nomination)) ? "signed" : undefined;
-      return htmlReply(
-        pageContext,
-        WithdrawNominationPage,
-        { nomination, blocker },
-        blocker ? 409 : 200,
-      );
+      return htmlReply(pageContext, WithdrawNominationPage, { nomination, blocker }, blocker ? 409 : 200);
     }
     return nomination.ending === "withdrawn"
       ? seeOther(nominationPath)
@@ -105,10 +100,7 @@ export async function withdrawDossier(
   const at = deps.clock.now();
   if (nomination.state === "draft") {
     const after = closeAsWithdrawn(nomination, at);
-    const events = [
-      { kind: "withdrawn", at, actor, facts: {} } as const,
-      { ...closedEvent, at, actor },
-    ];
+    const events = [{ kind: "withdrawn", at, actor, facts: {} } as const, { ...closedEvent, at, actor }];
     return {
       outcome: "withdrawn",
       nomination: await deps.nominations.save({ before: nomination, after, events }),
@@ -168,16 +160,13 @@ const answerWithWithdrawal = async (
       event: { kind: "withdrawn", facts: { stage } },
       updateNomination: (current) => {
         // The stage may have ended since it was read; its own answer then takes precedence.
-        if (current.visit !== visit)
-          throw new StaleWrite(`Nomination ${id} has moved past stage ${visit}`);
+        if (current.visit !== visit) throw new StaleWrite(`Nomination ${id} has moved past stage ${visit}`);
         return closeAsWithdrawn(current, deps.clock.now());
       },
       listedIn: async (current) => {
         const decision = await findActiveDecision(deps, current);
         if (isSigned(decision))
-          throw new IllegalMove(
-            `Nomination ${id} cannot be withdrawn because its decision has been signed`,
-          );
+          throw new IllegalMove(`Nomination ${id} cannot be withdrawn because its decision has been signed`);
         return decision;
       },
     });
@@ -187,8 +176,7 @@ const answerWithWithdrawal = async (
   }
 };
 
-const isSigned = (decision: Decision | undefined): boolean =>
-  decision !== undefined && decision.state !== "waiting";
+const isSigned = (decision: Decision | undefined): boolean => decision !== undefined && decision.state !== "waiting";
 
 const closedEvent = { kind: "closed", facts: { ending: "withdrawn", reason: "" } } as const;
 

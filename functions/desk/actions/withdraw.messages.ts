@@ -6,8 +6,7 @@ export const withdrawMessages = defineMessages({
     discardTitle: "Bỏ hồ sơ này?",
     withdrawLead:
       "Hồ sơ dừng lại ngay, mọi đường dẫn đã gửi cho người thẩm định và bỏ phiếu hết hiệu lực. Không mở lại được; muốn đề nghị lại phải tạo hồ sơ mới.",
-    discardLead:
-      "Hồ sơ chưa gửi cho ai. Bỏ rồi thì không sửa tiếp được; nội dung vẫn còn để xem lại.",
+    discardLead: "Hồ sơ chưa gửi cho ai. Bỏ rồi thì không sửa tiếp được; nội dung vẫn còn để xem lại.",
     withdrawAct: "Rút đề nghị",
     discardAct: "Bỏ hồ sơ",
     keep: "Không, giữ lại",
@@ -29,8 +28,7 @@ export const withdrawMessages = defineMessages({
     discardTitle: "Discard this dossier?",
     withdrawLead:
       "It stops at once, and the links mailed to reviewers and voters no longer work. It cannot be reopened; to nominate again, start a new dossier.",
-    discardLead:
-      "It was not sent to anybody. Once discarded it cannot be edited; it can still be read.",
+    discardLead: "It was not sent to anybody. Once discarded it cannot be edited; it can still be read.",
     withdrawAct: "Withdraw the nomination",
     discardAct: "Discard the dossier",
     keep: "No, keep it",

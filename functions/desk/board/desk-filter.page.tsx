@@ -19,13 +19,7 @@ export const FilterForm = ({ filter, seasons }: Props) => {
   const messages = deskMessages[language].filter;
   const all = { value: "", label: messages.all };
   return (
-    <form
-      class="board-find"
-      method="get"
-      action={routes.desk()}
-      role="search"
-      aria-label={messages.label}
-    >
+    <form class="board-find" method="get" action={routes.desk()} role="search" aria-label={messages.label}>
       {/* Bookmarks of earlier releases filter by name. */}
       {filter.name !== "" && <input type="hidden" name="name" value={filter.name} />}
       {isFiltered(filter) && <a href={routes.desk()}>{uiMessages[language].clearFilter}</a>}
@@ -51,13 +45,7 @@ export const FilterForm = ({ filter, seasons }: Props) => {
               { value: "returned", label: messages.returned },
             ]}
           />
-          <TextField
-            name="province"
-            label={messages.province}
-            type="search"
-            value={filter.province}
-            maxlength={80}
-          />
+          <TextField name="province" label={messages.province} type="search" value={filter.province} maxlength={80} />
           <CheckboxField name="overdue" label={messages.overdue} checked={filter.overdueOnly} />
           <CheckboxField name="frozen" label={messages.frozen} checked={filter.frozenOnly} />
           <Button kind="secondary">{uiMessages[language].filter}</Button>

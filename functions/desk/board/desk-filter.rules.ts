@@ -8,8 +8,8 @@ import {
   normalisePersonForSearch,
   normaliseProvince,
 } from "../../../schemas/values/normalise-text.ts";
-import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import { seatKey } from "../../../schemas/work/obligation.ts";
+import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 
 /** Filters of the desk's list. An empty string means no filter. */
 export type DeskFilter = {
@@ -47,14 +47,11 @@ export const matchesProvince = (province: string, text: string): boolean =>
   matchesSearch(province, text) || normaliseProvince(province) === normaliseProvince(text);
 
 /** Ignores freezes, unlike `isOverdue`. */
-const isPastDue = ({ due }: Pick<ListedNomination, "due">, now: Instant): boolean =>
-  due !== undefined && due < now;
+const isPastDue = ({ due }: Pick<ListedNomination, "due">, now: Instant): boolean => due !== undefined && due < now;
 
 /** Returns whether a nomination is past its due date. A frozen nomination is never overdue. */
-export const isOverdue = (
-  nomination: Pick<ListedNomination, "due" | "state" | "frozen">,
-  now: Instant,
-): boolean => isPastDue(nomination, now) && !isFrozen(nomination);
+export const isOverdue = (nomination: Pick<ListedNomination, "due" | "state" | "frozen">, now: Instant): boolean =>
+  isPastDue(nomination, now) && !isFrozen(nomination);
 
 /**
  * Returns the keys of the seats whose holder matches the name filter. Only whole words match,
@@ -65,9 +62,7 @@ export const seatKeysByHolderName = (
   holders: readonly { readonly person: Pick<Person, "name">; readonly role: Seat }[],
 ): ReadonlySet<string> => {
   const needle = ` ${normalisePersonForSearch(name)} `;
-  const named = holders.filter(({ person }) =>
-    ` ${normaliseForSearch(person.name)} `.includes(needle),
-  );
+  const named = holders.filter(({ person }) => ` ${normaliseForSearch(person.name)} `.includes(needle));
   return new Set(named.map(({ role }) => seatKey(role)));
 };
 
@@ -82,14 +77,12 @@ export const matchesDeskFilter = (
   named: ReadonlySet<string> = new Set(),
 ): boolean => {
   const { holder } = nomination;
-  const currentStage =
-    nomination.state === "returned" ? "returned" : nomination.route[nomination.current]?.name;
+  const currentStage = nomination.state === "returned" ? "returned" : nomination.route[nomination.current]?.name;
   return (
     (season === "" || nomination.seasonId === season) &&
     (stage === "" || currentStage === stage) &&
     matchesProvince(nomination.province, province) &&
-    (matchesSearch(nomination.nominee.name, name) ||
-      (holder !== undefined && named.has(seatKey(holder)))) &&
+    (matchesSearch(nomination.nominee.name, name) || (holder !== undefined && named.has(seatKey(holder)))) &&
     (!overdueOnly || isOverdue(nomination, now)) &&
     (!frozenOnly || isFrozen(nomination))
   );

@@ -1,13 +1,13 @@
+import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
 import { getStageRule } from "../../../schemas/catalogue/stages.ts";
-import type { Language } from "../../../schemas/primitives.ts";
 import type { Stall, StallKind } from "../../../schemas/nominations/stage.ts";
-import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
+import type { Language } from "../../../schemas/primitives.ts";
 import { lacksCluster } from "../../../schemas/rules/registry/cluster.rules.ts";
-import type { DeskRow } from "./desk.rules.ts";
-import { deskMessages } from "./desk.messages.ts";
+import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { areAllRecused } from "../../work/stalls/stall.rules.ts";
 import { formatStallReason, stallMessages } from "../../work/stalls/stalls.messages.ts";
-import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
+import { deskMessages } from "./desk.messages.ts";
+import type { DeskRow } from "./desk.rules.ts";
 
 /** Returns the localised title of a row's current stage, noting if the nomination was returned. */
 export const stageTitle = ({ nomination }: DeskRow, language: Language): string => {
@@ -17,12 +17,7 @@ export const stageTitle = ({ nomination }: DeskRow, language: Language): string 
 };
 
 /** Stall kinds that a row detects from its own data, so its stall would repeat them. */
-const kindsShownByRow: ReadonlySet<StallKind> = new Set([
-  "no-cluster",
-  "recused",
-  "unreached",
-  "vacant",
-]);
+const kindsShownByRow: ReadonlySet<StallKind> = new Set(["no-cluster", "recused", "unreached", "vacant"]);
 
 /** Returns who holds a row's nomination: the people, then their organisation. */
 export const formatHolder = ({ holder }: DeskRow, language: Language): string =>
@@ -34,14 +29,9 @@ export const formatStallSince = ({ since }: Stall, language: Language): string =
   stallMessages[language].since(formatShortDate(toLocalDate(since)));
 
 /** Says for each holder without an email whether it bounced or is still being retried. */
-export const describeUnreached = (
-  { unreached }: DeskRow,
-  language: Language,
-): readonly string[] => {
+export const describeUnreached = ({ unreached }: DeskRow, language: Language): readonly string[] => {
   const messages = deskMessages[language];
-  return unreached.map(({ name, mail }) =>
-    (mail === "bounced" ? messages.bounced : messages.notSent)(name),
-  );
+  return unreached.map(({ name, mail }) => (mail === "bounced" ? messages.bounced : messages.notSent)(name));
 };
 
 /** Returns localised descriptions of the problems that block a row's nomination. */
@@ -58,9 +48,6 @@ export const describeRowProblems = (row: DeskRow, language: Language): readonly 
   ];
 };
 
-export function describeDossier(
-  { reference, award, province }: DeskRow["nomination"],
-  language: Language,
-): string {
+export function describeDossier({ reference, award, province }: DeskRow["nomination"], language: Language): string {
   return [reference, shortAwardName(award)[language], province].filter(Boolean).join(", ");
 }

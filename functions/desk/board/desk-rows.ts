@@ -1,9 +1,9 @@
 import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { workingDaysBetween } from "../../../schemas/values/working-days.ts";
+import { loadWaits, type WaitDeps, type WaitOptions } from "../../work/stalls/load-waits.ts";
 import { isOverdue } from "./desk-filter.rules.ts";
 import type { DeskRow } from "./desk.rules.ts";
-import { loadWaits, type WaitDeps, type WaitOptions } from "../../work/stalls/load-waits.ts";
 
 /** Builds the desk's rows for nominations, each with its work and the names of its holders. */
 export async function buildDeskRows<Item extends ListedNomination>(
@@ -15,9 +15,7 @@ export async function buildDeskRows<Item extends ListedNomination>(
   const seats = await deps.registry.listNonOfficerSeats(toLocalDate(now));
   const [waits, organisations] = await Promise.all([
     loadWaits(deps, nominations, { ...options, seats }),
-    deps.registry.findOrganisations(
-      nominations.flatMap(({ holder }) => holder?.organisationId ?? []),
-    ),
+    deps.registry.findOrganisations(nominations.flatMap(({ holder }) => holder?.organisationId ?? [])),
   ]);
   const names = new Map(organisations.map(({ id, name }) => [id, name]));
   return waits.map((wait) => {

@@ -1,15 +1,15 @@
-import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
-import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
+import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
+import { RouteDots } from "../../nominations/dossier/view/route-dots.page.tsx";
 import { freezeMessages } from "../../nominations/eligibility/freeze.messages.ts";
 import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import { StateTag } from "../../platform/components/state-tag.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { uiMessages } from "../../platform/messages/ui.messages.ts";
-import type { DeskRow } from "./desk.rules.ts";
 import { formatHolder, stageTitle, describeDossier } from "./desk-row.rules.ts";
 import { deskMessages } from "./desk.messages.ts";
-import { RouteDots } from "../../nominations/dossier/view/route-dots.page.tsx";
+import type { DeskRow } from "./desk.rules.ts";
 
 type Props = { readonly rows: readonly DeskRow[] };
 
@@ -31,9 +31,7 @@ export const DeskTable = ({ rows }: Props) => {
         {rows.map((row) => (
           <tr>
             <th scope="row">
-              <a href={routes.nomination(row.nomination.id)}>
-                {labelNominee(row.nomination.nominee)}
-              </a>
+              <a href={routes.nomination(row.nomination.id)}>{labelNominee(row.nomination.nominee)}</a>
               <span class="facts">{describeDossier(row.nomination, language)}</span>
             </th>
             <td>
@@ -61,14 +59,11 @@ const DueCell = ({ row: { nomination, overdue, daysLeft } }: CellProps) => {
   return (
     <>
       <span class="on-phone">{messages.columns.due} </span>
-      {formatShortDate(toLocalDate(nomination.due))}{" "}
-      {overdue && <StateTag shape="alert" text={messages.late} />}
+      {formatShortDate(toLocalDate(nomination.due))} {overdue && <StateTag shape="alert" text={messages.late} />}
       {overdue && remindedAt !== undefined && (
         <span class="facts">{messages.remindedOn(formatShortDate(toLocalDate(remindedAt)))}</span>
       )}
-      {!overdue && daysLeft !== undefined && (
-        <span class="facts">{uiMessages[language].daysLeft(daysLeft)}</span>
-      )}
+      {!overdue && daysLeft !== undefined && <span class="facts">{uiMessages[language].daysLeft(daysLeft)}</span>}
     </>
   );
 };

@@ -1,18 +1,15 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
-import type { Language } from "../../../schemas/primitives.ts";
 import type { Sheet } from "../../../schemas/documents/workbook.ts";
+import type { Language } from "../../../schemas/primitives.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import { freezeMessages } from "../../nominations/eligibility/freeze.messages.ts";
-import type { DeskRow } from "./desk.rules.ts";
+import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import { stageTitle, describeRowProblems } from "./desk-row.rules.ts";
 import { deskMessages } from "./desk.messages.ts";
+import type { DeskRow } from "./desk.rules.ts";
 
 /** Builds the desk's list as a sheet for spreadsheet or CSV export. */
-export const buildDeskSheet = (
-  rows: readonly DeskRow[],
-  language: Language,
-): Omit<Sheet, "notes"> => {
+export const buildDeskSheet = (rows: readonly DeskRow[], language: Language): Omit<Sheet, "notes"> => {
   const messages = deskMessages[language];
   const { columns } = messages;
   return {
@@ -43,10 +40,7 @@ export const buildDeskSheet = (
         { day: toLocalDate(since) },
         due === undefined ? null : { day: toLocalDate(due) },
         frozen ? null : (daysLeft ?? null),
-        [
-          ...(frozen ? [freezeMessages[language].mark] : []),
-          ...describeRowProblems(row, language),
-        ].join("; "),
+        [...(frozen ? [freezeMessages[language].mark] : []), ...describeRowProblems(row, language)].join("; "),
       ];
     }),
   };

@@ -18,17 +18,14 @@ export const deskMessages = defineMessages({
     counts: (shown: number, late: number) =>
       late === 0 ? `${shown} hồ sơ không vướng` : `${shown} hồ sơ khác, ${late} quá hạn`,
     part: (shown: number, total: number | undefined) =>
-      total === undefined
-        ? `Trang này có ${shown} hồ sơ`
-        : `${total} hồ sơ đang xét, dưới đây là ${shown}`,
+      total === undefined ? `Trang này có ${shown} hồ sơ` : `${total} hồ sơ đang xét, dưới đây là ${shown}`,
     more: "Xem tiếp",
     first: "Về đầu danh sách",
     download: "Tải bảng Excel",
     csv: "Tải tệp CSV cho phần mềm khác",
     fileName: (day: string) => `ho-so-dang-xet-${day}`,
     asOf: (at: string) => `Theo hệ thống lúc ${at}.`,
-    truncated: (limit: number) =>
-      `Bảng chỉ có ${limit} hồ sơ đầu tiên. Hãy lọc bớt để thấy những hồ sơ khác.`,
+    truncated: (limit: number) => `Bảng chỉ có ${limit} hồ sơ đầu tiên. Hãy lọc bớt để thấy những hồ sơ khác.`,
     none: "Không có hồ sơ nào đang xét.",
     noMatches: "Không có hồ sơ nào khớp với điều đang lọc.",
     noMatchesYet: (named: boolean): string =>
@@ -69,16 +66,13 @@ export const deskMessages = defineMessages({
     desk: "Ban Tổ chức cán bộ",
     moreObjections: "Còn ý kiến khác chưa trả lời.",
     objections: "Có ý kiến phản đối chờ trả lời",
-    objected: (day: string, count: number) =>
-      count === 1 ? `từ ${day}` : `từ ${day}, ${count} ý kiến`,
+    objected: (day: string, count: number) => (count === 1 ? `từ ${day}` : `từ ${day}, ${count} ý kiến`),
     waiting: {
       unreached: (names: string) => `Thư chưa tới: ${names}`,
       sessions: (count: number) => `${count} phiên chưa xong`,
       session: (title: string, closes: string) => `${title}, đóng ${closes}`,
-      decisions: (count: number, isCut: boolean) =>
-        `${isCut ? "Ít nhất " : ""}${count} quyết định chưa ban hành`,
-      decision: (award: string, people: number, state: string) =>
-        `${award}, ${people} đối tượng: ${state}`,
+      decisions: (count: number, isCut: boolean) => `${isCut ? "Ít nhất " : ""}${count} quyết định chưa ban hành`,
+      decision: (award: string, people: number, state: string) => `${award}, ${people} đối tượng: ${state}`,
       states: {
         waiting: "chờ ký",
         signing: "đã đồng ý, chờ bản đã ký",
@@ -129,8 +123,7 @@ export const deskMessages = defineMessages({
     },
     caption: "Nominations that are not stalled, earliest due date first",
     season: "The season at a glance, and what will be late",
-    counts: (shown: number, late: number) =>
-      late === 0 ? `${shown} not stalled` : `${shown} more, ${late} overdue`,
+    counts: (shown: number, late: number) => (late === 0 ? `${shown} not stalled` : `${shown} more, ${late} overdue`),
     part: (shown, total) =>
       total === undefined ? `${shown} on this page` : `${total} open, of which ${shown} are below`,
     more: "See more",
@@ -139,8 +132,7 @@ export const deskMessages = defineMessages({
     csv: "Download as CSV for other programs",
     fileName: (day) => `open-nominations-${day}`,
     asOf: (at) => `As of ${at}.`,
-    truncated: (limit) =>
-      `These are the first ${limit} nominations. Narrow the list to see others.`,
+    truncated: (limit) => `These are the first ${limit} nominations. Narrow the list to see others.`,
     none: "There are no open nominations.",
     noMatches: "No nominations match the filter.",
     noMatchesYet: (named) =>
@@ -181,8 +173,7 @@ export const deskMessages = defineMessages({
     desk: "Appraisal desk",
     moreObjections: "More objections await an answer.",
     objections: "Objections awaiting an answer",
-    objected: (day: string, count: number) =>
-      count === 1 ? `since ${day}` : `since ${day}, ${count} of them`,
+    objected: (day: string, count: number) => (count === 1 ? `since ${day}` : `since ${day}, ${count} of them`),
     waiting: {
       unreached: (names: string) => `No mail has reached ${names}`,
       sessions: (count: number) => `${count} unfinished ${count === 1 ? "session" : "sessions"}`,

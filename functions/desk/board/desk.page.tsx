@@ -1,43 +1,35 @@
 import type { Decision } from "../../../schemas/decision.ts";
 import type { MailRecord } from "../../../schemas/messaging/mail.ts";
 import type { Objection } from "../../../schemas/nominations/objection.ts";
+import type { Instant } from "../../../schemas/primitives.ts";
 import type { Season } from "../../../schemas/registry/registry.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { formatDateTime } from "../../../schemas/values/dates.ts";
 import type { SessionSummary } from "../../../schemas/votes/session.ts";
 import { decisionLabel } from "../../decisions/document/decision-names.rules.ts";
 import { ActionList } from "../../platform/components/action-list.tsx";
 import { Fold } from "../../platform/components/fold.tsx";
-import type { Instant } from "../../../schemas/primitives.ts";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { StateTag } from "../../platform/components/state-tag.tsx";
-import { formatDateTime } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
-import type { DeskRow } from "./desk.rules.ts";
-import { StalledSection } from "./alerts/stalled.page.tsx";
-import { isFiltered, type DeskFilter } from "./desk-filter.rules.ts";
 import { PageLinks } from "../../platform/components/page-links.tsx";
+import { StateTag } from "../../platform/components/state-tag.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { FilterForm } from "./desk-filter.page.tsx";
-import { DeskTable } from "./desk-table.page.tsx";
-import { deskMessages } from "./desk.messages.ts";
-import { OperationNotices, type OperationWarnings } from "./alerts/operation.page.tsx";
 import { AlreadyRemindedNotice } from "../../work/stalls/reminded.page.tsx";
 import { stallMessages } from "../../work/stalls/stalls.messages.ts";
-import type { StallGroup } from "./alerts/stall-groups.rules.ts";
 import type { TaskRow } from "../../work/task.rules.ts";
 import { LateWork } from "./alerts/late-work.page.tsx";
+import { OperationNotices, type OperationWarnings } from "./alerts/operation.page.tsx";
+import type { StallGroup } from "./alerts/stall-groups.rules.ts";
+import { StalledSection } from "./alerts/stalled.page.tsx";
+import { FilterForm } from "./desk-filter.page.tsx";
+import { isFiltered, type DeskFilter } from "./desk-filter.rules.ts";
+import { DeskTable } from "./desk-table.page.tsx";
+import { deskMessages } from "./desk.messages.ts";
+import type { DeskRow } from "./desk.rules.ts";
 import { Pipeline, type PipelineProps } from "./pipeline.page.tsx";
 
 /** Notices shown on the desk's list after an action, passed in the `said` query parameter. */
-export const deskNotices = [
-  "reminded",
-  "reassigned",
-  "changed",
-  "several",
-  "none",
-  "unheld",
-  "enough",
-] as const;
+export const deskNotices = ["reminded", "reassigned", "changed", "several", "none", "unheld", "enough"] as const;
 export type DeskNotice = (typeof deskNotices)[number];
 
 type Props = {
@@ -101,9 +93,7 @@ export const DeskPage = (props: Props) => {
       {props.warnings && <OperationNotices {...props.warnings} />}
       {props.pipeline && <Pipeline {...props.pipeline} />}
       {!showsOverview && <FilterForm {...props} />}
-      {(showsOverview || groups.length > 0) && (
-        <StalledSection {...props} more={props.moreStalled} />
-      )}
+      {(showsOverview || groups.length > 0) && <StalledSection {...props} more={props.moreStalled} />}
       <LateWork rows={props.lateWork ?? []} />
       {rows.length > 0 && (
         <h2>
@@ -122,9 +112,7 @@ export const DeskPage = (props: Props) => {
         <a href={routes.deskSeason()}>{messages.season}</a>
         {!isEmpty && <a href={props.sheetHref}>{messages.download}</a>}
         {!isEmpty && (
-          <a href={`${props.sheetHref}${props.sheetHref.includes("?") ? "&" : "?"}as=csv`}>
-            {messages.csv}
-          </a>
+          <a href={`${props.sheetHref}${props.sheetHref.includes("?") ? "&" : "?"}as=csv`}>{messages.csv}</a>
         )}
       </div>
     </Layout>
@@ -158,10 +146,7 @@ const InProgressFolds = ({ sessions, decisions, nextDecisions, unreached }: InPr
   const { language } = pageContext;
   const messages = deskMessages[language].waiting;
   const isLaterPage = /[?&]decisions=/u.test(pageContext.path);
-  const decisionsTitle = messages.decisions(
-    decisions.length,
-    isLaterPage || nextDecisions !== undefined,
-  );
+  const decisionsTitle = messages.decisions(decisions.length, isLaterPage || nextDecisions !== undefined);
   const hasUnreached = ({ id }: { readonly id: string }) => (unreached.get(id) ?? []).length > 0;
   const UnreachedTag = ({ id }: { readonly id: string }) =>
     hasUnreached({ id }) ? (
@@ -174,9 +159,7 @@ const InProgressFolds = ({ sessions, decisions, nextDecisions, unreached }: InPr
           <ul>
             {sessions.map(({ id, title, closesAt }) => (
               <li>
-                <a href={routes.session(id)}>
-                  {messages.session(title, formatDateTime(closesAt, language))}
-                </a>{" "}
+                <a href={routes.session(id)}>{messages.session(title, formatDateTime(closesAt, language))}</a>{" "}
                 <UnreachedTag id={id} />
               </li>
             ))}

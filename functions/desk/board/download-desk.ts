@@ -1,16 +1,16 @@
+import { formatDateTime, toLocalDate } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
 import { inject, type DepsFrom } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { formatCsv } from "../../platform/pure/files/csv.ts";
-import { formatDateTime, toLocalDate } from "../../../schemas/values/dates.ts";
 import { csvReply, xlsxReply, type Reply } from "../../platform/reply.ts";
-import type { DeskRow } from "./desk.rules.ts";
+import { loadRowsWithStalls } from "./alerts/stalled-rows.ts";
 import { parseDeskFilter } from "./desk-filter.rules.ts";
 import { buildDeskSheet } from "./desk-workbook.rules.ts";
 import { deskMessages } from "./desk.messages.ts";
+import type { DeskRow } from "./desk.rules.ts";
 import { loadOpenNominations } from "./list-desk.ts";
-import { loadRowsWithStalls } from "./alerts/stalled-rows.ts";
 
 const dependencies = [
   providers.clock,

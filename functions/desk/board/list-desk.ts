@@ -1,10 +1,9 @@
 import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
-import type { OpenNominationFilter } from "../../ports/nominations/nominations.ts";
 import type { Deps } from "../../ports/deps.ts";
+import type { OpenNominationFilter } from "../../ports/nominations/nominations.ts";
 import type { Page } from "../../ports/paging.ts";
-import type { DeskRow } from "./desk.rules.ts";
-import { buildDeskRows } from "./desk-rows.ts";
+import type { WaitDeps } from "../../work/stalls/load-waits.ts";
 import {
   matchesDeskFilter,
   matchesProvince,
@@ -12,17 +11,14 @@ import {
   seatKeysByHolderName,
   type DeskFilter,
 } from "./desk-filter.rules.ts";
-import type { WaitDeps } from "../../work/stalls/load-waits.ts";
+import { buildDeskRows } from "./desk-rows.ts";
+import type { DeskRow } from "./desk.rules.ts";
 
 /**
  * Loads one page of desk rows: open nominations by due date, with their holders and undelivered
  * emails.
  */
-export async function listDesk(
-  deps: WaitDeps,
-  filter: DeskFilter,
-  cursor?: string,
-): Promise<Page<DeskRow>> {
+export async function listDesk(deps: WaitDeps, filter: DeskFilter, cursor?: string): Promise<Page<DeskRow>> {
   const now = deps.clock.now();
   const [found, { undelivered }] = await Promise.all([
     loadOpenNominations(deps, filter, cursor),
@@ -48,8 +44,7 @@ export async function loadOpenNominations(
     dueBefore: filter.overdueOnly ? now : undefined,
   };
   if (!isFiltered(filter)) return nominations.listOpen(cursor, { limit });
-  const holders =
-    criteria.nomineeName === "" ? [] : await registry.listNonOfficerHolders(toLocalDate(now));
+  const holders = criteria.nomineeName === "" ? [] : await registry.listNonOfficerHolders(toLocalDate(now));
   const named = seatKeysByHolderName(filter, holders);
   return nominations.listOpen(cursor, {
     ...criteria,

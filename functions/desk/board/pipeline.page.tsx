@@ -18,8 +18,7 @@ export const Pipeline = ({ columns, areStallsCut }: PipelineProps) => {
     <nav class="card" aria-label={messages.label}>
       <ol class="pipeline">
         {columns.map(({ stage, count, overdue, held, stalled }) => {
-          const title =
-            stage === "returned" ? messages.returned : getStageRule(stage).shortTitle[language];
+          const title = stage === "returned" ? messages.returned : getStageRule(stage).shortTitle[language];
           const href = `${routes.desk()}?stage=${stage}`;
           return (
             <li>
@@ -38,9 +37,7 @@ export const Pipeline = ({ columns, areStallsCut }: PipelineProps) => {
                     <span class="hidden"> – {title}</span>
                   </a>
                 )}
-                {stalled > 0 && (
-                  <StateTag shape="alert" text={messages.stalled(stalled, areStallsCut)} />
-                )}
+                {stalled > 0 && <StateTag shape="alert" text={messages.stalled(stalled, areStallsCut)} />}
                 {held > 0 && <StateTag shape="pause" text={messages.held(held)} />}
                 {count > 0 && overdue + stalled + held === 0 && !areStallsCut && (
                   <span class="facts">{messages.onTime}</span>

@@ -15,32 +15,21 @@ export type PipelineColumn = {
   readonly stalled: number;
 };
 
-const toColumn = ({ awaited }: OpenCount): PipelineColumn["stage"] =>
-  awaited === "revision" ? "returned" : awaited;
+const toColumn = ({ awaited }: OpenCount): PipelineColumn["stage"] => (awaited === "revision" ? "returned" : awaited);
 
 const isInSession = (count: OpenCount, sessions: readonly SessionScope[]): boolean =>
   count.awaited !== "revision" && isCoveredBySession(sessions, count, count.awaited);
 
-const isUndecided = ({ mark, awaited }: OpenCount): boolean =>
-  mark === "undecided" && awaited !== "revision";
+const isUndecided = ({ mark, awaited }: OpenCount): boolean => mark === "undecided" && awaited !== "revision";
 
 /** Selects what a session left undecided, and no new one has taken up. */
-export const selectUndecided = (
-  counts: readonly OpenCount[],
-  sessions: readonly SessionScope[],
-): OpenCount[] => counts.filter((count) => isUndecided(count) && !isInSession(count, sessions));
+export const selectUndecided = (counts: readonly OpenCount[], sessions: readonly SessionScope[]): OpenCount[] =>
+  counts.filter((count) => isUndecided(count) && !isInSession(count, sessions));
 
 /** Counts the stalls that the counters can see: what is overdue or undecided, and not being voted on. */
-export const countStalled = (
-  counts: readonly OpenCount[],
-  sessions: readonly SessionScope[],
-  now: Instant,
-): number =>
+export const countStalled = (counts: readonly OpenCount[], sessions: readonly SessionScope[], now: Instant): number =>
   sumCounts(
-    counts.filter(
-      (count) =>
-        (isUndecided(count) || isCountOverdue(count, now)) && !isInSession(count, sessions),
-    ),
+    counts.filter((count) => (isUndecided(count) || isCountOverdue(count, now)) && !isInSession(count, sessions)),
   );
 
 export function buildPipeline(
@@ -64,11 +53,7 @@ export const isCountable = ({ name, province, frozenOnly }: DeskFilter): boolean
   name.trim() === "" && province.trim() === "" && !frozenOnly;
 
 /** Undefined for a filter that the counters cannot answer. */
-export function selectMatches(
-  counts: readonly OpenCount[],
-  filter: DeskFilter,
-  now: Instant,
-): OpenCount[] | undefined {
+export function selectMatches(counts: readonly OpenCount[], filter: DeskFilter, now: Instant): OpenCount[] | undefined {
   const { season, stage, overdueOnly } = filter;
   if (!isCountable(filter)) return undefined;
   return counts.filter(

@@ -1,34 +1,28 @@
 import type { Decision } from "../../../schemas/decision.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { sumCounts, toOpenCount } from "../../../schemas/rules/open-counts.rules.ts";
+import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { seatKey } from "../../../schemas/work/obligation.ts";
 import * as providers from "../../adapters/providers.ts";
+import { signingSeat } from "../../decisions/sign/signature-work.rules.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { findUnreachedRecipients } from "../../platform/mails/unreached.rules.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
+import { findViewerSeat } from "../../platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
 import { listUnreachedNames } from "../../votes/turnout/unreached.rules.ts";
+import { loadEscalatedWork } from "../../work/records/load-escalated.ts";
+import { loadRemindersFromQuery } from "../../work/stalls/reminded-today.ts";
+import { listLateWork } from "../../work/task.rules.ts";
+import { groupStalledRows } from "./alerts/stall-groups.rules.ts";
 import { loadRecordedRows, loadRowsWithStalls } from "./alerts/stalled-rows.ts";
 import { isFiltered, parseDeskFilter } from "./desk-filter.rules.ts";
 import { DeskPage, type DeskNotice, deskNotices } from "./desk.page.tsx";
-import { loadOpenNominations } from "./list-desk.ts";
-import { seatKey } from "../../../schemas/work/obligation.ts";
-import { signingSeat } from "../../decisions/sign/signature-work.rules.ts";
-import { loadRemindersFromQuery } from "../../work/stalls/reminded-today.ts";
-import { groupStalledRows } from "./alerts/stall-groups.rules.ts";
-import { loadEscalatedWork } from "../../work/records/load-escalated.ts";
-import { listLateWork } from "../../work/task.rules.ts";
-import { sumCounts, toOpenCount } from "../../../schemas/rules/open-counts.rules.ts";
-import {
-  buildPipeline,
-  countStalled,
-  isCountable,
-  selectMatches,
-  selectUndecided,
-} from "./pipeline.rules.ts";
-import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
-import { findViewerSeat } from "../../platform/pure/permissions.ts";
 import type { DeskRow } from "./desk.rules.ts";
+import { loadOpenNominations } from "./list-desk.ts";
+import { buildPipeline, countStalled, isCountable, selectMatches, selectUndecided } from "./pipeline.rules.ts";
 
 const decisionsPerPage = 25;
 
@@ -60,8 +54,7 @@ export async function showDesk(
   const now = deps.clock.now();
   const stalledCursor = isFiltered(filter) ? undefined : (query.get("stalled") ?? undefined);
   // Skip the overview when the user is filtering or paging through the main list.
-  const showsOverview =
-    stalledCursor !== undefined || (cursor === undefined && !isFiltered(filter));
+  const showsOverview = stalledCursor !== undefined || (cursor === undefined && !isFiltered(filter));
   const [
     worstStalls,
     list,
@@ -87,17 +80,13 @@ export async function showDesk(
     deps.mailRecords.listLatestUndelivered(now),
     deps.mailRecords.listFailed(query.get("failed") ?? undefined),
     deps.mailRecords.listDelayed(now, query.get("delayed") ?? undefined),
-    showsOverview
-      ? deps.taskSources.listOpenObjections(query.get("objections") ?? undefined)
-      : undefined,
+    showsOverview ? deps.taskSources.listOpenObjections(query.get("objections") ?? undefined) : undefined,
     loadRemindersFromQuery(deps, query),
     showsOverview ? deps.stalls.listEscalations() : [],
   ]);
   const openDecisions = decisionPage?.items ?? [];
   const objections = objectionPage?.items ?? [];
-  const signers = officeSeats
-    .filter((seat) => seatKey(seat) === seatKey(signingSeat))
-    .map(({ personId }) => personId);
+  const signers = officeSeats.filter((seat) => seatKey(seat) === seatKey(signingSeat)).map(({ personId }) => personId);
   const mailsAbout = (id: string) => undelivered.get(id) ?? [];
   const surroundings = {
     seasons,
@@ -123,23 +112,16 @@ export async function showDesk(
     deps.operation.load(),
   ]);
   const isForViewer = ({ nomination, stall }: DeskRow) =>
-    stall?.kind !== "overdue" ||
-    !isProvincial(nomination) ||
-    findViewerSeat(viewer, ["administrator"]) !== undefined;
+    stall?.kind !== "overdue" || !isProvincial(nomination) || findViewerSeat(viewer, ["administrator"]) !== undefined;
   const unreachedSigners = ({ id }: Decision) =>
     findUnreachedRecipients(mailsAbout(id), now)
       .filter(({ personId }) => signers.includes(personId))
       .map(({ name }) => name);
   const unreached = new Map([
-    ...openSessions.map(
-      (item) => [item.id, listUnreachedNames(item, mailsAbout(item.id), now)] as const,
-    ),
+    ...openSessions.map((item) => [item.id, listUnreachedNames(item, mailsAbout(item.id), now)] as const),
     ...openDecisions.map((item) => [item.id, unreachedSigners(item)] as const),
   ]);
-  const groups = groupStalledRows([
-    ...recordedRows.filter(isForViewer),
-    ...(stalledCursor === undefined ? rows : []),
-  ]);
+  const groups = groupStalledRows([...recordedRows.filter(isForViewer), ...(stalledCursor === undefined ? rows : [])]);
   const counts = allCounts.filter((count) => !isProvincial(count));
   const undecided = selectUndecided(counts, openSessions);
   const obstructed = groups
@@ -148,8 +130,7 @@ export async function showDesk(
     .flatMap(({ nomination }) => toOpenCount(nomination) ?? []);
   const listedUndecided = selectUndecided(obstructed, openSessions);
   const stalled = [...undecided, ...obstructed.filter((one) => !listedUndecided.includes(one))];
-  const areStallsCut =
-    stalledCursor !== undefined || (!isWhole && (!worstStalls || worstStalls.next !== undefined));
+  const areStallsCut = stalledCursor !== undefined || (!isWhole && (!worstStalls || worstStalls.next !== undefined));
   const matches = selectMatches(counts, filter, now);
   const shown = [...groups.flat(), ...rows.filter(({ stall }) => !stall)]
     .flatMap(({ nomination }) => toOpenCount(nomination) ?? [])
@@ -157,9 +138,7 @@ export async function showDesk(
   return htmlReply(pageContext, DeskPage, {
     now,
     showsOverview,
-    pipeline: showsOverview
-      ? { columns: buildPipeline(counts, stalled, now), areStallsCut }
-      : undefined,
+    pipeline: showsOverview ? { columns: buildPipeline(counts, stalled, now), areStallsCut } : undefined,
     total: matches && sumCounts(matches),
     groups,
     unlistedStalls: Math.max(
@@ -177,8 +156,7 @@ export async function showDesk(
         ? undefined
         : `${routes.desk()}?${new URLSearchParams({ stalled: worstStalls.next }).toString()}#stalled`,
     rows: rows.filter(
-      ({ nomination, stall }) =>
-        !stall && !objections.some(({ nominationId }) => nominationId === nomination.id),
+      ({ nomination, stall }) => !stall && !objections.some(({ nominationId }) => nominationId === nomination.id),
     ),
     filter,
     seasons,
@@ -209,18 +187,15 @@ const overviewCursors = ["stalled", "decisions", "objections", "failures", "fail
 const deskUrl = (query: URLSearchParams, after: string | undefined): string => {
   const next = new URLSearchParams(query);
   next.delete("after");
-  for (const param of ["said", "mail", "done", "left", "all", ...overviewCursors])
-    next.delete(param);
+  for (const param of ["said", "mail", "done", "left", "all", ...overviewCursors]) next.delete(param);
   if (after !== undefined) next.set("after", after);
   const text = next.toString();
   return text === "" ? routes.desk() : `${routes.desk()}?${text}`;
 };
 
-const parseNotice = (value: string | null): DeskNotice | undefined =>
-  deskNotices.find((item) => item === value);
+const parseNotice = (value: string | null): DeskNotice | undefined => deskNotices.find((item) => item === value);
 
-const parseCount = (text: string | null): number =>
-  /^\d{1,3}$/.test(text ?? "") ? Number(text) : 0;
+const parseCount = (text: string | null): number => (/^\d{1,3}$/.test(text ?? "") ? Number(text) : 0);
 
 export const handler = page({
   name: "show-desk",

@@ -1,11 +1,11 @@
 import { RecordBounceInput, RecordBounceOutput } from "../../../schemas/runtime/steps.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { step } from "../../platform/step.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
+import { step } from "../../platform/step.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { classifyFeedback } from "./bounce.rules.ts";
 import { stallDependencies, recordStallsAtSeats } from "../../work/stalls/record-stalls.ts";
+import { classifyFeedback } from "./bounce.rules.ts";
 
 /**
  * Records a bounce or complaint as an event on each nomination that it concerned, and as a stall of
@@ -42,9 +42,7 @@ const addBounceEvent = (
     const before = await nominations.find(id);
     if (!before) return false;
     const events = await nominations.listEvents(id);
-    const isRecorded = events.some(
-      ({ kind, facts: { mail } }) => kind === "mail-bounced" && mail === facts.mail,
-    );
+    const isRecorded = events.some(({ kind, facts: { mail } }) => kind === "mail-bounced" && mail === facts.mail);
     if (isRecorded) return false;
     const at = clock.now();
     await nominations.save({

@@ -1,14 +1,14 @@
 import type { NewLink } from "../../../schemas/auth/link.ts";
 import type { Mail } from "../../../schemas/messaging/mail.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { loadReviewingSeats, loadPendingWork } from "../../nominations/stages/pending-work.ts";
-import { loadWorkOfLink } from "../../work/records/load-linked-work.ts";
-import { extractRequests } from "../../nominations/questions/council-requests.rules.ts";
-import type { WorkDeps } from "../../work/records/work-deps.ts";
 import { holdsSeat } from "../../auth/holds-seat.ts";
 import { buildUnitQuestionMails } from "../../nominations/questions/ask-unit.ts";
+import { extractRequests } from "../../nominations/questions/council-requests.rules.ts";
+import { loadReviewingSeats, loadPendingWork } from "../../nominations/stages/pending-work.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { requestMail, requestReminderMail } from "../../votes/ballot/requests/requests.mails.ts";
+import { loadWorkOfLink } from "../../work/records/load-linked-work.ts";
+import type { WorkDeps } from "../../work/records/work-deps.ts";
 
 type RefreshDeps = WorkDeps & Pick<Deps, "publicUrl">;
 
@@ -37,9 +37,7 @@ async function refreshRequestEmail(
   mail: Mail,
   { subjectId, occasion }: NewLink,
 ): Promise<Mail | undefined> {
-  const open = extractRequests(await deps.nominations.listEvents(subjectId)).filter(
-    ({ answer }) => !answer,
-  );
+  const open = extractRequests(await deps.nominations.listEvents(subjectId)).filter(({ answer }) => !answer);
   const request = open.find(({ number }) => number === occasion) ?? open.at(-1);
   if (!request) return undefined;
   const [session, nomination] = await Promise.all([
@@ -50,12 +48,7 @@ async function refreshRequestEmail(
   const current = { ...request, due: session.closesAt };
   const mails = await (mail.notBefore === undefined
     ? buildUnitQuestionMails(deps, nomination, current, requestMail)
-    : buildUnitQuestionMails(
-        deps,
-        nomination,
-        { ...current, remindAt: mail.notBefore },
-        requestReminderMail,
-      ));
+    : buildUnitQuestionMails(deps, nomination, { ...current, remindAt: mail.notBefore }, requestReminderMail));
   const own = mails.find(({ to }) => to.personId === mail.to.personId);
   return own && { ...own, id: mail.id };
 }

@@ -1,14 +1,14 @@
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Organisation } from "../../../schemas/registry/registry.ts";
-import type { Session } from "../../../schemas/votes/session.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
-import { successorsOn } from "../../../schemas/rules/registry/successors.rules.ts";
 import { organisationLineage } from "../../../schemas/rules/award-history.rules.ts";
+import { successorsOn } from "../../../schemas/rules/registry/successors.rules.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
+import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { clusterAfterMergers, type SuccessorMap } from "../../registry/merge/mergers.rules.ts";
-import { moveBlocs } from "./move-blocs.ts";
 import type { SweepSteps } from "../sweep-steps.ts";
+import { moveBlocs } from "./move-blocs.ts";
 import { type MergerDeps, transferAlliances, transferNomination } from "./transfer-merged.ts";
 
 /** Moves open nominations to the successor alliances and returns them as saved. */
@@ -46,9 +46,7 @@ export async function applyAllianceMergers(
         successor.id,
       );
       if (allTransferred && clustersDone) {
-        await deps.registry.saveMergerEffects(
-          predecessors.map((alliance) => ({ ...alliance, followed: true })),
-        );
+        await deps.registry.saveMergerEffects(predecessors.map((alliance) => ({ ...alliance, followed: true })));
       }
     }
   }
@@ -60,9 +58,7 @@ export async function applyAllianceMergers(
 }
 
 const loadOpenClusterVotes = async ({ sessions }: Pick<Deps, "sessions">): Promise<Session[]> => {
-  const heads = (await sessions.listUnfinished("national")).filter(
-    ({ body }) => body === "cluster",
-  );
+  const heads = (await sessions.listUnfinished("national")).filter(({ body }) => body === "cluster");
   const found = await mapInBatches(heads, ({ id }) => sessions.find(id));
   return found.filter((session) => session !== undefined);
 };

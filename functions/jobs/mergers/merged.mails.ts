@@ -1,7 +1,7 @@
 import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { Organisation, Person, RoleName } from "../../../schemas/registry/registry.ts";
-import { renderMailBody } from "../../platform/mails/mail-body.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
+import { renderMailBody } from "../../platform/mails/mail-body.ts";
 import type { MovedSeat } from "../../registry/merge/mergers.rules.ts";
 
 const roleDescriptions: Partial<Record<RoleName, string>> = {
@@ -14,8 +14,7 @@ const roleDescriptions: Partial<Record<RoleName, string>> = {
 const messages = {
   subject: (name: string) => `Liên minh của ông/bà nay là ${name}`,
   hello: (name: string) => `Kính gửi ông/bà ${name},`,
-  merged: (before: string, after: string, day: string) =>
-    `Từ ngày ${day}, ${before} nhập vào ${after}.`,
+  merged: (before: string, after: string, day: string) => `Từ ngày ${day}, ${before} nhập vào ${after}.`,
   goesOn: (role: string) =>
     `Ông/bà tiếp tục ${role} tại liên minh mới. Hồ sơ đang chờ đã chuyển sang đó; về từng hồ sơ, ông/bà nhận thư riêng với đường dẫn mới. Giao ước thi đua mà một liên minh cũ đã ký được tính cho liên minh mới; nếu còn phải ký, sẽ có thư mời mới. Ông/bà vẫn đăng nhập bằng địa chỉ thư này.`,
   ends: (role: string, next: string) =>

@@ -1,18 +1,18 @@
+import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
-import { extendDeadline } from "../../../schemas/rules/deadline.rules.ts";
 import type { Cluster, Seat } from "../../../schemas/registry/registry.ts";
+import { extendDeadline } from "../../../schemas/rules/deadline.rules.ts";
 import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
-import type { SessionSummary } from "../../../schemas/votes/session.ts";
+import { clusterSeat, overseerSeat } from "../../../schemas/rules/registry/cluster.rules.ts";
 import { isInForce, toLocalDate } from "../../../schemas/values/dates.ts";
 import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
-import { getStageRule } from "../../../schemas/catalogue/stages.ts";
-import { clusterSeat, overseerSeat } from "../../../schemas/rules/registry/cluster.rules.ts";
-import type { Deps } from "../../ports/deps.ts";
-import type { NominationWorkflowState } from "../../nominations/stages/reconcile-nomination.ts";
+import type { SessionSummary } from "../../../schemas/votes/session.ts";
 import { seatKey } from "../../../schemas/work/obligation.ts";
-import { listHolderIds } from "../../work/list-holder-ids.ts";
 import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
+import type { NominationWorkflowState } from "../../nominations/stages/reconcile-nomination.ts";
 import { isCoveredBySession } from "../../nominations/stages/waiting.rules.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { listHolderIds } from "../../work/list-holder-ids.ts";
 
 /**
  * Creates a function that reassigns a nomination awaiting a cluster vote to the cluster's current
@@ -32,13 +32,10 @@ export const createClusterReassigner = (
   };
   return async ({ nomination, stage }: NominationWorkflowState): Promise<Seat | undefined> => {
     if (stage?.stage !== "cluster-vote" || stage.kind !== "vote" || stage.answer) return undefined;
-    if (isFrozen(nomination) || isCoveredBySession(unfinished, nomination, stage.stage))
-      return undefined;
+    if (isFrozen(nomination) || isCoveredBySession(unfinished, nomination, stage.stage)) return undefined;
     const owner = isProvincial(nomination) ? nomination : {};
     const led = clusterSeat(await cachedClusters(nomination.seasonId), nomination, owner);
-    const next = (await isBlocLeaderGone(deps, led.holder))
-      ? { ...led, holder: overseerSeat(owner) }
-      : led;
+    const next = (await isBlocLeaderGone(deps, led.holder)) ? { ...led, holder: overseerSeat(owner) } : led;
     const hasOtherBloc = isProvincial(nomination) && next.clusterId !== nomination.clusterId;
     const isInPlace = seatKey(next.holder) === seatKey(stage.holder) || isWithReviewer(nomination);
     if (nomination.blocMeeting || (isInPlace && !hasOtherBloc)) return undefined;
@@ -76,10 +73,7 @@ const loadSeasonClusters = async (
 };
 
 /** A bloc that has voted keeps its leading unit, even if that has ended or has no officer. */
-async function isBlocLeaderGone(
-  { clock, registry }: Pick<Deps, "clock" | "registry">,
-  leader: Seat,
-): Promise<boolean> {
+async function isBlocLeaderGone({ clock, registry }: Pick<Deps, "clock" | "registry">, leader: Seat): Promise<boolean> {
   if (leader.role !== "officer") return false;
   const today = toLocalDate(clock.now());
   const [unit, officerIds] = await Promise.all([
@@ -91,5 +85,4 @@ async function isBlocLeaderGone(
 
 /** A silent bloc leader's vote stays with the reviewer to whom it has passed. */
 const isWithReviewer = ({ holder, wait }: Nomination): boolean =>
-  holder?.role === "reviewer" &&
-  wait?.extensions?.some(({ reason }) => reason === "passed-on") === true;
+  holder?.role === "reviewer" && wait?.extensions?.some(({ reason }) => reason === "passed-on") === true;

@@ -1,13 +1,11 @@
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Organisation, PersonRole } from "../../../schemas/registry/registry.ts";
-import type { Session } from "../../../schemas/votes/session.ts";
 import { dayBefore, toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
+import { buildNoReviewerAlerts } from "../../nominations/dossier/recipients.ts";
+import { applyReassignment } from "../../nominations/stages/reassignment.rules.ts";
 import { IllegalMove } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
-import { buildNoReviewerAlerts } from "../../nominations/dossier/recipients.ts";
-import { type ReissueDeps, resendLinksOfSeat } from "../../registry/people/resend-moved-links.ts";
-import { applyReassignment } from "../../nominations/stages/reassignment.rules.ts";
-import { seatMergedEmail } from "./merged.mails.ts";
 import {
   type SuccessorMap,
   planSeatMoves,
@@ -15,6 +13,8 @@ import {
   nominationAfterMergers,
   seatAfterMergers,
 } from "../../registry/merge/mergers.rules.ts";
+import { type ReissueDeps, resendLinksOfSeat } from "../../registry/people/resend-moved-links.ts";
+import { seatMergedEmail } from "./merged.mails.ts";
 
 export type MergerDeps = ReissueDeps;
 
@@ -38,25 +38,16 @@ export const transferAlliances = async (
   const seats = (await mapInBatches(predecessors, ({ id }) => loadActiveSeats(id))).flat();
   const hasOpenVote = seats.some((seat) => isVotingSeat(seat, openVotes));
   const moving = seats.filter(({ role }) => role !== "cluster-voter" || !hasOpenVote);
-  for (const moved of planSeatMoves(
-    moving,
-    await loadActiveSeats(successor.id),
-    successor.id,
-    today,
-  )) {
+  for (const moved of planSeatMoves(moving, await loadActiveSeats(successor.id), successor.id, today)) {
     await moveSeat(deps, moved, successor, predecessors);
   }
 
   const provinces = new Set(predecessors.map(({ province }) => province));
   for (const province of provinces) {
     if (await registry.findAllianceByProvince(province, today)) continue;
-    const applicants = (await registry.listOpenJoinRequests()).filter(
-      (unit) => unit.province === province,
-    );
+    const applicants = (await registry.listOpenJoinRequests()).filter((unit) => unit.province === province);
     const units = [...(await registry.listOrganisations(province, today)), ...applicants];
-    await registry.saveMergerEffects(
-      units.map((unit) => ({ ...unit, province: successor.province })),
-    );
+    await registry.saveMergerEffects(units.map((unit) => ({ ...unit, province: successor.province })));
   }
 
   for (const predecessor of predecessors) await moveSeasons(deps, predecessor, successor);
@@ -64,9 +55,7 @@ export const transferAlliances = async (
   const successors = new Map(predecessors.map(({ id }) => [id, successor]));
   for (const { id } of predecessors) {
     // Open nominations are transferred during the sweep's main scan.
-    const owned = (await nominations.listAllByOwner(id)).filter(
-      ({ state }) => state === "draft" || state === "closed",
-    );
+    const owned = (await nominations.listAllByOwner(id)).filter(({ state }) => state === "draft" || state === "closed");
     for (let at = 0; at < owned.length; at += nominationsPerStep) {
       if (at > 0 && isOutOfTime()) return false;
       await mapInBatches(owned.slice(at, at + nominationsPerStep), (nomination) =>
@@ -103,10 +92,7 @@ const moveSeasons = async (
   }
 };
 
-const isVotingSeat = (
-  { role, organisationId }: PersonRole,
-  openVotes: readonly Session[],
-): boolean =>
+const isVotingSeat = ({ role, organisationId }: PersonRole, openVotes: readonly Session[]): boolean =>
   openVotes.some(({ electorate }) =>
     electorate.some((voter) => voter.role === role && voter.organisationId === organisationId),
   );
@@ -119,10 +105,7 @@ const moveSeat = async (
 ): Promise<void> => {
   const { registry, mailer, clock } = deps;
   const { from, to } = moved;
-  const [holder, next] = [
-    await registry.findPerson(from.personId),
-    await registry.findPerson(to.personId),
-  ];
+  const [holder, next] = [await registry.findPerson(from.personId), await registry.findPerson(to.personId)];
   const predecessor = merged.find(({ id }) => id === from.organisationId);
   if (!holder || !next || !predecessor) return;
   // First, because an interrupted sweep comes back only to a seat that has not moved.
@@ -166,12 +149,7 @@ export async function transferNomination(
 ): Promise<Nomination> {
   const { nominations, registry, mailer, clock } = deps;
   const { holder, allianceId, ownerId, id, visit } = nomination;
-  if (
-    !holder ||
-    ![holder.organisationId, allianceId, ownerId].some((organisationId) =>
-      successors.has(organisationId),
-    )
-  )
+  if (!holder || ![holder.organisationId, allianceId, ownerId].some((organisationId) => successors.has(organisationId)))
     return nomination;
   const at = clock.now();
   const after = nominationAfterMergers(nomination, successors);

@@ -24,10 +24,7 @@ export const findDoubtfulCitations = (
   register: readonly Regulation[] = regulations,
 ): readonly DoubtfulCitation[] => {
   const distinct = new Map(
-    extractCitations(text).map((citation) => [
-      `${formatCitationNumber(citation)} ${citation.date ?? ""}`,
-      citation,
-    ]),
+    extractCitations(text).map((citation) => [`${formatCitationNumber(citation)} ${citation.date ?? ""}`, citation]),
   );
   return [...distinct.values()].flatMap((citation, index, all) => {
     const cited = formatCitationNumber(citation);
@@ -35,9 +32,7 @@ export const findDoubtfulCitations = (
     if (regulation) return checkCitation(citation, regulation, day, register);
     // The correct date is unknown. Numbering restarts every year, so dates in different years are
     // two documents.
-    const earlier = all
-      .slice(0, index)
-      .find((other) => formatCitationNumber(other) === cited && other.date);
+    const earlier = all.slice(0, index).find((other) => formatCitationNumber(other) === cited && other.date);
     const dates = [earlier?.date, citation.date] as const;
     return isSameYear(dates) ? [{ cited, problem: { kind: "two-dates", dates } }] : [];
   });
@@ -45,8 +40,7 @@ export const findDoubtfulCitations = (
 
 const isSameYear = (
   dates: readonly [LocalDate | undefined, LocalDate | undefined],
-): dates is readonly [LocalDate, LocalDate] =>
-  dates[0] !== undefined && dates[0].slice(0, 4) === dates[1]?.slice(0, 4);
+): dates is readonly [LocalDate, LocalDate] => dates[0] !== undefined && dates[0].slice(0, 4) === dates[1]?.slice(0, 4);
 
 const checkCitation = (
   citation: Citation,
@@ -125,7 +119,5 @@ const parseLeadingDate = (rest: string): LocalDate | undefined => {
   if (year === "") return undefined;
   const date = `${year}-${month.padStart(2, "0")}-${day.padStart(2, "0")}`;
   const parsed = new Date(`${date}T00:00:00Z`);
-  return Number.isNaN(parsed.getTime()) || parsed.toISOString().slice(0, 10) !== date
-    ? undefined
-    : date;
+  return Number.isNaN(parsed.getTime()) || parsed.toISOString().slice(0, 10) !== date ? undefined : date;
 };

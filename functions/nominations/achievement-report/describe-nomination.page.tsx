@@ -2,27 +2,23 @@ import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
 import { isGeneratedSlot } from "../../../schemas/catalogue/documents/slots.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { withoutListMark } from "../eligibility/declared-awards.rules.ts";
 import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { Button } from "../../platform/components/forms/button.tsx";
 import { CheckboxGroup } from "../../platform/components/forms/choices.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import {
-  ConfirmedTextNotice,
-  DoubtNotice,
-  ReturnReasonsNotice,
-} from "../dossier/view/dossier-parts.page.tsx";
+import { Form, FormField, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import { dossierMessages, detailFieldLabel } from "../dossier/dossier.messages.ts";
 import type { DetailField } from "../dossier/editing.rules.ts";
-import type { Doubt } from "./doubts.rules.ts";
+import { ConfirmedTextNotice, DoubtNotice, ReturnReasonsNotice } from "../dossier/view/dossier-parts.page.tsx";
+import { withoutListMark } from "../eligibility/declared-awards.rules.ts";
 import { describeMessages } from "./describe.messages.ts";
+import type { Doubt } from "./doubts.rules.ts";
+import { meritMessages } from "./merit.messages.ts";
 import type { ReportPart } from "./parts.rules.ts";
 import { type ReportFieldsProps, ReportFigures } from "./report-fields.page.tsx";
 import type { RegistryAwardLines } from "./report.rules.ts";
-import { Form, FormField, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
-import { meritMessages } from "./merit.messages.ts";
 
 type Props = ReportFieldsProps & {
   readonly nomination: Nomination;
@@ -71,20 +67,14 @@ export const DescribeNominationPage = (props: Props) => {
         {part === "figures" && <ReportFigures {...props} />}
         {part === "awards" && (
           <>
-            {editable.includes("nomineeName") ? (
-              <FormField form={form} name="nomineeName" />
-            ) : (
-              <FixedName {...props} />
-            )}
+            {editable.includes("nomineeName") ? <FormField form={form} name="nomineeName" /> : <FixedName {...props} />}
             {editable.includes("position") && <FormField form={form} name="position" />}
             <EarlierAwards {...props} />
           </>
         )}
         <div class="acts">
           <Button>
-            {part === "merit" && !props.leadsToReport
-              ? meritMessages[language].saveAndCheck
-              : messages.save}
+            {part === "merit" && !props.leadsToReport ? meritMessages[language].saveAndCheck : messages.save}
           </Button>
           {part === "awards" && (
             <Button kind="secondary" name="prove" value="yes">
@@ -121,34 +111,17 @@ const EarlierAwards = ({ form, nomination, registryAwards }: Props) => {
   const declared = [...new Set([...ticked, ...entered])].filter(
     (line) => !confirmed.includes(line) && !recorded.includes(line),
   );
-  const scanLink = (
-    <a href={routes.unitEarlierAwards(nomination.nominee.organisationId)}>{messages.sendScan}</a>
-  );
-  const toOptions = (lines: readonly string[]) =>
-    lines.map((line) => ({ value: line, label: withoutListMark(line) }));
+  const scanLink = <a href={routes.unitEarlierAwards(nomination.nominee.organisationId)}>{messages.sendScan}</a>;
+  const toOptions = (lines: readonly string[]) => lines.map((line) => ({ value: line, label: withoutListMark(line) }));
   return (
     <>
       <h2>{dossierMessages[language].fields.earlierAwards}</h2>
-      <p>
-        {confirmed.length + recorded.length + declared.length > 0
-          ? messages.untick
-          : messages.noAwards}
-      </p>
+      <p>{confirmed.length + recorded.length + declared.length > 0 ? messages.untick : messages.noAwards}</p>
       {confirmed.length > 0 && (
-        <CheckboxGroup
-          name="award"
-          label={messages.confirmed}
-          values={ticked}
-          options={toOptions(confirmed)}
-        />
+        <CheckboxGroup name="award" label={messages.confirmed} values={ticked} options={toOptions(confirmed)} />
       )}
       {recorded.length > 0 && (
-        <CheckboxGroup
-          name="recordedAward"
-          label={messages.recorded}
-          values={ticked}
-          options={toOptions(recorded)}
-        />
+        <CheckboxGroup name="recordedAward" label={messages.recorded} values={ticked} options={toOptions(recorded)} />
       )}
       {declared.length > 0 && (
         <CheckboxGroup

@@ -1,23 +1,25 @@
+import { needsOnlyMerit } from "../../../schemas/catalogue/awards.ts";
 import { getReportOutline } from "../../../schemas/catalogue/documents/outlines.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { PersonRole } from "../../../schemas/registry/registry.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
+import { type FieldChange, versionFieldName } from "../../platform/forms/concurrent-edit.rules.ts";
+import { toFormInput } from "../../platform/forms/form.rules.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { numberMessages } from "../../platform/messages/numbers.messages.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
-import { needsOnlyMerit } from "../../../schemas/catalogue/awards.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
-import { numberMessages } from "../../platform/messages/numbers.messages.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { changeDraft, listFilesIfAny, refuseSealed } from "../dossier/change-draft.ts";
 import { editableFields, isEditable } from "../dossier/editing.rules.ts";
 import { loadNominationForAuthor } from "../dossier/find-nomination.ts";
 import { meritErrors } from "../dossier/view/merit.page.tsx";
-import { isValidMerit } from "./merit.rules.ts";
+import { declaredAwardsPath } from "../eligibility/declared-awards.rules.ts";
 import {
   confirmedDocuments,
   emptyGeneratedSlots,
@@ -26,19 +28,12 @@ import {
   hashReportContent,
   removeConfirmedDocuments,
 } from "../letters/report-documents.rules.ts";
-import { declaredAwardsPath } from "../eligibility/declared-awards.rules.ts";
 import { DescribeNominationPage } from "./describe-nomination.page.tsx";
 import { describeMessages, formatDetailError } from "./describe.messages.ts";
 import { applyDetailChanges } from "./details.rules.ts";
 import { findDoubts } from "./doubts.rules.ts";
-import { parseReportPart, listReportParts } from "./parts.rules.ts";
-import { hasPrefilledAnswers } from "./report.rules.ts";
-import { selectFiguresToAsk, findUnreadableFigures } from "./reported-figures.rules.ts";
+import { isValidMerit } from "./merit.rules.ts";
 import { hasNewDoubt } from "./new-doubts.ts";
-import { serializeStoredPart } from "./stored-part.rules.ts";
-import { loadPrefilledAnswers, loadRegistryAwardLines } from "./prefill-answers.ts";
-import { type FieldChange, versionFieldName } from "../../platform/forms/concurrent-edit.rules.ts";
-import { toFormInput } from "../../platform/forms/form.rules.ts";
 import {
   editPartForm,
   findUnprintableAnswers,
@@ -51,6 +46,11 @@ import {
   revertRefusedFields,
   toFieldTexts,
 } from "./part-form.rules.ts";
+import { parseReportPart, listReportParts } from "./parts.rules.ts";
+import { loadPrefilledAnswers, loadRegistryAwardLines } from "./prefill-answers.ts";
+import { hasPrefilledAnswers } from "./report.rules.ts";
+import { selectFiguresToAsk, findUnreadableFigures } from "./reported-figures.rules.ts";
+import { serializeStoredPart } from "./stored-part.rules.ts";
 
 const dependencies = [
   providers.clock,
@@ -66,18 +66,10 @@ type DescribeDeps = DepsFrom<typeof dependencies>;
  * Shows (GET) and saves (POST) one part of a nominee's achievement report. Incomplete input is
  * saved; invalid input is shown with errors.
  */
-export async function describeNomination(
-  deps: DescribeDeps,
-  request: SignedInRequest<{ id: string }>,
-): Promise<Reply> {
-  const { nomination, seat } = await loadNominationForAuthor(
-    deps,
-    request.viewer,
-    request.params.id,
-  );
+export async function describeNomination(deps: DescribeDeps, request: SignedInRequest<{ id: string }>): Promise<Reply> {
+  const { nomination, seat } = await loadNominationForAuthor(deps, request.viewer, request.params.id);
   const spec = await loadPartSpec(deps, request, nomination);
-  if (!isEditable(nomination))
-    return refuseSealed(request, nomination.id, editPartForm(spec, nomination));
+  if (!isEditable(nomination)) return refuseSealed(request, nomination.id, editPartForm(spec, nomination));
   return request.method === "POST"
     ? savePart(deps, request, { nomination, seat, spec })
     : showForm(deps, request, { nomination, spec });
@@ -88,19 +80,12 @@ const loadPartSpec = async (
   { method, form, query, pageContext }: SignedInRequest,
   { award, nominee, ownerId, seasonId }: Nomination,
 ): Promise<PartSpec> => {
-  const [season, owner] = await Promise.all([
-    registry.findSeason(seasonId),
-    registry.findOrganisation(ownerId),
-  ]);
-  if (!season || !owner)
-    throw new NotFound(`Season ${seasonId} or organisation ${ownerId} was not found`);
+  const [season, owner] = await Promise.all([registry.findSeason(seasonId), registry.findOrganisation(ownerId)]);
+  if (!season || !owner) throw new NotFound(`Season ${seasonId} or organisation ${ownerId} was not found`);
   const outline = getReportOutline(award, nominee.kind, owner.kind);
   const figures = selectFiguresToAsk(outline, award, toLocalDate(clock.now()));
   const asked = { ...outline, figures };
-  const named = parseReportPart(
-    (method === "POST" ? form : query).get("part"),
-    listReportParts(asked),
-  );
+  const named = parseReportPart((method === "POST" ? form : query).get("part"), listReportParts(asked));
   const part = named === "text" && needsOnlyMerit(award) ? "merit" : named;
   return { outline: asked, year: season.year, part, language: pageContext.language };
 };
@@ -123,30 +108,21 @@ const savePart = async (
   const findConflict = (current: Nomination) => {
     const seen = form.get("seen");
     const isCurrent =
-      seen === null
-        ? !form.has(versionFieldName)
-        : seen === hasher(serializeStoredPart(part, current, year));
+      seen === null ? !form.has(versionFieldName) : seen === hasher(serializeStoredPart(part, current, year));
     const conflict = isCurrent ? undefined : mergePart(form, spec, current);
     return conflict?.changes.length === 0 ? undefined : conflict;
   };
   const changed = await changeDraft(deps, nomination.id, async (current) => {
     if (findConflict(current)) return undefined;
-    const change = applyDetailChanges(
-      current,
-      revertRefusedFields(parsePart(form, spec, current), current),
-      by,
-    );
-    if (!change || hashReportContent(current, hasher) === hashReportContent(change.after, hasher))
-      return change;
+    const change = applyDetailChanges(current, revertRefusedFields(parsePart(form, spec, current), current), by);
+    if (!change || hashReportContent(current, hasher) === hashReportContent(change.after, hasher)) return change;
     const documents = confirmedDocuments(await listFilesIfAny(deps, current));
     return removeConfirmedDocuments(change, documents, by);
   });
-  if (changed.outcome === "sealed")
-    return refuseSealed(request, nomination.id, editPartForm(spec, nomination));
+  if (changed.outcome === "sealed") return refuseSealed(request, nomination.id, editPartForm(spec, nomination));
   const state = { nomination: changed.nomination, spec };
   const conflict = changed.outcome === "unchanged" && findConflict(changed.nomination);
-  if (conflict)
-    return showForm(deps, request, { ...state, input: conflict.merged, changes: conflict.changes });
+  if (conflict) return showForm(deps, request, { ...state, input: conflict.merged, changes: conflict.changes });
   const input = parsePart(form, spec, changed.nomination);
   const { answers, errors, merit } = input;
   const hasFigureProblem = findUnreadableFigures(outline, answers.figures).some(
@@ -159,14 +135,12 @@ const savePart = async (
   if (form.has("prove")) return seeOther(declaredAwardsPath(nomination));
   if (form.has("later")) return seeOther(`${routes.nomination(nomination.id)}?said=saved`);
   if (form.get("next") === "report") return seeOther(routes.nominationReport(nomination.id));
-  if (part === "merit" || needsOnlyMerit(nomination.award))
-    return seeOther(routes.nominationSubmit(nomination.id));
+  if (part === "merit" || needsOnlyMerit(nomination.award)) return seeOther(routes.nominationSubmit(nomination.id));
   const parts = listReportParts(outline);
   const next = (await hasNewDoubt(deps, nomination, changed.nomination, outline))
     ? part
     : parts[parts.indexOf(part) + 1];
-  if (next !== undefined)
-    return seeOther(`${routes.nominationDetails(nomination.id)}?part=${next}`);
+  if (next !== undefined) return seeOther(`${routes.nominationDetails(nomination.id)}?part=${next}`);
   const files = await listFilesIfAny(deps, changed.nomination);
   const isComplete = hasOwnReport(files) && emptyGeneratedSlots(files).length === 0;
   return seeOther((isComplete ? routes.nominationSubmit : routes.nominationReport)(nomination.id));
@@ -186,12 +160,9 @@ const showForm = async (
   const { outline, year, part, language } = spec;
   const stored = getStoredInput(nomination, year);
   const [shown, files, registryAwards] = await Promise.all([
-    input ??
-      loadPrefilledAnswers(deps, nomination, spec).then((answers) => ({ ...stored, answers })),
+    input ?? loadPrefilledAnswers(deps, nomination, spec).then((answers) => ({ ...stored, answers })),
     listFilesIfAny(deps, nomination),
-    part === "awards"
-      ? loadRegistryAwardLines(deps, nomination)
-      : { confirmed: [], entered: [], recorded: [] },
+    part === "awards" ? loadRegistryAwardLines(deps, nomination) : { confirmed: [], entered: [], recorded: [] },
   ]);
   const { answers, formInput, merit } = shown;
   const figureProblems = findUnreadableFigures(outline, answers.figures).filter(

@@ -2,6 +2,7 @@ import type { Actor } from "../../../schemas/nominations/event.ts";
 import { type Nomination, NominationDetails } from "../../../schemas/nominations/nomination.ts";
 import { type Instant, Line, Prose } from "../../../schemas/primitives.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
+import { findUnprintable } from "../../../schemas/values/printable.ts";
 import {
   type NominationUpdate,
   type DetailField,
@@ -10,7 +11,6 @@ import {
   isEditable,
 } from "../dossier/editing.rules.ts";
 import { withMerit } from "./merit.rules.ts";
-import { findUnprintable } from "../../../schemas/values/printable.ts";
 
 /** Maximum length of each nomination field, matching the `NominationDetails` schema. */
 export const maxDetailChars: Readonly<Record<DetailField, number>> = {
@@ -52,16 +52,11 @@ export const parseDetailsForm = (
     const [max, length] = [maxDetailChars[field], formInput[field].length];
     if (length > max) return [{ field, kind: "too-long", max, length }];
     const text = formInput[field];
-    return form.has(field) && findUnprintable(text).length > 0
-      ? [{ field, kind: "unprintable", text }]
-      : [];
+    return form.has(field) && findUnprintable(text).length > 0 ? [{ field, kind: "unprintable", text }] : [];
   });
   return {
     formInput,
-    errors: [
-      ...(formInput.nomineeName === "" ? [{ field: "nomineeName", kind: "missing" } as const] : []),
-      ...invalid,
-    ],
+    errors: [...(formInput.nomineeName === "" ? [{ field: "nomineeName", kind: "missing" } as const] : []), ...invalid],
   };
 };
 
@@ -83,8 +78,7 @@ export const applyDetailChanges = (
   const reportChanged = canonicalJson(report ?? null) !== canonicalJson(nomination.report ?? null);
   const fields = editableFields(nomination).filter(
     (field) =>
-      (formInput[field] !== before[field] &&
-        !(field === "nomineeName" && formInput[field] === "")) ||
+      (formInput[field] !== before[field] && !(field === "nomineeName" && formInput[field] === "")) ||
       (field === "achievements" && reportChanged),
   );
   const meritChanged = isEditable(nomination) && merit !== (nomination.merit ?? "");

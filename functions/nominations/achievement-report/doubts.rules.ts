@@ -1,17 +1,16 @@
 import type { ReportOutline } from "../../../schemas/catalogue/documents/outline-parts.ts";
+import { buildLegalRegister, selectLegalRows } from "../../../schemas/law/legal-register.rules.ts";
+import type { LegalChange } from "../../../schemas/law/legal-register.ts";
 import type { Nomination, NominationDetails } from "../../../schemas/nominations/nomination.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import { findDoubtfulCitations, type DoubtfulCitation } from "./citations.rules.ts";
 import { findDoubtfulFigures, type DoubtfulFigure } from "./figures.rules.ts";
 import { findDoubtfulReportFigures } from "./reported-figures.rules.ts";
-import { buildLegalRegister, selectLegalRows } from "../../../schemas/law/legal-register.rules.ts";
-import type { LegalChange } from "../../../schemas/law/legal-register.ts";
 
 /** A citation or figure in a dossier's text that its author and reviewer should double-check. */
 export type Doubt = DoubtfulCitation | DoubtfulFigure;
 
-type DossierText = Pick<NominationDetails, "achievements" | "earlierAwards"> &
-  Pick<Nomination, "report">;
+type DossierText = Pick<NominationDetails, "achievements" | "earlierAwards"> & Pick<Nomination, "report">;
 
 /**
  * Finds doubtful citations and figures in a dossier's text on a given day. With an `outline`, also

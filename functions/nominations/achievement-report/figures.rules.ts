@@ -13,8 +13,7 @@ const longYearPattern =
 /**
  * An amount in đồng without a word for millions. Unit prices are excluded, as they may be small.
  */
-const amountPattern =
-  /(?<![\d.,])(\d{1,3}(?:\.\d{3})*|\d+)\s*(?:đồng|đ)(?!\p{L})(?!\s*(?:\/|một\b|mỗi\b))/giu;
+const amountPattern = /(?<![\d.,])(\d{1,3}(?:\.\d{3})*|\d+)\s*(?:đồng|đ)(?!\p{L})(?!\s*(?:\/|một\b|mỗi\b))/giu;
 const pricePattern = /(?:giá|phí|mệnh giá)[^.;\n]{0,40}$/iu;
 /**
  * Amounts in this range are too small to earn an award. Lower numbers count people: “5 đồng chí”
@@ -46,8 +45,6 @@ export const findDoubtfulFigures = (text: string): readonly DoubtfulFigure[] => 
       kind: "huge-sum" as const,
     })),
   ];
-  const distinct = new Map(
-    found.map(({ written, kind }) => [written, { written, problem: { kind } }]),
-  );
+  const distinct = new Map(found.map(({ written, kind }) => [written, { written, problem: { kind } }]));
   return [...distinct.values()];
 };

@@ -18,8 +18,7 @@ export const meritMessages = defineMessages({
     hint: (kind: keyof typeof examples, max: number) =>
       `Một câu, không quá ${max} ký tự, để người bỏ phiếu đọc và in trên quyết định, bằng khen. Ví dụ: ${examples[kind]}. Nếu để trống, quyết định ghi câu chung.`,
     ask: "Thành tích nổi bật, trong một câu",
-    askHint: (max: number) =>
-      `Câu này được in trong quyết định, tối đa ${max} ký tự. Không cần chép lại báo cáo.`,
+    askHint: (max: number) => `Câu này được in trong quyết định, tối đa ${max} ký tự. Không cần chép lại báo cáo.`,
     saveAndCheck: "Lưu và xem lại hồ sơ",
     tooLong: (max: number, length: number) =>
       `Câu thành tích dài ${length} ký tự. Xin rút gọn còn không quá ${max} ký tự.`,
@@ -32,7 +31,6 @@ export const meritMessages = defineMessages({
     askHint: (max) =>
       `The decision prints it, so write it in Vietnamese, in up to ${max} characters. There is no need to copy the report.`,
     saveAndCheck: "Save and check the dossier",
-    tooLong: (max: number, length: number) =>
-      `The merit line has ${length} characters. Shorten it to ${max} or fewer.`,
+    tooLong: (max: number, length: number) => `The merit line has ${length} characters. Shorten it to ${max} or fewer.`,
   },
 });

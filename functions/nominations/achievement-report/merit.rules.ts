@@ -16,14 +16,10 @@ export const normaliseMerit = (input: string): string => {
 export const isMeritTooLong = (merit: string): boolean => merit.length > maxMeritChars;
 
 /** Checks that a merit line is short enough and can be printed. */
-export const isValidMerit = (merit: string): boolean =>
-  !isMeritTooLong(merit) && isPrintable(merit);
+export const isValidMerit = (merit: string): boolean => !isMeritTooLong(merit) && isPrintable(merit);
 
 /** Checks whether nothing but the merit line has been written about the achievements. */
-export const hasOnlyMeritLine = ({
-  achievements,
-  merit,
-}: Pick<Nomination, "achievements" | "merit">): boolean =>
+export const hasOnlyMeritLine = ({ achievements, merit }: Pick<Nomination, "achievements" | "merit">): boolean =>
   achievements === "" || achievements === merit;
 
 /** Sets a record's merit line, or removes it if `merit` is empty. */

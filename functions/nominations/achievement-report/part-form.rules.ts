@@ -1,37 +1,23 @@
-import type { AchievementReportInput } from "../../../schemas/nominations/achievement-report.ts";
+import { needsOnlyMerit } from "../../../schemas/catalogue/awards.ts";
 import type { ReportOutline } from "../../../schemas/catalogue/documents/outline-parts.ts";
+import type { AchievementReportInput } from "../../../schemas/nominations/achievement-report.ts";
 import { maxMeritChars } from "../../../schemas/nominations/merit.ts";
 import type { Nomination, NominationDetails } from "../../../schemas/nominations/nomination.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import { needsOnlyMerit } from "../../../schemas/catalogue/awards.ts";
-import {
-  type FieldChange,
-  mergeEdits,
-  versionFieldName,
-} from "../../platform/forms/concurrent-edit.rules.ts";
+import { type FieldChange, mergeEdits, versionFieldName } from "../../platform/forms/concurrent-edit.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
-import {
-  defineForm,
-  type FieldInput,
-  type Fields,
-  toFormInput,
-} from "../../platform/forms/form.rules.ts";
+import { defineForm, type FieldInput, type Fields, toFormInput } from "../../platform/forms/form.rules.ts";
+import { unprintableErrors } from "../../platform/messages/unprintable.messages.ts";
 import { reportNumberField } from "../../platform/pure/number-input.ts";
 import { detailFieldLabel, dossierMessages } from "../dossier/dossier.messages.ts";
 import { getNominationDetails } from "../dossier/editing.rules.ts";
-import { meritMessages } from "./merit.messages.ts";
-import { hasOnlyMeritLine, isValidMerit, normaliseMerit } from "./merit.rules.ts";
 import { describeMessages } from "./describe.messages.ts";
 import { type DetailError, maxDetailChars, parseDetailsForm } from "./details.rules.ts";
+import { meritMessages } from "./merit.messages.ts";
+import { hasOnlyMeritLine, isValidMerit, normaliseMerit } from "./merit.rules.ts";
 import type { ReportPart } from "./parts.rules.ts";
-import {
-  composeAchievements,
-  getReportAnswers,
-  parseEarlierAwards,
-  parseReportForm,
-} from "./report.rules.ts";
+import { composeAchievements, getReportAnswers, parseEarlierAwards, parseReportForm } from "./report.rules.ts";
 import { dropAmbiguousFigures, figureFieldName } from "./reported-figures.rules.ts";
-import { unprintableErrors } from "../../platform/messages/unprintable.messages.ts";
 
 /** The questions of a nomination's report, the year that it covers, and the part being edited. */
 export type PartSpec = {
@@ -142,9 +128,7 @@ export const toFieldTexts = ({ answers, formInput, merit }: ReportInput): FieldI
 });
 
 export const editPartForm = (spec: PartSpec, nomination: Nomination) =>
-  defineForm(spec.language, fieldsOf(spec, nomination)).edit(
-    toFieldTexts(getStoredInput(nomination, spec.year)),
-  );
+  defineForm(spec.language, fieldsOf(spec, nomination)).edit(toFieldTexts(getStoredInput(nomination, spec.year)));
 
 /** A posted part, merged over the stored report. */
 export type PostedPart = ReportInput & {
@@ -171,13 +155,10 @@ export const parsePart = (
   composed.set("achievements", composeAchievements(outline, report));
   const earlier = parseEarlierAwards(form);
   if (earlier !== undefined) composed.set("earlierAwards", earlier);
-  if (needsOnlyMerit(nomination.award))
-    composed.set("achievements", isValidMerit(merit) ? merit : stored.merit);
+  if (needsOnlyMerit(nomination.award)) composed.set("achievements", isValidMerit(merit) ? merit : stored.merit);
   const { formInput, errors } = parseDetailsForm(composed, stored.formInput);
   // `achievements` is composed of all answers, so its characters are reported at each question.
-  const ownErrors = errors.filter(
-    ({ field: name, kind }) => kind !== "unprintable" || name !== "achievements",
-  );
+  const ownErrors = errors.filter(({ field: name, kind }) => kind !== "unprintable" || name !== "achievements");
   return { formInput, errors: ownErrors, answers, report, merit };
 };
 
@@ -209,10 +190,7 @@ export const mergePart = (
 };
 
 /** Replaces text that is too long or unprintable with what is stored, so that the rest can be saved. */
-export const revertRefusedFields = (
-  { formInput, errors, report, merit }: PostedPart,
-  stored: Nomination,
-) => {
+export const revertRefusedFields = ({ formInput, errors, report, merit }: PostedPart, stored: Nomination) => {
   const refused = errors.filter(({ kind }) => kind !== "missing").map(({ field }) => field);
   return {
     ...formInput,

@@ -1,8 +1,8 @@
 import type { ReportOutline } from "../../../schemas/catalogue/documents/outline-parts.ts";
-import type { NominationDetails } from "../../../schemas/nominations/nomination.ts";
 import type { AchievementReportInput } from "../../../schemas/nominations/achievement-report.ts";
-import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
+import type { NominationDetails } from "../../../schemas/nominations/nomination.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import type { DetailField } from "../dossier/editing.rules.ts";
 
 /** `merit` is the merit line alone, which replaces the questionnaire if no report is generated. */
@@ -18,8 +18,7 @@ export const listReportParts = ({ figures }: ReportOutline): readonly ReportPart
 export const parseReportPart = (name: string | null, parts: readonly ReportPart[]): ReportPart =>
   name === "merit" ? name : (parts.find((part) => part === name) ?? "text");
 
-export const meritEditPath = (nominationId: string): string =>
-  `${routes.nominationDetails(nominationId)}?part=merit`;
+export const meritEditPath = (nominationId: string): string => `${routes.nominationDetails(nominationId)}?part=merit`;
 
 /** Returns the URL at which a nomination's text field is edited. */
 export const detailFieldUrl = (nominationId: string, field: DetailField): string =>

@@ -3,16 +3,11 @@ import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { PastAward } from "../../../schemas/registry/registry.ts";
 import { selectNomineeAwards } from "../../../schemas/rules/award-history.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { loadPastAwards } from "../eligibility/past-awards.ts";
 import { formatPastAwards } from "../eligibility/new-nomination.rules.ts";
-import {
-  getReportAnswers,
-  type RegistryAwardLines,
-  findLastReport,
-  prefillFromLastReport,
-} from "./report.rules.ts";
-import type { PartSpec } from "./part-form.rules.ts";
+import { loadPastAwards } from "../eligibility/past-awards.ts";
 import { listOwnedPastLists } from "../list/own-nominations.ts";
+import type { PartSpec } from "./part-form.rules.ts";
+import { getReportAnswers, type RegistryAwardLines, findLastReport, prefillFromLastReport } from "./report.rules.ts";
 
 /** Loads the saved answers, with blanks prefilled from the same nominee's latest report. */
 export const loadPrefilledAnswers = async (
@@ -21,12 +16,8 @@ export const loadPrefilledAnswers = async (
   { part, year }: PartSpec,
 ) => {
   // The last part shows no answer that could be prefilled.
-  const { items } =
-    part === "awards" ? { items: [] } : await listOwnedPastLists(nominations, nomination.ownerId);
-  return prefillFromLastReport(
-    getReportAnswers(nomination, year),
-    findLastReport(nomination, year, items),
-  );
+  const { items } = part === "awards" ? { items: [] } : await listOwnedPastLists(nominations, nomination.ownerId);
+  return prefillFromLastReport(getReportAnswers(nomination, year), findLastReport(nomination, year, items));
 };
 
 export async function loadRegistryAwardLines(
@@ -38,8 +29,7 @@ export async function loadRegistryAwardLines(
     earlierAwards.listByOrganisation(nominee.organisationId),
   ]);
   const open = entries.filter(({ state }) => state === "draft" || state === "waiting");
-  const toOwnLines = (list: typeof open) =>
-    toLines(selectNomineeAwards(nominee, list.map(toPastAward), []));
+  const toOwnLines = (list: typeof open) => toLines(selectNomineeAwards(nominee, list.map(toPastAward), []));
   return {
     confirmed: toLines(confirmed),
     entered: toOwnLines(open.filter(({ source }) => !source)),

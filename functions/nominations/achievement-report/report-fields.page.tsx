@@ -1,15 +1,12 @@
-import type {
-  OutlineFigure,
-  ReportOutline,
-} from "../../../schemas/catalogue/documents/outline-parts.ts";
-import type { Language } from "../../../schemas/primitives.ts";
+import type { OutlineFigure, ReportOutline } from "../../../schemas/catalogue/documents/outline-parts.ts";
 import type { AchievementReportInput } from "../../../schemas/nominations/achievement-report.ts";
+import type { Language } from "../../../schemas/primitives.ts";
 import { TextField } from "../../platform/components/forms/field.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
+import type { FormState } from "../../platform/forms/form.rules.ts";
 import { formatFigure, parseNumber, reportNumberField } from "../../platform/pure/number-input.ts";
 import { describeMessages } from "./describe.messages.ts";
 import { figureFieldName, parseReportedFigures } from "./reported-figures.rules.ts";
-import type { FormState } from "../../platform/forms/form.rules.ts";
 
 /** Props of the achievement report fields: the outline, the answers so far and the form. */
 export type ReportFieldsProps = {
@@ -52,11 +49,7 @@ export const ReportFigures = (props: Props) => {
 const formatChange = (change: number, language: Language): string => {
   const messages = describeMessages[language];
   const percent = formatFigure(Math.abs(change), language);
-  return change === 0
-    ? messages.same
-    : change > 0
-      ? messages.rise(percent)
-      : messages.fall(percent);
+  return change === 0 ? messages.same : change > 0 ? messages.rise(percent) : messages.fall(percent);
 };
 
 /** Changes outside these bounds, in percent, suggest a typing mistake and are not shown. */
@@ -65,15 +58,9 @@ const maxChangePercent = 1_000;
 
 type YearProps = Props & { readonly figure: OutlineFigure; readonly year: "before" | "now" };
 
-const formatParsedValue = (
-  text: string,
-  figure: OutlineFigure,
-  language: Language,
-): string | undefined => {
+const formatParsedValue = (text: string, figure: OutlineFigure, language: Language): string | undefined => {
   const parsed = parseNumber(text, reportNumberField(figure));
-  return parsed.kind === "number"
-    ? `${formatFigure(parsed.value, language)} ${figure.unit[language]}`
-    : undefined;
+  return parsed.kind === "number" ? `${formatFigure(parsed.value, language)} ${figure.unit[language]}` : undefined;
 };
 
 const YearField = ({ answers, form, figure, year }: YearProps) => {

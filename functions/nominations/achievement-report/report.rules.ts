@@ -1,19 +1,12 @@
-import type {
-  ReportOutline,
-  OutlineQuestion,
-} from "../../../schemas/catalogue/documents/outline-parts.ts";
+import type { ReportOutline, OutlineQuestion } from "../../../schemas/catalogue/documents/outline-parts.ts";
+import type { AchievementReportInput } from "../../../schemas/nominations/achievement-report.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { type Bilingual, Prose } from "../../../schemas/primitives.ts";
-import type { AchievementReportInput } from "../../../schemas/nominations/achievement-report.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { isSameNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { formatFigure, normaliseNumberInput } from "../../platform/pure/number-input.ts";
 import type { ReportPart } from "./parts.rules.ts";
-import {
-  figureFieldName,
-  parseReportedFigures,
-  type ReportedFigure,
-} from "./reported-figures.rules.ts";
+import { figureFieldName, parseReportedFigures, type ReportedFigure } from "./reported-figures.rules.ts";
 
 type ReportSource = Pick<Nomination, "achievements" | "report">;
 
@@ -21,10 +14,7 @@ type ReportSource = Pick<Nomination, "achievements" | "report">;
  * Returns a nomination's report answers. For one entered as a single text or from a people list,
  * that text is the `achievements` answer.
  */
-export const getReportAnswers = (
-  { achievements, report }: ReportSource,
-  year: number,
-): AchievementReportInput =>
+export const getReportAnswers = ({ achievements, report }: ReportSource, year: number): AchievementReportInput =>
   report ?? { year, texts: achievements === "" ? {} : { achievements }, figures: {} };
 
 /**
@@ -53,8 +43,7 @@ export const parseReportForm = (
   };
 };
 
-const cleanFigureInput = (text: string | null): string =>
-  normaliseNumberInput(text ?? "").slice(0, 60);
+const cleanFigureInput = (text: string | null): string => normaliseNumberInput(text ?? "").slice(0, 60);
 
 /**
  * Joins the ticked awards, confirmed (`award`), recorded (`recordedAward`) and declared
@@ -71,18 +60,13 @@ export const parseEarlierAwards = (form: URLSearchParams): string | undefined =>
  * A nominee's awards that the registry knows, as lines of `earlierAwards`. Of the unconfirmed ones,
  * an alliance `recorded` those that came with a submission's answer.
  */
-export type RegistryAwardLines = Readonly<
-  Record<"confirmed" | "entered" | "recorded", readonly string[]>
->;
+export type RegistryAwardLines = Readonly<Record<"confirmed" | "entered" | "recorded", readonly string[]>>;
 
 /**
  * Composes the report answers into the single text that reviewers, voters and letters use. A lone
  * `achievements` answer gets no heading.
  */
-export const composeAchievements = (
-  outline: ReportOutline,
-  answers: AchievementReportInput,
-): string => {
+export const composeAchievements = (outline: ReportOutline, answers: AchievementReportInput): string => {
   const answered = listAnsweredQuestions(outline, answers);
   const figures = figureLines(outline, answers);
   const [first, ...rest] = answered;
@@ -102,10 +86,7 @@ export const listAnsweredQuestions = (
     return text === "" ? [] : [{ question, text }];
   });
 
-const figureLines = (
-  outline: ReportOutline,
-  { figures, year }: AchievementReportInput,
-): readonly string[] => {
+const figureLines = (outline: ReportOutline, { figures, year }: AchievementReportInput): readonly string[] => {
   const lines = parseReportedFigures(outline, figures).flatMap((reported) => {
     if (reported.now === undefined) return [];
     const { label, unit } = reported.figure;
@@ -125,9 +106,7 @@ const figureLines = (
 export const formatFigureChange = ({ change }: Pick<ReportedFigure, "change">): string => {
   if (change === undefined) return "";
   if (change === 0) return "không đổi";
-  return change > 0
-    ? `tăng ${formatFigure(change, "vi")} %`
-    : `giảm ${formatFigure(-change, "vi")} %`;
+  return change > 0 ? `tăng ${formatFigure(change, "vi")} %` : `giảm ${formatFigure(-change, "vi")} %`;
 };
 
 /** A required field of the achievement report that is still empty. */
@@ -150,9 +129,7 @@ export const findMissingAnswers = (
     required && (answers.texts[key] ?? "") === "" ? [{ part: "text", key, label: ask }] : [],
   ),
   ...parseReportedFigures(outline, answers.figures).flatMap(({ figure, now }): MissingAnswer[] =>
-    figure.required && now === undefined
-      ? [{ part: "figures", key: figure.key, label: figure.label }]
-      : [],
+    figure.required && now === undefined ? [{ part: "figures", key: figure.key, label: figure.label }] : [],
   ),
 ];
 
@@ -189,9 +166,7 @@ const carryForward = ({ year, texts, figures }: AchievementReportInput, targetYe
   texts: texts["about"] ? { about: texts["about"] } : {},
   figures:
     year === targetYear - 1
-      ? Object.fromEntries(
-          Object.entries(figures).map(([key, figure]) => [key, { now: "", before: figure.now }]),
-        )
+      ? Object.fromEntries(Object.entries(figures).map(([key, figure]) => [key, { now: "", before: figure.now }]))
       : {},
 });
 

@@ -1,16 +1,10 @@
 import { type AwardCode, getAward } from "../../../schemas/catalogue/awards.ts";
-import type {
-  OutlineFigure,
-  ReportOutline,
-} from "../../../schemas/catalogue/documents/outline-parts.ts";
+import type { OutlineFigure, ReportOutline } from "../../../schemas/catalogue/documents/outline-parts.ts";
 import { voteRules } from "../../../schemas/catalogue/votes/vote-rules.ts";
+import type { ReportFigureInput, AchievementReportInput } from "../../../schemas/nominations/achievement-report.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { WorkerCounts } from "../../../schemas/votes/session.ts";
-import type {
-  ReportFigureInput,
-  AchievementReportInput,
-} from "../../../schemas/nominations/achievement-report.ts";
 import { isInForce } from "../../../schemas/values/dates.ts";
+import type { WorkerCounts } from "../../../schemas/votes/session.ts";
 import {
   type AmbiguousNumber,
   parseNumber,
@@ -46,9 +40,7 @@ export const parseReportedFigures = (
   });
 
 const percentChange = ({ now, before }: Pick<ReportedFigure, "before" | "now">) =>
-  now === undefined || before === undefined || before <= 0
-    ? undefined
-    : Math.round(((now - before) / before) * 100);
+  now === undefined || before === undefined || before <= 0 ? undefined : Math.round(((now - before) / before) * 100);
 
 /**
  * Returns the figures to ask for an award on a given day. The share of women is asked only where it
@@ -68,9 +60,7 @@ export const selectFiguresToAsk = (
  * Returns a collective's number of workers and of women; undefined unless the report gives
  * plausible values for both.
  */
-export const parseWorkerCounts = (
-  formInput: AchievementReportInput["figures"],
-): WorkerCounts | undefined => {
+export const parseWorkerCounts = (formInput: AchievementReportInput["figures"]): WorkerCounts | undefined => {
   const readCount = (key: string) => parseStoredFigure(formInput[key]?.now ?? "", { money: false });
   const [all, women] = [readCount("workers"), readCount("women")];
   return all === undefined || women === undefined || all < 1 || women > all || all > maxWorkers
@@ -136,20 +126,15 @@ export const findDoubtfulReportFigures = (
   outline: ReportOutline,
   formInput: AchievementReportInput["figures"],
 ): readonly DoubtfulFigure[] =>
-  parseReportedFigures(outline, formInput).flatMap(
-    ({ figure, now = 0, before = 0 }): DoubtfulFigure[] => {
-      const { now: text = "", before: earlier = "" } = formInput[figure.key] ?? {};
-      const textDoubts = findDoubtfulFigures(`${text}; ${earlier}`);
-      if (textDoubts.length > 0) return [...textDoubts];
-      const written = `${figure.label.vi}: ${text}`;
-      if (now > figure.maxValue) return [{ written, problem: { kind: "beyond" } }];
-      if (figure.key === "women" && now > 0 && !parseWorkerCounts(formInput)) {
-        return [{ written, problem: { kind: "no-share" } }];
-      }
-      const jumped =
-        now > 0 && before > 0 && Math.max(now / before, before / now) >= suspiciousChangeFactor;
-      return jumped
-        ? [{ written: `${written} (năm trước ${earlier})`, problem: { kind: "jump" } }]
-        : [];
-    },
-  );
+  parseReportedFigures(outline, formInput).flatMap(({ figure, now = 0, before = 0 }): DoubtfulFigure[] => {
+    const { now: text = "", before: earlier = "" } = formInput[figure.key] ?? {};
+    const textDoubts = findDoubtfulFigures(`${text}; ${earlier}`);
+    if (textDoubts.length > 0) return [...textDoubts];
+    const written = `${figure.label.vi}: ${text}`;
+    if (now > figure.maxValue) return [{ written, problem: { kind: "beyond" } }];
+    if (figure.key === "women" && now > 0 && !parseWorkerCounts(formInput)) {
+      return [{ written, problem: { kind: "no-share" } }];
+    }
+    const jumped = now > 0 && before > 0 && Math.max(now / before, before / now) >= suspiciousChangeFactor;
+    return jumped ? [{ written: `${written} (năm trước ${earlier})`, problem: { kind: "jump" } }] : [];
+  });

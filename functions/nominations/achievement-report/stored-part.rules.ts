@@ -3,11 +3,7 @@ import { getNominationDetails } from "../dossier/editing.rules.ts";
 import { type ReportPart, serializeReportPart } from "./parts.rules.ts";
 import { getReportAnswers } from "./report.rules.ts";
 
-export const serializeStoredPart = (
-  part: ReportPart,
-  nomination: Nomination,
-  year: number,
-): string =>
+export const serializeStoredPart = (part: ReportPart, nomination: Nomination, year: number): string =>
   serializeReportPart(
     part,
     getReportAnswers(nomination, year),

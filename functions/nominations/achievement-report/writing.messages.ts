@@ -12,8 +12,7 @@ export const writingMessages = defineMessages({
       papers: "Giấy tờ",
     },
     label: "Người lập hồ sơ",
-    written: (by: string, confirmedBy: string) =>
-      `${by} lập giúp hợp tác xã. ${confirmedBy} đã xác nhận từng mục.`,
+    written: (by: string, confirmedBy: string) => `${by} lập giúp hợp tác xã. ${confirmedBy} đã xác nhận từng mục.`,
   },
   en: {
     facts: {
@@ -23,8 +22,7 @@ export const writingMessages = defineMessages({
       papers: "Documents",
     },
     label: "Written by",
-    written: (by: string, confirmedBy: string) =>
-      `${by}, for the cooperative. ${confirmedBy} confirmed each part.`,
+    written: (by: string, confirmedBy: string) => `${by}, for the cooperative. ${confirmedBy} confirmed each part.`,
   },
 });
 

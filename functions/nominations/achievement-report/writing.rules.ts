@@ -1,6 +1,6 @@
 import type { DossierFile } from "../../../schemas/files/dossier.ts";
-import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { FactName, type AssistedWriting } from "../../../schemas/nominations/assisted-writing.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 
 /**
@@ -31,11 +31,7 @@ export const listConfirmableFacts = (
         factStatus(name, sha256(canonicalJson(factContent(name, nomination, files))), writing),
       );
 
-const factStatus = (
-  name: FactName,
-  digest: string,
-  { checked }: AssistedWriting,
-): ConfirmableFact => {
+const factStatus = (name: FactName, digest: string, { checked }: AssistedWriting): ConfirmableFact => {
   const answer = checked[name];
   if (answer?.digest !== digest) return { name, digest, state: "open" };
   const { personId: by, wrong } = answer;

@@ -28,13 +28,9 @@ export function createUnitFinder(organisations: readonly Organisation[]): UnitFi
   const units = organisations.filter(({ kind }) => kind !== "unit" && kind !== "national-alliance");
   const byId = Map.groupBy(units, ({ id }) => id);
   const byName = Map.groupBy(units, ({ name }) => normaliseUnitName(name));
-  const byNumber = Map.groupBy(units, ({ registrationNumber = "" }) =>
-    normaliseRegistrationNumber(registrationNumber),
-  );
+  const byNumber = Map.groupBy(units, ({ registrationNumber = "" }) => normaliseRegistrationNumber(registrationNumber));
   return (text) => {
-    const number = /\d{4}/u.test(text)
-      ? byNumber.get(normaliseRegistrationNumber(text))
-      : undefined;
+    const number = /\d{4}/u.test(text) ? byNumber.get(normaliseRegistrationNumber(text)) : undefined;
     const named = byName.get(normaliseUnitName(text)) ?? [];
     return byId.get(text) ?? number ?? named.filter(({ name }) => mayBeSameSpelling(name, text));
   };
@@ -49,11 +45,7 @@ export function listEmployerIds(rows: readonly ListRow[], findUnits: UnitFinder)
 }
 
 /** Turns rows into nominees. A row that names a unit is a collective, and any other a person. */
-export function checkListRows(
-  rows: readonly ListRow[],
-  findUnits: UnitFinder,
-  known: readonly KnownPerson[] = [],
-) {
+export function checkListRows(rows: readonly ListRow[], findUnits: UnitFinder, known: readonly KnownPerson[] = []) {
   const listed: Listed[] = [];
   const faults: ListFault[] = [];
   const read = rows.map((row) => ({ row, nominee: readNominee(row, findUnits) }));
@@ -68,9 +60,7 @@ export function checkListRows(
         .filter((column) => !isPrintable(row[column]))
         .map((column) => [column, "unprintable"] as const),
     ];
-    faults.push(
-      ...found.map(([column, problem]) => ({ cell: row.at(column), found: row[column], problem })),
-    );
+    faults.push(...found.map(([column, problem]) => ({ cell: row.at(column), found: row[column], problem })));
     const identity = "kind" in nominee ? identities.next().value : undefined;
     if (identity?.outcome === "identified") {
       const award = "COMMENDATION";
@@ -94,8 +84,7 @@ function readNominee({ name, unit, position }: ListRow, findUnits: UnitFinder): 
   // An alliance does not commend itself.
   if (named && named.kind !== "provincial-alliance")
     return { kind: "collective", name: named.name, organisationId: named.id };
-  if (nameColumn === "unit" || collectiveName.test(normaliseUnitName(name)))
-    return [nameColumn, "unknown-unit"];
+  if (nameColumn === "unit" || collectiveName.test(normaliseUnitName(name))) return [nameColumn, "unknown-unit"];
   if (unit === "") return ["name", "no-unit"];
   if (notAName.test(name) || name.length > maxNameChars) return ["name", "not-a-name"];
   const [employer, employerToo] = findUnits(unit);

@@ -70,16 +70,9 @@ export async function commendByList(deps: ListDeps, request: SenderRequest): Pro
   const table = await readList(deps, request);
   const { notes } = table;
   const show = (shown: Partial<CommendByListProps>, status = 422) =>
-    htmlReply(
-      pageContext,
-      CommendByListPage,
-      { ...props, form, notes, lines: typed, ...shown },
-      status,
-    );
+    htmlReply(pageContext, CommendByListPage, { ...props, form, notes, lines: typed, ...shown }, status);
   if (table.outcome !== "read" && table.outcome !== "none") return show({ refusal: table });
-  const findUnits = createUnitFinder(
-    await deps.registry.listOrganisations(alliance.province, today),
-  );
+  const findUnits = createUnitFinder(await deps.registry.listOrganisations(alliance.province, today));
   const rows =
     table.outcome === "read"
       ? table.rows.map(fromSheetRow)

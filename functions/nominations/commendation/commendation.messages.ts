@@ -43,8 +43,7 @@ export const commendationMessages = defineMessages({
     },
     problems: {
       "unknown-unit": "Danh bạ của tỉnh không có đơn vị này. Ghi đúng tên hoặc mã số của đơn vị",
-      "no-unit":
-        "Danh bạ của tỉnh không có đơn vị này. Nếu đây là cá nhân, ghi thêm đơn vị và chức vụ",
+      "no-unit": "Danh bạ của tỉnh không có đơn vị này. Nếu đây là cá nhân, ghi thêm đơn vị và chức vụ",
       "ambiguous-unit":
         "Có nhiều đơn vị trùng tên này. Thay tên bằng mã số đăng ký, hoặc bằng ô “Mã” của đơn vị trong bảng tính danh bạ",
       "not-a-name": `Chỉ ghi họ và tên, không kèm số thứ tự, tối đa ${maxNameChars} ký tự`,
@@ -60,8 +59,7 @@ export const commendationMessages = defineMessages({
     title: "Grant letters of commendation by list",
     lead: "Type a few lines or upload a spreadsheet. The decision and the certificates are drawn for you to print, sign and seal.",
     lines: "The list, one commendation a line",
-    linesHint:
-      "A collective: Unit; Merit. A person: Full name; Unit; Position; Merit. The merit may be left out.",
+    linesHint: "A collective: Unit; Merit. A person: Full name; Unit; Position; Merit. The merit may be left out.",
     orFile: "Or choose a spreadsheet. It is used instead of the lines above.",
     template: "Download the template",
     noList: "Type the list or choose a spreadsheet",
@@ -77,8 +75,7 @@ export const commendationMessages = defineMessages({
     },
     problems: {
       "unknown-unit": "The province’s registry has no such unit. Enter its name or number",
-      "no-unit":
-        "The province’s registry has no such unit. For a person, add the unit and position",
+      "no-unit": "The province’s registry has no such unit. For a person, add the unit and position",
       "ambiguous-unit":
         "Several units have this name. Enter the registration number instead, or the unit’s “Mã” from the registry’s spreadsheet",
       "not-a-name": `Enter only the full name, without a row number, in at most ${maxNameChars} characters`,

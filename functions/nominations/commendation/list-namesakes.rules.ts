@@ -23,8 +23,7 @@ type Namesakes = {
 
 const { first, another } = peopleSheetText.namesakeChoices;
 
-const toKey = ({ organisationId, name }: KnownPerson): string =>
-  `${organisationId} ${normalisePersonName(name)}`;
+const toKey = ({ organisationId, name }: KnownPerson): string => `${organisationId} ${normalisePersonName(name)}`;
 
 function summarise(people: readonly KnownPerson[] = []): Namesakes {
   const byPosition = people.flatMap(({ namesake, position }) =>
@@ -38,20 +37,14 @@ function summarise(people: readonly KnownPerson[] = []): Namesakes {
   };
 }
 
-const isChoice = (answer: string, choice: string): boolean =>
-  normaliseForSearch(answer) === normaliseForSearch(choice);
+const isChoice = (answer: string, choice: string): boolean => normaliseForSearch(answer) === normaliseForSearch(choice);
 
 /**
  * Decides which of a unit's people of one name each nominee of a list is. A known position is that
  * person's. If the unit has namesakes, any other position needs an answer after the name.
  */
-export function identifyListed(
-  nominees: readonly Nominee[],
-  known: readonly KnownPerson[],
-): ListIdentity[] {
-  const groups = new Map(
-    [...Map.groupBy(known, toKey)].map(([key, people]) => [key, summarise(people)]),
-  );
+export function identifyListed(nominees: readonly Nominee[], known: readonly KnownPerson[]): ListIdentity[] {
+  const groups = new Map([...Map.groupBy(known, toKey)].map(([key, people]) => [key, summarise(people)]));
   const rows = nominees.map((written) => {
     const { nominee, answer } = splitAnswer(written, groups);
     const key = toKey(nominee);
@@ -59,14 +52,11 @@ export function identifyListed(
     return { nominee, key, namesakes, match: match(nominee, answer, namesakes) };
   });
   const listedFirst = new Set(
-    rows.flatMap(({ key, match: found }) =>
-      typeof found === "object" && found.namesake === undefined ? key : [],
-    ),
+    rows.flatMap(({ key, match: found }) => (typeof found === "object" && found.namesake === undefined ? key : [])),
   );
   const seen = new Set<string>();
   return rows.map(({ nominee, key, namesakes, match: found }): ListIdentity => {
-    if (found === "doubtful")
-      return { outcome: "which-person", choices: [first, ...namesakes.marks, another] };
+    if (found === "doubtful") return { outcome: "which-person", choices: [first, ...namesakes.marks, another] };
     const newMark = listedFirst.has(key) ? nominee.position : undefined;
     const namesake = found === "unknown" ? newMark : found.namesake;
     if (namesake === undefined) listedFirst.add(key);

@@ -15,14 +15,7 @@ export type ListRow = Readonly<Record<ListColumn, string>> & {
 
 const { heads } = listSheetText;
 const { nomineeName, achievements, merit } = peopleTable.headings;
-const unitHeadings = [
-  "Tên đơn vị",
-  "Tên đơn vị/tập thể",
-  "Hợp tác xã",
-  "Tên hợp tác xã",
-  "HTX",
-  "Tên HTX",
-];
+const unitHeadings = ["Tên đơn vị", "Tên đơn vị/tập thể", "Hợp tác xã", "Tên hợp tác xã", "HTX", "Tên HTX"];
 
 /** A list of people, or of people and collectives, with the headings of a list of nominees too. */
 export const mixedTable: TableSpec<ListColumn> = {
@@ -49,12 +42,7 @@ export const mixedTable: TableSpec<ListColumn> = {
     position: { title: heads.position, aliases: ["Chức danh"] },
     merit: {
       title: heads.merit,
-      aliases: [
-        merit.title,
-        "Thành tích ghi trên giấy khen",
-        achievements.title,
-        ...(achievements.aliases ?? []),
-      ],
+      aliases: [merit.title, "Thành tích ghi trên giấy khen", achievements.title, ...(achievements.aliases ?? [])],
     },
   },
 };
@@ -119,9 +107,7 @@ export const formatListLines = (rows: readonly ListRow[]): string =>
       const parts = [name, unit, position].map((part) => part.replaceAll(";", ","));
       // A collective's address stays in its column, where it is not read as the merit.
       if (unit !== "" && position === "") return [...parts, meritLine].join("; ");
-      return [...(position === "" ? parts.slice(0, 1) : parts), meritLine]
-        .join("; ")
-        .replace(/; $/u, "");
+      return [...(position === "" ? parts.slice(0, 1) : parts), meritLine].join("; ").replace(/; $/u, "");
     })
     .join("\n");
 

@@ -1,12 +1,12 @@
-import type { Id } from "../../../schemas/primitives.ts";
 import { FileCheckResult, ReceivedFile } from "../../../schemas/files/received-file.ts";
+import { deriveFileId } from "../../../schemas/files/upload-key.ts";
+import type { Id } from "../../../schemas/primitives.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { step } from "../../platform/step.ts";
 import { inspectAndStoreUpload } from "./inspect-upload.ts";
-import { loadUploadDestination } from "./upload-destination.ts";
 import { receiveOpinionScan } from "./receive-scan.ts";
-import { deriveFileId } from "../../../schemas/files/upload-key.ts";
+import { loadUploadDestination } from "./upload-destination.ts";
 
 const dependencies = [
   providers.clock,
@@ -27,10 +27,7 @@ const dependencies = [
  * Inspects an uploaded file and records it, accepted or refused, on its dossier, people list,
  * submission or session. Idempotent per event; another upload through the same form is a new file.
  */
-export async function checkFile(
-  deps: DepsFrom<typeof dependencies>,
-  event: ReceivedFile,
-): Promise<FileCheckResult> {
+export async function checkFile(deps: DepsFrom<typeof dependencies>, event: ReceivedFile): Promise<FileCheckResult> {
   const id = deriveFileId(deps.hasher, event);
   if (await deps.uploadInbox.findDropped(id)) return { outcome: "ignored" };
   const result = await recordUpload(deps, id, event);

@@ -1,23 +1,19 @@
 import type { Child } from "hono/jsx";
 import { slots } from "../../../schemas/catalogue/documents/slots.ts";
+import type { DossierFile } from "../../../schemas/files/dossier.ts";
 import { ButtonLink } from "../../platform/components/forms/button.tsx";
+import { UploadExpiryNote } from "../../platform/components/forms/upload-form.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { type IconName, StateTag } from "../../platform/components/state-tag.tsx";
-import {
-  type ChecklistEntryState,
-  countMissingDocuments,
-  type SlotEntry,
-} from "../dossier/checklist.rules.ts";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { type ChecklistEntryState, countMissingDocuments, type SlotEntry } from "../dossier/checklist.rules.ts";
 import { dossierMessages } from "../dossier/dossier.messages.ts";
-import type { UploadStatus } from "./files.rules.ts";
 import { filesMessages } from "./files.messages.ts";
+import type { UploadStatus } from "./files.rules.ts";
+import { PendingUploads } from "./pending/pending-uploads.page.tsx";
 import { SlotFiles } from "./slot-files.page.tsx";
 import { type SlotUploadForm, SlotUploads } from "./slot-uploads.page.tsx";
-import { UploadExpiryNote } from "../../platform/components/forms/upload-form.tsx";
-import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { PendingUploads } from "./pending/pending-uploads.page.tsx";
-import type { DossierFile } from "../../../schemas/files/dossier.ts";
 
 /** The headings and links of a people list's upload page. */
 export type UploadPageInfo = {
@@ -44,9 +40,7 @@ export const CollectFilesPage = (props: Props) => {
   const { pageInfo, uploadStatus, removed } = props;
   const messages = filesMessages[language];
   const missing = countMissingDocuments(props.slots);
-  const toFix = props.slots.filter(
-    ({ state, filled }) => state === "fix" || (state === "refused" && filled),
-  ).length;
+  const toFix = props.slots.filter(({ state, filled }) => state === "fix" || (state === "refused" && filled)).length;
   const pending = uploadStatus.pending.length > 0 || uploadStatus.refresh !== undefined;
   return (
     <Layout title={messages.title} script="upload" refresh={uploadStatus.refresh}>
@@ -70,10 +64,7 @@ export const CollectFilesPage = (props: Props) => {
         <SlotSection {...props} entry={entry} />
       ))}
       <div class="acts">
-        <ButtonLink
-          href={pageInfo.back.href}
-          kind={missing + toFix === 0 ? "primary" : "secondary"}
-        >
+        <ButtonLink href={pageInfo.back.href} kind={missing + toFix === 0 ? "primary" : "secondary"}>
           {pageInfo.back.label}
         </ButtonLink>
       </div>
@@ -84,9 +75,7 @@ export const CollectFilesPage = (props: Props) => {
 const SlotSection = ({ entry, ...props }: Props & { readonly entry: SlotEntry }) => {
   const { pageInfo, forms, uploadStatus } = props;
   // The page reloads itself just after an upload, which would lose a chosen file.
-  const slotForms = uploadStatus.refresh
-    ? undefined
-    : forms.filter(({ slot }) => slot === entry.slot);
+  const slotForms = uploadStatus.refresh ? undefined : forms.filter(({ slot }) => slot === entry.slot);
   return (
     <SlotCard entry={entry} uploadStatus={uploadStatus}>
       <SlotFiles uploadUrl={pageInfo.uploadUrl} entry={entry} forms={slotForms} />
@@ -104,10 +93,7 @@ export const SlotCard = ({ entry: { slot, state }, uploadStatus, children }: Slo
   <section class="slot-of-dossier" id={slot} aria-labelledby={`${slot}-title`}>
     <div class="slot-head">
       <h2 id={`${slot}-title`}>{slots[slot][usePageContext().language]}</h2>
-      <EntryTag
-        state={state}
-        checking={uploadStatus.pending.some((upload) => upload.slot === slot)}
-      />
+      <EntryTag state={state} checking={uploadStatus.pending.some((upload) => upload.slot === slot)} />
     </div>
     {children}
   </section>

@@ -7,10 +7,10 @@ import { audiences } from "../../platform/pure/audiences.ts";
 import { seeOther, type Reply } from "../../platform/reply.ts";
 import { loadOwnPeopleList } from "../people-list/find-people-list.ts";
 import { sharedDocumentSlots } from "../people-list/people-list.rules.ts";
-import { fileEditRedirectSuffix, parseFileEdit } from "./files.rules.ts";
 import { filesMessages } from "./files.messages.ts";
-import { showUploadPage } from "./show-upload-page.ts";
+import { fileEditRedirectSuffix, parseFileEdit } from "./files.rules.ts";
 import { discardUpload } from "./pending/pending-uploads.ts";
+import { showUploadPage } from "./show-upload-page.ts";
 
 const dependencies = [
   providers.clock,
@@ -34,9 +34,7 @@ export async function collectListFiles(
   if (request.method === "POST") {
     const edit = parseFileEdit(request.form, files);
     if (edit) await deps.peopleLists.save(list, edit.changed);
-    return seeOther(
-      `${routes.peopleListFiles(list.id)}${fileEditRedirectSuffix(request.form, files)}`,
-    );
+    return seeOther(`${routes.peopleListFiles(list.id)}${fileEditRedirectSuffix(request.form, files)}`);
   }
   const { language } = request.pageContext;
   const messages = filesMessages[language];

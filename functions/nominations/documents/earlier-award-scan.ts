@@ -1,6 +1,6 @@
-import { type DossierFile, maxEvidenceFiles } from "../../../schemas/files/dossier.ts";
 import { listScanPages } from "../../../schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "../../../schemas/earlier-awards/earlier-award.ts";
+import { type DossierFile, maxEvidenceFiles } from "../../../schemas/files/dossier.ts";
 import type { FileCheckResult } from "../../../schemas/files/received-file.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";

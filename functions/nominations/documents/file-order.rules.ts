@@ -6,11 +6,7 @@ export const currentFiles = (files: readonly DossierFile[]): AcceptedFile[] =>
   files
     .filter((file) => file.state === "accepted")
     .filter(({ removed }) => !removed)
-    .toSorted(
-      (a, b) =>
-        slotNames.indexOf(a.slot) - slotNames.indexOf(b.slot) ||
-        (a.position ?? 0) - (b.position ?? 0),
-    );
+    .toSorted((a, b) => slotNames.indexOf(a.slot) - slotNames.indexOf(b.slot) || (a.position ?? 0) - (b.position ?? 0));
 
 /** Returns the files of a submitted version in their submitted order, ignoring later moves. */
 export const filesOfVersion = (

@@ -85,10 +85,8 @@ export const filesMessages = defineMessages({
     received: "The file was accepted",
     removed: "The file was removed from the dossier",
     complete: "All required documents are present",
-    stillMissing: (count: number) =>
-      `${count} required ${count === 1 ? "document is" : "documents are"} missing`,
-    stillToFix: (count) =>
-      `${count} ${count === 1 ? "document has" : "documents have"} to be corrected`,
+    stillMissing: (count: number) => `${count} required ${count === 1 ? "document is" : "documents are"} missing`,
+    stillToFix: (count) => `${count} ${count === 1 ? "document has" : "documents have"} to be corrected`,
     forAll: (people) => `For all ${people} people`,
     leadForAll:
       "Send each document once, with the names of everyone on the list; it is added to each person’s dossier. A clear photograph, PDF or Word file (.docx) will do, up to 20 MB each. If a document has several pages, send them all, in up to 20 files.",

@@ -41,25 +41,20 @@ type FileEdit = {
  * Parses `remove={id}`, `move={id}&to={page}` or `turn={id}&to={degrees}` into an edit; undefined
  * when nothing changes, as on a repeated request.
  */
-export const parseFileEdit = (
-  form: URLSearchParams,
-  files: readonly DossierFile[],
-): FileEdit | undefined => {
+export const parseFileEdit = (form: URLSearchParams, files: readonly DossierFile[]): FileEdit | undefined => {
   const id = form.get("turn") ?? form.get("move") ?? form.get("remove");
   const file = files.find((candidate) => candidate.id === id && !candidate.removed);
   if (!file) return undefined;
   if (form.has("turn")) return turnPhoto(file, form.get("to"));
   // Soft delete, because earlier versions of the dossier still show the file.
-  if (!form.has("move"))
-    return { kind: "file-removed", file, changed: [{ ...file, removed: true }] };
+  if (!form.has("move")) return { kind: "file-removed", file, changed: [{ ...file, removed: true }] };
   const changed = movePage(files, file, Number(form.get("to")));
   return changed.length === 0 ? undefined : { kind: "file-moved", file, changed };
 };
 
 const turnPhoto = (file: DossierFile, to: string | null): FileEdit | undefined => {
   const degrees = ([0, 90, 180, 270] as const).find((option) => String(option) === to);
-  if (file.state !== "accepted" || !isDisplayablePhoto(file) || degrees === undefined)
-    return undefined;
+  if (file.state !== "accepted" || !isDisplayablePhoto(file) || degrees === undefined) return undefined;
   const { turned = 0, ...upright } = file;
   if (degrees === turned) return undefined;
   const changed = degrees === 0 ? upright : { ...upright, turned: degrees };
@@ -78,10 +73,7 @@ export const asRequested = (file: AcceptedFile, query: URLSearchParams): Accepte
  * Returns the query or fragment to redirect to after a file edit. After a move, it points at the
  * same slot.
  */
-export const fileEditRedirectSuffix = (
-  form: URLSearchParams,
-  files: readonly DossierFile[],
-): string => {
+export const fileEditRedirectSuffix = (form: URLSearchParams, files: readonly DossierFile[]): string => {
   const turned = files.find(({ id }) => id === form.get("turn"));
   if (form.has("turn")) return turned ? `#${turned.id}` : "";
   if (!form.has("move")) return "?said=removed";
@@ -140,8 +132,7 @@ export function planRefresh(
   files: readonly RecordedFile[],
 ): UploadStatus["refresh"] {
   const poll = Number(query.get("look") ?? Number.NaN);
-  if (!Number.isInteger(poll) || poll >= maxPolls || findJustReceived(query, files).length > 0)
-    return undefined;
+  if (!Number.isInteger(poll) || poll >= maxPolls || findJustReceived(query, files).length > 0) return undefined;
   const next = new URLSearchParams(query);
   next.set("look", String(poll + 1));
   return { seconds: 2, to: `${path}?${next.toString()}` };

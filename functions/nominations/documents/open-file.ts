@@ -1,15 +1,15 @@
 import * as providers from "../../adapters/providers.ts";
+import { fileReply } from "../../platform/http/file-reply.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import type { Reply } from "../../platform/reply.ts";
 import { loadReadableNomination } from "../dossier/find-nomination.ts";
-import { redirectToSubmissionFile, redirectToSubmittedFile } from "./redirect-to-submitted-file.ts";
 import { parseSubmissionFileName } from "../province-submission/province-submission.rules.ts";
-import { fileReply } from "../../platform/http/file-reply.ts";
-import { asRequested } from "./files.rules.ts";
 import { findAddendumFile } from "../questions/council-requests.rules.ts";
+import { asRequested } from "./files.rules.ts";
+import { redirectToSubmissionFile, redirectToSubmittedFile } from "./redirect-to-submitted-file.ts";
 
 const dependencies = [
   providers.hasher,
@@ -29,21 +29,17 @@ export async function openFile(
 ): Promise<Reply> {
   const nomination = await loadReadableNomination(deps, viewer, params.id);
   const submissionFile = parseSubmissionFileName(params.file);
-  if (submissionFile)
-    return redirectToSubmissionFile(deps, nomination.provinceSubmission, submissionFile);
+  if (submissionFile) return redirectToSubmissionFile(deps, nomination.provinceSubmission, submissionFile);
   const addendum = findAddendumFile(await deps.nominations.listEvents(nomination.id), params.file);
   if (addendum) return fileReply(addendum, await deps.files.createViewUrl(addendum));
   const allFiles = await deps.nominations.listFiles(nomination.id);
-  const files = allFiles
-    .filter((file) => file.state === "accepted")
-    .map((file) => asRequested(file, query));
+  const files = allFiles.filter((file) => file.state === "accepted").map((file) => asRequested(file, query));
   const file = files.find(({ id }) => id === params.file);
   if (!file) throw new NotFound(`The requested file was not found in nomination ${nomination.id}`);
   for (let number = nomination.dossierVersion; number > 0; number -= 1) {
     const dossier = await deps.nominations.findDossier(nomination.id, number);
     const versionFiles = files.filter(({ id }) => dossier?.fileIds.includes(id) === true);
-    if (versionFiles.includes(file))
-      return redirectToSubmittedFile(deps, dossier, versionFiles, file.id);
+    if (versionFiles.includes(file)) return redirectToSubmittedFile(deps, dossier, versionFiles, file.id);
   }
   return fileReply(file, await deps.files.createViewUrl(file));
 }

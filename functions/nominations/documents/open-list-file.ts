@@ -1,11 +1,11 @@
 import * as providers from "../../adapters/providers.ts";
+import { fileReply } from "../../platform/http/file-reply.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import type { Reply } from "../../platform/reply.ts";
 import { loadOwnPeopleList } from "../people-list/find-people-list.ts";
-import { fileReply } from "../../platform/http/file-reply.ts";
 import { asRequested } from "./files.rules.ts";
 
 const dependencies = [providers.clock, providers.files, providers.peopleLists, providers.registry];
@@ -18,8 +18,7 @@ async function openListFile(
   const { list } = await loadOwnPeopleList(deps, viewer, params.list);
   const listFiles = await deps.peopleLists.listFiles(list.id);
   const file = listFiles.find(({ id }) => id === params.file);
-  if (file?.state !== "accepted")
-    throw new NotFound(`The requested file was not found in people list ${list.id}`);
+  if (file?.state !== "accepted") throw new NotFound(`The requested file was not found in people list ${list.id}`);
   return fileReply(asRequested(file, query), await deps.files.createViewUrl(file));
 }
 

@@ -6,29 +6,21 @@ import {
   maxFilesPerDossier,
   maxEvidenceFiles,
 } from "../../../schemas/files/dossier.ts";
-import { currentFiles } from "./file-order.rules.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
+import { currentFiles } from "./file-order.rules.ts";
 
 /** Returns the maximum number of files in a document slot. */
-export const maxFilesInSlot = (slot: Slot): number =>
-  slot === "evidence" ? maxEvidenceFiles : maxFilesPerDocument;
+export const maxFilesInSlot = (slot: Slot): number => (slot === "evidence" ? maxEvidenceFiles : maxFilesPerDocument);
 
 const pagesOf = (files: readonly DossierFile[], slot: Slot): AcceptedFile[] =>
   currentFiles(files).filter((file) => file.slot === slot);
 
 /** Returns how many more files a slot accepts, counting those named by `replaces` as removed. */
-export const remainingSlotCapacity = (
-  files: readonly DossierFile[],
-  slot: Slot,
-  replaces?: string,
-): number => {
+export const remainingSlotCapacity = (files: readonly DossierFile[], slot: Slot, replaces?: string): number => {
   const pages = pagesOf(files, slot);
   const replacedCount = pages.filter(({ id }) => replaces === "all" || replaces === id).length;
-  const free = Math.min(
-    maxFilesInSlot(slot) - pages.length,
-    maxFilesPerDossier - currentFiles(files).length,
-  );
+  const free = Math.min(maxFilesInSlot(slot) - pages.length, maxFilesPerDossier - currentFiles(files).length);
   return free + replacedCount;
 };
 
@@ -80,17 +72,11 @@ const renumber = (pages: readonly AcceptedFile[], added?: AcceptedFile): Accepte
     page !== added && page.position === index + 1 ? [] : [{ ...page, position: index + 1 }],
   );
 
-const insertionIndex = (
-  pages: readonly AcceptedFile[],
-  file: AcceptedFile,
-  replaces?: string,
-): number => {
+const insertionIndex = (pages: readonly AcceptedFile[], file: AcceptedFile, replaces?: string): number => {
   const candidates = [
     pages.findIndex(({ id }) => id === replaces),
     replaces === "all" ? -1 : pages.findIndex((page) => isReplacedBy(page, file)),
-    pages.findIndex(
-      (page) => isSameBatch(page, file) && (page.batch?.index ?? 0) > (file.batch?.index ?? 0),
-    ),
+    pages.findIndex((page) => isSameBatch(page, file) && (page.batch?.index ?? 0) > (file.batch?.index ?? 0)),
   ];
   return (
     candidates.find((index) => index >= 0) ??
@@ -103,11 +89,7 @@ const insertionIndex = (
  * unless it replaces one or a page that was sent later was checked first. A refused file replaces no
  * page.
  */
-export const insertIntoSlot = (
-  files: readonly DossierFile[],
-  file: DossierFile,
-  replaces?: string,
-): DossierFile[] => {
+export const insertIntoSlot = (files: readonly DossierFile[], file: DossierFile, replaces?: string): DossierFile[] => {
   const cleared = files.filter((older) => clearsRefusal(file, older)).map(asRemoved);
   if (file.state === "refused") return [...cleared, file];
   const pages = pagesOf(files, file.slot);
@@ -124,11 +106,7 @@ const asRemoved = (file: DossierFile): DossierFile => ({ ...file, removed: true 
  * Returns the records to write so that a file becomes page `to` (from 1); none if it already is, or
  * if there is no such page.
  */
-export const movePage = (
-  files: readonly DossierFile[],
-  file: DossierFile,
-  to: number,
-): AcceptedFile[] => {
+export const movePage = (files: readonly DossierFile[], file: DossierFile, to: number): AcceptedFile[] => {
   const pages = pagesOf(files, file.slot);
   const page = pages.find(({ id }) => id === file.id);
   const occupant = pages[to - 1];

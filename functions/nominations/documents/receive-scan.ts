@@ -1,14 +1,10 @@
 import { maxOpinionFiles, type OpinionScan } from "../../../schemas/ballots/opinion.ts";
-import type { Id } from "../../../schemas/primitives.ts";
 import type { FileCheckResult } from "../../../schemas/files/received-file.ts";
+import type { Id } from "../../../schemas/primitives.ts";
 import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { DossierFileStore } from "../../ports/files.ts";
-import {
-  type InspectedUpload,
-  inspectAndStoreUpload,
-  type EarlyRefusalReason,
-} from "./inspect-upload.ts";
+import { type InspectedUpload, inspectAndStoreUpload, type EarlyRefusalReason } from "./inspect-upload.ts";
 
 type OpinionUploadTarget = NonNullable<ReturnType<DossierFileStore["parseOpinionKey"]>>;
 
@@ -24,8 +20,7 @@ export async function receiveOpinionScan(
   scanRefusal?: EarlyRefusalReason,
 ): Promise<FileCheckResult> {
   const session = await deps.sessions.find(sessionId);
-  const voter =
-    session && withCurrentHolders(session).electorate.find((entry) => entry.personId === personId);
+  const voter = session && withCurrentHolders(session).electorate.find((entry) => entry.personId === personId);
   if (session?.state !== "open" || !voter) return { outcome: "ignored" };
   const scans = await deps.opinionScans.listByMember(sessionId, personId);
   const existing = scans.find((entry) => entry.id === id);

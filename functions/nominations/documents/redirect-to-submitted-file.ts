@@ -1,14 +1,11 @@
 import type { AcceptedFile, DossierVersion } from "../../../schemas/files/dossier.ts";
+import type { SubmissionReference } from "../../../schemas/submissions/submission-reference.ts";
+import { type FileOpener, fileReply } from "../../platform/http/file-reply.ts";
 import { Altered, NotFound } from "../../platform/pure/errors.ts";
 import type { Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
+import { hashSubmission, type SubmissionPart } from "../province-submission/province-submission.rules.ts";
 import { hashDossier } from "../submit/submission.rules.ts";
-import type { SubmissionReference } from "../../../schemas/submissions/submission-reference.ts";
-import {
-  hashSubmission,
-  type SubmissionPart,
-} from "../province-submission/province-submission.rules.ts";
-import { type FileOpener, fileReply } from "../../platform/http/file-reply.ts";
 
 /**
  * Redirects to a file of a submitted dossier version, after verifying the version's hash. Throws
@@ -22,12 +19,9 @@ export async function redirectToSubmittedFile(
   open: FileOpener = fileReply,
 ): Promise<Reply> {
   const file = files.find((candidate) => candidate.id === id);
-  if (!file || !dossier)
-    throw new NotFound("The dossier version or the requested file was not found");
+  if (!file || !dossier) throw new NotFound("The dossier version or the requested file was not found");
   if (hashDossier({ ...dossier, files }, deps.hasher) !== dossier.hash) {
-    throw new Altered(
-      `Version ${dossier.number} of nomination ${dossier.nominationId} does not match its hash`,
-    );
+    throw new Altered(`Version ${dossier.number} of nomination ${dossier.nominationId} does not match its hash`);
   }
   return open(file, await deps.files.createViewUrl(file));
 }

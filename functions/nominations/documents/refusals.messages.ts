@@ -1,17 +1,11 @@
-import {
-  maxFilesPerDocument,
-  maxFilesPerDossier,
-  maxEvidenceFiles,
-} from "../../../schemas/files/dossier.ts";
+import { maxFilesPerDocument, maxFilesPerDossier, maxEvidenceFiles } from "../../../schemas/files/dossier.ts";
 import type { FileRefusalReason } from "../../../schemas/files/inspection.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { defineMessages } from "../../platform/messages/catalogue.ts";
 
 /** Why a file was refused, and what the user can do about it. */
 type Refusal = { readonly why: string; readonly next: string };
-type Reasons = Readonly<
-  Record<FileRefusalReason | "too-many-files" | "dossier-full" | "not-a-scan", Refusal>
->;
+type Reasons = Readonly<Record<FileRefusalReason | "too-many-files" | "dossier-full" | "not-a-scan", Refusal>>;
 
 const reasons = defineMessages<Reasons>({
   vi: {
@@ -224,24 +218,17 @@ const detailNames = defineMessages({
   },
 });
 
-const isReason = (code: string, catalog: Reasons): code is keyof Reasons =>
-  Object.hasOwn(catalog, code);
+const isReason = (code: string, catalog: Reasons): code is keyof Reasons => Object.hasOwn(catalog, code);
 
 /**
  * Returns the explanation and advice for a file refusal code. An unknown code is reported as a
  * damaged file.
  */
-export const describeFileRefusal = (
-  code: string,
-  language: Language,
-  details: readonly string[] = [],
-): Refusal => {
+export const describeFileRefusal = (code: string, language: Language, details: readonly string[] = []): Refusal => {
   const catalog = reasons[language];
   const { why, next } = isReason(code, catalog) ? catalog[code] : catalog.damaged;
   const names: Readonly<Record<string, string>> = detailNames[language];
-  const named = details.map((detail) =>
-    Object.hasOwn(names, detail) ? `${names[detail] ?? ""}: ${detail}` : detail,
-  );
+  const named = details.map((detail) => (Object.hasOwn(names, detail) ? `${names[detail] ?? ""}: ${detail}` : detail));
   const hasDetails = named.length > 0 && codesWithDetails.includes(code);
   return { why: hasDetails ? `${why.slice(0, -1)} (${named.join("; ")}).` : why, next };
 };

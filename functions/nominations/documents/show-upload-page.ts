@@ -7,8 +7,8 @@ import type { SlotEntry } from "../dossier/checklist.rules.ts";
 import { CollectFilesPage, type UploadPageInfo } from "./collect-files.page.tsx";
 import { uploadReturnQuery, findJustReceived } from "./files.rules.ts";
 import { remainingSlotCapacity } from "./pages.rules.ts";
-import type { SlotUploadForm } from "./slot-uploads.page.tsx";
 import { loadUploadStatus } from "./pending/pending-uploads.ts";
+import type { SlotUploadForm } from "./slot-uploads.page.tsx";
 
 type UploadTarget = {
   /** Id of the nomination or people list that the uploads belong to. */
@@ -25,11 +25,7 @@ export async function showUploadPage(
   { pageInfo, ...target }: Omit<UploadTarget, "returnPath"> & { readonly pageInfo: UploadPageInfo },
 ): Promise<Reply> {
   return htmlReply(pageContext, CollectFilesPage, {
-    ...(await prepareUploads(
-      deps,
-      { pageContext, query },
-      { ...target, returnPath: pageInfo.uploadUrl },
-    )),
+    ...(await prepareUploads(deps, { pageContext, query }, { ...target, returnPath: pageInfo.uploadUrl })),
     pageInfo,
     slots: target.slots,
     removed: query.get("said") === "removed",

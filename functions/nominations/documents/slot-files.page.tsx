@@ -1,16 +1,16 @@
 import type { AcceptedFile } from "../../../schemas/files/dossier.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import { CsrfField } from "../../platform/components/forms/field.tsx";
 import { FileList, FileRow } from "../../platform/components/documents/file-list.tsx";
-import { Notice } from "../../platform/components/notice.tsx";
+import { CsrfField } from "../../platform/components/forms/field.tsx";
 import { UploadForm } from "../../platform/components/forms/upload-form.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import type { RefusedFile, SlotEntry } from "../dossier/checklist.rules.ts";
 import { ReturnReasonsNotice } from "../dossier/view/dossier-parts.page.tsx";
 import { filesMessages } from "./files.messages.ts";
+import { isDisplayablePhoto } from "./files.rules.ts";
 import { describeFileRefusal } from "./refusals.messages.ts";
 import type { SlotUploadForm } from "./slot-uploads.page.tsx";
-import { isDisplayablePhoto } from "./files.rules.ts";
 
 type Props = {
   /** URL of the upload page, and base URL of its files. */
@@ -44,9 +44,7 @@ const formatFilePosition = (entry: SlotEntry, file: AcceptedFile, language: Lang
   const { files, several } = entry;
   const { pageOf, fileOf } = filesMessages[language];
   const isPage = !several && files.every(({ mediaType }) => mediaType.startsWith("image/"));
-  return files.length > 1
-    ? (isPage ? pageOf : fileOf)(files.indexOf(file) + 1, files.length)
-    : undefined;
+  return files.length > 1 ? (isPage ? pageOf : fileOf)(files.indexOf(file) + 1, files.length) : undefined;
 };
 
 const PageRow = ({ uploadUrl, entry, forms, file }: Props & { readonly file: AcceptedFile }) => {
@@ -71,12 +69,7 @@ const PageRow = ({ uploadUrl, entry, forms, file }: Props & { readonly file: Acc
         {number > 1 && <MoveButton {...row} to={number - 1} act={messages.moveUp} />}
         {number < count && <MoveButton {...row} to={number + 1} act={messages.moveDown} />}
         {isDisplayablePhoto(file) && (
-          <MoveButton
-            {...row}
-            field="turn"
-            to={((file.turned ?? 0) + 90) % 360}
-            act={messages.turn}
-          />
+          <MoveButton {...row} field="turn" to={((file.turned ?? 0) + 90) % 360} act={messages.turn} />
         )}
         {forms && !replacement && (
           <a href={`${uploadUrl}?replace=${file.id}#${file.id}`}>
@@ -101,9 +94,7 @@ const PageRow = ({ uploadUrl, entry, forms, file }: Props & { readonly file: Acc
 
 /** A photo that the file check could not shrink is loaded itself, once it scrolls into view. */
 const photoAsThumbnail = (file: AcceptedFile, uploadUrl: string) =>
-  isDisplayablePhoto(file)
-    ? { url: `${uploadUrl}/${file.id}?original`, width: 96, height: 120 }
-    : undefined;
+  isDisplayablePhoto(file) ? { url: `${uploadUrl}/${file.id}?original`, width: 96, height: 120 } : undefined;
 
 /** Posts the target position or angle, not a direction, so that a double submit acts once. */
 const MoveButton = ({
@@ -133,10 +124,7 @@ type FileActionProps = {
   readonly file: { readonly id: string; readonly name: string };
 };
 
-export const RefusalNotice = ({
-  file,
-  ...props
-}: FileActionProps & { readonly file: RefusedFile }) => {
+export const RefusalNotice = ({ file, ...props }: FileActionProps & { readonly file: RefusedFile }) => {
   const { language } = usePageContext();
   const { why, next } = describeFileRefusal(file.reason, language, file.details);
   return (

@@ -1,10 +1,7 @@
 import { type Slot, slots } from "../../../schemas/catalogue/documents/slots.ts";
 import { maxFilesPerDossier } from "../../../schemas/files/dossier.ts";
-import {
-  type PresignedUploadForm,
-  UploadForm,
-} from "../../platform/components/forms/upload-form.tsx";
 import type { ButtonKind } from "../../platform/components/forms/button.tsx";
+import { type PresignedUploadForm, UploadForm } from "../../platform/components/forms/upload-form.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import type { SlotEntry } from "../dossier/checklist.rules.ts";
 import { filesMessages } from "./files.messages.ts";
@@ -70,11 +67,7 @@ const AddFiles = ({ entry, forms, isNext = false }: Props) => {
   if (!target) {
     const slotIsFull = files.length >= maxFilesInSlot(slot);
     return (
-      <p class="hint">
-        {slotIsFull
-          ? messages.full(maxFilesInSlot(slot))
-          : messages.dossierFull(maxFilesPerDossier)}
-      </p>
+      <p class="hint">{slotIsFull ? messages.full(maxFilesInSlot(slot)) : messages.dossierFull(maxFilesPerDossier)}</p>
     );
   }
   const add = several ? messages.more : messages.addPage;

@@ -1,22 +1,19 @@
-import type { DossierFile } from "../../../schemas/files/dossier.ts";
-import type { Id } from "../../../schemas/primitives.ts";
-import type { FileCheckResult } from "../../../schemas/files/received-file.ts";
 import type { Slot } from "../../../schemas/catalogue/documents/slots.ts";
-import {
-  awaitsAnswer,
-  type ProvinceSubmission,
-} from "../../../schemas/submissions/province-submission.ts";
-import { submissionSlots } from "../province-submission/province-submission.rules.ts";
+import type { DossierFile } from "../../../schemas/files/dossier.ts";
+import type { FileCheckResult } from "../../../schemas/files/received-file.ts";
+import type { UploadTarget } from "../../../schemas/files/upload-key.ts";
+import type { Id } from "../../../schemas/primitives.ts";
+import { awaitsAnswer, type ProvinceSubmission } from "../../../schemas/submissions/province-submission.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
+import type { Deps } from "../../ports/deps.ts";
 import { isEditable } from "../dossier/editing.rules.ts";
+import { submissionSlots } from "../province-submission/province-submission.rules.ts";
+import { extractQuestions } from "../questions/questions.rules.ts";
 import { changeSignedMinutes } from "./change-signed-minutes.ts";
+import { addToDecision } from "./decision-copy.ts";
+import { addToEarlierAward } from "./earlier-award-scan.ts";
 import { addCheckedFile } from "./files.rules.ts";
 import { exceededFileLimit, insertIntoSlot } from "./pages.rules.ts";
-import type { Deps } from "../../ports/deps.ts";
-import { addToEarlierAward } from "./earlier-award-scan.ts";
-import type { UploadTarget } from "../../../schemas/files/upload-key.ts";
-import { extractQuestions } from "../questions/questions.rules.ts";
-import { addToDecision } from "./decision-copy.ts";
 
 type UploadDestination = {
   /** The files received so far. */
@@ -31,13 +28,7 @@ type UploadDestination = {
 export async function loadUploadDestination(
   deps: Pick<
     Deps,
-    | "decisions"
-    | "earlierAwards"
-    | "nominations"
-    | "peopleLists"
-    | "sessions"
-    | "submissions"
-    | "uploadInbox"
+    "decisions" | "earlierAwards" | "nominations" | "peopleLists" | "sessions" | "submissions" | "uploadInbox"
   >,
   { nominationId: id, slot, question }: UploadTarget,
 ): Promise<UploadDestination | undefined> {
@@ -163,10 +154,7 @@ function addToSubmission(
   });
 }
 
-function addToMeeting(
-  { sessions }: Pick<Deps, "sessions">,
-  file: DossierFile,
-): Promise<FileCheckResult> {
+function addToMeeting({ sessions }: Pick<Deps, "sessions">, file: DossierFile): Promise<FileCheckResult> {
   return retryOnConflict(async () => {
     const meeting = await sessions.findMeeting(file.nominationId);
     if (meeting?.state !== "draft") return { outcome: "ignored" };
@@ -179,10 +167,7 @@ function addToMeeting(
   });
 }
 
-async function addToSignedMinutes(
-  deps: Pick<Deps, "sessions">,
-  file: DossierFile,
-): Promise<FileCheckResult> {
+async function addToSignedMinutes(deps: Pick<Deps, "sessions">, file: DossierFile): Promise<FileCheckResult> {
   const isThis = ({ id }: DossierFile) => id === file.id;
   const saved = await changeSignedMinutes(deps, file.nominationId, (files) =>
     files.some(isThis) ? [] : insertIntoSlot(files, enforceFileLimits(file, files, undefined)),

@@ -6,13 +6,13 @@ import { UnsavedInputPage } from "../../platform/components/forms/unsaved-input.
 import { versionOf } from "../../platform/forms/concurrent-edit.rules.ts";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import type { PageRequest } from "../../platform/page.ts";
-import { htmlReply, type Reply, seeOther } from "../../platform/reply.ts";
-import { dossierMessages } from "./dossier.messages.ts";
-import { nominationMessages } from "./nomination.messages.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
+import { htmlReply, type Reply, seeOther } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
+import { dossierMessages } from "./dossier.messages.ts";
 import { type NominationUpdate, isEditable } from "./editing.rules.ts";
+import { nominationMessages } from "./nomination.messages.ts";
 
 type Change = NominationUpdate & { readonly files?: readonly DossierFile[] };
 
@@ -51,10 +51,7 @@ export const refuseSealed = async (
   id: Id,
   stored: FormState,
 ): Promise<Reply> => {
-  const merged = new URLSearchParams([
-    ...[...stored.input].filter(([name]) => !input.has(name)),
-    ...input,
-  ]);
+  const merged = new URLSearchParams([...[...stored.input].filter(([name]) => !input.has(name)), ...input]);
   if (method === "GET" || versionOf(stored, merged) === stored.version)
     return seeOther(`${routes.nomination(id)}?said=sealed`);
   const { language } = pageContext;

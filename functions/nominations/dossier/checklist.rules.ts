@@ -1,20 +1,16 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
-import {
-  isGeneratedSlot,
-  slotNames,
-  type Slot,
-} from "../../../schemas/catalogue/documents/slots.ts";
+import { isGeneratedSlot, slotNames, type Slot } from "../../../schemas/catalogue/documents/slots.ts";
 import type { AcceptedFile, DossierFile } from "../../../schemas/files/dossier.ts";
 import type { NominationEvent } from "../../../schemas/nominations/event.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
-import type { Instant } from "../../../schemas/primitives.ts";
 import type { ScoringScale } from "../../../schemas/nominations/scale.ts";
+import type { Instant } from "../../../schemas/primitives.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { hasOnlyMeritLine } from "../achievement-report/merit.rules.ts";
 import { meritEditPath } from "../achievement-report/parts.rules.ts";
-import { type DetailField, getNominationDetails } from "./editing.rules.ts";
 import { currentFiles } from "../documents/file-order.rules.ts";
 import { isSelfScored } from "../scores/scores.rules.ts";
+import { type DetailField, getNominationDetails } from "./editing.rules.ts";
 
 export type RefusedFile = Extract<DossierFile, { state: "refused" }>;
 
@@ -67,16 +63,13 @@ export const slotEditPath = (
   if (byScale === true) return routes.nominationScores(id);
   if (!file && dossierState === "draft") return `${routes.nomination(id)}#${slot}`;
   // Generated documents come from the text, unless the unit uploaded its own file.
-  if (!isGeneratedSlot(slot) || (file && !file.confirmed))
-    return `${routes.nominationFiles(id)}#${slot}`;
+  if (!isGeneratedSlot(slot) || (file && !file.confirmed)) return `${routes.nominationFiles(id)}#${slot}`;
   return file && state === "fix" ? routes.nominationDetails(id) : routes.nominationReport(id);
 };
 
 /** Returns the path at which the achievements are edited: the merit line's if it is all there is. */
 export const textEditPath = (nomination: Nomination): string =>
-  hasOnlyMeritLine(nomination)
-    ? meritEditPath(nomination.id)
-    : routes.nominationDetails(nomination.id);
+  hasOnlyMeritLine(nomination) ? meritEditPath(nomination.id) : routes.nominationDetails(nomination.id);
 
 /**
  * `textEditedAt`: when the text was last edited, according to the events. `scale`: the cluster's
@@ -90,12 +83,7 @@ type ChecklistInput = {
 };
 
 /** Builds a dossier's checklist: what the award requires, compared with what is present. */
-export const buildChecklist = ({
-  nomination,
-  files,
-  textEditedAt,
-  scale,
-}: ChecklistInput): Checklist => ({
+export const buildChecklist = ({ nomination, files, textEditedAt, scale }: ChecklistInput): Checklist => ({
   texts: buildTextEntries(nomination),
   slots: buildSlotEntries(nomination, files, scale),
   textReasons:
@@ -112,10 +100,7 @@ export const pendingHeadName = ({ head }: Pick<Nomination, "head">): string | un
   head?.answered ? undefined : head?.name;
 
 /** What documents belong to: a nomination or a people list. */
-type DocumentOwner = Pick<
-  Nomination,
-  "award" | "head" | "state" | "since" | "returnReasons" | "scoreSheet"
->;
+type DocumentOwner = Pick<Nomination, "award" | "head" | "state" | "since" | "returnReasons" | "scoreSheet">;
 
 /**
  * Builds a checklist entry for each document slot of an award. With a scale, points replace the
@@ -141,9 +126,7 @@ export const isOpenPoint = (
   { textReasons, slots }: Checklist,
   { slot }: Nomination["returnReasons"][number],
 ): boolean =>
-  slot === undefined
-    ? textReasons.length > 0
-    : slots.some((entry) => entry.slot === slot && entry.reasons.length > 0);
+  slot === undefined ? textReasons.length > 0 : slots.some((entry) => entry.slot === slot && entry.reasons.length > 0);
 
 /** Counts the required document slots that are still empty. */
 export const countMissingDocuments = (entries: readonly SlotEntry[]): number =>
@@ -151,9 +134,7 @@ export const countMissingDocuments = (entries: readonly SlotEntry[]): number =>
 
 /** Returns the required fields and documents that are missing for submission. */
 export const findDossierGaps = ({ texts, slots }: Checklist): readonly DossierGap[] => [
-  ...texts.flatMap(({ field, state }) =>
-    state === "missing" ? [{ kind: "text", field } as const] : [],
-  ),
+  ...texts.flatMap(({ field, state }) => (state === "missing" ? [{ kind: "text", field } as const] : [])),
   ...slots.flatMap(({ slot, required, filled, byScale }) =>
     required && !filled ? [{ kind: "slot", slot, ...(byScale && { byScale }) } as const] : [],
   ),
@@ -183,13 +164,10 @@ const buildSlotEntry = (
   const slotFiles = allFiles.filter((file) => file.slot === slot && !file.removed);
   const files = currentFiles(slotFiles);
   const refused = slotFiles.filter((file) => file.state === "refused");
-  const isAddressed =
-    nomination.state !== "returned" || files.some((file) => file.receivedAt > nomination.since);
+  const isAddressed = nomination.state !== "returned" || files.some((file) => file.receivedAt > nomination.since);
   const reasons = isAddressed
     ? []
-    : nomination.returnReasons.flatMap((returnReason) =>
-        returnReason.slot === slot ? [returnReason.reason] : [],
-      );
+    : nomination.returnReasons.flatMap((returnReason) => (returnReason.slot === slot ? [returnReason.reason] : []));
   const state = (): ChecklistEntryState => {
     if (reasons.length > 0) return "fix";
     if (refused.length > 0) return "refused";

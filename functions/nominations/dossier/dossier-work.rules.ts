@@ -4,14 +4,14 @@ import type { Instant } from "../../../schemas/primitives.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { nominationDeadline } from "../../../schemas/rules/deadline.rules.ts";
 import { proposedAward } from "../../../schemas/rules/registry/cluster.rules.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { endOfDay, toLocalDate } from "../../../schemas/values/dates.ts";
 import { administratorSeat, type Successor } from "../../../schemas/work/obligation.ts";
 import type { DossierRecord, WorkRecords } from "../../../schemas/work/work-records.ts";
-import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import { findOwnerSeat, findWriterSeat } from "../../platform/pure/permissions.ts";
-import { isFrozen } from "../eligibility/freeze.rules.ts";
 import { unitObstacles } from "../eligibility/eligibility.rules.ts";
+import { isFrozen } from "../eligibility/freeze.rules.ts";
 
 /** The fields of every obligation about a nomination. */
 export const aboutNomination = (nomination: ListedNomination) => ({
@@ -26,9 +26,7 @@ export const aboutNomination = (nomination: ListedNomination) => ({
 
 /** The stage that a nomination waits in. Undefined once that stage is answered. */
 export const currentStageName = ({ nomination, stage }: DossierRecord): StageName | undefined =>
-  nomination.state === "in-stage" && !stage?.answer
-    ? nomination.route[nomination.current]?.name
-    : undefined;
+  nomination.state === "in-stage" && !stage?.answer ? nomination.route[nomination.current]?.name : undefined;
 
 /** The fields of the obligation that a nomination's workflow waits for. */
 export const aboutStage = (nomination: ListedNomination, now: Instant) => ({
@@ -54,8 +52,7 @@ export const askAuthors = (nomination: ListedNomination) => ({
     { role: "officer", organisationId: nomination.ownerId } as const,
     ...(nomination.writing ? [{ personId: nomination.writing.personId }] : []),
   ],
-  mayAct: (viewer: Viewer) =>
-    (findOwnerSeat(viewer, nomination) ?? findWriterSeat(viewer, nomination)) !== undefined,
+  mayAct: (viewer: Viewer) => (findOwnerSeat(viewer, nomination) ?? findWriterSeat(viewer, nomination)) !== undefined,
   href: routes.nomination(nomination.id),
   listHref: routes.nominations(),
 });

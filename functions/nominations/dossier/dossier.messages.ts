@@ -1,9 +1,9 @@
 import { slots } from "../../../schemas/catalogue/documents/slots.ts";
 import type { Nomination, Nominee } from "../../../schemas/nominations/nomination.ts";
 import type { Language } from "../../../schemas/primitives.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 import type { DossierGap } from "./checklist.rules.ts";
 import type { DetailField } from "./editing.rules.ts";
-import { defineMessages } from "../../platform/messages/catalogue.ts";
 
 /** Labels for the parts of a dossier, shared by all pages. */
 export const dossierMessages = defineMessages({
@@ -70,19 +70,11 @@ export const dossierMessages = defineMessages({
 /**
  * Returns the label of a nomination field. The name field has a different label for individuals.
  */
-export const detailFieldLabel = (
-  field: DetailField,
-  { kind }: Pick<Nominee, "kind">,
-  language: Language,
-): string =>
+export const detailFieldLabel = (field: DetailField, { kind }: Pick<Nominee, "kind">, language: Language): string =>
   field === "nomineeName" && kind === "individual"
     ? dossierMessages[language].nameOfIndividual
     : dossierMessages[language].fields[field];
 
 /** Returns the label of a missing field or document. */
-export const gapLabel = (
-  gap: DossierGap,
-  { nominee }: Pick<Nomination, "nominee">,
-  language: Language,
-): string =>
+export const gapLabel = (gap: DossierGap, { nominee }: Pick<Nomination, "nominee">, language: Language): string =>
   gap.kind === "text" ? detailFieldLabel(gap.field, nominee, language) : slots[gap.slot][language];

@@ -9,22 +9,14 @@ type Editable = Pick<Nomination, "state" | "nominee" | "returnReasons">;
  * Returns the fields that an officer may edit now. After submission the name is locked, unless the
  * dossier was returned because of its text, so that one nominee cannot be swapped for another.
  */
-export const editableFields = ({
-  state,
-  nominee,
-  returnReasons,
-}: Editable): readonly DetailField[] => {
+export const editableFields = ({ state, nominee, returnReasons }: Editable): readonly DetailField[] => {
   const textFields: readonly DetailField[] =
-    nominee.kind === "individual"
-      ? ["position", "achievements", "earlierAwards"]
-      : ["achievements", "earlierAwards"];
+    nominee.kind === "individual" ? ["position", "achievements", "earlierAwards"] : ["achievements", "earlierAwards"];
   switch (state) {
     case "draft":
       return ["nomineeName", ...textFields];
     case "returned":
-      return returnReasons.some(({ slot }) => slot === undefined)
-        ? ["nomineeName", ...textFields]
-        : textFields;
+      return returnReasons.some(({ slot }) => slot === undefined) ? ["nomineeName", ...textFields] : textFields;
     case "in-stage":
     case "closed":
       return [];
@@ -32,8 +24,7 @@ export const editableFields = ({
 };
 
 /** Checks whether a nomination's text and files may be edited: it is a draft or was returned. */
-export const isEditable = ({ state }: Pick<Nomination, "state">): boolean =>
-  state === "draft" || state === "returned";
+export const isEditable = ({ state }: Pick<Nomination, "state">): boolean => state === "draft" || state === "returned";
 
 export const getNominationDetails = ({
   nominee,

@@ -1,15 +1,11 @@
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { Id } from "../../../schemas/primitives.ts";
 import type { PersonRole } from "../../../schemas/registry/registry.ts";
+import { organisationLineage } from "../../../schemas/rules/award-history.rules.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
-import {
-  canReadNomination,
-  findOwnerSeat,
-  findWriterSeat,
-} from "../../platform/pure/permissions.ts";
+import { canReadNomination, findOwnerSeat, findWriterSeat } from "../../platform/pure/permissions.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { organisationLineage } from "../../../schemas/rules/award-history.rules.ts";
 
 /**
  * Loads a nomination that the viewer may read, or throws `NotFound`. A closed nomination stays with
@@ -31,9 +27,7 @@ export async function mayReadNomination(
   viewer: Viewer,
   nomination: Pick<Nomination, "allianceId" | "ownerId">,
 ): Promise<boolean> {
-  return (
-    canReadNomination(viewer, nomination) || (await reviewsForSuccessor(deps, viewer, nomination))
-  );
+  return canReadNomination(viewer, nomination) || (await reviewsForSuccessor(deps, viewer, nomination));
 }
 
 const loadNomination = async (
@@ -42,8 +36,7 @@ const loadNomination = async (
 ): Promise<Nomination> => {
   const parsedId = Id.safeParse(id);
   const nomination = parsedId.success ? await nominations.find(parsedId.data) : undefined;
-  if (!nomination)
-    throw new NotFound(`Nomination ${parsedId.data ?? "(invalid id)"} was not found`);
+  if (!nomination) throw new NotFound(`Nomination ${parsedId.data ?? "(invalid id)"} was not found`);
   return nomination;
 };
 
@@ -54,9 +47,7 @@ const reviewsForSuccessor = async (
 ): Promise<boolean> => {
   const reviewerSeats = seats.filter(({ role }) => role === "reviewer");
   if (reviewerSeats.length === 0) return false;
-  const alliancesById = new Map(
-    (await registry.listAlliances()).map((alliance) => [alliance.id, alliance]),
-  );
+  const alliancesById = new Map((await registry.listAlliances()).map((alliance) => [alliance.id, alliance]));
   return reviewerSeats.some(({ organisationId }) =>
     organisationLineage(organisationId, alliancesById).some(({ id }) => id === allianceId),
   );
@@ -73,9 +64,6 @@ export async function loadNominationForAuthor(
 ): Promise<{ readonly nomination: Nomination; readonly seat: PersonRole }> {
   const nomination = await loadNomination(deps, id);
   const seat = findOwnerSeat(viewer, nomination) ?? findWriterSeat(viewer, nomination);
-  if (!seat)
-    throw new NotFound(
-      `The viewer is neither an officer nor the writer of nomination ${nomination.id}`,
-    );
+  if (!seat) throw new NotFound(`The viewer is neither an officer nor the writer of nomination ${nomination.id}`);
   return { nomination, seat };
 }

@@ -1,15 +1,15 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
-import { proposedAward } from "../../../schemas/rules/registry/cluster.rules.ts";
 import { slots } from "../../../schemas/catalogue/documents/slots.ts";
 import { type StageName } from "../../../schemas/catalogue/stages.ts";
 import type { Mail, MailKind } from "../../../schemas/messaging/mail.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Person, Season } from "../../../schemas/registry/registry.ts";
-import { getStageTitles } from "../../../schemas/rules/provincial.rules.ts";
-import { renderMailBody, type MailBlock } from "../../platform/mails/mail-body.ts";
-import { toLocalDate, formatLongDate, formatShortDate } from "../../../schemas/values/dates.ts";
-import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { getStageTitles } from "../../../schemas/rules/provincial.rules.ts";
+import { proposedAward } from "../../../schemas/rules/registry/cluster.rules.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
+import { toLocalDate, formatLongDate, formatShortDate } from "../../../schemas/values/dates.ts";
+import { renderMailBody, type MailBlock } from "../../platform/mails/mail-body.ts";
 import { abridgeReasons } from "../../platform/mails/mail-length.rules.ts";
 
 /** The data that every email about a nomination is built from. */
@@ -46,24 +46,15 @@ const mailId = (kind: MailKind, { id }: Pick<Nomination, "id">, occasion: string
   `${kind}-${id}-${occasion}-${person}`.slice(0, 120);
 
 /** Builds the email block that lists a nomination's nominee, award, season, stage and due date. */
-export const nominationFactsBlock = (
-  { nomination, season }: NominationMailContext,
-  stage?: StageName,
-): MailBlock => ({
+export const nominationFactsBlock = ({ nomination, season }: NominationMailContext, stage?: StageName): MailBlock => ({
   kind: "facts",
   rows: [
-    ...(nomination.reference === undefined
-      ? []
-      : [{ label: "Mã hồ sơ", value: nomination.reference }]),
+    ...(nomination.reference === undefined ? [] : [{ label: "Mã hồ sơ", value: nomination.reference }]),
     { label: "Đối tượng đề nghị", value: labelNominee(nomination.nominee) },
     { label: "Hình thức khen thưởng", value: awardName(nomination) },
     { label: "Đợt xét", value: season.name },
-    ...(stage
-      ? [{ label: "Bước hiện tại", value: getStageTitles(stage, nomination).title.vi }]
-      : []),
-    ...(nomination.due && nomination.state !== "closed"
-      ? [{ label: "Hạn", value: formatDueDate(nomination) }]
-      : []),
+    ...(stage ? [{ label: "Bước hiện tại", value: getStageTitles(stage, nomination).title.vi }] : []),
+    ...(nomination.due && nomination.state !== "closed" ? [{ label: "Hạn", value: formatDueDate(nomination) }] : []),
   ],
 });
 
@@ -78,13 +69,13 @@ export const withoutDueDate = (context: NominationMailContext): NominationMailCo
 
 export const paragraph = (text: string): MailBlock => ({ kind: "paragraph", text });
 
-export const nominationPageButton = (
-  { nomination, publicUrl }: NominationMailContext,
-  label: string,
-): MailBlock => ({ kind: "button", label, url: `${publicUrl}${routes.nomination(nomination.id)}` });
+export const nominationPageButton = ({ nomination, publicUrl }: NominationMailContext, label: string): MailBlock => ({
+  kind: "button",
+  label,
+  url: `${publicUrl}${routes.nomination(nomination.id)}`,
+});
 
-export const awardName = (nomination: Nomination): string =>
-  getAward(proposedAward(nomination)).name.vi;
+export const awardName = (nomination: Nomination): string => getAward(proposedAward(nomination)).name.vi;
 
 /** Formats a nomination's due date in long Vietnamese form; empty if it has none. */
 export const formatDueDate = ({ due }: Nomination): string =>
@@ -145,11 +136,7 @@ export const reviewSeatVacantMail = (
   );
 
 /** Only an alliance can send its own submission, so the desk cannot give this stage to another. */
-export const dispatchSeatVacantMail = (
-  context: NominationMailContext,
-  body: string,
-  occasion: string,
-): Mail =>
+export const dispatchSeatVacantMail = (context: NominationMailContext, body: string, occasion: string): Mail =>
   buildNominationMail(
     context,
     "review-recused",
@@ -165,24 +152,14 @@ export const dispatchSeatVacantMail = (
   );
 
 /** Builds the receipt email for a submitted dossier, naming its current holder. */
-export const submittedMail = (
-  context: NominationMailContext,
-  holder: string,
-  version: number,
-): Mail =>
-  buildNominationMail(
-    context,
-    "submitted",
-    String(version),
-    `Đã nhận hồ sơ: ${context.nomination.nominee.name}`,
-    [
-      paragraph(
-        `Hồ sơ đã được nộp và chuyển tới ${holder}. Liên minh trả lời chậm nhất vào ${formatDueDate(context.nomination)}. Ông/bà không cần làm gì thêm; khi có kết quả hoặc cần bổ sung, hệ thống sẽ gửi thư.`,
-      ),
-      nominationFactsBlock(withoutDueDate(context)),
-      nominationPageButton(context, "Xem hồ sơ đang ở đâu"),
-    ],
-  );
+export const submittedMail = (context: NominationMailContext, holder: string, version: number): Mail =>
+  buildNominationMail(context, "submitted", String(version), `Đã nhận hồ sơ: ${context.nomination.nominee.name}`, [
+    paragraph(
+      `Hồ sơ đã được nộp và chuyển tới ${holder}. Liên minh trả lời chậm nhất vào ${formatDueDate(context.nomination)}. Ông/bà không cần làm gì thêm; khi có kết quả hoặc cần bổ sung, hệ thống sẽ gửi thư.`,
+    ),
+    nominationFactsBlock(withoutDueDate(context)),
+    nominationPageButton(context, "Xem hồ sơ đang ở đâu"),
+  ]);
 
 /** Builds the email that lists what an officer must correct in a returned dossier. */
 export const returnedMail = (context: NominationMailContext, stageSeq: number): Mail => {
@@ -199,9 +176,7 @@ export const returnedMail = (context: NominationMailContext, stageSeq: number): 
       {
         kind: "list",
         items: abridgeReasons(
-          nomination.returnReasons.map(
-            ({ slot, reason }) => `${slot ? slots[slot].vi : "Nội dung khai"}: ${reason}`,
-          ),
+          nomination.returnReasons.map(({ slot, reason }) => `${slot ? slots[slot].vi : "Nội dung khai"}: ${reason}`),
         ),
       },
       nominationFactsBlock(context),

@@ -2,8 +2,8 @@ import { maxReminders } from "../../../schemas/catalogue/reminder-policy.ts";
 import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
-import { formatProposalOutcome } from "./submission-facts.messages.ts";
 import { defineMessages } from "../../platform/messages/catalogue.ts";
+import { formatProposalOutcome } from "./submission-facts.messages.ts";
 
 /** Messages for a nomination's page: its status, its holder and the next step. */
 export const nominationMessages = defineMessages({
@@ -59,8 +59,7 @@ export const nominationMessages = defineMessages({
       title: "Hợp tác xã xác nhận",
       forWriter:
         "Ông/bà lập giúp hồ sơ này. Hợp tác xã xác nhận từng mục qua thư; đủ bốn mục thì nộp được. Mục nào sửa sau đó phải xác nhận lại. Ông/bà không được thẩm định hồ sơ này.",
-      forOfficer:
-        "Liên minh lập giúp hồ sơ này. Hồ sơ chỉ được nộp khi đơn vị xác nhận đủ bốn mục.",
+      forOfficer: "Liên minh lập giúp hồ sơ này. Hồ sơ chỉ được nộp khi đơn vị xác nhận đủ bốn mục.",
       states: { open: "Chờ xác nhận", confirmed: "Đã xác nhận", wrong: "Chưa đúng" },
       ask: "Gửi hợp tác xã xác nhận",
       confirm: "Đọc và xác nhận",
@@ -113,12 +112,10 @@ export const nominationMessages = defineMessages({
     reference: "Reference",
     prepare: "Preparing the dossier",
     returnedTitle: "The dossier was returned for completion",
-    returnedLead: (stage: string) =>
-      `Once corrected and submitted again, it goes straight back to: ${stage}.`,
+    returnedLead: (stage: string) => `Once corrected and submitted again, it goes straight back to: ${stage}.`,
     movingTo: (place: string) => `The dossier was submitted and is on its way to ${place}.`,
     next: (stages) => `Next: ${stages.join(". Then: ")}.`,
-    noCluster: (year: number) =>
-      `The provincial alliance is not in any emulation cluster for ${year}`,
+    noCluster: (year: number) => `The provincial alliance is not in any emulation cluster for ${year}`,
     noClusterNext:
       "The nomination is kept as it is. Once the appraisal desk has set up the cluster, it goes to the cluster’s leader automatically within a few hours.",
     seeClusters: "Set up a cluster, or add the alliance to one",
@@ -163,8 +160,7 @@ export const nominationMessages = defineMessages({
       title: "Confirmed by the cooperative",
       forWriter:
         "You are writing this for a cooperative, which confirms each part by email; once it has confirmed all four, it can be submitted. Anything changed later must be confirmed again. You may not review it.",
-      forOfficer:
-        "The alliance wrote this for you. It can be submitted only when you have confirmed all four parts.",
+      forOfficer: "The alliance wrote this for you. It can be submitted only when you have confirmed all four parts.",
       states: { open: "To be confirmed", confirmed: "Confirmed", wrong: "Not right" },
       ask: "Ask the cooperative to confirm",
       confirm: "Read and confirm",
@@ -239,10 +235,7 @@ export const formatCurrentEnding = (
     ending = "lapsed",
     amended,
     ...proposal
-  }: Pick<
-    ListedNomination,
-    "amended" | "ending" | "grantorAnswer" | "provinceSubmission" | "voidedGrantId"
-  >,
+  }: Pick<ListedNomination, "amended" | "ending" | "grantorAnswer" | "provinceSubmission" | "voidedGrantId">,
   language: Language,
 ): string =>
   amended?.act === "revoke"

@@ -3,10 +3,8 @@ import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 
 /** Checks whether a nominee is currently published, and so open to public objections. */
-export const isPublished = (
-  { state, published }: Pick<Nomination, "published" | "state">,
-  now: Instant,
-): boolean => state !== "closed" && published !== undefined && now <= published.until;
+export const isPublished = ({ state, published }: Pick<Nomination, "published" | "state">, now: Instant): boolean =>
+  state !== "closed" && published !== undefined && now <= published.until;
 
 /**
  * The possible findings on an objection. A `vague` one names no facts and needs no investigation.
@@ -29,9 +27,7 @@ export type AnsweredObjection = {
   readonly at: Instant;
 };
 
-export const extractAnsweredObjections = (
-  events: readonly NominationEvent[],
-): readonly AnsweredObjection[] =>
+export const extractAnsweredObjections = (events: readonly NominationEvent[]): readonly AnsweredObjection[] =>
   events
     .filter(({ kind }) => kind === "objection-answered")
     .map(({ facts, at }) => ({

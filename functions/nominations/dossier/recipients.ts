@@ -1,10 +1,14 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
-import type { Seat } from "../../../schemas/registry/registry.ts";
 import type { StageRecord } from "../../../schemas/nominations/stage.ts";
+import type { Seat } from "../../../schemas/registry/registry.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { canReadNomination } from "../../platform/pure/permissions.ts";
 import type { Deps } from "../../ports/deps.ts";
+import { loadPeopleWho } from "../../work/load-people-who.ts";
+import { listSubmittedMail } from "../people-list/people-list.mails.ts";
+import { submittedListId } from "../people-list/people-list.rules.ts";
 import {
   allReviewersRecusedMail,
   dispatchSeatVacantMail,
@@ -12,10 +16,6 @@ import {
   submittedMail,
   type NominationMailContext,
 } from "./nomination.mails.ts";
-import { listSubmittedMail } from "../people-list/people-list.mails.ts";
-import { submittedListId } from "../people-list/people-list.rules.ts";
-import { canReadNomination } from "../../platform/pure/permissions.ts";
-import { loadPeopleWho } from "../../work/load-people-who.ts";
 
 /*
  * The functions in this file only build emails. A workflow step, which is retried until it
@@ -69,26 +69,14 @@ export async function buildMailsForWriter(
 }
 
 /** Builds an email about a nomination for each member of the appraisal desk. */
-export function buildMailsForDesk(
-  deps: RecipientDeps,
-  nomination: Nomination,
-  buildMail: BuildMail,
-): Promise<Mail[]> {
-  return buildMailsForHolders(
-    deps,
-    { role: "desk", organisationId: nationalAllianceId },
-    nomination,
-    buildMail,
-  );
+export function buildMailsForDesk(deps: RecipientDeps, nomination: Nomination, buildMail: BuildMail): Promise<Mail[]> {
+  return buildMailsForHolders(deps, { role: "desk", organisationId: nationalAllianceId }, nomination, buildMail);
 }
 
 /**
  * Builds the officers' receipt emails for a submission. A people list gets one receipt in total.
  */
-export async function buildSubmissionReceipts(
-  deps: RecipientDeps,
-  nomination: Nomination,
-): Promise<Mail[]> {
+export async function buildSubmissionReceipts(deps: RecipientDeps, nomination: Nomination): Promise<Mail[]> {
   const holderId = nomination.holder?.organisationId ?? nomination.allianceId;
   const holder = await deps.registry.findOrganisation(holderId);
   const listId = submittedListId(nomination);
@@ -116,9 +104,7 @@ export async function buildNoReviewerAlerts(
   if (holders.some(({ person }) => !recused.includes(person.id))) return [];
   if (holders.length > 0) {
     const names = holders.map(({ person }) => person.name);
-    return buildMailsForDesk(deps, nomination, (context) =>
-      allReviewersRecusedMail(context, stage, names, occasion),
-    );
+    return buildMailsForDesk(deps, nomination, (context) => allReviewersRecusedMail(context, stage, names, occasion));
   }
   // The desk would get one email per person on the list; its board shows them all.
   if (submittedListId(nomination) !== undefined) return [];

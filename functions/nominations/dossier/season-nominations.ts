@@ -5,8 +5,8 @@ import { normalisePersonName } from "../../../schemas/values/normalise-text.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { NominationClaim } from "../../ports/nominations/nominations.ts";
 import type { Lagging } from "../../ports/paging.ts";
-import { isMeritCertificate } from "../eligibility/eligibility.rules.ts";
 import { holdsAward, nomineeKey } from "../eligibility/duplicates.rules.ts";
+import { isMeritCertificate } from "../eligibility/eligibility.rules.ts";
 
 /** Loads an organisation's nominations in a season that are open, awarded or proposed. */
 export async function loadSeasonNominations(
@@ -34,19 +34,14 @@ export async function loadLatestNominations(
   season: Season,
   ownerId: string,
 ): Lagging<readonly NominationSummary[]> {
-  return selectStanding(
-    await nominations.listCreatedSince(ownerId, firstDay(season), maxCheckedByPage),
-    season,
-  );
+  return selectStanding(await nominations.listCreatedSince(ownerId, firstDay(season), maxCheckedByPage), season);
 }
 
 /** No nomination can predate its season. This is a day earlier, because Vietnam is ahead of UTC. */
 const firstDay = ({ opens }: Season): string => dayBefore(opens);
 
-const selectStanding = <Row extends NominationSummary>(
-  all: readonly Row[],
-  { id }: Season,
-): Row[] => all.filter((nomination) => nomination.seasonId === id && isStanding(nomination));
+const selectStanding = <Row extends NominationSummary>(all: readonly Row[], { id }: Season): Row[] =>
+  all.filter((nomination) => nomination.seasonId === id && isStanding(nomination));
 
 const isStanding = ({ state, ending }: NominationSummary): boolean =>
   state !== "closed" || ending === "decided" || ending === "proposed";
@@ -74,10 +69,7 @@ export function buildNameClaim(
 }
 
 /** Keeps a nominee from being submitted twice for one award, or for two certificates of merit. */
-export function buildAwardClaim(
-  { id, seasonId, nominee, award }: Nomination,
-  owner: Organisation,
-): NominationClaim {
+export function buildAwardClaim({ id, seasonId, nominee, award }: Nomination, owner: Organisation): NominationClaim {
   const key = nomineeKey(nominee, owner);
   return {
     kind: "award",
@@ -104,15 +96,9 @@ export async function loadOtherDossiers(
   listed: readonly NominationSummary[],
 ): Promise<Nomination[]> {
   const key = nomineeKey(nominee, owner);
-  const isOther = (other: NominationSummary) =>
-    other.id !== id && nomineeKey(other.nominee, owner) === key;
-  const alike = Map.groupBy(
-    listed.filter(isOther),
-    ({ award, state, ending }) => `${award} ${state} ${ending}`,
-  );
-  const ids = [...alike.values()]
-    .flatMap((rows) => rows.slice(0, maxAlikeDossiers))
-    .map((other) => other.id);
+  const isOther = (other: NominationSummary) => other.id !== id && nomineeKey(other.nominee, owner) === key;
+  const alike = Map.groupBy(listed.filter(isOther), ({ award, state, ending }) => `${award} ${state} ${ending}`);
+  const ids = [...alike.values()].flatMap((rows) => rows.slice(0, maxAlikeDossiers)).map((other) => other.id);
   return (await nominations.findMany(ids))
     .filter((other) => isOther(other) && holdsAward(other, other.award))
     .toSorted((a, b) => Number(a.state === "draft") - Number(b.state === "draft"));

@@ -1,10 +1,7 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
 import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import type {
-  GrantorAnswer,
-  SubmissionReference,
-} from "../../../schemas/submissions/submission-reference.ts";
+import type { GrantorAnswer, SubmissionReference } from "../../../schemas/submissions/submission-reference.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
 import { defineMessages } from "../../platform/messages/catalogue.ts";
 
@@ -25,18 +22,15 @@ export const submissionFactMessages = defineMessages({
     grantedNext:
       "Xin chúc mừng! Khen thưởng đã được ghi vào lịch sử của đơn vị, và được tính khi xét điều kiện sau khi người thứ hai xác nhận.",
     voided: "Khen thưởng không được xác nhận",
-    voidedNext:
-      "Việc ghi nhận khen thưởng theo văn bản này đã bị từ chối hoặc rút lại, nên không được tính.",
+    voidedNext: "Việc ghi nhận khen thưởng theo văn bản này đã bị từ chối hoặc rút lại, nên không được tính.",
     voidedWhy: "Xem lý do",
     notGrantedNext: "Hồ sơ vẫn được lưu; đợt sau có thể đề nghị lại.",
-    answer: (number: string, date: string, issuer: string) =>
-      `Văn bản số ${number} ngày ${date} của ${issuer}`,
+    answer: (number: string, date: string, issuer: string) => `Văn bản số ${number} ngày ${date} của ${issuer}`,
     minutes: "Biên bản họp Hội đồng của Liên minh",
     scan: "Bản quét, do Liên minh gửi. Hệ thống không kiểm tra được chữ ký tay và con dấu; xin mở tệp để xem.",
     verified:
       "Bản ký số. Hệ thống đã kiểm tra: chữ ký số còn nguyên vẹn, ký trên tệp đã soạn, chứng thư số còn thời hạn khi gửi. Hình chữ ký có thể che hoặc thay chữ trên trang mà hệ thống không nhận ra; xin mở tệp để đối chiếu.",
-    certificate: (name: string, until: string) =>
-      `Chứng thư số ghi tên “${name}”, có thời hạn đến ${until}.`,
+    certificate: (name: string, until: string) => `Chứng thư số ghi tên “${name}”, có thời hạn đến ${until}.`,
     issuedBy: (issuer: string) => `Nơi cấp ghi trên chứng thư: “${issuer}”.`,
     selfSigned: "Chứng thư này do người ký tự tạo, không do tổ chức chứng thực nào cấp.",
     unknownTrust:
@@ -63,8 +57,7 @@ export const submissionFactMessages = defineMessages({
     grantedNext:
       "Congratulations! The award is in the unit’s history, and counts for eligibility once a second person has confirmed it.",
     voided: "The award was not confirmed",
-    voidedNext:
-      "The record of an award by this document was refused or withdrawn, so it does not count.",
+    voidedNext: "The record of an award by this document was refused or withdrawn, so it does not count.",
     voidedWhy: "See the reason",
     notGrantedNext: "The dossier is kept; you may nominate again next season.",
     answer: (number, date, issuer) => `Document ${number} of ${date}, by ${issuer}`,
@@ -91,10 +84,7 @@ export const formatSubmissionName = (
   { kind, number, date }: Pick<SubmissionReference, "date" | "kind" | "number">,
   language: Language,
 ): string =>
-  submissionFactMessages[language][kind === "decision" ? "decisionName" : "name"](
-    number,
-    formatShortDate(date),
-  );
+  submissionFactMessages[language][kind === "decision" ? "decisionName" : "name"](number, formatShortDate(date));
 
 export const formatAnswerCitation = ({ number, date, issuer }: GrantorAnswer, language: Language) =>
   submissionFactMessages[language].answer(number, formatShortDate(date), issuer);

@@ -1,10 +1,10 @@
 import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
 import type { Competence } from "../../../schemas/catalogue/competences.ts";
+import { buildLegalRegister, selectLegalRows } from "../../../schemas/law/legal-register.rules.ts";
+import type { LegalChange } from "../../../schemas/law/legal-register.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation, Season } from "../../../schemas/registry/registry.ts";
 import { isInForce } from "../../../schemas/values/dates.ts";
-import { buildLegalRegister, selectLegalRows } from "../../../schemas/law/legal-register.rules.ts";
-import type { LegalChange } from "../../../schemas/law/legal-register.ts";
 
 /** The award is not the Alliance's to grant. `competences` says whose it is. */
 export type CompetenceObstacle = {
@@ -33,10 +33,7 @@ export const findCompetences = (
  * Returns an obstacle if only other offices grant the award and the season makes no exception.
  * Checked when a nomination is started, not when it is submitted, so that open ones continue.
  */
-export const competenceObstacles = (
-  proposal: Proposal,
-  day: LocalDate,
-): readonly CompetenceObstacle[] => {
+export const competenceObstacles = (proposal: Proposal, day: LocalDate): readonly CompetenceObstacle[] => {
   const { season, award } = proposal;
   const inForce = findCompetences(proposal, day);
   const isOffered =

@@ -18,10 +18,7 @@ const saysNone = /^(?:khong|chua)(?: co)?\.?$/u;
  * Returns the lines of a dossier's `earlierAwards` that name none of the recorded awards. A line
  * names one by its year together with its title or its decision's number.
  */
-export function listDeclaredAwards(
-  earlierAwards: string,
-  recorded: readonly RecordedAward[],
-): string[] {
+export function listDeclaredAwards(earlierAwards: string, recorded: readonly RecordedAward[]): string[] {
   const known = recorded.map((award) => ({
     year: new RegExp(`(?<![\\d/])${award.year}(?!\\d)`, "u"),
     title: normaliseForSearch(pastAwardTitle(award, "vi")),
@@ -34,8 +31,7 @@ export function listDeclaredAwards(
       const text = normaliseForSearch(line);
       const cited = findDecisionNumber(line);
       const isRecorded = known.some(
-        ({ year, title, number }) =>
-          year.test(line) && (text.includes(title) || (cited !== "" && cited === number)),
+        ({ year, title, number }) => year.test(line) && (text.includes(title) || (cited !== "" && cited === number)),
       );
       return text !== "" && !saysNone.test(text) && !isRecorded;
     });
@@ -50,17 +46,13 @@ export function withEnteredAward(earlierAwards: string, award: PastAward): strin
   return [...others, entered].join("\n");
 }
 
-const findDecisionNumber = (text: string): string =>
-  normaliseForSearch(decisionNumberPattern.exec(text)?.[0] ?? "");
+const findDecisionNumber = (text: string): string => normaliseForSearch(decisionNumberPattern.exec(text)?.[0] ?? "");
 
 /** A session stores this for hundreds of nominees. The dossier has the whole text. */
 const maxSummaryChars = 400;
 
 /** Joins the declared awards into one line of limited length. Empty if there are none. */
-export function summariseDeclaredAwards(
-  earlierAwards: string,
-  recorded: readonly RecordedAward[],
-): string {
+export function summariseDeclaredAwards(earlierAwards: string, recorded: readonly RecordedAward[]): string {
   const text = listDeclaredAwards(earlierAwards, recorded).join("; ");
   return text.length > maxSummaryChars ? `${text.slice(0, maxSummaryChars).toWellFormed()}…` : text;
 }

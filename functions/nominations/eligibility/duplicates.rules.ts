@@ -1,16 +1,8 @@
 import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
-import type {
-  Nomination,
-  NominationSummary,
-  Nominee,
-} from "../../../schemas/nominations/nomination.ts";
+import type { Nomination, NominationSummary, Nominee } from "../../../schemas/nominations/nomination.ts";
 import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { proposedAward } from "../../../schemas/rules/registry/cluster.rules.ts";
-import {
-  isSameName,
-  normalisePersonName,
-  normaliseUnitForMatch,
-} from "../../../schemas/values/normalise-text.ts";
+import { isSameName, normalisePersonName, normaliseUnitForMatch } from "../../../schemas/values/normalise-text.ts";
 
 /** Equal for two entries of one nominee. With its `unit`, a renamed unit stays one nominee. */
 export function nomineeKey(
@@ -18,14 +10,8 @@ export function nomineeKey(
   unit?: Pick<Organisation, "calledBefore" | "name">,
 ): string {
   if (kind === "individual")
-    return JSON.stringify([
-      organisationId,
-      normalisePersonName(name),
-      normaliseUnitForMatch(namesake),
-    ]);
-  const unitNames = unit
-    ? [unit.name, ...(unit.calledBefore ?? [])].map(normaliseUnitForMatch)
-    : [];
+    return JSON.stringify([organisationId, normalisePersonName(name), normaliseUnitForMatch(namesake)]);
+  const unitNames = unit ? [unit.name, ...(unit.calledBefore ?? [])].map(normaliseUnitForMatch) : [];
   const team = normaliseUnitForMatch(name);
   return JSON.stringify([organisationId, unitNames.includes(team) ? "" : team]);
 }
@@ -34,11 +20,8 @@ export function nomineeKey(
 export function holdsAward(nomination: Nomination, award: AwardCode): boolean {
   const { state, ending, grantorAnswer } = nomination;
   const isDeclined = grantorAnswer !== undefined && grantorAnswer.award === undefined;
-  const isAlive =
-    state !== "closed" || ending === "decided" || (ending === "proposed" && !isDeclined);
-  return (
-    isAlive && [nomination.award, proposedAward(nomination), grantorAnswer?.award].includes(award)
-  );
+  const isAlive = state !== "closed" || ending === "decided" || (ending === "proposed" && !isDeclined);
+  return isAlive && [nomination.award, proposedAward(nomination), grantorAnswer?.award].includes(award);
 }
 
 /** Finds a dossier with the same award, unit and nominee name that counts as another person's. */
@@ -56,8 +39,7 @@ export const findNamesakeDossier = (
 
 export type Proposed = Pick<Nomination, "award" | "nominee">;
 
-export const proposalKey = ({ award, nominee }: Proposed): string =>
-  `${award} ${nomineeKey(nominee)}`;
+export const proposalKey = ({ award, nominee }: Proposed): string => `${award} ${nomineeKey(nominee)}`;
 
 /** Returns the entries whose nominee an earlier entry proposes for the same award. */
 export const listRepeatedProposals = <Entry extends Proposed>(entries: readonly Entry[]): Entry[] =>
@@ -71,10 +53,7 @@ export function listCertainRepeats<Entry extends Proposed>(
   entries: readonly Entry[],
   earlier: readonly Proposed[] = [],
 ): Entry[] {
-  const keyOf = (one: Proposed) =>
-    `${proposalKey(one)} ${normaliseUnitForMatch(one.nominee.position ?? "")}`;
+  const keyOf = (one: Proposed) => `${proposalKey(one)} ${normaliseUnitForMatch(one.nominee.position ?? "")}`;
   const taken = new Set(earlier.map(keyOf));
-  return [...Map.groupBy(entries, keyOf)].flatMap(([key, alike]) =>
-    alike.slice(taken.has(key) ? 0 : 1),
-  );
+  return [...Map.groupBy(entries, keyOf)].flatMap(([key, alike]) => alike.slice(taken.has(key) ? 0 : 1));
 }

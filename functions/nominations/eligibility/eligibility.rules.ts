@@ -1,20 +1,10 @@
-import {
-  type Award,
-  getAward,
-  type AwardCode,
-  type NomineeKind,
-} from "../../../schemas/catalogue/awards.ts";
-import type { LocalDate } from "../../../schemas/primitives.ts";
+import { type Award, getAward, type AwardCode, type NomineeKind } from "../../../schemas/catalogue/awards.ts";
 import type { FactName } from "../../../schemas/nominations/assisted-writing.ts";
-import type {
-  Campaign,
-  Organisation,
-  PastAward,
-  Season,
-} from "../../../schemas/registry/registry.ts";
+import type { LocalDate } from "../../../schemas/primitives.ts";
+import type { Campaign, Organisation, PastAward, Season } from "../../../schemas/registry/registry.ts";
+import { isInForce } from "../../../schemas/values/dates.ts";
 import type { MissingPledgeObstacle } from "../../campaigns/pledge.rules.ts";
 import type { CompetenceObstacle } from "./competence.rules.ts";
-import { isInForce } from "../../../schemas/values/dates.ts";
 
 /** A reason why a nomination cannot be started or submitted. */
 export type NominationObstacle =
@@ -58,16 +48,13 @@ export type EligibilityInput = {
  * Returns the season and award obstacles to a proposed nomination on a day; empty if it is
  * eligible.
  */
-export const checkEligibility = (
-  input: EligibilityInput,
-  day: LocalDate,
-): readonly NominationObstacle[] => [...seasonObstacles(input, day), ...awardObstacles(input)];
+export const checkEligibility = (input: EligibilityInput, day: LocalDate): readonly NominationObstacle[] => [
+  ...seasonObstacles(input, day),
+  ...awardObstacles(input),
+];
 
 /** Returns an obstacle if an organisation has ceased to exist by the given day. */
-export const unitObstacles = (
-  { until }: Pick<Organisation, "until">,
-  day: LocalDate,
-): readonly NominationObstacle[] =>
+export const unitObstacles = ({ until }: Pick<Organisation, "until">, day: LocalDate): readonly NominationObstacle[] =>
   until !== undefined && until < day ? [{ kind: "unit-ended", until }] : [];
 
 /**
@@ -99,9 +86,7 @@ const awardObstacles = ({
   const earlierGrant = rule.once ? validAwards?.find((past) => past.award === award) : undefined;
   return [
     ...(season.awards.includes(award) ? [] : [{ kind: "award-not-offered" } as const]),
-    ...(rule.for.includes(nominee.kind)
-      ? []
-      : [{ kind: "award-not-for-kind", nominee: nominee.kind } as const]),
+    ...(rule.for.includes(nominee.kind) ? [] : [{ kind: "award-not-for-kind", nominee: nominee.kind } as const]),
     ...(earlierGrant ? [{ kind: "granted-before", year: earlierGrant.year } as const] : []),
     ...(validAwards ? findMissingYears(rule.follows, validAwards, season.year) : []),
     ...certificateObstacles(award, submittedAwards),
@@ -113,8 +98,7 @@ export const certificateObstacles = (
   submittedAwards: readonly AwardCode[],
 ): readonly NominationObstacle[] => {
   const conflicting = submittedAwards.find(
-    (submitted) =>
-      submitted !== award && isMeritCertificate(submitted) && isMeritCertificate(award),
+    (submitted) => submitted !== award && isMeritCertificate(submitted) && isMeritCertificate(award),
   );
   return conflicting === undefined ? [] : [{ kind: "merit-put-forward", award: conflicting }];
 };
@@ -139,13 +123,9 @@ const findMissingYears = (
 ): readonly NominationObstacle[] => {
   if (!follows) return [];
   const { award } = follows;
-  const awardedYears = new Set(
-    validAwards.flatMap((past) => (past.award === award ? [past.year] : [])),
-  );
+  const awardedYears = new Set(validAwards.flatMap((past) => (past.award === award ? [past.year] : [])));
   const [fewest = []] = [season - 1, season, season - 2]
-    .map((end) =>
-      Array.from({ length: follows.years }, (_, index) => end - follows.years + 1 + index),
-    )
+    .map((end) => Array.from({ length: follows.years }, (_, index) => end - follows.years + 1 + index))
     .map((run) => run.filter((year) => !awardedYears.has(year)))
     .toSorted((a, b) => a.length - b.length);
   return fewest.length === 0 ? [] : [{ kind: "years-missing", award, years: fewest }];

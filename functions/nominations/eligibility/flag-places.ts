@@ -28,10 +28,7 @@ export async function findFullGroup(
   const { seasonIds } = await sessions.findClusterYear(group.id, season.year);
   const votes = await Promise.all(
     seasonIds.map((seasonId) =>
-      sessions.listByBody(
-        { seasonId, body: "cluster", clusterId: group.id },
-        ({ state }) => state === "announced",
-      ),
+      sessions.listByBody({ seasonId, body: "cluster", clusterId: group.id }, ({ state }) => state === "announced"),
     ),
   );
   const ids = votes

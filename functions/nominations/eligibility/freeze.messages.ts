@@ -26,8 +26,7 @@ export const freezeMessages = defineMessages({
         `Từ ${day}, hồ sơ tạm dừng ở bước hiện tại: chưa được đồng ý, chưa đưa vào phiên bỏ phiếu, chưa đưa vào quyết định.`,
         "Cần hỏi, hoặc biết thêm điều gì có liên quan, xin gọi Ban Tổ chức cán bộ theo số điện thoại ở cuối trang.",
       ],
-      desk: (name: string, at: string) =>
-        `${name} đánh dấu lúc ${at}. Chỉ Ban Tổ chức cán bộ thấy những điều sau.`,
+      desk: (name: string, at: string) => `${name} đánh dấu lúc ${at}. Chỉ Ban Tổ chức cán bộ thấy những điều sau.`,
     },
     kind: "Việc cần làm rõ",
     paper: "Văn bản làm căn cứ",
@@ -67,14 +66,12 @@ export const freezeMessages = defineMessages({
         "The dossier and all results so far are kept. There is nothing for you to do; you will get an email when it resumes. You may still withdraw the nomination.",
         "Questions? Please call the appraisal desk at the number at the end of this page.",
       ],
-      ownerReturned:
-        "A returned dossier can still be corrected and submitted again; it does not become overdue.",
+      ownerReturned: "A returned dossier can still be corrected and submitted again; it does not become overdue.",
       others: (day: string) => [
         `The nomination has been on hold at its current stage since ${day}: it cannot be approved, put to a vote or included in a decision.`,
         "If you have questions or know more, please call the appraisal desk at the number at the end of this page.",
       ],
-      desk: (name: string, at: string) =>
-        `Put on hold by ${name} at ${at}. Only the desk sees what follows.`,
+      desk: (name: string, at: string) => `Put on hold by ${name} at ${at}. Only the desk sees what follows.`,
     },
     kind: "What has to be cleared up",
     paper: "Supporting document",

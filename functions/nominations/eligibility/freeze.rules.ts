@@ -1,9 +1,9 @@
-import { extendDeadline } from "../../../schemas/rules/deadline.rules.ts";
 import type { NominationEvent } from "../../../schemas/nominations/event.ts";
 import type { Freeze } from "../../../schemas/nominations/freeze.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
-import type { Instant } from "../../../schemas/primitives.ts";
 import type { StageRecord } from "../../../schemas/nominations/stage.ts";
+import type { Instant } from "../../../schemas/primitives.ts";
+import { extendDeadline } from "../../../schemas/rules/deadline.rules.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
 import { extendedDueDate } from "../../../schemas/values/working-days.ts";
 
@@ -11,10 +11,7 @@ import { extendedDueDate } from "../../../schemas/values/working-days.ts";
  * Returns the freeze that the desk placed on a nomination; undefined if there is none or the
  * nomination is closed.
  */
-export const activeFreeze = ({
-  state,
-  frozen,
-}: Pick<Nomination, "state" | "frozen">): Freeze | undefined =>
+export const activeFreeze = ({ state, frozen }: Pick<Nomination, "state" | "frozen">): Freeze | undefined =>
   state === "closed" ? undefined : frozen;
 
 /** The fields that determine whether a nomination is on hold. */
@@ -25,9 +22,7 @@ type HoldFields = Pick<Nomination, "frozen" | "objected" | "state">;
  * objection; undefined if it is not.
  */
 export const onHoldSince = ({ state, frozen, objected }: HoldFields): Instant | undefined =>
-  state === "closed"
-    ? undefined
-    : [frozen?.at, objected].filter((since) => since !== undefined).toSorted()[0];
+  state === "closed" ? undefined : [frozen?.at, objected].filter((since) => since !== undefined).toSorted()[0];
 
 /** Checks whether a nomination is on hold, by the desk's freeze or an unanswered objection. */
 export const isFrozen = (nomination: HoldFields): boolean => onHoldSince(nomination) !== undefined;
@@ -68,8 +63,7 @@ export const wasCertainlyFrozen = (events: EventHistory, moment: Instant): boole
 
 const isFrozenAt = (events: EventHistory, moment: Instant): boolean => {
   const kinds = events.filter(({ at }) => at <= moment).map(({ kind }) => kind);
-  const countOf = (eventKind: (typeof kinds)[number]) =>
-    kinds.filter((kind) => kind === eventKind).length;
+  const countOf = (eventKind: (typeof kinds)[number]) => kinds.filter((kind) => kind === eventKind).length;
   return (
     kinds.findLast((kind) => kind === "frozen" || kind === "unfrozen") === "frozen" ||
     countOf("objected") > countOf("objection-answered")

@@ -1,3 +1,4 @@
+import { awardNameOn } from "../../../schemas/catalogue/award-names.ts";
 import { type AwardCode, isAwardCode } from "../../../schemas/catalogue/awards.ts";
 import type { Actor } from "../../../schemas/nominations/event.ts";
 import type { Nomination, Nominee } from "../../../schemas/nominations/nomination.ts";
@@ -6,7 +7,6 @@ import type { PastAward } from "../../../schemas/registry/registry.ts";
 import { genesisHash } from "../../../schemas/values/audit-chain.ts";
 import type { NominationUpdate } from "../dossier/editing.rules.ts";
 import type { NominationObstacle } from "./eligibility.rules.ts";
-import { awardNameOn } from "../../../schemas/catalogue/award-names.ts";
 
 /**
  * Formats unrevoked past awards as Vietnamese text for the `earlierAwards` field, one per line,
@@ -38,9 +38,7 @@ export const findRevokedAwardLines = (
   const lines = earlierAwards.split("\n");
   return pastAwards.flatMap(({ revokedBy: decision, ...award }) => {
     const line = formatPastAwards([award]);
-    return decision !== undefined && lines.includes(line)
-      ? [{ kind: "award-revoked", line, decision }]
-      : [];
+    return decision !== undefined && lines.includes(line) ? [{ kind: "award-revoked", line, decision }] : [];
   });
 };
 

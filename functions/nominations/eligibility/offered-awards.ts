@@ -22,10 +22,7 @@ export async function requireOfferedOwners(
   owners: readonly Organisation[],
 ): Promise<readonly Organisation[]> {
   if (season.allianceId === undefined && isNationalAward(award)) return owners;
-  const offered = (await placeOwners(deps, owners)).filter((one) =>
-    isOfferedTo(season, award, one),
-  );
-  if (offered.length === 0)
-    throw new NotFound(`The requested season was not found or does not offer award ${award}`);
+  const offered = (await placeOwners(deps, owners)).filter((one) => isOfferedTo(season, award, one));
+  if (offered.length === 0) throw new NotFound(`The requested season was not found or does not offer award ${award}`);
   return offered;
 }

@@ -1,21 +1,16 @@
+import { awardNameOn } from "../../../schemas/catalogue/award-names.ts";
 import { getAward, isAwardCode } from "../../../schemas/catalogue/awards.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import type { PastAward } from "../../../schemas/registry/registry.ts";
 import { defineMessages } from "../../platform/messages/catalogue.ts";
-import { awardNameOn } from "../../../schemas/catalogue/award-names.ts";
 
 /** Returns an award's display name: from the catalogue, or as recorded for a historical award. */
 export const awardTitle = (award: string, language: Language): string =>
   isAwardCode(award) ? getAward(award).name[language] : award;
 
 /** Returns the name that an award had in the year for which it was granted. */
-export const pastAwardTitle = (
-  { award, year }: Pick<PastAward, "award" | "year">,
-  language: Language,
-): string =>
-  language === "vi" && isAwardCode(award)
-    ? awardNameOn(award, `${year}-12-31`)
-    : awardTitle(award, language);
+export const pastAwardTitle = ({ award, year }: Pick<PastAward, "award" | "year">, language: Language): string =>
+  language === "vi" && isAwardCode(award) ? awardNameOn(award, `${year}-12-31`) : awardTitle(award, language);
 
 /**
  * Formats an award history as a sentence: `Đã được tặng 2 lần: Bằng khen … (2021); … (2019).`
@@ -48,9 +43,7 @@ const historyMessages = defineMessages({
   },
   en: {
     none: "No award is on record.",
-    revoked: (award: string, decision: string) =>
-      `${award} was revoked by decision ${decision} and does not count.`,
-    history: (count: number, list: string) =>
-      `Awarded ${count} ${count === 1 ? "time" : "times"} before: ${list}.`,
+    revoked: (award: string, decision: string) => `${award} was revoked by decision ${decision} and does not count.`,
+    history: (count: number, list: string) => `Awarded ${count} ${count === 1 ? "time" : "times"} before: ${list}.`,
   },
 });

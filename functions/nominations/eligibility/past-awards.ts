@@ -1,15 +1,15 @@
 import { toPastAward } from "../../../schemas/earlier-awards/earlier-award.rules.ts";
 import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import type { PastAward } from "../../../schemas/registry/registry.ts";
-import type { Candidate, EarlierAwards } from "../../../schemas/votes/session.ts";
-import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
-import type { Deps } from "../../ports/deps.ts";
 import {
   selectNomineeAwards,
   organisationLineage,
   lineageNames,
   classifyNominee,
 } from "../../../schemas/rules/award-history.rules.ts";
+import type { Candidate, EarlierAwards } from "../../../schemas/votes/session.ts";
+import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
+import type { Deps } from "../../ports/deps.ts";
 import { loadLineages } from "../../work/load-lineages.ts";
 import { listDeclaredAwards, summariseDeclaredAwards } from "./declared-awards.rules.ts";
 import { formatPastAwards } from "./new-nomination.rules.ts";
@@ -33,9 +33,7 @@ export async function attachPastAwards(
   const texts = new Map(nominations.map(({ id, earlierAwards }) => [id, earlierAwards]));
   return candidates.map((candidate) => {
     const history = histories.get(candidate.nominationId) ?? [];
-    const ofUnit = waiting.filter(
-      ({ organisationId }) => organisationId === candidate.organisationId,
-    );
+    const ofUnit = waiting.filter(({ organisationId }) => organisationId === candidate.organisationId);
     const entered = selectNomineeAwards(candidate, ofUnit.map(toPastAward), []);
     const typed = listDeclaredAwards(texts.get(candidate.nominationId) ?? "", entered);
     const text = [...typed, formatPastAwards(entered)].join("\n").trim();
@@ -63,9 +61,7 @@ export async function loadCandidateAwards(
     deps,
     candidates.filter(({ awards }) => !awards),
   );
-  return new Map(
-    candidates.map(({ nominationId: id, awards }) => [id, awards ?? [...(loaded.get(id) ?? [])]]),
-  );
+  return new Map(candidates.map(({ nominationId: id, awards }) => [id, awards ?? [...(loaded.get(id) ?? [])]]));
 }
 
 /**
@@ -101,10 +97,7 @@ export async function loadAwardsByUnit(
   const ids = [...new Set(organisationIds)];
   const known = await loadLineages({ registry }, ids);
   const awardsById = new Map(
-    await mapInBatches(
-      [...known.keys()],
-      async (id) => [id, await registry.listPastAwards(id)] as const,
-    ),
+    await mapInBatches([...known.keys()], async (id) => [id, await registry.listPastAwards(id)] as const),
   );
   return new Map(
     ids.map((id) => {

@@ -3,9 +3,9 @@ import { grantors } from "../../../schemas/catalogue/competences.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
 import { defineMessages } from "../../platform/messages/catalogue.ts";
-import { awardTitle } from "./past-awards.rules.ts";
 import { writingMessages } from "../achievement-report/writing.messages.ts";
 import type { NominationObstacle } from "./eligibility.rules.ts";
+import { awardTitle } from "./past-awards.rules.ts";
 import { warningMessages } from "./warnings.messages.ts";
 
 export const startMessages = defineMessages({
@@ -25,8 +25,7 @@ export const startMessages = defineMessages({
     register: "Đăng ký thi đua",
     keptUnpledged: "Hồ sơ này được giữ nguyên, nhưng chỉ nộp được khi đơn vị đã ký giao ước.",
     none: "Hiện không có đợt xét nào đang nhận hồ sơ",
-    noneNext:
-      "Khi có đợt mới, Liên minh HTX tỉnh sẽ thông báo. Hồ sơ cũ của ông/bà vẫn còn trong danh sách.",
+    noneNext: "Khi có đợt mới, Liên minh HTX tỉnh sẽ thông báo. Hồ sơ cũ của ông/bà vẫn còn trong danh sách.",
     forKinds: {
       collective: "Cho tập thể",
       individual: "Cho cá nhân",
@@ -35,8 +34,7 @@ export const startMessages = defineMessages({
     nomineeTitle: "Đề nghị cho ai?",
     nomineeLead: "Sau bước này hồ sơ được tạo và lưu lại ngay. Chưa gửi cho ai cả.",
     who: "Đối tượng được đề nghị",
-    wholeUnit: (name: string | undefined) =>
-      name === undefined ? "Cả đơn vị" : `Cả đơn vị: ${name}`,
+    wholeUnit: (name: string | undefined) => (name === undefined ? "Cả đơn vị" : `Cả đơn vị: ${name}`),
     team: "Một tập thể trong đơn vị",
     teamName: "Tên tập thể",
     teamHint: "Ví dụ: Tổ sản xuất số 2, HTX Pô Kô",
@@ -49,8 +47,7 @@ export const startMessages = defineMessages({
     mr: "Ông",
     ms: "Bà",
     anotherPerson: "Đây là người khác, trùng họ tên với người đã được đề nghị",
-    anotherPersonHint:
-      "Chỉ đánh dấu ở lần đề nghị đầu tiên cho người này. Khen thưởng của hai người được tính riêng.",
+    anotherPersonHint: "Chỉ đánh dấu ở lần đề nghị đầu tiên cho người này. Khen thưởng của hai người được tính riêng.",
     mayBeNamesake: "Nếu đây là người khác trùng họ tên, hãy đánh dấu ô này rồi tạo hồ sơ",
     whichPerson: "Đơn vị có nhiều người cùng họ tên này. Đây là ai?",
     firstOfName: "Người được đề nghị đầu tiên",
@@ -63,8 +60,7 @@ export const startMessages = defineMessages({
     drawn: "Chưa có báo cáo thành tích, tờ trình thì hệ thống soạn giúp.",
     meritOnly: "Không cần giấy tờ. Ở bước sau, ông/bà chỉ ghi một câu thành tích.",
     scored: (group: string) => `Điểm thì ông/bà ghi ngay trên trang, theo thang của ${group}.`,
-    papersHint:
-      "Ông/bà chuẩn bị những giấy tờ sau. Chụp ảnh rõ bằng điện thoại cũng được, nộp dần từng tờ cũng được.",
+    papersHint: "Ông/bà chuẩn bị những giấy tờ sau. Chụp ảnh rõ bằng điện thoại cũng được, nộp dần từng tờ cũng được.",
     extraPapers: "Nếu có:",
     act: "Tạo hồ sơ",
     otherAward: "Chọn hình thức khác",
@@ -80,8 +76,7 @@ export const startMessages = defineMessages({
     nationalGrantor: "Granted by the Vietnam Cooperative Alliance",
     lead: (day) => `The main conditions are below each award. The next deadline is ${day}.`,
     otherGrantors: "Provincial and State awards",
-    otherOffers: (count, day) =>
-      `${count} ${count === 1 ? "award" : "awards"}. Next deadline: ${day}`,
+    otherOffers: (count, day) => `${count} ${count === 1 ? "award" : "awards"}. Next deadline: ${day}`,
     season: "Season",
     seasonMissing: "Choose the season",
     openUntil: (day: string) => `Accepts nominations until the end of ${day}`,
@@ -92,8 +87,7 @@ export const startMessages = defineMessages({
     register: "Register",
     keptUnpledged: "This dossier is kept, but can only be submitted once the pledge is signed.",
     none: "No season is accepting nominations at present",
-    noneNext:
-      "The provincial alliance will tell you of a new one. Your earlier dossiers are still in the list.",
+    noneNext: "The provincial alliance will tell you of a new one. Your earlier dossiers are still in the list.",
     forKinds: {
       collective: "For collectives",
       individual: "For individuals",
@@ -118,8 +112,7 @@ export const startMessages = defineMessages({
     anotherPerson: "This is another person with the name of an earlier nominee",
     anotherPersonHint:
       "Tick it only on this person’s first nomination. The two people’s awards are counted separately.",
-    mayBeNamesake:
-      "If this is another person of the same name, tick this box and send the form again",
+    mayBeNamesake: "If this is another person of the same name, tick this box and send the form again",
     whichPerson: "Several people in the unit have this name. Which one is this?",
     firstOfName: "The one who was nominated first",
     namesake: (position) => `The one recorded as: ${position}`,
@@ -131,16 +124,14 @@ export const startMessages = defineMessages({
     drawn: "If you have no achievement report or submission letter, they can be generated.",
     meritOnly: "No documents are needed. The next step asks only for one line of merit.",
     scored: (group) => `Points are entered online, using the ${group}’s criteria.`,
-    papersHint:
-      "You need to provide these. A clear phone photograph will do, and they can be sent one at a time.",
+    papersHint: "You need to provide these. A clear phone photograph will do, and they can be sent one at a time.",
     extraPapers: "If available:",
     act: "Create the dossier",
     otherAward: "Choose another award",
     many: "Many people? Send one spreadsheet",
     chooseWho: "Choose who is nominated",
     nameMissing: "Enter the name as it should be printed. For example: Nguyễn Thị Hoa",
-    positionMissing:
-      "Enter the position and workplace. For example: Director of the Pô Kô cooperative",
+    positionMissing: "Enter the position and workplace. For example: Director of the Pô Kô cooperative",
     noAlliance: (province: string) =>
       `The registry has no alliance for ${province}, so the dossier cannot be routed. Please tell the appraisal desk.`,
   },
@@ -151,8 +142,7 @@ const obstacleMessages = defineMessages({
     notOpen: (day: string) => `Đợt xét này chưa mở; nhận hồ sơ từ ${day}.`,
     closed: (day: string) =>
       `Đợt xét này đã hết hạn nhận hồ sơ ngày ${day}. Hãy chọn đợt khác hoặc hỏi Liên minh HTX tỉnh.`,
-    campaign:
-      "Phong trào thi đua của đợt này không còn hiệu lực, nên không đề nghị khen thưởng được.",
+    campaign: "Phong trào thi đua của đợt này không còn hiệu lực, nên không đề nghị khen thưởng được.",
     campaignSince: (day: string) =>
       `Phong trào thi đua của đợt này đã hết hiệu lực ngày ${day}, nên không đề nghị khen thưởng được.`,
     notOffered: "Đợt xét này không xét hình thức khen thưởng đã chọn.",
@@ -186,11 +176,9 @@ const obstacleMessages = defineMessages({
   },
   en: {
     notOpen: (day: string) => `This season is not open yet; it accepts nominations from ${day}.`,
-    closed: (day: string) =>
-      `This season closed on ${day}. Choose another, or ask the provincial alliance.`,
+    closed: (day: string) => `This season closed on ${day}. Choose another, or ask the provincial alliance.`,
     campaign: "This season’s campaign is not in force, so no one can be nominated.",
-    campaignSince: (day: string) =>
-      `This season’s campaign ended on ${day}, so no one can be nominated.`,
+    campaignSince: (day: string) => `This season’s campaign ended on ${day}, so no one can be nominated.`,
     notOffered: "This season does not consider the chosen award.",
     or: " or ",
     grantedByOthers: (award: string, grantor: string, basis: string) =>
@@ -240,21 +228,14 @@ export const formatObstacle = (obstacle: NominationObstacle, language: Language)
       return sentences.grantedByOthers(
         getAward(obstacle.award).name[language],
         obstacle.competences.map(({ grantor }) => grantors[grantor][language]).join(sentences.or),
-        [
-          ...new Set(obstacle.competences.flatMap(({ citation }) => citation?.[language] ?? [])),
-        ].join("; "),
+        [...new Set(obstacle.competences.flatMap(({ citation }) => citation?.[language] ?? []))].join("; "),
       );
     case "award-not-for-kind":
-      return obstacle.nominee === "collective"
-        ? sentences.notForCollective
-        : sentences.notForIndividual;
+      return obstacle.nominee === "collective" ? sentences.notForCollective : sentences.notForIndividual;
     case "granted-before":
       return sentences.grantedBefore(obstacle.year);
     case "years-missing":
-      return sentences.yearsMissing(
-        awardTitle(obstacle.award, language),
-        obstacle.years.join(", "),
-      );
+      return sentences.yearsMissing(awardTitle(obstacle.award, language), obstacle.years.join(", "));
     case "award-revoked":
       return sentences.awardRevoked(obstacle.line, obstacle.decision);
     case "duplicate":
@@ -266,15 +247,10 @@ export const formatObstacle = (obstacle: NominationObstacle, language: Language)
     case "not-pledged": {
       const { year, until } = obstacle.year;
       if (obstacle.state === "late") return sentences.notPledgedLate(year);
-      return sentences[obstacle.state === "open" ? "notPledged" : "neverPledged"](
-        year,
-        formatShortDate(until),
-      );
+      return sentences[obstacle.state === "open" ? "notPledged" : "neverPledged"](year, formatShortDate(until));
     }
     case "facts-unconfirmed":
-      return sentences.factsUnconfirmed(
-        obstacle.facts.map((name) => writingMessages[language].facts[name]).join(", "),
-      );
+      return sentences.factsUnconfirmed(obstacle.facts.map((name) => writingMessages[language].facts[name]).join(", "));
     case "unit-unconfirmed":
       return obstacle.refused ? sentences.unitRefused : sentences.unconfirmed(obstacle.province);
   }

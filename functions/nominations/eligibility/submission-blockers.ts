@@ -1,38 +1,24 @@
 import type { NominationSummary, Nomination } from "../../../schemas/nominations/nomination.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { findPledgeObstacles } from "../../campaigns/find-pledge.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { isListedOrganisation } from "../../platform/pure/join-status.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { Registry } from "../../ports/registry/registry.ts";
-import { buildChecklist, findDossierGaps, type DossierGap } from "../dossier/checklist.rules.ts";
-import {
-  loadIndexedNominations,
-  loadOtherDossiers,
-  findFirstDossier,
-} from "../dossier/season-nominations.ts";
-import { loadPastAwards } from "./past-awards.ts";
-import { findPledgeObstacles } from "../../campaigns/find-pledge.ts";
-import { loadScoringScale } from "../scores/scoring-scale.ts";
-import {
-  certificateObstacles,
-  checkEligibility,
-  type NominationObstacle,
-  unitObstacles,
-} from "./eligibility.rules.ts";
-import { findRevokedAwardLines } from "./new-nomination.rules.ts";
 import { listConfirmableFacts } from "../achievement-report/writing.rules.ts";
+import { buildChecklist, findDossierGaps, type DossierGap } from "../dossier/checklist.rules.ts";
+import { loadIndexedNominations, loadOtherDossiers, findFirstDossier } from "../dossier/season-nominations.ts";
+import { loadScoringScale } from "../scores/scoring-scale.ts";
+import { certificateObstacles, checkEligibility, type NominationObstacle, unitObstacles } from "./eligibility.rules.ts";
+import { findRevokedAwardLines } from "./new-nomination.rules.ts";
+import { loadPastAwards } from "./past-awards.ts";
 
 /**
  * Loads the gaps and obstacles that block a dossier's submission. A returned dossier may be
  * resubmitted after its season has closed.
  */
 export const loadSubmissionBlockers = async (
-  {
-    nominations,
-    registry,
-    clock,
-    hasher,
-  }: Pick<Deps, "clock" | "hasher" | "nominations" | "registry">,
+  { nominations, registry, clock, hasher }: Pick<Deps, "clock" | "hasher" | "nominations" | "registry">,
   nomination: Nomination,
   preloaded?: readonly NominationSummary[],
 ): Promise<{
@@ -48,9 +34,7 @@ export const loadSubmissionBlockers = async (
     .filter(({ state }) => state !== "confirmed")
     .map(({ name }) => name);
   const unconfirmed =
-    unconfirmedFacts.length > 0
-      ? [{ kind: "facts-unconfirmed", facts: unconfirmedFacts } as const]
-      : [];
+    unconfirmedFacts.length > 0 ? [{ kind: "facts-unconfirmed", facts: unconfirmedFacts } as const] : [];
   const { award, nominee, state } = nomination;
   if (state !== "draft" && state !== "returned") return { gaps, obstacles: unconfirmed };
   const { season, owner } = await loadSeasonAndOwner(registry, nomination);
@@ -80,9 +64,7 @@ export const loadSubmissionBlockers = async (
     obstacles: [
       ...unconfirmed,
       ...duplicate,
-      ...(isListedOrganisation(owner)
-        ? []
-        : [{ kind: "unit-unconfirmed", province, refused } as const]),
+      ...(isListedOrganisation(owner) ? [] : [{ kind: "unit-unconfirmed", province, refused } as const]),
       ...unitObstacles(owner, day),
       ...checkEligibility({ season, campaign, award, nominee, pastAwards, submittedAwards }, day),
       ...findRevokedAwardLines(nomination, pastAwards),
@@ -92,11 +74,7 @@ export const loadSubmissionBlockers = async (
 };
 
 export const loadSeasonAndOwner = async (registry: Registry, { seasonId, ownerId }: Nomination) => {
-  const [season, owner] = await Promise.all([
-    registry.findSeason(seasonId),
-    registry.findOrganisation(ownerId),
-  ]);
-  if (!season || !owner)
-    throw new NotFound(`Season ${seasonId} or organisation ${ownerId} was not found`);
+  const [season, owner] = await Promise.all([registry.findSeason(seasonId), registry.findOrganisation(ownerId)]);
+  if (!season || !owner) throw new NotFound(`Season ${seasonId} or organisation ${ownerId} was not found`);
   return { season, owner };
 };

@@ -5,11 +5,9 @@ export const warningMessages = defineMessages({
     duplicate: "Đã có hồ sơ khác cho cùng đối tượng",
     duplicateNext:
       "Trong một đợt, mỗi đối tượng chỉ nộp được một hồ sơ cho một hình thức khen thưởng. Hãy dùng hồ sơ đã có, hoặc rút hồ sơ đó nếu chưa có kết quả.",
-    namesake:
-      "Nếu đây là người khác trùng tên, hãy bỏ hồ sơ này, lập đề nghị mới và đánh dấu là người trùng tên.",
+    namesake: "Nếu đây là người khác trùng tên, hãy bỏ hồ sơ này, lập đề nghị mới và đánh dấu là người trùng tên.",
     sameName: (person: string) => `Đã có hồ sơ của người cùng tên: ${person}`,
-    sameNameNext:
-      "Hai hồ sơ được tính là của hai người khác nhau. Nếu là một người, xin chỉ nộp một hồ sơ.",
+    sameNameNext: "Hai hồ sơ được tính là của hai người khác nhau. Nếu là một người, xin chỉ nộp một hồ sơ.",
     openFirst: "Mở hồ sơ đã có",
     noFlag: (group: string) => `${group} đã đề nghị đủ số Cờ thi đua của năm`,
     noPlace:

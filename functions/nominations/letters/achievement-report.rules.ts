@@ -4,11 +4,7 @@ import type { LetterDocument, LetterSection } from "../../../schemas/documents/l
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
 import { formatFigure } from "../../platform/pure/number-input.ts";
-import {
-  formatFigureChange,
-  getReportAnswers,
-  listAnsweredQuestions,
-} from "../achievement-report/report.rules.ts";
+import { formatFigureChange, getReportAnswers, listAnsweredQuestions } from "../achievement-report/report.rules.ts";
 import { parseReportedFigures } from "../achievement-report/reported-figures.rules.ts";
 import { sumScoreColumn } from "../scores/scores.rules.ts";
 import { formatGrantPhrase } from "./grant.rules.ts";
@@ -22,10 +18,7 @@ import {
 
 const messages = letterMessages.report;
 
-export const outlineFor = ({
-  nomination,
-  owner,
-}: Pick<SubmissionDocumentInput, "nomination" | "owner">) =>
+export const outlineFor = ({ nomination, owner }: Pick<SubmissionDocumentInput, "nomination" | "owner">) =>
   getReportOutline(nomination.award, nomination.nominee.kind, owner.kind);
 
 /**
@@ -34,10 +27,7 @@ export const outlineFor = ({
  */
 export const buildAchievementReport = (facts: SubmissionDocumentInput): LetterDocument => {
   const { nomination, season, owner, day } = facts;
-  const answered = listAnsweredQuestions(
-    outlineFor(facts),
-    getReportAnswers(nomination, season.year),
-  );
+  const answered = listAnsweredQuestions(outlineFor(facts), getReportAnswers(nomination, season.year));
   const toSection = ({ question, text }: (typeof answered)[number]): LetterSection => ({
     heading: question.heading,
     paragraphs: toLetterParagraphs(text),
@@ -49,9 +39,7 @@ export const buildAchievementReport = (facts: SubmissionDocumentInput): LetterDo
     issuer: [owner.name.toLocaleUpperCase("vi")],
     place: nomination.province,
     kind: messages.kind,
-    subject: messages.subject(
-      formatGrantPhrase({ award: nomination.award, year: season.year, day }, season.kind),
-    ),
+    subject: messages.subject(formatGrantPhrase({ award: nomination.award, year: season.year, day }, season.kind)),
     bases: [],
     parts: [
       ...buildPart(messages.parts.situation, [
@@ -113,18 +101,16 @@ const selfScoreSection = (nomination: Nomination): readonly LetterSection[] => {
 };
 
 export const figureRows = (facts: SubmissionDocumentInput): string[][] =>
-  parseReportedFigures(
-    outlineFor(facts),
-    getReportAnswers(facts.nomination, facts.season.year).figures,
-  ).flatMap(({ figure, now, before, change }) =>
-    now === undefined
-      ? []
-      : [
-          [
-            `${figure.label.vi} (${figure.unit.vi})`,
-            before === undefined ? "–" : formatFigure(before, "vi"),
-            formatFigure(now, "vi"),
-            formatFigureChange({ change }) || "–",
+  parseReportedFigures(outlineFor(facts), getReportAnswers(facts.nomination, facts.season.year).figures).flatMap(
+    ({ figure, now, before, change }) =>
+      now === undefined
+        ? []
+        : [
+            [
+              `${figure.label.vi} (${figure.unit.vi})`,
+              before === undefined ? "–" : formatFigure(before, "vi"),
+              formatFigure(now, "vi"),
+              formatFigureChange({ change }) || "–",
+            ],
           ],
-        ],
   );

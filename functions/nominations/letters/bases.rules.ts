@@ -1,10 +1,10 @@
 import { citationRoles, type Regulation } from "../../../schemas/catalogue/votes/regulations.ts";
-import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
-import { formatOfficialDate, isInForce } from "../../../schemas/values/dates.ts";
-import type { SubmissionCitation } from "../../../schemas/submissions/submission-reference.ts";
 import { catalogueRegister, selectLegalRows } from "../../../schemas/law/legal-register.rules.ts";
 import type { LegalRegister } from "../../../schemas/law/legal-register.ts";
+import type { LocalDate } from "../../../schemas/primitives.ts";
+import type { SubmissionCitation } from "../../../schemas/submissions/submission-reference.ts";
+import { formatOfficialDate, isInForce } from "../../../schemas/values/dates.ts";
+import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
 
 /**
  * The vote that a decision is based on: the body, the day of the count, and any manually entered
@@ -23,9 +23,7 @@ export const proceduralLegalBases = (
   cited: readonly string[] = [],
 ): string[] => [
   ...manualLegalBases(council?.regulations, cited),
-  ...(council
-    ? [`Căn cứ kết quả bỏ phiếu của ${council.bodyName} ${formatOfficialDate(council.day)}`]
-    : []),
+  ...(council ? [`Căn cứ kết quả bỏ phiếu của ${council.bodyName} ${formatOfficialDate(council.day)}`] : []),
   ...buildProposerLines(submissions),
 ];
 
@@ -54,10 +52,7 @@ export const charterLegalBases = (day: LocalDate, register: LegalRegister): stri
  * Builds the legal basis lines shared by all award documents: the confirmed laws, decrees and
  * statute in force on a day.
  */
-export const standardLegalBases = (
-  day: LocalDate,
-  register: LegalRegister = catalogueRegister,
-): string[] =>
+export const standardLegalBases = (day: LocalDate, register: LegalRegister = catalogueRegister): string[] =>
   citeTextsInForce(
     register,
     day,
@@ -65,19 +60,15 @@ export const standardLegalBases = (
   );
 
 /** Builds the lines that cite only the State's texts. A province's own awards rest on no others. */
-export const stateLegalBases = (
-  day: LocalDate,
-  register: LegalRegister = catalogueRegister,
-): string[] => citeTextsInForce(register, day, ["law", "amending-law", "decree", "guidance"]);
+export const stateLegalBases = (day: LocalDate, register: LegalRegister = catalogueRegister): string[] =>
+  citeTextsInForce(register, day, ["law", "amending-law", "decree", "guidance"]);
 
 /** Builds the legal basis lines for manually entered regulations that `cited` does not name. */
 export const manualLegalBases = (
   regulations: readonly VoteRegulation[] = [],
   cited: readonly string[] = [],
 ): string[] =>
-  regulations
-    .filter(({ number }) => !cited.some((line) => line.includes(`số ${number} ngày`)))
-    .map(citeRegulation);
+  regulations.filter(({ number }) => !cited.some((line) => line.includes(`số ${number} ngày`))).map(citeRegulation);
 
 export const citeRegulation = ({ number, date, issuer, subject }: VoteRegulation): string =>
   [
@@ -116,11 +107,7 @@ const documentKindOf = (number: string): string =>
 
 type CitationRole = (typeof citationRoles)[number];
 
-const citeTextsInForce = (
-  register: LegalRegister,
-  day: LocalDate,
-  roles: readonly CitationRole[],
-): string[] => {
+const citeTextsInForce = (register: LegalRegister, day: LocalDate, roles: readonly CitationRole[]): string[] => {
   const texts = selectLegalRows(register, "basis")
     .filter((text) => !text.unconfirmed && isInForce(text, day))
     .toSorted((a, b) => a.date.localeCompare(b.date));

@@ -1,25 +1,18 @@
 import { type AwardCode, getAward } from "../../../schemas/catalogue/awards.ts";
 import type { CertificatesDocument } from "../../../schemas/documents/certificate-document.ts";
 import type { Nominee } from "../../../schemas/nominations/nomination.ts";
-import { normalisePersonName, stripTitles } from "../../../schemas/values/normalise-text.ts";
 import type { Season } from "../../../schemas/registry/registry.ts";
+import { normalisePersonName, stripTitles } from "../../../schemas/values/normalise-text.ts";
 
 /**
  * Puts "Ông" or "Bà" before a person's name. If the nominator chose neither, the middle names "Văn"
  * and "Thị" decide; any other name gets both, as on a preprinted certificate.
  */
-export function addressHolder(
-  name: string,
-  nominee: Pick<Nominee, "kind" | "salutation"> | undefined,
-): string {
+export function addressHolder(name: string, nominee: Pick<Nominee, "kind" | "salutation"> | undefined): string {
   const isAddressed = /^(?:ông|bà)[ :/]/iu.test(name) && stripTitles(name) !== name;
   if (nominee?.kind !== "individual" || isAddressed) return name;
   const middleNames = normalisePersonName(name).split(" ").slice(1, -1);
-  const inferred = middleNames.includes("thị")
-    ? "Bà"
-    : middleNames[0] === "văn"
-      ? "Ông"
-      : "Ông (Bà)";
+  const inferred = middleNames.includes("thị") ? "Bà" : middleNames[0] === "văn" ? "Ông" : "Ông (Bà)";
   return `${nominee.salutation ?? inferred} ${name}`;
 }
 

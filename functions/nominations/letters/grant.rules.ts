@@ -1,9 +1,9 @@
+import { awardNameOn, listAwardNames } from "../../../schemas/catalogue/award-names.ts";
 import { getAward } from "../../../schemas/catalogue/awards.ts";
 import type { Decision } from "../../../schemas/decision.ts";
 import type { Nominee } from "../../../schemas/nominations/nomination.ts";
 import type { Language, LocalDate } from "../../../schemas/primitives.ts";
 import type { SeasonKind } from "../../../schemas/registry/registry.ts";
-import { awardNameOn, listAwardNames } from "../../../schemas/catalogue/award-names.ts";
 
 type Grant = Pick<Decision, "award" | "year"> &
   Partial<Pick<Decision, "amends" | "approval" | "legalTerms">> & {
@@ -16,14 +16,7 @@ type Awardee = { readonly nominee: Pick<Nominee, "kind"> };
  * Returns the name under which a document prints an award. A signed decision keeps the name that it
  * was signed with, and an amendment repeats the name in the amended decision.
  */
-export const printedAwardName = ({
-  award,
-  year,
-  amends,
-  approval,
-  legalTerms,
-  day,
-}: Grant): string => {
+export const printedAwardName = ({ award, year, amends, approval, legalTerms, day }: Grant): string => {
   const names = listAwardNames(award);
   return (
     names.find((name) => amends?.subject.includes(name) === true) ??
@@ -53,10 +46,7 @@ export const formatGrantSubject = (grant: Grant, season: SeasonKind): string =>
  * Formats the number of awardees by kind: `03 tập thể và 12 cá nhân`, or `3 collectives and 12
  * individuals`.
  */
-export const formatAwardeeCount = (
-  awardees: readonly Awardee[],
-  language: Language = "vi",
-): string =>
+export const formatAwardeeCount = (awardees: readonly Awardee[], language: Language = "vi"): string =>
   countByKind(awardees)
     .map(({ count, vietnamese, english }) =>
       language === "vi"

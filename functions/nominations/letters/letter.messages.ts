@@ -3,8 +3,7 @@ export const letterMessages = {
   address: (to: string) => `Kính gửi: ${to}`,
   file: "Lưu: VT, hồ sơ",
   confirmed: {
-    "mailed-link": (at: string, email: string) =>
-      `(Xác nhận được ghi nhận qua liên kết gửi tới ${email}, lúc ${at})`,
+    "mailed-link": (at: string, email: string) => `(Xác nhận được ghi nhận qua liên kết gửi tới ${email}, lúc ${at})`,
     session: (at: string, email: string) =>
       `(Xác nhận được ghi nhận trên hệ thống Suy Tôn, bằng tài khoản ${email}, lúc ${at})`,
   },

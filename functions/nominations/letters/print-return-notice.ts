@@ -1,8 +1,8 @@
 import type { DossierVersion } from "../../../schemas/files/dossier.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import { asOf } from "../../../schemas/rules/registry/former-facts.rules.ts";
-import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
@@ -26,8 +26,7 @@ export async function printReturnNotice(
   const nomination = await loadReadableNomination(deps, viewer, params.id);
   const stageSeq = /^\d{1,3}$/.test(params.visit) ? Number(params.visit) : 0;
   const notice = await loadReturnNotice(deps, nomination, stageSeq);
-  if (!notice)
-    throw new NotFound(`Nomination ${nomination.id} has no return notice for stage ${stageSeq}`);
+  if (!notice) throw new NotFound(`Nomination ${nomination.id} has no return notice for stage ${stageSeq}`);
   const bytes = await deps.drawLetter(notice);
   const name = toFileSlug(`thong bao tra ho so ${notice.date ?? ""}`);
   return pdfReply(bytes, `${name}.pdf`);
@@ -55,8 +54,7 @@ const loadReturnNotice = async (
     loadReviewerName(registry, returned),
   ]);
   if (!season || !owner || !alliance || !reviewedVersion) return undefined;
-  const cluster =
-    clusterId === undefined ? undefined : await registry.findCluster(clusterId, season.year);
+  const cluster = clusterId === undefined ? undefined : await registry.findCluster(clusterId, season.year);
   return buildReturnNotice({
     nomination,
     season,
@@ -76,9 +74,7 @@ const loadVersionAt = async (
   { id, dossierVersion }: Nomination,
   at: Instant,
 ): Promise<DossierVersion | undefined> => {
-  const versions = await Promise.all(
-    Array.from({ length: dossierVersion }, (_, index) => findDossier(id, index + 1)),
-  );
+  const versions = await Promise.all(Array.from({ length: dossierVersion }, (_, index) => findDossier(id, index + 1)));
   return versions.findLast((version) => version && version.submittedAt <= at);
 };
 

@@ -1,14 +1,14 @@
-import {
-  type GeneratedSlot,
-  generatedSlots,
-  slots,
-} from "../../../schemas/catalogue/documents/slots.ts";
+import { type GeneratedSlot, generatedSlots, slots } from "../../../schemas/catalogue/documents/slots.ts";
+import type { LetterDocument } from "../../../schemas/documents/letter-document.ts";
 import type { AcceptedFile, DossierFile } from "../../../schemas/files/dossier.ts";
 import type { Actor, NominationEvent } from "../../../schemas/nominations/event.ts";
-import type { LetterDocument } from "../../../schemas/documents/letter-document.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
+import { unprintableError } from "../../platform/messages/unprintable.messages.ts";
+import { meritMessages } from "../achievement-report/merit.messages.ts";
+import { hasOnlyMeritLine } from "../achievement-report/merit.rules.ts";
 import {
   listAnsweredQuestions,
   getReportAnswers,
@@ -16,23 +16,15 @@ import {
   findMissingAnswers,
   missingAnswerPath,
 } from "../achievement-report/report.rules.ts";
+import type { NominationFilesUpdate } from "../documents/files.rules.ts";
 import { dossierMessages } from "../dossier/dossier.messages.ts";
-import { meritMessages } from "../achievement-report/merit.messages.ts";
-import { hasOnlyMeritLine } from "../achievement-report/merit.rules.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
 import { buildAchievementReport, outlineFor } from "./achievement-report.rules.ts";
 import { buildSubmissionLetter, type SubmissionDocumentInput } from "./submission-letter.rules.ts";
-import type { NominationFilesUpdate } from "../documents/files.rules.ts";
-import { unprintableError } from "../../platform/messages/unprintable.messages.ts";
 
 /** Checks whether the unit uploaded its own achievement report, which replaces the questionnaire. */
 export const hasOwnReport = (files: readonly DossierFile[]): boolean =>
   files.some(
-    (file) =>
-      file.slot === "achievement-report" &&
-      file.state === "accepted" &&
-      !file.removed &&
-      !file.confirmed,
+    (file) => file.slot === "achievement-report" && file.state === "accepted" && !file.removed && !file.confirmed,
   );
 
 /** Returns the documents that the head of the unit reads and confirms. */
@@ -80,11 +72,7 @@ export const findMissingReportFields = (
   ];
 };
 
-const labelIfUnprintable = ({
-  text,
-  label,
-  ...answer
-}: MissingAnswer & { readonly text: string }): MissingAnswer[] => {
+const labelIfUnprintable = ({ text, label, ...answer }: MissingAnswer & { readonly text: string }): MissingAnswer[] => {
   const [vi, en] = [unprintableError(text, "vi"), unprintableError(text, "en")];
   if (vi === undefined || en === undefined) return [];
   return [{ ...answer, label: { vi: `${label.vi} – ${vi}`, en: `${label.en} – ${en}` } }];
@@ -121,9 +109,7 @@ export const hashReportContent = (
 
 /** Returns a dossier's current generated documents, which the unit's head has confirmed. */
 export const confirmedDocuments = (files: readonly DossierFile[]): readonly AcceptedFile[] =>
-  files.flatMap((file) =>
-    file.state === "accepted" && file.confirmed && !file.removed ? [file] : [],
-  );
+  files.flatMap((file) => (file.state === "accepted" && file.confirmed && !file.removed ? [file] : []));
 
 /** Returns the name of the head whose confirmation an edit of the text would cancel. */
 export const findConfirmingHead = (files: readonly DossierFile[]): string | undefined =>
@@ -135,8 +121,7 @@ export const findConfirmingHead = (files: readonly DossierFile[]): string | unde
  */
 export const emptyGeneratedSlots = (files: readonly DossierFile[]): readonly GeneratedSlot[] =>
   generatedSlots.filter(
-    (slot) =>
-      !files.some((file) => file.slot === slot && file.state === "accepted" && !file.removed),
+    (slot) => !files.some((file) => file.slot === slot && file.state === "accepted" && !file.removed),
   );
 
 /**
@@ -149,12 +134,9 @@ export const needsReconfirmation = (files: readonly DossierFile[]): boolean =>
   );
 
 /** Checks whether the latest confirmation request to the unit's head bounced. */
-export const hasHeadMailBounced = (
-  events: readonly Pick<NominationEvent, "facts" | "kind">[],
-): boolean =>
+export const hasHeadMailBounced = (events: readonly Pick<NominationEvent, "facts" | "kind">[]): boolean =>
   events.findLast(
-    ({ kind, facts }) =>
-      kind === "report-asked" || (kind === "mail-bounced" && facts["kind"] === "report-asked"),
+    ({ kind, facts }) => kind === "report-asked" || (kind === "mail-bounced" && facts["kind"] === "report-asked"),
   )?.kind === "mail-bounced";
 
 /**

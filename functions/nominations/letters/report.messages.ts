@@ -1,17 +1,15 @@
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import { pendingHeadName } from "../dossier/checklist.rules.ts";
 import { defineMessages } from "../../platform/messages/catalogue.ts";
+import { pendingHeadName } from "../dossier/checklist.rules.ts";
 
 /** Messages for the generated report and letter and their confirmation by the unit's head. */
 export const reportMessages = defineMessages({
   vi: {
     title: "Báo cáo và tờ trình",
-    ready:
-      "Hệ thống đã soạn xong từ những gì ông/bà trả lời. Còn một việc: người đứng đầu đơn vị xác nhận nội dung.",
+    ready: "Hệ thống đã soạn xong từ những gì ông/bà trả lời. Còn một việc: người đứng đầu đơn vị xác nhận nội dung.",
     reopenedTitle: "Cần xác nhận lại",
-    reopened:
-      "Nội dung đã sửa sau khi được xác nhận, nên giấy tờ do hệ thống soạn đã được bỏ ra khỏi hồ sơ.",
+    reopened: "Nội dung đã sửa sau khi được xác nhận, nên giấy tờ do hệ thống soạn đã được bỏ ra khỏi hồ sơ.",
     missingTitle: "Còn vài chỗ chưa trả lời",
     missing: "Những gì đã điền vẫn được lưu. Trả lời xong, giấy tờ tự có.",
     fill: "Trả lời tiếp",
@@ -49,8 +47,7 @@ export const reportMessages = defineMessages({
     read: { "achievement-report": "Đọc báo cáo thành tích", "submission-letter": "Đọc tờ trình" },
     change: "Sửa nội dung",
     own: "Muốn ký tay, đóng dấu?",
-    ownLead:
-      "In ra, ký, đóng dấu, rồi chụp hoặc quét và gửi lên. Giấy tờ của riêng đơn vị cũng được.",
+    ownLead: "In ra, ký, đóng dấu, rồi chụp hoặc quét và gửi lên. Giấy tờ của riêng đơn vị cũng được.",
     download: {
       "achievement-report": "Tải báo cáo thành tích (PDF)",
       "submission-letter": "Tải tờ trình (PDF)",
@@ -75,8 +72,7 @@ export const reportMessages = defineMessages({
       act: "Xác nhận giấy tờ",
       lastYear: (figure: string) => `(năm trước: ${figure})`,
       doneTitle: "Đã xác nhận",
-      done: (by: string) =>
-        `Giấy tờ đã vào hồ sơ và ${by} đã được báo. Ông/bà không cần làm gì thêm.`,
+      done: (by: string) => `Giấy tờ đã vào hồ sơ và ${by} đã được báo. Ông/bà không cần làm gì thêm.`,
       changedTitle: "Nội dung vừa được sửa",
       changed: "Lần xác nhận vừa rồi chưa được ghi. Xin đọc bản mới dưới đây rồi xác nhận.",
       sealedTitle: "Hồ sơ đã được nộp",
@@ -87,14 +83,12 @@ export const reportMessages = defineMessages({
   },
   en: {
     title: "Report and letter",
-    ready:
-      "They are generated from your answers. One step is left: the head of the unit confirms them.",
+    ready: "They are generated from your answers. One step is left: the head of the unit confirms them.",
     reopenedTitle: "To be confirmed again",
     reopened:
       "The text was changed after it had been confirmed, so the generated documents were removed from the dossier.",
     missingTitle: "Some questions are still open",
-    missing:
-      "What you typed is saved. Once the questions are answered, the documents will be ready.",
+    missing: "What you typed is saved. Once the questions are answered, the documents will be ready.",
     fill: "Continue answering",
     scoreTitle: "Your unit has not scored itself yet",
     score: "The points are part of the report, so that the head confirms everything at once.",
@@ -145,8 +139,7 @@ export const reportMessages = defineMessages({
         `${by} has prepared ${isLetterOnly ? "" : "the achievement report and "}the submission letter of ${unit}. As its head, please confirm at the end of the page if the text is correct. Your confirmation is recorded through this link.`,
       sendBack: {
         title: "Something is wrong? Send it back",
-        consequence: (by: string) =>
-          `${by} gets your reason by email. This link always opens the latest text.`,
+        consequence: (by: string) => `${by} gets your reason by email. This link always opens the latest text.`,
         reason: "What needs correcting?",
         error: "Say what to correct, in 5 to 1,000 characters. Example: Revenue was 3,200 million.",
         act: "Send the report back",
@@ -173,15 +166,11 @@ export const reportMessages = defineMessages({
  * Returns the status hint for the generated report and letter while they are not yet in the
  * dossier.
  */
-export const reportStatusHint = (
-  nomination: Pick<Nomination, "head">,
-  language: Language,
-): string => {
+export const reportStatusHint = (nomination: Pick<Nomination, "head">, language: Language): string => {
   const messages = reportMessages[language];
   const headName = pendingHeadName(nomination);
   if (headName !== undefined) return messages.waits(headName);
   const { head } = nomination;
-  if (head?.returned !== undefined)
-    return `${messages.link.sendBack.forOfficer(head.name)}: “${head.returned}”`;
+  if (head?.returned !== undefined) return `${messages.link.sendBack.forOfficer(head.name)}: “${head.returned}”`;
   return head ? messages.reopenedTitle : messages.offer;
 };

@@ -1,17 +1,17 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
 import { submissionLetterTemplates } from "../../../schemas/catalogue/documents/letter-templates.ts";
 import { slots } from "../../../schemas/catalogue/documents/slots.ts";
-import type { DocumentConfirmation } from "../../../schemas/files/dossier.ts";
 import type { LetterDocument } from "../../../schemas/documents/letter-document.ts";
+import type { DocumentConfirmation } from "../../../schemas/files/dossier.ts";
+import type { LegalRegister } from "../../../schemas/law/legal-register.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation, Season } from "../../../schemas/registry/registry.ts";
-import { toLocalDate, formatOfficialDateTime } from "../../../schemas/values/dates.ts";
-import { formatGrantPhrase } from "./grant.rules.ts";
-import { standardLegalBases, stateLegalBases } from "./bases.rules.ts";
-import { letterMessages } from "./letter.messages.ts";
-import type { LegalRegister } from "../../../schemas/law/legal-register.ts";
 import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
+import { toLocalDate, formatOfficialDateTime } from "../../../schemas/values/dates.ts";
+import { standardLegalBases, stateLegalBases } from "./bases.rules.ts";
+import { formatGrantPhrase } from "./grant.rules.ts";
+import { letterMessages } from "./letter.messages.ts";
 
 /** A head's confirmation, and how the head was identified. Neither way is a signature. */
 export type PrintedConfirmation = DocumentConfirmation & {
@@ -51,10 +51,7 @@ export const buildSignatureFields = (
         signature: {
           title,
           name: confirmed.by,
-          hint: letterMessages.confirmed[confirmed.through](
-            formatOfficialDateTime(confirmed.at),
-            confirmed.email,
-          ),
+          hint: letterMessages.confirmed[confirmed.through](formatOfficialDateTime(confirmed.at), confirmed.email),
         },
       };
 

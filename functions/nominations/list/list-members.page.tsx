@@ -3,10 +3,10 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { FoldedList } from "../../platform/components/folded-list.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { dossierMessages } from "../dossier/dossier.messages.ts";
 import { formatAmendedBy, formatCurrentEnding } from "../dossier/nomination.messages.ts";
 import { freezeMessages } from "../eligibility/freeze.messages.ts";
 import { isFrozen } from "../eligibility/freeze.rules.ts";
-import { dossierMessages } from "../dossier/dossier.messages.ts";
 import { bySheetMessages } from "../people-list/people-list.messages.ts";
 import { listMessages } from "./list.messages.ts";
 
@@ -20,13 +20,9 @@ export const ListMembers = ({ members }: { readonly members: readonly Nomination
       return [formatCurrentEnding(member, language), formatAmendedBy(member, language)]
         .filter((part) => part !== undefined)
         .join(". ");
-    return isFrozen(member)
-      ? freezeMessages[language].mark
-      : listMessages[language].states[member.state];
+    return isFrozen(member) ? freezeMessages[language].mark : listMessages[language].states[member.state];
   };
-  const [usual] = [...Map.groupBy(members, describe)].toSorted(
-    ([, a], [, b]) => b.length - a.length,
-  );
+  const [usual] = [...Map.groupBy(members, describe)].toSorted(([, a], [, b]) => b.length - a.length);
   return (
     <FoldedList
       items={members}

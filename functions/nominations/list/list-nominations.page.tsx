@@ -1,26 +1,26 @@
 import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
-import { proposedAward } from "../../../schemas/rules/registry/cluster.rules.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Organisation, Season } from "../../../schemas/registry/registry.ts";
-import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { proposedAward } from "../../../schemas/rules/registry/cluster.rules.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
+import { EarlierAwardsLink } from "../../platform/components/earlier-awards-link.tsx";
 import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { TaskList, type Task } from "../../platform/components/task-list.tsx";
-import { formatAmendedBy, formatCurrentEnding } from "../dossier/nomination.messages.ts";
-import { isFrozen } from "../eligibility/freeze.rules.ts";
-import { freezeMessages } from "../eligibility/freeze.messages.ts";
-import { UnlistedNotice } from "../dossier/view/unlisted.page.tsx";
-import { listMessages } from "./list.messages.ts";
-import { type UnitRegistration, RegistrationNotices } from "./registrations.page.tsx";
-import { collapseLists, currentListId, type NominationGroups } from "./nomination-groups.rules.ts";
-import { submissionFactMessages } from "../dossier/submission-facts.messages.ts";
-import { EarlierAwardsLink } from "../../platform/components/earlier-awards-link.tsx";
-import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
-import { RouteDots } from "../dossier/view/route-dots.page.tsx";
 import { PageLinks } from "../../platform/components/page-links.tsx";
+import { TaskList, type Task } from "../../platform/components/task-list.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
+import { formatAmendedBy, formatCurrentEnding } from "../dossier/nomination.messages.ts";
+import { submissionFactMessages } from "../dossier/submission-facts.messages.ts";
+import { RouteDots } from "../dossier/view/route-dots.page.tsx";
+import { UnlistedNotice } from "../dossier/view/unlisted.page.tsx";
+import { freezeMessages } from "../eligibility/freeze.messages.ts";
+import { isFrozen } from "../eligibility/freeze.rules.ts";
+import { listMessages } from "./list.messages.ts";
+import { collapseLists, currentListId, type NominationGroups } from "./nomination-groups.rules.ts";
+import { type UnitRegistration, RegistrationNotices } from "./registrations.page.tsx";
 
 type Props = {
   /** Nominations of the viewer's own organisations; undefined unless the viewer is an officer. */
@@ -56,10 +56,7 @@ export const ListNominationsPage = (props: Props) => {
   const invited = props.registrations.filter(({ state }) => state !== "signed");
   return (
     <Layout title={title}>
-      <PageHead
-        title={title}
-        {...(mine && !isLaterPage && { lead: leadText(mine, props.isToDoCut) })}
-      />
+      <PageHead title={title} {...(mine && !isLaterPage && { lead: leadText(mine, props.isToDoCut) })} />
       {props.ownOrganisations.map((unit) => (
         <UnlistedNotice unit={unit} />
       ))}
@@ -67,17 +64,12 @@ export const ListNominationsPage = (props: Props) => {
       {mine && <Section {...props} title={messages.toDo} id="to-do" nominations={mine.toDo} />}
       {mine && !isEmpty(mine) && (
         <p>
-          <ButtonLink
-            href={routes.newNomination()}
-            kind={mine.toDo.length > 0 ? "secondary" : "primary"}
-          >
+          <ButtonLink href={routes.newNomination()} kind={mine.toDo.length > 0 ? "secondary" : "primary"}>
             {messages.start}
           </ButtonLink>
         </p>
       )}
-      {props.ownOrganisations.some(
-        ({ kind }) => kind !== "unit" && kind !== "national-alliance",
-      ) && (
+      {props.ownOrganisations.some(({ kind }) => kind !== "unit" && kind !== "national-alliance") && (
         <p>
           <a href={routes.blocs()}>{messages.bloc}</a>
         </p>
@@ -105,16 +97,12 @@ export const ListNominationsPage = (props: Props) => {
           <ButtonLink href={routes.newNomination()}>{messages.start}</ButtonLink>
         </>
       )}
-      {mine && (
-        <Section {...props} title={messages.underWay} id="under-way" nominations={mine.underWay} />
-      )}
+      {mine && <Section {...props} title={messages.underWay} id="under-way" nominations={mine.underWay} />}
       {mine && <Section {...props} title={messages.ended} id="ended" nominations={mine.ended} />}
       <RegistrationNotices {...props} registrations={signed} />
       <div class="acts">
         {nextCursor !== undefined && (
-          <a href={`${routes.nominations()}?after=${encodeURIComponent(nextCursor)}`}>
-            {messages.older}
-          </a>
+          <a href={`${routes.nominations()}?after=${encodeURIComponent(nextCursor)}`}>{messages.older}</a>
         )}
         {isLaterPage && <a href={routes.nominations()}>{messages.newest}</a>}
       </div>
@@ -128,8 +116,7 @@ export const ListNominationsPage = (props: Props) => {
   );
 };
 
-const isEmpty = ({ toDo, underWay, ended }: NominationGroups) =>
-  toDo.length + underWay.length + ended.length === 0;
+const isEmpty = ({ toDo, underWay, ended }: NominationGroups) => toDo.length + underWay.length + ended.length === 0;
 
 const wasAwarded =
   (mine: NominationGroups | undefined) =>
@@ -163,9 +150,7 @@ type Rows = Props & {
   readonly byList?: true;
 };
 
-const Rows = (props: Rows) => (
-  <TaskList items={props.nominations.map((nomination) => toTask(nomination, props))} />
-);
+const Rows = (props: Rows) => <TaskList items={props.nominations.map((nomination) => toTask(nomination, props))} />;
 
 const toTask = (nomination: Nomination, { seasons, organisations, byList }: Rows): Task => {
   const pageContext = usePageContext();
@@ -179,9 +164,7 @@ const toTask = (nomination: Nomination, { seasons, organisations, byList }: Rows
     listId === undefined ? nomination.reference : undefined,
     shortAwardName(proposedAward(nomination))[language],
     state === "in-stage" && holderName !== undefined ? messages.at(holderName) : season?.name,
-    due === undefined || state === "closed"
-      ? undefined
-      : messages.due(formatDeadline(due, pageContext, "short")),
+    due === undefined || state === "closed" ? undefined : messages.due(formatDeadline(due, pageContext, "short")),
     formatAmendedBy(nomination, language),
   ];
   return {

@@ -7,16 +7,11 @@ import { Forbidden } from "../../platform/pure/errors.ts";
 import { findDeskSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { ListNominationsPage } from "./list-nominations.page.tsx";
+import { groupNominations } from "./nomination-groups.rules.ts";
 import { loadNominationsToReview, loadOwnNominations } from "./own-nominations.ts";
 import { loadUnitRegistrations } from "./own-registrations.ts";
-import { groupNominations } from "./nomination-groups.rules.ts";
 
-const dependencies = [
-  providers.clock,
-  providers.nominations,
-  providers.registry,
-  providers.taskSources,
-];
+const dependencies = [providers.clock, providers.nominations, providers.registry, providers.taskSources];
 
 /** As many as the store lists of the returned dossiers. */
 const maxDrafts = 50;
@@ -29,9 +24,7 @@ export async function listNominations(
   const isOfficer = findViewerSeat(viewer, ["officer"]) !== undefined;
   const isReviewer = findViewerSeat(viewer, ["reviewer"]) !== undefined;
   const cursor = query.get("after") ?? undefined;
-  const ownIds = viewer.seats
-    .filter(({ role }) => role === "officer")
-    .map(({ organisationId }) => organisationId);
+  const ownIds = viewer.seats.filter(({ role }) => role === "officer").map(({ organisationId }) => organisationId);
   const [{ items: written, next: nextWritten }, mine, waiting, registrations] = await Promise.all([
     deps.nominations.listDraftsByWriter(viewer.person.id, query.get("written") ?? undefined),
     isOfficer ? loadOwnNominations(deps, viewer, cursor, { skipsLists: true }) : undefined,
@@ -51,24 +44,16 @@ export async function listNominations(
   const drafts = await Promise.all(
     (mayHideDrafts ? ownIds : []).map((id) => deps.taskSources.listOwnDrafts(id, maxDrafts)),
   );
-  const own = [
-    ...new Map([...(mine?.items ?? []), ...drafts.flat()].map((one) => [one.id, one])).values(),
-  ];
+  const own = [...new Map([...(mine?.items ?? []), ...drafts.flat()].map((one) => [one.id, one])).values()];
   const listed = [...written, ...own, ...(waiting?.items ?? [])];
-  const relatedIds = listed.flatMap(({ ownerId, holder }) =>
-    holder ? [ownerId, holder.organisationId] : [ownerId],
-  );
+  const relatedIds = listed.flatMap(({ ownerId, holder }) => (holder ? [ownerId, holder.organisationId] : [ownerId]));
   const [organisations, ...seasons] = await Promise.all([
     deps.registry.findOrganisations([...ownIds, ...relatedIds]),
-    ...[...new Set(listed.map(({ seasonId }) => seasonId))].map((id) =>
-      deps.registry.findSeason(id),
-    ),
+    ...[...new Set(listed.map(({ seasonId }) => seasonId))].map((id) => deps.registry.findSeason(id)),
   ]);
   return htmlReply(pageContext, ListNominationsPage, {
     mine: mine && groupNominations(own),
-    isToDoCut: [...drafts, own.filter(({ state }) => state === "returned")].some(
-      ({ length }) => length >= maxDrafts,
-    ),
+    isToDoCut: [...drafts, own.filter(({ state }) => state === "returned")].some(({ length }) => length >= maxDrafts),
     waiting: waiting?.items,
     nextWaiting: waiting?.next,
     written,

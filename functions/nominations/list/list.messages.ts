@@ -5,8 +5,7 @@ export const listMessages = defineMessages({
     bloc: "Khối thi đua của đơn vị",
     title: "Hồ sơ của tôi",
     allianceTitle: "Hồ sơ của tỉnh",
-    leadTodo: (count: number, isCut: boolean) =>
-      `Có ${isCut ? "ít nhất " : ""}${count} việc cần ông/bà làm tiếp.`,
+    leadTodo: (count: number, isCut: boolean) => `Có ${isCut ? "ít nhất " : ""}${count} việc cần ông/bà làm tiếp.`,
     leadNothing: "Không có hồ sơ nào cần ông/bà làm lúc này.",
     start: "Tạo đề nghị mới",
     toDo: "Cần ông/bà làm",

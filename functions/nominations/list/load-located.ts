@@ -1,6 +1,6 @@
 import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
-import { canContactHolder } from "../../platform/pure/permissions.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
+import { canContactHolder } from "../../platform/pure/permissions.ts";
 import type { Page } from "../../ports/paging.ts";
 import { loadWaits, type WaitDeps } from "../../work/stalls/load-waits.ts";
 import { mayReadNomination } from "../dossier/find-nomination.ts";
@@ -19,17 +19,13 @@ export async function locateDossiers(
     deps,
     nominations.filter((_, index) => mayRead[index]),
   );
-  const organisations = await deps.registry.findOrganisations(
-    waits.flatMap(({ seat }) => seat?.organisationId ?? []),
-  );
+  const organisations = await deps.registry.findOrganisations(waits.flatMap(({ seat }) => seat?.organisationId ?? []));
   return waits.map(({ nomination, work, season, seat, holders }) => ({
     nomination,
     work,
     seasonCloses: season?.closes,
     organisation: organisations.find(({ id }) => id === seat?.organisationId)?.name,
-    holders: holders.map(({ name, phone }) =>
-      canContactHolder(viewer, nomination) ? { name, phone } : { name },
-    ),
+    holders: holders.map(({ name, phone }) => (canContactHolder(viewer, nomination) ? { name, phone } : { name })),
   }));
 }
 

@@ -86,9 +86,7 @@ const Place = ({ nomination, work, organisation, holders, now }: CellProps) => {
     return (
       <>
         <StateTag shape={shape} text={formatCurrentEnding(nomination, language)} />{" "}
-        {decisionNumber !== undefined && (
-          <span class="facts">{messages.decision(decisionNumber)}</span>
-        )}
+        {decisionNumber !== undefined && <span class="facts">{messages.decision(decisionNumber)}</span>}
       </>
     );
   }
@@ -96,32 +94,26 @@ const Place = ({ nomination, work, organisation, holders, now }: CellProps) => {
   if (state === "draft" || !stage)
     return (
       <>
-        {messages.draft}{" "}
-        <span class="facts">{messages.edited(shortDay(nomination.updatedAt))}</span>
+        {messages.draft} <span class="facts">{messages.edited(shortDay(nomination.updatedAt))}</span>
       </>
     );
-  const title =
-    state === "returned"
-      ? messages.returned
-      : getStageTitles(stage.name, nomination).shortTitle[language];
+  const title = state === "returned" ? messages.returned : getStageTitles(stage.name, nomination).shortTitle[language];
   return (
     <>
       <RouteDots nomination={nomination} />
       {work && isLate(work, now) ? describeDelay(nomination, language) : title},{" "}
       {messages.since(shortDay(work?.since ?? nomination.since))}{" "}
-      {(holders.length === 0 ? [{ name: messages.nobody, phone: undefined }] : holders).map(
-        ({ name, phone }) => (
-          <span class="facts">
-            {[name, organisation].filter(Boolean).join(", ")}
-            {phone && (
-              <>
-                {" · "}
-                <PhoneLink phone={phone} />
-              </>
-            )}{" "}
-          </span>
-        ),
-      )}
+      {(holders.length === 0 ? [{ name: messages.nobody, phone: undefined }] : holders).map(({ name, phone }) => (
+        <span class="facts">
+          {[name, organisation].filter(Boolean).join(", ")}
+          {phone && (
+            <>
+              {" · "}
+              <PhoneLink phone={phone} />
+            </>
+          )}{" "}
+        </span>
+      ))}
     </>
   );
 };

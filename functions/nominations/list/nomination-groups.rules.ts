@@ -39,8 +39,5 @@ export const currentListId = (nomination: Nomination): Id | undefined => {
 export const collapseLists = (nominations: readonly Nomination[]): readonly Nomination[] =>
   nominations.filter((nomination, index) => {
     const listId = currentListId(nomination);
-    return (
-      listId === undefined ||
-      nominations.findIndex((other) => currentListId(other) === listId) === index
-    );
+    return listId === undefined || nominations.findIndex((other) => currentListId(other) === listId) === index;
   });

@@ -52,8 +52,7 @@ async function skipPastLists(
   skipsLeft: number,
 ): Promise<Page<Nomination>> {
   const last = page.items.at(-1);
-  if (skipsLeft === 0 || page.next === undefined || !last || currentListId(last) === undefined)
-    return page;
+  if (skipsLeft === 0 || page.next === undefined || !last || currentListId(last) === undefined) return page;
   const next = await nominations.listByOwner(last.ownerId, { before: last.createdAt });
   const older = await skipPastLists(nominations, next, skipsLeft - 1);
   return { ...older, items: [...page.items, ...older.items] };

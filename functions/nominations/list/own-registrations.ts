@@ -1,7 +1,7 @@
 import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { registrationState } from "../../campaigns/pledge.rules.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { registrationState } from "../../campaigns/pledge.rules.ts";
 import type { UnitRegistration } from "./registrations.page.tsx";
 
 /**
@@ -14,9 +14,7 @@ export async function loadUnitRegistrations(
 ): Promise<readonly UnitRegistration[]> {
   if (unitIds.length === 0) return [];
   const today = toLocalDate(clock.now());
-  const years = (await registry.listCampaignYears()).filter(
-    ({ year }) => year >= Number(today.slice(0, 4)),
-  );
+  const years = (await registry.listCampaignYears()).filter(({ year }) => year >= Number(today.slice(0, 4)));
   const perYear = await mapInBatches(years, async (year) => {
     const pledges = await registry.findPledges(year, unitIds);
     return unitIds.flatMap((unitId): UnitRegistration[] => {

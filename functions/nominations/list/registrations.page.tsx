@@ -1,10 +1,10 @@
 import type { CampaignYear } from "../../../schemas/registry/pledge.ts";
 import type { Organisation } from "../../../schemas/registry/registry.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { formatLongDate } from "../../../schemas/values/dates.ts";
 import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { formatLongDate } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
 import { listMessages } from "./list.messages.ts";
 
 /** A unit's registration status for a campaign year. */
@@ -38,9 +38,7 @@ export const RegistrationNotices = ({ registrations, ownOrganisations }: Props) 
         ) : (
           <Notice kind="info" title={messages.registerTitle(year.year, unit)}>
             <p>
-              {state === "late"
-                ? messages.registerLate
-                : messages.registerUntil(formatLongDate(year.until, language))}
+              {state === "late" ? messages.registerLate : messages.registerUntil(formatLongDate(year.until, language))}
             </p>
             <ButtonLink href={href} kind="secondary">
               {messages.register}

@@ -5,11 +5,7 @@ import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { issuedMessages } from "../../platform/messages/issued.messages.ts";
 
 /** One download for each decision that honours some of the nominees. */
-export const CertificateLinks = ({
-  nominations,
-}: {
-  readonly nominations: readonly Nomination[];
-}) => {
+export const CertificateLinks = ({ nominations }: { readonly nominations: readonly Nomination[] }) => {
   const label = issuedMessages[usePageContext().language].downloadOwnCertificates;
   const numbers = new Map(
     nominations.flatMap(({ ending, amended, decisionId, decisionNumber }) =>

@@ -1,19 +1,11 @@
 import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
-import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { ListedPerson } from "../../../schemas/nominations/people-list.ts";
-import type {
-  Campaign,
-  Organisation,
-  PastAward,
-  Season,
-} from "../../../schemas/registry/registry.ts";
-import {
-  normalisePersonName,
-  normaliseUnitForMatch,
-} from "../../../schemas/values/normalise-text.ts";
+import type { LocalDate } from "../../../schemas/primitives.ts";
+import type { Campaign, Organisation, PastAward, Season } from "../../../schemas/registry/registry.ts";
+import { normalisePersonName, normaliseUnitForMatch } from "../../../schemas/values/normalise-text.ts";
 import type { DetailError } from "../achievement-report/details.rules.ts";
-import type { DetailField } from "../dossier/editing.rules.ts";
 import { isMeritTooLong } from "../achievement-report/merit.rules.ts";
+import type { DetailField } from "../dossier/editing.rules.ts";
 import { checkEligibility, type NominationObstacle } from "../eligibility/eligibility.rules.ts";
 import { formatPastAwards } from "../eligibility/new-nomination.rules.ts";
 
@@ -74,10 +66,7 @@ type ValidationContext = Omit<PeopleListTarget, "owner"> & {
  * Validates every row by the rules for a single nomination. People are identified by name and
  * workplace; those who only share a name are returned as `namesakes`, for a warning.
  */
-export const validatePeopleRows = (
-  personRows: readonly PeopleSheetRow[],
-  context: ValidationContext,
-) => {
+export const validatePeopleRows = (personRows: readonly PeopleSheetRow[], context: ValidationContext) => {
   const nominated = new Set(context.nominated.map(personKey));
   const rows = new Map<string, number>();
   const wrong = personRows.flatMap((row) => {
@@ -97,8 +86,7 @@ export const validatePeopleRows = (
   });
   const people = personRows.map(({ person }) => ({
     ...person,
-    earlierAwards:
-      person.earlierAwards || formatPastAwards(context.histories.get(person.row) ?? []),
+    earlierAwards: person.earlierAwards || formatPastAwards(context.histories.get(person.row) ?? []),
   }));
   return { wrong, people, namesakes: findDuplicateNames([...context.nominated, ...people]) };
 };
@@ -115,9 +103,7 @@ const textProblems = ({ person, errors }: PeopleSheetRow): CellProblem[] => [
   ...errors.map((error) => [error.field, error] as const),
   ...(notAName.test(person.nomineeName) ? [["nomineeName", { kind: "not-a-name" }] as const] : []),
   ...(person.position === "" ? [["position", { kind: "position-missing" }] as const] : []),
-  ...(person.achievements === ""
-    ? [["achievements", { kind: "achievements-missing" }] as const]
-    : []),
+  ...(person.achievements === "" ? [["achievements", { kind: "achievements-missing" }] as const] : []),
   ...(person.merit !== undefined && isMeritTooLong(person.merit)
     ? [["merit", { kind: "merit-too-long", length: person.merit.length }] as const]
     : []),
@@ -129,10 +115,7 @@ type RowContext = {
   readonly rows: ReadonlyMap<string, number>;
 };
 
-const personProblems = (
-  person: ListedPerson,
-  { known: context, nominated, rows }: RowContext,
-): CellProblem[] => {
+const personProblems = (person: ListedPerson, { known: context, nominated, rows }: RowContext): CellProblem[] => {
   const { day, histories } = context;
   const pastAwards = histories.get(person.row) ?? [];
   const earlierRow = rows.get(personKey(person));
@@ -144,6 +127,6 @@ const personProblems = (
 };
 
 const findDuplicateNames = (people: readonly PersonIdentity[]): string[] =>
-  [...Map.groupBy(people, ({ nomineeName }) => normalisePersonName(nomineeName)).values()].flatMap(
-    ([first, second]) => (first && second ? [first.nomineeName] : []),
+  [...Map.groupBy(people, ({ nomineeName }) => normalisePersonName(nomineeName)).values()].flatMap(([first, second]) =>
+    first && second ? [first.nomineeName] : [],
   );

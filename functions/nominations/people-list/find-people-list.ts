@@ -27,8 +27,6 @@ export async function loadOwnPeopleList(
         list.ownerId,
       )));
   if (!list || !seat)
-    throw new NotFound(
-      `People list ${parsedId.data ?? "(invalid id)"} was not found for this viewer`,
-    );
+    throw new NotFound(`People list ${parsedId.data ?? "(invalid id)"} was not found for this viewer`);
   return { list: { ...list, ownerId: seat.organisationId }, seat };
 }

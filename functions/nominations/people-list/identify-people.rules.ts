@@ -1,9 +1,5 @@
 import { isSameNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
-import {
-  mayBeSameSpelling,
-  normaliseForSearch,
-  normalisePersonName,
-} from "../../../schemas/values/normalise-text.ts";
+import { mayBeSameSpelling, normaliseForSearch, normalisePersonName } from "../../../schemas/values/normalise-text.ts";
 import { isMeritCertificate } from "../eligibility/eligibility.rules.ts";
 import {
   firstOfName,
@@ -23,9 +19,7 @@ export function identifyPeople(
   rows: readonly PeopleSheetRow[],
   { award, seasonNominations, awarded }: UnitPeople,
 ): PeopleSheetRow[] {
-  const nominated = Map.groupBy(seasonNominations, ({ nominee }) =>
-    normalisePersonName(nominee.name),
-  );
+  const nominated = Map.groupBy(seasonNominations, ({ nominee }) => normalisePersonName(nominee.name));
   const winners = Map.groupBy(awarded, ({ name }) => normalisePersonName(name));
   return rows.map((row) => {
     const { nomineeName: name, position, whichPerson } = row.person;
@@ -40,17 +34,14 @@ export function identifyPeople(
     const answers = whichPerson === undefined ? noAnswer : parseAnswer(whichPerson, marks);
     if (!answers) return { ...row, identityProblem: { kind: "which-person", marks } };
     const identity = identifyPerson({ name, position }, answers, people);
-    if (identity.outcome !== "identified")
-      return { ...row, identityProblem: { kind: identity.outcome, marks } };
+    if (identity.outcome !== "identified") return { ...row, identityProblem: { kind: identity.outcome, marks } };
     const { namesake } = identity;
     const nominee = { kind: "individual", name, position, namesake } as const;
     // One person gets one certificate of merit a season, so a guess could doom the draft.
     const isRiskyGuess =
       whichPerson === undefined &&
       isMeritCertificate(award) &&
-      listAwardsMatchedByName(nominee, earlier).some(
-        (other) => other !== award && isMeritCertificate(other),
-      );
+      listAwardsMatchedByName(nominee, earlier).some((other) => other !== award && isMeritCertificate(other));
     if (isRiskyGuess) return { ...row, identityProblem: { kind: "which-person", marks } };
     const isChosenTwice =
       whichPerson !== undefined &&

@@ -3,25 +3,25 @@ import { slots } from "../../../schemas/catalogue/documents/slots.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { ListedPerson, PeopleList } from "../../../schemas/nominations/people-list.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { DataTable } from "../../platform/components/data-table.tsx";
+import { TableNotes } from "../../platform/components/documents/spreadsheet.tsx";
 import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
-import { DataTable } from "../../platform/components/data-table.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { TableNotes } from "../../platform/components/documents/spreadsheet.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
-import { countMissingDocuments, type SlotEntry } from "../dossier/checklist.rules.ts";
-import { InformNominee } from "../submit/inform-nominee.page.tsx";
-import { dossierMessages } from "../dossier/dossier.messages.ts";
 import { meritMessages } from "../achievement-report/merit.messages.ts";
-import { bySheetMessages } from "./people-list.messages.ts";
-import type { PeopleListTarget } from "./check-people.rules.ts";
-import { PendingUploads } from "../documents/pending/pending-uploads.page.tsx";
 import type { UploadStatus } from "../documents/files.rules.ts";
+import { PendingUploads } from "../documents/pending/pending-uploads.page.tsx";
 import { RefusalNotice } from "../documents/slot-files.page.tsx";
+import { countMissingDocuments, type SlotEntry } from "../dossier/checklist.rules.ts";
+import { dossierMessages } from "../dossier/dossier.messages.ts";
 import { ListMembers } from "../list/list-members.page.tsx";
+import { InformNominee } from "../submit/inform-nominee.page.tsx";
 import { CertificateLinks } from "./certificate-links.page.tsx";
+import type { PeopleListTarget } from "./check-people.rules.ts";
+import { bySheetMessages } from "./people-list.messages.ts";
 
 type Props = {
   readonly list: PeopleList;
@@ -114,9 +114,7 @@ const CreatedNominationsPage = (props: CreatedProps) => {
   const messages = bySheetMessages[language];
   const isSubmitted = list.state === "submitted";
   const left = created.filter(({ state }) => state === "draft").length;
-  const title = isSubmitted
-    ? messages.submitted(created.length - left)
-    : messages.drafted(created.length);
+  const title = isSubmitted ? messages.submitted(created.length - left) : messages.drafted(created.length);
   const isWaiting = props.uploadStatus.pending.length > 0;
   const filesUrl = routes.peopleListFiles(list.id);
   const refused = isSubmitted ? [] : props.papers.flatMap((paper) => paper.refused);
@@ -126,11 +124,7 @@ const CreatedNominationsPage = (props: CreatedProps) => {
       {refused.map((file) => (
         <RefusalNotice uploadUrl={filesUrl} file={file} />
       ))}
-      <PageHead
-        title={title}
-        caption={over}
-        lead={isSubmitted ? messages.submittedLead : messages.draftedLead}
-      />
+      <PageHead title={title} caption={over} lead={isSubmitted ? messages.submittedLead : messages.draftedLead} />
       {!isSubmitted && !isWaiting && left > 0 && <SubmitStep {...props} left={left} />}
       {isSubmitted && left > 0 && (
         <Notice kind="warning" title={messages.left(left)}>

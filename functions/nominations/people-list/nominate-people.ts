@@ -6,14 +6,14 @@ import { audiences } from "../../platform/pure/audiences.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
+import { loadUploadStatus } from "../documents/pending/pending-uploads.ts";
 import { countMissingDocuments } from "../dossier/checklist.rules.ts";
+import type { PeopleListTarget } from "./check-people.rules.ts";
 import { loadOwnPeopleList } from "./find-people-list.ts";
+import { NominatePeoplePage, PeopleListProgressPage } from "./nominate-people.page.tsx";
 import { sharedDocumentSlots, nominationIdForRow } from "./people-list.rules.ts";
 import { processPeopleList, type PeopleListDeps, savePeopleList } from "./process-people-list.ts";
-import type { PeopleListTarget } from "./check-people.rules.ts";
 import { loadPeopleListObstacles, validatePeopleList } from "./validate-people-list.ts";
-import { NominatePeoplePage, PeopleListProgressPage } from "./nominate-people.page.tsx";
-import { loadUploadStatus } from "../documents/pending/pending-uploads.ts";
 
 /**
  * Shows a validated people list, creates a draft nomination for each person on it, and submits them
@@ -31,9 +31,7 @@ export async function nominatePeople(
     deps.peopleLists.listFiles(list.id),
   ]);
   if (!season || !owner)
-    throw new NotFound(
-      `Season ${list.seasonId} or organisation ${list.ownerId} of list ${list.id} was not found`,
-    );
+    throw new NotFound(`Season ${list.seasonId} or organisation ${list.ownerId} of list ${list.id} was not found`);
   const target = { season, owner, award: list.award };
   const papers = sharedDocumentSlots(list, files);
   const uploadOwner = { ownerId: list.id, files, isOpen: list.state !== "submitted" };
@@ -50,8 +48,7 @@ export async function nominatePeople(
       await savePeopleList(deps, { ...list, state: "submitted", done: 0 });
     return seeOther(path);
   }
-  if (list.state === "checked")
-    return htmlReply(pageContext, NominatePeoplePage, { ...pageProps, list });
+  if (list.state === "checked") return htmlReply(pageContext, NominatePeoplePage, { ...pageProps, list });
   const processed = await processPeopleList(deps, {
     list,
     people,

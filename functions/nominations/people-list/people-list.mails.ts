@@ -16,28 +16,18 @@ import {
  */
 
 /** Builds the receipt email for a submitted people list, naming its current holder. */
-export const listSubmittedMail = (
-  context: NominationMailContext,
-  holder: string,
-  listId: Id,
-): Mail => ({
-  ...buildNominationMail(
-    context,
-    "submitted",
-    "",
-    `Đã nhận danh sách đề nghị: ${awardName(context.nomination)}`,
-    [
-      paragraph(
-        `Hồ sơ của những người trong danh sách đã được nộp và chuyển tới ${holder}. Liên minh trả lời chậm nhất vào ${formatDueDate(context.nomination)}. Ông/bà không cần làm gì thêm; khi hồ sơ của ai có kết quả hoặc cần bổ sung, hệ thống sẽ gửi thư.`,
-      ),
-      listFactsBlock(context),
-      {
-        kind: "button",
-        label: "Xem hồ sơ của từng người",
-        url: `${context.publicUrl}${routes.peopleList(listId)}`,
-      },
-    ],
-  ),
+export const listSubmittedMail = (context: NominationMailContext, holder: string, listId: Id): Mail => ({
+  ...buildNominationMail(context, "submitted", "", `Đã nhận danh sách đề nghị: ${awardName(context.nomination)}`, [
+    paragraph(
+      `Hồ sơ của những người trong danh sách đã được nộp và chuyển tới ${holder}. Liên minh trả lời chậm nhất vào ${formatDueDate(context.nomination)}. Ông/bà không cần làm gì thêm; khi hồ sơ của ai có kết quả hoặc cần bổ sung, hệ thống sẽ gửi thư.`,
+    ),
+    listFactsBlock(context),
+    {
+      kind: "button",
+      label: "Xem hồ sơ của từng người",
+      url: `${context.publicUrl}${routes.peopleList(listId)}`,
+    },
+  ]),
   id: `submitted-${listId}-${context.to.id}`.slice(0, 120),
   about: [],
 });
@@ -50,22 +40,16 @@ export const listDecidedMail = (context: NominationMailContext, listId: Id): Mai
   const { nomination, to, publicUrl } = context;
   const { decisionId = "", decisionNumber = "" } = nomination;
   return {
-    ...buildNominationMail(
-      context,
-      "decided",
-      "",
-      `Đã có quyết định khen thưởng: ${awardName(nomination)}`,
-      [
-        paragraph(
-          `Quyết định số ${decisionNumber} đã được ký và ban hành cho những người trong danh sách của đơn vị. Xin chúc mừng! Quyết định có thể xem và tải về từ trang của từng người.`,
-        ),
-        {
-          kind: "button",
-          label: "Xem kết quả của từng người",
-          url: `${publicUrl}${routes.peopleList(listId)}`,
-        },
-      ],
-    ),
+    ...buildNominationMail(context, "decided", "", `Đã có quyết định khen thưởng: ${awardName(nomination)}`, [
+      paragraph(
+        `Quyết định số ${decisionNumber} đã được ký và ban hành cho những người trong danh sách của đơn vị. Xin chúc mừng! Quyết định có thể xem và tải về từ trang của từng người.`,
+      ),
+      {
+        kind: "button",
+        label: "Xem kết quả của từng người",
+        url: `${publicUrl}${routes.peopleList(listId)}`,
+      },
+    ]),
     id: `decided-${listId}-${decisionId}-${to.id}`.slice(0, 120),
     about: [],
     mayWait: true,

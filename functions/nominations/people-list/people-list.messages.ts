@@ -2,8 +2,8 @@ import { maxMeritChars } from "../../../schemas/nominations/merit.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { defineMessages } from "../../platform/messages/catalogue.ts";
 import { formatDetailError } from "../achievement-report/describe.messages.ts";
-import { dossierMessages } from "../dossier/dossier.messages.ts";
 import { meritMessages } from "../achievement-report/merit.messages.ts";
+import { dossierMessages } from "../dossier/dossier.messages.ts";
 import { formatObstacle, startMessages } from "../eligibility/start.messages.ts";
 import type { PeopleColumn, PersonProblem } from "./check-people.rules.ts";
 
@@ -58,8 +58,7 @@ export const bySheetMessages = defineMessages({
     download: "1. Tải mẫu",
     get: "Tải bảng mẫu",
     upload: "2. Gửi danh sách",
-    uploadLead:
-      "Nếu có ô cần sửa, trang sau chỉ đúng từng ô. Chưa có hồ sơ nào được lập ở bước này.",
+    uploadLead: "Nếu có ô cần sửa, trang sau chỉ đúng từng ô. Chưa có hồ sơ nào được lập ở bước này.",
     back: "Chọn hình thức khác",
     unread: {
       "too-large": `Danh sách quá dài: tối đa 4 MB và ${maxPeoplePerList} người. Chia thành nhiều tệp`,
@@ -78,8 +77,7 @@ export const bySheetMessages = defineMessages({
     checked: (count: number) => `Danh sách có ${count} người`,
     checkedLead: "Không có ô nào sai. Chưa có hồ sơ nào được lập.",
     namesakes: "Có người trùng họ tên",
-    namesakesNext: (names: string) =>
-      `${names}. Nếu đó là một người, hãy bỏ bớt hàng trong bảng rồi gửi lại.`,
+    namesakesNext: (names: string) => `${names}. Nếu đó là một người, hãy bỏ bớt hàng trong bảng rồi gửi lại.`,
     first: (count: number) => `${count} người đầu tiên`,
     draft: (count: number) => `Lập ${count} hồ sơ`,
     draftNext: "Hồ sơ được lập và lưu lại, chưa gửi cho ai.",
@@ -92,16 +90,14 @@ export const bySheetMessages = defineMessages({
     look: "Xem đã đến đâu",
     drafted: (count: number) => `Đã lập ${count} hồ sơ`,
     draftedLead: "Chưa gửi cho ai. Muốn sửa hồ sơ của ai, bấm vào tên người đó.",
-    papersFirst: (papers: string) =>
-      `Trước khi nộp, gửi một lần những giấy tờ dùng chung cho mọi người: ${papers}.`,
+    papersFirst: (papers: string) => `Trước khi nộp, gửi một lần những giấy tờ dùng chung cho mọi người: ${papers}.`,
     sendPapers: "Gửi giấy tờ dùng chung",
     papers: "Xem lại giấy tờ dùng chung",
     submit: (count: number) => `Nộp cả ${count} hồ sơ`,
     submitNext:
       "Giấy tờ dùng chung được đưa vào hồ sơ của từng người; người nào đã có giấy tờ riêng thì giữ nguyên. Nộp rồi thì hồ sơ không sửa được cho tới khi có người trả lại hoặc ông/bà rút về.",
     submitted: (count: number) => `Đã nộp ${count} hồ sơ`,
-    submittedLead:
-      "Từ đây mỗi hồ sơ được xét riêng. Khi có kết quả hoặc cần bổ sung, ông/bà nhận được thư.",
+    submittedLead: "Từ đây mỗi hồ sơ được xét riêng. Khi có kết quả hoặc cần bổ sung, ông/bà nhận được thư.",
     left: (count: number) => `${count} hồ sơ chưa nộp được`,
     leftNext: "Những hồ sơ này được giữ nguyên. Bấm vào tên để xem lý do và nộp riêng.",
     people: "Những người trong danh sách",
@@ -115,8 +111,7 @@ export const bySheetMessages = defineMessages({
     download: "1. Download the template",
     get: "Download the template",
     upload: "2. Send the list",
-    uploadLead:
-      "If any cells need correcting, the next page lists them. No dossier is created yet.",
+    uploadLead: "If any cells need correcting, the next page lists them. No dossier is created yet.",
     back: "Choose another award",
     unread: {
       "too-large": `The list is too long: at most 4 MB and ${maxPeoplePerList} people. Send several files`,
@@ -124,8 +119,7 @@ export const bySheetMessages = defineMessages({
       empty: "There are no people below the headings",
     },
     notAName: "Write only the name, without a row number. If this row is not a person, remove it",
-    achievementsMissing:
-      "Briefly describe what this person achieved. For example: turnover rose 20 %",
+    achievementsMissing: "Briefly describe what this person achieved. For example: turnover rose 20 %",
     nominated: "Your organisation has already nominated this person this season; remove the row",
     listedAbove: (row) => `This person is already in row ${row}; remove one of the rows`,
     whichPerson: (column, choices) =>
@@ -136,8 +130,7 @@ export const bySheetMessages = defineMessages({
     checked: (count) => `${count} people are on the list`,
     checkedLead: "All cells are valid. No dossier has been created yet.",
     namesakes: "Some people share a name",
-    namesakesNext: (names) =>
-      `${names}. If this is the same person, remove the extra row and send the sheet again.`,
+    namesakesNext: (names) => `${names}. If this is the same person, remove the extra row and send the sheet again.`,
     first: (count) => `The first ${count} people`,
     draft: (count) => (count === 1 ? "Create 1 dossier" : `Create ${count} dossiers`),
     draftNext: "The dossiers will be created and saved, but not submitted yet.",
@@ -150,8 +143,7 @@ export const bySheetMessages = defineMessages({
     look: "Check progress",
     drafted: (count) => `${count} ${count === 1 ? "dossier was" : "dossiers were"} created`,
     draftedLead: "None has been submitted yet. To change a person’s dossier, select their name.",
-    papersFirst: (papers) =>
-      `Before you submit, upload the shared documents once for the whole list: ${papers}.`,
+    papersFirst: (papers) => `Before you submit, upload the shared documents once for the whole list: ${papers}.`,
     sendPapers: "Upload the shared documents",
     papers: "See the shared documents",
     submit: (count) => (count === 1 ? "Submit the dossier" : `Submit all ${count} dossiers`),
@@ -173,8 +165,7 @@ export const formatPersonProblem = (problem: PersonProblem, language: Language):
   const messages = bySheetMessages[language];
   if (problem.kind === "missing" || problem.kind === "too-long" || problem.kind === "unprintable")
     return formatDetailError(problem, language);
-  if (problem.kind === "merit-too-long")
-    return meritMessages[language].tooLong(maxMeritChars, problem.length);
+  if (problem.kind === "merit-too-long") return meritMessages[language].tooLong(maxMeritChars, problem.length);
   if (problem.kind === "not-a-name") return messages.notAName;
   if (problem.kind === "position-missing") return startMessages[language].positionMissing;
   if (problem.kind === "achievements-missing") return messages.achievementsMissing;

@@ -2,8 +2,8 @@ import type { DossierFile } from "../../../schemas/files/dossier.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { ListedPerson, PeopleList } from "../../../schemas/nominations/people-list.ts";
 import type { Id, Instant } from "../../../schemas/primitives.ts";
-import { type SlotEntry, buildSlotEntries } from "../dossier/checklist.rules.ts";
 import { type NominationFilesUpdate, addCheckedFile } from "../documents/files.rules.ts";
+import { type SlotEntry, buildSlotEntries } from "../dossier/checklist.rules.ts";
 
 /**
  * Derives the nomination id for a row of a people list. Deterministic, so that retries create no
@@ -22,14 +22,10 @@ export const nominationIdForRow = (
 export const submittedListId = ({
   listId,
   dossierVersion,
-}: Pick<Nomination, "dossierVersion" | "listId">): Id | undefined =>
-  dossierVersion === 1 ? listId : undefined;
+}: Pick<Nomination, "dossierVersion" | "listId">): Id | undefined => (dossierVersion === 1 ? listId : undefined);
 
 /** Returns the checklist entries for the documents shared by everyone on a people list. */
-export const sharedDocumentSlots = (
-  { award, at }: PeopleList,
-  files: readonly DossierFile[],
-): readonly SlotEntry[] =>
+export const sharedDocumentSlots = ({ award, at }: PeopleList, files: readonly DossierFile[]): readonly SlotEntry[] =>
   buildSlotEntries({ award, state: "draft", since: at, returnReasons: [] }, files);
 
 /**
@@ -42,9 +38,7 @@ export const addSharedDocuments = (
   ownFiles: readonly DossierFile[],
   { papers, at }: { readonly papers: readonly SlotEntry[]; readonly at: Instant },
 ): NominationFilesUpdate | undefined => {
-  const emptySlots = buildSlotEntries(nomination, ownFiles).filter(
-    ({ files }) => files.length === 0,
-  );
+  const emptySlots = buildSlotEntries(nomination, ownFiles).filter(({ files }) => files.length === 0);
   const copies = papers
     .filter(({ slot }) => emptySlots.some((entry) => entry.slot === slot))
     .flatMap(({ files }) => files)

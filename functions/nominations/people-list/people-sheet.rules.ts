@@ -2,8 +2,8 @@ import type { ListedPerson } from "../../../schemas/nominations/people-list.ts";
 import type { SheetDataRow, TableSpec } from "../../platform/pure/tables/rows-by-header.ts";
 import { parseDetailsForm } from "../achievement-report/details.rules.ts";
 import { normaliseMerit, withMerit } from "../achievement-report/merit.rules.ts";
-import { maxPeoplePerList, peopleSheetText } from "./people-list.messages.ts";
 import type { PeopleColumn, PeopleSheetRow } from "./check-people.rules.ts";
+import { maxPeoplePerList, peopleSheetText } from "./people-list.messages.ts";
 
 /** The columns of the people spreadsheet, in order. */
 export const peopleColumns = [

@@ -2,18 +2,18 @@ import type { NominationSummary } from "../../../schemas/nominations/nomination.
 import type { ListedPerson, PeopleList } from "../../../schemas/nominations/people-list.ts";
 import type { PersonRole } from "../../../schemas/registry/registry.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
+import { findResponsibleAlliance } from "../../campaigns/home-alliance.ts";
 import { NotFound, StaleWrite } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { changeDraft } from "../dossier/change-draft.ts";
 import type { SlotEntry } from "../dossier/checklist.rules.ts";
-import { findResponsibleAlliance } from "../../campaigns/home-alliance.ts";
-import { nominationIdForRow, addSharedDocuments } from "./people-list.rules.ts";
-import { buildDraftNomination } from "../eligibility/new-nomination.rules.ts";
 import { buildNameClaim, loadIndexedNominations } from "../dossier/season-nominations.ts";
+import { buildDraftNomination } from "../eligibility/new-nomination.rules.ts";
 import { submitDossier } from "../submit/submit-dossier.ts";
 import type { PeopleListTarget } from "./check-people.rules.ts";
+import { nominationIdForRow, addSharedDocuments } from "./people-list.rules.ts";
 
 export type PeopleListDeps = Parameters<typeof submitDossier>[0] & Pick<Deps, "peopleLists">;
 
@@ -68,10 +68,7 @@ export async function savePeopleList(
   }
 }
 
-const createDrafts = async (
-  deps: PeopleListDeps,
-  { list, people, seat, purpose }: ListJob,
-): Promise<void> => {
+const createDrafts = async (deps: PeopleListDeps, { list, people, seat, purpose }: ListJob): Promise<void> => {
   const home = await findResponsibleAlliance(deps, purpose.owner);
   if (!home) throw new NotFound(`No alliance was found for organisation ${purpose.owner.id}`);
   const by = { actor: actorFromSeat(seat), at: deps.clock.now() };
@@ -118,13 +115,7 @@ const createDrafts = async (
  */
 const submitDrafts = async (
   deps: PeopleListDeps,
-  {
-    list,
-    people,
-    papers,
-    seat,
-    nominated,
-  }: ListJob & { readonly nominated: readonly NominationSummary[] },
+  { list, people, papers, seat, nominated }: ListJob & { readonly nominated: readonly NominationSummary[] },
 ): Promise<void> => {
   const submitOne = async (person: ListedPerson) => {
     const nominationId = nominationIdForRow(deps.hasher, list, person);

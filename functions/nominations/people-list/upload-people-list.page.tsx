@@ -2,24 +2,24 @@ import { getAward, shortAwardName } from "../../../schemas/catalogue/awards.ts";
 import type { TableNote } from "../../../schemas/documents/table.ts";
 import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { Button, ButtonLink } from "../../platform/components/forms/button.tsx";
-import { ErrorSummary, CsrfField, SelectField } from "../../platform/components/forms/field.tsx";
-import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import { Notice } from "../../platform/components/notice.tsx";
 import {
   CellErrorTable,
   describeRefusal,
   SpreadsheetField,
   TableNotes,
 } from "../../platform/components/documents/spreadsheet.tsx";
-import type { TableRefusal } from "../../platform/pure/tables/rows-by-header.ts";
+import { EarlierAwardsLink } from "../../platform/components/earlier-awards-link.tsx";
+import { Button, ButtonLink } from "../../platform/components/forms/button.tsx";
+import { ErrorSummary, CsrfField, SelectField } from "../../platform/components/forms/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { spreadsheetMessages } from "../../platform/messages/spreadsheet.messages.ts";
+import type { TableRefusal } from "../../platform/pure/tables/rows-by-header.ts";
 import type { NominationObstacle } from "../eligibility/eligibility.rules.ts";
 import { formatObstacle, startMessages } from "../eligibility/start.messages.ts";
-import { bySheetMessages, formatPersonProblem } from "./people-list.messages.ts";
 import type { PeopleListTarget, InvalidPersonCell } from "./check-people.rules.ts";
-import { EarlierAwardsLink } from "../../platform/components/earlier-awards-link.tsx";
-import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { bySheetMessages, formatPersonProblem } from "./people-list.messages.ts";
 
 type Props = PeopleListTarget & {
   /**

@@ -1,23 +1,23 @@
 import { getAward, isAwardCode } from "../../../schemas/catalogue/awards.ts";
 import type { Organisation } from "../../../schemas/registry/registry.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
+import { readUploadedTable } from "../../platform/http/uploaded-table.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { Forbidden, NotFound } from "../../platform/pure/errors.ts";
 import { seeOther, htmlReply, xlsxReply, type Reply } from "../../platform/reply.ts";
-import { readUploadedTable } from "../../platform/http/uploaded-table.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { peopleSheetText } from "./people-list.messages.ts";
+import { competenceObstacles } from "../eligibility/competence.rules.ts";
+import { requireOfferedOwners } from "../eligibility/offered-awards.ts";
 import type { PeopleListTarget } from "./check-people.rules.ts";
-import { loadPeopleListObstacles, validatePeopleList } from "./validate-people-list.ts";
+import { peopleSheetText } from "./people-list.messages.ts";
 import { parsePeopleSheet, peopleTable } from "./people-sheet.rules.ts";
 import { buildPeopleTemplate } from "./people-workbook.rules.ts";
 import { UploadPeopleListPage } from "./upload-people-list.page.tsx";
-import { competenceObstacles } from "../eligibility/competence.rules.ts";
-import { requireOfferedOwners } from "../eligibility/offered-awards.ts";
+import { loadPeopleListObstacles, validatePeopleList } from "./validate-people-list.ts";
 
 const dependencies = [
   providers.clock,
@@ -43,9 +43,7 @@ export async function uploadPeopleList(
     return xlsxReply(await deps.makeWorkbook(buildPeopleTemplate()), peopleSheetText.fileName);
   const fields = method === "POST" ? form : query;
   const seats = viewer.seats.filter(({ role }) => role === "officer");
-  const owners = await deps.registry.findOrganisations(
-    seats.map(({ organisationId }) => organisationId),
-  );
+  const owners = await deps.registry.findOrganisations(seats.map(({ organisationId }) => organisationId));
   const target = await loadTarget(deps, fields, owners);
   const { owner } = target;
   const obstacles = await loadPeopleListObstacles(deps, target);
@@ -55,16 +53,10 @@ export async function uploadPeopleList(
   const table = await readUploadedTable(deps, readUpload, peopleTable);
   const { notes } = table;
   if (table.outcome !== "read")
-    return htmlReply(
-      pageContext,
-      UploadPeopleListPage,
-      { ...pageProps, refusal: table, notes },
-      422,
-    );
+    return htmlReply(pageContext, UploadPeopleListPage, { ...pageProps, refusal: table, notes }, 422);
   const personRows = parsePeopleSheet(table.rows);
   const { wrong, people, namesakes } = await validatePeopleList(deps, personRows, target);
-  if (wrong.length > 0)
-    return htmlReply(pageContext, UploadPeopleListPage, { ...pageProps, wrong, notes }, 422);
+  if (wrong.length > 0) return htmlReply(pageContext, UploadPeopleListPage, { ...pageProps, wrong, notes }, 422);
   const id = deps.random.id("l");
   await deps.peopleLists.create(
     {
@@ -98,9 +90,7 @@ const loadTarget = async (
   const legalChanges = await deps.registry.listLegalChanges();
   const chosen =
     owners.find(({ id }) => id === fields.get("organisation")) ??
-    owners.find(
-      (owner) => competenceObstacles({ ...selection, owner, legalChanges }, day).length === 0,
-    );
+    owners.find((owner) => competenceObstacles({ ...selection, owner, legalChanges }, day).length === 0);
   return { ...selection, owner: chosen ?? first };
 };
 
@@ -111,9 +101,7 @@ const loadSeasonAndAward = async (
   const award = fields.get("award") ?? "";
   const season = await registry.findSeason(fields.get("season") ?? "");
   if (!season || !isAwardCode(award) || !getAward(award).for.includes("individual"))
-    throw new NotFound(
-      "The requested season was not found, or the award is not one for individuals",
-    );
+    throw new NotFound("The requested season was not found, or the award is not one for individuals");
   return { season, award };
 };
 

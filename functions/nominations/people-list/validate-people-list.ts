@@ -1,20 +1,12 @@
-import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { selectNomineeAwards } from "../../../schemas/rules/award-history.rules.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { findPledgeObstacles } from "../../campaigns/find-pledge.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { loadSeasonNominations } from "../dossier/season-nominations.ts";
-import { listAwardedNamesakes, loadAwardsByUnit } from "../eligibility/past-awards.ts";
-import { findPledgeObstacles } from "../../campaigns/find-pledge.ts";
 import { competenceObstacles } from "../eligibility/competence.rules.ts";
-import {
-  checkEligibility,
-  type NominationObstacle,
-  unitObstacles,
-} from "../eligibility/eligibility.rules.ts";
-import {
-  validatePeopleRows,
-  type PeopleListTarget,
-  type PeopleSheetRow,
-} from "./check-people.rules.ts";
+import { checkEligibility, type NominationObstacle, unitObstacles } from "../eligibility/eligibility.rules.ts";
+import { listAwardedNamesakes, loadAwardsByUnit } from "../eligibility/past-awards.ts";
+import { validatePeopleRows, type PeopleListTarget, type PeopleSheetRow } from "./check-people.rules.ts";
 import { identifyPeople } from "./identify-people.rules.ts";
 
 type ValidationDeps = Pick<Deps, "clock" | "nominations" | "registry">;

@@ -1,16 +1,16 @@
 import type { DossierFile } from "../../../schemas/files/dossier.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import { proposedAward } from "../../../schemas/rules/registry/cluster.rules.ts";
 import type { ProvinceSubmission } from "../../../schemas/submissions/province-submission.ts";
 import { canBeSubmitted } from "../../../schemas/submissions/unsubmitted.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { buildSubmissionReference, uploadsOfPart } from "./province-submission.rules.ts";
+import { listRepeatedProposals } from "../eligibility/duplicates.rules.ts";
 import { completeDispatch } from "../stages/complete-dispatch.ts";
 import { type AnswerDeps, applyAnswer, buildAnswer } from "./answers/apply-answer.ts";
+import { buildSubmissionReference, uploadsOfPart } from "./province-submission.rules.ts";
 import type { IssueFault } from "./submission-forms.rules.ts";
-import { listRepeatedProposals } from "../eligibility/duplicates.rules.ts";
-import { proposedAward } from "../../../schemas/rules/registry/cluster.rules.ts";
 
 export type FinishDeps = AnswerDeps & Pick<Deps, "executions">;
 
@@ -21,10 +21,7 @@ const listNominationIds = ({ entries }: ProvinceSubmission) =>
  * A nomination for a national award that ended after the drawing stays on the signed list, and
  * prevents nothing. Any other paper would get an award for it, so all its dossiers must still wait.
  */
-export async function findConflict(
-  deps: FinishDeps,
-  submission: ProvinceSubmission,
-): Promise<IssueFault | undefined> {
+export async function findConflict(deps: FinishDeps, submission: ProvinceSubmission): Promise<IssueFault | undefined> {
   if (await deps.submissions.isNumberTaken(submission)) return "number-taken";
   // A double click may already have put this submission on them.
   const listed = (await deps.nominations.findMany(listNominationIds(submission))).filter(

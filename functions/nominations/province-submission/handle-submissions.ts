@@ -27,10 +27,7 @@ export const submissionProviders = [
   providers.uploadInbox,
 ];
 
-export function handleSubmissions(
-  deps: DepsFrom<typeof submissionProviders>,
-  request: SenderRequest,
-): Promise<Reply> {
+export function handleSubmissions(deps: DepsFrom<typeof submissionProviders>, request: SenderRequest): Promise<Reply> {
   if (request.params.id !== undefined) return issueSubmission(deps, request);
   return (request.query.has("commend") ? commendByList : prepareSubmission)(deps, request);
 }

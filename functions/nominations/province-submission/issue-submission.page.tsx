@@ -11,10 +11,10 @@ import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { Form, FormFields } from "../../platform/forms/form.page.tsx";
 import { type StateOf, withErrors } from "../../platform/forms/form.rules.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
-import { SignatureFacts } from "../dossier/view/dossier-parts.page.tsx";
-import { type SubmissionPart, uploadsOfPart } from "./province-submission.rules.ts";
 import type { UploadStatus } from "../documents/files.rules.ts";
+import { SignatureFacts } from "../dossier/view/dossier-parts.page.tsx";
 import { answerMessages } from "./answers/answers.messages.ts";
+import { type SubmissionPart, uploadsOfPart } from "./province-submission.rules.ts";
 import type { IssueFault, issueForm } from "./submission-forms.rules.ts";
 import { getSubmissionMessages } from "./submission.messages.ts";
 import {
@@ -64,11 +64,7 @@ export const DrawnSubmissionPage = (props: DrawnProps) => {
     />
   );
   return (
-    <SubmissionLayout
-      {...props}
-      hasUploads
-      errors={[...errors.signed, ...errors.minutes, ...form.errors]}
-    >
+    <SubmissionLayout {...props} hasUploads errors={[...errors.signed, ...errors.minutes, ...form.errors]}>
       <PageHead title={titleOf(props)} caption={submission.issuer} />
       <Summary {...props} />
       <LegalWarnings {...props} />

@@ -2,6 +2,7 @@ import type { DossierFile } from "../../../schemas/files/dossier.ts";
 import type { ProvinceSubmission } from "../../../schemas/submissions/province-submission.ts";
 import type { CertificateClaims } from "../../../schemas/submissions/submission-reference.ts";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
+import { serveForm } from "../../platform/forms/serve-form.ts";
 import { Altered, NotFound } from "../../platform/pure/errors.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
@@ -9,20 +10,14 @@ import { htmlReply, type Reply, seeOther } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { uploadReturnQuery, type UploadStatus } from "../documents/files.rules.ts";
+import { discardUpload, loadUploadStatus } from "../documents/pending/pending-uploads.ts";
 import { followSubmission } from "./answers/follow-submission.ts";
 import { loadUnsignedBallots } from "./draw/load-bloc-rankings.ts";
 import { findConflict, type FinishDeps, finishIssue } from "./finish-issue.ts";
 import { DrawnSubmissionPage } from "./issue-submission.page.tsx";
+import { pinUploads, type SubmissionPart, submissionSlots, uploadsOfPart } from "./province-submission.rules.ts";
 import { loadOwnSubmission, type SenderRequest } from "./sender.ts";
-import {
-  pinUploads,
-  type SubmissionPart,
-  submissionSlots,
-  uploadsOfPart,
-} from "./province-submission.rules.ts";
 import { type IssueFault, issueForm, preventsIssue } from "./submission-forms.rules.ts";
-import { serveForm } from "../../platform/forms/serve-form.ts";
-import { discardUpload, loadUploadStatus } from "../documents/pending/pending-uploads.ts";
 
 type IssueDeps = FinishDeps & Pick<Deps, "checkSignedCopy" | "files" | "sessions" | "uploadInbox">;
 
@@ -52,35 +47,22 @@ export function issueSubmission(deps: IssueDeps, request: SenderRequest): Promis
       if (file) await deps.submissions.save(submission, [{ ...file, removed: true }]);
       return self;
     }
-    if (submission.state !== "drawn")
-      return followSubmission(deps, request, { submission, files, seat });
+    if (submission.state !== "drawn") return followSubmission(deps, request, { submission, files, seat });
 
     const check = await checkUploads(deps, submission, files);
     const uploadOwner = { ownerId: submission.id, files, isOpen: true };
     const uploadStatus = await loadUploadStatus(deps, request, uploadOwner);
     const shown = { submission, files, uploadStatus, certificates: check.certificates };
     // Before the reviewer says how it was signed, only what is wrong either way is an error.
-    const isWrong =
-      method === "GET" &&
-      check.fault &&
-      check.fault !== "missing" &&
-      preventsIssue(check.fault, "scan");
+    const isWrong = method === "GET" && check.fault && check.fault !== "missing" && preventsIssue(check.fault, "scan");
     return serveForm(request, {
       form: issueForm(pageContext.language, submission.kind),
       show: (state, status) =>
-        showDrawn(
-          deps,
-          request,
-          { ...shown, form: state, fault: isWrong ? check.fault : undefined },
-          status,
-        ),
+        showDrawn(deps, request, { ...shown, form: state, fault: isWrong ? check.fault : undefined }, status),
       save: async ({ how }, posted) => {
-        if (uploadStatus.pending.length > 0)
-          return showDrawn(deps, request, { ...shown, form: posted }, 409);
+        if (uploadStatus.pending.length > 0) return showDrawn(deps, request, { ...shown, form: posted }, 409);
         const fault =
-          check.fault && preventsIssue(check.fault, how)
-            ? check.fault
-            : await findConflict(deps, submission);
+          check.fault && preventsIssue(check.fault, how) ? check.fault : await findConflict(deps, submission);
         if (fault) return showDrawn(deps, request, { ...shown, form: posted, fault }, 422);
         const issue = {
           at: deps.clock.now(),
@@ -111,9 +93,7 @@ async function findFile(
     return files
       .filter((file) => file.state === "accepted")
       .find((file) => file.id === name && (!file.removed || file.slot === submissionSlots.answer));
-  const part = (await deps.submissions.listBundleParts(id)).find(
-    (one) => `bundle-${one.number}` === name,
-  );
+  const part = (await deps.submissions.listBundleParts(id)).find((one) => `bundle-${one.number}` === name);
   const fileName = `ho-so-to-trinh-${number}-phan-${part?.number}.zip`;
   return part && ({ ...part, name: fileName, type: "zip", mediaType: "application/zip" } as const);
 }
@@ -137,9 +117,7 @@ const checkUploads = async (
     throw new Altered(`A file of submission ${id} cannot be read`);
   const at = deps.clock.now();
   const result = await deps.checkSignedCopy({ signed: copy.bytes, drawn: original.bytes, at });
-  return result.outcome === "verified"
-    ? { certificates: result.certificates }
-    : { fault: result.outcome };
+  return result.outcome === "verified" ? { certificates: result.certificates } : { fault: result.outcome };
 };
 
 type DrawnView = {
@@ -171,10 +149,5 @@ const showDrawn = async (
     loadUnsignedBallots(deps, submission),
   ]);
   const uploadForms = { signed, minutes };
-  return htmlReply(
-    pageContext,
-    DrawnSubmissionPage,
-    { ...view, through, uploadForms, unsignedBallots },
-    status,
-  );
+  return htmlReply(pageContext, DrawnSubmissionPage, { ...view, through, uploadForms, unsignedBallots }, status);
 };

@@ -1,10 +1,10 @@
-import type { UnsubmittedNomination } from "../../../schemas/submissions/unsubmitted.ts";
 import type { Organisation, Season } from "../../../schemas/registry/registry.ts";
 import {
   awaitsAnswer,
   maxSubmissionEntries,
   type ProvinceSubmission,
 } from "../../../schemas/submissions/province-submission.ts";
+import type { UnsubmittedNomination } from "../../../schemas/submissions/unsubmitted.ts";
 import { Button } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
@@ -44,14 +44,7 @@ type Props = {
   readonly backUrl: string;
 };
 
-export const SubmissionsPage = ({
-  groups,
-  submissions,
-  listSeasons,
-  preparing,
-  next,
-  backUrl,
-}: Props) => {
+export const SubmissionsPage = ({ groups, submissions, listSeasons, preparing, next, backUrl }: Props) => {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = getSubmissionMessages(language);
@@ -99,10 +92,7 @@ export const SubmissionsPage = ({
           <p>{messages.nothingNext}</p>
         </Notice>
       )}
-      {section(
-        messages.unfinished,
-        submissions.filter(({ state }) => state !== "issued").map(toTask),
-      )}
+      {section(messages.unfinished, submissions.filter(({ state }) => state !== "issued").map(toTask))}
       {preparing && <PrepareForm {...preparing} isCut={isCut} />}
       {section(messages.others, others)}
       <PageLinks next={next} />
@@ -137,11 +127,7 @@ function groupUrl(pageContext: PageContext, { alliance, season, kind }: Awaiting
 
 const PrepareForm = ({ group, form, isCut }: Preparing & { readonly isCut: boolean }) => {
   const pageContext = usePageContext();
-  const {
-    prepare: messages,
-    waiting,
-    overflow,
-  } = getSubmissionMessages(pageContext.language, group.kind);
+  const { prepare: messages, waiting, overflow } = getSubmissionMessages(pageContext.language, group.kind);
   const count = waiting(group.awaiting.length, isCut);
   const heading = group.isSupplement ? messages.supplement : messages.title;
   return (

@@ -1,15 +1,9 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { Organisation, Season } from "../../../schemas/registry/registry.ts";
 import { proposedAward } from "../../../schemas/rules/registry/cluster.rules.ts";
-import {
-  maxSubmissionEntries,
-  type ProvinceSubmission,
-} from "../../../schemas/submissions/province-submission.ts";
+import { maxSubmissionEntries, type ProvinceSubmission } from "../../../schemas/submissions/province-submission.ts";
 import { SubmissionKind } from "../../../schemas/submissions/submission-reference.ts";
-import {
-  canBeSubmitted,
-  type UnsubmittedNomination,
-} from "../../../schemas/submissions/unsubmitted.ts";
+import { canBeSubmitted, type UnsubmittedNomination } from "../../../schemas/submissions/unsubmitted.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { compareNominees } from "../../../schemas/values/name-order.ts";
 import { nameCharacters } from "../../../schemas/values/printable.ts";
@@ -17,14 +11,14 @@ import { serveForm } from "../../platform/forms/serve-form.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { htmlReply, type Reply, seeOther } from "../../platform/reply.ts";
 import type { Page } from "../../ports/paging.ts";
-import { getSubmissionKind } from "./province-submission.rules.ts";
 import { drawAndStore, type DrawDeps } from "./draw/draw-and-store.ts";
+import { findRepeatedProposal } from "./draw/find-repeated.ts";
 import { getDefaultAddressee } from "./draw/submission-document.rules.ts";
 import { type AwaitingGroup, SubmissionsPage } from "./prepare-submission.page.tsx";
+import { getSubmissionKind } from "./province-submission.rules.ts";
 import { listOwnSubmissions, type SenderRequest } from "./sender.ts";
 import { findLatestStatute, prepareForm } from "./submission-forms.rules.ts";
 import { getSubmissionMessages } from "./submission.messages.ts";
-import { findRepeatedProposal } from "./draw/find-repeated.ts";
 
 /**
  * Lists a sender's submissions with the form for the dossiers that have none, and on POST draws one.
@@ -44,10 +38,7 @@ export async function prepareSubmission(deps: DrawDeps, request: SenderRequest):
     (kind === (query.get("kind") ?? undefined) || (!isPost && !query.has("kind")));
   const group = groups.find(isAsked) ?? (isPost ? undefined : groups.find(isUndrawn));
   const props = { ...overview, backUrl };
-  if (!group)
-    return isPost
-      ? seeOther(pagePathname(pageContext))
-      : htmlReply(pageContext, SubmissionsPage, props);
+  if (!group) return isPost ? seeOther(pagePathname(pageContext)) : htmlReply(pageContext, SubmissionsPage, props);
 
   const { alliance, season, kind, awaiting, drafts } = group;
   const today = toLocalDate(deps.clock.now());
@@ -163,9 +154,7 @@ const groupByKind = (
       .filter(({ seasonId, award }) => seasonId === season.id && getSubmissionKind(award) === kind)
       .map((nomination) => ({ ...nomination, award: proposedAward(nomination) }))
       .toSorted((a, b) => compareNominees(a.nominee, b.nominee));
-    const alike = submissions.filter(
-      (one) => one.seasonId === season.id && one.kind === kind && !one.listSource,
-    );
+    const alike = submissions.filter((one) => one.seasonId === season.id && one.kind === kind && !one.listSource);
     const drafts = alike.filter(({ state }) => state === "drawn");
     const isSupplement = alike.some((one) => one.issue && one.allianceId === alliance.id);
     const group = { alliance, season, kind, awaiting, drafts, isSupplement, existing: submissions };

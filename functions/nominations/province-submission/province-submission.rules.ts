@@ -1,19 +1,13 @@
 import { type AwardCode, getAward, isNationalAward } from "../../../schemas/catalogue/awards.ts";
-import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import {
   provincialDecisionCode,
   submissionLetterTemplates,
 } from "../../../schemas/catalogue/documents/letter-templates.ts";
+import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { DossierFile } from "../../../schemas/files/dossier.ts";
 import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
-import {
-  ProvinceSubmission,
-  SubmissionFile,
-} from "../../../schemas/submissions/province-submission.ts";
-import type {
-  SubmissionCitation,
-  SubmissionReference,
-} from "../../../schemas/submissions/submission-reference.ts";
+import { ProvinceSubmission, SubmissionFile } from "../../../schemas/submissions/province-submission.ts";
+import type { SubmissionCitation, SubmissionReference } from "../../../schemas/submissions/submission-reference.ts";
 import { digestWithout } from "../../../schemas/values/audit-chain.ts";
 import { currentFiles } from "../documents/file-order.rules.ts";
 
@@ -62,15 +56,8 @@ export const pinUploads = (files: readonly DossierFile[], part: SubmissionPart):
   uploadsOfPart(files, part).map((file) => SubmissionFile.parse(file));
 
 /** Hashes a submission without the fields that change after it is sent. */
-export const hashSubmission = (
-  submission: ProvinceSubmission,
-  sha256: (text: string) => string,
-): string =>
-  digestWithout(
-    ProvinceSubmission.parse(submission),
-    ["answeredEntries", "state", "version"],
-    sha256,
-  );
+export const hashSubmission = (submission: ProvinceSubmission, sha256: (text: string) => string): string =>
+  digestWithout(ProvinceSubmission.parse(submission), ["answeredEntries", "state", "version"], sha256);
 
 /** Builds the reference that the listed nominations store; undefined before the issue. */
 export const buildSubmissionReference = (
@@ -89,8 +76,7 @@ export const buildSubmissionReference = (
   };
 
 /** Names an issued submission's file in a URL, beside the ids of a dossier's own files. */
-export const submissionFileName = (part: SubmissionPart, page: number): string =>
-  `submission-${part}-${page}`;
+export const submissionFileName = (part: SubmissionPart, page: number): string => `submission-${part}-${page}`;
 
 /** Parses the result of `submissionFileName`; undefined for any other text. */
 export const parseSubmissionFileName = (

@@ -1,17 +1,14 @@
 import { getAward, shortAwardName } from "../../../schemas/catalogue/awards.ts";
-import type { UnsubmittedNomination } from "../../../schemas/submissions/unsubmitted.ts";
 import type { Language, LocalDate } from "../../../schemas/primitives.ts";
-import {
-  maxSubmissionEntries,
-  ProvinceSubmission,
-} from "../../../schemas/submissions/province-submission.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
+import { maxSubmissionEntries, ProvinceSubmission } from "../../../schemas/submissions/province-submission.ts";
+import type { UnsubmittedNomination } from "../../../schemas/submissions/unsubmitted.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { findUnprintableTexts } from "../../../schemas/values/printable.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm } from "../../platform/forms/form.rules.ts";
 import { getSubmissionCode } from "./province-submission.rules.ts";
 import { getSubmissionMessages, type SubmissionMessages } from "./submission.messages.ts";
-import { findUnprintableTexts } from "../../../schemas/values/printable.ts";
-import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 
 type Paper = Pick<ProvinceSubmission, "kind"> & {
   readonly allianceId?: string;
@@ -20,10 +17,7 @@ type Paper = Pick<ProvinceSubmission, "kind"> & {
 };
 
 /** Returns the rules that an alliance last cited. A merged alliance's do not bind its successor. */
-export const findLatestStatute = (
-  newestFirst: readonly ProvinceSubmission[],
-  allianceId: string,
-): string | undefined =>
+export const findLatestStatute = (newestFirst: readonly ProvinceSubmission[], allianceId: string): string | undefined =>
   newestFirst.find((one) => one.kind === "decision" && one.allianceId === allianceId)?.statute;
 
 /** The number, date and signer, which every paper has, and the rules that a decision cites. */
@@ -41,9 +35,7 @@ export function headingFields(language: Language, today: LocalDate, paper: Paper
       ...number,
       read: (...args) => {
         const result = number.read(...args);
-        return "error" in result || Number.isInteger(result.value)
-          ? result
-          : { error: messages.numberError };
+        return "error" in result || Number.isInteger(result.value) ? result : { error: messages.numberError };
       },
     } satisfies typeof number,
     date: field.date({ label: messages.date, max: today }),
@@ -60,9 +52,7 @@ export function headingFields(language: Language, today: LocalDate, paper: Paper
       field.ifAbsent(
         paper.statute,
         field.refine(
-          field.optional(
-            field.line({ label: messages.statute, hint: messages.statuteHint, maxChars: 300 }),
-          ),
+          field.optional(field.line({ label: messages.statute, hint: messages.statuteHint, maxChars: 300 })),
           (text = "") => ({ value: trimCitation(text) }),
         ),
       ),
@@ -84,9 +74,7 @@ export const prepareForm = (
   paper: Paper = {},
 ) => {
   const messages = getSubmissionMessages(language, paper.kind).prepare;
-  const unprintable = awaiting.filter(
-    ({ nominee, merit }) => findUnprintableTexts([nominee, merit]).length > 0,
-  );
+  const unprintable = awaiting.filter(({ nominee, merit }) => findUnprintableTexts([nominee, merit]).length > 0);
   return defineForm(
     language,
     {
@@ -109,9 +97,8 @@ export const prepareForm = (
     },
     ({ date = today, listed = [] }) => ({
       date:
-        awaiting.some(
-          ({ id, createdAt }) => listed.includes(id) && date < toLocalDate(createdAt),
-        ) && messages.dateTooEarly,
+        awaiting.some(({ id, createdAt }) => listed.includes(id) && date < toLocalDate(createdAt)) &&
+        messages.dateTooEarly,
       listed:
         listed.length > maxSubmissionEntries
           ? messages.tooMany(maxSubmissionEntries)
@@ -140,11 +127,7 @@ export const issueForm = (language: Language, kind?: Paper["kind"]) => {
 export type IssueFault = keyof SubmissionMessages["faults"];
 
 /** What an upload may be without being wrong for a scan. A clerk may certify a scan digitally. */
-const scanOutcomes: ReadonlySet<IssueFault> = new Set([
-  "unsigned",
-  "not-one-pdf",
-  "other-document",
-]);
+const scanOutcomes: ReadonlySet<IssueFault> = new Set(["unsigned", "not-one-pdf", "other-document"]);
 
 /** Whether the result of checking the uploads prevents issuing them as `how`. */
 export const preventsIssue = (fault: IssueFault, how: "digital" | "scan"): boolean =>

@@ -42,9 +42,7 @@ export function dispatchWork(dossier: DossierRecord, now: Instant): Obligation<"
 }
 
 /** Neither a grantor nor the signer of a list keeps a deadline of ours, so nobody is reminded. */
-export function answerWork(
-  awaited: AwaitedAnswer,
-): Obligation<"answer" | "unfinishedPaper" | "unsignedList">[] {
+export function answerWork(awaited: AwaitedAnswer): Obligation<"answer" | "unfinishedPaper" | "unsignedList">[] {
   const { id, allianceId, kind, addressee, since, isUnfinished = false } = awaited;
   const awaitedKind = kind === "decision" ? "unsignedList" : "answer";
   const isDesk = allianceId === deskSeat.organisationId;

@@ -21,8 +21,7 @@ const submissionMessages = defineMessages({
       answered: "Đã có trả lời",
     },
     dossiers: (count: number) => `${count} hồ sơ`,
-    waiting: (count: number, isCut: boolean) =>
-      `${isCut ? "Ít nhất " : ""}${count} hồ sơ đang chờ trình`,
+    waiting: (count: number, isCut: boolean) => `${isCut ? "Ít nhất " : ""}${count} hồ sơ đang chờ trình`,
     overflow: (max: number) =>
       `Một văn bản ghi được tối đa ${max} hồ sơ. Gửi xong văn bản này, xin lập văn bản bổ sung cho những hồ sơ còn lại.`,
     prepareRest: "Lập văn bản cho những hồ sơ này",
@@ -56,8 +55,7 @@ const submissionMessages = defineMessages({
       listError: "Xin xem lại danh sách: cần ít nhất một hồ sơ còn đang chờ tờ trình",
       repeated: (name: string) =>
         `${name} có hai hồ sơ cho cùng một hình thức khen thưởng trong đợt này. Hãy bỏ chọn hồ sơ thừa và báo đơn vị rút hồ sơ đó`,
-      tooMany: (max: number) =>
-        `Một tờ trình có tối đa ${max} hồ sơ. Xin đưa số còn lại vào tờ trình bổ sung`,
+      tooMany: (max: number) => `Một tờ trình có tối đa ${max} hồ sơ. Xin đưa số còn lại vào tờ trình bổ sung`,
       unprintable: (name: string) =>
         `Hồ sơ “${name}” có ký tự không in được trong tên, chức vụ hoặc câu thành tích. Xin bỏ chọn hồ sơ này và báo Ban Tổ chức cán bộ`,
       unprintableText: (characters: string, text: string) =>
@@ -83,8 +81,7 @@ const submissionMessages = defineMessages({
       send: "4. Gửi tờ trình",
       how: "Tờ trình được ký bằng cách nào?",
       ways: { digital: "Ký số trên tệp PDF", scan: "Ký tay, đóng dấu, rồi chụp hoặc quét" },
-      consequence:
-        "Tờ trình đã gửi không sửa được, và trở thành giấy tờ đầu tiên của từng hồ sơ trong danh sách.",
+      consequence: "Tờ trình đã gửi không sửa được, và trở thành giấy tờ đầu tiên của từng hồ sơ trong danh sách.",
       notASignature: "Thao tác gửi được ghi nhận qua liên kết, không phải là chữ ký.",
       act: "Gửi tờ trình",
       doneTitle: "Đã gửi tờ trình",
@@ -103,10 +100,8 @@ const submissionMessages = defineMessages({
       "not-one-pdf": "Bản ký số phải là đúng một tệp PDF. Nếu đây là ảnh chụp, xin chọn “Ký tay”",
       original: "Đây là bản hệ thống soạn, chưa có chữ ký. Xin trình ký rồi tải lên bản đã ký",
       unsigned: "Tệp này không có chữ ký số. Nếu đây là bản quét, xin chọn “Ký tay”",
-      broken:
-        "Chữ ký số không hợp lệ: tệp đã bị sửa sau khi ký, hoặc chữ ký bị hỏng. Xin ký lại rồi tải lên",
-      unsupported:
-        "Hệ thống không kiểm tra được kiểu chữ ký số này. Xin ký lại với SHA-256, hoặc gửi bản quét",
+      broken: "Chữ ký số không hợp lệ: tệp đã bị sửa sau khi ký, hoặc chữ ký bị hỏng. Xin ký lại rồi tải lên",
+      unsupported: "Hệ thống không kiểm tra được kiểu chữ ký số này. Xin ký lại với SHA-256, hoặc gửi bản quét",
       appended:
         "Chữ ký số không bao trùm cả tệp: có phần được thêm sau khi ký. Xin tải lên đúng tệp vừa ký, không lưu lại bằng phần mềm khác",
       "certificate-period":
@@ -145,8 +140,7 @@ const submissionMessages = defineMessages({
     prepare: {
       title: (season) => `New submission: ${season}`,
       supplement: (season) => `Supplementary submission: ${season}`,
-      replaces:
-        "This replaces an unsent paper with the same addressee or dossiers. Its files must be uploaded again.",
+      replaces: "This replaces an unsent paper with the same addressee or dossiers. Its files must be uploaded again.",
       addressee: "Addressee",
       addresseeHint: "Who receives the submission. Change it if it goes through another body.",
       number: "Number",
@@ -197,8 +191,7 @@ const submissionMessages = defineMessages({
       send: "4. Send the submission",
       how: "How was it signed?",
       ways: { digital: "Digitally, in the PDF", scan: "By hand, then photographed or scanned" },
-      consequence:
-        "A sent submission cannot be changed. It becomes the first document of every listed dossier.",
+      consequence: "A sent submission cannot be changed. It becomes the first document of every listed dossier.",
       notASignature: "Sending is recorded through your emailed link. It is not a signature.",
       act: "Send the submission",
       doneTitle: "The submission was sent",
@@ -222,15 +215,12 @@ const submissionMessages = defineMessages({
       unsupported: "This kind of signature cannot be checked. Sign with SHA-256, or send a scan",
       appended:
         "The signature does not cover the whole file: something was added after signing. Upload the file exactly as it was signed",
-      "certificate-period":
-        "The certificate has expired or is not yet valid. Sign with a valid one, or send a scan",
-      "certificate-usage":
-        "The certificate was not issued for signing. Sign with another one, or send a scan",
+      "certificate-period": "The certificate has expired or is not yet valid. Sign with a valid one, or send a scan",
+      "certificate-usage": "The certificate was not issued for signing. Sign with another one, or send a scan",
       "other-document":
         "The file is signed, but is not the drawn document. Sign the file from step 1; if this is a scan, choose “By hand”",
       "number-taken": "Another paper has this number. Change it in step 1",
-      outdated:
-        "A listed dossier is in another paper, has changed, is on hold or has ended. Change the list in step 1",
+      outdated: "A listed dossier is in another paper, has changed, is on hold or has ended. Change the list in step 1",
     },
   },
 });
@@ -259,8 +249,7 @@ const decisionMessages = defineMessages({
       drawn: "Tải quyết định (PDF)",
       send: "4. Ghi nhận quyết định",
       how: "Quyết định được ký bằng cách nào?",
-      consequence:
-        "Quyết định đã ghi nhận không sửa được. Giấy khen được ghi vào lịch sử của từng đơn vị.",
+      consequence: "Quyết định đã ghi nhận không sửa được. Giấy khen được ghi vào lịch sử của từng đơn vị.",
       act: "Ghi nhận quyết định",
       doneTitle: "Đã ghi nhận quyết định",
     },
@@ -292,10 +281,7 @@ const decisionMessages = defineMessages({
   },
 });
 
-export function getSubmissionMessages(
-  language: Language,
-  kind?: SubmissionKind,
-): SubmissionMessages {
+export function getSubmissionMessages(language: Language, kind?: SubmissionKind): SubmissionMessages {
   const messages = submissionMessages[language];
   if (kind !== "decision") return messages;
   const { dossiers, states, prepare, issue } = decisionMessages[language];

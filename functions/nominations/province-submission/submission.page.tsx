@@ -4,31 +4,24 @@ import type { DossierFile } from "../../../schemas/files/dossier.ts";
 import type { ProvinceSubmission } from "../../../schemas/submissions/province-submission.ts";
 import { FileList, FileRow } from "../../platform/components/documents/file-list.tsx";
 import { Button, ButtonLink } from "../../platform/components/forms/button.tsx";
-import {
-  CsrfField,
-  ErrorSummary,
-  type FieldError,
-} from "../../platform/components/forms/field.tsx";
-import {
-  type PresignedUploadForm,
-  UploadForm,
-} from "../../platform/components/forms/upload-form.tsx";
+import { CsrfField, ErrorSummary, type FieldError } from "../../platform/components/forms/field.tsx";
+import { type PresignedUploadForm, UploadForm } from "../../platform/components/forms/upload-form.tsx";
 import { Layout } from "../../platform/components/layout.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import type { UploadStatus } from "../documents/files.rules.ts";
+import { maxFilesInSlot } from "../documents/pages.rules.ts";
+import { PendingUploads } from "../documents/pending/pending-uploads.page.tsx";
+import { describeFileRefusal } from "../documents/refusals.messages.ts";
+import { formatSubmissionName } from "../dossier/submission-facts.messages.ts";
 import {
   formatSubmissionNumber,
   submissionSlots,
   type UploadPart,
   uploadsOfPart,
 } from "./province-submission.rules.ts";
-import { formatSubmissionName } from "../dossier/submission-facts.messages.ts";
-import type { UploadStatus } from "../documents/files.rules.ts";
-import { maxFilesInSlot } from "../documents/pages.rules.ts";
-import { describeFileRefusal } from "../documents/refusals.messages.ts";
 import { getSubmissionMessages } from "./submission.messages.ts";
-import { PendingUploads } from "../documents/pending/pending-uploads.page.tsx";
 
 export type SubmissionProps = {
   readonly submission: ProvinceSubmission;
@@ -37,10 +30,7 @@ export type SubmissionProps = {
 
 export const titleOf = ({ submission }: Omit<SubmissionProps, "files">): string => {
   const { language } = usePageContext();
-  return formatSubmissionName(
-    { ...submission, number: formatSubmissionNumber(submission) },
-    language,
-  );
+  return formatSubmissionName({ ...submission, number: formatSubmissionNumber(submission) }, language);
 };
 
 export const listUrlOf = (pageContext: PageContext): string =>
@@ -181,9 +171,7 @@ export const Summary = (props: SubmissionProps) => {
           {entries.map(({ name, award }) => (
             <li>
               {name}
-              {award &&
-                kind === "proposal" &&
-                `: ${shortAwardName(award)[usePageContext().language]}`}
+              {award && kind === "proposal" && `: ${shortAwardName(award)[usePageContext().language]}`}
             </li>
           ))}
         </ol>

@@ -6,10 +6,7 @@ import type { Reply } from "../../platform/reply.ts";
 import { handleSubmissions, submissionProviders } from "./handle-submissions.ts";
 import { selectSenderSeats } from "./sender.ts";
 
-export function submitSignedIn(
-  deps: DepsFrom<typeof submissionProviders>,
-  request: SignedInRequest,
-): Promise<Reply> {
+export function submitSignedIn(deps: DepsFrom<typeof submissionProviders>, request: SignedInRequest): Promise<Reply> {
   return handleSubmissions(deps, {
     ...request,
     seats: selectSenderSeats(request.viewer.seats),

@@ -1,19 +1,19 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
+import { TooLateNotice } from "../../platform/components/forms/kept-input.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import { pagePathname } from "../../platform/pure/page-context.ts";
-import { ConsultationList } from "../dossier/view/questions.page.tsx";
-import type { OfficeConsultation } from "./offices.rules.ts";
-import { officeMessages } from "./offices.messages.ts";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { FormField, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
-import type { officeAnswerForm } from "./ask-forms.rules.ts";
-import { TooLateNotice } from "../../platform/components/forms/kept-input.tsx";
-import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
+import { ConsultationList } from "../dossier/view/questions.page.tsx";
+import type { officeAnswerForm } from "./ask-forms.rules.ts";
+import { officeMessages } from "./offices.messages.ts";
+import type { OfficeConsultation } from "./offices.rules.ts";
 
 type Props = {
   readonly nomination: Nomination;
@@ -42,10 +42,7 @@ export const AnswerForOfficePage = (props: Props) => {
           <p>{messages.answered}</p>
         </Notice>
       )}
-      <PageHead
-        title={messages.answerTitle}
-        lead={messages.answerLead(consultation.from, consultation.office)}
-      />
+      <PageHead title={messages.answerTitle} lead={messages.answerLead(consultation.from, consultation.office)} />
       <SummaryList
         rows={[
           {
@@ -69,11 +66,7 @@ export const AnswerForOfficePage = (props: Props) => {
         <ConsultationList consulted={[consultation]} />
       ) : (
         <ConfirmStep action={pagePathname(pageContext)} submitLabel={messages.answerAct}>
-          <FormField
-            form={form}
-            name="verdict"
-            more={{ against: <FormField form={form} name="what" /> }}
-          />
+          <FormField form={form} name="verdict" more={{ against: <FormField form={form} name="what" /> }} />
           <FormField form={form} name="name" />
           <FormField form={form} name="position" />
           <p class="hint">{messages.seen}</p>

@@ -1,17 +1,17 @@
 import * as providers from "../../adapters/providers.ts";
+import { showDeadLink } from "../../auth/dead-link.ts";
+import { resolveLink } from "../../auth/resolve-link.ts";
 import { serveForm } from "../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
-import { showDeadLink } from "../../auth/dead-link.ts";
-import { resolveLink } from "../../auth/resolve-link.ts";
 import { AnswerForOfficePage } from "./answer-for-office.page.tsx";
-import { extractConsultations } from "./offices.rules.ts";
-import { officeMessages } from "./offices.messages.ts";
-import { recordQuestionOrAnswer, buildAnswerMails } from "./record-question.ts";
 import { officeAnswerForm } from "./ask-forms.rules.ts";
+import { officeMessages } from "./offices.messages.ts";
+import { extractConsultations } from "./offices.rules.ts";
+import { recordQuestionOrAnswer, buildAnswerMails } from "./record-question.ts";
 
 const dependencies = [
   providers.clock,
@@ -38,21 +38,17 @@ export async function answerForOffice(
     deps.nominations.find(subjectId),
     deps.nominations.listEvents(subjectId),
   ]);
-  const consultation = extractConsultations(events, deps.clock.now()).find(
-    ({ number }) => number === occasion,
-  );
+  const consultation = extractConsultations(events, deps.clock.now()).find(({ number }) => number === occasion);
   if (!nomination || !consultation)
     throw new NotFound(`Office question ${occasion} of nomination ${subjectId} was not found`);
-  if (!consultation.answer && nomination.state === "closed")
-    return showDeadLink(deps, pageContext, "superseded");
+  if (!consultation.answer && nomination.state === "closed") return showDeadLink(deps, pageContext, "superseded");
   const unit = await deps.registry.findOrganisation(nomination.ownerId);
   const pageProps = { nomination, consultation, unit: unit?.name ?? "" };
   const definition = officeAnswerForm(pageContext.language);
   if (method === "POST" && consultation.answer) {
     const posted = definition.parse(request.form);
     const tooLate =
-      posted.values?.verdict !== consultation.verdict ||
-      (posted.values?.what ?? "") !== consultation.answer.text;
+      posted.values?.verdict !== consultation.verdict || (posted.values?.what ?? "") !== consultation.answer.text;
     return htmlReply(pageContext, AnswerForOfficePage, {
       ...pageProps,
       form: definition.blank(),
@@ -63,9 +59,7 @@ export async function answerForOffice(
     form: definition,
     render: (form) => AnswerForOfficePage({ ...pageProps, form }),
     save: async ({ verdict, what: answer = "", name, position }) => {
-      const answerSummary = [officeMessages.vi.verdicts[verdict], answer]
-        .filter(Boolean)
-        .join(": ");
+      const answerSummary = [officeMessages.vi.verdicts[verdict], answer].filter(Boolean).join(": ");
       await recordQuestionOrAnswer(
         deps,
         subjectId,

@@ -1,15 +1,11 @@
 import * as providers from "../../adapters/providers.ts";
+import { showDeadLink } from "../../auth/dead-link.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import type { Reply } from "../../platform/reply.ts";
-import { showDeadLink } from "../../auth/dead-link.ts";
-import {
-  resolveLinkToReview,
-  type ReviewParams,
-  reviewAddressFromParams,
-} from "../review/resolve-review-link.ts";
+import { resolveLinkToReview, type ReviewParams, reviewAddressFromParams } from "../review/resolve-review-link.ts";
 import { loadRecusalCheck } from "../stages/recusals.ts";
 import { outdatedLinkReason } from "../stages/waiting.rules.ts";
 import { askUnitOrOffice } from "./ask-office.ts";
@@ -30,10 +26,7 @@ const dependencies = [
  */
 export async function askByReview(
   deps: DepsFrom<typeof dependencies>,
-  request: Pick<
-    PageRequest<ReviewParams>,
-    "form" | "pageContext" | "method" | "params" | "query"
-  > & {
+  request: Pick<PageRequest<ReviewParams>, "form" | "pageContext" | "method" | "params" | "query"> & {
     readonly token: string;
   },
 ): Promise<Reply> {
@@ -47,9 +40,7 @@ export async function askByReview(
   ]);
   const stage = nomination?.route[nomination.current];
   if (!nomination || !stage || !person)
-    throw new NotFound(
-      `Nomination ${link.subjectId}, its current stage or reviewer ${link.personId} was not found`,
-    );
+    throw new NotFound(`Nomination ${link.subjectId}, its current stage or reviewer ${link.personId} was not found`);
   // A reviewer whose link is outdated, or who is recused, may not ask.
   const outdatedReason = outdatedLinkReason(link, nomination, undefined);
   if (outdatedReason !== undefined) return showDeadLink(deps, request.pageContext, outdatedReason);

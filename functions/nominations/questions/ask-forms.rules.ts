@@ -1,15 +1,15 @@
 import { consultRules } from "../../../schemas/catalogue/consult-rules.ts";
+import type { AcceptedFile } from "../../../schemas/files/dossier.ts";
 import type { Instant, Language } from "../../../schemas/primitives.ts";
 import type { Person } from "../../../schemas/registry/registry.ts";
 import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm } from "../../platform/forms/form.rules.ts";
 import { mayBeSamePerson } from "../../platform/pure/people/same-person.ts";
+import { requestMessages } from "./council-requests.messages.ts";
 import { officeMessages } from "./offices.messages.ts";
 import { officeVerdicts } from "./offices.rules.ts";
 import { questionMessages } from "./questions.messages.ts";
-import type { AcceptedFile } from "../../../schemas/files/dossier.ts";
-import { requestMessages } from "./council-requests.messages.ts";
 
 export const maxQuestionChars = 1000;
 const maxAnswerChars = 2000;
@@ -32,16 +32,11 @@ export const unitQuestionForm = (language: Language) => {
 export const answerFieldName = (questionNumber: number): string => `answer-${questionNumber}`;
 
 /** With files the text is optional, and an empty one is recorded as a sentence that points to them. */
-export const unitAnswerForm = (
-  language: Language,
-  questionNumber: number,
-  files: readonly AcceptedFile[] = [],
-) => {
+export const unitAnswerForm = (language: Language, questionNumber: number, files: readonly AcceptedFile[] = []) => {
   const { answer: label, errors } = questionMessages[language];
   const text = field.prose({ label, error: errors.answer, maxChars: maxAnswerChars, rows: 4 });
   return defineForm(language, {
-    [answerFieldName(questionNumber)]:
-      files.length === 0 ? text : field.ifEmpty(requestMessages.vi.onlyFiles, text),
+    [answerFieldName(questionNumber)]: files.length === 0 ? text : field.ifEmpty(requestMessages.vi.onlyFiles, text),
   });
 };
 

@@ -4,13 +4,13 @@ import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { pagePathname } from "../../platform/pure/page-context.ts";
-import { ConsultationList } from "../dossier/view/questions.page.tsx";
-import type { OfficeConsultation } from "./offices.rules.ts";
-import { officeMessages } from "./offices.messages.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
+import { ConsultationList } from "../dossier/view/questions.page.tsx";
 import type { officeQuestionForm } from "./ask-forms.rules.ts";
+import { officeMessages } from "./offices.messages.ts";
+import type { OfficeConsultation } from "./offices.rules.ts";
 
 type Props = {
   readonly nomination: Nomination;
@@ -37,11 +37,7 @@ export const AskOfficePage = (props: Props) => {
           <p>{messages.asked}</p>
         </Notice>
       )}
-      <PageHead
-        title={messages.askTitle}
-        caption={labelNominee(nomination.nominee)}
-        lead={messages.askLead}
-      />
+      <PageHead title={messages.askTitle} caption={labelNominee(nomination.nominee)} lead={messages.askLead} />
       {consulted.length > 0 && <ConsultationList consulted={consulted} />}
       {nomination.state === "in-stage" ? (
         <ConfirmStep

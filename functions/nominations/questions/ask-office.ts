@@ -1,25 +1,21 @@
-import { waitPolicies } from "../../../schemas/catalogue/reminder-policy.ts";
-import { consultRules } from "../../../schemas/catalogue/consult-rules.ts";
 import type { NewLink } from "../../../schemas/auth/link.ts";
+import { consultRules } from "../../../schemas/catalogue/consult-rules.ts";
+import { waitPolicies } from "../../../schemas/catalogue/reminder-policy.ts";
 import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import { addSeconds, endOfDay, toLocalDate } from "../../../schemas/values/dates.ts";
+import { dueAfterWorkingDays, morningBeforeDue } from "../../../schemas/values/working-days.ts";
 import { serveForm } from "../../platform/forms/serve-form.ts";
 import type { PageRequest } from "../../platform/page.ts";
-import { addSeconds, endOfDay, toLocalDate } from "../../../schemas/values/dates.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
-import { dueAfterWorkingDays, morningBeforeDue } from "../../../schemas/values/working-days.ts";
 import type { Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
+import { officeQuestionForm } from "./ask-forms.rules.ts";
 import { AskOfficePage } from "./ask-office.page.tsx";
 import { type QuestionDeps, askUnit } from "./ask-unit.ts";
-import {
-  type OfficeConsultation,
-  extractConsultations,
-  officeRecipientId,
-} from "./offices.rules.ts";
+import { type OfficeConsultation, extractConsultations, officeRecipientId } from "./offices.rules.ts";
 import { type ReminderTag, officeAskedMail } from "./questions.mails.ts";
 import { recordQuestionOrAnswer, type QuestionParticipant } from "./record-question.ts";
-import { officeQuestionForm } from "./ask-forms.rules.ts";
 
 type OfficeQuestionDeps = QuestionDeps & Pick<Deps, "hasher">;
 type QuestionRequest = Pick<PageRequest, "form" | "pageContext" | "method" | "query">;
@@ -57,8 +53,7 @@ async function askOffice(
     done: query.has("said"),
     consulted: extractConsultations(await deps.nominations.listEvents(nomination.id), now),
   };
-  const parties =
-    method === "GET" ? [] : [speaker.person, ...(await loadUnitParties(deps, nomination))];
+  const parties = method === "GET" ? [] : [speaker.person, ...(await loadUnitParties(deps, nomination))];
   return serveForm(request, {
     form: officeQuestionForm(pageContext.language, now, parties),
     defaults: {
@@ -108,8 +103,7 @@ export async function buildOfficeQuestionMail(
   { registry, publicUrl }: Pick<Deps, "publicUrl" | "registry">,
   nomination: Nomination,
   link: NewLink,
-  consultation: Pick<OfficeConsultation, "due" | "from" | "number" | "office" | "text"> &
-    ReminderTag,
+  consultation: Pick<OfficeConsultation, "due" | "from" | "number" | "office" | "text"> & ReminderTag,
 ): Promise<Mail> {
   const [season, unit] = await Promise.all([
     registry.findSeason(nomination.seasonId),

@@ -1,24 +1,21 @@
 import { linkTokenPlaceholder, type Mail } from "../../../schemas/messaging/mail.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { addSeconds } from "../../../schemas/values/dates.ts";
 import { serveForm } from "../../platform/forms/serve-form.ts";
 import type { PageRequest } from "../../platform/page.ts";
-import { addSeconds } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import type { Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { extractQuestions } from "./questions.rules.ts";
+import type { NominationMailContext } from "../dossier/nomination.mails.ts";
 import { buildMailsForHolders } from "../dossier/recipients.ts";
+import { unitQuestionForm } from "./ask-forms.rules.ts";
 import { AskUnitPage } from "./ask.page.tsx";
 import { questionAskedMail } from "./questions.mails.ts";
+import { extractQuestions } from "./questions.rules.ts";
 import { recordQuestionOrAnswer, type QuestionParticipant } from "./record-question.ts";
-import { unitQuestionForm } from "./ask-forms.rules.ts";
-import type { NominationMailContext } from "../dossier/nomination.mails.ts";
 
-export type QuestionDeps = Pick<
-  Deps,
-  "clock" | "mailer" | "nominations" | "publicUrl" | "registry"
->;
+export type QuestionDeps = Pick<Deps, "clock" | "mailer" | "nominations" | "publicUrl" | "registry">;
 
 const linkLifetimeSeconds = 60 * 86_400;
 
@@ -55,12 +52,7 @@ export async function askUnit(
         speaker,
         { question },
         (current, number, from) =>
-          buildUnitQuestionMails(
-            deps,
-            current,
-            { number, text: question, from },
-            questionAskedMail,
-          ),
+          buildUnitQuestionMails(deps, current, { number, text: question, from }, questionAskedMail),
       );
       if (outcome === "over") return { errors: {}, status: 409 };
       return `${pagePathname(pageContext)}?said=${outcome === "said" && mailCount === 0 ? "nobody" : "asked"}`;

@@ -4,13 +4,13 @@ import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { pagePathname } from "../../platform/pure/page-context.ts";
-import { QuestionList } from "../dossier/view/questions.page.tsx";
-import type { Question } from "./questions.rules.ts";
-import { questionMessages } from "./questions.messages.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
+import { QuestionList } from "../dossier/view/questions.page.tsx";
 import type { unitQuestionForm } from "./ask-forms.rules.ts";
+import { questionMessages } from "./questions.messages.ts";
+import type { Question } from "./questions.rules.ts";
 
 type Props = {
   readonly nomination: Nomination;
@@ -35,11 +35,7 @@ export const AskUnitPage = (props: Props) => {
           <p>{messages[notice]}</p>
         </Notice>
       )}
-      <PageHead
-        title={messages.askTitle}
-        caption={labelNominee(nomination.nominee)}
-        lead={messages.askLead(unit)}
-      />
+      <PageHead title={messages.askTitle} caption={labelNominee(nomination.nominee)} lead={messages.askLead(unit)} />
       {questions.length > 0 && <QuestionList questions={questions} />}
       {nomination.state === "in-stage" ? (
         <ConfirmStep

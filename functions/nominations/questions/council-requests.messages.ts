@@ -1,13 +1,12 @@
-import { defineMessages } from "../../platform/messages/catalogue.ts";
 import { maxOpenRequests } from "../../../schemas/nominations/council-request.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
 export const requestMessages = defineMessages({
   vi: {
     title: "Đề nghị đơn vị bổ sung",
     choose: "Chọn hồ sơ để đề nghị bổ sung",
     list: "Đề nghị của Hội đồng và trả lời của đơn vị",
-    count: (asked: number, open: number) =>
-      `${asked} đề nghị, ${open === 0 ? "đã trả lời" : `${open} chưa trả lời`}`,
+    count: (asked: number, open: number) => `${asked} đề nghị, ${open === 0 ? "đã trả lời" : `${open} chưa trả lời`}`,
     askedOn: (day: string) => `Một thành viên Hội đồng, ${day}`,
     answeredOn: (day: string) => `Đơn vị trả lời, ${day}`,
     notAppraised: "chưa qua thẩm định",
@@ -30,8 +29,7 @@ export const requestMessages = defineMessages({
     due: (at: string) => `Xin trả lời trước khi Hội đồng đóng phiên: ${at}.`,
     attach: "Tệp gửi kèm (không bắt buộc)",
     attachAct: "Tải tệp lên",
-    attached:
-      "Hội đồng chỉ nhận các tệp này khi ông/bà bấm “Gửi trả lời”. Không cần viết thêm nếu tệp đã đủ.",
+    attached: "Hội đồng chỉ nhận các tệp này khi ông/bà bấm “Gửi trả lời”. Không cần viết thêm nếu tệp đã đủ.",
     onlyFiles: "Đơn vị trả lời bằng tệp gửi kèm.",
     toSigner: "Có đề nghị của Hội đồng chưa được trả lời khi đóng phiên",
     lateAnswer: "có trả lời sau khi đóng phiên",
@@ -48,8 +46,7 @@ export const requestMessages = defineMessages({
     notAppraised: "not appraised",
     request: "What should the unit add?",
     hint: "The request is sent at once, without your name. The unit and the council can read it, so do not say how you will vote.",
-    error:
-      "Say what the unit should add, in at most 1000 characters. For example: the OCOP certificate",
+    error: "Say what the unit should add, in at most 1000 characters. For example: the OCOP certificate",
     send: "Send the request to the unit",
     noBallot:
       "A request is not a vote. To wait for the answer, do not vote yet, because a cast ballot cannot be changed. You still need to vote before the deadline.",

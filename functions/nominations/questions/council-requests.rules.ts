@@ -1,6 +1,6 @@
-import type { NewEvent } from "../../../schemas/nominations/event.ts";
-import { AddendumFile, type RequestCount } from "../../../schemas/nominations/council-request.ts";
 import type { AcceptedFile } from "../../../schemas/files/dossier.ts";
+import { AddendumFile, type RequestCount } from "../../../schemas/nominations/council-request.ts";
+import type { NewEvent } from "../../../schemas/nominations/event.ts";
 import type { Id, Instant } from "../../../schemas/primitives.ts";
 import { extractQuestions, type Question } from "./questions.rules.ts";
 
@@ -17,24 +17,18 @@ export const anonymousMember = "Một thành viên Hội đồng";
 
 export const buildRequestFacts = (sessionId: Id, due: Instant) => ({ askedIn: sessionId, due });
 
-export const isCouncilRequest = ({ facts }: Pick<NewEvent, "facts">): boolean =>
-  facts["askedIn"] !== undefined;
+export const isCouncilRequest = ({ facts }: Pick<NewEvent, "facts">): boolean => facts["askedIn"] !== undefined;
 
 export function buildAddendumFacts(files: readonly AcceptedFile[]): NewEvent["facts"] {
   return files.length === 0 ? {} : { addendum: JSON.stringify(AddendumFile.array().parse(files)) };
 }
 
 /** Keeps the council's requests, of all sessions or of one. */
-export function toCouncilRequests(
-  questions: readonly Question[],
-  ofSession?: Id,
-): CouncilRequest[] {
+export function toCouncilRequests(questions: readonly Question[], ofSession?: Id): CouncilRequest[] {
   return questions.flatMap((question) => {
     const { askedIn: sessionId, due = question.at } = question.facts;
     if (sessionId === undefined || (ofSession !== undefined && sessionId !== ofSession)) return [];
-    const files = AddendumFile.array().parse(
-      JSON.parse(question.answer?.facts["addendum"] ?? "[]"),
-    );
+    const files = AddendumFile.array().parse(JSON.parse(question.answer?.facts["addendum"] ?? "[]"));
     return [{ ...question, sessionId, due, files }];
   });
 }
@@ -42,10 +36,7 @@ export function toCouncilRequests(
 export const extractRequests = (events: readonly NewEvent[], ofSession?: Id): CouncilRequest[] =>
   toCouncilRequests(extractQuestions(events), ofSession);
 
-export function findAddendumFile(
-  events: readonly NewEvent[],
-  fileId: string | undefined,
-): AddendumFile | undefined {
+export function findAddendumFile(events: readonly NewEvent[], fileId: string | undefined): AddendumFile | undefined {
   return extractRequests(events)
     .flatMap(({ files }) => files)
     .find(({ id }) => id === fileId);

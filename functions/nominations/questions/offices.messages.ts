@@ -73,12 +73,10 @@ export const officeMessages = defineMessages({
     until: "Please answer by the end of",
     askAct: "Send the question",
     askedTitle: "The question was sent",
-    asked:
-      "You will get an email when the office answers. You can give your opinion in the meantime.",
+    asked: "You will get an email when the office answers. You can give your opinion in the meantime.",
     back: "Back to the nomination",
     over: "This nomination is no longer being appraised, so no questions can be asked.",
-    askedBy: (name: string, at: string, due: string) =>
-      `Asked by ${name}, ${at}, for an answer by the end of ${due}`,
+    askedBy: (name: string, at: string, due: string) => `Asked by ${name}, ${at}, for an answer by the end of ${due}`,
     answeredBy: (name: string, at: string) => `Answered by ${name}, ${at}`,
     waits: "Not answered yet, not overdue",
     silent: "No answer by the due date",
@@ -104,11 +102,9 @@ export const officeMessages = defineMessages({
     seen: "The appraisers, the voters and the nominating unit can read this, with your name and position. Once sent, it cannot be changed.",
     answerAct: "Send the opinion",
     answeredTitle: "Your office has answered",
-    answered:
-      "The opinion below is on file with the nomination. There is nothing more for you to do.",
+    answered: "The opinion below is on file with the nomination. There is nothing more for you to do.",
     errors: {
-      office:
-        "Enter the name of the office, at most 120 characters, for example: Chi cục Thuế khu vực Đắk Đoa",
+      office: "Enter the name of the office, at most 120 characters, for example: Chi cục Thuế khu vực Đắk Đoa",
       email: "Enter the email address of the office, for example: vanthu@coquan.gov.vn",
       own: "This is the nominated unit, one of its people, or you. Please ask another office.",
       question: "Enter the question, at most 1000 characters",

@@ -1,8 +1,8 @@
 import type { NominationEvent } from "../../../schemas/nominations/event.ts";
-import type { Instant } from "../../../schemas/primitives.ts";
 import type { StageRecord } from "../../../schemas/nominations/stage.ts";
-import { type Question, extractQuestions } from "./questions.rules.ts";
+import type { Instant } from "../../../schemas/primitives.ts";
 import { isCouncilRequest } from "./council-requests.rules.ts";
+import { type Question, extractQuestions } from "./questions.rules.ts";
 
 /** The opinions that an outside office can give on a nominee. */
 export const officeVerdicts = ["clear", "against", "unknown"] as const;
@@ -27,14 +27,10 @@ export type OfficeConsultation = Question & {
  * Builds the recipient id of an email to an office. It hides the address and differs per question,
  * so each question has its own link.
  */
-export const officeRecipientId = (mailbox: string, number: number): string =>
-  `office-${mailbox}-${number}`;
+export const officeRecipientId = (mailbox: string, number: number): string => `office-${mailbox}-${number}`;
 
 /** Extracts the consultations of outside offices from a nomination's events, oldest first. */
-export const extractConsultations = (
-  events: readonly NominationEvent[],
-  now: Instant,
-): readonly OfficeConsultation[] =>
+export const extractConsultations = (events: readonly NominationEvent[], now: Instant): readonly OfficeConsultation[] =>
   extractQuestions(events, "office").map((question) => {
     const { facts, answer, at, number } = question;
     const recipientId = officeRecipientId(facts["mailbox"] ?? "", number);
@@ -45,9 +41,7 @@ export const extractConsultations = (
       due,
       late: (answer?.at ?? now) > due,
       verdict: parseOfficeVerdict(answer?.facts["verdict"]),
-      unreached: events.some(
-        (event) => event.kind === "mail-bounced" && event.facts["person"] === recipientId,
-      ),
+      unreached: events.some((event) => event.kind === "mail-bounced" && event.facts["person"] === recipientId),
     };
   });
 
@@ -62,11 +56,7 @@ export const findUnansweredQuestions = (
 ): { readonly offices: readonly OfficeConsultation[]; readonly questions: readonly Question[] } => {
   const isOpen = ({ at, answer }: Question) => !answer && at >= openedAt;
   return {
-    offices: extractConsultations(events, now).filter(
-      (consultation) => isOpen(consultation) && !consultation.late,
-    ),
-    questions: extractQuestions(events).filter(
-      (question) => isOpen(question) && !isCouncilRequest(question),
-    ),
+    offices: extractConsultations(events, now).filter((consultation) => isOpen(consultation) && !consultation.late),
+    questions: extractQuestions(events).filter((question) => isOpen(question) && !isCouncilRequest(question)),
   };
 };

@@ -1,12 +1,12 @@
 import { maxReminders, waitPolicies } from "../../../schemas/catalogue/reminder-policy.ts";
-import type { Instant } from "../../../schemas/primitives.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { StageRecord } from "../../../schemas/nominations/stage.ts";
+import type { Instant } from "../../../schemas/primitives.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { type QuestionDeps, buildUnitQuestionMails } from "./ask-unit.ts";
 import { buildOfficeQuestionMail } from "./ask-office.ts";
+import { type QuestionDeps, buildUnitQuestionMails } from "./ask-unit.ts";
 import { findUnansweredQuestions } from "./offices.rules.ts";
 import { questionAskedMail } from "./questions.mails.ts";
 
@@ -25,9 +25,7 @@ export async function buildQuestionReminders(
   const now = deps.clock.now();
   const unanswered = findUnansweredQuestions(events, stage, now);
   const countRemindersSince = (askedAt: Instant): number => {
-    const days = events.flatMap(({ kind, at }) =>
-      kind === "reminded" && at >= askedAt ? [toLocalDate(at)] : [],
-    );
+    const days = events.flatMap(({ kind, at }) => (kind === "reminded" && at >= askedAt ? [toLocalDate(at)] : []));
     return new Set(days.filter((day) => day < toLocalDate(now))).size;
   };
   const offices = unanswered.offices.filter(
@@ -38,15 +36,11 @@ export async function buildQuestionReminders(
   // The link for the latest question opens all of them.
   const [last] = questions.slice(-1);
   const mails = await Promise.all([
-    last
-      ? buildUnitQuestionMails(deps, nomination, { ...last, again: occasion }, questionAskedMail)
-      : [],
+    last ? buildUnitQuestionMails(deps, nomination, { ...last, again: occasion }, questionAskedMail) : [],
     ...offices.flatMap((consultation) =>
       links
         .filter(({ occasion }) => occasion === consultation.number)
-        .map((link) =>
-          buildOfficeQuestionMail(deps, nomination, link, { ...consultation, again: occasion }),
-        ),
+        .map((link) => buildOfficeQuestionMail(deps, nomination, link, { ...consultation, again: occasion })),
     ),
   ]);
   return mails.flat();

@@ -1,17 +1,13 @@
 import { consultRules } from "../../../schemas/catalogue/consult-rules.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
 import type { Obligation } from "../../../schemas/work/obligation.ts";
 import type { WorkRecords } from "../../../schemas/work/work-records.ts";
-import { extractQuestions } from "./questions.rules.ts";
 import { aboutLink, aboutNomination } from "../dossier/dossier-work.rules.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
+import { extractQuestions } from "./questions.rules.ts";
 
 /** A unit's link answers all its open questions; an outside office has one link for each. */
-export function questionWork({
-  link,
-  dossier,
-  session,
-}: WorkRecords["link"]): Obligation<"office" | "question">[] {
+export function questionWork({ link, dossier, session }: WorkRecords["link"]): Obligation<"office" | "question">[] {
   const { purpose: kind, occasion, expires } = link;
   if ((kind !== "question" && kind !== "office") || !dossier) return [];
   const { nomination, events = [] } = dossier;
@@ -19,8 +15,7 @@ export function questionWork({
     ({ number, answer }) => !answer && (kind === "question" || number === occasion),
   );
   if (open.length === 0 || nomination.state === "closed") return [];
-  const due =
-    kind === "office" ? addSeconds(expires, -consultRules.graceDays * 86_400) : session?.closesAt;
+  const due = kind === "office" ? addSeconds(expires, -consultRules.graceDays * 86_400) : session?.closesAt;
   const deadline = due === undefined ? undefined : { due };
   return [{ ...aboutNomination(nomination), ...aboutLink(link), kind, deadline }];
 }

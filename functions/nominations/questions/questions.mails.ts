@@ -1,7 +1,8 @@
 import { linkTokenPlaceholder, type Mail } from "../../../schemas/messaging/mail.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import { toLocalDate, formatLongDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { toLocalDate, formatLongDate, formatShortDate } from "../../../schemas/values/dates.ts";
+import { abridgeText } from "../../platform/mails/mail-length.rules.ts";
 import {
   awardName,
   formatDueDate,
@@ -12,7 +13,6 @@ import {
   paragraph,
   withoutDueDate,
 } from "../dossier/nomination.mails.ts";
-import { abridgeText } from "../../platform/mails/mail-length.rules.ts";
 import type { QuestionAddressee } from "./questions.rules.ts";
 
 /**

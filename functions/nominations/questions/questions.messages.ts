@@ -43,13 +43,11 @@ export const questionMessages = defineMessages({
     questionHint: "For example: was the turnover of 2021 3 or 3.5 billion?",
     askAct: "Send the question",
     askedTitle: "The question was sent",
-    asked:
-      "You will get an email when the unit answers. You can give your opinion in the meantime.",
+    asked: "You will get an email when the unit answers. You can give your opinion in the meantime.",
     nobodyTitle: "The question was recorded, but no email was sent",
     nobody: "The registry lists no officer for this unit. Please phone the unit.",
     answerTitle: "Answer a question about your nomination",
-    answerLead:
-      "A few sentences will do. Nothing was returned, and there is nothing to submit again.",
+    answerLead: "A few sentences will do. Nothing was returned, and there is nothing to submit again.",
     answer: "Answer",
     answerAct: "Send the answer",
     answeredTitle: "The answer was sent",

@@ -1,5 +1,6 @@
-import type { Actor, NewEvent } from "../../../schemas/nominations/event.ts";
 import type { Mail } from "../../../schemas/messaging/mail.ts";
+import { maxOpenRequests } from "../../../schemas/nominations/council-request.ts";
+import type { Actor, NewEvent } from "../../../schemas/nominations/event.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import type { Person, PersonRole } from "../../../schemas/registry/registry.ts";
@@ -8,10 +9,9 @@ import { actorFromSeat, canReadNomination } from "../../platform/pure/permission
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { loadPeopleWho } from "../../work/load-people-who.ts";
-import { type Question, extractQuestions, type QuestionAddressee } from "./questions.rules.ts";
-import { maxOpenRequests } from "../../../schemas/nominations/council-request.ts";
 import { countRequests } from "./council-requests.rules.ts";
 import { questionAnsweredMail } from "./questions.mails.ts";
+import { type Question, extractQuestions, type QuestionAddressee } from "./questions.rules.ts";
 
 /** The person who asks or answers a question, and the seat in which they act. */
 export type QuestionParticipant = {
@@ -64,9 +64,7 @@ export async function recordQuestionOrAnswer(
     const events = await nominations.listEvents(id);
     const questions = extractQuestions(events, addressee);
     const isQuestion = "question" in entry;
-    const answeredQuestion = isQuestion
-      ? undefined
-      : questions.find(({ number }) => number === entry.to);
+    const answeredQuestion = isQuestion ? undefined : questions.find(({ number }) => number === entry.to);
     if (!isQuestion && !answeredQuestion)
       throw new NotFound(`The question being answered was not found on nomination ${id}`);
     const isDuplicate = isQuestion
@@ -89,18 +87,13 @@ export async function recordQuestionOrAnswer(
       actor,
       facts: {
         ...facts,
-        ...(isQuestion
-          ? { question: entry.question, from }
-          : { answer: entry.answer, to: String(number), from }),
+        ...(isQuestion ? { question: entry.question, from } : { answer: entry.answer, to: String(number), from }),
       },
     };
     const sessionId = (answeredQuestion ?? event).facts["askedIn"];
     const requestCount =
-      sessionId === undefined
-        ? undefined
-        : countRequests([...events, event], { sessionId, nominationId: id });
-    if (requestCount && requestCount.open > maxOpenRequests)
-      return { outcome: "full", mailCount: 0 };
+      sessionId === undefined ? undefined : countRequests([...events, event], { sessionId, nominationId: id });
+    if (requestCount && requestCount.open > maxOpenRequests) return { outcome: "full", mailCount: 0 };
     const mails = await buildMails(nomination, number, from, answeredQuestion);
     await nominations.save({
       before: nomination,

@@ -1,12 +1,12 @@
 import { routes } from "../../../schemas/routes/routes.ts";
-import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
-import { resolveReviewerLink } from "./resolve-review-link.ts";
 import { reviewPathOfLink } from "../stages/waiting.rules.ts";
 import { AnswerRefusedPage } from "./answer-refused.page.tsx";
+import { resolveReviewerLink } from "./resolve-review-link.ts";
 import { reviewDossier, reviewProviders } from "./serve-review.ts";
 
 /**

@@ -1,8 +1,8 @@
 import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { pendingReviewsUrl } from "../stages/waiting.rules.ts";
 import { pendingReviewMessages } from "../stages/waiting.messages.ts";
+import { pendingReviewsUrl } from "../stages/waiting.rules.ts";
 
 /**
  * Renders the error for an answer that was not recorded because neither it nor its link names a

@@ -1,9 +1,5 @@
 import type { ScoreLine } from "../../../schemas/nominations/scores.ts";
-import {
-  fieldAriaAttributes,
-  FieldMessage,
-  TextArea,
-} from "../../platform/components/forms/field.tsx";
+import { fieldAriaAttributes, FieldMessage, TextArea } from "../../platform/components/forms/field.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import { needsReason } from "../scores/points-form.rules.ts";
 import { scoreMessages } from "../scores/scores.messages.ts";
@@ -53,8 +49,8 @@ const CriterionRows = ({ form, line }: { readonly form: FormState; readonly line
   const points = { name: `points-${id}`, label: name, errors };
   const reasonName = `reason-${id}`;
   const reason = input.get(reasonName) ?? "";
-  const pointsNeedingReason = Array.from({ length: most + 1 }, (_, value) => value).filter(
-    (value) => needsReason(line, value, "appraised"),
+  const pointsNeedingReason = Array.from({ length: most + 1 }, (_, value) => value).filter((value) =>
+    needsReason(line, value, "appraised"),
   );
   const given = parsePoints(input.get(points.name) ?? "", criterion);
   const showsReason = reason !== "" || pointsNeedingReason.some((value) => value === given);

@@ -1,18 +1,18 @@
 import type { AcceptedFile, DossierVersion } from "../../../schemas/files/dossier.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
-import type { Deps } from "../../ports/deps.ts";
-import { extractConsultations } from "../questions/offices.rules.ts";
-import { findDoubts } from "../achievement-report/doubts.rules.ts";
-import { loadPastAwards } from "../eligibility/past-awards.ts";
 import { findSignedPledge } from "../../campaigns/find-pledge.ts";
-import { extractQuestions } from "../questions/questions.rules.ts";
-import { extractAnsweredObjections } from "../dossier/objections.rules.ts";
-import { filesOfVersion } from "../documents/file-order.rules.ts";
-import type { ReviewContext } from "./load-review.ts";
-import type { ReviewContent } from "./review-content.rules.ts";
+import type { Deps } from "../../ports/deps.ts";
 import { extractCitations } from "../achievement-report/citations.rules.ts";
+import { findDoubts } from "../achievement-report/doubts.rules.ts";
+import { filesOfVersion } from "../documents/file-order.rules.ts";
+import { extractAnsweredObjections } from "../dossier/objections.rules.ts";
 import { loadResubmission } from "../dossier/view/load-resubmission.ts";
 import { listStageResults } from "../dossier/view/stage-results.rules.ts";
+import { loadPastAwards } from "../eligibility/past-awards.ts";
+import { extractConsultations } from "../questions/offices.rules.ts";
+import { extractQuestions } from "../questions/questions.rules.ts";
+import type { ReviewContext } from "./load-review.ts";
+import type { ReviewContent } from "./review-content.rules.ts";
 
 /**
  * Gathers what a reviewer reads: the bound version, the history, and what is doubtful in it.
@@ -56,10 +56,7 @@ export async function loadReviewContent(
   };
 }
 
-async function loadRegistryFacts(
-  { registry }: Pick<Deps, "registry">,
-  { link, nomination, stage }: ReviewContext,
-) {
+async function loadRegistryFacts({ registry }: Pick<Deps, "registry">, { link, nomination, stage }: ReviewContext) {
   const seasonAndOwner = Promise.all([
     registry.findSeason(nomination.seasonId),
     registry.findOrganisation(nomination.ownerId),

@@ -1,12 +1,12 @@
 import type { Link } from "../../../schemas/auth/link.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { StageRecord } from "../../../schemas/nominations/stage.ts";
+import type { DeadLinkReason, LinkDeps } from "../../auth/resolve-link.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import type { Deps } from "../../ports/deps.ts";
-import type { DeadLinkReason, LinkDeps } from "../../auth/resolve-link.ts";
-import { resolveLinkToReview, type ReviewAddress } from "./resolve-review-link.ts";
 import { loadRecusalCheck } from "../stages/recusals.ts";
 import { outdatedLinkReason, parseReviewPath, isStageReassigned } from "../stages/waiting.rules.ts";
+import { resolveLinkToReview, type ReviewAddress } from "./resolve-review-link.ts";
 
 /**
  * One review: the reviewer's link, the nomination and the stage record that the link is bound to.
@@ -57,9 +57,7 @@ export const loadReviewRecords = async (
   ]);
   if (link?.purpose !== "review") throw new NotFound("The token names no review link");
   if (!nomination || stage?.kind !== "review")
-    throw new NotFound(
-      `Stage ${target.visit} of nomination ${target.id} was not found or is not a review`,
-    );
+    throw new NotFound(`Stage ${target.visit} of nomination ${target.id} was not found or is not a review`);
   return {
     link: {
       ...link,
@@ -95,8 +93,7 @@ export const checkReviewAccess = async (
       ? { outcome: "dead", why: "reassigned" }
       : { outcome: "answered", link, nomination, stage };
   }
-  const deadReason =
-    resolved.outcome === "dead" ? resolved.why : outdatedLinkReason(link, nomination, stage);
+  const deadReason = resolved.outcome === "dead" ? resolved.why : outdatedLinkReason(link, nomination, stage);
   if (deadReason !== undefined) return { outcome: "dead", why: deadReason };
   return person && isRecused?.(person) === false
     ? { outcome: "open", link, nomination, stage }

@@ -1,14 +1,14 @@
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { IllegalMove } from "../../platform/pure/errors.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { recordAnswerAndResume } from "../stages/answer-stage.ts";
 import { isFrozen } from "../eligibility/freeze.rules.ts";
 import { sumScoreColumn, withGivenPoints } from "../scores/scores.rules.ts";
+import { recordAnswerAndResume } from "../stages/answer-stage.ts";
 import { outdatedLinkReason } from "../stages/waiting.rules.ts";
 import type { ReviewContext } from "./load-review.ts";
 import { type ReviewAnswer, toStageOutcome } from "./review.rules.ts";
-import type { Nomination } from "../../../schemas/nominations/nomination.ts";
-import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 
 /**
  * Records a reviewer's answer and resumes the workflow. Returns false if a different answer was
@@ -50,10 +50,7 @@ export const recordReview = async (
     });
     if (result.outcome === "recorded") return true;
     const nomination = await deps.nominations.find(link.subjectId);
-    return (
-      nomination !== undefined &&
-      isRepeatedAnswer({ link, nomination, stage: result.stage }, review)
-    );
+    return nomination !== undefined && isRepeatedAnswer({ link, nomination, stage: result.stage }, review);
   } catch (error) {
     if (!(error instanceof IllegalMove)) throw error;
     return false;
@@ -76,10 +73,7 @@ export const isRepeatedAnswer = (
 };
 
 /** The stage record holds only the outcome; an approval's points are stored on the nomination. */
-const hasSameScore = (
-  { appraisedScore, scoreSheet }: Nomination,
-  review: ReviewAnswer,
-): boolean => {
+const hasSameScore = ({ appraisedScore, scoreSheet }: Nomination, review: ReviewAnswer): boolean => {
   if (review.answer !== "approve" || review.score === undefined) return true;
   const { score, given } = review;
   return (

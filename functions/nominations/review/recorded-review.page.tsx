@@ -1,20 +1,20 @@
 import { slots } from "../../../schemas/catalogue/documents/slots.ts";
 import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import type { StageOutcome } from "../../../schemas/nominations/nomination.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
+import { formatDateTime } from "../../../schemas/values/dates.ts";
+import { linkProblemMessages } from "../../auth/link-problem.messages.ts";
 import { ButtonLink } from "../../platform/components/forms/button.tsx";
+import { TypedTexts } from "../../platform/components/forms/kept-input.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList, type SummaryRow } from "../../platform/components/summary-list.tsx";
-import { formatDateTime } from "../../../schemas/values/dates.ts";
-import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
-import { linkProblemMessages } from "../../auth/link-problem.messages.ts";
 import { pendingReviewMessages } from "../stages/waiting.messages.ts";
 import type { RecordedReview } from "./review-content.rules.ts";
-import { nextStageTitle } from "./review.rules.ts";
 import { reviewMessages } from "./review.messages.ts";
-import { TypedTexts } from "../../platform/components/forms/kept-input.tsx";
-import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { nextStageTitle } from "./review.rules.ts";
 
 type Props = {
   readonly recorded: RecordedReview;
@@ -51,9 +51,7 @@ export const RecordedReviewPage = ({ recorded, tooLate, listUrl }: Props) => {
       <SummaryList
         rows={[
           ...reasonRows(answer, language),
-          ...(stage.stage === "appraisal" &&
-          answer.outcome === "advanced" &&
-          nomination.appraisedScore !== undefined
+          ...(stage.stage === "appraisal" && answer.outcome === "advanced" && nomination.appraisedScore !== undefined
             ? [{ label: messages.score, value: `${nomination.appraisedScore}/100` }]
             : []),
           { label: messages.next, value: next },

@@ -1,16 +1,11 @@
 import type { Link } from "../../../schemas/auth/link.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Seat } from "../../../schemas/registry/registry.ts";
-import {
-  type ResolvedLink,
-  resolveLink,
-  type LinkDeps,
-  reissueLink,
-} from "../../auth/resolve-link.ts";
+import { type ResolvedLink, resolveLink, type LinkDeps, reissueLink } from "../../auth/resolve-link.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { isSingleDossierLink, parseReviewPath, reviewPathOfLink } from "../stages/waiting.rules.ts";
 import { loadReviewingSeats } from "../stages/pending-work.ts";
+import { isSingleDossierLink, parseReviewPath, reviewPathOfLink } from "../stages/waiting.rules.ts";
 
 /**
  * The unvalidated parts of a review URL. `seen` is `{stage sequence number}-{dossier hash}`, the
@@ -24,10 +19,11 @@ export type ReviewAddress = {
 
 export type ReviewParams = { readonly nomination: string; readonly seen: string };
 
-export const reviewAddressFromParams = (
-  token: string,
-  { nomination, seen }: ReviewParams,
-): ReviewAddress => ({ token, nominationId: nomination, seen });
+export const reviewAddressFromParams = (token: string, { nomination, seen }: ReviewParams): ReviewAddress => ({
+  token,
+  nominationId: nomination,
+  seen,
+});
 
 /**
  * Builds a review address from a link token and a review path, `{nomination}/{stage sequence
@@ -42,11 +38,7 @@ export const reviewAddressFromPath = (token: string, reviewPath: string): Review
  * Resolves a reviewer's emailed link, which opens all their pending reviews. A single-dossier link
  * is live only for its own `reviewPath`.
  */
-export async function resolveReviewerLink(
-  deps: LinkDeps,
-  token: string,
-  reviewPath?: string,
-): Promise<ResolvedLink> {
+export async function resolveReviewerLink(deps: LinkDeps, token: string, reviewPath?: string): Promise<ResolvedLink> {
   const resolved = await resolveLink(deps, token, "review");
   const { link } = resolved;
   if (resolved.outcome === "dead" || !isSingleDossierLink(link)) return resolved;
@@ -71,15 +63,11 @@ export const resolveLinkToReview = async (
     deps.nominations.findStage(target.id, target.visit),
   ]);
   if (stage?.kind !== "review")
-    throw new NotFound(
-      `Stage ${target.visit} of nomination ${target.id} was not found or is not a review`,
-    );
+    throw new NotFound(`Stage ${target.visit} of nomination ${target.id} was not found or is not a review`);
   const { link } = resolved;
   const { id: subjectId, visit: occasion, dossierHash } = target;
   // A single-dossier link stays bound to the seat that it was emailed to.
-  const seat = isSingleDossierLink(link)
-    ? undefined
-    : await resolveActingSeat(deps, link, stage.holder);
+  const seat = isSingleDossierLink(link) ? undefined : await resolveActingSeat(deps, link, stage.holder);
   return { ...resolved, link: { ...link, ...seat, subjectId, occasion, dossierHash } };
 };
 
@@ -87,11 +75,7 @@ export const resolveLinkToReview = async (
  * Returns the seat in which the reviewer acts: the stage's holder if they occupy that seat,
  * otherwise the link's seat.
  */
-const resolveActingSeat = async (
-  deps: Pick<Deps, "clock" | "registry">,
-  link: Link,
-  holder: Seat,
-): Promise<Seat> => {
+const resolveActingSeat = async (deps: Pick<Deps, "clock" | "registry">, link: Link, holder: Seat): Promise<Seat> => {
   const linkSeat = { role: link.role, organisationId: link.organisationId };
   if (isSameSeat(linkSeat, holder)) return linkSeat;
   const seats = await loadReviewingSeats(deps, link.personId);

@@ -3,11 +3,11 @@ import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { Form, FormField } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import { isFrozen } from "../eligibility/freeze.rules.ts";
-import type { ReviewContent } from "./review-content.rules.ts";
-import { nextStageTitle, listReturnableParts, requiresScore } from "./review.rules.ts";
-import { reviewMessages } from "./review.messages.ts";
 import { AppraisalTable } from "./appraisal-table.page.tsx";
+import type { ReviewContent } from "./review-content.rules.ts";
 import { scoredLines } from "./review-form.rules.ts";
+import { reviewMessages } from "./review.messages.ts";
+import { nextStageTitle, listReturnableParts, requiresScore } from "./review.rules.ts";
 
 type Props = {
   readonly content: ReviewContent;
@@ -51,16 +51,8 @@ export const ReviewAnswers = (props: Props) => {
       {isFrozen(nomination) && <p>{frozen.noAct}</p>}
       {isFrozen(nomination) && score !== "" && <p>{frozen.score(score)}</p>}
       {lines.length > 0 && !isFrozen(nomination) && <AppraisalTable form={form} lines={lines} />}
-      <FormField
-        form={form}
-        name="answer"
-        more={more}
-        omit={isFrozen(nomination) ? ["approve"] : []}
-      />
-      <ChoiceButton
-        label={send}
-        labels={{ approve: approve.act, return: returnDossier.act, reject: reject.act }}
-      />
+      <FormField form={form} name="answer" more={more} omit={isFrozen(nomination) ? ["approve"] : []} />
+      <ChoiceButton label={send} labels={{ approve: approve.act, return: returnDossier.act, reject: reject.act }} />
     </Form>
   );
 };
@@ -70,9 +62,7 @@ const ApprovalFields = ({ content: { nomination, stage }, form }: Props) => {
   return (
     <>
       <p>{reviewMessages[form.language].approve.then(next)}</p>
-      {requiresScore(stage.stage, nomination.award) && !nomination.scoreSheet && (
-        <FormField form={form} name="score" />
-      )}
+      {requiresScore(stage.stage, nomination.award) && !nomination.scoreSheet && <FormField form={form} name="score" />}
     </>
   );
 };

@@ -1,15 +1,15 @@
 import type { AcceptedFile, DossierVersion } from "../../../schemas/files/dossier.ts";
 import type { Nomination, StageOutcome } from "../../../schemas/nominations/nomination.ts";
-import type { Pledge } from "../../../schemas/registry/pledge.ts";
-import type { Instant } from "../../../schemas/primitives.ts";
-import type { PastAward } from "../../../schemas/registry/registry.ts";
 import type { StageRecord } from "../../../schemas/nominations/stage.ts";
-import type { OfficeConsultation } from "../questions/offices.rules.ts";
+import type { Instant } from "../../../schemas/primitives.ts";
+import type { Pledge } from "../../../schemas/registry/pledge.ts";
+import type { PastAward } from "../../../schemas/registry/registry.ts";
 import type { Doubt } from "../achievement-report/doubts.rules.ts";
 import type { AnsweredObjection } from "../dossier/objections.rules.ts";
-import type { Question } from "../questions/questions.rules.ts";
 import type { Resubmission } from "../dossier/view/resubmission.rules.ts";
 import type { StageResult } from "../dossier/view/stage-results.rules.ts";
+import type { OfficeConsultation } from "../questions/offices.rules.ts";
+import type { Question } from "../questions/questions.rules.ts";
 import type { ApartReason } from "./list/review-queue.rules.ts";
 
 export type ReviewContent = {

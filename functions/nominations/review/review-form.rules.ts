@@ -1,24 +1,14 @@
 import type { StageName } from "../../../schemas/catalogue/stages.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
-import { type Language, Prose } from "../../../schemas/primitives.ts";
 import type { ScoreLine } from "../../../schemas/nominations/scores.ts";
+import { type Language, Prose } from "../../../schemas/primitives.ts";
 import type { FieldDefinition } from "../../platform/forms/field-types.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm, type Fields, type FormState } from "../../platform/forms/form.rules.ts";
-import {
-  checkReasons,
-  pointsFields,
-  toGivenPoints,
-  wholePoints,
-} from "../scores/points-form.rules.ts";
+import { checkReasons, pointsFields, toGivenPoints, wholePoints } from "../scores/points-form.rules.ts";
 import { reviewListMessages } from "./list/review-list.messages.ts";
 import { reviewMessages } from "./review.messages.ts";
-import {
-  listReturnableParts,
-  requiresScore,
-  returnPartTitle,
-  type ReviewAnswer,
-} from "./review.rules.ts";
+import { listReturnableParts, requiresScore, returnPartTitle, type ReviewAnswer } from "./review.rules.ts";
 
 type Reviewed = {
   readonly stage: StageName;
@@ -28,8 +18,7 @@ type FormValues = Readonly<Record<string, unknown>>;
 
 const answers = ["approve", "return", "reject"] as const;
 /** Only sending a submission advances a dossier from `dispatch`. */
-const offeredAnswers = (stage: StageName) =>
-  answers.filter((answer) => stage !== "dispatch" || answer !== "approve");
+const offeredAnswers = (stage: StageName) => answers.filter((answer) => stage !== "dispatch" || answer !== "approve");
 /** Reasons are printed on the notice to the unit. */
 const reasonLimits = { maxChars: 2000, printed: true } as const;
 
@@ -69,8 +58,7 @@ const returnFields = (language: Language, { nomination }: Reviewed): Fields => {
         input.has(`fix-${part}`) || Prose.parse(input.get(`why-${part}`) ?? "") !== "";
       const why: FieldDefinition = {
         control,
-        read: (input, name) =>
-          isReturned(input) ? read(input, name, language) : { value: undefined },
+        read: (input, name) => (isReturned(input) ? read(input, name, language) : { value: undefined }),
       };
       return [
         [`fix-${part}`, field.checkbox({ label: title })],
@@ -81,9 +69,7 @@ const returnFields = (language: Language, { nomination }: Reviewed): Fields => {
 };
 
 const onlyFor = (answer: ReviewAnswer["answer"], fields: Fields): Fields =>
-  Object.fromEntries(
-    Object.entries(fields).map(([name, one]) => [name, field.onlyIf("answer", answer, one)]),
-  );
+  Object.fromEntries(Object.entries(fields).map(([name, one]) => [name, field.onlyIf("answer", answer, one)]));
 
 const reviewForm = (language: Language, reviewed: Reviewed) => {
   const { answerLegend, approve, returnDossier, reject, errors } = reviewMessages[language];
@@ -113,8 +99,7 @@ const reviewForm = (language: Language, reviewed: Reviewed) => {
     );
   return defineForm(language, fields, (values) => ({
     ...checkReasons(language, values, scoredLines(reviewed), "appraised"),
-    "fix-text":
-      values["answer"] === "return" && returnsNothing(values) && errors["nothing-returned"],
+    "fix-text": values["answer"] === "return" && returnsNothing(values) && errors["nothing-returned"],
   }));
 };
 
@@ -138,11 +123,7 @@ type ParsedReview = {
 };
 
 /** Parses a posted review form into the reviewer's answer, or into its errors. */
-export const parseReviewForm = (
-  language: Language,
-  reviewed: Reviewed,
-  posted: URLSearchParams,
-): ParsedReview => {
+export const parseReviewForm = (language: Language, reviewed: Reviewed, posted: URLSearchParams): ParsedReview => {
   const form = reviewForm(language, reviewed).parse(posted);
   if (!hasOnlyOfferedValues(form)) return { form: { ...form, errors: [] }, notOffered: true };
   return {
@@ -166,9 +147,7 @@ const toReview = (values: FormValues, reviewed: Reviewed): ReviewAnswer => {
   if (answer === "return") {
     const reasons = listReturnableParts(reviewed.nomination.award).flatMap((part) => {
       const why = values[`why-${part}`];
-      return typeof why === "string"
-        ? [{ ...(part !== "text" && { slot: part }), reason: why }]
-        : [];
+      return typeof why === "string" ? [{ ...(part !== "text" && { slot: part }), reason: why }] : [];
     });
     return { answer, reasons };
   }

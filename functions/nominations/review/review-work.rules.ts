@@ -1,13 +1,10 @@
 import type { Instant } from "../../../schemas/primitives.ts";
+import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
 import type { Obligation } from "../../../schemas/work/obligation.ts";
 import type { DossierRecord } from "../../../schemas/work/work-records.ts";
-import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
 import { aboutStage, administratorTakesOver } from "../dossier/dossier-work.rules.ts";
 
-export function reviewWork(
-  { nomination, stage }: DossierRecord,
-  now: Instant,
-): Obligation<"review" | "takeOver">[] {
+export function reviewWork({ nomination, stage }: DossierRecord, now: Instant): Obligation<"review" | "takeOver">[] {
   if (stage?.kind !== "review" || stage.answer || nomination.state !== "in-stage") return [];
   if (stage.stage === "dispatch") return [];
   const staysInProvince = isProvincial(nomination) && stage.holder.role === "reviewer";

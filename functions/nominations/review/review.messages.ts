@@ -24,8 +24,7 @@ export const reviewMessages = defineMessages({
     answer: "Ý kiến của ông/bà",
     answerLegend: "Chọn một ý kiến",
     send: "Gửi ý kiến",
-    atDispatch:
-      "Hồ sơ đã qua các bước xét và chờ được trình. Để trình, hãy đưa hồ sơ vào một tờ trình.",
+    atDispatch: "Hồ sơ đã qua các bước xét và chờ được trình. Để trình, hãy đưa hồ sơ vào một tờ trình.",
     approve: {
       title: "Đồng ý",
       then: (next: string | undefined) =>
@@ -82,22 +81,19 @@ export const reviewMessages = defineMessages({
           next === undefined
             ? "Hồ sơ đã qua các bước xét. Ông/bà không cần làm gì thêm."
             : `Hồ sơ đã chuyển sang bước “${next}”. Ông/bà không cần làm gì thêm.`,
-        returned:
-          "Đơn vị đề nghị đã được gửi thư để bổ sung. Khi có bản mới, ông/bà sẽ nhận thư mới.",
+        returned: "Đơn vị đề nghị đã được gửi thư để bổ sung. Khi có bản mới, ông/bà sẽ nhận thư mới.",
         rejected: "Đơn vị đề nghị đã được gửi thư kèm lý do. Ông/bà không cần làm gì thêm.",
         "not-chosen": "Ông/bà không cần làm gì thêm.",
       },
     },
     frozen: {
       lead: "Vẫn có thể trả lại để bổ sung hoặc không đồng ý. Hồ sơ không bị tính quá hạn trong thời gian này.",
-      noAct:
-        "Hồ sơ đang tạm dừng xét nên chưa đồng ý được. Khi hồ sơ được xét tiếp, ông/bà nhận thư có đường dẫn mới.",
+      noAct: "Hồ sơ đang tạm dừng xét nên chưa đồng ý được. Khi hồ sơ được xét tiếp, ông/bà nhận thư có đường dẫn mới.",
       refused: {
         title: "Chưa ghi ý kiến đồng ý",
         next: "Hồ sơ vừa được tạm dừng xét nên chưa đồng ý được. Chưa có gì được ghi.",
       },
-      score: (score: string) =>
-        `Điểm ông/bà vừa nhập: ${score}. Xin ghi lại để dùng khi hồ sơ được xét tiếp.`,
+      score: (score: string) => `Điểm ông/bà vừa nhập: ${score}. Xin ghi lại để dùng khi hồ sơ được xét tiếp.`,
     },
   },
   en: {
@@ -122,8 +118,7 @@ export const reviewMessages = defineMessages({
     answer: "Your answer",
     answerLegend: "Choose one answer",
     send: "Send the answer",
-    atDispatch:
-      "The dossier has passed its stages and waits to be sent. To send it, list it in a submission.",
+    atDispatch: "The dossier has passed its stages and waits to be sent. To send it, list it in a submission.",
     approve: {
       title: "Approve",
       then: (next: string | undefined) =>
@@ -151,8 +146,7 @@ export const reviewMessages = defineMessages({
       reasonHint: "For example: a complaint about the unit has not been settled.",
       act: "Reject the nomination",
     },
-    notOffered:
-      "The form contained something that this page does not offer, so nothing was recorded.",
+    notOffered: "The form contained something that this page does not offer, so nothing was recorded.",
     notOfferedNext: "What was filled in correctly is kept below. Please check and send again.",
     errors: {
       choose: "Nothing was recorded. Choose an answer: approve, return or reject",
@@ -172,8 +166,7 @@ export const reviewMessages = defineMessages({
       byOther: (name: string, at: string) => `${name} answered at ${at}.`,
       bySystem: (at: string) => `Recorded at ${at}.`,
       notRecorded: "What you have just sent was not recorded",
-      notRecordedWhy:
-        "An answer had already been recorded. It is shown below and remains in effect.",
+      notRecordedWhy: "An answer had already been recorded. It is shown below and remains in effect.",
       reasons: "Reason",
       score: "Appraised score",
       next: "What happens next",
@@ -182,8 +175,7 @@ export const reviewMessages = defineMessages({
           next === undefined
             ? "The nomination has passed every stage. There is nothing left for you to do."
             : `The nomination has moved on to “${next}”. There is nothing left for you to do.`,
-        returned:
-          "The nominating unit has been emailed. You will get another email when there is a new version.",
+        returned: "The nominating unit has been emailed. You will get another email when there is a new version.",
         rejected: "The nominating unit has been emailed the reason. There is nothing left to do.",
         "not-chosen": "There is nothing left for you to do.",
       },
@@ -196,8 +188,7 @@ export const reviewMessages = defineMessages({
         title: "The approval was not recorded",
         next: "The nomination has just been put on hold, so it cannot be approved yet. Nothing was recorded.",
       },
-      score: (score: string) =>
-        `The score you typed: ${score}. Please note it down for when the nomination resumes.`,
+      score: (score: string) => `The score you typed: ${score}. Please note it down for when the nomination resumes.`,
     },
   },
 });

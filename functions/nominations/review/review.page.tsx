@@ -2,37 +2,37 @@ import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
 import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import { formatDateTime, toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
 import { workingDaysBetween } from "../../../schemas/values/working-days.ts";
+import { Beside } from "../../platform/components/documents/viewer.tsx";
 import { Fold } from "../../platform/components/fold.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import { Beside } from "../../platform/components/documents/viewer.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import { uiMessages } from "../../platform/messages/ui.messages.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
-import { officeMessages } from "../questions/offices.messages.ts";
-import { questionMessages } from "../questions/questions.messages.ts";
+import { withReference } from "../dossier/nomination.messages.ts";
 import { DoubtNotice, AnswerRecordedNotice } from "../dossier/view/dossier-parts.page.tsx";
 import { DossierReading } from "../dossier/view/dossier-reading.page.tsx";
-import { freezeMessages } from "../eligibility/freeze.messages.ts";
-import { onHoldSince } from "../eligibility/freeze.rules.ts";
 import {
   ConsultationsSection,
   PublicObjections,
   QuestionList,
   AnswerObjectionLink,
 } from "../dossier/view/questions.page.tsx";
+import { ResubmissionCard } from "../dossier/view/resubmission.page.tsx";
+import { freezeMessages } from "../eligibility/freeze.messages.ts";
+import { onHoldSince } from "../eligibility/freeze.rules.ts";
+import { type FullGroup, NoFlagNotice } from "../eligibility/warnings.page.tsx";
+import { officeMessages } from "../questions/offices.messages.ts";
+import { questionMessages } from "../questions/questions.messages.ts";
 import { pendingReviewMessages } from "../stages/waiting.messages.ts";
 import { pendingDueDate, pendingReviewsUrl } from "../stages/waiting.rules.ts";
 import { ReviewAnswers } from "./review-answers.page.tsx";
 import type { ReviewContent } from "./review-content.rules.ts";
-import { reviewMessages } from "./review.messages.ts";
-import { ResubmissionCard } from "../dossier/view/resubmission.page.tsx";
 import { scoredLines } from "./review-form.rules.ts";
-import { withReference } from "../dossier/nomination.messages.ts";
-import { type FullGroup, NoFlagNotice } from "../eligibility/warnings.page.tsx";
+import { reviewMessages } from "./review.messages.ts";
 
 type SectionProps = { readonly content: ReviewContent };
 
@@ -57,11 +57,7 @@ export const ReviewPage = (props: Props) => {
   const { nomination, stage } = content;
   const isScoring = scoredLines({ nomination, stage: stage.stage }).length > 0;
   return (
-    <Layout
-      title={nomination.nominee.name}
-      width="board"
-      script={isScoring ? ["viewer", "points"] : "viewer"}
-    >
+    <Layout title={nomination.nominee.name} width="board" script={isScoring ? ["viewer", "points"] : "viewer"}>
       <FormProblems form={form} />
       {notOffered && (
         <Notice kind="problem" title={messages.notOffered}>
@@ -134,10 +130,7 @@ const Dossier = ({ content }: SectionProps) => {
   const { nominee } = nomination;
   return (
     <>
-      <ResubmissionCard
-        resubmission={content.resubmission}
-        at={`${pagePathname(pageContext)}/files`}
-      />
+      <ResubmissionCard resubmission={content.resubmission} at={`${pagePathname(pageContext)}/files`} />
       <DoubtNotice doubts={content.doubts} next={messages.doubtsNext} />
       {/* A unit that nominates itself is named only once. */}
       {nominee.name !== ownerName && (

@@ -2,13 +2,9 @@ import { getAward, type AwardCode, isNationalAward } from "../../../schemas/cata
 import { type Slot, slotNames, slots } from "../../../schemas/catalogue/documents/slots.ts";
 import { type StageName } from "../../../schemas/catalogue/stages.ts";
 import type { NewEvent } from "../../../schemas/nominations/event.ts";
-import type {
-  Nomination,
-  ReturnReason,
-  StageOutcome,
-} from "../../../schemas/nominations/nomination.ts";
-import type { Language } from "../../../schemas/primitives.ts";
+import type { Nomination, ReturnReason, StageOutcome } from "../../../schemas/nominations/nomination.ts";
 import type { AwardedPoints } from "../../../schemas/nominations/scores.ts";
+import type { Language } from "../../../schemas/primitives.ts";
 import { getStageTitles } from "../../../schemas/rules/provincial.rules.ts";
 import { reviewMessages } from "./review.messages.ts";
 
@@ -29,19 +25,13 @@ type ReturnPart = Slot | "text";
 /** Returns the parts of a dossier that a reviewer can return for an award, in reading order. */
 export const listReturnableParts = (award: AwardCode): readonly ReturnPart[] => {
   const { required, optional } = getAward(award);
-  return [
-    "text",
-    ...slotNames.filter((slot) => required.includes(slot) || optional.includes(slot)),
-  ];
+  return ["text", ...slotNames.filter((slot) => required.includes(slot) || optional.includes(slot))];
 };
 
 /** Checks whether an approval at a stage needs a score. A bloc ranks by its province's score. */
 export const requiresScore = (stage: StageName, award?: AwardCode): boolean =>
   stage === "appraisal" ||
-  (stage === "province-review" &&
-    award !== undefined &&
-    !isNationalAward(award) &&
-    getAward(award).perCluster);
+  (stage === "province-review" && award !== undefined && !isNationalAward(award) && getAward(award).perCluster);
 
 /** Maps a reviewer's answer to the workflow outcome and the event to record. */
 export const toStageOutcome = (

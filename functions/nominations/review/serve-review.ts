@@ -1,5 +1,6 @@
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import * as providers from "../../adapters/providers.ts";
+import { showDeadLink } from "../../auth/dead-link.ts";
 import { htmlReplyWithFrames } from "../../platform/http/framing.ts";
 import type { DepsFrom } from "../../platform/inject.ts";
 import type { PageRequest } from "../../platform/page.ts";
@@ -7,10 +8,10 @@ import { IllegalMove, NotFound } from "../../platform/pure/errors.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { resumeWorkflow } from "../stages/answer-stage.ts";
-import { showDeadLink } from "../../auth/dead-link.ts";
-import { type ReviewParams, reviewAddressFromParams } from "./resolve-review-link.ts";
+import { findFullGroup } from "../eligibility/flag-places.ts";
 import { isFrozen } from "../eligibility/freeze.rules.ts";
+import { resumeWorkflow } from "../stages/answer-stage.ts";
+import { loadReviewQueue } from "../stages/pending-work.ts";
 import {
   isSingleDossierLink,
   pendingReviewsUrl,
@@ -18,20 +19,16 @@ import {
   buildReviewPath,
   parseReviewPath,
 } from "../stages/waiting.rules.ts";
-import { loadReviewQueue } from "../stages/pending-work.ts";
 import { findTablePath } from "./list/review-queue.rules.ts";
+import { loadReviewContent } from "./load-review-content.ts";
 import { checkReviewAccess, loadReviewRecords, type ReviewContext } from "./load-review.ts";
 import { isRepeatedAnswer, recordReview } from "./record-review.ts";
-import { loadReviewContent } from "./load-review-content.ts";
 import { RecordedReviewPage } from "./recorded-review.page.tsx";
-import { ReviewPage } from "./review.page.tsx";
+import { type ReviewParams, reviewAddressFromParams } from "./resolve-review-link.ts";
 import { blankReviewForm, parseReviewForm } from "./review-form.rules.ts";
-import { findFullGroup } from "../eligibility/flag-places.ts";
+import { ReviewPage } from "./review.page.tsx";
 
-type LinkRequest = Pick<
-  PageRequest<ReviewParams>,
-  "method" | "form" | "pageContext" | "params" | "query"
-> & {
+type LinkRequest = Pick<PageRequest<ReviewParams>, "method" | "form" | "pageContext" | "params" | "query"> & {
   readonly token: string;
 };
 
@@ -50,10 +47,7 @@ export const reviewProviders = [
  * Handles the review of one dossier through an emailed link: shows it on GET and records the answer
  * on POST. The first answer wins.
  */
-export async function reviewDossier(
-  deps: DepsFrom<typeof reviewProviders>,
-  request: LinkRequest,
-): Promise<Reply> {
+export async function reviewDossier(deps: DepsFrom<typeof reviewProviders>, request: LinkRequest): Promise<Reply> {
   const { pageContext, method, token, params, form, query } = request;
   const address = reviewAddressFromParams(token, params);
   const unchecked = await loadReviewRecords(deps, address);
@@ -66,8 +60,7 @@ export async function reviewDossier(
   const { link, nomination, stage } = access;
   const context = { link, nomination, stage };
   const reviewed = { stage: stage.stage, nomination };
-  const parsed =
-    method === "POST" ? parseReviewForm(pageContext.language, reviewed, form) : undefined;
+  const parsed = method === "POST" ? parseReviewForm(pageContext.language, reviewed, form) : undefined;
   const review = parsed?.review;
   if (access.outcome === "answered") {
     // A repeated POST retries resuming a workflow that missed the recorded answer.
@@ -135,9 +128,7 @@ const showRecordedAnswer = async (
 ): Promise<Reply> => {
   const { answer, answeredBy: by } = stage;
   if (!answer || answer.outcome === "withdrawn" || answer.outcome === "lapsed") {
-    throw new IllegalMove(
-      `Stage ${stage.visit} of nomination ${nomination.id} has no recorded review answer`,
-    );
+    throw new IllegalMove(`Stage ${stage.visit} of nomination ${nomination.id} has no recorded review answer`);
   }
   const [person, season] = await Promise.all([
     by?.kind === "person" ? registry.findPerson(by.personId) : undefined,
@@ -155,10 +146,5 @@ const showRecordedAnswer = async (
     newVersion: link.dossierHash !== nomination.dossierHash,
   };
   const listUrl = pendingReviewsUrl(pageContext);
-  return htmlReply(
-    pageContext,
-    RecordedReviewPage,
-    { recorded, tooLate, listUrl },
-    tooLate ? 409 : 200,
-  );
+  return htmlReply(pageContext, RecordedReviewPage, { recorded, tooLate, listUrl }, tooLate ? 409 : 200);
 };

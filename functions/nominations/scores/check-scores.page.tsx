@@ -1,20 +1,20 @@
 import type { AcceptedFile } from "../../../schemas/files/dossier.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
-import type { Instant } from "../../../schemas/primitives.ts";
 import type { ScoreSheet } from "../../../schemas/nominations/scores.ts";
+import type { Instant } from "../../../schemas/primitives.ts";
+import { Beside } from "../../platform/components/documents/viewer.tsx";
 import { Button } from "../../platform/components/forms/button.tsx";
+import { TooLateNotice } from "../../platform/components/forms/kept-input.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { Beside } from "../../platform/components/documents/viewer.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { Form, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
+import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
+import { AchievementsFold, DocumentFolds } from "../dossier/view/dossier-reading.page.tsx";
 import { PointsFields, ScoreTable } from "../dossier/view/scores.page.tsx";
 import { getScaleMessages, scoreMessages } from "./scores.messages.ts";
-import { AchievementsFold, DocumentFolds } from "../dossier/view/dossier-reading.page.tsx";
-import { TooLateNotice } from "../../platform/components/forms/kept-input.tsx";
-import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
 
 type Props = {
   readonly nomination: Nomination;
@@ -41,11 +41,7 @@ export const CheckScoresPage = ({ nomination, sheet, files, due, form }: Props) 
   return (
     <Layout title={messages.title} width="board" script="viewer">
       <FormProblems form={form} />
-      <PageHead
-        title={messages.title}
-        caption={name}
-        lead={messages.lead(name, formatDeadline(due, pageContext))}
-      />
+      <PageHead title={messages.title} caption={name} lead={messages.lead(name, formatDeadline(due, pageContext))} />
       <Beside documents={documents} title={getScaleMessages(language, nomination.award).tableTitle}>
         <Form form={form}>
           <PointsFields form={form} lines={sheet.lines} />

@@ -1,20 +1,20 @@
 import type { Link } from "../../../schemas/auth/link.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { ScoreSheet } from "../../../schemas/nominations/scores.ts";
 import * as providers from "../../adapters/providers.ts";
+import { showDeadLink } from "../../auth/dead-link.ts";
+import { resolveLink } from "../../auth/resolve-link.ts";
+import { serveForm } from "../../platform/forms/serve-form.ts";
 import { htmlReplyWithFrames } from "../../platform/http/framing.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
-import { showDeadLink } from "../../auth/dead-link.ts";
-import { resolveLink } from "../../auth/resolve-link.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import { currentFiles } from "../documents/file-order.rules.ts";
 import { CheckScoresPage, ScoresCheckedPage } from "./check-scores.page.tsx";
 import { crossCheckForm, toGivenPoints } from "./points-form.rules.ts";
 import { sumScoreColumn, withGivenPoints } from "./scores.rules.ts";
-import type { ScoreSheet } from "../../../schemas/nominations/scores.ts";
-import { serveForm } from "../../platform/forms/serve-form.ts";
 
 type LinkRequest = Pick<PageRequest, "form" | "pageContext" | "method"> & {
   readonly token: string;
@@ -33,36 +33,27 @@ const dependencies = [
  * Lets another alliance of the cluster cross-check a unit's self-scores through an emailed link:
  * shown on GET, recorded once on POST.
  */
-export async function checkScores(
-  deps: DepsFrom<typeof dependencies>,
-  request: LinkRequest,
-): Promise<Reply> {
+export async function checkScores(deps: DepsFrom<typeof dependencies>, request: LinkRequest): Promise<Reply> {
   const { pageContext, method, token, form } = request;
   const resolved = await resolveLink(deps, token, "scores");
   const { link } = resolved;
   return retryOnConflict(async () => {
     const nomination = await deps.nominations.find(link.subjectId);
     const sheet = nomination?.scoreSheet;
-    if (
-      sheet &&
-      isForCurrentVersion(link, nomination) &&
-      sumScoreColumn(sheet.lines, "checked") !== undefined
-    )
+    if (sheet && isForCurrentVersion(link, nomination) && sumScoreColumn(sheet.lines, "checked") !== undefined)
       return htmlReply(pageContext, ScoresCheckedPage, {
         nomination,
         sheet,
         tooLate: method === "POST" && !repeatsCheck(form, sheet),
       });
     if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
-    if (!sheet || !isForCurrentVersion(link, nomination))
-      return showDeadLink(deps, pageContext, "new-version");
+    if (!sheet || !isForCurrentVersion(link, nomination)) return showDeadLink(deps, pageContext, "new-version");
     if (nomination.state !== "in-stage") return showDeadLink(deps, pageContext, "superseded");
     const files = currentFiles(await deps.nominations.listFiles(nomination.id));
     const pageProps = { nomination, sheet, files, due: link.expires };
     return serveForm(request, {
       form: crossCheckForm(pageContext.language, sheet.lines),
-      show: (state, status) =>
-        htmlReplyWithFrames(pageContext, CheckScoresPage, { ...pageProps, form: state }, status),
+      show: (state, status) => htmlReplyWithFrames(pageContext, CheckScoresPage, { ...pageProps, form: state }, status),
       save: async (values) => {
         const scoreSheet = withGivenPoints(sheet, "checked", toGivenPoints(values, sheet.lines));
         const at = deps.clock.now();
@@ -87,10 +78,8 @@ const repeatsCheck = (form: URLSearchParams, { lines }: ScoreSheet): boolean => 
 };
 
 /** Checks whether a link is bound to the nomination's current dossier version. */
-const isForCurrentVersion = (
-  { dossierHash }: Link,
-  nomination: Nomination | undefined,
-): nomination is Nomination => nomination?.dossierHash === dossierHash;
+const isForCurrentVersion = ({ dossierHash }: Link, nomination: Nomination | undefined): nomination is Nomination =>
+  nomination?.dossierHash === dossierHash;
 
 export const handler = page({
   name: "check-scores",

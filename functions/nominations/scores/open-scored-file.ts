@@ -1,12 +1,12 @@
 import type { AcceptedFile } from "../../../schemas/files/dossier.ts";
 import * as providers from "../../adapters/providers.ts";
+import { showDeadLink } from "../../auth/dead-link.ts";
+import { resolveLink } from "../../auth/resolve-link.ts";
 import { fileOpenerFor } from "../../platform/http/file-reply.ts";
 import { frameable } from "../../platform/http/framing.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import type { Reply } from "../../platform/reply.ts";
-import { showDeadLink } from "../../auth/dead-link.ts";
-import { resolveLink } from "../../auth/resolve-link.ts";
 import { redirectToSubmittedFile } from "../documents/redirect-to-submitted-file.ts";
 
 const dependencies = [
@@ -41,8 +41,7 @@ export async function openScoredFile(
     deps.nominations.listFiles(subjectId),
   ]);
   const versionFiles = allFiles.filter(
-    (file): file is AcceptedFile =>
-      file.state === "accepted" && dossier?.fileIds.includes(file.id) === true,
+    (file): file is AcceptedFile => file.state === "accepted" && dossier?.fileIds.includes(file.id) === true,
   );
   const open = fileOpenerFor(deps, { query, pageContext });
   return redirectToSubmittedFile(deps, dossier, versionFiles, params.file, open);

@@ -1,15 +1,10 @@
-import type { Language } from "../../../schemas/primitives.ts";
 import type { AwardedPoints, ScoreLine } from "../../../schemas/nominations/scores.ts";
+import type { Language } from "../../../schemas/primitives.ts";
 import type { FieldDefinition, FieldTexts } from "../../platform/forms/field-types.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm, type Fields } from "../../platform/forms/form.rules.ts";
 import { scoreMessages } from "./scores.messages.ts";
-import {
-  maxScoreTextChars,
-  minDifferenceNeedingReason,
-  parsePoints,
-  type ScoreColumn,
-} from "./scores.rules.ts";
+import { maxScoreTextChars, minDifferenceNeedingReason, parsePoints, type ScoreColumn } from "./scores.rules.ts";
 
 type GivenColumn = Exclude<ScoreColumn, "self">;
 type FormValues = Readonly<Record<string, unknown>>;
@@ -33,11 +28,7 @@ export const wholePoints = (
 });
 
 /** The cross-checker's or appraiser's fields: points and an optional reason per criterion. */
-export const pointsFields = (
-  language: Language,
-  lines: readonly ScoreLine[],
-  column: GivenColumn,
-): Fields => {
+export const pointsFields = (language: Language, lines: readonly ScoreLine[], column: GivenColumn): Fields => {
   const { columns, errors, reason } = scoreMessages[language];
   return Object.fromEntries(
     lines.flatMap(({ criterion: { id, name, most } }): [string, FieldDefinition][] => [
@@ -50,19 +41,13 @@ export const pointsFields = (
           error: errors.most(name, most),
         }),
       ],
-      [
-        `reason-${id}`,
-        field.optional(field.prose({ label: reason, maxChars: maxScoreTextChars.reason, rows: 2 })),
-      ],
+      [`reason-${id}`, field.optional(field.prose({ label: reason, maxChars: maxScoreTextChars.reason, rows: 2 }))],
     ]),
   );
 };
 
 /** Collects the values of `pointsFields` by criterion. */
-export const toGivenPoints = (
-  values: FormValues,
-  lines: readonly ScoreLine[],
-): ReadonlyMap<string, AwardedPoints> =>
+export const toGivenPoints = (values: FormValues, lines: readonly ScoreLine[]): ReadonlyMap<string, AwardedPoints> =>
   new Map(
     lines.flatMap(({ criterion: { id } }) => {
       const [points, reason] = [values[`points-${id}`], values[`reason-${id}`]];
@@ -72,17 +57,11 @@ export const toGivenPoints = (
   );
 
 /** A large difference from earlier points needs a reason, unless the appraiser follows the cross-checker. */
-export function needsReason(
-  { criterion, self, checked }: ScoreLine,
-  points: number,
-  column: GivenColumn,
-): boolean {
-  const earlierScores =
-    column === "checked" ? [self] : checked?.points === points ? [] : [self, checked];
+export function needsReason({ criterion, self, checked }: ScoreLine, points: number, column: GivenColumn): boolean {
+  const earlierScores = column === "checked" ? [self] : checked?.points === points ? [] : [self, checked];
   return earlierScores.some(
     (earlier) =>
-      earlier?.points !== undefined &&
-      Math.abs(earlier.points - points) >= minDifferenceNeedingReason(criterion),
+      earlier?.points !== undefined && Math.abs(earlier.points - points) >= minDifferenceNeedingReason(criterion),
   );
 }
 

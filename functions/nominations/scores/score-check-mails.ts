@@ -1,15 +1,15 @@
-import { waitPolicies } from "../../../schemas/catalogue/reminder-policy.ts";
 import type { NewLink } from "../../../schemas/auth/link.ts";
+import { waitPolicies } from "../../../schemas/catalogue/reminder-policy.ts";
 import { linkTokenPlaceholder, type Mail } from "../../../schemas/messaging/mail.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { RoleName } from "../../../schemas/registry/registry.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
 import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
 import { morningBeforeDue } from "../../../schemas/values/working-days.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { loadRecusalCheck } from "../stages/recusals.ts";
-import { sumScoreColumn } from "./scores.rules.ts";
 import { scoresAskedMail } from "../stages/stages.mails.ts";
+import { sumScoreColumn } from "./scores.rules.ts";
 
 /**
  * Builds the emails that ask the cross-checking alliance's reviewers, or its voters if it has none,
@@ -23,20 +23,14 @@ export async function buildScoreCheckMails(
   const { registry, clock, publicUrl } = deps;
   const { scoreSheet, id, dossierVersion, dossierHash, seasonId } = nomination;
   const check = scoreSheet?.check;
-  if (
-    !check ||
-    check.due <= clock.now() ||
-    sumScoreColumn(scoreSheet.lines, "checked") !== undefined
-  )
-    return [];
+  if (!check || check.due <= clock.now() || sumScoreColumn(scoreSheet.lines, "checked") !== undefined) return [];
   const [holders, season, isRecused] = await Promise.all([
     registry.listHoldersByOrganisation(check.allianceId, toLocalDate(clock.now())),
     registry.findSeason(seasonId),
     loadRecusalCheck(deps, nomination, "cluster-vote"),
   ]);
   const eligible = holders.filter(({ person }) => !isRecused(person));
-  const roles: RoleName[] =
-    season?.allianceId === undefined ? ["reviewer", "cluster-voter"] : ["officer"];
+  const roles: RoleName[] = season?.allianceId === undefined ? ["reviewer", "cluster-voter"] : ["officer"];
   const [seats = []] = roles
     .map((roleName) => eligible.filter(({ role }) => role.role === roleName))
     .filter((group) => group.length > 0);

@@ -6,12 +6,12 @@ import { Button } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { ConfirmedTextNotice, ReturnReasonsNotice } from "../dossier/view/dossier-parts.page.tsx";
-import { CriterionFields } from "../dossier/view/scores.page.tsx";
-import { dossierMessages } from "../dossier/dossier.messages.ts";
-import { getScaleMessages, scoreMessages } from "./scores.messages.ts";
 import { Form, FormField, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
+import { dossierMessages } from "../dossier/dossier.messages.ts";
+import { ConfirmedTextNotice, ReturnReasonsNotice } from "../dossier/view/dossier-parts.page.tsx";
+import { CriterionFields } from "../dossier/view/scores.page.tsx";
+import { getScaleMessages, scoreMessages } from "./scores.messages.ts";
 import { listDroppedInput } from "./self-score-form.rules.ts";
 
 type Props = {
@@ -29,9 +29,7 @@ export const ScoreSelfPage = (props: Props) => {
   const { language } = usePageContext();
   const { nomination, scale, form, changed = false } = props;
   const messages = { ...scoreMessages[language], ...getScaleMessages(language, nomination.award) };
-  const reasons = nomination.returnReasons.flatMap(({ slot, reason }) =>
-    slot === "score-sheet" ? [reason] : [],
-  );
+  const reasons = nomination.returnReasons.flatMap(({ slot, reason }) => (slot === "score-sheet" ? [reason] : []));
   return (
     <Layout title={messages.title}>
       <FormProblems form={form} />
@@ -45,11 +43,7 @@ export const ScoreSelfPage = (props: Props) => {
       ) : (
         form.errors.length > 0 && <Notice kind="done" title={messages.kept} />
       )}
-      <PageHead
-        title={messages.title}
-        caption={labelNominee(nomination.nominee)}
-        lead={messages.lead}
-      />
+      <PageHead title={messages.title} caption={labelNominee(nomination.nominee)} lead={messages.lead} />
       {nomination.state === "returned" && <ReturnReasonsNotice reasons={reasons} />}
       <ConfirmedTextNotice confirmedBy={props.confirmedBy} />
       <Form form={form}>

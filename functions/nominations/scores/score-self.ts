@@ -1,5 +1,6 @@
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
@@ -10,22 +11,12 @@ import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { changeDraft, refuseSealed } from "../dossier/change-draft.ts";
 import { type NominationUpdate, isEditable } from "../dossier/editing.rules.ts";
 import { loadNominationForAuthor } from "../dossier/find-nomination.ts";
-import { loadScoringScale } from "./scoring-scale.ts";
-import {
-  confirmedDocuments,
-  findConfirmingHead,
-  removeConfirmedDocuments,
-} from "../letters/report-documents.rules.ts";
+import { confirmedDocuments, findConfirmingHead, removeConfirmedDocuments } from "../letters/report-documents.rules.ts";
 import { ScoreSelfPage } from "./score-self.page.tsx";
-import {
-  hasOtherScale,
-  parseSelfScores,
-  updateSelfScores,
-  sumScoreColumn,
-} from "./scores.rules.ts";
 import { formatScoreError } from "./scores.messages.ts";
+import { hasOtherScale, parseSelfScores, updateSelfScores, sumScoreColumn } from "./scores.rules.ts";
+import { loadScoringScale } from "./scoring-scale.ts";
 import { selfScoreForm, toSelfScoreTexts } from "./self-score-form.rules.ts";
-import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 
 const dependencies = [providers.clock, providers.hasher, providers.nominations, providers.registry];
 
@@ -78,8 +69,7 @@ export async function scoreSelf(
     return showChanged((await loadScoringScale(deps, nomination)) ?? scale);
   }
   const by = { actor: actorFromSeat(seat), at: deps.clock.now() };
-  const parseAgainst = ({ scoreSheet }: Nomination) =>
-    definition.parse(form, toSelfScoreTexts(scoreSheet));
+  const parseAgainst = ({ scoreSheet }: Nomination) => definition.parse(form, toSelfScoreTexts(scoreSheet));
   const applyScores = (current: Nomination): NominationUpdate | undefined => {
     if (parseAgainst(current).changes) return undefined;
     const { lines } = parseSelfScores(form, scale, current.scoreSheet);
@@ -96,12 +86,7 @@ export async function scoreSelf(
     const change = applyScores(current);
     // The scores are part of the report, so it must be confirmed again.
     return (
-      change &&
-      removeConfirmedDocuments(
-        change,
-        confirmedDocuments(await deps.nominations.listFiles(current.id)),
-        by,
-      )
+      change && removeConfirmedDocuments(change, confirmedDocuments(await deps.nominations.listFiles(current.id)), by)
     );
   });
   if (changed.outcome === "sealed") return refuse();
@@ -109,9 +94,10 @@ export async function scoreSelf(
   if (changed.outcome === "unchanged" && posted.changes)
     return htmlReply(pageContext, ScoreSelfPage, { ...pageProps, form: posted }, posted.status);
   // These messages name the criterion, which the fields' own do not.
-  const errors = parseSelfScores(form, scale, changed.nomination.scoreSheet).errors.map(
-    (error) => ({ field: error.field, message: formatScoreError(error, language) }),
-  );
+  const errors = parseSelfScores(form, scale, changed.nomination.scoreSheet).errors.map((error) => ({
+    field: error.field,
+    message: formatScoreError(error, language),
+  }));
   return errors.length > 0
     ? htmlReply(
         pageContext,

@@ -10,8 +10,7 @@ export const scoreMessages = defineMessages({
   vi: {
     title: "Tự chấm điểm",
     groups: { cluster: "cụm", bloc: "khối" },
-    task: (group: string) =>
-      `Chấm theo thang điểm của ${group}; không cần nộp bảng chấm điểm riêng`,
+    task: (group: string) => `Chấm theo thang điểm của ${group}; không cần nộp bảng chấm điểm riêng`,
     lead: (group: string) =>
       `Ghi điểm đơn vị tự chấm cho từng tiêu chí. Một thành viên khác trong ${group} sẽ kiểm tra chéo, rồi người thẩm định cho điểm.`,
     most: (points: number) => `Tối đa ${points} điểm`,
@@ -26,8 +25,7 @@ export const scoreMessages = defineMessages({
     criterion: "Tiêu chí (điểm tối đa)",
     criterionShort: "Tiêu chí",
     total: "Cộng",
-    unchecked: (due: string) =>
-      `Chưa có kết quả kiểm tra chéo của đơn vị được mời; hạn ${due}. Hồ sơ không phải chờ.`,
+    unchecked: (due: string) => `Chưa có kết quả kiểm tra chéo của đơn vị được mời; hạn ${due}. Hồ sơ không phải chờ.`,
     nobodyChecks: "Không có đơn vị nào được mời kiểm tra chéo.",
     inAll: (self: number | string) => `Tự chấm ${self} điểm. Xem từng tiêu chí`,
     reason: "Lý do (đơn vị sẽ đọc)",

@@ -1,12 +1,7 @@
 import { scoreRules } from "../../../schemas/catalogue/votes/score-rules.ts";
-import { type Instant, Prose } from "../../../schemas/primitives.ts";
 import type { Criterion, ScoringScale } from "../../../schemas/nominations/scale.ts";
-import type {
-  AwardedPoints,
-  SelfAssessment,
-  ScoreLine,
-  ScoreSheet,
-} from "../../../schemas/nominations/scores.ts";
+import type { AwardedPoints, SelfAssessment, ScoreLine, ScoreSheet } from "../../../schemas/nominations/scores.ts";
+import { type Instant, Prose } from "../../../schemas/primitives.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { type NumberField, parseNumber } from "../../platform/pure/number-input.ts";
 
@@ -17,26 +12,16 @@ import { type NumberField, parseNumber } from "../../platform/pure/number-input.
 export type ScoreColumn = "self" | "checked" | "appraised";
 
 /** Sums a column of a score sheet; undefined while any criterion lacks points. */
-export const sumScoreColumn = (
-  lines: readonly ScoreLine[],
-  column: ScoreColumn,
-): number | undefined => {
+export const sumScoreColumn = (lines: readonly ScoreLine[], column: ScoreColumn): number | undefined => {
   const points = lines.flatMap((line) => line[column]?.points ?? []);
-  return lines.length > 0 && points.length === lines.length
-    ? points.reduce((sum, value) => sum + value, 0)
-    : undefined;
+  return lines.length > 0 && points.length === lines.length ? points.reduce((sum, value) => sum + value, 0) : undefined;
 };
 
-export const hasOtherScale = (
-  { lines }: ScoreSheet,
-  { criteria }: Pick<ScoringScale, "criteria">,
-): boolean => canonicalJson(lines.map(({ criterion }) => criterion)) !== canonicalJson(criteria);
+export const hasOtherScale = ({ lines }: ScoreSheet, { criteria }: Pick<ScoringScale, "criteria">): boolean =>
+  canonicalJson(lines.map(({ criterion }) => criterion)) !== canonicalJson(criteria);
 
 /** Points that a unit gave before it moved to a bloc or cluster with another scale do not count. */
-export function isSelfScored(
-  sheet: ScoreSheet | undefined,
-  scale: ScoringScale | undefined,
-): boolean {
+export function isSelfScored(sheet: ScoreSheet | undefined, scale: ScoringScale | undefined): boolean {
   if (!sheet || sumScoreColumn(sheet.lines, "self") === undefined) return false;
   return !scale || !hasOtherScale(sheet, scale);
 }
@@ -57,10 +42,7 @@ export const pointsField: NumberField = { kind: "measure", unit: "điểm" };
  * Parses a criterion's points. Returns `missing` if blank, and `most` unless they are a whole
  * number within the criterion's maximum.
  */
-export const parsePoints = (
-  formInput: string,
-  { most }: Pick<Criterion, "most">,
-): number | "missing" | "most" => {
+export const parsePoints = (formInput: string, { most }: Pick<Criterion, "most">): number | "missing" | "most" => {
   const parsed = parseNumber(formInput, pointsField);
   if (parsed.kind === "empty") return "missing";
   const isInRange = parsed.kind === "number" && parsed.value >= 0 && parsed.value <= most;
@@ -83,9 +65,7 @@ export const parseSelfScores = (
 ): SelfScoresResult => {
   const parsed = criteria.map((criterion) => {
     const { id } = criterion;
-    const savedLine = before?.lines.find(
-      (line) => canonicalJson(line.criterion) === canonicalJson(criterion),
-    );
+    const savedLine = before?.lines.find((line) => canonicalJson(line.criterion) === canonicalJson(criterion));
     const errors: ScoreError[] = [];
     const text = (part: "evidence" | "reached"): string => {
       const formInput = Prose.parse(form.get(`${part}-${id}`) ?? "");
@@ -94,10 +74,8 @@ export const parseSelfScores = (
       return savedLine?.self[part] ?? "";
     };
     const points = parsePoints(form.get(`points-${id}`) ?? "", criterion);
-    if (typeof points === "string")
-      errors.push({ field: `points-${id}`, problem: points, criterion });
-    const pointsToSave =
-      typeof points === "number" ? points : points === "most" ? savedLine?.self.points : undefined;
+    if (typeof points === "string") errors.push({ field: `points-${id}`, problem: points, criterion });
+    const pointsToSave = typeof points === "number" ? points : points === "most" ? savedLine?.self.points : undefined;
     const self: SelfAssessment = {
       reached: text("reached"),
       evidence: text("evidence"),
@@ -130,10 +108,7 @@ export const withGivenPoints = (
  * Returns the alliance that cross-checks a cluster member: the next on the list, so that no two
  * check each other. Undefined in a cluster of fewer than three.
  */
-export const pickCrossChecker = (
-  members: readonly string[],
-  allianceId: string,
-): string | undefined =>
+export const pickCrossChecker = (members: readonly string[], allianceId: string): string | undefined =>
   members.length < 3 || !members.includes(allianceId)
     ? undefined
     : members[(members.indexOf(allianceId) + 1) % members.length];
@@ -146,6 +121,4 @@ export const updateSelfScores = (
   lines: ScoreLine[],
   at: Instant,
 ): ScoreSheet | undefined =>
-  before && canonicalJson(before.lines) === canonicalJson(lines)
-    ? undefined
-    : { ...before, at, lines };
+  before && canonicalJson(before.lines) === canonicalJson(lines) ? undefined : { ...before, at, lines };

@@ -1,16 +1,12 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
-import { scoreRules } from "../../../schemas/catalogue/votes/score-rules.ts";
 import type { StageName } from "../../../schemas/catalogue/stages.ts";
+import { scoreRules } from "../../../schemas/catalogue/votes/score-rules.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { ScoringScale } from "../../../schemas/nominations/scale.ts";
 import type { ScoreSheet } from "../../../schemas/nominations/scores.ts";
+import { clusterSeat, competesIn, competitorIn } from "../../../schemas/rules/registry/cluster.rules.ts";
 import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
 import type { Deps } from "../../ports/deps.ts";
-import {
-  clusterSeat,
-  competesIn,
-  competitorIn,
-} from "../../../schemas/rules/registry/cluster.rules.ts";
 import { pickCrossChecker, sumScoreColumn } from "./scores.rules.ts";
 
 /**
@@ -19,11 +15,7 @@ import { pickCrossChecker, sumScoreColumn } from "./scores.rules.ts";
  */
 export async function loadScoringScale(
   { registry }: Pick<Deps, "registry">,
-  {
-    award,
-    seasonId,
-    ...nomination
-  }: Pick<Nomination, "allianceId" | "award" | "ownerId" | "seasonId">,
+  { award, seasonId, ...nomination }: Pick<Nomination, "allianceId" | "award" | "ownerId" | "seasonId">,
 ): Promise<ScoringScale | undefined> {
   if (!getAward(award).required.includes("score-sheet")) return undefined;
   const season = await registry.findSeason(seasonId);
@@ -48,8 +40,7 @@ export async function assignScoreChecker(
   if (!scoreSheet) return {};
   const { check: _previousCheck, ...sheet } = scoreSheet;
   const isBeforeVoteResult = stage === "province-review" || stage === "cluster-vote";
-  if (!isBeforeVoteResult || sumScoreColumn(sheet.lines, "checked") !== undefined)
-    return { scoreSheet };
+  if (!isBeforeVoteResult || sumScoreColumn(sheet.lines, "checked") !== undefined) return { scoreSheet };
   const season = await registry.findSeason(seasonId);
   const clusters = season ? await registry.listClusters(season.year, season.allianceId) : [];
   const cluster = clusters.find((one) => competesIn(one, nomination));

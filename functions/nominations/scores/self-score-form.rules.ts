@@ -1,6 +1,6 @@
-import type { Language } from "../../../schemas/primitives.ts";
 import type { ScoringScale } from "../../../schemas/nominations/scale.ts";
 import type { ScoreSheet } from "../../../schemas/nominations/scores.ts";
+import type { Language } from "../../../schemas/primitives.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm, type FieldInput, type Fields } from "../../platform/forms/form.rules.ts";
 import { scoreMessages } from "./scores.messages.ts";
@@ -38,18 +38,12 @@ export const selfScoreForm = (language: Language, { criteria }: Pick<ScoringScal
 export const toSelfScoreTexts = (sheet: ScoreSheet | undefined): FieldInput =>
   Object.fromEntries(
     (sheet?.lines ?? []).flatMap(({ criterion: { id }, self }) =>
-      (["reached", "points", "evidence"] as const).map((part) => [
-        `${part}-${id}`,
-        String(self[part] ?? ""),
-      ]),
+      (["reached", "points", "evidence"] as const).map((part) => [`${part}-${id}`, String(self[part] ?? "")]),
     ),
   );
 
 /** Returns what was typed for each criterion that the scale no longer has. */
-export const listDroppedInput = (
-  input: URLSearchParams,
-  { criteria }: Pick<ScoringScale, "criteria">,
-): string[] =>
+export const listDroppedInput = (input: URLSearchParams, { criteria }: Pick<ScoringScale, "criteria">): string[] =>
   [...new Set(input.keys())]
     .flatMap((name) => /^points-(.+)$/u.exec(name)?.[1] ?? [])
     .filter((id) => !criteria.some((criterion) => criterion.id === id))

@@ -1,7 +1,7 @@
 import type { Actor, NewEvent } from "../../../schemas/nominations/event.ts";
 import type { Nomination, StageOutcome } from "../../../schemas/nominations/nomination.ts";
-import type { Id } from "../../../schemas/primitives.ts";
 import type { StageRecord } from "../../../schemas/nominations/stage.ts";
+import type { Id } from "../../../schemas/primitives.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { reportResumeFailure } from "../../platform/report-failure.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
@@ -68,9 +68,7 @@ const recordFirstAnswer = (
       nominations.findStage(answer.nominationId, answer.visit),
     ]);
     if (!nomination || !stage)
-      throw new NotFound(
-        `Stage ${answer.visit} of nomination ${answer.nominationId} was not found`,
-      );
+      throw new NotFound(`Stage ${answer.visit} of nomination ${answer.nominationId} was not found`);
     if (stage.answer) return { outcome: "already", nomination, stage };
     return saveAnswer({ nominations, clock }, answer, nomination, stage);
   });

@@ -1,13 +1,13 @@
 import { revisionWorkingDays } from "../../../schemas/catalogue/stages.ts";
 import { AwaitRevisionInput, TaskTokenStepOutput } from "../../../schemas/runtime/steps.ts";
+import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
 import { step } from "../../platform/step.ts";
+import { stallDependencies, recordStallOfStage } from "../../work/stalls/record-stalls.ts";
 import { returnedMail } from "../dossier/nomination.mails.ts";
 import { buildMailsForOfficers } from "../dossier/recipients.ts";
 import { parkTaskToken } from "./wait.ts";
-import { stallDependencies, recordStallOfStage } from "../../work/stalls/record-stalls.ts";
 
 const dependencies = [
   ...stallDependencies,

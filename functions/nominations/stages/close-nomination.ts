@@ -1,18 +1,14 @@
-import type {
-  NominationEnding,
-  Nomination,
-  StageOutcome,
-} from "../../../schemas/nominations/nomination.ts";
+import { type AwardCode, isNationalAward } from "../../../schemas/catalogue/awards.ts";
+import type { NominationEnding, Nomination, StageOutcome } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import { CloseNominationInput, CloseNominationOutput } from "../../../schemas/runtime/steps.ts";
-import { type AwardCode, isNationalAward } from "../../../schemas/catalogue/awards.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { step } from "../../platform/step.ts";
+import { buildMailsForOfficers } from "../dossier/recipients.ts";
 import { listDecidedMail } from "../people-list/people-list.mails.ts";
 import { submittedListId } from "../people-list/people-list.rules.ts";
-import { buildMailsForOfficers } from "../dossier/recipients.ts";
 import { nominationEndedMail } from "./stages.mails.ts";
 
 type Input = CloseNominationInput;
@@ -36,18 +32,14 @@ export async function closeNomination(
   if (!nomination) throw new NotFound(`Nomination ${nominationId} was not found`);
   const { ending, reason } = toEnding(outcome, nomination.award);
   const isClosing = nomination.state !== "closed";
-  const after = isClosing
-    ? toClosedNomination(nomination, { ending, reason }, deps.clock.now())
-    : nomination;
+  const after = isClosing ? toClosedNomination(nomination, { ending, reason }, deps.clock.now()) : nomination;
   const listId = ending === "decided" ? submittedListId(after) : undefined;
   // The alliance's own decision is also the answer, which has its own email.
   const mails =
     after.provinceSubmission?.kind === "decision"
       ? []
       : await buildMailsForOfficers(deps, after, (facts) =>
-          listId === undefined
-            ? nominationEndedMail(facts, ending, reason)
-            : listDecidedMail(facts, listId),
+          listId === undefined ? nominationEndedMail(facts, ending, reason) : listDecidedMail(facts, listId),
         );
   // A people list shares one email, so it is sent separately instead of being saved with each
   // nomination.

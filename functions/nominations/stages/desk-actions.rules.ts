@@ -20,10 +20,8 @@ export const isInReview = ({ state, route, current }: Progress): boolean => {
 /**
  * Builds a form's idempotency key from the nomination's state, so that a double submit acts once.
  */
-export const nominationFormId = ({
-  visit,
-  version,
-}: Pick<Nomination, "visit" | "version">): string => `${visit}-${version}`;
+export const nominationFormId = ({ visit, version }: Pick<Nomination, "visit" | "version">): string =>
+  `${visit}-${version}`;
 
 /** Returns the body that votes on a nomination in its current stage; empty in any other stage. */
 export const votingScopes = (nomination: ListedNomination): Omit<SessionScope, "state">[] => {

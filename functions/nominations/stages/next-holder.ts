@@ -3,11 +3,11 @@ import { getStageRule, type StageName } from "../../../schemas/catalogue/stages.
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Seat } from "../../../schemas/registry/registry.ts";
+import { dispatchSeat } from "../../../schemas/rules/provincial.rules.ts";
+import { clusterSeat } from "../../../schemas/rules/registry/cluster.rules.ts";
 import { toLocalDate, endOfDay } from "../../../schemas/values/dates.ts";
 import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { clusterSeat } from "../../../schemas/rules/registry/cluster.rules.ts";
-import { dispatchSeat } from "../../../schemas/rules/provincial.rules.ts";
 
 /** The seat that holds a nomination and its due date, plus the cluster for a cluster vote. */
 type HolderAssignment = {
@@ -27,13 +27,8 @@ export async function determineNextHolder(
 ): Promise<HolderAssignment> {
   const returningSeat = await findReturningSeat(deps, nomination, stage);
   return {
-    ...(returningSeat
-      ? { holder: returningSeat }
-      : await findDefaultHolder(deps, nomination, stage)),
-    due: dueAfterWorkingDays(
-      await findClockStart(deps, nomination, stage),
-      getStageRule(stage).workingDays,
-    ),
+    ...(returningSeat ? { holder: returningSeat } : await findDefaultHolder(deps, nomination, stage)),
+    due: dueAfterWorkingDays(await findClockStart(deps, nomination, stage), getStageRule(stage).workingDays),
   };
 }
 
@@ -59,8 +54,7 @@ const findReturningSeat = async (
 ): Promise<Seat | undefined> => {
   const wasReturned = state === "returned" || dossierVersion > 1;
   // On resubmission the current stage is the revision, so the returning stage is the previous one.
-  const previousStage =
-    wasReturned && visit > 1 ? await nominations.findStage(id, visit - 1) : undefined;
+  const previousStage = wasReturned && visit > 1 ? await nominations.findStage(id, visit - 1) : undefined;
   if (previousStage?.kind !== "review" || previousStage.stage !== stage) return undefined;
   if (previousStage.answer?.outcome !== "returned") return undefined;
   const holders = await registry.listSeatHolders(previousStage.holder, toLocalDate(clock.now()));

@@ -2,19 +2,19 @@ import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance
 import { getStageRule, type StageName } from "../../../schemas/catalogue/stages.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { OpenStageInput, TaskTokenStepOutput } from "../../../schemas/runtime/steps.ts";
+import { dueAfterWorkingDays, extendedDueDate } from "../../../schemas/values/working-days.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { dueAfterWorkingDays, extendedDueDate } from "../../../schemas/values/working-days.ts";
 import { step } from "../../platform/step.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { submittedListId } from "../people-list/people-list.rules.ts";
-import { determineNextHolder } from "./next-holder.ts";
-import { loadRecusedHolders } from "./recusals.ts";
-import { buildNoReviewerAlerts, buildSubmissionReceipts } from "../dossier/recipients.ts";
-import { buildScoreCheckMails } from "../scores/score-check-mails.ts";
-import { parkTaskToken } from "./wait.ts";
 import { sendDigestToHolders } from "../../work/digest/send-digest.ts";
 import { stallDependencies, recordStallOfStage } from "../../work/stalls/record-stalls.ts";
+import { buildNoReviewerAlerts, buildSubmissionReceipts } from "../dossier/recipients.ts";
+import { submittedListId } from "../people-list/people-list.rules.ts";
+import { buildScoreCheckMails } from "../scores/score-check-mails.ts";
+import { determineNextHolder } from "./next-holder.ts";
+import { loadRecusedHolders } from "./recusals.ts";
+import { parkTaskToken } from "./wait.ts";
 
 /** The desk is notified of a signature stage, because it drafts the decision. */
 const desk = { role: "desk", organisationId: nationalAllianceId } as const;
@@ -35,18 +35,14 @@ export async function openStage(
   deps: DepsFrom<typeof dependencies>,
   input: OpenStageInput,
 ): Promise<TaskTokenStepOutput> {
-  const wait = await parkTaskToken(deps, input, (nomination, stage) =>
-    planStage(deps, nomination, stage),
-  );
+  const wait = await parkTaskToken(deps, input, (nomination, stage) => planStage(deps, nomination, stage));
   if (!wait.parked) return { parked: false };
   const { nomination, stage } = wait;
   const mails = await Promise.all([
     buildNoReviewerAlerts(deps, nomination, stage, `e${stage.escalations}`),
     // Send a people list's receipt here too, in case the submitting request crashed before
     // sending it.
-    stage.visit === 1 && submittedListId(nomination) !== undefined
-      ? buildSubmissionReceipts(deps, nomination)
-      : [],
+    stage.visit === 1 && submittedListId(nomination) !== undefined ? buildSubmissionReceipts(deps, nomination) : [],
     buildScoreCheckMails(deps, nomination),
   ]);
   await Promise.all([
@@ -57,11 +53,7 @@ export async function openStage(
   return { parked: true };
 }
 
-async function planStage(
-  deps: DepsFrom<typeof dependencies>,
-  nomination: Nomination,
-  stage: StageName,
-) {
+async function planStage(deps: DepsFrom<typeof dependencies>, nomination: Nomination, stage: StageName) {
   const { kind } = getStageRule(stage);
   const assignment = await determineNextHolder(deps, nomination, stage);
   const [recused, publication] = await Promise.all([
@@ -86,12 +78,8 @@ const startPublication = async (
   { published, route, seasonId }: Nomination,
   stage: StageName,
 ): Promise<Pick<Nomination, "published">> => {
-  const precedesCouncilVote =
-    stage === "appraisal" && route.some(({ name }) => name === "council-vote");
-  const days =
-    published || !precedesCouncilVote
-      ? undefined
-      : (await registry.findSeason(seasonId))?.daysPublished;
+  const precedesCouncilVote = stage === "appraisal" && route.some(({ name }) => name === "council-vote");
+  const days = published || !precedesCouncilVote ? undefined : (await registry.findSeason(seasonId))?.daysPublished;
   const from = clock.now();
   return days === undefined ? {} : { published: { from, until: dueAfterWorkingDays(from, days) } };
 };

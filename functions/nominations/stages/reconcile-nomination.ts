@@ -1,9 +1,9 @@
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
-import type { Instant } from "../../../schemas/primitives.ts";
 import type { StageRecord } from "../../../schemas/nominations/stage.ts";
+import type { Instant } from "../../../schemas/primitives.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
-import { resumeWorkflow } from "./answer-stage.ts";
 import type { Deps } from "../../ports/deps.ts";
+import { resumeWorkflow } from "./answer-stage.ts";
 
 /**
  * The action taken to reconcile a nomination with its workflow. `sound` means that none was needed.
@@ -45,15 +45,11 @@ export async function reconcileNomination(
   const { nomination, stage, hasFailed } = state;
   const resumeResult = stage && (await resumeWorkflow({ executions }, stage));
   const needsCheck = hasFailed || isIdle(state, clock.now());
-  const executionStatus = needsCheck
-    ? await executions.getStatus("nomination", nomination)
-    : "running";
+  const executionStatus = needsCheck ? await executions.getStatus("nomination", nomination) : "running";
   switch (executionStatus) {
     case "running":
       if (resumeResult === "unheard")
-        throw new Error(
-          `The workflow of nomination ${nomination.id} could not be resumed with the saved answer`,
-        );
+        throw new Error(`The workflow of nomination ${nomination.id} could not be resumed with the saved answer`);
       if (resumeResult === "resumed") return "resumed";
       return stage?.answer ? repeatEarlierAnswers({ nominations, executions }, stage) : "sound";
     case "absent":
@@ -63,9 +59,7 @@ export async function reconcileNomination(
       const next = { ...nomination, runs: (nomination.runs ?? 1) + 1 };
       // Save the run count first: if the start fails, the next sweep finds the execution absent
       // and starts it.
-      await executions.startNomination(
-        await nominations.save({ before: nomination, after: next, events: [] }),
-      );
+      await executions.startNomination(await nominations.save({ before: nomination, after: next, events: [] }));
       return "restarted";
     }
   }

@@ -25,13 +25,7 @@ export type RecusalInput = {
 export const conflictedOrganisationIds = (
   { nominee, ownerId, allianceId }: Pick<Nomination, "nominee" | "ownerId" | "allianceId">,
   stage: StageName,
-): string[] => [
-  ...new Set([
-    nominee.organisationId,
-    ownerId,
-    ...(stage === "province-review" ? [] : [allianceId]),
-  ]),
-];
+): string[] => [...new Set([nominee.organisationId, ownerId, ...(stage === "province-review" ? [] : [allianceId])])];
 
 /**
  * Checks whether a person may not judge a nomination because they belong to an organisation
@@ -43,15 +37,10 @@ export const isRecused = (
   person: Person,
 ): boolean => {
   // Include the person's other accounts.
-  const ids = new Set([
-    person.id,
-    ...people.filter((other) => areOnePerson(other, person)).map(({ id }) => id),
-  ]);
+  const ids = new Set([person.id, ...people.filter((other) => areOnePerson(other, person)).map(({ id }) => id)]);
   const ownSeats = seats.filter(({ personId }) => ids.has(personId));
   return (
-    ownSeats.some(
-      ({ role, organisationId }) => role === "officer" || organisationId !== nationalAllianceId,
-    ) ||
+    ownSeats.some(({ role, organisationId }) => role === "officer" || organisationId !== nationalAllianceId) ||
     participants.some(({ personId, approved }) => ids.has(personId) && approved !== stage) ||
     isNominee(nomination, { name: person.name, seats: ownSeats })
   );

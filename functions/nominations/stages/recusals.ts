@@ -1,8 +1,8 @@
 import type { StageName } from "../../../schemas/catalogue/stages.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Person, Seat } from "../../../schemas/registry/registry.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { listParticipants } from "../../../schemas/rules/history-summary.rules.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { conflictedOrganisationIds, isRecused } from "./recusal.rules.ts";
 
@@ -19,13 +19,10 @@ export async function loadRecusalCheck(
 ): Promise<(person: Person) => boolean> {
   if (!hasRecusals(stage)) return () => false;
   const today = toLocalDate(clock.now());
-  const participants =
-    nomination.participants ?? listParticipants(await nominations.listEvents(nomination.id));
+  const participants = nomination.participants ?? listParticipants(await nominations.listEvents(nomination.id));
   const [participating, ...perOrganisation] = await Promise.all([
     registry.findPeople(participants.map(({ personId }) => personId)),
-    ...conflictedOrganisationIds(nomination, stage).map((id) =>
-      registry.listHoldersByOrganisation(id, today),
-    ),
+    ...conflictedOrganisationIds(nomination, stage).map((id) => registry.listHoldersByOrganisation(id, today)),
   ]);
   const holders = perOrganisation.flat();
   const seats = holders.map(({ role }) => role);

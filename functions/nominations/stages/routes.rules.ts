@@ -1,12 +1,7 @@
 import { getAward, type AwardCode, isNationalAward } from "../../../schemas/catalogue/awards.ts";
 import { getStageRule, type StageName } from "../../../schemas/catalogue/stages.ts";
 import type { Nomination, PlannedStage } from "../../../schemas/nominations/nomination.ts";
-import type {
-  Organisation,
-  OrganisationKind,
-  Season,
-  SeasonKind,
-} from "../../../schemas/registry/registry.ts";
+import type { Organisation, OrganisationKind, Season, SeasonKind } from "../../../schemas/registry/registry.ts";
 import { workingDaysToTimeoutSeconds } from "../../../schemas/values/working-days.ts";
 
 export type StageRouteInput = {
@@ -45,8 +40,6 @@ export const planStageRoute = (input: StageRouteInput): PlannedStage[] =>
  */
 const skippedStages = ({ award, owner }: StageRouteInput): readonly StageName[] => {
   if (owner === "unit" || owner === "national-alliance") return ["province-review", "cluster-vote"];
-  const national: readonly StageName[] = isNationalAward(award)
-    ? []
-    : ["appraisal", "council-vote"];
+  const national: readonly StageName[] = isNationalAward(award) ? [] : ["appraisal", "council-vote"];
   return owner === "provincial-alliance" ? ["province-review", ...national] : national;
 };

@@ -2,10 +2,9 @@ import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { NominationEnding } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
+import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import type { MailBlock } from "../../platform/mails/mail-body.ts";
 import { abridgeText } from "../../platform/mails/mail-length.rules.ts";
-import { formatProposalOutcome } from "../dossier/submission-facts.messages.ts";
-import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import {
   nominationFactsBlock,
   buildNominationMail,
@@ -13,17 +12,14 @@ import {
   nominationPageButton,
   paragraph,
 } from "../dossier/nomination.mails.ts";
+import { formatProposalOutcome } from "../dossier/submission-facts.messages.ts";
 
 /**
  * Builds the email that asks another alliance of the cluster to cross-check a unit's self-scores.
  */
 export const scoresAskedMail = (
   facts: NominationMailContext,
-  {
-    due,
-    link,
-    again = false,
-  }: { readonly due: Instant; readonly link: string; readonly again?: boolean },
+  { due, link, again = false }: { readonly due: Instant; readonly link: string; readonly again?: boolean },
 ): Mail => {
   const { nomination } = facts;
   return buildNominationMail(
@@ -52,16 +48,11 @@ export const scoresAskedMail = (
 };
 
 /** Builds the email that reports to an officer how a nomination ended. */
-export const nominationEndedMail = (
-  facts: NominationMailContext,
-  ending: NominationEnding,
-  reason: string,
-): Mail => {
+export const nominationEndedMail = (facts: NominationMailContext, ending: NominationEnding, reason: string): Mail => {
   const { nomination } = facts;
   const { body, button } = endingTexts[ending];
   const { provinceSubmission } = nomination;
-  const subject =
-    formatProposalOutcome({ provinceSubmission }, "vi") ?? endingTexts[ending].subject;
+  const subject = formatProposalOutcome({ provinceSubmission }, "vi") ?? endingTexts[ending].subject;
   const mail = buildNominationMail(facts, ending, "end", `${subject}: ${nomination.nominee.name}`, [
     paragraph(body(nomination.decisionNumber ?? "")),
     nominationFactsBlock(facts),
@@ -112,8 +103,7 @@ const endingTexts: Readonly<Record<NominationEnding, EndingText>> = {
   },
   withdrawn: {
     subject: "Đã rút đề nghị",
-    body: () =>
-      "Đề nghị đã được rút theo yêu cầu của đơn vị. Hồ sơ vẫn được lưu; không ai phải xử lý gì thêm.",
+    body: () => "Đề nghị đã được rút theo yêu cầu của đơn vị. Hồ sơ vẫn được lưu; không ai phải xử lý gì thêm.",
     button: "Xem hồ sơ",
   },
   lapsed: {

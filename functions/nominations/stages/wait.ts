@@ -1,24 +1,19 @@
-import { nominationDeadline } from "../../../schemas/rules/deadline.rules.ts";
 import type { StageName } from "../../../schemas/catalogue/stages.ts";
 import type { NewEvent } from "../../../schemas/nominations/event.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
-import type { Instant } from "../../../schemas/primitives.ts";
 import type { StageRecord } from "../../../schemas/nominations/stage.ts";
-import type {
-  EscalateStageInput,
-  EscalateStageOutput,
-  OpenStageInput,
-} from "../../../schemas/runtime/steps.ts";
+import type { Instant } from "../../../schemas/primitives.ts";
+import { nominationDeadline } from "../../../schemas/rules/deadline.rules.ts";
+import type { EscalateStageInput, EscalateStageOutput, OpenStageInput } from "../../../schemas/runtime/steps.ts";
 import { secondsBetween } from "../../../schemas/values/dates.ts";
-import { NotFound } from "../../platform/pure/errors.ts";
 import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { resumeWorkflow } from "./answer-stage.ts";
 import { isFrozen } from "../eligibility/freeze.rules.ts";
+import { resumeWorkflow } from "./answer-stage.ts";
 
 /** The holder, kind and due date of a stage that is being opened. */
-type NewWait = Pick<StageRecord, "kind" | "holder" | "due" | "recused"> &
-  Pick<Nomination, "clusterId" | "published">;
+type NewWait = Pick<StageRecord, "kind" | "holder" | "due" | "recused"> & Pick<Nomination, "clusterId" | "published">;
 
 /**
  * `parked`: the workflow now waits for an answer. Otherwise the stage was already answered and the
@@ -53,13 +48,7 @@ export async function parkTaskToken(
   }
   const wait = existing
     ? { after: before, events: [], stage: existing }
-    : buildOpenedStage(
-        before,
-        input,
-        planned.name,
-        await planStage(before, planned.name),
-        deps.clock.now(),
-      );
+    : buildOpenedStage(before, input, planned.name, await planStage(before, planned.name), deps.clock.now());
   const stage = { ...wait.stage, taskToken };
   const nomination = await nominations.save({ before, ...wait, stage });
   return { parked: true, nomination, stage: { ...stage, version: stage.version + 1 } };
@@ -127,17 +116,14 @@ export async function handleStageTimeout(
     nominations.find(nominationId),
     nominations.findStage(nominationId, visit),
   ]);
-  if (!before || !stage)
-    throw new NotFound(`Stage ${visit} of nomination ${nominationId} was not found`);
+  if (!before || !stage) throw new NotFound(`Stage ${visit} of nomination ${nominationId} was not found`);
   if (stage.answer) return stage.answer;
 
   const now = clock.now();
-  const waitUntil = (moment: Instant) =>
-    ({ outcome: "waiting", seconds: secondsBetween(now, moment) }) as const;
+  const waitUntil = (moment: Instant) => ({ outcome: "waiting", seconds: secondsBetween(now, moment) }) as const;
   if (now < stage.due) return waitUntil(stage.due);
   const { due = stage.due, lapsesAt } = nominationDeadline(before, now) ?? {};
-  if (isFrozen(before) || lapsesAt === undefined)
-    return waitUntil(dueAfterWorkingDays(now, holdCheckWorkingDays));
+  if (isFrozen(before) || lapsesAt === undefined) return waitUntil(dueAfterWorkingDays(now, holdCheckWorkingDays));
 
   const actor = { kind: "system" } as const;
   const after = { ...before, updatedAt: now };

@@ -21,8 +21,7 @@ export const pendingReviewMessages = defineMessages({
   en: {
     begin: "Start reviewing",
     some: "Those due first, and the latest arrivals",
-    soonNext:
-      "Those you have just answered are still being processed. Please reload the page in a few seconds.",
+    soonNext: "Those you have just answered are still being processed. Please reload the page in a few seconds.",
     more: "These are only some. The table above leads to all.",
     listOf: (name, others, isCut) =>
       isCut

@@ -1,14 +1,14 @@
+import type { Link, LinkVoidReason } from "../../../schemas/auth/link.ts";
 import { getStageRule, type StageName } from "../../../schemas/catalogue/stages.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
-import type { QueuedReview } from "../../../schemas/work/queued-review.ts";
-import { Id, type Instant } from "../../../schemas/primitives.ts";
-import type { SessionSummary } from "../../../schemas/votes/session.ts";
-import type { Link, LinkVoidReason } from "../../../schemas/auth/link.ts";
 import type { StageRecord } from "../../../schemas/nominations/stage.ts";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
+import { Id, type Instant } from "../../../schemas/primitives.ts";
 import { workingDaysBetween } from "../../../schemas/values/working-days.ts";
-import { submittedListId } from "../people-list/people-list.rules.ts";
+import type { SessionSummary } from "../../../schemas/votes/session.ts";
+import type { QueuedReview } from "../../../schemas/work/queued-review.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { isFrozen } from "../eligibility/freeze.rules.ts";
+import { submittedListId } from "../people-list/people-list.rules.ts";
 
 export type PendingStage = { readonly nomination: Nomination; readonly stage: StageRecord };
 
@@ -26,8 +26,7 @@ export type Urgency = "late" | "due" | "frozen" | "open";
  * Returns a pending stage's due date. The nomination's date takes precedence, because extending an
  * overdue stage does not make it punctual.
  */
-export const pendingDueDate = ({ nomination, stage }: PendingStage): Instant =>
-  nomination.due ?? stage.due;
+export const pendingDueDate = ({ nomination, stage }: PendingStage): Instant => nomination.due ?? stage.due;
 
 /** Classifies a pending stage as frozen, late, due by the next working day, or open. */
 export const classifyUrgency = (pending: PendingStage, now: Instant): Urgency =>
@@ -47,15 +46,10 @@ export type PendingRow = {
 
 /** Groups pending stages into display rows, one per people list or single nomination. */
 export const groupPendingRows = (pending: readonly PendingStage[]): readonly PendingRow[] => {
-  const groups = Map.groupBy(
-    pending,
-    ({ nomination }) => submittedListId(nomination) ?? nomination.id,
-  );
+  const groups = Map.groupBy(pending, ({ nomination }) => submittedListId(nomination) ?? nomination.id);
   return [...groups.values()].flatMap((group) => {
     const [first] = group;
-    return first
-      ? [{ first, listId: submittedListId(first.nomination), people: group.length }]
-      : [];
+    return first ? [{ first, listId: submittedListId(first.nomination), people: group.length }] : [];
   });
 };
 
@@ -102,8 +96,7 @@ export const parseReviewPath = (nomination = "", seen = ""): ReviewTarget | unde
 };
 
 /** Returns a pending row's path below the reviewer's link. */
-export const pendingRowPath = ({ first, listId }: PendingRow): string =>
-  listId ?? buildReviewPath(first.nomination);
+export const pendingRowPath = ({ first, listId }: PendingRow): string => listId ?? buildReviewPath(first.nomination);
 
 /** Filters out pending stages whose nomination is frozen; those are neither offered nor counted. */
 export const excludeFrozen = (reviews: readonly PendingStage[]): readonly PendingStage[] =>
@@ -118,14 +111,12 @@ export const nextReviewPath = (
   current: Pick<Nomination, "due" | "id">,
 ): string | undefined => {
   const others = queue.filter((review) => !isFrozen(review) && review.id !== current.id);
-  const next =
-    others.find((review) => pendingSortKey(review) > pendingSortKey(current)) ?? others[0];
+  const next = others.find((review) => pendingSortKey(review) > pendingSortKey(current)) ?? others[0];
   return next && (submittedListId(next) ?? buildReviewPath(next));
 };
 
 /** Returns a stable sort key for pending nominations: due date, then id. */
-export const pendingSortKey = ({ due = "", id }: Pick<Nomination, "due" | "id">): string =>
-  `${due} ${id}`;
+export const pendingSortKey = ({ due = "", id }: Pick<Nomination, "due" | "id">): string => `${due} ${id}`;
 
 /** The fields of a session that determine which nominations it covers. */
 export type SessionScope = Pick<SessionSummary, "seasonId" | "body" | "clusterId" | "state">;
@@ -141,9 +132,7 @@ export const isCoveredBySession = (
     ({ seasonId, body, clusterId, state }) =>
       state !== "announced" &&
       seasonId === nomination.seasonId &&
-      (body === "cluster"
-        ? stage === "cluster-vote" && clusterId === nomination.clusterId
-        : stage === "council-vote"),
+      (body === "cluster" ? stage === "cluster-vote" && clusterId === nomination.clusterId : stage === "council-vote"),
   );
 
 /**
@@ -163,8 +152,7 @@ export const outdatedLinkReason = (
 };
 
 /** Checks whether a stage is held by a different seat than the link names. */
-export const isStageReassigned = (link: Link, { holder }: StageRecord) =>
-  isDifferentSeat(link, holder);
+export const isStageReassigned = (link: Link, { holder }: StageRecord) => isDifferentSeat(link, holder);
 
 const isDifferentSeat = (link: Link, holder: Nomination["holder"]) =>
   holder?.role !== link.role || holder.organisationId !== link.organisationId;

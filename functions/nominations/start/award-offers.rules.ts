@@ -15,10 +15,7 @@ export type OfferedSeason = {
 export type AwardOffer = { readonly award: AwardCode; readonly seasons: readonly Season[] };
 
 /** Lists the seasons in which the user can ask for an award today, the first to close first. */
-export const listSeasonsOffering = (
-  offered: readonly OfferedSeason[],
-  award: AwardCode,
-): readonly Season[] =>
+export const listSeasonsOffering = (offered: readonly OfferedSeason[], award: AwardCode): readonly Season[] =>
   offered
     .filter(
       ({ season, obstacles, unpledged, grantedByOthers }) =>

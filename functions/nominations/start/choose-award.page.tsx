@@ -1,9 +1,4 @@
-import {
-  type Award,
-  getAward,
-  isNationalAward,
-  shortAwardName,
-} from "../../../schemas/catalogue/awards.ts";
+import { type Award, getAward, isNationalAward, shortAwardName } from "../../../schemas/catalogue/awards.ts";
 import { awardConditionsOn } from "../../../schemas/catalogue/awards/conditions.ts";
 import type { Language, LocalDate } from "../../../schemas/primitives.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
@@ -57,10 +52,7 @@ export const ChooseAwardPage = (props: Props) => {
           <p>{messages.noneNext}</p>
         </Notice>
       )}
-      <UnpledgedNotice
-        obstacles={seasons.flatMap(({ unpledged }) => unpledged)}
-        canRegister={unit === undefined}
-      />
+      <UnpledgedNotice obstacles={seasons.flatMap(({ unpledged }) => unpledged)} canRegister={unit === undefined} />
       {nomineeGroups.map((group) => {
         const grouped = national.filter(({ award }) => nomineeGroupOf(getAward(award)) === group);
         return (
@@ -77,10 +69,7 @@ export const ChooseAwardPage = (props: Props) => {
         <div class="card">
           <Fold
             title={messages.otherGrantors}
-            result={messages.otherOffers(
-              others.length,
-              formatFirstDeadline(others, language) ?? "",
-            )}
+            result={messages.otherOffers(others.length, formatFirstDeadline(others, language) ?? "")}
             open={national.length === 0}
           >
             <AwardList {...props} offers={others} />
@@ -152,8 +141,7 @@ const ComingSeasons = ({ seasons }: Props) => {
       <h2 id="coming">{startMessages[language].notNow}</h2>
       {coming.map(({ season, obstacles }) => (
         <p class="muted">
-          <strong>{season.name}</strong>{" "}
-          {obstacles.map((obstacle) => formatObstacle(obstacle, language)).join(" ")}
+          <strong>{season.name}</strong> {obstacles.map((obstacle) => formatObstacle(obstacle, language)).join(" ")}
         </p>
       ))}
     </section>

@@ -1,27 +1,18 @@
 import { getAward, isAwardCode } from "../../../schemas/catalogue/awards.ts";
-import type {
-  Campaign,
-  Organisation,
-  PersonRole,
-  Season,
-} from "../../../schemas/registry/registry.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
+import type { Campaign, Organisation, PersonRole, Season } from "../../../schemas/registry/registry.ts";
 import { isOfferedTo } from "../../../schemas/rules/provincial.rules.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { findPledgeObstacles } from "../../campaigns/find-pledge.ts";
 import type { SignedInRequest } from "../../platform/page.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { Registry } from "../../ports/registry/registry.ts";
-import { ChooseAwardPage } from "./choose-award.page.tsx";
 import { findSharedCompetenceObstacle } from "../eligibility/competence.rules.ts";
-import {
-  type NominationObstacle,
-  seasonObstacles,
-  unitObstacles,
-} from "../eligibility/eligibility.rules.ts";
+import { type NominationObstacle, seasonObstacles, unitObstacles } from "../eligibility/eligibility.rules.ts";
 import { placeOwners } from "../eligibility/offered-awards.ts";
+import { ChooseAwardPage } from "./choose-award.page.tsx";
 
 /** Shows the open seasons with the awards that the user's organisations may nominate for. */
 export const chooseAward = async (
@@ -68,8 +59,7 @@ export const loadOfferedSeasons = async (
   const ended = owners.map((owner) => unitObstacles(owner, day));
   // Block the user only if all their organisations have ended.
   const [blockedBy] = ended.every((obstacles) => obstacles.length > 0) ? ended.flat() : [];
-  const campaignOf = ({ campaignId }: Season): Campaign | undefined =>
-    campaigns.find(({ id }) => id === campaignId);
+  const campaignOf = ({ campaignId }: Season): Campaign | undefined => campaigns.find(({ id }) => id === campaignId);
   return {
     blockedBy,
     seasons: await mapInBatches(seasons, async (season) => {
@@ -79,8 +69,7 @@ export const loadOfferedSeasons = async (
         season,
         obstacles,
         grantedByOthers: season.awards.flatMap(
-          (award) =>
-            findSharedCompetenceObstacle({ season, award, legalChanges }, owners, day) ?? [],
+          (award) => findSharedCompetenceObstacle({ season, award, legalChanges }, owners, day) ?? [],
         ),
         unpledged: isOpen ? await unpledged(deps, season, owners) : [],
       };
@@ -99,9 +88,7 @@ const unpledged = async (
 ): Promise<readonly NominationObstacle[]> => {
   const award = season.awards.filter(isAwardCode).find((code) => getAward(code).pledged);
   if (!award) return [];
-  const perOwner = await mapInBatches(owners, (owner) =>
-    findPledgeObstacles(deps, { season, award, owner }),
-  );
+  const perOwner = await mapInBatches(owners, (owner) => findPledgeObstacles(deps, { season, award, owner }));
   return perOwner.every((obstacles) => obstacles.length > 0) ? perOwner.flat() : [];
 };
 
@@ -111,6 +98,4 @@ export const loadOwners = (
   seats: readonly PersonRole[],
   unit: string | undefined,
 ): Promise<readonly Organisation[]> =>
-  registry.findOrganisations(
-    unit === undefined ? seats.map(({ organisationId }) => organisationId) : [unit],
-  );
+  registry.findOrganisations(unit === undefined ? seats.map(({ organisationId }) => organisationId) : [unit]);

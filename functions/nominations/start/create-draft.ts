@@ -1,27 +1,19 @@
-import { toPastAward } from "../../../schemas/earlier-awards/earlier-award.rules.ts";
 import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
-import type {
-  Nomination,
-  NominationSummary,
-  Nominee,
-} from "../../../schemas/nominations/nomination.ts";
+import { toPastAward } from "../../../schemas/earlier-awards/earlier-award.rules.ts";
+import type { Nomination, NominationSummary, Nominee } from "../../../schemas/nominations/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import type { Organisation, PersonRole, Season } from "../../../schemas/registry/registry.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { selectNomineeAwards } from "../../../schemas/rules/award-history.rules.ts";
+import { isSameNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { isSameName } from "../../../schemas/values/normalise-text.ts";
+import { findPledgeObstacles } from "../../campaigns/find-pledge.ts";
+import { findResponsibleAlliance } from "../../campaigns/home-alliance.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { findResponsibleAlliance } from "../../campaigns/home-alliance.ts";
-import {
-  buildNameClaim,
-  loadIndexedNominations,
-  loadSeasonNominations,
-} from "../dossier/season-nominations.ts";
-import { listAwardedNamesakes, loadAwardsByUnit } from "../eligibility/past-awards.ts";
-import { findPledgeObstacles } from "../../campaigns/find-pledge.ts";
+import { buildNameClaim, loadIndexedNominations, loadSeasonNominations } from "../dossier/season-nominations.ts";
 import { competenceObstacles } from "../eligibility/competence.rules.ts";
 import {
   checkEligibility,
@@ -29,14 +21,14 @@ import {
   type NominationObstacle,
   unitObstacles,
 } from "../eligibility/eligibility.rules.ts";
+import { buildDraftNomination, formatPastAwards } from "../eligibility/new-nomination.rules.ts";
+import { listAwardedNamesakes, loadAwardsByUnit } from "../eligibility/past-awards.ts";
 import {
   identifyPerson,
   listAwardsMatchedByName,
   type NamesakeAnswers,
   type NomineeIdentity,
 } from "./identify-nominee.rules.ts";
-import { buildDraftNomination, formatPastAwards } from "../eligibility/new-nomination.rules.ts";
-import { isSameNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 
 type DraftDeps = Pick<Deps, "clock" | "earlierAwards" | "nominations" | "registry">;
 
@@ -66,10 +58,7 @@ type CreateDraftResult =
  * Checks eligibility and creates a draft nomination. Idempotent: submitting the same form twice
  * returns the same draft.
  */
-export function createDraftNomination(
-  deps: DraftDeps,
-  input: DraftInput,
-): Promise<CreateDraftResult> {
+export function createDraftNomination(deps: DraftDeps, input: DraftInput): Promise<CreateDraftResult> {
   return retryOnConflict((attempt) => tryToCreateDraft(deps, input, attempt > 1), {
     // An id that another unit has taken stays taken.
     shouldRetry: async () => (await deps.nominations.find(input.id)) === undefined,
@@ -85,30 +74,24 @@ async function loadOtherNominations(
   if (hasMissedOne) return loadSeasonNominations(deps, season, owner.id);
   const indexed = await loadIndexedNominations(deps, season, owner.id);
   const hasNamesake =
-    nominee.kind === "individual" &&
-    indexed.some((other) => isSameName(other.nominee.name, nominee.name));
+    nominee.kind === "individual" && indexed.some((other) => isSameName(other.nominee.name, nominee.name));
   return hasNamesake ? loadSeasonNominations(deps, season, owner.id) : indexed;
 }
 
-async function tryToCreateDraft(
-  deps: DraftDeps,
-  input: DraftInput,
-  isRetry: boolean,
-): Promise<CreateDraftResult> {
+async function tryToCreateDraft(deps: DraftDeps, input: DraftInput, isRetry: boolean): Promise<CreateDraftResult> {
   const { season, award, owner, seat } = input;
   const at = deps.clock.now();
   const day = toLocalDate(at);
   const isPerson = input.nominee.kind === "individual";
-  const [units, seasonNominations, campaign, pledgeProblems, home, legalChanges, entries] =
-    await Promise.all([
-      loadAwardsByUnit(deps, [owner.id]),
-      isPerson || isMeritCertificate(award) ? loadOtherNominations(deps, input, isRetry) : [],
-      deps.registry.findSeasonCampaign(season),
-      findPledgeObstacles(deps, { season, award, owner }),
-      findResponsibleAlliance(deps, owner),
-      deps.registry.listLegalChanges(),
-      deps.earlierAwards.listByOrganisation(owner.id),
-    ]);
+  const [units, seasonNominations, campaign, pledgeProblems, home, legalChanges, entries] = await Promise.all([
+    loadAwardsByUnit(deps, [owner.id]),
+    isPerson || isMeritCertificate(award) ? loadOtherNominations(deps, input, isRetry) : [],
+    deps.registry.findSeasonCampaign(season),
+    findPledgeObstacles(deps, { season, award, owner }),
+    findResponsibleAlliance(deps, owner),
+    deps.registry.listLegalChanges(),
+    deps.earlierAwards.listByOrganisation(owner.id),
+  ]);
   const { awards = [], names = [] } = units.get(owner.id) ?? {};
   const identity: NomineeIdentity = isPerson
     ? identifyPerson(input.nominee, input.answers, {
@@ -130,9 +113,7 @@ async function tryToCreateDraft(
     ...seasonNominations
       .filter((other) => other.state !== "draft" && isSameNominee(other.nominee, nominee))
       .map((other) => other.award),
-    ...(isGuessed && isMeritCertificate(award)
-      ? listAwardsMatchedByName(nominee, seasonNominations)
-      : []),
+    ...(isGuessed && isMeritCertificate(award) ? listAwardsMatchedByName(nominee, seasonNominations) : []),
   ];
   const obstacles = [
     ...unitObstacles(owner, day),

@@ -1,10 +1,6 @@
 import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
 import type { Nominee } from "../../../schemas/nominations/nomination.ts";
-import {
-  inferNamesake,
-  isSameNominee,
-  isSamePosition,
-} from "../../../schemas/rules/registry/namesakes.rules.ts";
+import { inferNamesake, isSameNominee, isSamePosition } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { isSameName } from "../../../schemas/values/normalise-text.ts";
 
 /** The value of `whichPerson` for the unit's first person of a name, who has no mark. */
@@ -52,13 +48,10 @@ export function identifyPerson(
     const isTaken = known.some(({ position, namesake }) =>
       [position, namesake].some((text) => isSamePosition(text, person.position)),
     );
-    return isTaken
-      ? { outcome: "same-position", marks }
-      : { outcome: "identified", namesake: person.position, marks };
+    return isTaken ? { outcome: "same-position", marks } : { outcome: "identified", namesake: person.position, marks };
   }
   const chosen = marks.find((mark) => mark === whichPerson);
-  if (chosen !== undefined || whichPerson === firstOfName)
-    return { outcome: "identified", namesake: chosen, marks };
+  if (chosen !== undefined || whichPerson === firstOfName) return { outcome: "identified", namesake: chosen, marks };
   const rivals = nominated.filter((other) => other.award === award).map(({ nominee }) => nominee);
   const { namesake, isCertain } = inferNamesake(person, known, rivals);
   return isCertain || marks.length === 0

@@ -11,10 +11,7 @@ export function openSeasonWork(
   now: Instant,
 ): Obligation<"season">[] {
   const today = toLocalDate(now);
-  const obstacles = [
-    ...seasonObstacles({ season, campaign }, today),
-    ...unitObstacles(unit, today),
-  ];
+  const obstacles = [...seasonObstacles({ season, campaign }, today), ...unitObstacles(unit, today)];
   if (hasNominated || obstacles.length > 0) return [];
   return [
     {

@@ -3,8 +3,8 @@ import type { Language } from "../../../schemas/primitives.ts";
 import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm, type ValuesOf } from "../../platform/forms/form.rules.ts";
-import { firstOfName } from "./identify-nominee.rules.ts";
 import { startMessages } from "../eligibility/start.messages.ts";
+import { firstOfName } from "./identify-nominee.rules.ts";
 
 const maxChars = 200;
 

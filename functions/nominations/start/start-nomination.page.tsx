@@ -2,24 +2,24 @@ import { getAward, type AwardCode, needsOnlyMerit } from "../../../schemas/catal
 import { slots } from "../../../schemas/catalogue/documents/slots.ts";
 import type { Organisation, Season } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { formatLongDate } from "../../../schemas/values/dates.ts";
+import type { MissingPledgeObstacle } from "../../campaigns/pledge.rules.ts";
+import { EarlierAwardsLink } from "../../platform/components/earlier-awards-link.tsx";
 import { Button } from "../../platform/components/forms/button.tsx";
 import { RadioGroup } from "../../platform/components/forms/choices.tsx";
-import { formatLongDate } from "../../../schemas/values/dates.ts";
 import { SelectField } from "../../platform/components/forms/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { LinkList } from "../../platform/components/link-list.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import type { MissingPledgeObstacle } from "../../campaigns/pledge.rules.ts";
-import { UnpledgedNotice } from "../dossier/view/unpledged.page.tsx";
-import type { CompetenceObstacle } from "../eligibility/competence.rules.ts";
-import type { startForm } from "./start-form.rules.ts";
-import { formatObstacle, startMessages } from "../eligibility/start.messages.ts";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { Form, FormField, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
-import { EarlierAwardsLink } from "../../platform/components/earlier-awards-link.tsx";
-import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { nameScaleOwner } from "../scores/scores.messages.ts";
+import { UnpledgedNotice } from "../dossier/view/unpledged.page.tsx";
+import type { CompetenceObstacle } from "../eligibility/competence.rules.ts";
+import { formatObstacle, startMessages } from "../eligibility/start.messages.ts";
 import { type FullGroup, NoFlagNotice } from "../eligibility/warnings.page.tsx";
+import { nameScaleOwner } from "../scores/scores.messages.ts";
+import type { startForm } from "./start-form.rules.ts";
 
 type Props = {
   readonly season: Season;
@@ -87,11 +87,7 @@ export const StartNominationPage = (props: Props) => {
       )}
       <Form form={form} action={pageContext.path} draftChoices>
         <input type="hidden" name="id" value={id} />
-        {asksSeason ? (
-          <SeasonField {...props} />
-        ) : (
-          <input type="hidden" name="season" value={season.id} />
-        )}
+        {asksSeason ? <SeasonField {...props} /> : <input type="hidden" name="season" value={season.id} />}
         <input type="hidden" name="award" value={award} />
         {unit !== undefined && <input type="hidden" name="unit" value={unit} />}
         {organisations.length > 1 && (

@@ -1,32 +1,32 @@
 import { getAward, isAwardCode, type AwardCode } from "../../../schemas/catalogue/awards.ts";
 import { Id } from "../../../schemas/primitives.ts";
 import type { Organisation, PersonRole, Season } from "../../../schemas/registry/registry.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
+import { findPledgeObstacles } from "../../campaigns/find-pledge.ts";
+import { findResponsibleAlliance } from "../../campaigns/home-alliance.ts";
+import type { FieldError } from "../../platform/components/forms/field.tsx";
+import type { StateOf } from "../../platform/forms/form.rules.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
-import type { FieldError } from "../../platform/components/forms/field.tsx";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
 import { Forbidden, InvalidInput, NotFound } from "../../platform/pure/errors.ts";
-import type { Viewer } from "../../platform/pure/page-context.ts";
 import { isListedOrganisation } from "../../platform/pure/join-status.ts";
+import type { Viewer } from "../../platform/pure/page-context.ts";
 import { findAllianceManagerSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { findPledgeObstacles } from "../../campaigns/find-pledge.ts";
-import { findResponsibleAlliance } from "../../campaigns/home-alliance.ts";
+import { findSharedCompetenceObstacle } from "../eligibility/competence.rules.ts";
+import { findFullGroup } from "../eligibility/flag-places.ts";
+import { requireOfferedOwners } from "../eligibility/offered-awards.ts";
+import { formatObstacle, startMessages } from "../eligibility/start.messages.ts";
 import { loadScoringScale } from "../scores/scoring-scale.ts";
-import { createDraftNomination } from "./create-draft.ts";
 import { listSeasonsOffering } from "./award-offers.rules.ts";
 import { chooseAward, loadOfferedSeasons, loadOwners } from "./choose-award.ts";
-import { findSharedCompetenceObstacle } from "../eligibility/competence.rules.ts";
+import { createDraftNomination } from "./create-draft.ts";
 import { startForm, toNominee } from "./start-form.rules.ts";
 import { StartNominationPage } from "./start-nomination.page.tsx";
-import { formatObstacle, startMessages } from "../eligibility/start.messages.ts";
-import type { StateOf } from "../../platform/forms/form.rules.ts";
-import { requireOfferedOwners } from "../eligibility/offered-awards.ts";
-import { findFullGroup } from "../eligibility/flag-places.ts";
 
 const dependencies = [
   providers.clock,
@@ -41,10 +41,7 @@ const dependencies = [
  * Starts a nomination: the user chooses an award, then names the nominee, which creates the draft.
  * The season is asked for only if several offer the award.
  */
-export async function startNomination(
-  deps: DepsFrom<typeof dependencies>,
-  request: SignedInRequest,
-): Promise<Reply> {
+export async function startNomination(deps: DepsFrom<typeof dependencies>, request: SignedInRequest): Promise<Reply> {
   const fields = request.method === "POST" ? request.form : request.query;
   const unit = fields.get("unit") ?? undefined;
   const seats =
@@ -56,11 +53,8 @@ export async function startNomination(
   const seasonId = fields.get("season");
   if (!isAwardCode(award)) return chooseAward(deps, request, seats, unit);
   // A form that asked for the season posts to its own address, which names none.
-  const asksSeason =
-    seasonId === null || (request.query.has("award") && !request.query.has("season"));
-  const choices = asksSeason
-    ? listSeasonsOffering((await loadOfferedSeasons(deps, seats, unit)).seasons, award)
-    : [];
+  const asksSeason = seasonId === null || (request.query.has("award") && !request.query.has("season"));
+  const choices = asksSeason ? listSeasonsOffering((await loadOfferedSeasons(deps, seats, unit)).seasons, award) : [];
   if (seasonId === null && choices.length === 0) return chooseAward(deps, request, seats, unit);
   const season = seasonId === null ? choices[0] : await deps.registry.findSeason(seasonId);
   if (!season?.awards.includes(award))
@@ -90,9 +84,7 @@ const showForm = async (
   { season, choices, award, seats, unit, form, id = deps.random.id("n") }: FormState,
 ) => {
   const [organisations, legalChanges] = await Promise.all([
-    loadOwners(deps.registry, seats, unit).then((owners) =>
-      requireOfferedOwners(deps, { season, award }, owners),
-    ),
+    loadOwners(deps.registry, seats, unit).then((owners) => requireOfferedOwners(deps, { season, award }, owners)),
     deps.registry.listLegalChanges(),
   ]);
   return htmlReply(
@@ -108,9 +100,7 @@ const showForm = async (
         organisations,
         toLocalDate(deps.clock.now()),
       ),
-      unpledged: await Promise.all(
-        organisations.map((owner) => findPledgeObstacles(deps, { season, award, owner })),
-      ),
+      unpledged: await Promise.all(organisations.map((owner) => findPledgeObstacles(deps, { season, award, owner }))),
       ...(await loadGroupFacts(deps, season, award, organisations[0])),
       unit,
       form: form ?? startForm(pageContext.language, organisations).blank({ who: "unit" }),
@@ -132,10 +122,7 @@ const loadGroupFacts = async (
   const home = competes && (await findResponsibleAlliance(deps, owner));
   if (!home) return { isScored: false, fullGroup: undefined };
   const competitor = { award, seasonId: season.id, ownerId: owner.id, ...home };
-  const [scale, fullGroup] = await Promise.all([
-    loadScoringScale(deps, competitor),
-    findFullGroup(deps, competitor),
-  ]);
+  const [scale, fullGroup] = await Promise.all([loadScoringScale(deps, competitor), findFullGroup(deps, competitor)]);
   return { isScored: scale !== undefined, fullGroup };
 };
 
@@ -187,18 +174,13 @@ const submitStartForm = async (
     case "no-alliance":
       return showErrors([{ field: "who", message: messages.noAlliance(owner.province) }]);
     case "which-person":
-      return showErrors(
-        [{ field: "whichPerson", message: messages.whichPersonMissing }],
-        result.marks,
-      );
+      return showErrors([{ field: "whichPerson", message: messages.whichPersonMissing }], result.marks);
     case "same-position":
       return showErrors([{ field: "position", message: messages.samePosition }], result.marks);
     case "refused": {
       const mayBeNamesake =
         posted.values.who === "person" &&
-        result.obstacles.some(
-          ({ kind }) => kind === "granted-before" || kind === "merit-put-forward",
-        );
+        result.obstacles.some(({ kind }) => kind === "granted-before" || kind === "merit-put-forward");
       return showErrors(
         [
           ...result.obstacles.map((obstacle) => ({
@@ -223,11 +205,9 @@ const requireWriterSeat = async (
   unit: string,
 ): Promise<PersonRole> => {
   const owner = await registry.findOrganisation(unit);
-  const alliance =
-    owner && (await registry.findAllianceByProvince(owner.province, toLocalDate(clock.now())));
+  const alliance = owner && (await registry.findAllianceByProvince(owner.province, toLocalDate(clock.now())));
   const seat = findAllianceManagerSeat(viewer, alliance?.id);
-  const canBeWrittenFor =
-    owner && isListedOrganisation(owner) && owner.kind !== "provincial-alliance";
+  const canBeWrittenFor = owner && isListedOrganisation(owner) && owner.kind !== "provincial-alliance";
   if (!seat || !canBeWrittenFor || findViewerSeat(viewer, ["officer"], unit))
     throw new NotFound("The organisation was not found, or the viewer may not write on its behalf");
   return seat;

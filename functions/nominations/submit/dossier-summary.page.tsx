@@ -5,24 +5,15 @@ import type { Organisation, Season } from "../../../schemas/registry/registry.ts
 import { routes } from "../../../schemas/routes/routes.ts";
 import { SummaryList, type SummaryRow } from "../../platform/components/summary-list.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import {
-  type Checklist,
-  type DossierGap,
-  type SlotEntry,
-  slotEditPath,
-} from "../dossier/checklist.rules.ts";
 import { meritMessages } from "../achievement-report/merit.messages.ts";
 import { hasOnlyMeritLine } from "../achievement-report/merit.rules.ts";
 import { detailFieldUrl, meritEditPath } from "../achievement-report/parts.rules.ts";
+import { type Checklist, type DossierGap, type SlotEntry, slotEditPath } from "../dossier/checklist.rules.ts";
 import { dossierMessages, detailFieldLabel, gapLabel } from "../dossier/dossier.messages.ts";
-import {
-  type DetailField,
-  getNominationDetails,
-  editableFields,
-} from "../dossier/editing.rules.ts";
+import { type DetailField, getNominationDetails, editableFields } from "../dossier/editing.rules.ts";
 import { meritRows } from "../dossier/view/merit.page.tsx";
-import { sumScoreColumn } from "../scores/scores.rules.ts";
 import { scoreMessages } from "../scores/scores.messages.ts";
+import { sumScoreColumn } from "../scores/scores.rules.ts";
 import { submitMessages } from "./submit.messages.ts";
 
 type Props = {
@@ -61,18 +52,11 @@ export const DossierSummary = (props: Props) => {
 };
 
 /** Links to where a gap is filled. The merit line is the least that fills the achievements. */
-export const GapLink = ({
-  nomination,
-  gap,
-}: {
-  readonly nomination: Nomination;
-  readonly gap: DossierGap;
-}) => {
+export const GapLink = ({ nomination, gap }: { readonly nomination: Nomination; readonly gap: DossierGap }) => {
   const { language } = usePageContext();
   if (gap.kind === "text" && gap.field === "achievements")
     return <a href={meritEditPath(nomination.id)}>{meritMessages[language].ask}</a>;
-  const href =
-    gap.kind === "text" ? detailFieldUrl(nomination.id, gap.field) : slotEditPath(nomination, gap);
+  const href = gap.kind === "text" ? detailFieldUrl(nomination.id, gap.field) : slotEditPath(nomination, gap);
   return <a href={href}>{gapLabel(gap, nomination, language)}</a>;
 };
 
@@ -99,10 +83,7 @@ const slotRow = ({ nomination }: Props, entry: SlotEntry): SummaryRow => {
     const points = sumScoreColumn(nomination.scoreSheet?.lines ?? [], "self");
     return {
       label: slots[slot][language],
-      value:
-        points === undefined || !entry.filled
-          ? messages.noFile
-          : scoreMessages[language].points(points),
+      value: points === undefined || !entry.filled ? messages.noFile : scoreMessages[language].points(points),
       change: { ...change, label: dossierMessages[language].change },
     };
   }

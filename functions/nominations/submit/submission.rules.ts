@@ -5,8 +5,8 @@ import type { Nomination, PlannedStage } from "../../../schemas/nominations/nomi
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Seat } from "../../../schemas/registry/registry.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
-import type { NominationUpdate } from "../dossier/editing.rules.ts";
 import { currentFiles } from "../documents/file-order.rules.ts";
+import type { NominationUpdate } from "../dossier/editing.rules.ts";
 
 type SubmissionInput = {
   readonly nomination: Nomination;
@@ -85,14 +85,7 @@ export const buildSubmission = (
  */
 type HashedContent = Pick<
   DossierVersion,
-  | "nominationId"
-  | "number"
-  | "nomineeName"
-  | "achievements"
-  | "earlierAwards"
-  | "merit"
-  | "written"
-  | "scores"
+  "nominationId" | "number" | "nomineeName" | "achievements" | "earlierAwards" | "merit" | "written" | "scores"
 > &
   Partial<Pick<DossierVersion, "fileIds" | "ordered">> & {
     readonly files: readonly Pick<AcceptedFile, "id" | "slot" | "sha256">[];

@@ -3,24 +3,24 @@ import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { NominationSummary, Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import type { PersonRole } from "../../../schemas/registry/registry.ts";
+import { findResponsibleAlliance } from "../../campaigns/home-alliance.ts";
 import { NotFound, StaleWrite } from "../../platform/pure/errors.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { reportFailure } from "../../platform/report-failure.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { resumeWorkflow } from "../stages/answer-stage.ts";
-import { submittedListId } from "../people-list/people-list.rules.ts";
+import { loadUnrecordedUploads } from "../documents/pending/pending-uploads.ts";
 import type { DossierGap } from "../dossier/checklist.rules.ts";
-import { findResponsibleAlliance } from "../../campaigns/home-alliance.ts";
-import { determineNextHolder } from "../stages/next-holder.ts";
-import { loadNomineeClassification } from "../eligibility/past-awards.ts";
-import { assignScoreChecker } from "../scores/scoring-scale.ts";
-import type { NominationObstacle } from "../eligibility/eligibility.rules.ts";
 import { buildSubmissionReceipts } from "../dossier/recipients.ts";
 import { buildAwardClaim, keepsNominee } from "../dossier/season-nominations.ts";
+import type { NominationObstacle } from "../eligibility/eligibility.rules.ts";
+import { loadNomineeClassification } from "../eligibility/past-awards.ts";
+import { loadSubmissionBlockers, loadSeasonAndOwner } from "../eligibility/submission-blockers.ts";
+import { submittedListId } from "../people-list/people-list.rules.ts";
+import { assignScoreChecker } from "../scores/scoring-scale.ts";
+import { resumeWorkflow } from "../stages/answer-stage.ts";
+import { determineNextHolder } from "../stages/next-holder.ts";
 import { getStageRoute } from "../stages/routes.rules.ts";
 import { buildSubmission } from "./submission.rules.ts";
-import { loadSubmissionBlockers, loadSeasonAndOwner } from "../eligibility/submission-blockers.ts";
-import { loadUnrecordedUploads } from "../documents/pending/pending-uploads.ts";
 
 /**
  * A request to submit a dossier. `seenVersion` is an optimistic lock: only the version that the
@@ -39,15 +39,7 @@ type SubmitInput = {
 
 export type SubmitDossierDeps = Pick<
   Deps,
-  | "clock"
-  | "hasher"
-  | "executions"
-  | "links"
-  | "mailer"
-  | "nominations"
-  | "publicUrl"
-  | "registry"
-  | "uploadInbox"
+  "clock" | "hasher" | "executions" | "links" | "mailer" | "nominations" | "publicUrl" | "registry" | "uploadInbox"
 >;
 
 type SubmitResult =
@@ -66,10 +58,7 @@ type SubmitResult =
  * Submits or resubmits a dossier: stores an immutable version, then starts or resumes the workflow
  * and sends receipts. Idempotent: a repeat retries only the workflow and emails.
  */
-export async function submitDossier(
-  deps: SubmitDossierDeps,
-  input: SubmitInput,
-): Promise<SubmitResult> {
+export async function submitDossier(deps: SubmitDossierDeps, input: SubmitInput): Promise<SubmitResult> {
   const done = await saveSubmission(deps, input);
   if (done.outcome === "submitted" || done.outcome === "already") {
     // The submission is saved. The sweep recovers any failure here, so it must not be reported as
@@ -78,9 +67,7 @@ export async function submitDossier(
       startOrResumeWorkflow(deps, done.nomination),
       done.written
         ? deps.mailer.sendQueued(...done.written)
-        : buildSubmissionReceipts(deps, done.nomination).then((mails) =>
-            deps.mailer.send(...mails),
-          ),
+        : buildSubmissionReceipts(deps, done.nomination).then((mails) => deps.mailer.send(...mails)),
     ]);
     for (const result of results) {
       if (result.status === "fulfilled") continue;
@@ -117,16 +104,13 @@ const saveSubmission = async (
     return { outcome: "refused", ...blockers };
   }
   const isResubmission = nomination.state === "returned";
-  const revision = isResubmission
-    ? await nominations.findStage(nominationId, nomination.visit)
-    : undefined;
+  const revision = isResubmission ? await nominations.findStage(nominationId, nomination.visit) : undefined;
   // The revision has ended in the meantime (withdrawn or lapsed).
   if (isResubmission && (!revision || revision.answer)) {
     return { outcome: "changed-meanwhile" };
   }
   // The cooperative's alliance may have changed since the draft was created.
-  const home =
-    nomination.state === "draft" ? await findResponsibleAlliance(deps, owner) : undefined;
+  const home = nomination.state === "draft" ? await findResponsibleAlliance(deps, owner) : undefined;
   const classification =
     nomination.standing ?? (await loadNomineeClassification(deps, nomination.nominee, season.year));
   const { listId, ...withoutList } = nomination;
@@ -138,8 +122,7 @@ const saveSubmission = async (
   };
   const route = getStageRoute(nomination, season, owner);
   const stage = route[nomination.current]?.name;
-  if (!stage)
-    throw new NotFound(`The route of nomination ${nominationId} has no step ${nomination.current}`);
+  if (!stage) throw new NotFound(`The route of nomination ${nominationId} has no step ${nomination.current}`);
   const actor = actorFromSeat(seat);
   const at = clock.now();
   const next = await determineNextHolder(deps, submitted, stage);
@@ -166,9 +149,7 @@ const saveSubmission = async (
       before: nomination,
       ...update,
       ...ownMails,
-      exclusive: (await keepsNominee(deps, nomination))
-        ? undefined
-        : buildAwardClaim(nomination, owner),
+      exclusive: (await keepsNominee(deps, nomination)) ? undefined : buildAwardClaim(nomination, owner),
       submitter: isResubmission ? undefined : owner,
       ...(revision && { stage: { ...revision, ...answer } }),
     });

@@ -3,27 +3,27 @@ import { slots } from "../../../schemas/catalogue/documents/slots.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Organisation, Season } from "../../../schemas/registry/registry.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
+import { toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
+import { EarlierAwardsLink } from "../../platform/components/earlier-awards-link.tsx";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
-import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
-import type { Checklist, DossierGap } from "../dossier/checklist.rules.ts";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import type { Doubt } from "../achievement-report/doubts.rules.ts";
-import { DoubtNotice } from "../dossier/view/dossier-parts.page.tsx";
+import type { UploadStatus } from "../documents/files.rules.ts";
+import { PendingUploads } from "../documents/pending/pending-uploads.page.tsx";
+import { RefusalNotice } from "../documents/slot-files.page.tsx";
+import type { Checklist, DossierGap } from "../dossier/checklist.rules.ts";
 import { dossierMessages } from "../dossier/dossier.messages.ts";
+import { DoubtNotice } from "../dossier/view/dossier-parts.page.tsx";
 import type { NominationObstacle } from "../eligibility/eligibility.rules.ts";
 import { formatObstacle } from "../eligibility/start.messages.ts";
+import { DuplicateNotice } from "../eligibility/warnings.page.tsx";
 import { DossierSummary, GapLink } from "./dossier-summary.page.tsx";
 import { InformNominee } from "./inform-nominee.page.tsx";
 import { submitMessages } from "./submit.messages.ts";
-import { EarlierAwardsLink } from "../../platform/components/earlier-awards-link.tsx";
-import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { PendingUploads } from "../documents/pending/pending-uploads.page.tsx";
-import type { UploadStatus } from "../documents/files.rules.ts";
-import { RefusalNotice } from "../documents/slot-files.page.tsx";
-import { DuplicateNotice } from "../eligibility/warnings.page.tsx";
 
 type Props = {
   readonly nomination: Nomination;
@@ -51,8 +51,7 @@ export const SubmitNominationPage = (props: Props) => {
   const { pending } = props.uploadStatus;
   const ready = gaps.length === 0 && obstacles.length === 0 && pending.length === 0;
   const filesUrl = routes.nominationFiles(nomination.id);
-  const isAwaited = (gap: DossierGap) =>
-    gap.kind === "slot" && pending.some(({ slot }) => slot === gap.slot);
+  const isAwaited = (gap: DossierGap) => gap.kind === "slot" && pending.some(({ slot }) => slot === gap.slot);
   return (
     <Layout title={title}>
       {changed && (
@@ -72,10 +71,7 @@ export const SubmitNominationPage = (props: Props) => {
         nominee={nomination.nominee}
         firstId={obstacles.find((one) => one.kind === "duplicate")?.nominationId}
       />
-      <Obstacles
-        obstacles={obstacles.filter(({ kind }) => kind !== "duplicate")}
-        unitId={nomination.ownerId}
-      />
+      <Obstacles obstacles={obstacles.filter(({ kind }) => kind !== "duplicate")} unitId={nomination.ownerId} />
       <PageHead
         title={title}
         caption={`${labelNominee(nomination.nominee)} · ${shortAwardName(nomination.award)[language]}`}
@@ -121,18 +117,13 @@ const Gaps = ({ nomination, gaps }: Props) => {
   );
 };
 
-const Obstacles = (props: {
-  readonly obstacles: readonly NominationObstacle[];
-  readonly unitId: string;
-}) =>
+const Obstacles = (props: { readonly obstacles: readonly NominationObstacle[]; readonly unitId: string }) =>
   props.obstacles.length === 0 ? null : (
     <Notice kind="problem" title={submitMessages[usePageContext().language].obstaclesTitle}>
       {props.obstacles.map((obstacle) => (
         <p>{formatObstacle(obstacle, usePageContext().language)}</p>
       ))}
-      {props.obstacles.some(({ kind }) => kind === "years-missing") && (
-        <EarlierAwardsLink unitId={props.unitId} />
-      )}
+      {props.obstacles.some(({ kind }) => kind === "years-missing") && <EarlierAwardsLink unitId={props.unitId} />}
     </Notice>
   );
 

@@ -1,42 +1,36 @@
 import { getReportOutline } from "../../../schemas/catalogue/documents/outlines.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
 import { inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { buildChecklist, textEditedAt } from "../dossier/checklist.rules.ts";
 import { findDoubts } from "../achievement-report/doubts.rules.ts";
+import { loadUploadStatus } from "../documents/pending/pending-uploads.ts";
+import { buildChecklist, textEditedAt } from "../dossier/checklist.rules.ts";
 import { isEditable } from "../dossier/editing.rules.ts";
 import { loadNominationForAuthor } from "../dossier/find-nomination.ts";
-import { determineNextHolder } from "../stages/next-holder.ts";
-import { loadScoringScale } from "../scores/scoring-scale.ts";
-import { getStageRoute } from "../stages/routes.rules.ts";
+import { loadLatestNominations, loadSeasonNominations } from "../dossier/season-nominations.ts";
 import { loadSubmissionBlockers, loadSeasonAndOwner } from "../eligibility/submission-blockers.ts";
+import { loadScoringScale } from "../scores/scoring-scale.ts";
+import { determineNextHolder } from "../stages/next-holder.ts";
+import { getStageRoute } from "../stages/routes.rules.ts";
 import { submitDossier, type SubmitDossierDeps } from "./submit-dossier.ts";
 import { SubmitNominationPage } from "./submit-nomination.page.tsx";
-import { loadUploadStatus } from "../documents/pending/pending-uploads.ts";
-import { loadLatestNominations, loadSeasonNominations } from "../dossier/season-nominations.ts";
 
 /** Shows a dossier for a final check (GET) and submits it (POST). */
 export async function submitNomination(
   deps: SubmitDossierDeps,
   request: SignedInRequest<{ id: string }>,
 ): Promise<Reply> {
-  const { nomination, seat } = await loadNominationForAuthor(
-    deps,
-    request.viewer,
-    request.params.id,
-  );
+  const { nomination, seat } = await loadNominationForAuthor(deps, request.viewer, request.params.id);
   const nominationUrl = routes.nomination(nomination.id);
   if (request.method === "GET") {
-    return isEditable(nomination)
-      ? showSummary(deps, request, nomination)
-      : seeOther(nominationUrl);
+    return isEditable(nomination) ? showSummary(deps, request, nomination) : seeOther(nominationUrl);
   }
   const result = await submitDossier(deps, {
     nominationId: nomination.id,
@@ -68,11 +62,7 @@ const showSummary = async (
   const { nominations, registry } = deps;
   const { season, owner } = await loadSeasonAndOwner(registry, nomination);
   // After a refusal, the page must find its cause, which the index may not show yet.
-  const listed = await (failure ? loadSeasonNominations : loadLatestNominations)(
-    deps,
-    season,
-    owner.id,
-  );
+  const listed = await (failure ? loadSeasonNominations : loadLatestNominations)(deps, season, owner.id);
   const [files, events, obstacles, legalChanges] = await Promise.all([
     nominations.listFiles(nomination.id),
     nominations.listEvents(nomination.id),
@@ -80,10 +70,7 @@ const showSummary = async (
     registry.listLegalChanges(),
   ]);
   const stage = getStageRoute(nomination, season, owner)[nomination.current];
-  if (!stage)
-    throw new NotFound(
-      `The route of nomination ${nomination.id} has no step ${nomination.current}`,
-    );
+  if (!stage) throw new NotFound(`The route of nomination ${nomination.id} has no step ${nomination.current}`);
   const { holder, due } = await determineNextHolder(deps, nomination, stage.name);
   const [body, scale, uploadStatus] = await Promise.all([
     registry.findOrganisation(holder.organisationId),

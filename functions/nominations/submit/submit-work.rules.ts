@@ -1,25 +1,17 @@
 import type { Instant } from "../../../schemas/primitives.ts";
+import type { Seat } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { draftDeadline } from "../../../schemas/rules/deadline.rules.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
 import { deskSeat, type Obligation } from "../../../schemas/work/obligation.ts";
 import type { DossierRecord } from "../../../schemas/work/work-records.ts";
-import type { Seat } from "../../../schemas/registry/registry.ts";
-import {
-  aboutNomination,
-  aboutStage,
-  askAuthors,
-  hasOwnerEnded,
-} from "../dossier/dossier-work.rules.ts";
+import { aboutNomination, aboutStage, askAuthors, hasOwnerEnded } from "../dossier/dossier-work.rules.ts";
 
 /** How long a draft that missed its season stays listed, since the desk may extend the season. */
 export const missedDraftDays = 60;
 
 /** A return is emailed at once, so the digest only reminds of it. */
-export function revisionWork(
-  { nomination, stage }: DossierRecord,
-  now: Instant,
-): Obligation<"revision">[] {
+export function revisionWork({ nomination, stage }: DossierRecord, now: Instant): Obligation<"revision">[] {
   if (nomination.state !== "returned" || stage?.kind !== "revision" || stage.answer) return [];
   return [
     {
@@ -44,8 +36,7 @@ export function draftWork(
   if (!deadline.isOverdue) return [{ ...draft, ...askAuthors(nomination), kind: "draft" }];
   const missed = { ...draft, isOptional: true };
   const { allianceId } = season;
-  const organiser: Seat =
-    allianceId === undefined ? deskSeat : { role: "reviewer", organisationId: allianceId };
+  const organiser: Seat = allianceId === undefined ? deskSeat : { role: "reviewer", organisationId: allianceId };
   const extension = {
     kind: "missedSeason",
     responsible: [organiser],

@@ -9,8 +9,7 @@ export const submitMessages = defineMessages({
     missingTitle: "Chưa nộp được, còn thiếu:",
     obstaclesTitle: "Chưa nộp được",
     changedTitle: "Hồ sơ vừa thay đổi",
-    changedNext:
-      "Có tệp vừa kiểm tra xong hoặc có người vừa sửa. Hãy xem lại bản mới dưới đây rồi nộp.",
+    changedNext: "Có tệp vừa kiểm tra xong hoặc có người vừa sửa. Hãy xem lại bản mới dưới đây rồi nộp.",
     unaddressedTitle: "Những mục này chưa được sửa kể từ khi trả lại",
     unaddressedNext: "Vẫn nộp lại được nếu ông/bà thấy không cần sửa.",
     unaddressed: (what: string, reason: string) => `${what}: ${reason}`,
@@ -36,8 +35,7 @@ export const submitMessages = defineMessages({
     missingTitle: "It cannot be submitted yet. Missing:",
     obstaclesTitle: "It cannot be submitted",
     changedTitle: "The dossier has just changed",
-    changedNext:
-      "A file was checked, or someone edited the text. Check it again below, then submit.",
+    changedNext: "A file was checked, or someone edited the text. Check it again below, then submit.",
     unaddressedTitle: "These points have not been corrected since the return",
     unaddressedNext: "You can still submit if nothing needs to change.",
     unaddressed: (what: string, reason: string) => `${what}: ${reason}`,
@@ -47,8 +45,7 @@ export const submitMessages = defineMessages({
     inform: {
       before: "Tell each nominated person about their dossier, and send them the",
       link: "privacy notice",
-      identityCards:
-        "Do not upload identity cards or passports: submitted papers cannot be erased.",
+      identityCards: "Do not upload identity cards or passports: submitted papers cannot be erased.",
     },
     nextTitle: "What happens next?",
     next: (place: string, due: string) =>

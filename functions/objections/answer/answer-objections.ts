@@ -1,15 +1,15 @@
 import * as providers from "../../adapters/providers.ts";
 import { alignSignatureDeadline } from "../../decisions/sign/align-signature-deadline.ts";
+import { loadReadableNomination } from "../../nominations/dossier/find-nomination.ts";
+import { extractAnsweredObjections } from "../../nominations/dossier/objections.rules.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type AuthorisedRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
-import { loadReadableNomination } from "../../nominations/dossier/find-nomination.ts";
-import { extractAnsweredObjections } from "../../nominations/dossier/objections.rules.ts";
+import { objectionAnswerMessages } from "./answer.messages.ts";
 import { AnswerObjectionsPage } from "./answer.page.tsx";
 import { objectionAnswerForm } from "./answer.rules.ts";
-import { objectionAnswerMessages } from "./answer.messages.ts";
 import { saveObjectionAnswer } from "./save-answer.ts";
 
 const dependencies = [
@@ -55,12 +55,7 @@ export async function answerObjections(
   } else if (props.open.some(({ number }) => number === shown))
     return htmlReply(pageContext, AnswerObjectionsPage, { ...props, form: parsed }, 422);
   // The text must not appear in the form, which is now for another objection.
-  return htmlReply(
-    pageContext,
-    AnswerObjectionsPage,
-    { ...(await loadProps()), isTooLate: true },
-    409,
-  );
+  return htmlReply(pageContext, AnswerObjectionsPage, { ...(await loadProps()), isTooLate: true }, 409);
 }
 
 export const handler = page({

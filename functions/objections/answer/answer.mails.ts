@@ -2,10 +2,10 @@ import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { type Objection, objectionAnswerMailId } from "../../../schemas/nominations/objection.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { renderMailBody } from "../../platform/mails/mail-body.ts";
 import { awardName, paragraph } from "../../nominations/dossier/nomination.mails.ts";
-import type { ObjectionFinding } from "../../nominations/dossier/objections.rules.ts";
 import { objectionMessages } from "../../nominations/dossier/objections.messages.ts";
+import type { ObjectionFinding } from "../../nominations/dossier/objections.rules.ts";
+import { renderMailBody } from "../../platform/mails/mail-body.ts";
 
 /**
  * Builds the email that answers an objector. It is not linked to the nomination, because readers of
@@ -25,9 +25,7 @@ export const objectionAnswerMail = (
   subject: `Trả lời ý kiến về ${nomination.nominee.name}`.slice(0, 200),
   ...renderMailBody([
     paragraph(`Kính gửi ông/bà ${name},`),
-    paragraph(
-      `Ông/bà đã gửi ý kiến về việc đề nghị tặng ${awardName(nomination)} cho ${nomination.nominee.name}:`,
-    ),
+    paragraph(`Ông/bà đã gửi ý kiến về việc đề nghị tặng ${awardName(nomination)} cho ${nomination.nominee.name}:`),
     { kind: "list", items: [text] },
     paragraph(`${response.from} trả lời:`),
     {
@@ -39,8 +37,6 @@ export const objectionAnswerMail = (
       label: "Xem danh sách đang lấy ý kiến",
       url: `${response.publicUrl}${routes.nominees()}`,
     },
-    paragraph(
-      "Không ai ngoài Ban Tổ chức cán bộ biết tên và địa chỉ thư của ông/bà. Ông/bà không cần làm gì thêm.",
-    ),
+    paragraph("Không ai ngoài Ban Tổ chức cán bộ biết tên và địa chỉ thư của ông/bà. Ông/bà không cần làm gì thêm."),
   ]),
 });

@@ -21,8 +21,7 @@ export const objectionAnswerMessages = defineMessages({
     act: "Gửi câu trả lời",
     back: "Về hồ sơ",
     answered: "Đã trả lời",
-    vague:
-      "Ý kiến không nêu sự việc cụ thể để có thể kiểm tra, nên việc xét khen thưởng được tiếp tục.",
+    vague: "Ý kiến không nêu sự việc cụ thể để có thể kiểm tra, nên việc xét khen thưởng được tiếp tục.",
     errors: {
       finding: "Chọn kết quả xem xét",
       answer: "Ghi câu trả lời, từ 10 đến 2000 ký tự",
@@ -35,8 +34,7 @@ export const objectionAnswerMessages = defineMessages({
     noneNext: "The nomination continues, unless it is paused for another reason.",
     foundedNext:
       "If an objection is founded, return or reject the dossier when you appraise it, or put it on hold while it is investigated.",
-    waiting: (count: number) =>
-      count === 1 ? "One objection is waiting" : `${count} objections are waiting`,
+    waiting: (count: number) => (count === 1 ? "One objection is waiting" : `${count} objections are waiting`),
     from: (name: string, email: string, at: string) => `${name}, ${email}, ${at}`,
     secret: "Only the appraisal desk can read this name and address.",
     finding: "What you found",
@@ -44,14 +42,12 @@ export const objectionAnswerMessages = defineMessages({
       "Quick answer: leave the next field empty and a standard answer is sent. No one else sees the objection.",
     openHint: "The unit, the appraisers and the voters can read the objection with its answer.",
     answer: "Answer",
-    answerHint:
-      "What you checked, where, and with what result. Once sent, the answer cannot be changed.",
+    answerHint: "What you checked, where, and with what result. Once sent, the answer cannot be changed.",
     all: (count: number) => `Give this answer to all ${count} waiting objections`,
     act: "Send the answer",
     back: "Back to the nomination",
     answered: "Answered",
-    vague:
-      "Ý kiến không nêu sự việc cụ thể để có thể kiểm tra, nên việc xét khen thưởng được tiếp tục.",
+    vague: "Ý kiến không nêu sự việc cụ thể để có thể kiểm tra, nên việc xét khen thưởng được tiếp tục.",
     errors: {
       finding: "Choose what you found",
       answer: "Enter an answer of 10 to 2000 characters",

@@ -1,22 +1,22 @@
 import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Objection } from "../../../schemas/nominations/objection.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
+import { formatDateTime } from "../../../schemas/values/dates.ts";
+import type { AnsweredObjection } from "../../nominations/dossier/objections.rules.ts";
+import { ObjectionList } from "../../nominations/dossier/view/questions.page.tsx";
 import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { TooLateNotice } from "../../platform/components/forms/kept-input.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { formatDateTime } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
-import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
-import { pagePathname } from "../../platform/pure/page-context.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
-import type { AnsweredObjection } from "../../nominations/dossier/objections.rules.ts";
-import { ObjectionList } from "../../nominations/dossier/view/questions.page.tsx";
-import type { objectionAnswerForm } from "./answer.rules.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { objectionAnswerMessages } from "./answer.messages.ts";
+import type { objectionAnswerForm } from "./answer.rules.ts";
 
 type Props = {
   readonly nomination: Nomination;
@@ -82,8 +82,7 @@ const AnswerForm = ({ open, first, form, back }: FormProps) => {
       <h2 id="objection">{messages.waiting(open.length)}</h2>
       <p class="as-typed">{first.text}</p>
       <p class="hint">
-        {messages.from(first.name, first.email, formatDateTime(first.at, language))}.{" "}
-        {messages.secret}
+        {messages.from(first.name, first.email, formatDateTime(first.at, language))}. {messages.secret}
       </p>
       <ConfirmStep
         action={pagePathname(pageContext)}

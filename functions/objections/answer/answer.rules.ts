@@ -1,5 +1,5 @@
-import type { Objection } from "../../../schemas/nominations/objection.ts";
 import type { NominationEvent } from "../../../schemas/nominations/event.ts";
+import type { Objection } from "../../../schemas/nominations/objection.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { objectionMessages } from "../../nominations/dossier/objections.messages.ts";
 import { objectionFindings } from "../../nominations/dossier/objections.rules.ts";

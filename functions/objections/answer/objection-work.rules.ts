@@ -28,9 +28,7 @@ export function objectionWork(
 }
 
 /** Groups open objections, given oldest first, by nomination. */
-export const groupObjections = (
-  open: readonly Objection[],
-): WorkRecords["objection"]["objections"][] =>
-  [...Map.groupBy(open, ({ nominationId }) => nominationId).values()].flatMap(
-    ([first, ...others]) => (first ? [[first, ...others] as const] : []),
+export const groupObjections = (open: readonly Objection[]): WorkRecords["objection"]["objections"][] =>
+  [...Map.groupBy(open, ({ nominationId }) => nominationId).values()].flatMap(([first, ...others]) =>
+    first ? [[first, ...others] as const] : [],
   );

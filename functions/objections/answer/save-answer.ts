@@ -1,10 +1,10 @@
 import type { Id } from "../../../schemas/primitives.ts";
 import type { Person, PersonRole } from "../../../schemas/registry/registry.ts";
+import type { ObjectionFinding } from "../../nominations/dossier/objections.rules.ts";
+import { resumeAfterHold } from "../../nominations/eligibility/freeze.rules.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
-import { resumeAfterHold } from "../../nominations/eligibility/freeze.rules.ts";
-import type { ObjectionFinding } from "../../nominations/dossier/objections.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { objectionAnswerMail } from "./answer.mails.ts";
 import { hasSameAnswer, selectObjectionsToAnswer } from "./answer.rules.ts";
@@ -31,20 +31,14 @@ export async function saveObjectionAnswer(
   const organisation = await registry.findOrganisation(seat.organisationId);
   const from = [person.name, organisation?.name].filter(Boolean).join(", ");
   return retryOnConflict(async () => {
-    const [before, objections] = await Promise.all([
-      nominations.find(id),
-      nominations.listObjections(id),
-    ]);
+    const [before, objections] = await Promise.all([nominations.find(id), nominations.listObjections(id)]);
     if (!before) throw new NotFound(`Nomination ${id} was not found`);
     const answered = selectObjectionsToAnswer(objections, shownNumber, { all });
-    if (answered.length === 0)
-      return hasSameAnswer(await nominations.listEvents(id), shownNumber, { finding, answer });
+    if (answered.length === 0) return hasSameAnswer(await nominations.listEvents(id), shownNumber, { finding, answer });
     const at = clock.now();
     const remaining = objections.filter((entry) => !entry.answeredAt && !answered.includes(entry));
     const { objected: _objected, ...withoutObjection } = before;
-    const mails = answered.map((entry) =>
-      objectionAnswerMail(before, entry, { finding, answer, from, publicUrl }),
-    );
+    const mails = answered.map((entry) => objectionAnswerMail(before, entry, { finding, answer, from, publicUrl }));
     await nominations.save({
       before,
       ...(remaining.length === 0 && before.state !== "closed"

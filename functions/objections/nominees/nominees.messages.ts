@@ -6,8 +6,7 @@ export const nomineesMessages = defineMessages({
     lead: "Trước khi Hội đồng bỏ phiếu, tên các tập thể, cá nhân được đề nghị được công khai ở đây. Nếu biết điều gì không đúng, ông/bà gửi ý kiến đến hết ngày ghi ở từng dòng và được trả lời bằng văn bản.",
     none: "Hiện không có đề nghị nào đang lấy ý kiến.",
     total: (count: number) => `Có ${count} đề nghị, xếp theo đợt xét rồi theo tên.`,
-    part: (count: number) =>
-      `Danh sách chia thành nhiều phần, mỗi phần xếp theo tên. Phần này có ${count} đề nghị.`,
+    part: (count: number) => `Danh sách chia thành nhiều phần, mỗi phần xếp theo tên. Phần này có ${count} đề nghị.`,
     name: "Được đề nghị",
     award: "Hình thức khen thưởng",
     province: "Tỉnh, thành phố",

@@ -1,14 +1,14 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
+import type { PublishedNomination } from "../../../schemas/nominations/published-nomination.ts";
 import type { Organisation, Season } from "../../../schemas/registry/registry.ts";
-import { DataTable } from "../../platform/components/data-table.tsx";
-import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
-import type { PublishedNomination } from "../../../schemas/nominations/published-nomination.ts";
-import { nomineesMessages } from "./nominees.messages.ts";
+import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
+import { DataTable } from "../../platform/components/data-table.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { PageLinks } from "../../platform/components/page-links.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { nomineesMessages } from "./nominees.messages.ts";
 
 type Props = {
   readonly nominees: readonly PublishedNomination[];
@@ -52,9 +52,7 @@ export const NomineesPage = ({ nominees, units, seasons, total, isCut, next }: P
                 name: (
                   <div>
                     {labelNominee(entry.nominee)}
-                    {entry.nominee.kind === "individual" && (
-                      <span class="facts">{unitName(entry)}</span>
-                    )}
+                    {entry.nominee.kind === "individual" && <span class="facts">{unitName(entry)}</span>}
                   </div>
                 ),
                 award: getAward(entry.award).name[language],

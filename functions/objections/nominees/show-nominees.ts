@@ -1,10 +1,10 @@
+import { compareNames, compareNominees } from "../../../schemas/values/name-order.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
+import { slicePage } from "../../platform/pure/slice-page.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
 import { NomineesPage } from "./nominees.page.tsx";
-import { compareNames, compareNominees } from "../../../schemas/values/name-order.ts";
-import { slicePage } from "../../platform/pure/slice-page.ts";
 
 const dependencies = [providers.clock, providers.nominations, providers.registry];
 
@@ -23,12 +23,9 @@ export async function showNominees(
   const batch = await nominations.listPublished(clock.now(), cursor);
   const published = batch.items
     .filter(({ state }) => state !== "closed")
-    .toSorted(
-      (a, b) => compareNames(a.seasonId, b.seasonId) || compareNominees(a.nominee, b.nominee),
-    );
+    .toSorted((a, b) => compareNames(a.seasonId, b.seasonId) || compareNominees(a.nominee, b.nominee));
   const { items, next: nextOffset } = slicePage(published, pageSize, offset);
-  const next =
-    nextOffset === undefined ? batch.next && `0.${batch.next}` : `${nextOffset}.${cursor}`;
+  const next = nextOffset === undefined ? batch.next && `0.${batch.next}` : `${nextOffset}.${cursor}`;
   const [units, seasons] = await Promise.all([
     registry.findOrganisations([...new Set(items.map(({ nominee }) => nominee.organisationId))]),
     Promise.all([...new Set(items.map(({ seasonId }) => seasonId))].map(registry.findSeason)),

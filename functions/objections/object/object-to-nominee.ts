@@ -1,23 +1,23 @@
 import { Id } from "../../../schemas/primitives.ts";
 import * as providers from "../../adapters/providers.ts";
-import { withBrowserCookie } from "../../platform/http/browser-cookie.ts";
+import { sanitiseLinkCode } from "../../auth/sign-in/sign-in.rules.ts";
+import { verifyEmailMessages } from "../../auth/verify-email.messages.ts";
+import { VerifyEmailPage } from "../../auth/verify-email.page.tsx";
+import { sendVerificationCode, redeemVerificationCode } from "../../auth/verify-email.ts";
+import { isPublished } from "../../nominations/dossier/objections.rules.ts";
 import { carryInput, withErrors } from "../../platform/forms/form.rules.ts";
+import { serveForm } from "../../platform/forms/serve-form.ts";
+import { withBrowserCookie } from "../../platform/http/browser-cookie.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
-import { isPublished } from "../../nominations/dossier/objections.rules.ts";
-import { verifyEmailMessages } from "../../auth/verify-email.messages.ts";
-import { VerifyEmailPage } from "../../auth/verify-email.page.tsx";
-import { sendVerificationCode, redeemVerificationCode } from "../../auth/verify-email.ts";
-import { sanitiseLinkCode } from "../../auth/sign-in/sign-in.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { objectionCodeMail } from "./object.mails.ts";
-import { ObjectionOutcomePage, ObjectionFormPage } from "./object.page.tsx";
 import { objectionFormMessages } from "./object.messages.ts";
+import { ObjectionOutcomePage, ObjectionFormPage } from "./object.page.tsx";
 import { maxObjectionsPerHour, formatObjectionText, objectionForm } from "./object.rules.ts";
 import { raiseObjection } from "./raise-objection.ts";
-import { serveForm } from "../../platform/forms/serve-form.ts";
 
 const dependencies = [
   providers.clock,
@@ -50,12 +50,7 @@ export async function objectToNominee(
   const { data: id } = Id.safeParse(params.nomination);
   const nomination = id && (await deps.nominations.find(id));
   if (!nomination || !isPublished(nomination, deps.clock.now()))
-    return htmlReply(
-      pageContext,
-      ObjectionOutcomePage,
-      { outcome: "over", unsaved: unchecked },
-      410,
-    );
+    return htmlReply(pageContext, ObjectionOutcomePage, { outcome: "over", unsaved: unchecked }, 410);
 
   const formPath = pagePathname(pageContext);
   const formInput = { ...carryInput(unchecked), email: form.get("email") ?? "" };
@@ -68,8 +63,7 @@ export async function objectToNominee(
     return htmlReply(pageContext, VerifyEmailPage, { ...verificationProps, code });
   }
   const isGoingBack = form.has("change");
-  if (form.has("code") && !isGoingBack)
-    return redeemCode(deps, request, pageProps, verificationProps);
+  if (form.has("code") && !isGoingBack) return redeemCode(deps, request, pageProps, verificationProps);
   const reply = await serveForm(request, {
     form: definition,
     isGoingBack,
@@ -136,10 +130,7 @@ const isWithinRateLimits = async (
   email: string,
   nominationId: Id,
 ): Promise<boolean> =>
-  (await webSessions.tryConsumeRateLimit(
-    `objections of ${email}`,
-    maxObjectionsPerHour.perAddress,
-  )) &&
+  (await webSessions.tryConsumeRateLimit(`objections of ${email}`, maxObjectionsPerHour.perAddress)) &&
   webSessions.tryConsumeRateLimit(`objections to ${nominationId}`, maxObjectionsPerHour.perNominee);
 
 export const handler = page({

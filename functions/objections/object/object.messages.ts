@@ -44,8 +44,7 @@ export const objectionFormMessages = defineMessages({
     whatHint:
       "Say what happened, where and when. For example: in 2021 the cooperative owed wages to 12 workers. Please do not give your name here.",
     evidence: "Where can that be checked?",
-    evidenceHint:
-      "For example: a document number, an office that holds the file, or a news article.",
+    evidenceHint: "For example: a document number, an office that holds the file, or a news article.",
     name: "Your name",
     email: "Your email address",
     emailHint: "A verification code is sent to this address, and later the answer.",

@@ -1,19 +1,19 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
+import { toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
 import { SubmitScope, Button } from "../../platform/components/forms/button.tsx";
+import { UnsavedInput } from "../../platform/components/forms/unsaved-input.tsx";
 import { HelpLine } from "../../platform/components/help-line.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import { toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
-import { pagePathname } from "../../platform/pure/page-context.ts";
-import { UnsavedInput } from "../../platform/components/forms/unsaved-input.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
-import type { objectionForm } from "./object.rules.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { objectionFormMessages } from "./object.messages.ts";
-import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
+import type { objectionForm } from "./object.rules.ts";
 
 type Props = {
   readonly nomination: Nomination;

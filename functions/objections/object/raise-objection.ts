@@ -1,7 +1,7 @@
 import type { ObjectionInput } from "../../../schemas/nominations/objection.ts";
+import { isPublished } from "../../nominations/dossier/objections.rules.ts";
 import { normaliseMailbox } from "../../platform/pure/people/same-person.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
-import { isPublished } from "../../nominations/dossier/objections.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 
 /**
@@ -22,9 +22,7 @@ export async function raiseObjection(
     ]);
     const at = clock.now();
     if (!before || !isPublished(before, at)) return "over";
-    const earlier = objections.find(
-      (objection) => normaliseMailbox(objection.email) === normaliseMailbox(email),
-    );
+    const earlier = objections.find((objection) => normaliseMailbox(objection.email) === normaliseMailbox(email));
     if (earlier) return earlier.text === text ? "sent" : "stood";
     const number = objections.length + 1;
     const after = { ...before, objected: before.objected ?? at, updatedAt: at };
@@ -32,9 +30,7 @@ export async function raiseObjection(
       before,
       after,
       objections: [{ nominationId, number, name, email, text, nominee: before.nominee.name, at }],
-      events: [
-        { kind: "objected", at, actor: { kind: "body", name: anonymousObjectorName }, facts: {} },
-      ],
+      events: [{ kind: "objected", at, actor: { kind: "body", name: anonymousObjectorName }, facts: {} }],
     });
     return "sent";
   });

@@ -145,16 +145,13 @@
     if (linkKey && url.pathname === linkPath) return groups.size > 0;
     form.addEventListener("submit", () => {
       if (idsStartingWith(id).length === 0 || form.querySelector("[name=draftId]")) return;
-      form.append(
-        Object.assign(element("input", "", ""), { type: "hidden", name: "draftId", value: id }),
-      );
+      form.append(Object.assign(element("input", "", ""), { type: "hidden", name: "draftId", value: id }));
       sessionStorage.setItem(prefix, id);
     });
     form.addEventListener("submit", () =>
       update(id, (fields) => {
         // What another tab typed into the same form is not part of this submission.
-        for (const [name, group] of groups)
-          if (fields[name]?.value === valueOf(group)) fields[name].sent = true;
+        for (const [name, group] of groups) if (fields[name]?.value === valueOf(group)) fields[name].sent = true;
       }),
     );
     return groups.size > 0;
@@ -174,8 +171,7 @@
   document.querySelector("form[action='/sign-out']")?.addEventListener("submit", () => {
     for (const id of idsStartingWith("")) localStorage.removeItem(prefix + id);
   });
-  for (const id of idsStartingWith(""))
-    if (Date.now() - load(id).at > lifetimeMs) localStorage.removeItem(prefix + id);
+  for (const id of idsStartingWith("")) if (Date.now() - load(id).at > lifetimeMs) localStorage.removeItem(prefix + id);
 
   if (linkKey) {
     // Releases up to data format 6 kept a draft for each link.
@@ -199,7 +195,6 @@
   const hasFields = [...document.querySelectorAll(forms)].filter(watch).length > 0;
   if (!hasFields && document.querySelector(".notice.done")) {
     dropSent(scopeOf(location.href));
-    if (posted !== undefined && sessionStorage.getItem(prefix))
-      dropSent(sessionStorage.getItem(prefix));
+    if (posted !== undefined && sessionStorage.getItem(prefix)) dropSent(sessionStorage.getItem(prefix));
   }
 })();

@@ -1,20 +1,12 @@
 /* Runs the WebAuthn ceremony before submitting a form that needs a passkey. */
 const fromBase64Url = (text) =>
-  Uint8Array.from(atob(text.replaceAll("-", "+").replaceAll("_", "/")), (char) =>
-    char.charCodeAt(0),
-  );
+  Uint8Array.from(atob(text.replaceAll("-", "+").replaceAll("_", "/")), (char) => char.charCodeAt(0));
 const toBase64Url = (buffer) =>
   btoa(String.fromCharCode(...new Uint8Array(buffer)))
     .replaceAll("+", "-")
     .replaceAll("/", "_")
     .replaceAll("=", "");
-const responseFields = [
-  "clientDataJSON",
-  "authenticatorData",
-  "signature",
-  "attestationObject",
-  "userHandle",
-];
+const responseFields = ["clientDataJSON", "authenticatorData", "signature", "attestationObject", "userHandle"];
 const serializeCredential = ({ id, type, response }) =>
   JSON.stringify({
     id,
@@ -22,9 +14,7 @@ const serializeCredential = ({ id, type, response }) =>
     type,
     clientExtensionResults: {},
     response: Object.fromEntries(
-      responseFields
-        .filter((field) => response[field])
-        .map((field) => [field, toBase64Url(response[field])]),
+      responseFields.filter((field) => response[field]).map((field) => [field, toBase64Url(response[field])]),
     ),
   });
 
@@ -60,15 +50,12 @@ document.querySelectorAll("form[data-passkey]").forEach((form) => {
   const { proof, made } = form.elements;
   form.addEventListener("submit", async (event) => {
     const { submitter } = event;
-    const chosenValues = [submitter, ...form.querySelectorAll("input:checked")].map(
-      (control) => control?.value,
-    );
+    const chosenValues = [submitter, ...form.querySelectorAll("input:checked")].map((control) => control?.value);
     const needsPasskey = form.dataset.passkey === "" || chosenValues.includes(form.dataset.passkey);
     if (!needsPasskey || form.dataset.ready === "yes") return;
     event.preventDefault();
     try {
-      if (proof && proof.value === "")
-        proof.value = serializeCredential(await getAssertion(proof.dataset));
+      if (proof && proof.value === "") proof.value = serializeCredential(await getAssertion(proof.dataset));
       if (made) made.value = serializeCredential(await createCredential(made.dataset));
       form.dataset.ready = "yes";
       form.requestSubmit(submitter);

@@ -18,10 +18,7 @@
         .then((response) => (response.ok ? response.text() : ""))
         .catch(() => "");
       if (isInUse) return;
-      if (
-        html &&
-        listPending(new DOMParser().parseFromString(html, "text/html")) !== listPending(document)
-      )
+      if (html && listPending(new DOMParser().parseFromString(html, "text/html")) !== listPending(document))
         return location.replace(location.pathname);
     }
   };

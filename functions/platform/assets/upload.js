@@ -4,8 +4,7 @@
 const photoPx = { longSide: 2000, minShortSide: 1400 };
 const jpegQuality = 0.8;
 
-const isJpeg = async (file) =>
-  new Uint8Array(await file.slice(0, 3).arrayBuffer()).join() === "255,216,255";
+const isJpeg = async (file) => new Uint8Array(await file.slice(0, 3).arrayBuffer()).join() === "255,216,255";
 
 /** Returns a smaller, upright copy of a large JPEG, and any other file as it is. Rejects if the browser cannot. */
 const shrinkPhoto = async (file) => {
@@ -14,10 +13,7 @@ const shrinkPhoto = async (file) => {
   const photo = await createImageBitmap(file, { imageOrientation: "from-image" });
   try {
     const { width, height } = photo;
-    const scale = Math.max(
-      photoPx.longSide / Math.max(width, height),
-      photoPx.minShortSide / Math.min(width, height),
-    );
+    const scale = Math.max(photoPx.longSide / Math.max(width, height), photoPx.minShortSide / Math.min(width, height));
     if (scale >= 1) return file;
     const canvas = document.createElement("canvas");
     canvas.width = Math.round(width * scale);
@@ -93,8 +89,7 @@ document.querySelectorAll("form[data-upload]").forEach((form) => {
         if (!lengthComputable) return;
         const percent = Math.floor((100 * loaded) / total);
         // Announce progress to screen readers in steps of 25% only.
-        if (Math.floor(percent / 25) > Math.floor(bar.value / 25))
-          status.textContent = `${text} ${percent} %`;
+        if (Math.floor(percent / 25) > Math.floor(bar.value / 25)) status.textContent = `${text} ${percent} %`;
         bar.value = percent;
       });
       request.addEventListener("loadend", () => resolve(request.status));
@@ -118,9 +113,7 @@ document.querySelectorAll("form[data-upload]").forEach((form) => {
 
   const sendChosen = async () => {
     // Pickers report files in no fixed order. Cameras and scanners number theirs.
-    const files = Array.from(input.files).sort((a, b) =>
-      a.name.localeCompare(b.name, "vi", { numeric: true }),
-    );
+    const files = Array.from(input.files).sort((a, b) => a.name.localeCompare(b.name, "vi", { numeric: true }));
     if (files.length === 0) return;
     const withFileName = (file, text) => (files.length > 1 ? `${file.name}: ${text}` : text);
     if (files.length > Number(maxFiles)) return refuse(tooMany);
@@ -154,8 +147,7 @@ document.querySelectorAll("form[data-upload]").forEach((form) => {
       const text = note + uploading + count;
       let code = await send(content, text);
       // A new signature starts a new batch, which could replace the files that were already sent.
-      if (code === 403 && sent.size === 0 && (await renewSignature()))
-        code = await send(content, text);
+      if (code === 403 && sent.size === 0 && (await renewSignature())) code = await send(content, text);
       if (code === 0 || code >= 400) {
         bar.remove();
         setBusy(false);

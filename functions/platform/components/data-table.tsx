@@ -48,10 +48,7 @@ export const DataTable = <Key extends string>({
     </table>
   );
 
-const renderRow = <Key extends string>(
-  columns: readonly Column<Key>[],
-  row: Readonly<Record<Key, Child>>,
-) => (
+const renderRow = <Key extends string>(columns: readonly Column<Key>[], row: Readonly<Record<Key, Child>>) => (
   <tr>
     {columns.map(({ key, title, numeric }, index) =>
       index === 0 ? (

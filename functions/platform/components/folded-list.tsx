@@ -58,9 +58,9 @@ export const FoldedList = <Item,>(props: Props<Item>) => {
 };
 
 const Totals = ({ labels }: { readonly labels: readonly string[] }) => {
-  const rows: (readonly [string, readonly string[]])[] = [
-    ...Map.groupBy(labels, (label) => label),
-  ].toSorted(([a], [b]) => compareNames(a, b));
+  const rows: (readonly [string, readonly string[]])[] = [...Map.groupBy(labels, (label) => label)].toSorted(
+    ([a], [b]) => compareNames(a, b),
+  );
   if (rows.length > 1) rows.push([longListMessages[usePageContext().language].total, labels]);
   return (
     <dl class="totals">
@@ -90,9 +90,7 @@ export const NameFolds = <Item,>(props: FoldsProps<Item> & { readonly title: str
     props.title,
     items,
     groups.length > 1
-      ? groups
-          .toSorted(([a], [b]) => compareNames(a, b))
-          .map(([title, part]) => fold(title, part, render(part)))
+      ? groups.toSorted(([a], [b]) => compareNames(a, b)).map(([title, part]) => fold(title, part, render(part)))
       : render(items),
   );
 };

@@ -21,8 +21,7 @@ export const Contact = ({ national }: { readonly national: string }) => {
   const { language, helpLine, ownAlliance } = usePageContext();
   return (
     <>
-      {ownAlliance ? uiMessages[language].own.help(ownAlliance.name) : national}{" "}
-      <HelpLine line={helpLine} />
+      {ownAlliance ? uiMessages[language].own.help(ownAlliance.name) : national} <HelpLine line={helpLine} />
     </>
   );
 };

@@ -1,15 +1,15 @@
-import { routes } from "../../../schemas/routes/routes.ts";
 import type { Child } from "hono/jsx";
+import { routes } from "../../../schemas/routes/routes.ts";
 import { assetPaths } from "../assets/paths.ts";
-import { helpRoleFor, navigationItemsFor } from "../site/navigation.rules.ts";
+import { formMessages } from "../forms/form.messages.ts";
 import { uiMessages } from "../messages/ui.messages.ts";
+import { helpRoleFor, navigationItemsFor } from "../site/navigation.rules.ts";
 import { CsrfField } from "./forms/field.tsx";
 import { HeadBasics } from "./head-basics.tsx";
 import { Contact } from "./help-line.tsx";
-import { Icon } from "./state-tag.tsx";
-import { formMessages } from "../forms/form.messages.ts";
-import { usePageContext } from "./use-page-context.ts";
 import { SiteSearch } from "./site-search.tsx";
+import { Icon } from "./state-tag.tsx";
+import { usePageContext } from "./use-page-context.ts";
 
 type Script = "upload" | "compare" | "passkey" | "viewer" | "points";
 
@@ -32,13 +32,7 @@ export const Layout = ({ title, width = "reading", script, refresh, children }: 
       <head>
         <HeadBasics title={`${title} – ${uiMessages[language].product}`} />
         {refresh && <meta http-equiv="refresh" content={`${refresh.seconds}; url=${refresh.to}`} />}
-        <link
-          rel="preload"
-          href={assetPaths.regularVietnamese}
-          as="font"
-          type="font/woff2"
-          crossorigin=""
-        />
+        <link rel="preload" href={assetPaths.regularVietnamese} as="font" type="font/woff2" crossorigin="" />
         {[script ?? []].flat().map((name) => (
           <script src={assetPaths[name]} defer></script>
         ))}
@@ -167,10 +161,7 @@ const Emblem = () => (
   <svg viewBox="0 0 32 32" width={30} height={30} aria-hidden="true">
     <circle cx={16} cy={16} r={16} fill="#a5161d" />
     <circle cx={16} cy={16} r={12.6} fill="none" stroke="#f0d391" stroke-width={1.2} />
-    <path
-      fill="#f0d391"
-      d="m16 8 1.9 5.5h5.8l-4.7 3.5 1.7 5.6L16 19.2l-4.7 3.4 1.7-5.6-4.7-3.5h5.8Z"
-    />
+    <path fill="#f0d391" d="m16 8 1.9 5.5h5.8l-4.7 3.5 1.7 5.6L16 19.2l-4.7 3.4 1.7-5.6-4.7-3.5h5.8Z" />
   </svg>
 );
 

@@ -11,8 +11,7 @@ export const SiteSearch = () => {
   const { language, path, viewer } = pageContext;
   if (!findViewerSeat(viewer, audiences.provinceManagers.roles)) return null;
   const { label, hint, act } = uiMessages[language].search;
-  const query =
-    pagePathname(pageContext) === routes.search() ? path.slice(routes.search().length) : "";
+  const query = pagePathname(pageContext) === routes.search() ? path.slice(routes.search().length) : "";
   return (
     <form class="search" role="search" aria-label={label} method="get" action={routes.search()}>
       <input

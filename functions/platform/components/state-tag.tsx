@@ -1,15 +1,5 @@
 /** The name of a status icon. Each has one meaning on all pages and always appears beside text. */
-export type IconName =
-  | "tick"
-  | "check"
-  | "dot"
-  | "ring"
-  | "half"
-  | "cross"
-  | "back"
-  | "alert"
-  | "info"
-  | "pause";
+export type IconName = "tick" | "check" | "dot" | "ring" | "half" | "cross" | "back" | "alert" | "info" | "pause";
 
 const iconPaths: Readonly<Record<IconName, string>> = {
   tick: "M8 1a7 7 0 1 0 0 14A7 7 0 0 0 8 1Zm-1 9.8L3.9 7.7l1.2-1.2L7 8.4l4-4 1.2 1.2Z",

@@ -32,9 +32,7 @@ export const checkboxes = <const Value extends string>(
     const value = options.options.map((option) => option.value).filter((one) => ticked.has(one));
     const messages = formMessages[language];
     if (value.length < ticked.size) return { error: messages.notOffered(options.label) };
-    return value.length > 0
-      ? { value }
-      : { error: options.error ?? messages.unchosen(options.label), isEmpty: true };
+    return value.length > 0 ? { value } : { error: options.error ?? messages.unchosen(options.label), isEmpty: true };
   },
 });
 
@@ -43,16 +41,10 @@ export const checkbox = (options: FieldTexts): FieldDefinition<boolean> => ({
   read: (input, name) => ({ value: input.get(name) === "yes" }),
 });
 
-export const consent = (
-  options: FieldTexts & { readonly value?: string },
-): FieldDefinition<true> => ({
+export const consent = (options: FieldTexts & { readonly value?: string }): FieldDefinition<true> => ({
   control: { ...options, kind: "consent" },
   read: (input, name, language) =>
-    (
-      options.value === undefined
-        ? readConsent(input) !== "missing"
-        : input.get(name) === options.value
-    )
+    (options.value === undefined ? readConsent(input) !== "missing" : input.get(name) === options.value)
       ? { value: true }
       : { error: options.error ?? uiMessages[language].unticked },
 });

@@ -27,11 +27,7 @@ type Definition = {
  * A polynomial checksum of a field's value, so that two spellings of one date are no change. It is
  * no protection against forgery.
  */
-const checksumOf = (
-  { fields, language }: Definition,
-  input: URLSearchParams,
-  name: string,
-): string => {
+const checksumOf = ({ fields, language }: Definition, input: URLSearchParams, name: string): string => {
   const result = fields[name]?.read(input, name, language);
   const value = result && "value" in result ? result.value : textsOf(input, name);
   let sum = 0;
@@ -61,10 +57,7 @@ export const mergeEdits = (
   const input = new URLSearchParams(posted);
   const changes: FieldChange[] = [];
   for (const field of Object.keys(form.fields)) {
-    const [storedSum, postedSum] = [
-      checksumOf(form, stored, field),
-      checksumOf(form, posted, field),
-    ];
+    const [storedSum, postedSum] = [checksumOf(form, stored, field), checksumOf(form, posted, field)];
     if (served.has(storedSum) || storedSum === postedSum) continue;
     const saved = textsOf(stored, field);
     if (served.has(postedSum)) {

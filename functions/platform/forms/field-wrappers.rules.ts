@@ -1,10 +1,7 @@
 import type { FieldDefinition, FieldResult } from "./field-types.rules.ts";
 
 /** Allows a field to be empty. Its value is then undefined. */
-export const optional = <Value>({
-  control,
-  read,
-}: FieldDefinition<Value>): FieldDefinition<Value | undefined> => ({
+export const optional = <Value>({ control, read }: FieldDefinition<Value>): FieldDefinition<Value | undefined> => ({
   control: { ...control, optional: true },
   read: (input, name, language) => {
     const result = read(input, name, language);
@@ -24,10 +21,7 @@ export const onlyIf = <Value>(
 });
 
 /** Includes a field in some variants of a form. In the others it is neither shown nor read. */
-export const when = <Value>(
-  isAsked: boolean,
-  definition: FieldDefinition<Value>,
-): FieldDefinition<Value | undefined> =>
+export const when = <Value>(isAsked: boolean, definition: FieldDefinition<Value>): FieldDefinition<Value | undefined> =>
   isAsked
     ? definition
     : {
@@ -36,10 +30,7 @@ export const when = <Value>(
       };
 
 /** Gives a value to requests that lack the field altogether, as those of an earlier release do. */
-export const ifAbsent = <Value>(
-  value: Value,
-  { control, read }: FieldDefinition<Value>,
-): FieldDefinition<Value> => ({
+export const ifAbsent = <Value>(value: Value, { control, read }: FieldDefinition<Value>): FieldDefinition<Value> => ({
   control,
   read: (input, name, language) => (input.has(name) ? read(input, name, language) : { value }),
 });

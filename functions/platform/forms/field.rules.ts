@@ -1,13 +1,8 @@
 import { type Language, Line, type LocalDate, Prose } from "../../../schemas/primitives.ts";
 import { formatLongDate } from "../../../schemas/values/dates.ts";
 import { numberMessages } from "../messages/numbers.messages.ts";
-import {
-  formatFigure,
-  normaliseNumberInput,
-  type NumberField,
-  parseNumber,
-} from "../pure/number-input.ts";
 import { unprintableError } from "../messages/unprintable.messages.ts";
+import { formatFigure, normaliseNumberInput, type NumberField, parseNumber } from "../pure/number-input.ts";
 import { checkbox, checkboxes, choice, consent } from "./choice-fields.rules.ts";
 import type { FieldDefinition, FieldResult, FieldTexts } from "./field-types.rules.ts";
 import { ifAbsent, ifEmpty, onlyIf, optional, refine, when } from "./field-wrappers.rules.ts";
@@ -46,9 +41,7 @@ const checkText =
     if (text.length < minChars) return { error: error ?? messages.tooShort(label, minChars) };
     const unprintable = printed === true ? unprintableError(text, language) : undefined;
     if (unprintable !== undefined) return { error: unprintable };
-    return schema?.safeParse(text).success === false
-      ? { error: error ?? messages.invalid(label) }
-      : { value: text };
+    return schema?.safeParse(text).success === false ? { error: error ?? messages.invalid(label) } : { value: text };
   };
 
 type LineOptions = TextOptions & {
@@ -85,8 +78,7 @@ const number = (options: NumberOptions): FieldDefinition<number> => {
     read: readText(options, normaliseNumberInput, (text, language) => {
       const messages = formMessages[language];
       const parsed = parseNumber(text, of);
-      if (parsed.kind === "ambiguous")
-        return { error: numberMessages[language][parsed.doubt](text, parsed.spellings) };
+      if (parsed.kind === "ambiguous") return { error: numberMessages[language][parsed.doubt](text, parsed.spellings) };
       if (parsed.kind !== "number") return { error: error ?? messages.number(label) };
       const { value } = parsed;
       if (min !== undefined && value < min)
@@ -114,10 +106,7 @@ const explainReading = (
   language: Language,
   invalid: string,
 ): { readonly error: string } => ({
-  error:
-    reading.kind === "ambiguous"
-      ? formMessages[language].didYouMean(text, reading.readings)
-      : invalid,
+  error: reading.kind === "ambiguous" ? formMessages[language].didYouMean(text, reading.readings) : invalid,
 });
 
 const date = (
@@ -128,8 +117,7 @@ const date = (
     const { label, error, min, max } = options;
     const messages = formMessages[language];
     const reading = readDate(text);
-    if (reading.kind !== "value")
-      return explainReading(reading, text, language, error ?? messages.date(label));
+    if (reading.kind !== "value") return explainReading(reading, text, language, error ?? messages.date(label));
     const { value } = reading;
     if (min !== undefined && value < min)
       return { error: error ?? messages.atLeast(label, formatLongDate(min, language)) };

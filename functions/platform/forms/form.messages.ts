@@ -29,8 +29,7 @@ export const formMessages = defineMessages({
     unchanged: "Ông/bà không sửa ô này, nên bản đang lưu được giữ.",
     empty: "(để trống)",
     tooLateTitle: "Nội dung vừa gửi không được ghi",
-    tooLate:
-      "Việc này đã được trả lời hoặc đã khép lại trước đó. Trang này cho thấy điều đang có hiệu lực.",
+    tooLate: "Việc này đã được trả lời hoặc đã khép lại trước đó. Trang này cho thấy điều đang có hiệu lực.",
     typed: "Nội dung ông/bà đã ghi",
     sessionEnded:
       "Nội dung vừa gửi chưa được ghi, nhưng trang này vẫn giữ. Đăng nhập lại ngay dưới đây rồi gửi tiếp, không phải gõ lại.",
@@ -51,8 +50,7 @@ export const formMessages = defineMessages({
     unchosen: (label) => `Choose an answer for “${label}”`,
     notOffered: (label) => `A choice for “${label}” is not on the list. Choose again`,
     invalid: (label) => `“${label}” is not valid`,
-    tooLong: (label, max, length) =>
-      `“${label}” is too long: at most ${max} characters, now ${length}. Shorten it`,
+    tooLong: (label, max, length) => `“${label}” is too long: at most ${max} characters, now ${length}. Shorten it`,
     tooShort: (label, min) => `“${label}” is too short: at least ${min} characters`,
     year: "Enter a four-digit year, for example 2027",
     number: (label) => `Enter “${label}” as a number, for example: 12`,
@@ -77,8 +75,7 @@ export const formMessages = defineMessages({
     typed: "What you typed",
     sessionEnded:
       "Your submission was not recorded, but this page keeps it. Sign in again below and send it, without typing it again.",
-    otherTab:
-      "Signed in on another tab? Return to this page and press the button above, leaving the field empty.",
+    otherTab: "Signed in on another tab? Return to this page and press the button above, leaving the field empty.",
     resendTitle: "Your input is still here, and has not been sent",
     resendLead:
       "The form was opened during an earlier sign-in, so nothing was recorded. Press “Send again” to do what you had asked for.",

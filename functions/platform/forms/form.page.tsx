@@ -98,8 +98,7 @@ export const FormField = <F extends Fields>({ form, name, more, omit = [] }: For
   const value = convertLegacyFont(input.get(name) ?? "");
   const result = definition.read(input, name, language);
   const understood = "error" in result ? undefined : result.understood;
-  const offered =
-    "options" in control ? control.options.filter((option) => !omit.includes(option.value)) : [];
+  const offered = "options" in control ? control.options.filter((option) => !omit.includes(option.value)) : [];
   switch (control.kind) {
     case "omitted":
       return null;
@@ -137,11 +136,7 @@ export const FormField = <F extends Fields>({ form, name, more, omit = [] }: For
       return (
         <>
           {control.value === undefined && <input type="hidden" name="consentAsked" value="yes" />}
-          <CheckboxField
-            {...props}
-            value={control.value ?? "yes"}
-            checked={value === (control.value ?? "yes")}
-          />
+          <CheckboxField {...props} value={control.value ?? "yes"} checked={value === (control.value ?? "yes")} />
         </>
       );
   }
@@ -184,9 +179,7 @@ const BothVersions = ({ form, change }: StateProps & { readonly change: FieldCha
   return (
     <>
       <h3>
-        <a href={`#${change.field}`}>
-          {[control?.section, control?.label].filter(Boolean).join(" – ")}
-        </a>
+        <a href={`#${change.field}`}>{[control?.section, control?.label].filter(Boolean).join(" – ")}</a>
       </h3>
       <SummaryList
         rows={[

@@ -48,18 +48,18 @@ export type FormDefinition<F extends Fields> = {
 };
 
 /** The state of the form that a function such as `questionForm` defines, for a page's props. */
-export type StateOf<Define extends (...args: never[]) => { readonly blank: () => unknown }> =
-  ReturnType<ReturnType<Define>["blank"]>;
+export type StateOf<Define extends (...args: never[]) => { readonly blank: () => unknown }> = ReturnType<
+  ReturnType<Define>["blank"]
+>;
 
 /** The parsed values of the form that a function such as `questionForm` defines. */
-export type ValuesOf<Define extends (...args: never[]) => { readonly blank: () => FormState }> =
-  Values<ReturnType<ReturnType<Define>["blank"]>["fields"]>;
+export type ValuesOf<Define extends (...args: never[]) => { readonly blank: () => FormState }> = Values<
+  ReturnType<ReturnType<Define>["blank"]>["fields"]
+>;
 
 export const toFormInput = (texts: FieldInput): URLSearchParams =>
   new URLSearchParams(
-    Object.entries(texts).flatMap(([name, value = []]) =>
-      [value].flat().map((text): [string, string] => [name, text]),
-    ),
+    Object.entries(texts).flatMap(([name, value = []]) => [value].flat().map((text): [string, string] => [name, text])),
   );
 
 /**
@@ -89,8 +89,7 @@ export const defineForm = <F extends Fields>(
   const parse = (posted: URLSearchParams, stored?: FieldInput): ParsedForm<F> => {
     const state = stored ? edit(stored) : blank();
     const merged = stored && mergeEdits(state, posted, state.input);
-    if (merged && merged.changes.length > 0)
-      return { ...withoutConsent({ ...state, ...merged }), status: 409 };
+    if (merged && merged.changes.length > 0) return { ...withoutConsent({ ...state, ...merged }), status: 409 };
 
     const values: Record<string, unknown> = {};
     const fieldMessages = new Map<string, string>();
@@ -121,8 +120,7 @@ export const carryAllInput = ({ fields, input }: FormState): Readonly<Record<str
 /** Unticks the consent boxes, because what the user consented to has changed. */
 export const withoutConsent = <F extends Fields>(form: FormState<F>): FormState<F> => {
   const input = new URLSearchParams(form.input);
-  for (const [name, { control }] of Object.entries(form.fields))
-    if (control.kind === "consent") input.delete(name);
+  for (const [name, { control }] of Object.entries(form.fields)) if (control.kind === "consent") input.delete(name);
   return { ...form, input };
 };
 

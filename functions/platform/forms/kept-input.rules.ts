@@ -30,8 +30,7 @@ export const fromCarriedFields = (form: URLSearchParams): KeptInput | undefined 
       }
     : undefined;
 
-const technicalName =
-  /^(?:nonce|code|proof|challenge|shown|draftId|to|keptAction|.*seen|.*version)$/iu;
+const technicalName = /^(?:nonce|code|proof|challenge|shown|draftId|to|keptAction|.*seen|.*version)$/iu;
 
 /** Option values and ids are lower-case words, constants or long tokens. */
 const technicalValue = /^(?:[a-z][a-z\d-]*|[A-Z]+_[A-Z_]+|[\w.-]{32,}|\s*)$/u;

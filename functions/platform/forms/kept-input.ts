@@ -1,6 +1,6 @@
 import { InvalidInput } from "../pure/errors.ts";
-import { readSetting } from "../setting.ts";
 import type { ParsedRequest } from "../request.ts";
+import { readSetting } from "../setting.ts";
 import { fromCarriedFields, type KeptInput } from "./kept-input.rules.ts";
 
 /**
@@ -22,9 +22,7 @@ export const keepInput = async (request: ParsedRequest): Promise<KeptInput | und
   return fields && fields.size > 0 ? { action: request.path, fields } : undefined;
 };
 
-const readUploadFields = async ({
-  readUpload,
-}: ParsedRequest): Promise<URLSearchParams | undefined> => {
+const readUploadFields = async ({ readUpload }: ParsedRequest): Promise<URLSearchParams | undefined> => {
   try {
     return (await readUpload?.())?.fields;
   } catch (error) {

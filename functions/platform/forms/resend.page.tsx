@@ -1,11 +1,11 @@
 import { routes } from "../../../schemas/routes/routes.ts";
 import { ResendForm, TypedTexts } from "../components/forms/kept-input.tsx";
-import { Layout, PageHead } from "../components/layout.tsx";
 import { SignInForm } from "../components/forms/sign-in-form.tsx";
+import { Layout, PageHead } from "../components/layout.tsx";
+import { usePageContext } from "../components/use-page-context.ts";
 import { problemMessages } from "../messages/problems.messages.ts";
 import { formMessages } from "./form.messages.ts";
 import { type KeptInput, listTypedTexts } from "./kept-input.rules.ts";
-import { usePageContext } from "../components/use-page-context.ts";
 
 type Props = { readonly kept: KeptInput };
 

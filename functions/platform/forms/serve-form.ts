@@ -1,5 +1,5 @@
-import { htmlReply, type Markup, type Reply, seeOther } from "../reply.ts";
 import type { PageRequest } from "../page.ts";
+import { htmlReply, type Markup, type Reply, seeOther } from "../reply.ts";
 import {
   type FieldInput,
   type FieldMessages,
@@ -48,9 +48,7 @@ export async function serveForm<F extends Fields>(
   { form, stored, defaults, isGoingBack, save, ...view }: FormSpec<F>,
 ): Promise<Reply> {
   const show = (state: FormState<F>, status = 200) =>
-    "show" in view
-      ? view.show(state, status)
-      : htmlReply(request.pageContext, view.render, state, status);
+    "show" in view ? view.show(state, status) : htmlReply(request.pageContext, view.render, state, status);
   if (request.method === "GET") {
     const input = toFormInput({ ...stored, ...defaults });
     return show({ ...(stored ? form.edit(stored) : form.blank()), input });

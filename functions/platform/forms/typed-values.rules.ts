@@ -17,8 +17,7 @@ const suggest = (readings: readonly (string | undefined)[]): Reading => {
 };
 
 /** Formats a date the way it is typed: `16/10/2022`. */
-export const formatDateForInput = (date: LocalDate): string =>
-  date.split("-").toReversed().join("/");
+export const formatDateForInput = (date: LocalDate): string => date.split("-").toReversed().join("/");
 
 /** Other years are taken for typos. 2999 and 9999 are the usual ways to write "no end". */
 const toDate = (year: string, month: string, day: string): LocalDate | undefined =>
@@ -77,8 +76,7 @@ export const readEmail = (text: string): Reading => {
   const valid = [...new Set(addresses.filter((address) => Email.safeParse(address).success))];
   const [value] = valid;
   // In `nguyen hoa@htx.vn` the first word may belong to the address.
-  if (value === undefined || valid.length > 1 || addresses.some((word) => word !== value))
-    return suggest(valid);
+  if (value === undefined || valid.length > 1 || addresses.some((word) => word !== value)) return suggest(valid);
   const corrected = value
     .replace(/\.(?:con|cmo|comm|vom)$/u, ".com")
     .replace(/@(?:(?:gmial|gamil|gmai|gmal|gmaill|gnail)\.com|gmail\.co)$/u, "@gmail.com");
@@ -104,5 +102,4 @@ export const readPhone = (text: string): Reading => {
 };
 
 /** Groups a Vietnamese phone number for display: `0912 345 678`. */
-export const formatPhone = (phone: string): string =>
-  phone.replace(/^(0\d{3})(\d{3})(\d{3,4})$/u, "$1 $2 $3");
+export const formatPhone = (phone: string): string => phone.replace(/^(0\d{3})(\d{3})(\d{3,4})$/u, "$1 $2 $3");

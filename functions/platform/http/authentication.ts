@@ -1,6 +1,6 @@
 import { createHash, randomBytes } from "node:crypto";
-import * as providers from "../../adapters/providers.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
+import * as providers from "../../adapters/providers.ts";
 import type { Viewer } from "../pure/page-context.ts";
 
 /**
@@ -11,8 +11,7 @@ export const loadViewer = async (cookie: string | undefined): Promise<Viewer | u
   if (cookie === undefined) return undefined;
   const sessionLookup = providers.webSessions.get().find(cookie);
   // Older cookies do not contain the person id, so the session has to be read first.
-  const personId =
-    /^[\w-]{43}\.([\da-z-]{1,80})$/.exec(cookie)?.[1] ?? (await sessionLookup)?.personId;
+  const personId = /^[\w-]{43}\.([\da-z-]{1,80})$/.exec(cookie)?.[1] ?? (await sessionLookup)?.personId;
   if (personId === undefined) return undefined;
   const [session, person, seats] = await Promise.all([
     sessionLookup,
@@ -34,8 +33,7 @@ export const createCsrfToken = (secret: string): string => deriveToken(randomByt
 /** Whether a CSRF token was derived from this secret. */
 export const isValidCsrfToken = (secret: string, token: string | null): boolean =>
   token !== null &&
-  (token === deriveToken(Buffer.from(token.slice(0, 12), "base64url"), secret) ||
-    token === unsaltedToken(secret));
+  (token === deriveToken(Buffer.from(token.slice(0, 12), "base64url"), secret) || token === unsaltedToken(secret));
 
 /** The CSRF token of the first release, sent by a form that was opened before the upgrade. */
 const unsaltedToken = (secret: string): string =>

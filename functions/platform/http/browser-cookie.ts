@@ -20,11 +20,5 @@ export const buildBrowserCookie = (value: string): SetCookie => ({
  * Adds a browser id cookie to a reply if the request had none. The cookie is set with the form that
  * requests a code, so that both codes work if a double click submits it twice.
  */
-export const withBrowserCookie = (
-  { cookies }: Pick<ParsedRequest, "cookies">,
-  random: Random,
-  reply: Reply,
-): Reply =>
-  readBrowserId(cookies) === undefined
-    ? { ...reply, cookies: [buildBrowserCookie(random.token())] }
-    : reply;
+export const withBrowserCookie = ({ cookies }: Pick<ParsedRequest, "cookies">, random: Random, reply: Reply): Reply =>
+  readBrowserId(cookies) === undefined ? { ...reply, cookies: [buildBrowserCookie(random.token())] } : reply;

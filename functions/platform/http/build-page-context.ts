@@ -1,17 +1,13 @@
 import * as providers from "../../adapters/providers.ts";
-import { createCsrfToken } from "./authentication.ts";
+import type { RouteEvent } from "../middleware/route-event.ts";
 import type { PageContext } from "../pure/page-context.ts";
 import type { ParsedRequest } from "../request.ts";
-import type { RouteEvent } from "../middleware/route-event.ts";
 import { readOperator } from "../setting.ts";
+import { createCsrfToken } from "./authentication.ts";
 import { siteContactOf } from "./site-contact.ts";
 
 /** Builds a request's page context. `csrfSecret` is the session cookie or the link token. */
-export const buildPageContext = (
-  request: ParsedRequest,
-  csrfSecret: string,
-  event: RouteEvent,
-): PageContext => ({
+export const buildPageContext = (request: ParsedRequest, csrfSecret: string, event: RouteEvent): PageContext => ({
   language: request.language,
   path: request.path,
   now: providers.clock.get().now(),

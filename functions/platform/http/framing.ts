@@ -6,17 +6,12 @@ export const htmlReplyWithFrames: typeof htmlReply = async (...page) =>
   allowFraming(await htmlReply(...page), { hasFrames: true });
 
 /** Whether a request asks for the version of a document or page that is shown in a frame. */
-export const isFramedRequest = ({ query }: { readonly query: URLSearchParams }): boolean =>
-  query.has("framed");
+export const isFramedRequest = ({ query }: { readonly query: URLSearchParams }): boolean => query.has("framed");
 
 /** Wraps a read-only route, so that its replies to `?framed` may be shown in this site's frames. */
 export const frameable =
-  <Request extends { readonly query: URLSearchParams }>(
-    run: (request: Request) => Promise<Reply>,
-  ) =>
+  <Request extends { readonly query: URLSearchParams }>(run: (request: Request) => Promise<Reply>) =>
   async (request: Request): Promise<Reply> => {
     const reply = await run(request);
-    return isFramedRequest(request)
-      ? allowFraming(reply, { hasFrames: true, isFramed: true })
-      : reply;
+    return isFramedRequest(request) ? allowFraming(reply, { hasFrames: true, isFramed: true }) : reply;
   };

@@ -1,24 +1,21 @@
 import middy from "@middy/core";
 import type { APIGatewayProxyEventV2, Context } from "aws-lambda";
-import { prefersJson } from "../../../schemas/runtime/prefers-json.ts";
 import { Id } from "../../../schemas/primitives.ts";
-import { toHttpResponse, type HttpResponse } from "./http-response.ts";
+import { prefersJson } from "../../../schemas/runtime/prefers-json.ts";
 import { withLogContext } from "../logger.ts";
 import { logInvocation } from "../middleware/log-invocation.ts";
 import { mapErrors, type ErrorFormat } from "../middleware/map-errors.ts";
 import type { RouteEvent, RouteMiddleware } from "../middleware/route-event.ts";
 import { policyHeaders, securityHeaders } from "../middleware/security-headers.ts";
-import { withRequestCache } from "../request-cache.ts";
-import { withWrittenCookie } from "./written-cookie.ts";
-import { toApiReply } from "./problem-details.ts";
 import { Unavailable } from "../pure/errors.ts";
 import type { Reply } from "../reply.ts";
+import { withRequestCache } from "../request-cache.ts";
+import { toHttpResponse, type HttpResponse } from "./http-response.ts";
+import { toApiReply } from "./problem-details.ts";
+import { withWrittenCookie } from "./written-cookie.ts";
 
 /** A Lambda handler behind API Gateway's HTTP API. */
-export type HttpHandler = (
-  event: APIGatewayProxyEventV2,
-  context: Context,
-) => Promise<HttpResponse>;
+export type HttpHandler = (event: APIGatewayProxyEventV2, context: Context) => Promise<HttpResponse>;
 
 type Route = {
   readonly name: string;

@@ -1,5 +1,5 @@
-import type { APIGatewayProxyEventV2, APIGatewayProxyStructuredResultV2 } from "aws-lambda";
 import { gzipSync } from "node:zlib";
+import type { APIGatewayProxyEventV2, APIGatewayProxyStructuredResultV2 } from "aws-lambda";
 import type { Reply, SetCookie } from "../reply.ts";
 import { cookiePrefix } from "../setting.ts";
 
@@ -13,10 +13,7 @@ const maxUncompressedLength = 1000;
  * Serialises a reply. Text is gzipped if the client accepts that; files are already compressed.
  * Nothing may be cached unless the reply sets its own `cache-control`.
  */
-export const toHttpResponse = (
-  reply: Reply,
-  { headers }: Pick<APIGatewayProxyEventV2, "headers">,
-): HttpResponse => {
+export const toHttpResponse = (reply: Reply, { headers }: Pick<APIGatewayProxyEventV2, "headers">): HttpResponse => {
   const prefix = cookiePrefix();
   const isText = typeof reply.body === "string";
   const acceptsGzip = (headers["accept-encoding"] ?? "").includes("gzip");
@@ -36,10 +33,7 @@ export const toHttpResponse = (
   };
 };
 
-const serialiseCookie = (
-  { name, value, maxAge, readableByScript = false }: SetCookie,
-  prefix: string,
-): string =>
+const serialiseCookie = ({ name, value, maxAge, readableByScript = false }: SetCookie, prefix: string): string =>
   [
     `${prefix}${name}=${value}`,
     "Path=/",

@@ -1,9 +1,9 @@
-import { httpHandler, type HttpHandler } from "./http-handler.ts";
-import { type RouteParams, withRouteParams } from "./route-params.ts";
 import { parseRequest } from "../middleware/parse-request.ts";
 import { requestOf } from "../middleware/route-event.ts";
 import type { Reply } from "../reply.ts";
 import type { ParsedRequest } from "../request.ts";
+import { httpHandler, type HttpHandler } from "./http-handler.ts";
+import { type RouteParams, withRouteParams } from "./route-params.ts";
 
 type RouteSpec<Name extends string> = {
   readonly name: Name;

@@ -8,9 +8,7 @@ type ToRoutes<Table> = Table extends object
   ? { [Key in keyof Table]: { readonly key: Key; readonly file: Table[Key] } }[keyof Table]
   : never;
 
-type ToParams<Route> = Route extends { readonly key: infer Key }
-  ? Readonly<Record<ParamNames<Key>, string>>
-  : never;
+type ToParams<Route> = Route extends { readonly key: infer Key } ? Readonly<Record<ParamNames<Key>, string>> : never;
 
 /**
  * The path parameters of the routes that the manifest gives to the handler with this name. A use
@@ -21,8 +19,6 @@ export type RouteParams<Name extends string> = ToParams<
 >;
 
 /** Types a request's parameters by its route, which both hosts take from the manifest. */
-export const withRouteParams = <Name extends string>(
-  request: ParsedRequest,
-): ParsedRequest<RouteParams<Name>> =>
+export const withRouteParams = <Name extends string>(request: ParsedRequest): ParsedRequest<RouteParams<Name>> =>
   // @ts-expect-error -- the gateway supplies every parameter of the route that it matched.
   request;

@@ -1,11 +1,7 @@
 import type { Table } from "../../../schemas/documents/table.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { findHeader } from "../pure/tables/find-header.ts";
-import {
-  readRowsByHeader,
-  type TableReading,
-  type TableSpec,
-} from "../pure/tables/rows-by-header.ts";
+import { readRowsByHeader, type TableReading, type TableSpec } from "../pure/tables/rows-by-header.ts";
 import { buildNote } from "../pure/tables/table-notes.ts";
 import type { ParsedRequest } from "../request.ts";
 
@@ -20,8 +16,7 @@ export const readUploadedTable = async <Column extends string>(
   deps: UploadDeps,
   readUpload: ParsedRequest["readUpload"],
   spec: TableSpec<Column>,
-): Promise<TableReading<Column>> =>
-  readRecords(await openUploadedTable(deps, readUpload, [spec]), spec);
+): Promise<TableReading<Column>> => readRecords(await openUploadedTable(deps, readUpload, [spec]), spec);
 
 /** For a form that takes several kinds of table. Of a workbook, it opens the sheet that fits one best. */
 export async function openUploadedTable(
@@ -40,10 +35,7 @@ export async function openUploadedTable(
   });
 }
 
-export function readRecords<Column extends string>(
-  table: OpenedTable,
-  spec: TableSpec<Column>,
-): TableReading<Column> {
+export function readRecords<Column extends string>(table: OpenedTable, spec: TableSpec<Column>): TableReading<Column> {
   if (table.outcome !== "read") return { ...table, notes: [] };
   const reading = readRowsByHeader(table, spec);
   const describeSheet = (text: string) => ({ at: "", text });

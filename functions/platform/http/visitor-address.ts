@@ -30,5 +30,4 @@ export const findVisitorAddress = (
 };
 
 /** Some proxies write `192.0.2.1:5000` or `[2001:db8::1]:5000`. */
-const withoutPort = (hop: string): string =>
-  hop.trim().replace(/^(?:\[(.+)\]|([\d.]+))(?::\d+)?$/u, "$1$2");
+const withoutPort = (hop: string): string => hop.trim().replace(/^(?:\[(.+)\]|([\d.]+))(?::\d+)?$/u, "$1$2");

@@ -1,5 +1,5 @@
-import type { APIGatewayProxyEventV2 } from "aws-lambda";
 import { deflateRawSync, inflateRawSync } from "node:zlib";
+import type { APIGatewayProxyEventV2 } from "aws-lambda";
 import * as z from "zod";
 import { listOwnWrites, markViewOnly, noteOwnWrites } from "../own-writes.ts";
 import type { Reply } from "../reply.ts";
@@ -30,9 +30,7 @@ export async function withWrittenCookie(
 ): Promise<Reply> {
   const { http, timeEpoch } = event.requestContext;
   const now = Math.floor(timeEpoch / 1000);
-  const earlier = decode(parseCookies(event)["written"]).filter(
-    ([at]) => Math.abs(now - at) <= lifetimeSeconds,
-  );
+  const earlier = decode(parseCookies(event)["written"]).filter(([at]) => Math.abs(now - at) <= lifetimeSeconds);
   noteOwnWrites(earlier.map(([, PK, SK]) => ({ PK, SK })));
   if (http.method !== "POST") markViewOnly();
 

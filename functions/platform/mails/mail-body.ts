@@ -58,19 +58,13 @@ export const renderMailBody = (blocks: readonly MailBlock[]): MailBody => ({
  * Appends other emails for the same recipient to a body, each under its subject and without its
  * greeting.
  */
-export const combineMailBodies = (
-  first: MailBody,
-  others: readonly (MailBody & Pick<Mail, "subject">)[],
-): MailBody => {
+export const combineMailBodies = (first: MailBody, others: readonly (MailBody & Pick<Mail, "subject">)[]): MailBody => {
   const titles = others.map(({ subject }) => renderMailBody([{ kind: "title", text: subject }]));
   const greetingEndTag = "</p>";
   return {
     text: [
       first.text,
-      ...others.flatMap(({ text }, index) => [
-        titles[index]?.text,
-        text.slice(text.indexOf("\n\n")).trimStart(),
-      ]),
+      ...others.flatMap(({ text }, index) => [titles[index]?.text, text.slice(text.indexOf("\n\n")).trimStart()]),
     ].join("\n\n"),
     html: [
       first.html,
@@ -128,8 +122,7 @@ export const withMailLayout = (
   privacyUrl: string,
   alliance?: string,
 ): MailBody => {
-  const footer =
-    alliance === undefined ? messages.footer(helpLine) : messages.ownFooter(helpLine, alliance);
+  const footer = alliance === undefined ? messages.footer(helpLine) : messages.ownFooter(helpLine, alliance);
   return {
     text: `${text}\n\n-- \n${wrapText(footer)}\n${messages.privacy}:\n${privacyUrl}\n`,
     html: `<!doctype html><html lang="vi"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>${escapeHtml(subject)}</title></head><body style="margin:0;padding:16px 8px;background:#faf7f2"><div style="max-width:600px;margin:0 auto;padding:24px 20px;border:1px solid #e8e0d4;border-radius:14px;background:#ffffff;color:#231c19;font:17px/1.55 'Be Vietnam Pro',system-ui,sans-serif"><p style="margin:0 0 24px;padding-bottom:12px;border-bottom:2px solid #b98e35;color:#a5161d;font-size:20px;font-weight:600">${escapeHtml(messages.product)}</p>${html}<p style="margin:32px 0 0;padding-top:16px;border-top:1px solid #e8e0d4;font-size:14px;color:#655b54">${escapeHtml(footer)} <a href="${escapeHtml(privacyUrl)}" style="color:#655b54">${messages.privacy}</a></p></div></body></html>`,

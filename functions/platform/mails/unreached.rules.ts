@@ -13,28 +13,18 @@ export type UnreachedRecipient = {
 
 type DeliveryStatus = Pick<MailRecord, "at" | "name" | "personId" | "state" | "waiting">;
 
-export const latestMailPerRecipient = <Record extends DeliveryStatus>(
-  records: readonly Record[],
-): Record[] => [
-  ...new Map(
-    records.toSorted((a, b) => (a.at < b.at ? -1 : 1)).map((record) => [record.personId, record]),
-  ).values(),
+export const latestMailPerRecipient = <Record extends DeliveryStatus>(records: readonly Record[]): Record[] => [
+  ...new Map(records.toSorted((a, b) => (a.at < b.at ? -1 : 1)).map((record) => [record.personId, record])).values(),
 ];
 
 /** Returns the recipients whose latest email bounced or has been pending for an hour. */
-export const findUnreachedRecipients = (
-  records: readonly DeliveryStatus[],
-  now: Instant,
-): UnreachedRecipient[] =>
-  latestMailPerRecipient(records).flatMap(
-    ({ personId, name, state, at, waiting }): UnreachedRecipient[] => {
-      const since =
-        firstUndeliveredAt(records.filter((record) => record.personId === personId)) ?? at;
-      if (state === "bounced") return [{ personId, name, mail: "bounced", since }];
-      const isOverdue = state === "pending" && !waiting?.mayWait && addSeconds(at, 3_600) <= now;
-      return isOverdue ? [{ personId, name, mail: "waiting", since }] : [];
-    },
-  );
+export const findUnreachedRecipients = (records: readonly DeliveryStatus[], now: Instant): UnreachedRecipient[] =>
+  latestMailPerRecipient(records).flatMap(({ personId, name, state, at, waiting }): UnreachedRecipient[] => {
+    const since = firstUndeliveredAt(records.filter((record) => record.personId === personId)) ?? at;
+    if (state === "bounced") return [{ personId, name, mail: "bounced", since }];
+    const isOverdue = state === "pending" && !waiting?.mayWait && addSeconds(at, 3_600) <= now;
+    return isOverdue ? [{ personId, name, mail: "waiting", since }] : [];
+  });
 
 /** Returns the creation time of the first email after the last delivered one. */
 const firstUndeliveredAt = (records: readonly DeliveryStatus[]): Instant | undefined => {

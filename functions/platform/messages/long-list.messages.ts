@@ -21,11 +21,7 @@ export const longListMessages = defineMessages({
 const maxNamed = 10;
 
 /** For an email or a notice: the first ten items, then a line that counts the rest. */
-export function abridgeList(
-  items: readonly string[],
-  language: Language,
-  max = maxNamed,
-): string[] {
+export function abridgeList(items: readonly string[], language: Language, max = maxNamed): string[] {
   if (items.length <= max) return [...items];
   return [...items.slice(0, max), longListMessages[language].others(items.length - max)];
 }

@@ -2,8 +2,7 @@ import { defineMessages } from "./catalogue.ts";
 
 export const passkeyMessages = defineMessages({
   vi: {
-    prompt:
-      "Khi bấm nút, trình duyệt hỏi khóa truy cập của ông/bà (vân tay, khuôn mặt, mã mở máy hoặc khóa USB).",
+    prompt: "Khi bấm nút, trình duyệt hỏi khóa truy cập của ông/bà (vân tay, khuôn mặt, mã mở máy hoặc khóa USB).",
     failed: "Chưa nhận được khóa truy cập, nên chưa có gì được ghi. Xin bấm lại.",
     noScript: "Trình duyệt này đang chặn mã lệnh nên không hỏi được khóa truy cập.",
     refusedTitle: "Cần khóa truy cập của ông/bà",

@@ -54,8 +54,7 @@ export const problemMessages = defineMessages({
     },
   },
   en: {
-    contact:
-      "For help, ask the Organisation and Personnel Board of the Vietnam Cooperative Alliance.",
+    contact: "For help, ask the Organisation and Personnel Board of the Vietnam Cooperative Alliance.",
     home: "Go to the home page",
     problems: {
       "invalid-input": {

@@ -16,10 +16,8 @@ export const spreadsheetMessages = defineMessages({
     },
     encoding: (row: number) =>
       `Chữ có dấu ở hàng ${row} bị hỏng do bảng mã. Mở bảng gốc, lưu dạng .xlsx hoặc “CSV UTF-8”, rồi gửi lại`,
-    quote: (row: number) =>
-      `Hàng ${row} mở dấu ngoặc kép (") mà không đóng. Thêm hoặc xóa dấu đó, rồi gửi lại`,
-    noHeader: (titles: string) =>
-      `Không thấy hàng tiêu đề: cần có các cột ${titles}, như trong mẫu`,
+    quote: (row: number) => `Hàng ${row} mở dấu ngoặc kép (") mà không đóng. Thêm hoặc xóa dấu đó, rồi gửi lại`,
+    noHeader: (titles: string) => `Không thấy hàng tiêu đề: cần có các cột ${titles}, như trong mẫu`,
     missingColumns: (row: number, titles: string) =>
       `Hàng tiêu đề (hàng ${row}) thiếu cột ${titles}. Thêm cột hoặc sửa tiêu đề như trong mẫu`,
     hiddenColumn: (title: string, at: string) =>
@@ -28,13 +26,10 @@ export const spreadsheetMessages = defineMessages({
       `Có nhiều cột cùng là “${title}”: các ô ${at}. Giữ một cột, xóa hoặc đổi tên cột còn lại`,
     faults: {
       ditto: "Ghi lại đầy đủ nội dung thay cho “như trên”, vì mỗi hàng được dùng riêng",
-      "other-name":
-        "Tên này không có trong họ và tên ở cùng hàng. Ghi đủ họ và tên, hoặc sửa ô này",
-      "other-order":
-        "Bảng bên dưới xếp cột khác bảng đầu. Xếp các cột giống nhau, hoặc gửi thành tệp riêng",
+      "other-name": "Tên này không có trong họ và tên ở cùng hàng. Ghi đủ họ và tên, hoặc sửa ô này",
+      "other-order": "Bảng bên dưới xếp cột khác bảng đầu. Xếp các cột giống nhau, hoặc gửi thành tệp riêng",
       error: "Ô này báo lỗi của Excel. Sửa công thức, gõ thẳng giá trị, hoặc xóa ô",
-      uncalculated:
-        "Ô này có công thức nhưng chưa có kết quả. Mở tệp bằng Excel, bật “Enable Editing”, rồi lưu lại",
+      uncalculated: "Ô này có công thức nhưng chưa có kết quả. Mở tệp bằng Excel, bật “Enable Editing”, rồi lưu lại",
       garbled: "Chữ có dấu bị hỏng do bảng mã. Gõ lại ô này, rồi lưu dạng .xlsx hoặc “CSV UTF-8”",
       shifted:
         "Hàng này có nhiều ô hơn hàng tiêu đề. Đặt ô có dấu phẩy hoặc dấu chấm phẩy trong ngoặc kép, hoặc lưu dạng .xlsx",
@@ -79,26 +74,19 @@ export const spreadsheetMessages = defineMessages({
       `The accented letters in row ${row} were damaged by the encoding. Save the original as .xlsx or “CSV UTF-8” and upload it again`,
     quote: (row) =>
       `Row ${row} opens a quotation mark (") and does not close it. Add or remove the mark and upload the file again`,
-    noHeader: (titles) =>
-      `There is no header row: it needs the columns ${titles}, as in the template`,
+    noHeader: (titles) => `There is no header row: it needs the columns ${titles}, as in the template`,
     missingColumns: (row, titles) =>
       `The header (row ${row}) lacks ${titles}. Add the column or correct its heading, as in the template`,
-    hiddenColumn: (title, at) =>
-      `Column ${at} (“${title}”) is hidden. Unhide it, save the file and upload it again`,
-    twice: (title, at) =>
-      `Several columns are “${title}”: cells ${at}. Keep one, and remove or rename the others`,
+    hiddenColumn: (title, at) => `Column ${at} (“${title}”) is hidden. Unhide it, save the file and upload it again`,
+    twice: (title, at) => `Several columns are “${title}”: cells ${at}. Keep one, and remove or rename the others`,
     faults: {
       ditto: "Write the text out instead of “ditto”, because each row is used on its own",
-      "other-name":
-        "This given name is not part of the full name in its row. Complete the name or correct this cell",
+      "other-name": "This given name is not part of the full name in its row. Complete the name or correct this cell",
       "other-order":
         "The table below orders its columns differently. Use the first table’s order, or send it as another file",
-      error:
-        "This cell shows an Excel error. Correct the formula, type the value, or clear the cell",
-      uncalculated:
-        "This formula was saved without its result. Open the file in Excel, enable editing and save it",
-      garbled:
-        "The accented letters were damaged by the encoding. Retype the cell and save as .xlsx or “CSV UTF-8”",
+      error: "This cell shows an Excel error. Correct the formula, type the value, or clear the cell",
+      uncalculated: "This formula was saved without its result. Open the file in Excel, enable editing and save it",
+      garbled: "The accented letters were damaged by the encoding. Retype the cell and save as .xlsx or “CSV UTF-8”",
       shifted:
         "This row has more cells than the header. Put quotation marks around a cell that contains the separator, or save as .xlsx",
     },
@@ -117,11 +105,9 @@ export const spreadsheetMessages = defineMessages({
       "joined-columns": "Columns that were joined",
       "legacy-font": "Cells in a legacy font (TCVN3, VNI), converted to Unicode",
     },
-    wrongTitle: (count) =>
-      `${count} ${count === 1 ? "cell needs" : "cells need"} correcting; nothing was saved`,
+    wrongTitle: (count) => `${count} ${count === 1 ? "cell needs" : "cells need"} correcting; nothing was saved`,
     wrongNext: "Correct these cells in the spreadsheet, save it and upload the whole file again.",
-    wrongShown: (shown, all) =>
-      shown < all ? `The first ${shown} of ${all} cells to correct` : "Cells to correct",
+    wrongShown: (shown, all) => (shown < all ? `The first ${shown} of ${all} cells to correct` : "Cells to correct"),
     cell: "Cell",
     found: "Found",
     right: "Expected",

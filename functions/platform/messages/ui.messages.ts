@@ -51,17 +51,12 @@ export const uiMessages = defineMessages({
     tasks: { done: "Đã đủ", missing: "Còn thiếu", fix: "Cần sửa", waiting: "Chưa tới lượt" },
     due: (day: string) => `hạn ${day}`,
     daysLeft: (days: number) =>
-      days < 0
-        ? `quá hạn ${-days} ngày làm việc`
-        : days === 0
-          ? "hạn là hôm nay"
-          : `còn ${days} ngày làm việc`,
+      days < 0 ? `quá hạn ${-days} ngày làm việc` : days === 0 ? "hạn là hôm nay" : `còn ${days} ngày làm việc`,
     pages: (count: number) => `${count} trang`,
     version: (version: number) => `bản ${version}`,
     filter: "Lọc",
     clearFilter: "Bỏ lọc",
-    keepFilter:
-      "Địa chỉ trang này giữ cách lọc: lưu dấu trang để mở lại, hoặc gửi cho đồng nghiệp.",
+    keepFilter: "Địa chỉ trang này giữ cách lọc: lưu dấu trang để mở lại, hoặc gửi cho đồng nghiệp.",
     uploadChoose: "Chọn tệp hoặc chụp ảnh",
     uploadNotShrunk: "Trình duyệt không thu nhỏ được ảnh này, nên gửi nguyên bản.",
     uploadsAtOnce: "Tệp được gửi ngay khi chọn.",
@@ -73,8 +68,7 @@ export const uiMessages = defineMessages({
       "Chưa tải lên được. Nếu tệp trống hoặc lớn hơn 20 MB, hãy chọn tệp khác; nếu không, kiểm tra mạng rồi gửi lại. Chỗ đã nhập vẫn còn.",
     uploadMayExpire:
       "Nếu trang này đã mở hơn một giờ, hãy tải lại trước khi gửi tệp. Nếu gửi xong mà gặp dòng báo lỗi tiếng Anh có chữ “expired”, tệp chưa được gửi: hãy quay lại, tải lại trang rồi gửi lại.",
-    uploadExpired:
-      "Trang này đã mở quá lâu nên tệp chưa được gửi. Hãy tải lại trang rồi chọn lại tệp.",
+    uploadExpired: "Trang này đã mở quá lâu nên tệp chưa được gửi. Hãy tải lại trang rồi chọn lại tệp.",
     uploadTooLarge: (megabytes: number) =>
       `Tệp này lớn hơn ${megabytes} MB nên chưa được gửi. Hãy chụp hoặc quét lại với chất lượng thấp hơn, rồi chọn tệp mới.`,
   },
@@ -136,8 +130,7 @@ export const uiMessages = defineMessages({
     version: (version: number) => `version ${version}`,
     filter: "Filter",
     clearFilter: "Clear filter",
-    keepFilter:
-      "This page's URL includes the filter, so you can bookmark it or send it to a colleague.",
+    keepFilter: "This page's URL includes the filter, so you can bookmark it or send it to a colleague.",
     uploadChoose: "Choose a file or take a photo",
     uploadNotShrunk: "The browser cannot shrink this photo, so the original is sent.",
     uploadsAtOnce: "A file is sent as soon as you choose it.",

@@ -11,8 +11,7 @@ export const unprintableMessages = defineMessages({
     inText: (characters: string, text: string) => `${characters} trong “${text}”`,
   },
   en: {
-    atField: (characters) =>
-      `Documents cannot print ${characters}. Remove it or write it in other letters`,
+    atField: (characters) => `Documents cannot print ${characters}. Remove it or write it in other letters`,
     title: "The document has characters that cannot be printed, so it cannot be signed yet",
     inText: (characters, text) => `${characters} in “${text}”`,
   },
@@ -21,9 +20,7 @@ export const unprintableMessages = defineMessages({
 /** Returns the error for a field whose text is printed on a document; undefined if it can be. */
 export const unprintableError = (text: string, language: Language): string | undefined => {
   const characters = findUnprintable(text);
-  return characters.length === 0
-    ? undefined
-    : unprintableMessages[language].atField(nameCharacters(characters));
+  return characters.length === 0 ? undefined : unprintableMessages[language].atField(nameCharacters(characters));
 };
 
 /** Returns the errors of printed fields, given as pairs of name and text. */

@@ -15,8 +15,7 @@ export const viewerMessages = defineMessages({
     newPage: "Open in a new page",
     photo: "photo",
     files: (count) => `${count} files`,
-    textOnly:
-      "These are the text and tables of the Word file. Pictures, signatures and seals are in the original.",
+    textOnly: "These are the text and tables of the Word file. Pictures, signatures and seals are in the original.",
     truncated: "The file goes on. Select its name to download it and read the rest.",
     unreadable: "This file cannot be shown here. Select its name to download it.",
   },

@@ -1,12 +1,12 @@
-import { Forbidden } from "../pure/errors.ts";
-import type { ParsedRequest } from "../request.ts";
-import { readSetting } from "../setting.ts";
-import { isValidCsrfToken } from "../http/authentication.ts";
-import { requestOf, type RouteMiddleware } from "./route-event.ts";
-import { buildPageContext } from "../http/build-page-context.ts";
 import { keepInput } from "../forms/kept-input.ts";
 import { ResendPage } from "../forms/resend.page.tsx";
+import { isValidCsrfToken } from "../http/authentication.ts";
+import { buildPageContext } from "../http/build-page-context.ts";
+import { Forbidden } from "../pure/errors.ts";
 import { htmlReply } from "../reply.ts";
+import type { ParsedRequest } from "../request.ts";
+import { readSetting } from "../setting.ts";
+import { requestOf, type RouteMiddleware } from "./route-event.ts";
 
 /** Rejects a POST that the browser marks as coming from another site. */
 export const rejectCrossSitePost = (): RouteMiddleware => ({
@@ -22,9 +22,7 @@ export const rejectCrossSitePost = (): RouteMiddleware => ({
  * Rejects a POST whose `nonce` field is not a CSRF token derived from the caller's secret. A form
  * from an earlier session is offered for sending again.
  */
-export const verifyCsrfToken = (
-  getSecret: (request: ParsedRequest) => string,
-): RouteMiddleware => ({
+export const verifyCsrfToken = (getSecret: (request: ParsedRequest) => string): RouteMiddleware => ({
   before: async ({ event }) => {
     const request = requestOf(event);
     const [secret, token] = [getSecret(request), request.form.get("nonce")];

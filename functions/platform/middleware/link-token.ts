@@ -11,7 +11,6 @@ export const linkTokenOf = ({ params }: ParsedRequest): string =>
 export const requireLinkToken = (): RouteMiddleware => ({
   before: async ({ event }) => {
     await loadSiteContact(event);
-    if (!/^[\w-]{43}$/.test(linkTokenOf(requestOf(event))))
-      throw new NotFound("The link token is malformed");
+    if (!/^[\w-]{43}$/.test(linkTokenOf(requestOf(event)))) throw new NotFound("The link token is malformed");
   },
 });

@@ -2,16 +2,16 @@ import type middy from "@middy/core";
 import type { APIGatewayProxyEventV2 } from "aws-lambda";
 import { prefersJson } from "../../../schemas/runtime/prefers-json.ts";
 import { retryAfterSeconds } from "../../../schemas/runtime/retry-after.ts";
-import { toHttpResponse, type HttpResponse } from "../http/http-response.ts";
-import { problemDetails } from "../http/problem-details.ts";
-import { ProblemPage, type Problem } from "../problem.page.tsx";
-import { htmlReply, type Reply } from "../reply.ts";
-import { siteContactOf } from "../http/site-contact.ts";
 import type { KeptInput } from "../forms/kept-input.rules.ts";
 import { keepInput } from "../forms/kept-input.ts";
+import { toHttpResponse, type HttpResponse } from "../http/http-response.ts";
+import { problemDetails } from "../http/problem-details.ts";
+import { siteContactOf } from "../http/site-contact.ts";
+import { ProblemPage, type Problem } from "../problem.page.tsx";
 import { InvalidInput } from "../pure/errors.ts";
-import { parseHttpEvent } from "../request.ts";
 import { minimalPageContext } from "../pure/page-context.ts";
+import { htmlReply, type Reply } from "../reply.ts";
+import { parseHttpEvent } from "../request.ts";
 
 /** `negotiated` is an error page, or problem details for a client that prefers JSON. */
 export type ErrorFormat = "negotiated" | "json";
@@ -35,9 +35,7 @@ const mappingByErrorName: Readonly<Record<string, Mapping>> = {
 const unexpected: Mapping = { status: 500, problem: "unexpected" };
 
 /** Turns anything thrown into a response. The error's name decides the status. */
-export const mapErrors = (
-  format: ErrorFormat,
-): middy.MiddlewareObj<APIGatewayProxyEventV2, HttpResponse, unknown> => ({
+export const mapErrors = (format: ErrorFormat): middy.MiddlewareObj<APIGatewayProxyEventV2, HttpResponse, unknown> => ({
   onError: async (request) => {
     const { event, error } = request;
     const mapping = (error instanceof Error ? mappingByErrorName[error.name] : null) ?? unexpected;
@@ -46,18 +44,12 @@ export const mapErrors = (
         ? problemDetails(mapping.status, mapping.problem)
         : await errorPage(event, mapping);
     const retryAfter = mapping.status === 503 && { "retry-after": String(retryAfterSeconds) };
-    request.response = toHttpResponse(
-      { ...reply, headers: { ...reply.headers, ...retryAfter } },
-      event,
-    );
+    request.response = toHttpResponse({ ...reply, headers: { ...reply.headers, ...retryAfter } }, event);
   },
 });
 
 /** Reads the raw event, because parsing the request may be what failed. */
-const errorPage = async (
-  event: APIGatewayProxyEventV2,
-  { status, problem }: Mapping,
-): Promise<Reply> => {
+const errorPage = async (event: APIGatewayProxyEventV2, { status, problem }: Mapping): Promise<Reply> => {
   const { cookies = [] } = event;
   const language = cookies.some((cookie) => cookie.endsWith("language=en")) ? "en" : "vi";
   const input = await readSubmission(event);

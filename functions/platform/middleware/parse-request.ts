@@ -20,9 +20,7 @@ export const parseUpload = (): RouteMiddleware => ({
     if (parsed.method !== "POST" || !parsed.readUpload) return;
     // A submission that was kept and is sent again arrives URL-encoded, without its file.
     const upload =
-      parsed.form.size > 0
-        ? ({ outcome: "none", fields: parsed.form } as const)
-        : await parsed.readUpload();
+      parsed.form.size > 0 ? ({ outcome: "none", fields: parsed.form } as const) : await parsed.readUpload();
     request.event = {
       ...request.event,
       parsed: {

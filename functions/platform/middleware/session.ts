@@ -1,14 +1,14 @@
 import { routes } from "../../../schemas/routes/routes.ts";
-import { ProblemPage } from "../problem.page.tsx";
-import { seeOther, htmlReply } from "../reply.ts";
-import type { ParsedRequest } from "../request.ts";
-import { loadSiteContact, siteContactOf } from "../http/site-contact.ts";
-import { loadViewer } from "../http/authentication.ts";
-import { requestOf, type RouteMiddleware } from "./route-event.ts";
-import { buildPageContext } from "../http/build-page-context.ts";
 import { keepInput } from "../forms/kept-input.ts";
 import { SessionEndedPage } from "../forms/resend.page.tsx";
+import { loadViewer } from "../http/authentication.ts";
+import { buildPageContext } from "../http/build-page-context.ts";
+import { loadSiteContact, siteContactOf } from "../http/site-contact.ts";
+import { ProblemPage } from "../problem.page.tsx";
 import { minimalPageContext } from "../pure/page-context.ts";
+import { seeOther, htmlReply } from "../reply.ts";
+import type { ParsedRequest } from "../request.ts";
+import { requestOf, type RouteMiddleware } from "./route-event.ts";
 
 /** Returns the session cookie's value, or an empty string. */
 export const sessionCookieOf = ({ cookies }: ParsedRequest): string => cookies["session"] ?? "";
@@ -33,18 +33,12 @@ export const requireSignIn = (): RouteMiddleware => ({
     if (event.viewer) return undefined;
     const request = requestOf(event);
     const { method, path, language, wantsJson } = request;
-    if (method === "GET" && !wantsJson)
-      return seeOther(`${routes.signIn()}?to=${encodeURIComponent(path)}`);
+    if (method === "GET" && !wantsJson) return seeOther(`${routes.signIn()}?to=${encodeURIComponent(path)}`);
     const kept = await keepInput(request);
     if (kept) {
       const pageContext = buildPageContext(request, "", event);
       return htmlReply(pageContext, SessionEndedPage, { kept }, 401);
     }
-    return htmlReply(
-      minimalPageContext(language, siteContactOf(event)),
-      ProblemPage,
-      { problem: "signed-out" },
-      401,
-    );
+    return htmlReply(minimalPageContext(language, siteContactOf(event)), ProblemPage, { problem: "signed-out" }, 401);
   },
 });

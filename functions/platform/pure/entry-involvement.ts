@@ -5,6 +5,5 @@ import { areIndependent } from "./people/independence.ts";
 
 /** Whether a person received an earlier award or is not independent of its authors, and so may not confirm it. */
 export const isInvolvedInEntry = (person: Person, entry: EarlierAward): boolean =>
-  [entry.entered, ...(entry.sent ? [entry.sent] : [])].some(
-    ({ by, at }) => !areIndependent(by, person, at),
-  ) || isSameName(entry.nominee, person.name);
+  [entry.entered, ...(entry.sent ? [entry.sent] : [])].some(({ by, at }) => !areIndependent(by, person, at)) ||
+  isSameName(entry.nominee, person.name);

@@ -6,9 +6,7 @@ import type { Organisation } from "../../../schemas/registry/registry.ts";
  * confirmed and is not a duplicate.
  */
 export const isListedOrganisation = ({ joining }: Pick<Organisation, "joining">): boolean =>
-  joining === undefined ||
-  (joining.answer?.given === "confirmed" && joining.answer.knownAs === undefined);
+  joining === undefined || (joining.answer?.given === "confirmed" && joining.answer.knownAs === undefined);
 
 /** Whether a join request still awaits an answer or the processing of that answer. */
-export const isJoinRequestPending = ({ answer }: Pick<JoinRecord, "answer">): boolean =>
-  answer?.settled !== true;
+export const isJoinRequestPending = ({ answer }: Pick<JoinRecord, "answer">): boolean => answer?.settled !== true;

@@ -69,8 +69,7 @@ const dongThresholds = { total: 10_000_000, rate: 10_000 };
 export const parseNumber = (formInput: string, field: NumberField): ParsedNumber => {
   const input = normaliseNumberInput(formInput);
   if (input === "") return { kind: "empty" };
-  const [, sign = "", numeral = "", suffix = ""] =
-    /^([-−–+]?) ?(\d(?:[\d.,]| (?=\d))*)(.*)$/u.exec(input) ?? [];
+  const [, sign = "", numeral = "", suffix = ""] = /^([-−–+]?) ?(\d(?:[\d.,]| (?=\d))*)(.*)$/u.exec(input) ?? [];
   const unit = parseUnit(normaliseUnit(suffix), field);
   const negative = sign !== "" && sign !== "+";
   if (!unit || (negative && field.kind === "count")) return { kind: "invalid" };
@@ -78,9 +77,7 @@ export const parseNumber = (formInput: string, field: NumberField): ParsedNumber
   const readings = interpretNumeral(numeral)
     .map((digits) => Number(`${digits}e${unit.exponent}`) + unit.remainder)
     .filter((value) => !unit.whole || Number.isInteger(value))
-    .map((value) =>
-      shiftDecimal(negative ? -value : value, field.kind === "money" ? -field.exponent : 0),
-    )
+    .map((value) => shiftDecimal(negative ? -value : value, field.kind === "money" ? -field.exponent : 0))
     .filter((value) => Math.abs(value) < 1e15);
   // `2,000` people are two thousand, although 2.000 is a whole number too.
   const [value, other] = unit.whole && unit.exponent === 0 ? readings.slice(-1) : readings;
@@ -132,10 +129,7 @@ export const reportNumberField = ({ money }: { readonly money: boolean }): Numbe
  * Parses a stored figure of a report. The form stores no ambiguous input, but reports of formats 1
  * and 2 may contain some, which retains the meaning that it was signed with.
  */
-export const parseStoredFigure = (
-  stored: string,
-  figure: { readonly money: boolean },
-): number | undefined => {
+export const parseStoredFigure = (stored: string, figure: { readonly money: boolean }): number | undefined => {
   const parsed = parseNumber(stored, reportNumberField(figure));
   if (parsed.kind === "ambiguous") return parsed.conventional;
   return parsed.kind === "number" ? parsed.value : undefined;
@@ -168,9 +162,7 @@ const parseUnit = (suffix: string, field: NumberField): Unit | undefined => {
   const { exponent, rest } = splitScale(suffix);
   if (exponent !== undefined && spokenDigitPattern.test(rest)) return undefined;
   if (field.kind === "count") {
-    return amountModifierPattern.test(rest)
-      ? undefined
-      : { exponent: exponent ?? 0, remainder: 0, whole: true };
+    return amountModifierPattern.test(rest) ? undefined : { exponent: exponent ?? 0, remainder: 0, whole: true };
   }
   if (currencyPattern.test(rest) || (exponent !== undefined && !amountModifierPattern.test(rest))) {
     const inDong = exponent === undefined && /^\p{L}/u.test(rest);

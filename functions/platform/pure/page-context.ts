@@ -41,10 +41,7 @@ export type PageContext = {
 export type SiteContact = Pick<PageContext, "helpLine" | "ownAlliance">;
 
 /** The context of a page that shows nothing of the request, such as an error page. */
-export const minimalPageContext = (
-  language: Language,
-  { helpLine, ownAlliance }: SiteContact = {},
-): PageContext => ({
+export const minimalPageContext = (language: Language, { helpLine, ownAlliance }: SiteContact = {}): PageContext => ({
   language,
   path: "/",
   csrfToken: "",
@@ -54,9 +51,7 @@ export const minimalPageContext = (
 });
 
 /** Returns the page's path without its query string, as the base of its forms and links. */
-export const pagePathname = ({ path }: Pick<PageContext, "path">): string =>
-  path.split("?")[0] ?? path;
+export const pagePathname = ({ path }: Pick<PageContext, "path">): string => path.split("?")[0] ?? path;
 
 /** Checks whether a deadline had passed when the page was requested. */
-export const isMissed = (due: Instant, { now }: Pick<PageContext, "now">): boolean =>
-  now !== undefined && due < now;
+export const isMissed = (due: Instant, { now }: Pick<PageContext, "now">): boolean => now !== undefined && due < now;

@@ -10,19 +10,15 @@ export const findViewerSeat = (
   organisationId?: string,
 ): PersonRole | undefined =>
   viewer?.seats.find(
-    (seat) =>
-      roles.includes(seat.role) &&
-      (organisationId === undefined || seat.organisationId === organisationId),
+    (seat) => roles.includes(seat.role) && (organisationId === undefined || seat.organisationId === organisationId),
   );
 
 /**
  * Returns the seat that lets the viewer edit a nomination: officer of the organisation that owns
  * it.
  */
-export const findOwnerSeat = (
-  viewer: Viewer | undefined,
-  nomination: Pick<Nomination, "ownerId">,
-) => findViewerSeat(viewer, ["officer"], nomination.ownerId);
+export const findOwnerSeat = (viewer: Viewer | undefined, nomination: Pick<Nomination, "ownerId">) =>
+  findViewerSeat(viewer, ["officer"], nomination.ownerId);
 
 /**
  * Returns the viewer's seat if they wrote this nomination on behalf of the cooperative that owns it
@@ -31,25 +27,17 @@ export const findOwnerSeat = (
 export const findWriterSeat = (
   viewer: Viewer | undefined,
   { writing, allianceId }: Pick<Nomination, "allianceId" | "writing">,
-) =>
-  writing && viewer?.person.id === writing.personId
-    ? findAllianceManagerSeat(viewer, allianceId)
-    : undefined;
+) => (writing && viewer?.person.id === writing.personId ? findAllianceManagerSeat(viewer, allianceId) : undefined);
 
 /**
  * Returns the seat that lets the viewer manage a provincial alliance's cooperatives: its reviewer,
  * the desk or an administrator.
  */
-export const findAllianceManagerSeat = (
-  viewer: Viewer | undefined,
-  allianceId: string | undefined,
-) =>
-  (allianceId === undefined ? undefined : findViewerSeat(viewer, ["reviewer"], allianceId)) ??
-  findDeskSeat(viewer);
+export const findAllianceManagerSeat = (viewer: Viewer | undefined, allianceId: string | undefined) =>
+  (allianceId === undefined ? undefined : findViewerSeat(viewer, ["reviewer"], allianceId)) ?? findDeskSeat(viewer);
 
 /** Returns the viewer's desk or administrator seat. Either may run the appraisal desk. */
-export const findDeskSeat = (viewer: Viewer | undefined) =>
-  findViewerSeat(viewer, ["desk", "administrator"]);
+export const findDeskSeat = (viewer: Viewer | undefined) => findViewerSeat(viewer, ["desk", "administrator"]);
 
 /**
  * Returns the seat that lets the viewer freeze or unfreeze a nomination and read the grounds: the

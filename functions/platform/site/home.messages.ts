@@ -11,8 +11,7 @@ export const homeMessages = defineMessages({
     byPasskey: "Đăng nhập bằng khóa truy cập",
     join: "Hợp tác xã của tôi chưa có trong danh sách",
     choosePerson: "Bản chạy thử: chọn người để đăng nhập, không cần mã",
-    byLink:
-      "Người thẩm định, bỏ phiếu và ký không cần đăng nhập: hãy mở đường dẫn trong thư gửi cho ông/bà.",
+    byLink: "Người thẩm định, bỏ phiếu và ký không cần đăng nhập: hãy mở đường dẫn trong thư gửi cho ông/bà.",
     noSeat: (name: string) => `${name} hiện chưa giữ vai trò nào`,
     noSeatNext: "Hãy gọi số điện thoại ở cuối trang nếu ông/bà vừa nhận hoặc chuyển vai trò.",
     verifyTitle: "Kiểm tra một quyết định",
@@ -22,8 +21,7 @@ export const homeMessages = defineMessages({
     year: "Năm",
     verify: "Kiểm tra quyết định",
     nomineesTitle: "Ý kiến về người được đề nghị khen thưởng",
-    nomineesLead:
-      "Danh sách đề nghị được công khai trước khi Hội đồng bỏ phiếu; ai cũng gửi ý kiến được.",
+    nomineesLead: "Danh sách đề nghị được công khai trước khi Hội đồng bỏ phiếu; ai cũng gửi ý kiến được.",
     nominees: "Xem danh sách",
   },
   en: {
@@ -36,14 +34,11 @@ export const homeMessages = defineMessages({
     byPasskey: "Sign in with a passkey",
     join: "My cooperative is not listed",
     choosePerson: "Trial edition: choose whom to sign in as, without a code",
-    byLink:
-      "Reviewers, voters and signatories do not need to sign in: open the link in the email sent to you.",
+    byLink: "Reviewers, voters and signatories do not need to sign in: open the link in the email sent to you.",
     noSeat: (name: string) => `${name} currently has no role`,
-    noSeatNext:
-      "If you have just taken on or handed over a role, phone the number at the bottom of this page.",
+    noSeatNext: "If you have just taken on or handed over a role, phone the number at the bottom of this page.",
     verifyTitle: "Verify a decision",
-    verifyLead:
-      "You do not need to sign in. The number and date are printed at the top of the decision.",
+    verifyLead: "You do not need to sign in. The number and date are printed at the top of the decision.",
     number: "Decision number",
     numberHint: "For example 178, from 178/QĐ-LMHTXVN.",
     year: "Year",

@@ -1,12 +1,12 @@
 import { routes } from "../../../schemas/routes/routes.ts";
 import { Button, ButtonLink } from "../components/forms/button.tsx";
 import { TextField } from "../components/forms/field.tsx";
+import { SignInForm } from "../components/forms/sign-in-form.tsx";
 import { Contact } from "../components/help-line.tsx";
 import { Layout, PageHead } from "../components/layout.tsx";
 import { Notice } from "../components/notice.tsx";
-import { SignInForm } from "../components/forms/sign-in-form.tsx";
-import { homeMessages } from "./home.messages.ts";
 import { usePageContext } from "../components/use-page-context.ts";
+import { homeMessages } from "./home.messages.ts";
 
 /**
  * The home page: sign in, verify a decision or view nominees. A signed-in viewer sees it only if
@@ -43,13 +43,7 @@ export const HomePage = () => {
             width="short"
             inputmode="numeric"
           />
-          <TextField
-            name="year"
-            label={messages.year}
-            width="short"
-            inputmode="numeric"
-            maxlength={4}
-          />
+          <TextField name="year" label={messages.year} width="short" inputmode="numeric" maxlength={4} />
           <Button kind="secondary">{messages.verify}</Button>
         </form>
       </section>

@@ -1,5 +1,5 @@
-import { routes } from "../../../schemas/routes/routes.ts";
 import type { RoleName } from "../../../schemas/registry/registry.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
 import type { PageContext, Viewer } from "../pure/page-context.ts";
 import { findDeskSeat, findReportSeat, findViewerSeat } from "../pure/permissions.ts";
 
@@ -21,14 +21,10 @@ type NavigationItem = {
 };
 
 /** Returns the navigation links: the home page, then the sections for the viewer's seats. */
-export function navigationItemsFor(
-  viewer: Viewer | undefined,
-  servesOneProvince = false,
-): readonly NavigationItem[] {
+export function navigationItemsFor(viewer: Viewer | undefined, servesOneProvince = false): readonly NavigationItem[] {
   if (viewer === undefined) return [];
   // Somebody who was given a national seat still needs its pages.
-  const isProvincial =
-    servesOneProvince && viewer.seats.every(({ role }) => provincialRoles.includes(role));
+  const isProvincial = servesOneProvince && viewer.seats.every(({ role }) => provincialRoles.includes(role));
   return [{ labelKey: "home", href: routes.home() }, ...sectionsFor(viewer, isProvincial)];
 }
 
@@ -44,9 +40,7 @@ const sectionsFor = (viewer: Viewer, isProvincial: boolean): readonly Navigation
       ? [{ labelKey: "alliance", href: routes.nominations() }]
       : [];
   const toSign: NavigationItem[] =
-    findViewerSeat(viewer, ["chairman"]) === undefined
-      ? []
-      : [{ labelKey: "sign", href: routes.toSign() }];
+    findViewerSeat(viewer, ["chairman"]) === undefined ? [] : [{ labelKey: "sign", href: routes.toSign() }];
   const campaigns = { labelKey: "campaigns", href: routes.campaigns() } as const;
   const registry = { labelKey: "registry", href: routes.registry() } as const;
   const desk = { labelKey: "desk", href: routes.desk() } as const;
@@ -80,9 +74,7 @@ const sectionsFor = (viewer: Viewer, isProvincial: boolean): readonly Navigation
     ...mine,
     ...(isReviewer ? [province, campaigns, units] : []),
     ...(isVoter ? [{ labelKey: "sessions", href: routes.sessions() } as const] : []),
-    ...(findReportSeat(viewer)
-      ? [{ labelKey: "reports", href: routes.resultsReport() } as const]
-      : []),
+    ...(findReportSeat(viewer) ? [{ labelKey: "reports", href: routes.resultsReport() } as const] : []),
   ];
 };
 

@@ -1,8 +1,9 @@
 import type { StageName } from "../../../schemas/catalogue/stages.ts";
 import type { Decision } from "../../../schemas/decision.ts";
 import type { DossierFile, DossierVersion } from "../../../schemas/files/dossier.ts";
-import type { NewEvent, NominationEvent } from "../../../schemas/nominations/event.ts";
 import type { Mail } from "../../../schemas/messaging/mail.ts";
+import type { RequestCount } from "../../../schemas/nominations/council-request.ts";
+import type { NewEvent, NominationEvent } from "../../../schemas/nominations/event.ts";
 import type {
   NominationSummary,
   ListedNomination,
@@ -11,13 +12,12 @@ import type {
 } from "../../../schemas/nominations/nomination.ts";
 import type { Objection } from "../../../schemas/nominations/objection.ts";
 import type { ListedPerson, PeopleList } from "../../../schemas/nominations/people-list.ts";
+import type { PublishedNomination } from "../../../schemas/nominations/published-nomination.ts";
+import type { OpenCount, StageRecord } from "../../../schemas/nominations/stage.ts";
 import type { Id, Instant, LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation, Seat } from "../../../schemas/registry/registry.ts";
-import type { OpenCount, StageRecord } from "../../../schemas/nominations/stage.ts";
 import type { QueuedReview } from "../../../schemas/work/queued-review.ts";
-import type { PublishedNomination } from "../../../schemas/nominations/published-nomination.ts";
 import type { Lagging, Page, BatchPosition } from "../paging.ts";
-import type { RequestCount } from "../../../schemas/nominations/council-request.ts";
 
 /**
  * Claims a value for a nomination. The write throws `StaleWrite` if the nomination that claimed it
@@ -98,9 +98,7 @@ export type NominationStore = {
    * Loads the current stage record of each nomination, in no particular order. Stages that have not
    * been opened are omitted.
    */
-  readonly findCurrentStages: (
-    nominations: readonly Pick<Nomination, "id" | "visit">[],
-  ) => Promise<StageRecord[]>;
+  readonly findCurrentStages: (nominations: readonly Pick<Nomination, "id" | "visit">[]) => Promise<StageRecord[]>;
   readonly listEvents: (id: Id) => Promise<NominationEvent[]>;
   /** Lists every file ever received, including rejected and removed ones, oldest first. */
   readonly listFiles: (id: Id) => Promise<DossierFile[]>;
@@ -133,11 +131,7 @@ export type NominationStore = {
   readonly listAllByOwner: (ownerId: string, from?: LocalDate) => Promise<Nomination[]>;
   readonly getSubmissionCount: (ownerId: string) => Promise<SubmissionCount>;
   /** `listByOwner` without the dossiers' texts. */
-  readonly listLatestByOwner: (
-    ownerId: string,
-    limit: number,
-    cursor?: string,
-  ) => Lagging<Page<ListedNomination>>;
+  readonly listLatestByOwner: (ownerId: string, limit: number, cursor?: string) => Lagging<Page<ListedNomination>>;
   /** Finds the first submitted, open nominations whose nominee's name has the words of the text. */
   readonly searchOpenByNominee: (
     name: string,
@@ -147,20 +141,12 @@ export type NominationStore = {
   /** Lists the report rows of all of a season's submitted nominations. For a province's season only. */
   readonly listReported: (seasonId: string) => Promise<ReportedNomination[]>;
   /** Lists summaries of the nominations that an organisation created on or after `from`. */
-  readonly listCreatedSince: (
-    ownerId: string,
-    from: LocalDate,
-    latest?: number,
-  ) => Lagging<NominationSummary[]>;
+  readonly listCreatedSince: (ownerId: string, from: LocalDate, latest?: number) => Lagging<NominationSummary[]>;
   /**
    * Lists the open nominations waiting for a seat, by due date: those to review or, with `votes`,
    * those to vote on.
    */
-  readonly listByHolder: (
-    seat: Seat,
-    cursor?: string,
-    votes?: boolean,
-  ) => Lagging<Page<Nomination>>;
+  readonly listByHolder: (seat: Seat, cursor?: string, votes?: boolean) => Lagging<Page<Nomination>>;
   /** Lists the first page of `listByHolder` with a few fields. */
   readonly listQueuedReviews: (seat: Seat) => Lagging<Page<QueuedReview>>;
   /**
@@ -196,10 +182,7 @@ export type NominationStore = {
    * Lists one page of open nominations by due date. A filtered call scans a bounded number of rows,
    * so a short page may still have a cursor.
    */
-  readonly listOpen: (
-    cursor?: string,
-    filter?: OpenNominationFilter,
-  ) => Lagging<Page<ListedNomination>>;
+  readonly listOpen: (cursor?: string, filter?: OpenNominationFilter) => Lagging<Page<ListedNomination>>;
   /**
    * Passes all open nominations to `processBatch` in batches, resuming where the previous sweep
    * stopped. The batches are `Lagging`. Stops at the end of the list, or when `processBatch` returns true.
@@ -214,10 +197,7 @@ export type PeopleListStore = {
   /** Keeps a list's people and files from expiring. Call it before the list is saved as drafted. */
   readonly retain: (id: Id) => Promise<void>;
   /** Stores a new list and its people. No nominations are created yet. */
-  readonly create: (
-    list: Omit<PeopleList, "version">,
-    people: readonly ListedPerson[],
-  ) => Promise<void>;
+  readonly create: (list: Omit<PeopleList, "version">, people: readonly ListedPerson[]) => Promise<void>;
   readonly find: (id: Id) => Promise<PeopleList | undefined>;
   /** Lists the people in spreadsheet row order. */
   readonly listPeople: (id: Id) => Promise<ListedPerson[]>;

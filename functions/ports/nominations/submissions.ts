@@ -1,8 +1,8 @@
 import type { DossierFile } from "../../../schemas/files/dossier.ts";
 import type { Id, Instant, LocalDate } from "../../../schemas/primitives.ts";
 import type { BundlePart } from "../../../schemas/submissions/bundle-part.ts";
-import type { SubmissionAnswer } from "../../../schemas/submissions/submission-answer.ts";
 import type { ProvinceSubmission } from "../../../schemas/submissions/province-submission.ts";
+import type { SubmissionAnswer } from "../../../schemas/submissions/submission-answer.ts";
 import type { CertificateClaims } from "../../../schemas/submissions/submission-reference.ts";
 import type { UnsubmittedNomination } from "../../../schemas/submissions/unsubmitted.ts";
 import type { Lagging, Page } from "../paging.ts";
@@ -18,11 +18,7 @@ export type SubmissionStore = {
     year: number,
   ) => Lagging<{ submission: ProvinceSubmission; answers: SubmissionAnswer[] }[]>;
   /** Lists the answers to an alliance that are dated within a period, both days included. */
-  readonly listAnswersByDate: (
-    allianceId: string,
-    from: LocalDate,
-    until: LocalDate,
-  ) => Lagging<SubmissionAnswer[]>;
+  readonly listAnswersByDate: (allianceId: string, from: LocalDate, until: LocalDate) => Lagging<SubmissionAnswer[]>;
   /** Lists a submission's answers in the order of their recording. */
   readonly listAnswers: (id: Id) => Promise<SubmissionAnswer[]>;
   readonly findAnswer: (id: Id, answerId: Id) => Promise<SubmissionAnswer | undefined>;
@@ -51,10 +47,7 @@ export type SubmissionStore = {
    * Lists the nominations that wait for a submission of an alliance, oldest first. A
    * page holds more than one submission can.
    */
-  readonly listUnsubmitted: (
-    allianceId: string,
-    cursor?: string,
-  ) => Lagging<Page<UnsubmittedNomination>>;
+  readonly listUnsubmitted: (allianceId: string, cursor?: string) => Lagging<Page<UnsubmittedNomination>>;
 };
 
 /** Why a PDF does not count as a digitally signed copy of a drawn document. */
@@ -80,6 +73,5 @@ export type SignedCopyChecker = (request: {
   /** The time at which the certificates must be valid. */
   readonly at: Instant;
 }) => Promise<
-  | { readonly outcome: "verified"; readonly certificates: CertificateClaims[] }
-  | { readonly outcome: SignedCopyFault }
+  { readonly outcome: "verified"; readonly certificates: CertificateClaims[] } | { readonly outcome: SignedCopyFault }
 >;

@@ -1,15 +1,13 @@
 import type { EarlierAward } from "../../../schemas/earlier-awards/earlier-award.ts";
 import type { Id } from "../../../schemas/primitives.ts";
-import type { SeatChangeContext } from "./seat-log.ts";
 import type { Lagging } from "../paging.ts";
+import type { SeatChangeContext } from "./seat-log.ts";
 
 /** Stores entered earlier awards. `Registry.listPastAwards` includes the confirmed ones. */
 export type EarlierAwardStore = {
   readonly find: (id: Id) => Promise<EarlierAward | undefined>;
   /** Leaves out the entries that do not exist. */
-  readonly findMany: (
-    entries: readonly Pick<EarlierAward, "id" | "organisationId">[],
-  ) => Promise<EarlierAward[]>;
+  readonly findMany: (entries: readonly Pick<EarlierAward, "id" | "organisationId">[]) => Promise<EarlierAward[]>;
   readonly listByOrganisation: (organisationId: string) => Promise<EarlierAward[]>;
   /**
    * Lists the entries of all organisations, oldest first, from an index that may lag. Of those that

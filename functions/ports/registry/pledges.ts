@@ -1,9 +1,4 @@
-import type {
-  CampaignYear,
-  Pledge,
-  PledgeSum,
-  CampaignYearKey,
-} from "../../../schemas/registry/pledge.ts";
+import type { CampaignYear, Pledge, PledgeSum, CampaignYearKey } from "../../../schemas/registry/pledge.ts";
 import type { Campaign } from "../../../schemas/registry/registry.ts";
 import type { NewSeatEvent } from "../../../schemas/registry/seat-change.ts";
 import type { Lagging, Page } from "../paging.ts";
@@ -24,10 +19,7 @@ export type PledgeStore = {
     context: Pick<NewSeatEvent, "actor" | "facts">,
   ) => Promise<void>;
   /** Loads the pledges of the given units. Units that have not registered are omitted. */
-  readonly findPledges: (
-    campaignYear: CampaignYearKey,
-    organisationIds: readonly string[],
-  ) => Promise<Pledge[]>;
+  readonly findPledges: (campaignYear: CampaignYearKey, organisationIds: readonly string[]) => Promise<Pledge[]>;
   /**
    * Saves a pledge with an optimistic lock on `before` (undefined for a new pledge). Throws
    * `StaleWrite` on a conflict.

@@ -1,5 +1,6 @@
-import type { UnitNamePart } from "../../../schemas/registry/unit-search.ts";
+import type { LegalChange } from "../../../schemas/law/legal-register.ts";
 import type { Mail } from "../../../schemas/messaging/mail.ts";
+import type { ScoringScale } from "../../../schemas/nominations/scale.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { RegistryFile } from "../../../schemas/registry/registry-file.ts";
 import type {
@@ -14,14 +15,13 @@ import type {
   Seat,
   UnitName,
 } from "../../../schemas/registry/registry.ts";
-import type { ScoringScale } from "../../../schemas/nominations/scale.ts";
 import type { NewSeatEvent, SeatProposal } from "../../../schemas/registry/seat-change.ts";
+import type { UnitNamePart } from "../../../schemas/registry/unit-search.ts";
 import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
+import type { SubmissionCount } from "../nominations/nominations.ts";
 import type { Lagging, Page } from "../paging.ts";
 import type { PledgeStore } from "./pledges.ts";
 import type { Precondition, SeatChangeContext } from "./seat-log.ts";
-import type { LegalChange } from "../../../schemas/law/legal-register.ts";
-import type { SubmissionCount } from "../nominations/nominations.ts";
 
 /** A person together with the seat that they hold. */
 export type SeatHolder = { readonly person: Person; readonly role: PersonRole };
@@ -54,20 +54,13 @@ export type Registry = PledgeStore & {
   readonly findOrganisation: (id: string) => Promise<Organisation | undefined>;
   readonly findOrganisations: (ids: readonly string[]) => Promise<Organisation[]>;
   /** Finds the provincial alliance of a province on the given day. */
-  readonly findAllianceByProvince: (
-    province: string,
-    day: LocalDate,
-  ) => Promise<Organisation | undefined>;
+  readonly findAllianceByProvince: (province: string, day: LocalDate) => Promise<Organisation | undefined>;
   /** Lists all provincial alliances, including those that were merged into others. */
   readonly listAlliances: () => Promise<Organisation[]>;
   /** Lists all active organisations of a province: its alliance and its units. */
   readonly listOrganisations: (province: string, day: LocalDate) => Promise<Organisation[]>;
   /** Lists one page of a province's active organisations, ordered by kind and then by name. */
-  readonly listOrganisationsPage: (
-    province: string,
-    day: LocalDate,
-    cursor?: string,
-  ) => Lagging<Page<Organisation>>;
+  readonly listOrganisationsPage: (province: string, day: LocalDate, cursor?: string) => Lagging<Page<Organisation>>;
   readonly findPerson: (id: string) => Promise<Person | undefined>;
   readonly findPeople: (ids: readonly string[]) => Promise<Person[]>;
   readonly findPersonByEmail: (email: string) => Promise<Person | undefined>;
@@ -99,10 +92,7 @@ export type Registry = PledgeStore & {
   /** Lists the people who hold a seat on the given day. */
   readonly listSeatHolders: (seat: Seat, day: LocalDate) => Promise<SeatHolder[]>;
   /** Lists the holders of all seats of an organisation on the given day. */
-  readonly listHoldersByOrganisation: (
-    organisationId: string,
-    day: LocalDate,
-  ) => Promise<SeatHolder[]>;
+  readonly listHoldersByOrganisation: (organisationId: string, day: LocalDate) => Promise<SeatHolder[]>;
   /** Lists all seats of an organisation, including past ones. */
   readonly listSeatsByOrganisation: (organisationId: string) => Promise<PersonRole[]>;
   /**
@@ -120,31 +110,18 @@ export type Registry = PledgeStore & {
     where: UnitNamePart,
   ) => Lagging<{ readonly units: readonly Organisation[]; readonly hasMore: boolean }>;
   /** Finds the first units, also ended ones, by a present or former name or a tax code. */
-  readonly lookUpUnits: (
-    search: string,
-    provinces?: readonly string[],
-  ) => ReturnType<Registry["searchAllUnits"]>;
+  readonly lookUpUnits: (search: string, provinces?: readonly string[]) => ReturnType<Registry["searchAllUnits"]>;
   /** Lists at most `limit` seats of a role, including past and future ones. */
   readonly listFirstSeatsByRole: (role: RoleName, limit: number) => Lagging<readonly PersonRole[]>;
   /** Lists the holders of a role across all organisations. Officers are too many for that. */
-  readonly listHoldersByRole: (
-    role: Exclude<RoleName, "officer">,
-    day: LocalDate,
-  ) => Promise<SeatHolder[]>;
+  readonly listHoldersByRole: (role: Exclude<RoleName, "officer">, day: LocalDate) => Promise<SeatHolder[]>;
   readonly listNonOfficerSeats: (day: LocalDate) => Promise<PersonRole[]>;
-  readonly listNonOfficerHolders: (
-    day: LocalDate,
-    isWanted?: (seat: PersonRole) => boolean,
-  ) => Promise<SeatHolder[]>;
+  readonly listNonOfficerHolders: (day: LocalDate, isWanted?: (seat: PersonRole) => boolean) => Promise<SeatHolder[]>;
   readonly findCluster: (id: string, year: number) => Promise<Cluster | undefined>;
   /** Lists the national clusters, or with `allianceId` that province's blocs. */
   readonly listClusters: (year: number, allianceId?: string) => Promise<Cluster[]>;
   /** Finds a cluster's scoring scale for a year. A bloc's needs its `allianceId`. */
-  readonly findScale: (
-    clusterId: string,
-    year: number,
-    allianceId?: string,
-  ) => Promise<ScoringScale | undefined>;
+  readonly findScale: (clusterId: string, year: number, allianceId?: string) => Promise<ScoringScale | undefined>;
   readonly listScales: (year: number, allianceId?: string) => Promise<ScoringScale[]>;
   /**
    * Saves a scoring scale and logs the event. Throws `IllegalMove` if the existing scale has
@@ -166,13 +143,9 @@ export type Registry = PledgeStore & {
   /** Lists the seasons of all provinces that close on or between these days. */
   readonly listProvincialSeasonsClosing: (from: LocalDate, until: LocalDate) => Lagging<Season[]>;
   readonly findCampaign: (id: string) => Promise<Campaign | undefined>;
-  readonly findSeasonCampaign: (
-    season: Pick<Season, "campaignId">,
-  ) => Promise<Campaign | undefined>;
+  readonly findSeasonCampaign: (season: Pick<Season, "campaignId">) => Promise<Campaign | undefined>;
   /** Loads the campaigns that the given seasons or campaign years belong to. */
-  readonly findCampaignsForSeasons: (
-    seasons: readonly Pick<Season, "campaignId">[],
-  ) => Promise<Campaign[]>;
+  readonly findCampaignsForSeasons: (seasons: readonly Pick<Season, "campaignId">[]) => Promise<Campaign[]>;
   /** Lists decided and imported awards, and the entered ones that are confirmed. */
   readonly listPastAwards: (organisationId: string) => Promise<PastAward[]>;
   /** Records awards that were decided in this system. Idempotent: each award is counted once. */
@@ -215,10 +188,7 @@ export type Registry = PledgeStore & {
    * Replaces the predecessors with the merged alliance from its first day on, and logs the event.
    * Throws `IllegalMove` if a predecessor has already ended or merged.
    */
-  readonly mergeAlliances: (
-    mergedAlliance: Organisation,
-    context: SeatChangeContext,
-  ) => Promise<void>;
+  readonly mergeAlliances: (mergedAlliance: Organisation, context: SeatChangeContext) => Promise<void>;
   /**
    * Cancels a merger that has not taken effect yet, which restores the predecessors. Throws
    * `IllegalMove` if no merger is pending.
@@ -232,10 +202,7 @@ export type Registry = PledgeStore & {
    * Adds or withdraws a voting regulation and logs the event. Throws `IllegalMove` if it conflicts
    * with another regulation, or is withdrawn after taking effect.
    */
-  readonly saveRegulation: (
-    regulation: VoteRegulation,
-    context: SeatChangeContext,
-  ) => Promise<void>;
+  readonly saveRegulation: (regulation: VoteRegulation, context: SeatChangeContext) => Promise<void>;
   /** Lists the edits of the legal register, oldest first. `buildLegalRegister` applies them. */
   readonly listLegalChanges: () => Promise<LegalChange[]>;
   /** Appends an edit and logs it. Throws `StaleWrite` if its number is taken. */

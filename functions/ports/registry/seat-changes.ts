@@ -8,12 +8,7 @@ import type {
   UnitWithOfficers,
 } from "../../../schemas/registry/registry-sheet.ts";
 import type { Person } from "../../../schemas/registry/registry.ts";
-import type {
-  NewSeatEvent,
-  SeatEvent,
-  SeatLogHead,
-  SeatProposal,
-} from "../../../schemas/registry/seat-change.ts";
+import type { NewSeatEvent, SeatEvent, SeatLogHead, SeatProposal } from "../../../schemas/registry/seat-change.ts";
 import type { Page } from "../paging.ts";
 import type { Precondition } from "./seat-log.ts";
 
@@ -35,10 +30,7 @@ export type RegistrySheetStore = {
     lines?: readonly ImportLine[],
   ) => Promise<void>;
   /** Lists one page of an import's preview, ordered by kind. */
-  readonly listLines: (
-    sheet: RegistryImport | StaffImport,
-    cursor?: string,
-  ) => Promise<Page<ImportLine>>;
+  readonly listLines: (sheet: RegistryImport | StaffImport, cursor?: string) => Promise<Page<ImportLine>>;
   readonly find: (id: Id) => Promise<RegistryImport | StaffImport | undefined>;
   /** Logs nothing, because each row of a staff list has its own log event. */
   readonly markStaffSaved: (id: Id) => Promise<void>;

@@ -7,15 +7,11 @@ import type {
   Succession,
   VoterMarker,
 } from "../../../schemas/ballots/ballot-box.ts";
-import type { Mail } from "../../../schemas/messaging/mail.ts";
-import type { Id, Instant } from "../../../schemas/primitives.ts";
 import type { Ballot } from "../../../schemas/ballots/ballot.ts";
 import type { RoundKey } from "../../../schemas/ballots/round-key.ts";
-import type {
-  AgreedBallot,
-  OpinionTranscription,
-  WrittenOpinion,
-} from "../../../schemas/ballots/written-opinion.ts";
+import type { AgreedBallot, OpinionTranscription, WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
+import type { Id, Instant } from "../../../schemas/primitives.ts";
 
 export type CastOutcome =
   | { readonly outcome: "cast"; readonly cast: number; readonly members: number }
@@ -50,11 +46,7 @@ export type BallotBoxStore = {
     mails?: readonly Mail[],
   ) => Promise<CastOutcome>;
   /** Finds a voter's marker; undefined if they have not voted. */
-  readonly findMarker: (
-    sessionId: Id,
-    round: number,
-    personId: string,
-  ) => Promise<VoterMarker | undefined>;
+  readonly findMarker: (sessionId: Id, round: number, personId: string) => Promise<VoterMarker | undefined>;
   /** Returns whether the box contains a ballot with this id. */
   readonly hasBallot: (sessionId: Id, round: number, id: string) => Promise<boolean>;
   /**
@@ -66,12 +58,7 @@ export type BallotBoxStore = {
    * Changes the closing time of an open box and returns whether it did. With `now`, the current
    * closing time must not have passed.
    */
-  readonly setClosingTime: (
-    sessionId: Id,
-    round: number,
-    to: Instant,
-    now?: Instant,
-  ) => Promise<boolean>;
+  readonly setClosingTime: (sessionId: Id, round: number, to: Instant, now?: Instant) => Promise<boolean>;
   /**
    * Cancels a box without a count and returns its resulting state. A closed box is left unchanged,
    * and so is a box with ballots if `onlyIfEmpty` is set.
@@ -82,11 +69,7 @@ export type BallotBoxStore = {
   /** Lists the voter markers, which record how each ballot was cast, ordered by person. */
   readonly listMarkers: (sessionId: Id, round: number) => Promise<VoterMarker[]>;
   /** Finds the written opinion entered for a member, whether or not the member has voted. */
-  readonly findOpinion: (
-    sessionId: Id,
-    round: number,
-    personId: string,
-  ) => Promise<WrittenOpinion | undefined>;
+  readonly findOpinion: (sessionId: Id, round: number, personId: string) => Promise<WrittenOpinion | undefined>;
   /** Lists all written opinions. Only the count and the audit have permission to list a box. */
   readonly listOpinions: (sessionId: Id, round: number) => Promise<WrittenOpinion[]>;
   /**
@@ -129,19 +112,11 @@ export type SeatingOutcome =
  */
 export type SeatingStore = {
   /** Finds the mandate of a member's deputy. */
-  readonly findMandate: (
-    sessionId: Id,
-    round: number,
-    memberId: string,
-  ) => Promise<Mandate | undefined>;
+  readonly findMandate: (sessionId: Id, round: number, memberId: string) => Promise<Mandate | undefined>;
   /** Whether a person has some member's mandate. */
   readonly isDeputy: (sessionId: Id, round: number, personId: string) => Promise<boolean>;
   /** Finds the record of who took over a member's seat. */
-  readonly findSuccession: (
-    sessionId: Id,
-    round: number,
-    memberId: string,
-  ) => Promise<Succession | undefined>;
+  readonly findSuccession: (sessionId: Id, round: number, memberId: string) => Promise<Succession | undefined>;
   /**
    * Lists all mandates and successions. Only the count and the audit have permission to list a box.
    */
@@ -156,17 +131,9 @@ export type SeatingStore = {
     seatingVersion: number,
     mails?: readonly Mail[],
   ) => Promise<SeatingOutcome>;
-  readonly revokeMandate: (
-    mandate: Mandate,
-    now: Instant,
-    mails?: readonly Mail[],
-  ) => Promise<SeatingOutcome>;
+  readonly revokeMandate: (mandate: Mandate, now: Instant, mails?: readonly Mail[]) => Promise<SeatingOutcome>;
   /** Transfers a seat to its next voter and ends the mandate of the previous holder's deputy. */
-  readonly transferSeat: (
-    succession: Succession,
-    now: Instant,
-    seatingVersion: number,
-  ) => Promise<SeatingOutcome>;
+  readonly transferSeat: (succession: Succession, now: Instant, seatingVersion: number) => Promise<SeatingOutcome>;
 };
 
 /**
@@ -228,9 +195,5 @@ export type BallotKeys = {
     sessionId: Id,
   ) => Promise<DecryptedBallots>;
   /** Decrypts a ballot that was held until closing. Returns undefined if it was tampered with. */
-  readonly decryptPending: (
-    wrapped: string,
-    key: RoundKey,
-    sessionId: Id,
-  ) => Promise<AgreedBallot | undefined>;
+  readonly decryptPending: (wrapped: string, key: RoundKey, sessionId: Id) => Promise<AgreedBallot | undefined>;
 };

@@ -1,9 +1,9 @@
 import type { DossierFile } from "../../../schemas/files/dossier.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
-import type { SignedMinutes } from "../../../schemas/votes/signed-minutes.ts";
 import type { BlocMeeting } from "../../../schemas/votes/bloc-meeting.ts";
 import type { Session, SessionSummary } from "../../../schemas/votes/session.ts";
+import type { SignedMinutes } from "../../../schemas/votes/signed-minutes.ts";
 import type { Lagging, Page } from "../paging.ts";
 
 /** The seasons of a year in which a cluster or bloc has opened a vote or sent a meeting's result. */
@@ -33,9 +33,7 @@ type SessionOpeningSnapshot = Openings & {
 export type SessionStore = {
   readonly find: (id: Id) => Promise<Session | undefined>;
   /** Loads a session without its lists. Undefined if it is unknown or a round has been counted. */
-  readonly findUncounted: (
-    id: Id,
-  ) => Promise<Omit<Session, "candidates" | "electorate"> | undefined>;
+  readonly findUncounted: (id: Id) => Promise<Omit<Session, "candidates" | "electorate"> | undefined>;
   /** Saves a session with an optimistic lock on its version. Throws `StaleWrite` on a conflict. */
   readonly save: (session: Session) => Promise<Session>;
   /**
@@ -63,10 +61,7 @@ export type SessionStore = {
   readonly listMeetingFiles: (id: Id) => Promise<DossierFile[]>;
   readonly findSignedMinutes: (sessionId: Id) => Promise<SignedMinutes>;
   /** Saves the count with the changed files. Throws `StaleWrite` on a conflict. */
-  readonly saveSignedMinutes: (
-    minutes: SignedMinutes,
-    files: readonly DossierFile[],
-  ) => Promise<void>;
+  readonly saveSignedMinutes: (minutes: SignedMinutes, files: readonly DossierFile[]) => Promise<void>;
   /**
    * Saves a meeting record and any changed files. With `opened` it counts as an opening of its
    * bloc, so that no session starts at the same moment. Throws `StaleWrite` on a conflict.
@@ -82,11 +77,7 @@ export type SessionStore = {
   /** Lists summaries of all sessions of a season, newest first. */
   readonly listBySeason: (seasonId: string) => Promise<SessionSummary[]>;
   /** Lists one page of summaries of a season's sessions, newest first. */
-  readonly listPageBySeason: (
-    seasonId: string,
-    limit: number,
-    cursor?: string,
-  ) => Lagging<Page<SessionSummary>>;
+  readonly listPageBySeason: (seasonId: string, limit: number, cursor?: string) => Lagging<Page<SessionSummary>>;
   /** Lists sessions whose workflow is still running, by closing time: the national ones, then the blocs'. */
   readonly listUnfinished: (only?: "national") => Promise<SessionSummary[]>;
   /** Lists the first national ones. */

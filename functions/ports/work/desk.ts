@@ -1,8 +1,8 @@
-import type { Id, Instant } from "../../../schemas/primitives.ts";
-import type { MissedDrafts, Stall } from "../../../schemas/nominations/stage.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
-import type { BatchPosition, Lagging, Page } from "../paging.ts";
+import type { MissedDrafts, Stall } from "../../../schemas/nominations/stage.ts";
+import type { Id, Instant } from "../../../schemas/primitives.ts";
 import type { Escalation } from "../../../schemas/work/escalation.ts";
+import type { BatchPosition, Lagging, Page } from "../paging.ts";
 
 /**
  * Stores which open nominations are stalled, and why. The sweep precomputes this so that pages read

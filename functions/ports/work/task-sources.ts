@@ -1,18 +1,18 @@
 import type { Link } from "../../../schemas/auth/link.ts";
+import type { EarlierAward } from "../../../schemas/earlier-awards/earlier-award.ts";
 import type { ListedNomination, Nomination } from "../../../schemas/nominations/nomination.ts";
-import type { Lagging, Page } from "../paging.ts";
 import type { Objection } from "../../../schemas/nominations/objection.ts";
 import type { Id, Instant } from "../../../schemas/primitives.ts";
+import type { CampaignYear } from "../../../schemas/registry/pledge.ts";
 import type { Seat } from "../../../schemas/registry/registry.ts";
+import type { OwnAlliance } from "../../../schemas/runtime/env.ts";
+import type { OperationStatus } from "../../../schemas/runtime/operation.ts";
 import type { AwaitedAnswer } from "../../../schemas/submissions/submission-answer.ts";
-import type { StallStore } from "./desk.ts";
+import type { SessionHead } from "../../../schemas/work/work-records.ts";
+import type { Lagging, Page } from "../paging.ts";
 import type { EarlierAwardStore } from "../registry/earlier-awards.ts";
 import type { SeatChangeStore } from "../registry/seat-changes.ts";
-import type { SessionHead } from "../../../schemas/work/work-records.ts";
-import type { EarlierAward } from "../../../schemas/earlier-awards/earlier-award.ts";
-import type { CampaignYear } from "../../../schemas/registry/pledge.ts";
-import type { OperationStatus } from "../../../schemas/runtime/operation.ts";
-import type { OwnAlliance } from "../../../schemas/runtime/env.ts";
+import type { StallStore } from "./desk.ts";
 
 /** The reads, across subjects, from which a person's list of tasks is built. */
 export type TaskSources = {

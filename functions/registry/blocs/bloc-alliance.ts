@@ -1,6 +1,6 @@
 import { Cluster, type Organisation } from "../../../schemas/registry/registry.ts";
-import type { Viewer } from "../../platform/pure/page-context.ts";
 import { Forbidden, NotFound } from "../../platform/pure/errors.ts";
+import type { Viewer } from "../../platform/pure/page-context.ts";
 import { actorFromSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { assertUnchanged } from "../assert-unchanged.ts";

@@ -2,8 +2,8 @@ import type { Language } from "../../../schemas/primitives.ts";
 import type { Cluster, Organisation } from "../../../schemas/registry/registry.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm } from "../../platform/forms/form.rules.ts";
-import { type BlocYear, blocLimits, findSizeProblem, hasSameMembers } from "./bloc.rules.ts";
 import { mayBeSameBloc } from "./bloc-names.rules.ts";
+import { type BlocYear, blocLimits, findSizeProblem, hasSameMembers } from "./bloc.rules.ts";
 import { blocMessages } from "./blocs.messages.ts";
 
 type Named = Pick<Organisation, "id" | "name">;
@@ -33,9 +33,7 @@ export const blocForm = (language: Language, alliance: Named, members: readonly 
         }),
       ),
       members: field.optional(field.checkboxes({ label: messages.members, options })),
-      added: field.optional(
-        field.prose({ label: messages.added, hint: messages.addedHint, maxChars: 8000, rows: 4 }),
-      ),
+      added: field.optional(field.prose({ label: messages.added, hint: messages.addedHint, maxChars: 8000, rows: 4 })),
       dissolve: field.checkbox({ label: messages.dissolve }),
     },
     ({ leader = alliance.id, deputy, members: ids = [], dissolve }) =>
@@ -43,10 +41,7 @@ export const blocForm = (language: Language, alliance: Named, members: readonly 
         ? {}
         : {
             leader: leader !== alliance.id && !ids.includes(leader) && messages.outside,
-            deputy:
-              deputy !== undefined &&
-              (deputy === leader || !ids.includes(deputy)) &&
-              messages.deputyError,
+            deputy: deputy !== undefined && (deputy === leader || !ids.includes(deputy)) && messages.deputyError,
           },
   );
 };
@@ -68,9 +63,7 @@ export function checkBloc(
   if (others.some(({ name }) => mayBeSameBloc(name, bloc.name))) return { name: messages.taken };
   if (!before && blocs.length >= blocLimits.maxPerYear) return { name: messages.many };
   const elsewhere = others.flatMap(({ name, members }) =>
-    bloc.members
-      .filter((id) => members.includes(id))
-      .map((id) => messages.elsewhere(names.get(id) ?? id, name)),
+    bloc.members.filter((id) => members.includes(id)).map((id) => messages.elsewhere(names.get(id) ?? id, name)),
   );
   if (elsewhere.length > 0) return { added: elsewhere.join(". ") };
   return !isSame && findSizeProblem(bloc.members.length, places)

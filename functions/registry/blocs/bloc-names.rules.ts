@@ -22,10 +22,7 @@ export function mayBeSameBloc(name: string, other: string): boolean {
  * Maps each typed name to the name of the bloc that it means: a stored one, or else its first
  * spelling with accents. A name is left out if missing accents let it mean several blocs.
  */
-export function resolveBlocNames(
-  typed: readonly string[],
-  stored: readonly string[],
-): ReadonlyMap<string, string> {
+export function resolveBlocNames(typed: readonly string[], stored: readonly string[]): ReadonlyMap<string, string> {
   const byKey = Map.groupBy(new Set([...stored, ...typed]), blocNameKey);
   const storedNames = new Set(stored);
   const resolved = new Map<string, string>();
@@ -52,10 +49,7 @@ export function resolveBlocNames(
  * Stored ids fix what it follows from: the name without accents and punctuation.
  */
 export function newBlocId(
-  {
-    allianceId,
-    blocs,
-  }: { readonly allianceId: string; readonly blocs: readonly { readonly id: string }[] },
+  { allianceId, blocs }: { readonly allianceId: string; readonly blocs: readonly { readonly id: string }[] },
   name: string,
   sha256: (text: string) => string,
 ): string {

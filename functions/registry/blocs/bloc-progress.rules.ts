@@ -28,16 +28,11 @@ export type BlocProgress = {
 const competes = ({ award, ending }: ReportedNomination): boolean =>
   getAward(award).perCluster && ending !== "withdrawn";
 
-const isUndecided = ({ ending, blocResult }: ReportedNomination): boolean =>
-  ending === undefined && !blocResult;
+const isUndecided = ({ ending, blocResult }: ReportedNomination): boolean => ending === undefined && !blocResult;
 
 export function describeProgress({ id, members }: Cluster, season: SeasonProgress): BlocProgress {
-  const nominations = season.nominations.filter(
-    (one) => competes(one) && members.includes(one.nominee.organisationId),
-  );
-  const sessions = season.sessions.filter(
-    ({ clusterId, state }) => clusterId === id && state !== "cancelled",
-  );
+  const nominations = season.nominations.filter((one) => competes(one) && members.includes(one.nominee.organisationId));
+  const sessions = season.sessions.filter(({ clusterId, state }) => clusterId === id && state !== "cancelled");
   const meetings = season.meetings.filter(({ clusterId }) => clusterId === id);
   const winners = nominations.flatMap(({ nominee, blocResult, ending = "proposed" }) =>
     blocResult && ending === "proposed" ? [{ name: nominee.name, ...blocResult }] : [],
@@ -60,10 +55,7 @@ function findState({ nominations, sessions, meetings }: SeasonProgress): BlocPro
 }
 
 /** Lists the nominees that no bloc can vote on. */
-export const listUnplacedNominees = (
-  blocs: readonly Cluster[],
-  { nominations }: SeasonProgress,
-): string[] =>
+export const listUnplacedNominees = (blocs: readonly Cluster[], { nominations }: SeasonProgress): string[] =>
   nominations
     .filter((one) => competes(one) && isUndecided(one))
     .filter(({ nominee }) => !blocs.some(({ members }) => members.includes(nominee.organisationId)))

@@ -31,11 +31,7 @@ export const BlocPage = ({ year, form, isNew }: Props) => {
       >
         <FormFields
           form={form}
-          names={
-            isNew
-              ? ["name", "added", "leader"]
-              : ["name", "leader", "deputy", "members", "added", "dissolve"]
-          }
+          names={isNew ? ["name", "added", "leader"] : ["name", "leader", "deputy", "members", "added", "dissolve"]}
         />
       </ConfirmStep>
     </Layout>

@@ -23,9 +23,7 @@ export const hasBlocVote = ({ awards }: Season): boolean =>
   awards.some((code) => isAwardCode(code) && getAward(code).perCluster);
 
 export const hasSameMembers = (a: Cluster, b: Cluster): boolean =>
-  a.leader === b.leader &&
-  a.deputy === b.deputy &&
-  a.members.toSorted().join(" ") === b.members.toSorted().join(" ");
+  a.leader === b.leader && a.deputy === b.deputy && a.members.toSorted().join(" ") === b.members.toSorted().join(" ");
 
 export type BlocSizeProblem = "bloc-small" | "bloc-large" | "bloc-places";
 

@@ -57,12 +57,9 @@ export const blocMessages = defineMessages({
       taken: "Năm này đã có khối tên như vậy",
       outside: "Chọn một thành viên của khối, hoặc Liên minh tỉnh",
       deputyError: "Khối phó phải là một thành viên khác khối trưởng",
-      unknown: (text: string) =>
-        `Không tìm thấy đúng một đơn vị của tỉnh là “${text}”; ghi đủ tên, hoặc mã số đăng ký`,
-      elsewhere: (unit: string, bloc: string) =>
-        `${unit} đã thuộc ${bloc}; bỏ đơn vị khỏi khối đó trước`,
-      voted:
-        "Khối đã bình xét trong năm này, nên thành viên, khối trưởng và khối phó giữ nguyên đến hết năm",
+      unknown: (text: string) => `Không tìm thấy đúng một đơn vị của tỉnh là “${text}”; ghi đủ tên, hoặc mã số đăng ký`,
+      elsewhere: (unit: string, bloc: string) => `${unit} đã thuộc ${bloc}; bỏ đơn vị khỏi khối đó trước`,
+      voted: "Khối đã bình xét trong năm này, nên thành viên, khối trưởng và khối phó giữ nguyên đến hết năm",
       many: `Một tỉnh có tối đa ${blocLimits.maxPerYear} khối trong năm`,
       size: (least: number) =>
         `Khối cần từ ${least} đến ${blocLimits.maxMembers} thành viên, và không ít hơn số Cờ và Bằng khen của đợt xét`,
@@ -74,8 +71,7 @@ export const blocMessages = defineMessages({
     year: (year) => `Year ${year}`,
     none: "The province has no blocs for this year.",
     notMember: "Your unit is in no bloc this year.",
-    noSeason:
-      "The province has no season with its flag for this year, so the blocs do not vote yet.",
+    noSeason: "The province has no season with its flag for this year, so the blocs do not vote yet.",
     outside: (names) => `Nominated, but in no bloc: ${names}`,
     outsideNext:
       "Add the unit to a bloc that has not voted, or to a new one. If neither is possible, ask it to withdraw.",
@@ -126,8 +122,7 @@ export const blocMessages = defineMessages({
       unknown: (text) =>
         `“${text}” does not name exactly one unit of the province; enter its full name or its registration number`,
       elsewhere: (unit, bloc) => `${unit} is already in ${bloc}; remove it there first`,
-      voted:
-        "The bloc has begun to vote, so its members, leader and deputy stay until the year is over",
+      voted: "The bloc has begun to vote, so its members, leader and deputy stay until the year is over",
       many: `A province has at most ${blocLimits.maxPerYear} blocs in a year`,
       size: (least) =>
         `A bloc needs ${least} to ${blocLimits.maxMembers} members, and no fewer than the season’s flags and certificates`,

@@ -10,13 +10,9 @@ import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { type IconName, StateTag } from "../../platform/components/state-tag.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import {
-  blocsPath,
-  newBlocSessionPath,
-  newMeetingPath,
-} from "../../votes/session/bloc-paths.rules.ts";
-import { blocMessages } from "./blocs.messages.ts";
+import { blocsPath, newBlocSessionPath, newMeetingPath } from "../../votes/session/bloc-paths.rules.ts";
 import type { BlocProgress } from "./bloc-progress.rules.ts";
+import { blocMessages } from "./blocs.messages.ts";
 
 export type BlocRow = BlocProgress & {
   readonly bloc: Cluster;
@@ -53,15 +49,12 @@ export const BlocsPage = (props: Props) => {
   const { alliance, year, season, rows, unplaced, isReviewer } = props;
   const messages = blocMessages[language];
   const pathOf = (other: number) => blocsPath({ allianceId: alliance.id, year: other });
-  const sum = (count: (row: BlocRow) => number) =>
-    rows.reduce((total, row) => total + count(row), 0);
+  const sum = (count: (row: BlocRow) => number) => rows.reduce((total, row) => total + count(row), 0);
   const others = [
     ...props.seasons
       .filter((one) => one !== season)
       .map(({ id, name }) => ({ href: `${pathOf(year)}&season=${id}`, text: name })),
-    ...props.years
-      .filter((one) => one !== year)
-      .map((one) => ({ href: pathOf(one), text: messages.year(one) })),
+    ...props.years.filter((one) => one !== year).map((one) => ({ href: pathOf(one), text: messages.year(one) })),
   ];
   return (
     <Layout title={messages.title(year)} width="board">
@@ -161,13 +154,8 @@ const Actions = ({ row, season, alliance, isReviewer }: Props & { readonly row: 
           [newMeetingPath(season, bloc), actions.meeting],
         ]
       : []),
-    [
-      routes.registryClusterScale(bloc.year, bloc.id),
-      row.hasScale ? actions.scale : actions.newScale,
-    ],
-    ...(isReviewer
-      ? [[`${routes.bloc(bloc.year, bloc.id)}?alliance=${alliance.id}`, actions.edit]]
-      : []),
+    [routes.registryClusterScale(bloc.year, bloc.id), row.hasScale ? actions.scale : actions.newScale],
+    ...(isReviewer ? [[`${routes.bloc(bloc.year, bloc.id)}?alliance=${alliance.id}`, actions.edit]] : []),
   ];
   return (
     <div class="row-acts">

@@ -28,9 +28,7 @@ export function copyBlocs(
     ]);
     if (blocs.length > 0) return seeOther(blocsPath(target));
     const units = await registry.findOrganisations(previous.flatMap(({ members }) => members));
-    const activeIds = new Set(
-      units.filter((unit) => isInForce(unit, toLocalDate(clock.now()))).map(({ id }) => id),
-    );
+    const activeIds = new Set(units.filter((unit) => isInForce(unit, toLocalDate(clock.now()))).map(({ id }) => id));
     const copies = previous.flatMap((bloc) => copyBloc(bloc, target.year, activeIds) ?? []);
     if (copies.length > blocLimits.maxPerYear)
       throw new InvalidInput(`A year has at most ${blocLimits.maxPerYear} blocs`);

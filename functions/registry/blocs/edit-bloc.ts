@@ -1,9 +1,6 @@
 import { hasVisibleText, Line } from "../../../schemas/primitives.ts";
 import type { Cluster, Organisation } from "../../../schemas/registry/registry.ts";
-import {
-  isRegistrationNumber,
-  matchUnits,
-} from "../../../schemas/rules/registry/duplicate-unit.rules.ts";
+import { isRegistrationNumber, matchUnits } from "../../../schemas/rules/registry/duplicate-unit.rules.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { compareUnitNames } from "../../../schemas/values/name-order.ts";
 import * as providers from "../../adapters/providers.ts";
@@ -19,9 +16,9 @@ import { blocsPath } from "../../votes/session/bloc-paths.rules.ts";
 import { isEditableOrganisation } from "../organisations/organisation.rules.ts";
 import { findReviewedAlliance, parseBlocYear, saveBlocs } from "./bloc-alliance.ts";
 import { blocForm, checkBloc } from "./bloc-form.rules.ts";
+import { newBlocId } from "./bloc-names.rules.ts";
 import { BlocPage } from "./bloc.page.tsx";
 import { blocLimits, hasSameMembers } from "./bloc.rules.ts";
-import { newBlocId } from "./bloc-names.rules.ts";
 import { blocMessages } from "./blocs.messages.ts";
 import { loadBlocYear } from "./load-bloc-year.ts";
 
@@ -29,10 +26,7 @@ const dependencies = [providers.clock, providers.hasher, providers.registry, pro
 type EditDeps = DepsFrom<typeof dependencies>;
 
 /** Lets a province's reviewer add, correct or dissolve one of its blocs. */
-export function editBloc(
-  deps: EditDeps,
-  request: SignedInRequest<{ year: string; bloc: string }>,
-): Promise<Reply> {
+export function editBloc(deps: EditDeps, request: SignedInRequest<{ year: string; bloc: string }>): Promise<Reply> {
   const { pageContext, params, query, viewer, form, method } = request;
   const { language } = pageContext;
   return retryOnConflict(async () => {
@@ -46,16 +40,11 @@ export function editBloc(
       if (gone?.dissolved && gone.allianceId === allianceId) return seeOther(blocsPath(stored));
       throw new NotFound(`Alliance ${allianceId} has no such bloc in ${year}`);
     }
-    const members = (await deps.registry.findOrganisations(before?.members ?? [])).toSorted(
-      (a, b) => compareUnitNames(a.name, b.name),
+    const members = (await deps.registry.findOrganisations(before?.members ?? [])).toSorted((a, b) =>
+      compareUnitNames(a.name, b.name),
     );
     const added = await findTypedUnits(deps, alliance, method === "POST" ? form.get("added") : "");
-    const toBloc = (
-      name: string,
-      leader: string,
-      deputy: string | undefined,
-      kept: readonly string[],
-    ): Cluster => ({
+    const toBloc = (name: string, leader: string, deputy: string | undefined, kept: readonly string[]): Cluster => ({
       id: before?.id ?? newBlocId(stored, name, deps.hasher),
       allianceId,
       year,
@@ -71,11 +60,8 @@ export function editBloc(
       form.getAll("members"),
     );
     // A form that arrives twice has already been saved.
-    const isSaved = (before ? [before] : blocs).some(
-      (one) => one.name === posted.name && hasSameMembers(one, posted),
-    );
-    if (isSaved && added.unknown === undefined && !form.has("dissolve"))
-      return seeOther(blocsPath(stored));
+    const isSaved = (before ? [before] : blocs).some((one) => one.name === posted.name && hasSameMembers(one, posted));
+    if (isSaved && added.unknown === undefined && !form.has("dissolve")) return seeOther(blocsPath(stored));
     return serveForm(request, {
       form: blocForm(language, alliance, members),
       stored: before && {
@@ -89,16 +75,8 @@ export function editBloc(
       save: async ({ name, leader, deputy, members: kept = [], dissolve }) => {
         if (added.unknown !== undefined)
           return { errors: { added: blocMessages[language].form.unknown(added.unknown) } };
-        const bloc =
-          before && dissolve
-            ? { ...before, dissolved: true as const }
-            : toBloc(name, leader, deputy, kept);
-        const errors = checkBloc(
-          bloc,
-          stored,
-          new Map(added.units.map((unit) => [unit.id, unit.name])),
-          language,
-        );
+        const bloc = before && dissolve ? { ...before, dissolved: true as const } : toBloc(name, leader, deputy, kept);
+        const errors = checkBloc(bloc, stored, new Map(added.units.map((unit) => [unit.id, unit.name])), language);
         if (errors) return { errors };
         await saveBlocs(deps, viewer, stored, [bloc]);
         return blocsPath(stored);

@@ -6,14 +6,9 @@ export async function loadBlocYear(
   allianceId: string,
   year: number,
 ): Promise<BlocYear> {
-  const [blocs, all] = await Promise.all([
-    registry.listClusters(year, allianceId),
-    registry.listSeasons(allianceId),
-  ]);
+  const [blocs, all] = await Promise.all([registry.listClusters(year, allianceId), registry.listSeasons(allianceId)]);
   const seasons = all.filter((season) => season.year === year && hasBlocVote(season));
-  const votes = await Promise.all(
-    seasons.flatMap(({ id }) => [sessions.listBySeason(id), sessions.listMeetings(id)]),
-  );
+  const votes = await Promise.all(seasons.flatMap(({ id }) => [sessions.listBySeason(id), sessions.listMeetings(id)]));
   const begun = votes.flat().filter(({ state }) => state !== "cancelled" && state !== "draft");
   return {
     allianceId,

@@ -26,12 +26,10 @@ export const sheetBlocMessages = defineMessages({
       "bloc-many": `Một tỉnh có tối đa ${maxPerYear} khối trong năm; gộp bớt các khối`,
       "bloc-voted":
         "Hàng này làm thay đổi một khối đã bình xét trong năm; thành viên, khối trưởng và khối phó của khối đó giữ nguyên đến hết năm",
-      "leader-left":
-        "Đơn vị này đang là khối trưởng của khối khác; ghi “Khối trưởng” cho một thành viên ở lại khối đó",
+      "leader-left": "Đơn vị này đang là khối trưởng của khối khác; ghi “Khối trưởng” cho một thành viên ở lại khối đó",
       role: "Ghi Khối trưởng, Khối phó hoặc Thành viên, hoặc để trống",
       "role-outside": "Khối trưởng, khối phó phải là thành viên của khối; ghi tên khối ở cột Khối",
-      "role-twice":
-        "Một hàng trên đã giữ vai trò này trong cùng khối; mỗi khối có một khối trưởng và một khối phó",
+      "role-twice": "Một hàng trên đã giữ vai trò này trong cùng khối; mỗi khối có một khối trưởng và một khối phó",
     },
   },
   en: {
@@ -55,13 +53,10 @@ export const sheetBlocMessages = defineMessages({
       "bloc-many": `A province has at most ${maxPerYear} blocs in a year; combine some`,
       "bloc-voted":
         "This row changes a bloc that has begun to vote; its members, leader and deputy stay until the year is over",
-      "leader-left":
-        "This unit leads another bloc; enter “Khối trưởng” for a member that stays there",
+      "leader-left": "This unit leads another bloc; enter “Khối trưởng” for a member that stays there",
       role: "Enter Khối trưởng, Khối phó or Thành viên, or leave it empty",
-      "role-outside":
-        "A leader or deputy must be a member of the bloc; enter the bloc in the column Khối",
-      "role-twice":
-        "A row above has this role in the same bloc; a bloc has one leader and one deputy",
+      "role-outside": "A leader or deputy must be a member of the bloc; enter the bloc in the column Khối",
+      "role-twice": "A row above has this role in the same bloc; a bloc has one leader and one deputy",
     },
   },
 });

@@ -1,39 +1,27 @@
 import type { Organisation, Season } from "../../../schemas/registry/registry.ts";
 import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
-import type { Viewer } from "../../platform/pure/page-context.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { type SignedInRequest, page } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
+import type { Viewer } from "../../platform/pure/page-context.ts";
 import { type Reply, htmlReply } from "../../platform/reply.ts";
 import { loadBlocsWithPledges } from "../../votes/session/bloc-pledges.ts";
 import { belongsToCluster, findOrganiserSeat } from "../../votes/session/session-body.rules.ts";
 import { findReviewedAlliance, parseBlocYear } from "./bloc-alliance.ts";
+import { type SeasonProgress, describeProgress, listUnplacedNominees } from "./bloc-progress.rules.ts";
 import { hasBlocVote } from "./bloc.rules.ts";
-import {
-  type SeasonProgress,
-  describeProgress,
-  listUnplacedNominees,
-} from "./bloc-progress.rules.ts";
 import { type BlocRow, BlocsPage } from "./blocs.page.tsx";
 
-const dependencies = [
-  providers.clock,
-  providers.nominations,
-  providers.registry,
-  providers.sessions,
-];
+const dependencies = [providers.clock, providers.nominations, providers.registry, providers.sessions];
 type ShowDeps = DepsFrom<typeof dependencies>;
 
 /** Blocs vote after their season has closed, often in the next year. */
 const daysShownAfterClosing = 120;
 
 /** Shows a province's blocs and their progress: all to its reviewer, and their own to officers. */
-export async function showBlocs(
-  deps: ShowDeps,
-  { pageContext, viewer, query }: SignedInRequest,
-): Promise<Reply> {
+export async function showBlocs(deps: ShowDeps, { pageContext, viewer, query }: SignedInRequest): Promise<Reply> {
   const { clock, registry } = deps;
   const reviewed = await findReviewedAlliance(deps, viewer, query);
   const alliance = reviewed ?? (await loadOfficerAlliance(deps, viewer, query));
@@ -42,9 +30,7 @@ export async function showBlocs(
     ({ closes }) => closes >= toLocalDate(addSeconds(clock.now(), -daysShownAfterClosing * 86_400)),
   );
   const thisYear = Number(toLocalDate(clock.now()).slice(0, 4));
-  const year = query.has("year")
-    ? parseBlocYear(query.get("year") ?? "")
-    : (recent?.year ?? thisYear);
+  const year = query.has("year") ? parseBlocYear(query.get("year") ?? "") : (recent?.year ?? thisYear);
   const seasons = all.filter((one) => one.year === year);
   const season = seasons.find(({ id }) => id === query.get("season")) ?? seasons[0];
   const [listed, progress] = await Promise.all([
@@ -69,9 +55,7 @@ export async function showBlocs(
     }),
   );
   const canCopy =
-    reviewed !== undefined &&
-    listed.length === 0 &&
-    (await registry.listClusters(year - 1, alliance.id)).length > 0;
+    reviewed !== undefined && listed.length === 0 && (await registry.listClusters(year - 1, alliance.id)).length > 0;
   const unplaced = reviewed
     ? listUnplacedNominees(
         listed.map(({ bloc }) => bloc),
@@ -98,9 +82,7 @@ async function loadOfficerAlliance(
   query: URLSearchParams,
 ): Promise<Organisation> {
   const units = await registry.findOrganisations(
-    viewer.seats
-      .filter(({ role }) => role === "officer")
-      .map(({ organisationId }) => organisationId),
+    viewer.seats.filter(({ role }) => role === "officer").map(({ organisationId }) => organisationId),
   );
   const provinces = new Set(units.map(({ province }) => province));
   for (const province of provinces) {

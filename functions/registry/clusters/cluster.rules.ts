@@ -1,8 +1,8 @@
+import type { Language } from "../../../schemas/primitives.ts";
 import type { Cluster, Organisation } from "../../../schemas/registry/registry.ts";
 import { idForName } from "../../../schemas/values/normalise-text.ts";
-import type { Language } from "../../../schemas/primitives.ts";
-import { defineForm, type ValuesOf } from "../../platform/forms/form.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
+import { defineForm, type ValuesOf } from "../../platform/forms/form.rules.ts";
 import { clusterMessages } from "./cluster.messages.ts";
 
 /**
@@ -35,9 +35,7 @@ export const clusterForm = (language: Language, { id, alliances, others }: Clust
         maxChars: 200,
       }),
       leader: field.choice({ label: messages.leader, error: errors.leader, options, as: "select" }),
-      deputy: field.optional(
-        field.choice({ label: messages.deputy, error: errors.deputy, options, as: "select" }),
-      ),
+      deputy: field.optional(field.choice({ label: messages.deputy, error: errors.deputy, options, as: "select" })),
       members: field.checkboxes({ label: messages.members, error: errors.members, options }),
     },
     ({ name = "", leader = "", deputy, members = [] }) => {
@@ -47,17 +45,10 @@ export const clusterForm = (language: Language, { id, alliances, others }: Clust
         .filter((member) => others.some((other) => other.members.includes(member.id)))
         .map((member) => member.name);
       return {
-        name:
-          clusterId === ""
-            ? errors.name
-            : others.some((other) => other.id === clusterId) && errors.taken,
+        name: clusterId === "" ? errors.name : others.some((other) => other.id === clusterId) && errors.taken,
         leader: !members.includes(leader) && errors.leader,
-        deputy:
-          deputy !== undefined && (deputy === leader || !members.includes(deputy)) && errors.deputy,
-        members:
-          elsewhere.length > 0
-            ? errors.elsewhere(elsewhere.join("; "))
-            : members.length < 2 && errors.members,
+        deputy: deputy !== undefined && (deputy === leader || !members.includes(deputy)) && errors.deputy,
+        members: elsewhere.length > 0 ? errors.elsewhere(elsewhere.join("; ")) : members.length < 2 && errors.members,
       };
     },
   );

@@ -1,8 +1,8 @@
-import type { Cluster } from "../../../schemas/registry/registry.ts";
-import { toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
 import { Line } from "../../../schemas/primitives.ts";
-import { compareAlliances } from "../../../schemas/values/name-order.ts";
+import type { Cluster } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
+import { compareAlliances } from "../../../schemas/values/name-order.ts";
 import * as providers from "../../adapters/providers.ts";
 import { serveForm } from "../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
@@ -13,10 +13,10 @@ import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { type Reply } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { saveCluster } from "./save-cluster.ts";
+import { clusterMessages } from "./cluster.messages.ts";
 import { ClusterPage } from "./cluster.page.tsx";
 import { clusterForm, toCluster } from "./cluster.rules.ts";
-import { clusterMessages } from "./cluster.messages.ts";
+import { saveCluster } from "./save-cluster.ts";
 
 const dependencies = [providers.clock, providers.registry, providers.sessions];
 
@@ -85,8 +85,7 @@ const findLatestCluster = async (
   { registry }: Pick<Deps, "registry">,
   id: string,
   year: number,
-): Promise<Cluster | undefined> =>
-  (await registry.findCluster(id, year)) ?? registry.findCluster(id, year - 1);
+): Promise<Cluster | undefined> => (await registry.findCluster(id, year)) ?? registry.findCluster(id, year - 1);
 
 export const handler = page({
   name: "edit-cluster",

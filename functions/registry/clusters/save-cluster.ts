@@ -1,9 +1,9 @@
 import type { Actor } from "../../../schemas/nominations/event.ts";
 import type { Cluster } from "../../../schemas/registry/registry.ts";
-import type { Deps } from "../../ports/deps.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
-import { hasSameMembers } from "../blocs/bloc.rules.ts";
+import type { Deps } from "../../ports/deps.ts";
 import { assertUnchanged } from "../assert-unchanged.ts";
+import { hasSameMembers } from "../blocs/bloc.rules.ts";
 
 type ClusterEdit = {
   readonly cluster: Cluster;
@@ -20,8 +20,7 @@ export async function saveCluster(
   const { registry } = deps;
   const before = yearClusters.find((other) => other.id === cluster.id);
   if (before?.name === cluster.name && hasSameMembers(before, cluster)) return "saved";
-  if (before && !hasSameMembers(before, cluster) && (await hasOpenedSession(deps, before)))
-    return "voted";
+  if (before && !hasSameMembers(before, cluster) && (await hasOpenedSession(deps, before))) return "voted";
   // The other clusters count too, because an alliance is in only one.
   const precondition = assertUnchanged(yearClusters, () => registry.listClusters(cluster.year));
   const next = {

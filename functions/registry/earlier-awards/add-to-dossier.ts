@@ -2,17 +2,11 @@ import { toPastAward } from "../../../schemas/earlier-awards/earlier-award.rules
 import type { EarlierAward } from "../../../schemas/earlier-awards/earlier-award.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import { selectNomineeAwards } from "../../../schemas/rules/award-history.rules.ts";
+import { applyDetailChanges, maxDetailChars } from "../../nominations/achievement-report/details.rules.ts";
 import { changeDraft, listFilesIfAny } from "../../nominations/dossier/change-draft.ts";
 import { getNominationDetails } from "../../nominations/dossier/editing.rules.ts";
 import { withEnteredAward } from "../../nominations/eligibility/declared-awards.rules.ts";
-import {
-  confirmedDocuments,
-  removeConfirmedDocuments,
-} from "../../nominations/letters/report-documents.rules.ts";
-import {
-  applyDetailChanges,
-  maxDetailChars,
-} from "../../nominations/achievement-report/details.rules.ts";
+import { confirmedDocuments, removeConfirmedDocuments } from "../../nominations/letters/report-documents.rules.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import { actorFromSeat, findOwnerSeat, findWriterSeat } from "../../platform/pure/permissions.ts";
@@ -24,15 +18,10 @@ type DossierDeps = Pick<Deps, "clock" | "nominations">;
  * Lists an entry from the unit's page in its nominee's drafts. A draft that the head has confirmed
  * only offers it, because a change would cancel the confirmation.
  */
-export async function addToDrafts(
-  deps: DossierDeps,
-  viewer: Viewer,
-  entry: EarlierAward,
-): Promise<void> {
+export async function addToDrafts(deps: DossierDeps, viewer: Viewer, entry: EarlierAward): Promise<void> {
   const owned = await deps.nominations.listCreatedSince(entry.organisationId, "");
   const drafts = owned.filter(
-    ({ state, nominee }) =>
-      state === "draft" && selectNomineeAwards(nominee, [toPastAward(entry)], []).length > 0,
+    ({ state, nominee }) => state === "draft" && selectNomineeAwards(nominee, [toPastAward(entry)], []).length > 0,
   );
   await mapInBatches(drafts, async (draft) => {
     const isConfirmed = confirmedDocuments(await deps.nominations.listFiles(draft.id)).length > 0;

@@ -3,6 +3,7 @@ import type { EarlierAward } from "../../../schemas/earlier-awards/earlier-award
 import type { Person } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
+import { discardUpload, loadUploadStatus } from "../../nominations/documents/pending/pending-uploads.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
@@ -10,6 +11,10 @@ import { Forbidden, InvalidInput, StaleWrite } from "../../platform/pure/errors.
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { htmlReply, type Reply, seeOther } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
+import { loadAsked } from "../../work/load-asked.ts";
+import { loadPeopleWho } from "../../work/load-people-who.ts";
+import { confirmOthersOfAnswer, findNextInLine, loadWaitingTogether } from "./confirm-together.ts";
+import { earlierAwardWork } from "./earlier-award-work.rules.ts";
 import {
   findConfirmerSeat,
   findEntrySeat,
@@ -18,19 +23,11 @@ import {
   summariseEntry,
   type UnitScope,
 } from "./earlier-award.rules.ts";
-import { confirmOthersOfAnswer, findNextInLine, loadWaitingTogether } from "./confirm-together.ts";
 import { earlierAwardMail } from "./earlier-awards.mails.ts";
 import { confirmForm, reasonForm } from "./entry-form.rules.ts";
 import { EntryPage } from "./entry.page.tsx";
 import { findRecordedDuplicate, loadEntry } from "./load-entries.ts";
 import { markVoidedGrant } from "./void-grant.ts";
-import { loadAsked } from "../../work/load-asked.ts";
-import { earlierAwardWork } from "./earlier-award-work.rules.ts";
-import { loadPeopleWho } from "../../work/load-people-who.ts";
-import {
-  discardUpload,
-  loadUploadStatus,
-} from "../../nominations/documents/pending/pending-uploads.ts";
 
 const dependencies = [
   providers.clock,
@@ -73,8 +70,7 @@ export function answerEntry(
       form: definition.blank(),
     };
     if (form.has("remove")) {
-      if (entry.state !== "draft")
-        return htmlReply(pageContext, EntryPage, { ...props, problem: "changed" }, 409);
+      if (entry.state !== "draft") return htmlReply(pageContext, EntryPage, { ...props, problem: "changed" }, 409);
       await discardUpload(deps, entry.id, form);
       await removePage(deps, entry, form.get("remove"));
       return seeOther(path);
@@ -84,8 +80,7 @@ export function answerEntry(
       return htmlReply(pageContext, EntryPage, { ...props, confirmation }, 422);
     }
     const move = moves.find(({ action }) => action === form.get("action"));
-    if (!move)
-      throw new InvalidInput('Form field "action" must be send, confirm, refuse or withdraw');
+    if (!move) throw new InvalidInput('Form field "action" must be send, confirm, refuse or withdraw');
     const { action, state, recordedAs } = move;
     if (recordedAs === "answered" && !findConfirmerSeat(viewer, scope, entry))
       throw new Forbidden(`The viewer may not confirm or refuse entry ${entry.id}`);
@@ -93,36 +88,25 @@ export function answerEntry(
       await markVoidedGrant(deps, entry);
       return seeOther(path);
     }
-    if (!actions.includes(action))
-      return htmlReply(pageContext, EntryPage, { ...props, problem: "changed" }, 409);
+    if (!actions.includes(action)) return htmlReply(pageContext, EntryPage, { ...props, problem: "changed" }, 409);
     if (action === "send") {
       const uploadOwner = { ownerId: entry.id, files: entry.files, isOpen: true };
       const uploadStatus = await loadUploadStatus(deps, { pageContext, query }, uploadOwner);
-      if (uploadStatus.pending.length > 0)
-        return htmlReply(pageContext, EntryPage, { ...props, uploadStatus }, 409);
+      if (uploadStatus.pending.length > 0) return htmlReply(pageContext, EntryPage, { ...props, uploadStatus }, 409);
       if (listScanPages(entry).length === 0) return seeOther(`${path}?said=no-scan`);
     }
     // This entry's page offers to confirm the rest, so it is confirmed last.
-    if (
-      action === "confirm" &&
-      form.get("together") === "yes" &&
-      !(await confirmOthersOfAnswer(deps, viewer, entry))
-    )
+    if (action === "confirm" && form.get("together") === "yes" && !(await confirmOthersOfAnswer(deps, viewer, entry)))
       return seeOther(`${path}?said=more`);
-    const isDuplicate = async () =>
-      action === "confirm" && (await findRecordedDuplicate(deps, entry)) !== undefined;
-    if (await isDuplicate())
-      return htmlReply(pageContext, EntryPage, { ...props, problem: "duplicate" }, 409);
+    const isDuplicate = async () => action === "confirm" && (await findRecordedDuplicate(deps, entry)) !== undefined;
+    if (await isDuplicate()) return htmlReply(pageContext, EntryPage, { ...props, problem: "duplicate" }, 409);
     const needsReason = action === "refuse" || entry.state === "confirmed";
     const posted = needsReason ? definition.parse(form) : undefined;
-    if (posted && !posted.values)
-      return htmlReply(pageContext, EntryPage, { ...props, form: posted }, posted.status);
+    if (posted && !posted.values) return htmlReply(pageContext, EntryPage, { ...props, form: posted }, posted.status);
 
     const act = { by: viewer.person, at: deps.clock.now(), ...posted?.values };
     const next = { ...entry, state, [recordedAs]: act };
-    const recipients = await (action === "send"
-      ? listConfirmers(deps, scope, next)
-      : listAuthors(deps, scope, next));
+    const recipients = await (action === "send" ? listConfirmers(deps, scope, next) : listAuthors(deps, scope, next));
     const mails = recipients
       .filter(({ id }) => id !== viewer.person.id)
       .map((to) => earlierAwardMail(next, scope.unit, to, deps.publicUrl));
@@ -136,8 +120,7 @@ export function answerEntry(
       mails,
       nextInLine: await findNextInLine(deps, entry),
       precondition: async () => {
-        if (await isDuplicate())
-          throw new StaleWrite(`The award of entry ${entry.id} was just recorded`);
+        if (await isDuplicate()) throw new StaleWrite(`The award of entry ${entry.id} was just recorded`);
       },
     });
     await markVoidedGrant(deps, next);
@@ -146,21 +129,13 @@ export function answerEntry(
   });
 }
 
-const removePage = async (
-  deps: AnswerDeps,
-  entry: EarlierAward,
-  fileId: string | null,
-): Promise<void> => {
+const removePage = async (deps: AnswerDeps, entry: EarlierAward, fileId: string | null): Promise<void> => {
   if (!listScanPages(entry).some(({ id }) => id === fileId)) return;
   const files = entry.files.map((file) => (file.id === fileId ? { ...file, removed: true } : file));
   await deps.earlierAwards.save({ ...entry, files });
 };
 
-async function listConfirmers(
-  deps: AnswerDeps,
-  scope: UnitScope,
-  entry: EarlierAward,
-): Promise<Person[]> {
+async function listConfirmers(deps: AnswerDeps, scope: UnitScope, entry: EarlierAward): Promise<Person[]> {
   const [work] = earlierAwardWork({ ...scope, entry }, deps.clock.now());
   return work ? (await loadAsked(deps, work)).responsible.map(({ person }) => person) : [];
 }
@@ -171,11 +146,7 @@ const listAuthors = (
   scope: UnitScope,
   { entered, sent = entered }: EarlierAward,
 ): Promise<Person[]> =>
-  loadPeopleWho(
-    deps,
-    [entered.by.id, sent.by.id],
-    (one) => findEntrySeat(one, scope) !== undefined,
-  );
+  loadPeopleWho(deps, [entered.by.id, sent.by.id], (one) => findEntrySeat(one, scope) !== undefined);
 
 export const handler = page({
   name: "answer-entry",

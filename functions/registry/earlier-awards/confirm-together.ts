@@ -46,15 +46,9 @@ export async function findNextInLine(
  * Confirms the other waiting entries of an entry's answer, except duplicates and those that the
  * viewer may not confirm. Returns false if some are left for another request.
  */
-export async function confirmOthersOfAnswer(
-  deps: ConfirmDeps,
-  viewer: Viewer,
-  entry: EarlierAward,
-): Promise<boolean> {
+export async function confirmOthersOfAnswer(deps: ConfirmDeps, viewer: Viewer, entry: EarlierAward): Promise<boolean> {
   // Backwards, so that the first in line does not hand over at every step.
-  const others = (await loadWaitingTogether(deps, entry))
-    .filter(({ id }) => id !== entry.id)
-    .toReversed();
+  const others = (await loadWaitingTogether(deps, entry)).filter(({ id }) => id !== entry.id).toReversed();
   const startedAt = deps.clock.now();
   let confirmedCount = 0;
   for (const other of others) {

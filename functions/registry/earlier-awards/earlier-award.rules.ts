@@ -1,46 +1,30 @@
-import { isInvolvedInEntry } from "../../platform/pure/entry-involvement.ts";
-import { awardCodes, getAward, isAwardCode } from "../../../schemas/catalogue/awards.ts";
 import { listAwardNames } from "../../../schemas/catalogue/award-names.ts";
+import { awardCodes, getAward, isAwardCode } from "../../../schemas/catalogue/awards.ts";
 import type { EarlierAward } from "../../../schemas/earlier-awards/earlier-award.ts";
 import type { Organisation, PastAward, PersonRole } from "../../../schemas/registry/registry.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
 import { isSameName, slugify } from "../../../schemas/values/normalise-text.ts";
 import { pastAwardTitle } from "../../nominations/eligibility/past-awards.rules.ts";
+import { isInvolvedInEntry } from "../../platform/pure/entry-involvement.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
-import {
-  findAllianceManagerSeat,
-  findDeskSeat,
-  findViewerSeat,
-} from "../../platform/pure/permissions.ts";
+import { findAllianceManagerSeat, findDeskSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
 
 /** An organisation and the alliance that is responsible for it today. */
 export type UnitScope = { readonly unit: Organisation; readonly allianceId: string | undefined };
 
 /** Returns the seat with which the viewer sees and enters a unit's earlier awards. */
-export const findEntrySeat = (
-  viewer: Viewer,
-  { unit, allianceId }: UnitScope,
-): PersonRole | undefined =>
+export const findEntrySeat = (viewer: Viewer, { unit, allianceId }: UnitScope): PersonRole | undefined =>
   findViewerSeat(viewer, ["officer"], unit.id) ?? findAllianceManagerSeat(viewer, allianceId);
 
 /** Returns the seat that oversees a unit's entries. An alliance does not oversee its own. */
-export const findOverseerSeat = (
-  viewer: Viewer,
-  { unit, allianceId }: UnitScope,
-): PersonRole | undefined =>
-  unit.kind === "provincial-alliance"
-    ? findDeskSeat(viewer)
-    : findAllianceManagerSeat(viewer, allianceId);
+export const findOverseerSeat = (viewer: Viewer, { unit, allianceId }: UnitScope): PersonRole | undefined =>
+  unit.kind === "provincial-alliance" ? findDeskSeat(viewer) : findAllianceManagerSeat(viewer, allianceId);
 
 /**
  * Returns the seat with which the viewer may confirm or refuse an entry. Those who entered or sent it
  * may not, nor may the awardee.
  */
-export const findConfirmerSeat = (
-  viewer: Viewer,
-  scope: UnitScope,
-  entry: EarlierAward,
-): PersonRole | undefined => {
+export const findConfirmerSeat = (viewer: Viewer, scope: UnitScope, entry: EarlierAward): PersonRole | undefined => {
   const isInvolved = isInvolvedInEntry(viewer.person, entry);
   return isInvolved ? undefined : findOverseerSeat(viewer, scope);
 };
@@ -49,11 +33,7 @@ export const findConfirmerSeat = (
 export type EntryAction = "send" | "confirm" | "refuse" | "withdraw";
 
 /** Lists what a viewer who can see an entry may do with it now. */
-export const listEntryActions = (
-  viewer: Viewer,
-  scope: UnitScope,
-  entry: EarlierAward,
-): readonly EntryAction[] => {
+export const listEntryActions = (viewer: Viewer, scope: UnitScope, entry: EarlierAward): readonly EntryAction[] => {
   switch (entry.state) {
     case "draft":
       return ["send", "withdraw"];
@@ -61,9 +41,7 @@ export const listEntryActions = (
       return findConfirmerSeat(viewer, scope, entry) ? ["confirm", "refuse"] : ["withdraw"];
     case "confirmed":
       // Otherwise a unit could remove the record of a once-only medal.
-      return findOverseerSeat(viewer, scope) && !isSameName(entry.nominee, viewer.person.name)
-        ? ["withdraw"]
-        : [];
+      return findOverseerSeat(viewer, scope) && !isSameName(entry.nominee, viewer.person.name) ? ["withdraw"] : [];
     case "refused":
     case "withdrawn":
       return [];
@@ -73,32 +51,22 @@ export const listEntryActions = (
 /** Returns the catalogue code if a typed name is one of the catalogue's, so that the award counts. */
 export const resolveAwardName = (name: string): string => {
   const toKey = (text: string): string => slugify(text).replaceAll("y", "i");
-  return (
-    awardCodes.find((code) => listAwardNames(code).some((known) => toKey(known) === toKey(name))) ??
-    name
-  );
+  return awardCodes.find((code) => listAwardNames(code).some((known) => toKey(known) === toKey(name))) ?? name;
 };
 
 /**
  * Finds the same award in the nominee's history. A title or flag is granted once a year and a medal
  * once; a certificate may be granted again for another merit, by another decision.
  */
-export const findDuplicateAward = (
-  entry: EarlierAward,
-  history: readonly PastAward[],
-): PastAward | undefined => {
+export const findDuplicateAward = (entry: EarlierAward, history: readonly PastAward[]): PastAward | undefined => {
   const rule = isAwardCode(entry.award) ? getAward(entry.award) : undefined;
   return history.find((past) => {
     if (past.entry?.id === entry.id || slugify(past.award) !== slugify(entry.award)) return false;
     const { citation } = past;
-    const hasSameNumber =
-      citation === undefined || leadingNumber(citation) === leadingNumber(entry.number);
+    const hasSameNumber = citation === undefined || leadingNumber(citation) === leadingNumber(entry.number);
     if (hasSameNumber && citation?.endsWith(entry.date) === true) return true;
     if (rule?.once === true) return past.revokedBy === undefined || hasSameNumber;
-    return (
-      past.year === entry.year &&
-      (hasSameNumber || (rule?.pledged === true && past.revokedBy === undefined))
-    );
+    return past.year === entry.year && (hasSameNumber || (rule?.pledged === true && past.revokedBy === undefined));
   });
 };
 

@@ -52,8 +52,7 @@ export const earlierAwardMessages = defineMessages({
     errors: {
       year: "Ghi năm được khen thưởng bằng bốn chữ số, ví dụ: 2021",
       yearAfter: "Năm được khen thưởng không được sau năm ký quyết định",
-      yearBefore: (years: number) =>
-        `Năm được khen thưởng trước ngày ký quyết định hơn ${years} năm; xin kiểm tra lại`,
+      yearBefore: (years: number) => `Năm được khen thưởng trước ngày ký quyết định hơn ${years} năm; xin kiểm tra lại`,
       number: "Ghi số quyết định, ví dụ: 12/QĐ-HTX",
       future: "Ngày ký quyết định không được sau hôm nay",
       notFor: {
@@ -64,8 +63,7 @@ export const earlierAwardMessages = defineMessages({
         `Đã có ${award} năm ${year} của tập thể, cá nhân này; không cần khai báo lại`,
     },
     scan: "Bản chụp quyết định",
-    scanHint:
-      "Gửi PDF hoặc ảnh (JPG, PNG) có số, ngày, chữ ký, con dấu và trang ghi tên người được khen thưởng.",
+    scanHint: "Gửi PDF hoặc ảnh (JPG, PNG) có số, ngày, chữ ký, con dấu và trang ghi tên người được khen thưởng.",
     upload: "Tải lên",
     noScan: "Cần có bản chụp quyết định trước khi gửi",
     refusedFile: (name: string) => `Không nhận tệp ${name}`,
@@ -74,8 +72,7 @@ export const earlierAwardMessages = defineMessages({
     send: "Gửi để xác nhận",
     waitingNext:
       "Liên minh HTX tỉnh hoặc Ban Tổ chức cán bộ sẽ đối chiếu với bản chụp. Người khai báo và người được khen thưởng không tự xác nhận.",
-    confirmHint:
-      "Xin đối chiếu tên, danh hiệu, năm, số, ngày và thẩm quyền của người ký với bản chụp.",
+    confirmHint: "Xin đối chiếu tên, danh hiệu, năm, số, ngày và thẩm quyền của người ký với bản chụp.",
     together: (count: number) => `Xác nhận cả ${count} khen thưởng trên, của cùng quyết định`,
     moreToConfirm: "Đã xác nhận một phần danh sách. Xin xác nhận lần nữa cho phần còn lại.",
     compared: "Tôi đã đối chiếu với bản chụp quyết định",
@@ -148,31 +145,26 @@ export const earlierAwardMessages = defineMessages({
         collective: "This award is granted only to individuals",
         individual: "This award is granted only to collectives",
       },
-      duplicate: (award: string, year: number) =>
-        `${award} of ${year} is already recorded or entered for this awardee`,
+      duplicate: (award: string, year: number) => `${award} of ${year} is already recorded or entered for this awardee`,
     },
     scan: "Scan of the decision",
-    scanHint:
-      "Send a PDF or photos (JPG, PNG) that show the number, date, signature, seal and the awardee’s name.",
+    scanHint: "Send a PDF or photos (JPG, PNG) that show the number, date, signature, seal and the awardee’s name.",
     upload: "Upload",
     noScan: "Upload a scan of the decision first",
     refusedFile: (name: string) => `The file ${name} was refused`,
-    notAScan:
-      "This is a Word file. Scan or photograph the signed decision, and send a PDF or a photo.",
+    notAScan: "This is a Word file. Scan or photograph the signed decision, and send a PDF or a photo.",
     removePage: "Remove this file",
     send: "Send for confirmation",
     waitingNext:
       "The provincial alliance or the appraisal desk will compare it with the scan. Neither the person who entered it nor the awardee can confirm it.",
-    confirmHint:
-      "Compare the name, award, year, number, date and the signer’s competence with the scan.",
+    confirmHint: "Compare the name, award, year, number, date and the signer’s competence with the scan.",
     together: (count: number) => `Confirm all ${count} awards above, which share this decision`,
     moreToConfirm: "Part of the list is confirmed. Confirm again for the rest.",
     compared: "I have compared it with the scan of the decision",
     confirm: "Confirm that it matches the decision",
     refuse: "Refuse",
     withdraw: "Withdraw this entry",
-    withdrawHint:
-      "A withdrawn entry does not count. To correct a mistake, withdraw the entry and enter it again.",
+    withdrawHint: "A withdrawn entry does not count. To correct a mistake, withdraw the entry and enter it again.",
     reason: "Reason",
     again: "Correct and enter again",
     another: "Enter another year for this awardee",

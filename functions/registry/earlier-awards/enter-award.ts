@@ -1,13 +1,13 @@
 import { toPastAward } from "../../../schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "../../../schemas/earlier-awards/earlier-award.ts";
 import { Id } from "../../../schemas/primitives.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
 import { selectNomineeAwards } from "../../../schemas/rules/award-history.rules.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
 import { listDeclaredAwards } from "../../nominations/eligibility/declared-awards.rules.ts";
-import { loadPastAwards } from "../../nominations/eligibility/past-awards.ts";
 import { pastAwardTitle } from "../../nominations/eligibility/past-awards.rules.ts";
+import { loadPastAwards } from "../../nominations/eligibility/past-awards.ts";
 import type { FieldInput } from "../../platform/forms/form.rules.ts";
 import { serveForm } from "../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
@@ -16,11 +16,11 @@ import { audiences } from "../../platform/pure/audiences.ts";
 import { InvalidInput } from "../../platform/pure/errors.ts";
 import type { Reply } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
-import { resolveAwardName } from "./earlier-award.rules.ts";
 import { addToDossier, addToDrafts } from "./add-to-dossier.ts";
+import { resolveAwardName } from "./earlier-award.rules.ts";
 import { earlierAwardMessages } from "./earlier-awards.messages.ts";
-import { UnitEntriesPage } from "./entry-lists.page.tsx";
 import { entryForm, parseDeclaredAward, toEntryInput } from "./entry-form.rules.ts";
+import { UnitEntriesPage } from "./entry-lists.page.tsx";
 import { findRecordedDuplicate, listUnitEntries, loadUnitAccess } from "./load-entries.ts";
 
 const dependencies = [
@@ -44,8 +44,7 @@ export function enterAward(
     const at = deps.clock.now();
     const { data: nominationId } = Id.safeParse(form.get("nomination") ?? query.get("nomination"));
     const id = method === "GET" ? deps.random.id("e") : Id.safeParse(form.get("id")).data;
-    if (!id?.startsWith("e-"))
-      throw new InvalidInput('Form field "id" is not the id of an earlier award');
+    if (!id?.startsWith("e-")) throw new InvalidInput('Form field "id" is not the id of an earlier award');
     const model = entries.find((entry) => entry.id === query.get("from"));
     const loadDefaults = async () =>
       model ? toEntryInput(model) : loadDeclaredAward(deps, unit.id, nominationId, entries);
@@ -60,8 +59,7 @@ export function enterAward(
           nomineeKind: values.who,
           nominee: values.name ?? unit.name,
           ...(values.namesake !== undefined && { namesake: values.namesake }),
-          award:
-            values.otherAward === undefined ? values.award : resolveAwardName(values.otherAward),
+          award: values.otherAward === undefined ? values.award : resolveAwardName(values.otherAward),
           year: Number(values.year),
           number: values.number,
           date: values.date,
@@ -107,17 +105,12 @@ async function loadDeclaredAward(
   if (nomination?.nominee.organisationId !== unitId) return undefined;
   const { nominee, earlierAwards } = nomination;
   const entered = selectNomineeAwards(nominee, entries.map(toPastAward), []);
-  const [line = ""] = listDeclaredAwards(earlierAwards, [
-    ...(await loadPastAwards(deps, nominee)),
-    ...entered,
-  ]);
+  const [line = ""] = listDeclaredAwards(earlierAwards, [...(await loadPastAwards(deps, nominee)), ...entered]);
   return parseDeclaredAward(nominee, line);
 }
 
 const hasSameFacts = (a: EarlierAward, b: EarlierAward): boolean =>
-  (["nominee", "namesake", "award", "year", "number", "date", "issuer"] as const).every(
-    (name) => a[name] === b[name],
-  );
+  (["nominee", "namesake", "award", "year", "number", "date", "issuer"] as const).every((name) => a[name] === b[name]);
 
 export const handler = page({
   name: "enter-award",

@@ -26,9 +26,7 @@ export const entryForm = (language: Language, unitName: string, today: LocalDate
     namesake: field.onlyIf(
       "who",
       "individual",
-      field.optional(
-        field.line({ label: labels.namesake, hint: labels.namesakeHint, maxChars: 200 }),
-      ),
+      field.optional(field.line({ label: labels.namesake, hint: labels.namesakeHint, maxChars: 200 })),
     ),
     award: field.choice({
       label: labels.award,
@@ -65,11 +63,7 @@ export const entryForm = (language: Language, unitName: string, today: LocalDate
     const code = otherAward === undefined ? award : resolveAwardName(otherAward);
     const gap = Number((date ?? today).slice(0, 4)) - Number(year);
     return {
-      award:
-        who !== undefined &&
-        isAwardCode(code) &&
-        !getAward(code).for.includes(who) &&
-        errors.notFor[who],
+      award: who !== undefined && isAwardCode(code) && !getAward(code).for.includes(who) && errors.notFor[who],
       date: date !== undefined && date > today && errors.future,
       year:
         gap < 0
@@ -84,9 +78,7 @@ export const toEntryInput = (entry: EarlierAward) => ({
   who: entry.nomineeKind,
   name: entry.nomineeKind === "individual" ? entry.nominee : undefined,
   namesake: entry.namesake,
-  ...(isAwardCode(entry.award)
-    ? { award: entry.award }
-    : { award: "other", otherAward: entry.award }),
+  ...(isAwardCode(entry.award) ? { award: entry.award } : { award: "other", otherAward: entry.award }),
   issuer: entry.issuer,
   ...((entry.state === "refused" || entry.state === "withdrawn") && {
     year: String(entry.year),

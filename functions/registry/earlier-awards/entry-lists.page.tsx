@@ -1,11 +1,11 @@
 import type { EarlierAward } from "../../../schemas/earlier-awards/earlier-award.ts";
 import type { Organisation } from "../../../schemas/registry/registry.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
 import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
 import { pastAwardTitle } from "../../nominations/eligibility/past-awards.rules.ts";
-import { Button } from "../../platform/components/forms/button.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
+import { Button } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { StateTag } from "../../platform/components/state-tag.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
@@ -24,18 +24,12 @@ const stateShapes = {
 
 export const EntryStateTag = ({ entry: { state } }: { readonly entry: EarlierAward }) => {
   const { language } = usePageContext();
-  return (
-    <StateTag shape={stateShapes[state]} text={earlierAwardMessages[language].states[state]} />
-  );
+  return <StateTag shape={stateShapes[state]} text={earlierAwardMessages[language].states[state]} />;
 };
 
 type Row = { readonly entry: EarlierAward; readonly unit?: Organisation };
 
-const EntryTable = (props: {
-  readonly rows: readonly Row[];
-  readonly caption: string;
-  readonly empty: string;
-}) => {
+const EntryTable = (props: { readonly rows: readonly Row[]; readonly caption: string; readonly empty: string }) => {
   const { language } = usePageContext();
   const messages = earlierAwardMessages[language];
   return (
@@ -50,12 +44,8 @@ const EntryTable = (props: {
       rows={props.rows.map(({ entry, unit }) => ({
         award: (
           <div>
-            <a
-              href={routes.earlierAward(entry.id)}
-            >{`${pastAwardTitle(entry, language)} (${entry.year})`}</a>
-            <span class="facts">
-              {[entry.number, formatShortDate(entry.date), entry.issuer].join(", ")}
-            </span>
+            <a href={routes.earlierAward(entry.id)}>{`${pastAwardTitle(entry, language)} (${entry.year})`}</a>
+            <span class="facts">{[entry.number, formatShortDate(entry.date), entry.issuer].join(", ")}</span>
           </div>
         ),
         awardee: (
@@ -89,17 +79,11 @@ export const UnitEntriesPage = ({ unit, entries, form, id, nominationId }: UnitP
       <FormProblems form={form} />
       <PageHead title={messages.title} caption={unit.name} lead={messages.lead} />
       <h2>{messages.entered}</h2>
-      <EntryTable
-        rows={entries.map((entry) => ({ entry }))}
-        caption={messages.entered}
-        empty={messages.none}
-      />
+      <EntryTable rows={entries.map((entry) => ({ entry }))} caption={messages.entered} empty={messages.none} />
       <h2 id="add">{messages.add}</h2>
       <Form form={form} draftChoices>
         <input type="hidden" name="id" value={id} />
-        {nominationId !== undefined && (
-          <input type="hidden" name="nomination" value={nominationId} />
-        )}
+        {nominationId !== undefined && <input type="hidden" name="nomination" value={nominationId} />}
         <FormField
           form={form}
           name="who"
@@ -112,11 +96,7 @@ export const UnitEntriesPage = ({ unit, entries, form, id, nominationId }: UnitP
             ),
           }}
         />
-        <FormField
-          form={form}
-          name="award"
-          more={{ other: <FormField form={form} name="otherAward" /> }}
-        />
+        <FormField form={form} name="award" more={{ other: <FormField form={form} name="otherAward" /> }} />
         <FormField form={form} name="year" />
         <FormField form={form} name="number" />
         <FormField form={form} name="date" />
@@ -124,9 +104,7 @@ export const UnitEntriesPage = ({ unit, entries, form, id, nominationId }: UnitP
         <div class="acts">
           <Button>{nominationId === undefined ? messages.next : messages.addToDossier}</Button>
           {nominationId !== undefined && (
-            <a href={`${routes.nominationDetails(nominationId)}?part=awards`}>
-              {messages.backToDossier}
-            </a>
+            <a href={`${routes.nominationDetails(nominationId)}?part=awards`}>{messages.backToDossier}</a>
           )}
         </div>
       </Form>

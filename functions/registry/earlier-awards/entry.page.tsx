@@ -1,20 +1,20 @@
 import { listScanPages } from "../../../schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "../../../schemas/earlier-awards/earlier-award.ts";
 import type { Organisation } from "../../../schemas/registry/registry.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
 import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { formatDateTime, formatShortDate } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
+import type { UploadStatus } from "../../nominations/documents/files.rules.ts";
+import { wasSentBefore } from "../../nominations/documents/pages.rules.ts";
+import { PendingUploads } from "../../nominations/documents/pending/pending-uploads.page.tsx";
 import { describeFileRefusal } from "../../nominations/documents/refusals.messages.ts";
 import { pastAwardTitle } from "../../nominations/eligibility/past-awards.rules.ts";
-import { Button, type ButtonKind } from "../../platform/components/forms/button.tsx";
 import { FileList, FileRow } from "../../platform/components/documents/file-list.tsx";
+import { Button, type ButtonKind } from "../../platform/components/forms/button.tsx";
+import { type PresignedUploadForm, UploadForm } from "../../platform/components/forms/upload-form.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
-import {
-  type PresignedUploadForm,
-  UploadForm,
-} from "../../platform/components/forms/upload-form.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { Form, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
@@ -22,9 +22,6 @@ import type { EntryAction } from "./earlier-award.rules.ts";
 import { earlierAwardMessages } from "./earlier-awards.messages.ts";
 import { confirmForm } from "./entry-form.rules.ts";
 import { EntryStateTag } from "./entry-lists.page.tsx";
-import { PendingUploads } from "../../nominations/documents/pending/pending-uploads.page.tsx";
-import type { UploadStatus } from "../../nominations/documents/files.rules.ts";
-import { wasSentBefore } from "../../nominations/documents/pages.rules.ts";
 
 type Props = {
   readonly entry: EarlierAward;
@@ -53,11 +50,7 @@ export const EntryPage = (props: Props) => {
   const unitPath = routes.unitEarlierAwards(unit.id);
   const isClosed = entry.state === "refused" || entry.state === "withdrawn";
   return (
-    <Layout
-      title={title}
-      {...(upload && { script: "upload" as const })}
-      refresh={uploadStatus?.refresh}
-    >
+    <Layout title={title} {...(upload && { script: "upload" as const })} refresh={uploadStatus?.refresh}>
       <FormProblems form={props.confirmation ?? form} />
       {problem && <Notice kind="problem" title={messages[problem]} />}
       {props.hasMoreToConfirm && <Notice kind="info" title={messages.moreToConfirm} />}
@@ -91,9 +84,7 @@ export const EntryPage = (props: Props) => {
       <Actions {...props} />
       {entry.state !== "draft" && !props.actions.includes("confirm") && (
         <p>
-          <a href={`${unitPath}?from=${entry.id}#add`}>
-            {isClosed ? messages.again : messages.another}
-          </a>
+          <a href={`${unitPath}?from=${entry.id}#add`}>{isClosed ? messages.again : messages.another}</a>
         </p>
       )}
       <p>
@@ -126,20 +117,13 @@ const Scan = ({ entry, form, upload }: Props) => {
       <h2 id="scan">{messages.scan}</h2>
       {upload && refusal && (
         <Notice kind="problem" title={messages.refusedFile(last.name)}>
-          <p>
-            {last.reason === "not-a-scan" ? messages.notAScan : `${refusal.why} ${refusal.next}`}
-          </p>
+          <p>{last.reason === "not-a-scan" ? messages.notAScan : `${refusal.why} ${refusal.next}`}</p>
         </Notice>
       )}
       {pages.length > 0 && (
         <FileList>
           {pages.map(({ id, name, size, pages: count }) => (
-            <FileRow
-              name={name}
-              href={routes.earlierAwardFile(entry.id, id)}
-              bytes={size}
-              pages={count ?? undefined}
-            >
+            <FileRow name={name} href={routes.earlierAwardFile(entry.id, id)} bytes={size} pages={count ?? undefined}>
               {upload && (
                 <Form form={form}>
                   <Button kind="secondary" name="remove" value={id}>
@@ -170,10 +154,7 @@ const Scan = ({ entry, form, upload }: Props) => {
 const Actions = (props: Props) => {
   const { language } = usePageContext();
   const { entry, actions, form } = props;
-  const {
-    together,
-    confirmation = confirmForm(language, together.length).blank({ together: "yes" }),
-  } = props;
+  const { together, confirmation = confirmForm(language, together.length).blank({ together: "yes" }) } = props;
   const messages = earlierAwardMessages[language];
   const renderForm = (action: EntryAction, kind: ButtonKind, needsReason = false) => (
     <Form form={form}>
@@ -189,9 +170,7 @@ const Actions = (props: Props) => {
   return (
     <>
       {actions.includes("send") && listScanPages(entry).length > 0 && renderForm("send", "primary")}
-      {entry.state === "waiting" && (
-        <p>{actions.includes("confirm") ? messages.confirmHint : messages.waitingNext}</p>
-      )}
+      {entry.state === "waiting" && <p>{actions.includes("confirm") ? messages.confirmHint : messages.waitingNext}</p>}
       {actions.includes("confirm") && (
         <Form form={confirmation}>
           {together.length > 1 && (

@@ -18,14 +18,9 @@ export async function listEntries(
 ): Promise<Reply> {
   const isConfirmer = findViewerSeat(viewer, ["reviewer", "desk", "administrator"]) !== undefined;
   const ids = [
-    ...new Set(
-      viewer.seats.flatMap(({ role, organisationId }) =>
-        role === "officer" ? [organisationId] : [],
-      ),
-    ),
+    ...new Set(viewer.seats.flatMap(({ role, organisationId }) => (role === "officer" ? [organisationId] : []))),
   ];
-  if (!isConfirmer && ids.length === 0)
-    throw new Forbidden("The viewer neither enters nor confirms earlier awards");
+  if (!isConfirmer && ids.length === 0) throw new Forbidden("The viewer neither enters nor confirms earlier awards");
   if (!isConfirmer && ids.length === 1) return seeOther(routes.unitEarlierAwards(ids.join()));
   const [units, waiting] = await Promise.all([
     deps.registry.findOrganisations(ids),

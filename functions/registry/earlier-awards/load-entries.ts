@@ -2,10 +2,7 @@ import { toPastAward } from "../../../schemas/earlier-awards/earlier-award.rules
 import type { EarlierAward } from "../../../schemas/earlier-awards/earlier-award.ts";
 import { Id, Slug } from "../../../schemas/primitives.ts";
 import type { Organisation, PastAward, PersonRole } from "../../../schemas/registry/registry.ts";
-import {
-  organisationLineage,
-  selectNomineeAwards,
-} from "../../../schemas/rules/award-history.rules.ts";
+import { organisationLineage, selectNomineeAwards } from "../../../schemas/rules/award-history.rules.ts";
 import { findResponsibleAlliance } from "../../campaigns/home-alliance.ts";
 import { loadPastAwards } from "../../nominations/eligibility/past-awards.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
@@ -32,11 +29,7 @@ const findAccess = async (
 };
 
 /** Loads the unit named in a URL. Throws `NotFound` unless the viewer may see its entries. */
-export async function loadUnitAccess(
-  deps: EntryDeps,
-  viewer: Viewer,
-  rawId: string | undefined,
-): Promise<UnitAccess> {
+export async function loadUnitAccess(deps: EntryDeps, viewer: Viewer, rawId: string | undefined): Promise<UnitAccess> {
   const { data: id } = Slug.safeParse(rawId);
   const unit = id === undefined ? undefined : await deps.registry.findOrganisation(id);
   const access = await findAccess(deps, viewer, unit);
@@ -56,11 +49,7 @@ export async function loadEntry(
   const { data: id } = Id.safeParse(rawId);
   const entry = id === undefined ? undefined : await deps.earlierAwards.find(id);
   if (!entry) throw new NotFound("The URL names no earlier award");
-  const own = await findAccess(
-    deps,
-    viewer,
-    await deps.registry.findOrganisation(entry.organisationId),
-  );
+  const own = await findAccess(deps, viewer, await deps.registry.findOrganisation(entry.organisationId));
   if (own) return { ...own, entry };
   const ids = viewer.seats.map(({ organisationId }) => organisationId);
   const known = await loadLineages(deps, ids);
@@ -73,9 +62,7 @@ export async function loadEntry(
 /** Lists the entries of a unit and of its predecessors, newest first. */
 export async function listUnitEntries(deps: EntryDeps, unitId: string): Promise<EarlierAward[]> {
   const lineage = organisationLineage(unitId, await loadLineages(deps, [unitId]));
-  const entries = await mapInBatches(lineage, ({ id }) =>
-    deps.earlierAwards.listByOrganisation(id),
-  );
+  const entries = await mapInBatches(lineage, ({ id }) => deps.earlierAwards.listByOrganisation(id));
   return entries.flat().toSorted((a, b) => b.entered.at.localeCompare(a.entered.at));
 }
 
@@ -91,9 +78,7 @@ export async function findRecordedDuplicate(
     namesake: entry.namesake,
     organisationId: entry.organisationId,
   };
-  const open = others
-    .filter(({ state }) => state === "draft" || state === "waiting")
-    .map(toPastAward);
+  const open = others.filter(({ state }) => state === "draft" || state === "waiting").map(toPastAward);
   return findDuplicateAward(entry, [
     ...(await loadPastAwards(deps, nominee)),
     ...selectNomineeAwards(nominee, open, []),

@@ -7,12 +7,7 @@ import { NotFound } from "../../platform/pure/errors.ts";
 import { type Reply, seeOther } from "../../platform/reply.ts";
 import { loadEntry } from "./load-entries.ts";
 
-const dependencies = [
-  providers.clock,
-  providers.earlierAwards,
-  providers.files,
-  providers.registry,
-];
+const dependencies = [providers.clock, providers.earlierAwards, providers.files, providers.registry];
 
 /** Redirects to the inspected version of one page of an entry's scan. */
 export async function openScan(

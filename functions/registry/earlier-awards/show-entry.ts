@@ -1,17 +1,17 @@
 import type { EarlierAward } from "../../../schemas/earlier-awards/earlier-award.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
+import { uploadReturnQuery } from "../../nominations/documents/files.rules.ts";
+import { loadUploadStatus } from "../../nominations/documents/pending/pending-uploads.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
-import { listEntryActions } from "./earlier-award.rules.ts";
 import { loadWaitingTogether } from "./confirm-together.ts";
+import { listEntryActions } from "./earlier-award.rules.ts";
 import { reasonForm } from "./entry-form.rules.ts";
 import { EntryPage } from "./entry.page.tsx";
 import { loadEntry } from "./load-entries.ts";
-import { loadUploadStatus } from "../../nominations/documents/pending/pending-uploads.ts";
-import { uploadReturnQuery } from "../../nominations/documents/files.rules.ts";
 
 const dependencies = [
   providers.clock,

@@ -39,10 +39,7 @@ export async function summariseBlocs(
 ): Promise<NonNullable<RegistryImport["blocs"]>> {
   const stored = await registry.findOrganisations(blocs.map(({ leader }) => leader));
   const names = new Map(
-    [...stored, ...changes.map(({ organisation }) => organisation)].map(({ id, name }) => [
-      id,
-      name,
-    ]),
+    [...stored, ...changes.map(({ organisation }) => organisation)].map(({ id, name }) => [id, name]),
   );
   return blocs.map(({ id, allianceId = "", year, name, members, leader, dissolved }) => ({
     id,

@@ -1,10 +1,12 @@
-import type { Organisation, Person } from "../../../schemas/registry/registry.ts";
 import type { ImportLine, RegistryImportCounts } from "../../../schemas/registry/registry-sheet.ts";
+import type { Organisation, Person } from "../../../schemas/registry/registry.ts";
+import { isRegistrationNumber, matchUnits } from "../../../schemas/rules/registry/duplicate-unit.rules.ts";
+import { unitFacts } from "../../../schemas/rules/registry/replaced-facts.rules.ts";
+import { isPrintable } from "../../../schemas/values/printable.ts";
 import { isEditableOrganisation } from "../organisations/organisation.rules.ts";
-import {
-  isRegistrationNumber,
-  matchUnits,
-} from "../../../schemas/rules/registry/duplicate-unit.rules.ts";
+import { type IdentityQuestion, identifyUnit, type RowIdentity } from "./identify-unit.rules.ts";
+import { mergeRow } from "./merge-row.rules.ts";
+import { hasOnlyName, readKindFromName } from "./office-list.rules.ts";
 import {
   parseMonthFirst,
   parseSheetDate,
@@ -20,13 +22,8 @@ import {
   numberKey,
   similarNameKey,
 } from "./sheet-lookups.rules.ts";
-import { unitFacts } from "../../../schemas/rules/registry/replaced-facts.rules.ts";
-import { type IdentityQuestion, identifyUnit, type RowIdentity } from "./identify-unit.rules.ts";
-import { namesAllianceRole } from "./staff/staff-roles.rules.ts";
-import { mergeRow } from "./merge-row.rules.ts";
-import { isPrintable } from "../../../schemas/values/printable.ts";
-import { hasOnlyName, readKindFromName } from "./office-list.rules.ts";
 import { type NewOfficer, validateOfficers } from "./sheet-officers.rules.ts";
+import { namesAllianceRole } from "./staff/staff-roles.rules.ts";
 
 export type RowChange = {
   readonly row: SheetRow;
@@ -60,9 +57,7 @@ export const validateSheet = (rows: readonly SheetRow[], snapshot: RegistrySnaps
     });
     if (hasMonthFirst && parseSheetDate(row.until) && parseMonthFirst(row.until))
       rowErrors.push({ cell: row.at("until"), found: row.until, problem: "until-order" });
-    invalidCells.push(
-      ...rowErrors.toSorted((a, b) => a.cell.length - b.cell.length || (a.cell < b.cell ? -1 : 1)),
-    );
+    invalidCells.push(...rowErrors.toSorted((a, b) => a.cell.length - b.cell.length || (a.cell < b.cell ? -1 : 1)));
     if (question) questions.set(question.field, question);
     lines.push(...rowLines);
     return change && rowErrors.length === 0 ? [change] : [];
@@ -72,8 +67,7 @@ export const validateSheet = (rows: readonly SheetRow[], snapshot: RegistrySnaps
 
 /** Counts a spreadsheet's row changes by kind, and its new officers. */
 export const countSheetChanges = (changes: readonly RowChange[]): RegistryImportCounts => {
-  const count = (effect: RowChange["effect"]) =>
-    changes.filter((change) => change.effect === effect).length;
+  const count = (effect: RowChange["effect"]) => changes.filter((change) => change.effect === effect).length;
   return {
     added: count("added"),
     corrected: count("corrected"),
@@ -90,12 +84,10 @@ function validateCells(row: SheetRow, context: SheetContext, report: ReportError
   if (row.id !== "" && !(before && isEditableOrganisation(before))) report("id", "id");
 
   const usualKind = context.hasFullRows && hasOnlyName(row) ? undefined : "cooperative";
-  const kind =
-    row.kind === "" ? (readKindFromName(row.name) ?? usualKind) : context.parseKind(row.kind);
+  const kind = row.kind === "" ? (readKindFromName(row.name) ?? usualKind) : context.parseKind(row.kind);
   const province = row.province === "" ? known.homeProvince : context.parseProvince(row.province);
   if (before && row.kind !== "" && kind !== before.kind) report("kind", "kind-fixed");
-  if (before && row.province !== "" && province !== before.province)
-    report("province", "province-fixed");
+  if (before && row.province !== "" && province !== before.province) report("province", "province-fixed");
   if (row.id === "" && !kind && row.kind !== "") report("kind", "kind");
   else if (row.id === "" && !kind && row.name !== "") report("name", "name-only");
   if (row.id === "" && !province) report("province", "province");
@@ -141,8 +133,7 @@ function validateRow(row: SheetRow, context: SheetContext, report: ReportError):
     },
     known,
   );
-  if (organisation.until !== undefined && organisation.until < organisation.from)
-    report("until", "until-early");
+  if (organisation.until !== undefined && organisation.until < organisation.from) report("until", "until-early");
   let resembles: string | undefined;
   if (isAmbiguous === true) report("name", "name-taken");
   else if (stored && idsSeen.has(stored.id)) {
@@ -151,15 +142,9 @@ function validateRow(row: SheetRow, context: SheetContext, report: ReportError):
   } else resembles = checkDuplicates(organisation, { stored, question, context, report });
   if (stored) idsSeen.add(stored.id);
 
-  const {
-    people,
-    officers,
-    lines: officerLines,
-  } = validateOfficers(row, { organisation, unit, context, report });
+  const { people, officers, lines: officerLines } = validateOfficers(row, { organisation, unit, context, report });
   const effect = stored ? classifyChange(stored, organisation, officers.length > 0) : "added";
-  const isAlliance = stored
-    ? !isEditableOrganisation(stored)
-    : /^li[êe]n minh (?:htx|h[ợo]p t)/iu.test(row.name);
+  const isAlliance = stored ? !isEditableOrganisation(stored) : /^li[êe]n minh (?:htx|h[ợo]p t)/iu.test(row.name);
   if (isAlliance && row.id === "" && effect !== "unchanged") report("name", "name-alliance");
   const until = { cell: row.at("until"), found: row.until };
   return {
@@ -168,18 +153,14 @@ function validateRow(row: SheetRow, context: SheetContext, report: ReportError):
     rowLines: [
       ...lines.filter(({ kind }) => stored !== undefined || kind !== "corrected"),
       ...officerLines,
-      ...(resembles === undefined
-        ? []
-        : [{ ...nameLine, kind: "similar" as const, before: resembles }]),
+      ...(resembles === undefined ? [] : [{ ...nameLine, kind: "similar" as const, before: resembles }]),
     ],
   };
 }
 
 const classifyChange = (before: Organisation, now: Organisation, hasOfficers: boolean) => {
   if (before.until !== now.until) return "ended";
-  return hasOfficers || unitFacts.some((fact) => before[fact] !== now[fact])
-    ? "corrected"
-    : "unchanged";
+  return hasOfficers || unitFacts.some((fact) => before[fact] !== now[fact]) ? "corrected" : "unchanged";
 };
 
 type DuplicateCheckOptions = {
@@ -204,9 +185,7 @@ function checkDuplicates(
   const isRegistered = stored?.name === name;
   const rivals = listRowsAbove(nameKey(province, name), { name, registrationNumber, isRegistered });
   const isRival = (row: (typeof rivals)[number]) =>
-    isRegistered
-      ? !row.isRegistered && idsInSheet.has(candidate.id)
-      : !(question && row.isRegistered);
+    isRegistered ? !row.isRegistered && idsInSheet.has(candidate.id) : !(question && row.isRegistered);
   const isNameTwice = rivals.some((row) => isRival(row) && matchUnits(row, candidate) === "name");
   const isNumberTwice = numbersSeen.has(number);
   if (isNameTwice) report("name", "name-twice");
@@ -218,8 +197,7 @@ function checkDuplicates(
   const isOther = ({ id }: Organisation) => id !== candidate.id && !idsInSheet.has(id);
   const numbered = byNumber.get(number);
   const isNewNumber = stored?.registrationNumber !== registrationNumber;
-  if (isNewNumber && numbered && !numbered.hasEnded && isOther(numbered.organisation))
-    report("number", "number-taken");
+  if (isNewNumber && numbered && !numbered.hasEnded && isOther(numbered.organisation)) report("number", "number-taken");
   if (isRegistered || question) return undefined;
   const similar = (bySimilarName.get(similarNameKey(province, name)) ?? []).filter(
     (unit) => isOther(unit) && (number === "" || unit.registrationNumber === undefined),

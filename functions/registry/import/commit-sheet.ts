@@ -8,15 +8,11 @@ import { audiences } from "../../platform/pure/audiences.ts";
 import { IllegalMove, NotFound, StaleWrite } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
-import {
-  hasNominationsInProgress,
-  managerActor,
-  loadManagedProvinces,
-} from "../organisations/managed-provinces.ts";
-import { commitStaff } from "./staff/commit-staff.ts";
+import { hasNominationsInProgress, managerActor, loadManagedProvinces } from "../organisations/managed-provinces.ts";
 import { hasBlocVotedSince } from "./check-sheet-blocs.ts";
 import { commitSheetForm } from "./preview/commit-form.rules.ts";
 import { CommitSheetPage, SheetProgressPage } from "./preview/commit-sheet.page.tsx";
+import { commitStaff } from "./staff/commit-staff.ts";
 
 /**
  * Time that one request spends writing. The user then sees the progress, and the next request
@@ -56,11 +52,7 @@ export async function commitSheet(
   const sheet = id === "" ? undefined : await registrySheets.find(id);
   const isOwn = sheet?.by === viewer.person.id;
   if (isOwn && "staff" in sheet) return commitStaff(deps, request, sheet);
-  if (
-    !isOwn ||
-    "staff" in sheet ||
-    !sheet.provinces.every((province) => provinces.includes(province))
-  )
+  if (!isOwn || "staff" in sheet || !sheet.provinces.every((province) => provinces.includes(province)))
     throw new NotFound("Spreadsheet import was not found or does not belong to the viewer");
   const lines = await registrySheets.listLines(sheet, request.query.get("after") ?? undefined);
   if (sheet.state === "counted") {
@@ -76,11 +68,8 @@ export async function commitSheet(
       try {
         if (await hasBlocVotedSince(deps, sheet))
           throw new IllegalMove(`A bloc of import ${sheet.id} has begun to vote`);
-        const busy = await mapInBatches(sheet.endingIds ?? [], (unitId) =>
-          hasNominationsInProgress(deps, unitId),
-        );
-        if (busy.includes(true))
-          throw new IllegalMove(`A unit that import ${sheet.id} ends has submitted a dossier`);
+        const busy = await mapInBatches(sheet.endingIds ?? [], (unitId) => hasNominationsInProgress(deps, unitId));
+        if (busy.includes(true)) throw new IllegalMove(`A unit that import ${sheet.id} ends has submitted a dossier`);
         await registrySheets.commit(sheet, {
           kind: "listed",
           actor: managerActor(viewer),

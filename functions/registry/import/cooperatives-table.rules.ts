@@ -18,12 +18,7 @@ export const cooperativesTable: TableSpec<SheetColumn> = {
     kind: { title: heads.kind, aliases: ["Loại hình", "Loại đơn vị"] },
     name: {
       title: heads.name,
-      aliases: [
-        "Tên hợp tác xã",
-        "Tên HTX",
-        "Tên HTX, LHHTX",
-        "Tên hợp tác xã, liên hiệp hợp tác xã",
-      ],
+      aliases: ["Tên hợp tác xã", "Tên HTX", "Tên HTX, LHHTX", "Tên hợp tác xã, liên hiệp hợp tác xã"],
     },
     number: { title: heads.number, aliases: ["Mã số thuế", "MST", "Mã số HTX", "Số đăng ký"] },
     province: { title: heads.province, aliases: ["Tỉnh", "Tỉnh/TP"] },
@@ -38,12 +33,7 @@ export const cooperativesTable: TableSpec<SheetColumn> = {
     role: { title: heads.role, aliases: ["Vai trò trong khối"] },
     representative: {
       title: heads.representative,
-      aliases: [
-        "Người đại diện theo pháp luật",
-        "Người đại diện pháp luật",
-        "Họ tên người đại diện",
-        "Đại diện",
-      ],
+      aliases: ["Người đại diện theo pháp luật", "Người đại diện pháp luật", "Họ tên người đại diện", "Đại diện"],
     },
     phone: {
       title: heads.phone,

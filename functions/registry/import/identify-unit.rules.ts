@@ -32,8 +32,7 @@ export type RowIdentity = {
  * decides. A name decides only if nothing else in the row contradicts the unit.
  */
 export function identifyUnit(row: SheetRow, province: string, context: SheetContext): RowIdentity {
-  const numbered =
-    row.number === "" ? undefined : context.byNumber.get(numberKey(province, row.number));
+  const numbered = row.number === "" ? undefined : context.byNumber.get(numberKey(province, row.number));
   // A unit that has a row with its id is compared as that row describes it.
   const isFree = ({ organisation }: UnitWithOfficers) => !context.idsInSheet.has(organisation.id);
   if (numbered && isFree(numbered)) return { unit: numbered };
@@ -63,17 +62,12 @@ const byFit = (a: Comparison, b: Comparison): number =>
   Number(b.isCurrent) - Number(a.isCurrent);
 
 /** Returns undefined if the name or the number shows that the row is another unit. */
-function compareWithUnit(
-  row: SheetRow,
-  unit: UnitWithOfficers,
-  { known }: SheetContext,
-): Comparison | undefined {
+function compareWithUnit(row: SheetRow, unit: UnitWithOfficers, { known }: SheetContext): Comparison | undefined {
   const { organisation, officers, formerOfficers } = unit;
   const compare = (fact: UnitFact, value: string) => {
     if (value === "") return "unknown";
     const stored = organisation[fact];
-    if (isSameFact(fact, value, stored) || isReplacedFact(organisation, fact, value, known.hasher))
-      return "agrees";
+    if (isSameFact(fact, value, stored) || isReplacedFact(organisation, fact, value, known.hasher)) return "agrees";
     return stored === undefined ? "unknown" : "differs";
   };
   const number = compare("registrationNumber", row.number);

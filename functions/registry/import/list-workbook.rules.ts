@@ -1,12 +1,9 @@
-import type { UnitWithOfficers } from "../../../schemas/registry/registry-sheet.ts";
 import type { Workbook } from "../../../schemas/documents/workbook.ts";
+import type { UnitWithOfficers } from "../../../schemas/registry/registry-sheet.ts";
 import type { Cluster } from "../../../schemas/registry/registry.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
 import { compareNames, compareUnitNames } from "../../../schemas/values/name-order.ts";
-import {
-  isEditableOrganisation,
-  editableOrganisationKinds,
-} from "../organisations/organisation.rules.ts";
+import { isEditableOrganisation, editableOrganisationKinds } from "../organisations/organisation.rules.ts";
 import { registryMessages } from "../registry.messages.ts";
 import { type SheetColumn, sheetColumns } from "./read-sheet.rules.ts";
 import { cooperativeSheetText } from "./workbook.messages.ts";
@@ -49,10 +46,7 @@ export const buildCooperativesWorkbook = (
             unit.organisation.representative ?? null,
             unit.organisation.phone ?? null,
           ]),
-        choices: [
-          dropDown("kind", "A", kindNames.length),
-          dropDown("province", "B", provinces.length),
-        ],
+        choices: [dropDown("kind", "A", kindNames.length), dropDown("province", "B", provinces.length)],
       },
       {
         name: cooperativeSheetText.guide,

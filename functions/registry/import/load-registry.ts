@@ -2,14 +2,14 @@ import * as z from "zod";
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import { RegistryFile } from "../../../schemas/registry/registry-file.ts";
 import type { Person } from "../../../schemas/registry/registry.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
 import { LoadedRegistryCounts } from "../../../schemas/runtime/steps.ts";
+import { addSeconds, toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
+import { hasSignedIn } from "../../auth/start-web-session.ts";
 import { deploymentStep } from "../../platform/deployment-step.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { addSeconds, toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
 import { step } from "../../platform/step.ts";
-import { hasSignedIn } from "../../auth/start-web-session.ts";
 import { refreshVoterChanges } from "../../votes/seats/changed-voters/refresh-voter-changes.ts";
 import { findOrBuildPerson } from "../people/find-or-build-person.ts";
 import { firstAdministratorMail } from "./first-administrator.mails.ts";
@@ -63,19 +63,14 @@ const signInLinkTtlSeconds = 7 * 86_400;
  * Naming the same address again resends the link until its owner has signed in, since an email can
  * be lost or its link can expire.
  */
-const appointFirstAdministrator = async (
-  deps: LoadRegistryDeps,
-  email: string,
-): Promise<EmailOutcome> => {
+const appointFirstAdministrator = async (deps: LoadRegistryDeps, email: string): Promise<EmailOutcome> => {
   const { clock, registry } = deps;
   const day = toLocalDate(clock.now());
   const seats = await registry.listSeatsByOrganisation(nationalAllianceId);
   const administratorTerms = seats.filter(({ role }) => role === "administrator");
   const person = await findOrBuildPerson(deps, { name: email, email });
   if (administratorTerms.length > 0) {
-    const isAdministrator = administratorTerms.some(
-      (seat) => seat.personId === person.id && isInForce(seat, day),
-    );
+    const isAdministrator = administratorTerms.some((seat) => seat.personId === person.id && isInForce(seat, day));
     const needsLink = isAdministrator && !(await hasSignedIn(deps, person));
     return needsLink ? sendSignInLink(deps, person) : "not-needed";
   }
@@ -83,9 +78,7 @@ const appointFirstAdministrator = async (
   // Send the email first: if this fails halfway, the next run repeats both steps, so the
   // administrator is never left without a link.
   const outcome = await sendSignInLink(deps, person);
-  await deps.importRegistryFile(
-    RegistryFile.parse({ people: [person], roles: [{ ...seat, personId: person.id }] }),
-  );
+  await deps.importRegistryFile(RegistryFile.parse({ people: [person], roles: [{ ...seat, personId: person.id }] }));
   return outcome;
 };
 

@@ -61,9 +61,7 @@ const isSpellingOf = ({ name }: SheetRow, unit: Organisation): boolean =>
   [unit.name, ...listFormerNames(unit)].some((other) => mayBeSameSpelling(name, other));
 
 const namesErasedPerson = ({ emails }: SheetRow, { formerOwners }: RegistrySnapshot): boolean =>
-  splitCellList(emails.toLowerCase()).some((email) =>
-    isErasedAddress(formerOwners.get(email)?.email ?? ""),
-  );
+  splitCellList(emails.toLowerCase()).some((email) => isErasedAddress(formerOwners.get(email)?.email ?? ""));
 
 /** A cell's number format may group the digits or drop the leading zeros. Neither is a correction. */
 function preferStoredNumber(cell: string, { registrationNumber = "" }: Organisation): string {

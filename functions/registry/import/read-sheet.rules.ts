@@ -82,14 +82,12 @@ export const readSheetRows = (rows: readonly SheetDataRow<SheetColumn>[]): Sheet
     const read = (column: SheetColumn): string => toLine(text(column));
     // People list several officers on separate lines of one cell. The lookbehind keeps a long run of
     // spaces from being scanned again at each of them.
-    const readList = (column: SheetColumn): string =>
-      toLine(text(column).replaceAll(/;?(?<! ) *[\r\n]+/gu, "; "));
+    const readList = (column: SheetColumn): string => toLine(text(column).replaceAll(/;?(?<! ) *[\r\n]+/gu, "; "));
     return {
       id: read("id"),
       kind: read("kind"),
       name: read("name"),
-      number:
-        restoreTaxCode(cell("number")) ?? dropNone(read("number")).replaceAll(numberResidue, ""),
+      number: restoreTaxCode(cell("number")) ?? dropNone(read("number")).replaceAll(numberResidue, ""),
       province: read("province"),
       place: read("place"),
       until: readStoredDay(cell("until")) ?? read("until"),
@@ -129,9 +127,7 @@ const spreadsheetEpochMs = Date.UTC(1899, 11, 30);
 const readStoredDay = (cell: TableCell | undefined): string | undefined => {
   // A cell that shows only "12/2026" or "tháng 12 năm 2026" names no day.
   if (typeof cell === "object")
-    return cell.kind === "date" && (cell.text.match(dateParts) ?? []).length > 2
-      ? cell.day
-      : undefined;
+    return cell.kind === "date" && (cell.text.match(dateParts) ?? []).length > 2 ? cell.day : undefined;
   return typeof cell === "number" && cell >= 20_000 && cell < 100_000
     ? new Date(spreadsheetEpochMs + Math.floor(cell) * 86_400_000).toISOString().slice(0, 10)
     : undefined;

@@ -1,10 +1,10 @@
-import type { Cluster } from "../../../schemas/registry/registry.ts";
 import type { ImportLine } from "../../../schemas/registry/registry-sheet.ts";
+import type { Cluster } from "../../../schemas/registry/registry.ts";
 import { hasLostPart } from "../../../schemas/rules/registry/replaced-facts.rules.ts";
 import { normaliseForSearch } from "../../../schemas/values/normalise-text.ts";
 import { isPrintable } from "../../../schemas/values/printable.ts";
-import { type BlocYear, blocLimits, findSizeProblem, hasSameMembers } from "../blocs/bloc.rules.ts";
 import { blocNameKey, newBlocId, resolveBlocNames, toBlocName } from "../blocs/bloc-names.rules.ts";
+import { type BlocYear, blocLimits, findSizeProblem, hasSameMembers } from "../blocs/bloc.rules.ts";
 import type { RowChange } from "./check-sheet.rules.ts";
 import type { InvalidSheetCell, SheetProblem, SheetRow } from "./read-sheet.rules.ts";
 
@@ -19,9 +19,7 @@ const roleNames: Readonly<Record<Role, RegExp>> = {
 const parseRole = (text: string): Role | undefined =>
   text === ""
     ? undefined
-    : (["leader", "deputy", "member"] as const).find((role) =>
-        roleNames[role].test(normaliseForSearch(text)),
-      );
+    : (["leader", "deputy", "member"] as const).find((role) => roleNames[role].test(normaliseForSearch(text)));
 
 /** Dashes and "không" say that there is nothing to enter. */
 const isBlank = (text: string): boolean => /^(?:[-–—]*|không)$/iu.test(text);
@@ -64,9 +62,7 @@ export function planSheetBlocs(
   const byName = new Map([
     ...drafts
       .flatMap((draft) => (draft.bloc.formerly ?? []).map(({ name }) => [name, draft] as const))
-      .filter(
-        ([name]) => !stored.blocs.some((bloc) => blocNameKey(bloc.name) === blocNameKey(name)),
-      ),
+      .filter(([name]) => !stored.blocs.some((bloc) => blocNameKey(bloc.name) === blocNameKey(name))),
     ...drafts.map((draft) => [draft.bloc.name, draft] as const),
   ]);
   const byMember = new Map(drafts.flatMap((draft) => draft.bloc.members.map((id) => [id, draft])));
@@ -120,11 +116,9 @@ export function planSheetBlocs(
   }
   // A list that names a replaced leader also calls the present one a mere member.
   const outdated = placed.filter(
-    ({ row, id, target }) =>
-      target && hasLostPart(target.bloc, parseRole(row.role) ?? "member", id),
+    ({ row, id, target }) => target && hasLostPart(target.bloc, parseRole(row.role) ?? "member", id),
   );
-  for (const { row, subject } of outdated)
-    lines.push({ kind: "replaced-value", cell: row.at("role"), subject });
+  for (const { row, subject } of outdated) lines.push({ kind: "replaced-value", cell: row.at("role"), subject });
   const keepsRoles = new Set(outdated.map(({ target }) => target));
   for (const { row, id, target } of placed) {
     if (!keepsRoles.has(target)) applyRole(id, row, target, report);
@@ -143,9 +137,7 @@ function findNameProblem(text: string): SheetProblem | undefined {
   if (namesTwoBlocs.test(text)) return "bloc-two";
   if (!isPrintable(text)) return "unprintable";
   const isError = text.startsWith("#");
-  return isError || text.length > blocLimits.maxNameChars || blocNameKey(text) === ""
-    ? "bloc-name"
-    : undefined;
+  return isError || text.length > blocLimits.maxNameChars || blocNameKey(text) === "" ? "bloc-name" : undefined;
 }
 
 function moveUnit(id: string, row: SheetRow, from: Draft | undefined, to: Draft): void {
@@ -176,8 +168,7 @@ function applyRole(id: string, row: SheetRow, draft: Draft | undefined, report: 
     report(row, "role", "role-twice");
   } else {
     const next = { ...withoutRole(draft.bloc, id), ...(role !== "member" && { [role]: id }) };
-    if (next.leader !== draft.bloc.leader || next.deputy !== draft.bloc.deputy)
-      draft.changedBy = row;
+    if (next.leader !== draft.bloc.leader || next.deputy !== draft.bloc.deputy) draft.changedBy = row;
     draft.bloc = next;
     draft.namedRoles.add(role);
   }
@@ -196,8 +187,7 @@ function finishDraft(
   else if (before && bloc.members.length === 0) return { ...before, dissolved: true };
   else if (leftBy && !namedRoles.has("leader")) report(leftBy, "bloc", "leader-left");
   else {
-    const problem =
-      index >= blocLimits.maxPerYear ? "bloc-many" : findSizeProblem(bloc.members.length, places);
+    const problem = index >= blocLimits.maxPerYear ? "bloc-many" : findSizeProblem(bloc.members.length, places);
     if (problem) report(changedBy, "bloc", problem);
   }
   return bloc;

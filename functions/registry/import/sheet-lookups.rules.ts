@@ -1,14 +1,14 @@
+import type { UnitWithOfficers } from "../../../schemas/registry/registry-sheet.ts";
 import type { Person } from "../../../schemas/registry/registry.ts";
 import { type Organisation } from "../../../schemas/registry/registry.ts";
-import type { UnitWithOfficers } from "../../../schemas/registry/registry-sheet.ts";
-import { editableOrganisationKinds } from "../organisations/organisation.rules.ts";
+import { listFormerNames } from "../../../schemas/rules/registry/replaced-facts.rules.ts";
 import {
   normaliseProvince,
   normaliseRegistrationNumber,
   normaliseUnitName,
   toSearchWords,
 } from "../../../schemas/values/normalise-text.ts";
-import { listFormerNames } from "../../../schemas/rules/registry/replaced-facts.rules.ts";
+import { editableOrganisationKinds } from "../organisations/organisation.rules.ts";
 import { hasOnlyName } from "./office-list.rules.ts";
 import type { SheetRow } from "./read-sheet.rules.ts";
 import { trackRowsAbove } from "./rows-above.rules.ts";
@@ -41,8 +41,7 @@ export type RegistrySnapshot = {
 /** Builds the key that matches units by province and normalised name. */
 export const nameKey = (province: string, name: string) => `${province} ${normaliseUnitName(name)}`;
 /** Builds the key that matches units by province and registration number. */
-export const numberKey = (province: string, number: string) =>
-  `${province} ${normaliseRegistrationNumber(number)}`;
+export const numberKey = (province: string, number: string) => `${province} ${normaliseRegistrationNumber(number)}`;
 
 const abbreviations = Object.entries({
   nn: "nong nghiep",
@@ -60,10 +59,7 @@ const abbreviations = Object.entries({
 /** Ignores accents, punctuation, "HTX" and usual abbreviations. Too coarse for more than a warning. */
 export function similarNameKey(province: string, name: string): string {
   const words = toSearchWords(name).filter((word) => word !== "htx" && word !== "va");
-  const short = abbreviations.reduce(
-    (text, [letters, phrase]) => text.replace(phrase, letters),
-    words.join(" "),
-  );
+  const short = abbreviations.reduce((text, [letters, phrase]) => text.replace(phrase, letters), words.join(" "));
   return `${province} ${short.replaceAll(" ", "")}`;
 }
 

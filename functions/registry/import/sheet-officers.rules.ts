@@ -1,9 +1,9 @@
-import { Person, type Organisation, type PersonRole } from "../../../schemas/registry/registry.ts";
 import type { ImportLine, UnitWithOfficers } from "../../../schemas/registry/registry-sheet.ts";
+import { Person, type Organisation, type PersonRole } from "../../../schemas/registry/registry.ts";
 import { normaliseForSearch } from "../../../schemas/values/normalise-text.ts";
 import { findOfficerPhone } from "./office-list.rules.ts";
-import { type ReportError, type SheetRow, splitCellList } from "./read-sheet.rules.ts";
 import { findSkipReason, isOrWasNamed } from "./outdated-holder.rules.ts";
+import { type ReportError, type SheetRow, splitCellList } from "./read-sheet.rules.ts";
 import type { SheetContext } from "./sheet-lookups.rules.ts";
 
 export type NewOfficer = { readonly person: Person; readonly role: PersonRole };
@@ -18,26 +18,19 @@ type OfficerCheckOptions = {
 };
 
 /** Validates a row's officers and returns the new ones. A spreadsheet never removes an officer. */
-export const validateOfficers = (
-  row: SheetRow,
-  { organisation, unit, context, report }: OfficerCheckOptions,
-) => {
+export const validateOfficers = (row: SheetRow, { organisation, unit, context, report }: OfficerCheckOptions) => {
   const { known, newPeople } = context;
   const emails = splitCellList(row.emails).map((email) => email.toLowerCase());
   // An address without an officer's name is the representative's.
   const isRepresentative = row.officers === "" && emails.length > 0;
-  const names = isRepresentative
-    ? [row.representative].filter(Boolean)
-    : splitCellList(row.officers);
+  const names = isRepresentative ? [row.representative].filter(Boolean) : splitCellList(row.officers);
   const people: Person[] = [];
   const officers: NewOfficer[] = [];
   const lines: ImportLine[] = [];
   const line = { cell: row.at("emails"), subject: organisation.name };
   const seat = { holders: unit?.officers ?? [], formerHolders: unit?.formerOfficers ?? [] };
-  const hasInvalidNames =
-    names.length !== emails.length || names.some(({ length }) => length > 120);
-  if (hasInvalidNames || names.length > maxOfficers)
-    report(isRepresentative ? "emails" : "officers", "officers");
+  const hasInvalidNames = names.length !== emails.length || names.some(({ length }) => length > 120);
+  if (hasInvalidNames || names.length > maxOfficers) report(isRepresentative ? "emails" : "officers", "officers");
   else
     for (const [index, name] of names.entries()) {
       const { data: email } = Person.shape.email.safeParse(emails[index]);
@@ -64,10 +57,7 @@ export const validateOfficers = (
           email,
           ...findOfficerPhone(row, name),
         };
-      if (
-        !isOrWasNamed(person, name) &&
-        normaliseForSearch(person.name) !== normaliseForSearch(name)
-      )
+      if (!isOrWasNamed(person, name) && normaliseForSearch(person.name) !== normaliseForSearch(name))
         report("emails", existingPerson ? "email-other" : "email-twice");
       if (!existingPerson && !newPeople.has(email)) people.push(person);
       newPeople.set(email, person);

@@ -21,8 +21,7 @@ export const sheetMessages = defineMessages({
     identity: {
       error: (count: number) =>
         `${count} hàng trùng tên với đơn vị đã có nhưng khác thông tin. Chưa có gì được ghi: trả lời từng câu, rồi chọn lại tệp`,
-      question: (name: string, cell: string) =>
-        `“${name}” ở ô ${cell} có phải là đơn vị đã có không?`,
+      question: (name: string, cell: string) => `“${name}” ở ô ${cell} có phải là đơn vị đã có không?`,
       facts: (stored: string, listed: string) => `Danh bạ ghi: ${stored}. Bảng ghi: ${listed}.`,
       distinct: {
         label: "Không, là đơn vị khác",
@@ -45,8 +44,7 @@ export const sheetMessages = defineMessages({
       "Đơn vị không có trong bảng thì giữ nguyên. Chưa có gì được ghi cho đến khi ông/bà xác nhận ở trang sau.",
     back: "Về danh sách đơn vị",
     unread: {
-      "too-large":
-        "Tệp quá lớn: tối đa 4 MB và 60.000 hàng. Chia thành nhiều tệp, ví dụ mỗi tỉnh một tệp",
+      "too-large": "Tệp quá lớn: tối đa 4 MB và 60.000 hàng. Chia thành nhiều tệp, ví dụ mỗi tỉnh một tệp",
       "too-many": "Bảng có hơn 60.000 đơn vị. Chia thành nhiều tệp, ví dụ mỗi tỉnh một tệp",
       empty: "Dưới hàng tiêu đề không có đơn vị nào",
     },
@@ -58,32 +56,27 @@ export const sheetMessages = defineMessages({
       name: "Ghi tên đơn vị, từ 3 đến 200 ký tự",
       "name-alliance":
         "Bảng hợp tác xã không thêm hay sửa được Liên minh; xóa hàng này. Cán bộ của Liên minh do người quản trị ghi",
-      "name-only":
-        "Hàng này chỉ có một tên. Nếu là đơn vị, ghi thêm địa chỉ hoặc chữ HTX; nếu là tiêu đề, xóa hàng",
+      "name-only": "Hàng này chỉ có một tên. Nếu là đơn vị, ghi thêm địa chỉ hoặc chữ HTX; nếu là tiêu đề, xóa hàng",
       representative: "Họ tên dài quá 120 ký tự",
       phone: "Số điện thoại dài quá 60 ký tự",
       "name-taken":
         "Đã có đơn vị tên này trong tỉnh; ghi mã của đơn vị đó ở cột Mã. Nếu là hai đơn vị, ghi mã số đăng ký của cả hai, hoặc dùng trang “Thêm đơn vị”",
-      "name-twice":
-        "Tên này đã có ở một hàng trên trong cùng tỉnh. Nếu là hai đơn vị, ghi mã số đăng ký của cả hai",
+      "name-twice": "Tên này đã có ở một hàng trên trong cùng tỉnh. Nếu là hai đơn vị, ghi mã số đăng ký của cả hai",
       number: "Ghi mã số đăng ký như trên giấy chứng nhận, ví dụ: 5900 123 456",
       "number-taken": "Mã số này là của đơn vị khác trong tỉnh; ghi mã của đơn vị đó ở cột Mã",
       "number-twice": "Mã số này đã có ở một hàng trên",
       province: "Ghi đúng tên một tỉnh, thành phố ông/bà quản lý, như trong trang “Danh mục”",
       "province-fixed": "Không đổi được tỉnh của đơn vị đã có; để trống, hoặc thêm đơn vị mới",
       place: "Địa chỉ dài quá 200 ký tự",
-      unprintable:
-        "Ô này có ký tự không in được lên văn bản, như hình biểu tượng; bỏ ký tự đó hoặc viết bằng chữ khác",
+      unprintable: "Ô này có ký tự không in được lên văn bản, như hình biểu tượng; bỏ ký tự đó hoặc viết bằng chữ khác",
       until: "Ghi ngày dạng 31/12/2026",
       "until-early": "Ngày này trước ngày đơn vị có trong danh bạ; ghi ngày sau đó",
       "until-order":
         "Trong bảng có ngày ghi tháng trước, nên ô này hiểu được hai cách; ghi ngày trước, tháng sau, dạng 31/12/2026",
       busy: "Đơn vị còn hồ sơ đang xét; xóa ngày này, chờ có kết quả hoặc rút hồ sơ trước",
-      officers:
-        "Mỗi địa chỉ thư cần một họ tên, tối đa 120 ký tự, cách nhau bằng dấu chấm phẩy; tối đa 10 người",
+      officers: "Mỗi địa chỉ thư cần một họ tên, tối đa 120 ký tự, cách nhau bằng dấu chấm phẩy; tối đa 10 người",
       email: "Ghi địa chỉ thư đúng dạng, ví dụ: lan@lienminhhtx.vn",
-      "email-other":
-        "Địa chỉ này là của người khác trong danh bạ; ghi địa chỉ khác, hoặc đúng tên người đó",
+      "email-other": "Địa chỉ này là của người khác trong danh bạ; ghi địa chỉ khác, hoặc đúng tên người đó",
       "email-judges":
         "Người này đang thẩm định, bỏ phiếu hoặc quyết định, nên không lập hồ sơ cho đơn vị này được; hãy ghi một người khác",
       "email-twice": "Địa chỉ này đã ghi cho người khác ở hàng trên; mỗi người một địa chỉ",
@@ -130,8 +123,7 @@ export const sheetMessages = defineMessages({
     lead: "Upload your office’s own list, which needs only the column “Tên HTX”. Or download the list, edit it in Excel and upload it. You can review every change before it is saved.",
     listProvince: "Which province’s units are these?",
     listProvinceHint: "Applies to rows that name no province.",
-    listProvinceError:
-      "The sheet names no province. Choose the list’s province, then choose the file again",
+    listProvinceError: "The sheet names no province. Choose the list’s province, then choose the file again",
     asListed: "As the sheet says",
     identity: {
       error: (count) =>
@@ -181,12 +173,10 @@ export const sheetMessages = defineMessages({
       "name-twice":
         "A row above has this name in the same province. If they are two units, give both their registration numbers",
       number: "Enter the registration number from the certificate, for example 5900 123 456",
-      "number-taken":
-        "Another unit in the province has this number; enter its code in the column Mã",
+      "number-taken": "Another unit in the province has this number; enter its code in the column Mã",
       "number-twice": "A row above has this number",
       province: "Enter one of your provinces as listed on the sheet “Danh mục”",
-      "province-fixed":
-        "An existing unit’s province cannot change; leave it empty, or add a new unit",
+      "province-fixed": "An existing unit’s province cannot change; leave it empty, or add a new unit",
       place: "The address is longer than 200 characters",
       unprintable:
         "Documents cannot print a character in this cell, such as an emoji; remove it or write it in other letters",
@@ -195,15 +185,12 @@ export const sheetMessages = defineMessages({
       "until-order":
         "Another date in the sheet has the month first, so this one is ambiguous; put the day first, as in 31/12/2026",
       busy: "The unit has nominations in progress; remove this date, wait for them to finish or withdraw them first",
-      officers:
-        "Each email address needs a name of at most 120 characters, separated by semicolons; at most 10 people",
+      officers: "Each email address needs a name of at most 120 characters, separated by semicolons; at most 10 people",
       email: "Enter an email address, for example lan@lienminhhtx.vn",
       "email-other":
         "Another person in the registry has this address; enter a different address, or that person’s name",
-      "email-judges":
-        "This person reviews, votes or decides, and so cannot nominate for this unit; enter someone else",
-      "email-twice":
-        "A row above has this address with a different name; each person needs their own address",
+      "email-judges": "This person reviews, votes or decides, and so cannot nominate for this unit; enter someone else",
+      "email-twice": "A row above has this address with a different name; each person needs their own address",
       "role-staff":
         "A list of cooperatives appoints only officers. This role needs a staff list from an administrator, with the columns Họ và tên, Liên minh, Vai trò and Email",
       ...sheetBlocMessages.en.problems,

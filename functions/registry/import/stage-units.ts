@@ -61,16 +61,12 @@ export const stageUnits = async (
   const { version: seen } = await deps.seatChanges.getLogHead();
   const id = deps.random.id("l");
   const units = await registrySheets.listUnits(provinces, today);
-  const people = new Map(
-    units.flatMap(({ officers }) => officers.map((entry) => [entry.email.toLowerCase(), entry])),
-  );
+  const people = new Map(units.flatMap(({ officers }) => officers.map((entry) => [entry.email.toLowerCase(), entry])));
   const sheetEmails = new Set(rows.flatMap(({ emails }) => splitCellList(emails.toLowerCase())));
   const unknownEmails = [...sheetEmails].filter((email) => !people.has(email));
   const others = await registrySheets.findPeopleByEmail(unknownEmails);
   for (const person of others) people.set(person.email.toLowerCase(), person);
-  const formerOwners = await registrySheets.findFormerOwners(
-    unknownEmails.filter((email) => !people.has(email)),
-  );
+  const formerOwners = await registrySheets.findFormerOwners(unknownEmails.filter((email) => !people.has(email)));
   const officeHolders = await deps.registry.listNonOfficerHolders(today);
   // Sequential ids, because adjacent rows are stored together and are written faster.
   const idPrefix = hasher(id).slice(0, 10);
@@ -94,9 +90,7 @@ export const stageUnits = async (
     personId: idSequence("p"),
   });
   const ended = changes.filter(({ effect }) => effect === "ended");
-  const busy = await mapInBatches(ended, ({ organisation }) =>
-    hasNominationsInProgress(deps, organisation.id),
-  );
+  const busy = await mapInBatches(ended, ({ organisation }) => hasNominationsInProgress(deps, organisation.id));
   const busyCells = ended.flatMap(({ until }, index) =>
     busy[index] === true ? [{ ...until, problem: "busy" as const }] : [],
   );
@@ -131,12 +125,7 @@ export const stageUnits = async (
     [
       ...changes
         .filter(({ effect }) => effect !== "unchanged")
-        .map((change) =>
-          toSheetChange(
-            change,
-            notifyOfficers ? { day: today, publicUrl: deps.publicUrl } : undefined,
-          ),
-        ),
+        .map((change) => toSheetChange(change, notifyOfficers ? { day: today, publicUrl: deps.publicUrl } : undefined)),
       ...blocs.map((bloc) => ({
         organisations: [],
         people: [],

@@ -1,21 +1,21 @@
 import type { CellError, TableNote } from "../../../schemas/documents/table.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { Button } from "../../platform/components/forms/button.tsx";
-import { ErrorSummary, CsrfField, SelectField } from "../../platform/components/forms/field.tsx";
-import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import {
   CellErrorTable,
   describeRefusal,
   SpreadsheetField,
   TableNotes,
 } from "../../platform/components/documents/spreadsheet.tsx";
-import { usePageContext } from "../../platform/components/use-page-context.ts";
-import type { TableRefusal } from "../../platform/pure/tables/rows-by-header.ts";
-import { spreadsheetMessages } from "../../platform/messages/spreadsheet.messages.ts";
+import { Button } from "../../platform/components/forms/button.tsx";
 import { RadioGroup } from "../../platform/components/forms/choices.tsx";
+import { ErrorSummary, CsrfField, SelectField } from "../../platform/components/forms/field.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { spreadsheetMessages } from "../../platform/messages/spreadsheet.messages.ts";
+import type { TableRefusal } from "../../platform/pure/tables/rows-by-header.ts";
 import type { IdentityQuestion } from "./identify-unit.rules.ts";
-import { staffMessages } from "./staff/staff.messages.ts";
 import { sheetMessages } from "./sheet.messages.ts";
+import { staffMessages } from "./staff/staff.messages.ts";
 
 export type UploadProblems = {
   /** Why the uploaded file could not be read. */
@@ -53,12 +53,8 @@ export const UploadSheetPage = (props: Props) => {
   const open = questions.filter(({ answer }) => answer === undefined);
   const asked = open.slice(0, maxOpenQuestions);
   const errors = [
-    ...(props.lacksProvince === true
-      ? [{ field: "for", message: messages.listProvinceError }]
-      : []),
-    ...asked
-      .slice(0, 1)
-      .map(({ field }) => ({ field, message: messages.identity.error(open.length) })),
+    ...(props.lacksProvince === true ? [{ field: "for", message: messages.listProvinceError }] : []),
+    ...asked.slice(0, 1).map(({ field }) => ({ field, message: messages.identity.error(open.length) })),
     ...(isStaff && !isAdministrator ? [{ field: "file", message: staff.onlyAdministrator }] : []),
     ...refusal.errors,
   ];
@@ -117,9 +113,7 @@ export const UploadSheetPage = (props: Props) => {
               }))}
             />
           ))}
-          {open.length > asked.length && (
-            <p>{messages.identity.more(open.length - asked.length)}</p>
-          )}
+          {open.length > asked.length && <p>{messages.identity.more(open.length - asked.length)}</p>}
           {provinces.length > 1 && (
             <SelectField
               errors={errors}

@@ -1,24 +1,24 @@
+import { routes } from "../../../schemas/routes/routes.ts";
+import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
+import { openUploadedTable, readRecords } from "../../platform/http/uploaded-table.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
-import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
 import { InvalidInput } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
+import { findViewerSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, xlsxReply, type Reply } from "../../platform/reply.ts";
-import { openUploadedTable, readRecords } from "../../platform/http/uploaded-table.ts";
 import { loadManagedProvinces } from "../organisations/managed-provinces.ts";
 import { cooperativesTable } from "./cooperatives-table.rules.ts";
 import { buildCooperativesWorkbook } from "./list-workbook.rules.ts";
-import { readSheetRows } from "./read-sheet.rules.ts";
-import { findViewerSeat } from "../../platform/pure/permissions.ts";
-import { downloadStaffTemplate, stageStaff } from "./staff/stage-staff.ts";
-import { isStaffTable, staffTable } from "./staff/staff-table.rules.ts";
-import { stageUnits } from "./stage-units.ts";
 import { findHomeProvince } from "./office-list.rules.ts";
-import { type UploadProblems, UploadSheetPage } from "./upload-sheet.page.tsx";
+import { readSheetRows } from "./read-sheet.rules.ts";
 import { sheetMessages } from "./sheet.messages.ts";
+import { isStaffTable, staffTable } from "./staff/staff-table.rules.ts";
+import { downloadStaffTemplate, stageStaff } from "./staff/stage-staff.ts";
+import { stageUnits } from "./stage-units.ts";
+import { type UploadProblems, UploadSheetPage } from "./upload-sheet.page.tsx";
 import { cooperativeSheetText } from "./workbook.messages.ts";
 
 const dependencies = [
@@ -47,12 +47,9 @@ export async function uploadSheet(
   const years = [thisYear - 1, thisYear, thisYear + 1];
   const typedYear = form.get("year") ?? query.get("year");
   const year = typedYear === null ? thisYear : years.find((one) => String(one) === typedYear);
-  if (year === undefined)
-    throw new InvalidInput(`The year of the blocs must be one of ${years.join(", ")}`);
+  if (year === undefined) throw new InvalidInput(`The year of the blocs must be one of ${years.join(", ")}`);
   if (path.split("?")[0]?.endsWith(".xlsx"))
-    return query.has("staff")
-      ? downloadStaffTemplate(deps, year)
-      : downloadSheet(deps, provinces, query, year);
+    return query.has("staff") ? downloadStaffTemplate(deps, year) : downloadSheet(deps, provinces, query, year);
   const choose = (name: string | null | undefined) => provinces.find((one) => one === name);
   const homeProvince =
     choose(form.get("for") ?? query.get("province")) ??
@@ -68,8 +65,7 @@ export async function uploadSheet(
   if (opened.outcome === "read" && isStaffTable(opened)) {
     const staff = readRecords(opened, staffTable);
     if (!isAdministrator) return refuse({ isStaff: true });
-    if (staff.outcome !== "read")
-      return refuse({ isStaff: true, refusal: staff, notes: staff.notes });
+    if (staff.outcome !== "read") return refuse({ isStaff: true, refusal: staff, notes: staff.notes });
     const { language } = pageContext;
     const staged = await stageStaff(deps, { ...staff, year, sender: viewer.person, language });
     return "id" in staged
@@ -102,14 +98,10 @@ const downloadSheet = async (
   const listed = empty ? [] : await registrySheets.listUnits(selectedProvinces, today);
   const units = listed.filter(({ hasEnded }) => !hasEnded);
   const alliances = units.filter(({ organisation }) => organisation.kind === "provincial-alliance");
-  const blocs = await mapInBatches(alliances, ({ organisation }) =>
-    registry.listClusters(year, organisation.id),
-  );
+  const blocs = await mapInBatches(alliances, ({ organisation }) => registry.listClusters(year, organisation.id));
   const bytes = await makeWorkbook(buildCooperativesWorkbook(units, provinces, blocs.flat()));
   const day = formatShortDate(today).replaceAll("/", "-");
-  const name = empty
-    ? cooperativeSheetText.emptyName
-    : cooperativeSheetText.fileName(province, day);
+  const name = empty ? cooperativeSheetText.emptyName : cooperativeSheetText.fileName(province, day);
   return xlsxReply(bytes, name);
 };
 

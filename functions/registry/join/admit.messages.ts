@@ -26,8 +26,7 @@ export const admitMessages = defineMessages({
     identity: "Có phải đơn vị đã có không?",
     same: "Đúng là đơn vị đó",
     distinct: "Là đơn vị khác",
-    consequence:
-      "Xác nhận thì hợp tác xã nộp được hồ sơ ngay, và tên của ông/bà được ghi vào nhật ký.",
+    consequence: "Xác nhận thì hợp tác xã nộp được hồ sơ ngay, và tên của ông/bà được ghi vào nhật ký.",
     choice: "Tôi đã kiểm tra và xác nhận đề nghị này",
     confirm: "Xác nhận hợp tác xã",
     confirmOfficer: "Xác nhận người này làm cán bộ",
@@ -49,8 +48,7 @@ export const admitMessages = defineMessages({
       name: "Ghi tên hợp tác xã, từ 3 đến 200 ký tự",
       registrationNumber: "Ghi mã số như trên giấy đăng ký, ví dụ: 5900 123 456, hoặc để trống",
       reason: "Ghi lý do để người đăng ký biết phải làm gì, từ 5 đến 500 ký tự",
-      identity:
-        "Hai tên khác dấu, hoặc địa chỉ khác nhau; hãy chọn đây là đơn vị đã có hay đơn vị khác",
+      identity: "Hai tên khác dấu, hoặc địa chỉ khác nhau; hãy chọn đây là đơn vị đã có hay đơn vị khác",
       alliance: "Tên này là của một Liên minh, không phải của hợp tác xã; hãy sửa tên hoặc từ chối",
     },
   },
@@ -78,15 +76,13 @@ export const admitMessages = defineMessages({
     identity: "Is it the registered unit?",
     same: "The same unit",
     distinct: "A different unit",
-    consequence:
-      "The cooperative can then submit nominations immediately. Your name is recorded in the log.",
+    consequence: "The cooperative can then submit nominations immediately. Your name is recorded in the log.",
     choice: "I have checked this request and confirm it",
     confirm: "Confirm the cooperative",
     confirmOfficer: "Confirm this person as officer",
     refuseTitle: "Cannot confirm it?",
     reason: "Reason",
-    reasonHint:
-      "The applicant sees this exactly as written, for example: this cooperative belongs to Gia Lai.",
+    reasonHint: "The applicant sees this exactly as written, for example: this cooperative belongs to Gia Lai.",
     refuse: "Refuse and send the reason",
     back: "Back to the units",
     changedTitle: "Something has just changed, so nothing was recorded",
@@ -96,16 +92,13 @@ export const admitMessages = defineMessages({
     confirmed: (name: string) => `${name} was confirmed`,
     confirmedNext: "The applicant was notified by email and can submit nominations.",
     refused: (name: string) => `${name} was refused`,
-    refusedNext:
-      "The applicant received the reason by email and can correct the request and send it again.",
+    refusedNext: "The applicant received the reason by email and can correct the request and send it again.",
     answered: (by: string, at: string) => `Answered by ${by}, ${at}.`,
     errors: {
       name: "Enter a name of 3 to 200 characters",
-      registrationNumber:
-        "Enter the number as registered, for example 5900 123 456, or leave it empty",
+      registrationNumber: "Enter the number as registered, for example 5900 123 456, or leave it empty",
       reason: "Enter a reason of 5 to 500 characters, so that the applicant knows what to do",
-      identity:
-        "The two names differ in accents, or the addresses differ; choose whether this is the same unit",
+      identity: "The two names differ in accents, or the addresses differ; choose whether this is the same unit",
       alliance: "This is the name of an alliance, not of a cooperative; correct it or refuse",
     },
   },

@@ -1,19 +1,19 @@
 import type { JoinRecord } from "../../../schemas/registry/joining.ts";
 import type { Organisation, Person } from "../../../schemas/registry/registry.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import type { UnitMatch } from "../../../schemas/rules/registry/duplicate-unit.rules.ts";
+import { formatDateTime, toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
 import { Button } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import type { UnitMatch } from "../../../schemas/rules/registry/duplicate-unit.rules.ts";
-import { formatDateTime, toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
 import { Form, FormField, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState, StateOf } from "../../platform/forms/form.rules.ts";
-import type { confirmJoinForm } from "./admit.rules.ts";
+import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
 import { describeUnit } from "../organisations/describe-unit.messages.ts";
 import { admitMessages } from "./admit.messages.ts";
-import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
+import type { confirmJoinForm } from "./admit.rules.ts";
 
 export type JoinRequestView = {
   readonly unit: Organisation;
@@ -69,9 +69,7 @@ export const JoinRequestPage = (props: Props) => {
         <p>{messages.consequence}</p>
         <FormField form={form} name="answer" />
         <div class="acts">
-          <Button kind="agree">
-            {matchedBy === "number" ? messages.confirmOfficer : messages.confirm}
-          </Button>
+          <Button kind="agree">{matchedBy === "number" ? messages.confirmOfficer : messages.confirm}</Button>
         </div>
       </Form>
       {/* A separate form, so that pressing Enter in the reason field cannot confirm the request. */}
@@ -105,11 +103,7 @@ const ApplicantDetails = ({ unit, joining, applicant }: JoinRequestView) => {
   );
 };
 
-const DuplicateNotice = ({
-  duplicate,
-  matchedBy,
-  officers,
-}: Props & { readonly duplicate: Organisation }) => {
+const DuplicateNotice = ({ duplicate, matchedBy, officers }: Props & { readonly duplicate: Organisation }) => {
   const { language } = usePageContext();
   const messages = admitMessages[language];
   return (

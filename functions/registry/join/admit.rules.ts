@@ -2,8 +2,8 @@ import type { Language } from "../../../schemas/primitives.ts";
 import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm } from "../../platform/forms/form.rules.ts";
-import { reasonField } from "../reason-field.rules.ts";
 import { registrationNumberField } from "../organisations/registration-number-field.rules.ts";
+import { reasonField } from "../reason-field.rules.ts";
 import { admitMessages } from "./admit.messages.ts";
 
 /** The form that confirms a join request, with the unit's details as the approver corrects them. */

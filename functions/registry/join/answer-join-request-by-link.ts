@@ -1,10 +1,10 @@
 import * as providers from "../../adapters/providers.ts";
+import { showDeadLink } from "../../auth/dead-link.ts";
+import { resolveLink } from "../../auth/resolve-link.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import type { Reply } from "../../platform/reply.ts";
-import { showDeadLink } from "../../auth/dead-link.ts";
-import { resolveLink } from "../../auth/resolve-link.ts";
 import { answerJoinRequest } from "./answer-request.ts";
 
 const dependencies = [
@@ -36,13 +36,8 @@ export async function answerJoinRequestByLink(
     const resolved = await resolveLink(deps, request.token, "unit");
     // A request that was edited after the link was sent may now belong to another province.
     const deadLinkReason =
-      resolved.outcome === "dead"
-        ? resolved.why
-        : link.occasion === unit?.joining?.version
-          ? undefined
-          : "new-version";
-    if (deadLinkReason !== undefined)
-      return showDeadLink(deps, request.pageContext, deadLinkReason);
+      resolved.outcome === "dead" ? resolved.why : link.occasion === unit?.joining?.version ? undefined : "new-version";
+    if (deadLinkReason !== undefined) return showDeadLink(deps, request.pageContext, deadLinkReason);
   }
   return answerJoinRequest(deps, request, unit, person && { person, seat: link });
 }

@@ -1,22 +1,17 @@
 import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { isSameFact } from "../../../schemas/rules/registry/replaced-facts.rules.ts";
-import type { PageRequest } from "../../platform/page.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { toFormInput, withErrors, withoutConsent } from "../../platform/forms/form.rules.ts";
+import type { PageRequest } from "../../platform/page.ts";
 import { InvalidInput, NotFound, StaleWrite } from "../../platform/pure/errors.ts";
+import { areIndependent } from "../../platform/pure/people/independence.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { listDuplicateUnits } from "../organisations/duplicate-units.ts";
 import { isEditableOrganisation } from "../organisations/organisation.rules.ts";
-import { toFormInput, withErrors, withoutConsent } from "../../platform/forms/form.rules.ts";
 import { admitMessages } from "./admit.messages.ts";
-import { applyUnitCorrections, confirmJoinForm, refuseJoinForm } from "./admit.rules.ts";
 import { JoinRequestPage, JoinRequestOutcomePage, type JoinRequestView } from "./admit.page.tsx";
-import { areIndependent } from "../../platform/pure/people/independence.ts";
-import {
-  type AnswerJoinRequestDeps,
-  confirmRequest,
-  type Manager,
-  refuseRequest,
-} from "./record-answer.ts";
+import { applyUnitCorrections, confirmJoinForm, refuseJoinForm } from "./admit.rules.ts";
+import { type AnswerJoinRequestDeps, confirmRequest, type Manager, refuseRequest } from "./record-answer.ts";
 
 /**
  * Shows a cooperative's join request and records the first answer from a manager of its province.
@@ -30,15 +25,10 @@ export async function answerJoinRequest(
   manager: Manager | undefined,
 ): Promise<Reply> {
   const applicant = unit?.joining && (await deps.registry.findPerson(unit.joining.personId));
-  if (!unit?.joining || !applicant)
-    throw new NotFound("Join request or its applicant was not found");
+  if (!unit?.joining || !applicant) throw new NotFound("Join request or its applicant was not found");
   const view: JoinRequestView = { unit, joining: unit.joining, applicant };
   const redirect = seeOther(pageContext.path);
-  if (
-    unit.joining.answer ||
-    !manager ||
-    !areIndependent(applicant, manager.person, unit.joining.at)
-  ) {
+  if (unit.joining.answer || !manager || !areIndependent(applicant, manager.person, unit.joining.at)) {
     return method === "POST" ? redirect : htmlReply(pageContext, JoinRequestOutcomePage, view);
   }
   const { language } = pageContext;
@@ -56,10 +46,7 @@ export async function answerJoinRequest(
   const confirmation = isConfirming ? confirmJoinForm(language).parse(posted, stored) : undefined;
   const refusal = verdict === "refused" ? refuseJoinForm(language).parse(form) : undefined;
   const details = confirmation?.values;
-  const { duplicate, matchedBy, officers } = await findDuplicate(
-    deps,
-    applyUnitCorrections(unit, details ?? stored),
-  );
+  const { duplicate, matchedBy, officers } = await findDuplicate(deps, applyUnitCorrections(unit, details ?? stored));
   const { version } = unit.joining;
   const seenState = `${version} ${duplicate?.id ?? ""}`;
   const pageProps = {
@@ -72,12 +59,7 @@ export async function answerJoinRequest(
     officers: officers.map(({ name }) => name),
   };
   if (!details && !refusal?.values)
-    return htmlReply(
-      pageContext,
-      JoinRequestPage,
-      pageProps,
-      (confirmation ?? refusal)?.status ?? 200,
-    );
+    return htmlReply(pageContext, JoinRequestPage, pageProps, (confirmation ?? refusal)?.status ?? 200);
   if (details && duplicate && !isEditableOrganisation(duplicate)) {
     const refused = withErrors(pageProps.form, { name: admitMessages[language].errors.alliance });
     return htmlReply(pageContext, JoinRequestPage, { ...pageProps, form: refused }, 422);
@@ -88,12 +70,7 @@ export async function answerJoinRequest(
   const acceptedStates = [seenState, `${version} ${shownDuplicate?.id ?? ""}`];
   if (details && !acceptedStates.includes(form.get("seen") ?? "")) {
     const unticked = withoutConsent(pageProps.form);
-    return htmlReply(
-      pageContext,
-      JoinRequestPage,
-      { ...pageProps, form: unticked, changed: true },
-      409,
-    );
+    return htmlReply(pageContext, JoinRequestPage, { ...pageProps, form: unticked, changed: true }, 409);
   }
   const isElsewhere =
     details?.place !== undefined &&

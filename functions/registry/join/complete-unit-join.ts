@@ -1,8 +1,8 @@
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { dayBefore, toLocalDate } from "../../../schemas/values/dates.ts";
-import { StaleWrite } from "../../platform/pure/errors.ts";
 import type { NominationUpdate } from "../../nominations/dossier/editing.rules.ts";
+import { StaleWrite } from "../../platform/pure/errors.ts";
 import type { Deps } from "../../ports/deps.ts";
 
 /**
@@ -47,15 +47,11 @@ const alignDraftWithUnit = (
   draft: Nomination,
   requestedName: string,
   unit: Organisation,
-  {
-    allianceId = draft.allianceId,
-    at,
-  }: { readonly allianceId?: string | undefined; readonly at: string },
+  { allianceId = draft.allianceId, at }: { readonly allianceId?: string | undefined; readonly at: string },
 ): NominationUpdate | undefined => {
   const { nominee, ownerId } = draft;
   const isSameUnit = ownerId === unit.id && draft.province === unit.province;
-  const name =
-    nominee.kind === "collective" && nominee.name === requestedName ? unit.name : nominee.name;
+  const name = nominee.kind === "collective" && nominee.name === requestedName ? unit.name : nominee.name;
   if (draft.state !== "draft" || (name === nominee.name && isSameUnit)) return undefined;
   return {
     after: {

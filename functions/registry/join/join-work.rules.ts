@@ -25,8 +25,7 @@ export function joinWork(
       kind: "join",
       responsible: [{ role: "reviewer", organisationId: allianceId }],
       takesOver: [{ seat: deskSeat }, { seat: administratorSeat }],
-      mayAct: ({ person }) =>
-        person.id !== personId && (!requester || areIndependent(person, requester, since)),
+      mayAct: ({ person }) => person.id !== personId && (!requester || areIndependent(person, requester, since)),
       deadline: deadlineFacts({ party: "province", since, due }, now),
       href: routes.registryRequest(id),
       listHref: routes.registryOrganisations(),

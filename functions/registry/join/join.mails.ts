@@ -7,8 +7,7 @@ const messages = {
   subject: "Mã xác nhận địa chỉ thư, Suy Tôn",
   intro:
     "Có người, có lẽ chính là ông/bà, đang đăng ký hợp tác xã vào Suy Tôn bằng địa chỉ thư này. Để gửi đơn, xin nhập mã sau vào trang đang mở:",
-  ifUnexpected:
-    "Nếu không phải ông/bà, xin bỏ qua thư này: không có mã thì không có đơn nào được gửi.",
+  ifUnexpected: "Nếu không phải ông/bà, xin bỏ qua thư này: không có mã thì không có đơn nào được gửi.",
 };
 
 /**

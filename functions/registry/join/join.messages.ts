@@ -10,8 +10,7 @@ export const joinMessages = defineMessages({
     unitHint:
       "Đúng như trên giấy chứng nhận đăng ký, ví dụ: Hợp tác xã Nông nghiệp Nam Yang. Tên này được in trên quyết định.",
     registrationNumber: "Mã số hợp tác xã",
-    registrationNumberHint:
-      "Ở đầu giấy chứng nhận đăng ký, ví dụ: 5900 123 456. Chưa có giấy ở bên thì để trống.",
+    registrationNumberHint: "Ở đầu giấy chứng nhận đăng ký, ví dụ: 5900 123 456. Chưa có giấy ở bên thì để trống.",
     province: "Tỉnh, thành phố",
     place: "Địa chỉ trụ sở",
     placeHint: "Thôn, xã hoặc phường.",
@@ -60,8 +59,7 @@ export const joinMessages = defineMessages({
     next: "Send me a code",
     errors: {
       unit: "Enter the registered name, in 3 to 200 characters, without a web address",
-      registrationNumber:
-        "Enter the number as registered, for example 5900 123 456, or leave it empty",
+      registrationNumber: "Enter the number as registered, for example 5900 123 456, or leave it empty",
       province: "Choose the province or city",
       place: "Enter an address of 3 to 200 characters, or leave it empty",
       name: "Enter your name, in 3 to 120 characters",

@@ -2,8 +2,8 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import { SubmitScope, Button } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import type { StateOf } from "../../platform/forms/form.rules.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
+import type { StateOf } from "../../platform/forms/form.rules.ts";
 import { joinMessages } from "./join.messages.ts";
 import type { joinForm } from "./join.rules.ts";
 

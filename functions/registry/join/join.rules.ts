@@ -1,10 +1,10 @@
-import type { JoinRequest } from "../../../schemas/registry/joining.ts";
 import { Line, type Language } from "../../../schemas/primitives.ts";
+import type { JoinRequest } from "../../../schemas/registry/joining.ts";
 import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { defineForm, type ValuesOf } from "../../platform/forms/form.rules.ts";
-import { field } from "../../platform/forms/field.rules.ts";
 import type { FieldDefinition } from "../../platform/forms/field-types.rules.ts";
+import { field } from "../../platform/forms/field.rules.ts";
+import { defineForm, type ValuesOf } from "../../platform/forms/form.rules.ts";
 import { registrationNumberField } from "../organisations/registration-number-field.rules.ts";
 import { joinMessages } from "./join.messages.ts";
 

@@ -1,6 +1,6 @@
-import type { SiteContact } from "../../platform/pure/page-context.ts";
 import { toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
 import { compareNames } from "../../../schemas/values/name-order.ts";
+import type { SiteContact } from "../../platform/pure/page-context.ts";
 import type { Deps } from "../../ports/deps.ts";
 
 /** Lists the provinces whose alliance can confirm join requests in this system. */
@@ -14,7 +14,5 @@ export const listJoinableProvinces = async (
     .map(({ province }) => province)
     .toSorted(compareNames);
   // After a merger, the system may serve a province that no longer exists.
-  return ownAlliance && provinces.includes(ownAlliance.province)
-    ? [ownAlliance.province]
-    : provinces;
+  return ownAlliance && provinces.includes(ownAlliance.province) ? [ownAlliance.province] : provinces;
 };

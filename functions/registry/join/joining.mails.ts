@@ -1,11 +1,11 @@
-import type { JoinRecord } from "../../../schemas/registry/joining.ts";
 import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
+import type { JoinRecord } from "../../../schemas/registry/joining.ts";
 import type { Organisation, Person } from "../../../schemas/registry/registry.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
 import { deadlinePhrase } from "../../platform/mails/deadline-phrase.rules.ts";
 import { type MailBlock, renderMailBody } from "../../platform/mails/mail-body.ts";
-import { toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
 
 /** Emails are in Vietnamese, because most recipients have not chosen a language. */
 const messages = {
@@ -16,8 +16,7 @@ const messages = {
   asker: "Người đăng ký",
   phone: "Điện thoại",
   asked: {
-    subject: (deadline: string, unit: string) =>
-      `Cần xác nhận, ${deadline}: ${unit} muốn dùng Suy Tôn`,
+    subject: (deadline: string, unit: string) => `Cần xác nhận, ${deadline}: ${unit} muốn dùng Suy Tôn`,
     body: "Hợp tác xã dưới đây chưa có trong danh bạ và tự đăng ký để nộp hồ sơ khen thưởng. Ông/bà được hỏi vì đang phụ trách tỉnh này. Địa chỉ thư của người đăng ký đã được kiểm tra; những điều còn lại do người đó tự khai, xin đối chiếu hoặc gọi điện hỏi.",
     late: "Đơn này đã quá hạn trả lời, nên Ban Tổ chức cán bộ cũng được hỏi.",
     button: "Xem và trả lời",
@@ -106,10 +105,7 @@ export const joinRequestEmail = (
  * Builds the email that notifies the requester of the answer to a join request. Returns undefined
  * if it is unanswered.
  */
-export const joinAnsweredEmail = (
-  { unit, joining, asker }: JoinRequestFacts,
-  publicUrl: string,
-): Mail | undefined => {
+export const joinAnsweredEmail = ({ unit, joining, asker }: JoinRequestFacts, publicUrl: string): Mail | undefined => {
   const { answer, version } = joining;
   if (!answer) return undefined;
   const head = { id: `unit-answered-${unit.id}-${version}`, kind: "unit-answered" } as const;
@@ -130,11 +126,7 @@ export const joinAnsweredEmail = (
 };
 
 /** Builds the email that notifies a cooperative's officer that another officer has been added. */
-export const officerJoinedEmail = (
-  { unit, joining, asker }: JoinRequestFacts,
-  to: Person,
-  by: string,
-): Mail => {
+export const officerJoinedEmail = ({ unit, joining, asker }: JoinRequestFacts, to: Person, by: string): Mail => {
   const { subject, body, wrong } = messages.another;
   const id = `officer-joined-${asker.id}-${joining.version}-${unit.id}`.slice(0, 80);
   return buildEmail(to, { id, kind: "seat-changed", subject: subject(unit.name) }, [

@@ -9,10 +9,7 @@ import { applyUnitCorrections, type UnitDetails } from "./admit.rules.ts";
 import { completeUnitJoin } from "./complete-unit-join.ts";
 import { joinAnsweredEmail, officerJoinedEmail } from "./joining.mails.ts";
 
-export type AnswerJoinRequestDeps = Pick<
-  Deps,
-  "clock" | "mailer" | "nominations" | "publicUrl" | "registry"
->;
+export type AnswerJoinRequestDeps = Pick<Deps, "clock" | "mailer" | "nominations" | "publicUrl" | "registry">;
 
 /** The manager who answers, and the seat they act in. */
 export type Manager = {
@@ -83,17 +80,14 @@ export const confirmRequest = async (
     givenBy: [manager.person.id],
   };
   // In a new unit, the applicant is already the officer.
-  const needsOfficerRole =
-    duplicate !== undefined && !officers.some(({ id }) => id === applicant.id);
+  const needsOfficerRole = duplicate !== undefined && !officers.some(({ id }) => id === applicant.id);
   const existingOfficers = needsOfficerRole ? officers : [];
   const answerMails = duplicate
     ? [joinAnsweredEmail(admitted, deps.publicUrl)].filter((mail) => mail !== undefined)
     : await buildOfficerMails(deps, admitted);
   const mails = [
     ...answerMails,
-    ...existingOfficers.map((officer) =>
-      officerJoinedEmail(admitted, officer, manager.person.name),
-    ),
+    ...existingOfficers.map((officer) => officerJoinedEmail(admitted, officer, manager.person.name)),
   ];
   const { name, id } = admitted.unit;
   await deps.registry.saveEdit(
@@ -131,7 +125,5 @@ async function buildOfficerMails(
 ): Promise<Mail[]> {
   const seat = { role: "officer", organisationId: request.unit.id } as const;
   const holders = await registry.listSeatHolders(seat, toLocalDate(clock.now()));
-  return holders.flatMap(
-    ({ person }) => joinAnsweredEmail({ ...request, asker: person }, publicUrl) ?? [],
-  );
+  return holders.flatMap(({ person }) => joinAnsweredEmail({ ...request, asker: person }, publicUrl) ?? []);
 }

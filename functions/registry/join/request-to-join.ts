@@ -1,22 +1,22 @@
 import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
+import { verifyEmailMessages } from "../../auth/verify-email.messages.ts";
+import { VerifyEmailPage } from "../../auth/verify-email.page.tsx";
+import { sendVerificationCode } from "../../auth/verify-email.ts";
+import { type FieldInput, carryInput } from "../../platform/forms/form.rules.ts";
 import { serveForm } from "../../platform/forms/serve-form.ts";
 import { withBrowserCookie } from "../../platform/http/browser-cookie.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
-import type { Viewer } from "../../platform/pure/page-context.ts";
 import { isListedOrganisation } from "../../platform/pure/join-status.ts";
+import type { Viewer } from "../../platform/pure/page-context.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
-import { type FieldInput, carryInput } from "../../platform/forms/form.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { VerifyEmailPage } from "../../auth/verify-email.page.tsx";
-import { sendVerificationCode } from "../../auth/verify-email.ts";
-import { verifyEmailMessages } from "../../auth/verify-email.messages.ts";
-import { listJoinableProvinces } from "./joinable-provinces.ts";
 import { joinCodeMail } from "./join.mails.ts";
 import { JoinPage } from "./join.page.tsx";
 import { joinPaths, joinForm, toJoinRequest } from "./join.rules.ts";
+import { listJoinableProvinces } from "./joinable-provinces.ts";
 
 const dependencies = [
   providers.clock,
@@ -33,10 +33,7 @@ const dependencies = [
  * code; entering the code submits the request. The response does not reveal whether the address or
  * the cooperative is already known.
  */
-export async function requestToJoin(
-  deps: DepsFrom<typeof dependencies>,
-  request: PageRequest,
-): Promise<Reply> {
+export async function requestToJoin(deps: DepsFrom<typeof dependencies>, request: PageRequest): Promise<Reply> {
   const { pageContext, method, form } = request;
   const reply = await serveForm(request, {
     form: joinForm(pageContext.language, await listJoinableProvinces(deps, pageContext)),
@@ -53,12 +50,8 @@ export async function requestToJoin(
       const { email } = values;
       const joining = toJoinRequest(values);
       const verification = { email, returnTo: routes.nominations(), joining };
-      const codeRequest = await sendVerificationCode(
-        deps,
-        "join",
-        request,
-        verification,
-        (id, expires) => joinCodeMail(id, email, { publicUrl: deps.publicUrl, expires }),
+      const codeRequest = await sendVerificationCode(deps, "join", request, verification, (id, expires) =>
+        joinCodeMail(id, email, { publicUrl: deps.publicUrl, expires }),
       );
       if (codeRequest.outcome !== "sent") {
         const message = verifyEmailMessages[pageContext.language].errors[codeRequest.outcome];
@@ -85,12 +78,8 @@ const loadPrefilledForm = async (
 ): Promise<FieldInput> => {
   if (!viewer) return {};
   const { name, email } = viewer.person;
-  const ids = viewer.seats
-    .filter(({ role }) => role === "officer")
-    .map(({ organisationId }) => organisationId);
-  const unit = (await registry.findOrganisations(ids)).find(
-    (entry) => !isListedOrganisation(entry),
-  );
+  const ids = viewer.seats.filter(({ role }) => role === "officer").map(({ organisationId }) => organisationId);
+  const unit = (await registry.findOrganisations(ids)).find((entry) => !isListedOrganisation(entry));
   return { name, email, ...(unit && toJoinForm(unit)) };
 };
 

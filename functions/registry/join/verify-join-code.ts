@@ -1,34 +1,29 @@
 import { seatRules } from "../../../schemas/catalogue/seat-rules.ts";
-import type { JoinRequest } from "../../../schemas/registry/joining.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
+import type { JoinRequest } from "../../../schemas/registry/joining.ts";
 import type { Organisation, Person } from "../../../schemas/registry/registry.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
 import * as providers from "../../adapters/providers.ts";
+import { sanitiseLinkCode } from "../../auth/sign-in/sign-in.rules.ts";
+import { startWebSession } from "../../auth/start-web-session.ts";
+import { VerifyEmailPage } from "../../auth/verify-email.page.tsx";
+import { redeemVerificationCode } from "../../auth/verify-email.ts";
+import { withErrors, carryInput } from "../../platform/forms/form.rules.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
 import { isListedOrganisation } from "../../platform/pure/join-status.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
-import { withErrors, carryInput } from "../../platform/forms/form.rules.ts";
-import { buildJoinApprovalEmails, loadJoinRecord } from "./join-approval.ts";
-import { startWebSession } from "../../auth/start-web-session.ts";
+import { loadAsked } from "../../work/load-asked.ts";
 import { listDuplicateUnits } from "../organisations/duplicate-units.ts";
 import { findOrBuildPerson } from "../people/find-or-build-person.ts";
-import { VerifyEmailPage } from "../../auth/verify-email.page.tsx";
-import { redeemVerificationCode } from "../../auth/verify-email.ts";
-import { sanitiseLinkCode } from "../../auth/sign-in/sign-in.rules.ts";
-import { listJoinableProvinces } from "./joinable-provinces.ts";
-import { JoinPage } from "./join.page.tsx";
-import {
-  joinPaths,
-  inferOrganisationKind,
-  maxJoinRequestsPerHour,
-  joinForm,
-} from "./join.rules.ts";
-import { joinMessages } from "./join.messages.ts";
-import { loadAsked } from "../../work/load-asked.ts";
+import { buildJoinApprovalEmails, loadJoinRecord } from "./join-approval.ts";
 import { joinWork } from "./join-work.rules.ts";
+import { joinMessages } from "./join.messages.ts";
+import { JoinPage } from "./join.page.tsx";
+import { joinPaths, inferOrganisationKind, maxJoinRequestsPerHour, joinForm } from "./join.rules.ts";
+import { listJoinableProvinces } from "./joinable-provinces.ts";
 
 const dependencies = [
   providers.clock,
@@ -45,10 +40,7 @@ type VerifyJoinCodeDeps = DepsFrom<typeof dependencies>;
  * Verifies the emailed code of a join request, submits the request to the province's managers and
  * signs the applicant in.
  */
-export async function verifyJoinCode(
-  deps: VerifyJoinCodeDeps,
-  request: PageRequest,
-): Promise<Reply> {
+export async function verifyJoinCode(deps: VerifyJoinCodeDeps, request: PageRequest): Promise<Reply> {
   const { pageContext, method, query, form } = request;
   const formInput = carryInput(joinForm(pageContext.language, []).parse(form));
   const pageProps = { paths: joinPaths, formInput };
@@ -94,12 +86,8 @@ const submitJoinRequest = async (
   const { registry, clock, hasher } = deps;
   const at = clock.now();
   const today = toLocalDate(at);
-  const seats = (await registry.listSeatsByPerson(person.id, today)).filter(
-    ({ role }) => role === "officer",
-  );
-  const ownUnits = await registry.findOrganisations(
-    seats.map(({ organisationId }) => organisationId),
-  );
+  const seats = (await registry.listSeatsByPerson(person.id, today)).filter(({ role }) => role === "officer");
+  const ownUnits = await registry.findOrganisations(seats.map(({ organisationId }) => organisationId));
   const details = toUnitDetails(joinRequest);
   const duplicates = await listDuplicateUnits(deps, details, today);
   const isAlreadyOfficer = duplicates.some(
@@ -127,18 +115,8 @@ const submitJoinRequest = async (
     },
   };
   // The same form was resubmitted.
-  if (
-    existing &&
-    !existing.joining?.answer &&
-    requestFingerprint(existing) === requestFingerprint(unit)
-  )
-    return true;
-  if (
-    !(await deps.webSessions.tryConsumeRateLimit(
-      `requests of ${joinRequest.province}`,
-      maxJoinRequestsPerHour,
-    ))
-  )
+  if (existing && !existing.joining?.answer && requestFingerprint(existing) === requestFingerprint(unit)) return true;
+  if (!(await deps.webSessions.tryConsumeRateLimit(`requests of ${joinRequest.province}`, maxJoinRequestsPerHour)))
     return false;
   const seat = { role: "officer", organisationId: unit.id, personId: person.id } as const;
   const [work] = joinWork(await loadJoinRecord(deps, unit, person), deps.clock.now());
@@ -167,13 +145,7 @@ const toUnitDetails = ({ unit, registrationNumber, province, place }: JoinReques
   ...(registrationNumber !== "" && { registrationNumber }),
 });
 
-const requestFingerprint = ({
-  name,
-  province,
-  place,
-  registrationNumber,
-  joining,
-}: Organisation): string =>
+const requestFingerprint = ({ name, province, place, registrationNumber, joining }: Organisation): string =>
   JSON.stringify([name, province, place, registrationNumber, joining?.position, joining?.phone]);
 
 export const handler = page({

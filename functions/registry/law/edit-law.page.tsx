@@ -30,12 +30,7 @@ export const EditLawPage = ({ form, kind, id, isNew }: Props) => {
       {!isNew && (
         <details>
           <summary>{messages.remove}</summary>
-          <ConfirmStep
-            action={action}
-            kind="danger"
-            submitLabel={messages.remove}
-            values={{ action: "remove" }}
-          />
+          <ConfirmStep action={action} kind="danger" submitLabel={messages.remove} values={{ action: "remove" }} />
         </details>
       )}
     </Layout>

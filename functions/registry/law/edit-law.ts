@@ -1,8 +1,8 @@
 import { buildLegalRegister } from "../../../schemas/law/legal-register.rules.ts";
 import type { LegalRow } from "../../../schemas/law/legal-register.ts";
 import { Id, type Language } from "../../../schemas/primitives.ts";
-import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import * as providers from "../../adapters/providers.ts";
 import { withErrors } from "../../platform/forms/form.rules.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
@@ -15,12 +15,7 @@ import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import { EditLawPage } from "./edit-law.page.tsx";
 import { legalRowForm } from "./law-form.rules.ts";
 import { lawMessages } from "./law.messages.ts";
-import {
-  type LegalEditResult,
-  legalRowKinds,
-  planLegalEdit,
-  summariseLegalRow,
-} from "./law.rules.ts";
+import { type LegalEditResult, legalRowKinds, planLegalEdit, summariseLegalRow } from "./law.rules.ts";
 
 const dependencies = [providers.clock, providers.random, providers.registry];
 
@@ -57,8 +52,7 @@ export function editLaw(
       return done;
     };
     if (stored && stored.kind !== kind) throw new NotFound("The legal row is of another kind");
-    if (method === "POST" && form.get("action") === "remove")
-      return stored ? save([], [stored]) : done;
+    if (method === "POST" && form.get("action") === "remove") return stored ? save([], [stored]) : done;
     if (!stored && !Id.safeParse(id).success) throw new NotFound("The URL names no legal row");
 
     const { initial, parse } = legalRowForm(pageContext.language, kind, stored);
@@ -86,9 +80,7 @@ const explainRefusal = (
   return plan.outcome === "taken"
     ? { number: messages.numberTaken(other) }
     : {
-        from:
-          messages.overlaps(other) +
-          (plan.canSupersede ? messages.orSupersede(messages.supersede) : ""),
+        from: messages.overlaps(other) + (plan.canSupersede ? messages.orSupersede(messages.supersede) : ""),
       };
 };
 

@@ -1,9 +1,9 @@
 import { getAward, isAwardCode } from "../../../schemas/catalogue/awards.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
-import { serveForm } from "../../platform/forms/serve-form.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm } from "../../platform/forms/form.rules.ts";
+import { serveForm } from "../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type AuthorisedRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
@@ -33,9 +33,7 @@ export function editSeasonCompetence(
       .filter((code) => getAward(code).conferred === "title" || before.includes(code))
       .map((value) => ({ value, label: getAward(value).name[language] }));
     const definition = defineForm(language, {
-      openToCooperatives: field.optional(
-        field.checkboxes({ label: lawMessages[language].awards, options }),
-      ),
+      openToCooperatives: field.optional(field.checkboxes({ label: lawMessages[language].awards, options })),
     });
     const stored = { openToCooperatives: before };
     return serveForm(request, {

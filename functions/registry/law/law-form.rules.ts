@@ -22,11 +22,7 @@ import {
 } from "./row-fields.rules.ts";
 
 /** Returns the form that adds a row of a kind, or edits `stored`. */
-export const legalRowForm = (
-  language: Language,
-  kind: LegalRowKind,
-  stored: LegalRow | undefined,
-): RowForm => {
+export const legalRowForm = (language: Language, kind: LegalRowKind, stored: LegalRow | undefined): RowForm => {
   switch (kind) {
     case "salary":
       return salaryForm(language, stored?.kind === kind ? stored : undefined);
@@ -43,9 +39,7 @@ const salaryForm = (language: Language, stored: LegalRowOf<"salary"> | undefined
   // The bounds catch a missing or an extra group of zeros.
   const dong = field.number({ label: lawMessages[language].dong, min: 100_000, max: 100_000_000 });
   return toRowForm(
-    defineForm(language, { dong, ...sourceFields(language) }, (values) =>
-      checkPeriod(language, values),
-    ),
+    defineForm(language, { dong, ...sourceFields(language) }, (values) => checkPeriod(language, values)),
     stored && { ...sourceInput(stored), dong: String(stored.dong) },
     (values, id) => ({ ...values, ...confirmation(values), id, kind: "salary" }),
   );
@@ -56,8 +50,7 @@ const toTenths = (text: string | undefined): number | undefined =>
 
 const multipleForm = (language: Language, stored: LegalRowOf<"multiple"> | undefined): RowForm => {
   const messages = lawMessages[language];
-  const isMultiple = (text: string): boolean =>
-    /^\d{1,2}(?:[.,]\d0?)?$/u.test(text) && toTenths(text) !== 0;
+  const isMultiple = (text: string): boolean => /^\d{1,2}(?:[.,]\d0?)?$/u.test(text) && toTenths(text) !== 0;
   const multiple = (kind: NomineeKind) =>
     field.optional(
       field.line({
@@ -69,9 +62,7 @@ const multipleForm = (language: Language, stored: LegalRowOf<"multiple"> | undef
       }),
     );
   const format = (tenths: number | undefined) =>
-    tenths === undefined
-      ? undefined
-      : String(tenths / 10).replace(".", language === "vi" ? "," : ".");
+    tenths === undefined ? undefined : String(tenths / 10).replace(".", language === "vi" ? "," : ".");
   const fields = {
     awards: awardsField(language),
     collective: multiple("collective"),
@@ -130,16 +121,8 @@ const basisForm = (language: Language, stored: LegalRowOf<"basis"> | undefined):
   return toRowForm(
     defineForm(language, fields, ({ number, date, citedAs = "law", ...period }) => ({
       ...checkPeriod(language, period),
-      from:
-        date !== undefined &&
-        period.from !== undefined &&
-        period.from < date &&
-        messages.beforeIssue,
-      number:
-        number === undefined &&
-        citedAs !== "law" &&
-        citedAs !== "amending-law" &&
-        messages.numberMissing,
+      from: date !== undefined && period.from !== undefined && period.from < date && messages.beforeIssue,
+      number: number === undefined && citedAs !== "law" && citedAs !== "amending-law" && messages.numberMissing,
     })),
     stored && {
       ...sourceInput(stored),
@@ -160,10 +143,7 @@ const basisForm = (language: Language, stored: LegalRowOf<"basis"> | undefined):
   );
 };
 
-const competenceForm = (
-  language: Language,
-  stored: LegalRowOf<"competence"> | undefined,
-): RowForm => {
+const competenceForm = (language: Language, stored: LegalRowOf<"competence"> | undefined): RowForm => {
   const messages = lawMessages[language];
   const { kinds } = registryMessages[language];
   const period = periodFields(language);
@@ -197,10 +177,7 @@ const competenceForm = (
       kind: "competence",
       awards: [...values.awards],
       within: [...values.within],
-      citation:
-        vi === undefined
-          ? undefined
-          : { vi, en: vi === stored?.citation?.vi ? stored.citation.en : vi },
+      citation: vi === undefined ? undefined : { vi, en: vi === stored?.citation?.vi ? stored.citation.en : vi },
     }),
   );
 };

@@ -11,8 +11,7 @@ export const lawMessages = defineMessages({
     unconfirmed: "Chưa đối chiếu, không in",
     toConfirm: (count: number) => `${count} nội dung đang có hiệu lực chưa được đối chiếu`,
     rowCount: (count: number, inForce: number) => `${count} mục, ${inForce} đang có hiệu lực`,
-    toConfirmNext:
-      "Các nội dung này không được in trên văn bản nào. Xin đối chiếu với Công báo rồi đánh dấu.",
+    toConfirmNext: "Các nội dung này không được in trên văn bản nào. Xin đối chiếu với Công báo rồi đánh dấu.",
     kinds: {
       basis: { title: "Căn cứ pháp lý", add: "Thêm văn bản" },
       salary: { title: "Mức lương cơ sở", add: "Thêm mức lương cơ sở" },
@@ -34,8 +33,7 @@ export const lawMessages = defineMessages({
     awards: "Danh hiệu thi đua, hình thức khen thưởng",
     multiple: (nominee: string) => `${nominee}: số lần mức lương cơ sở`,
     multipleError: "Ghi hệ số từ 0,1 đến 99,9, tối đa một chữ số thập phân, ví dụ: 1,5",
-    multipleMissing:
-      "Ghi hệ số cho đối tượng này, vì có hình thức đã chọn được tặng cho đối tượng đó",
+    multipleMissing: "Ghi hệ số cho đối tượng này, vì có hình thức đã chọn được tặng cho đối tượng đó",
     documentTitle: "Tên văn bản",
     documentTitleHint:
       "Ghi cả loại văn bản và trích yếu, ví dụ: Nghị định quy định chi tiết thi hành một số điều của Luật Thi đua, khen thưởng",
@@ -55,14 +53,12 @@ export const lawMessages = defineMessages({
       none: "Không ghi vào phần căn cứ",
     },
     grantor: "Người có thẩm quyền",
-    grantorHint:
-      "Hệ thống nhận đề nghị khi Liên minh có thẩm quyền, hoặc khi chưa ghi thẩm quyền của ai.",
+    grantorHint: "Hệ thống nhận đề nghị khi Liên minh có thẩm quyền, hoặc khi chưa ghi thẩm quyền của ai.",
     within: "Đối với tập thể, cá nhân thuộc",
     citation: "Điều khoản quy định thẩm quyền",
     order: "Ngày hết hiệu lực không được trước ngày có hiệu lực",
     beforeIssue: "Ngày có hiệu lực không được trước ngày ban hành",
-    overlaps: (other: string) =>
-      `Thời gian hiệu lực trùng với: ${other}. Xin sửa ngày ở đây hoặc ở nội dung đó`,
+    overlaps: (other: string) => `Thời gian hiệu lực trùng với: ${other}. Xin sửa ngày ở đây hoặc ở nội dung đó`,
     orSupersede: (label: string) => `, hoặc đánh dấu “${label}”`,
     save: "Lưu",
     remove: "Xóa nội dung này",
@@ -125,14 +121,12 @@ export const lawMessages = defineMessages({
       none: "Not cited",
     },
     grantor: "Who may grant",
-    grantorHint:
-      "Nominations are accepted where the Alliance is competent, or where nobody is named.",
+    grantorHint: "Nominations are accepted where the Alliance is competent, or where nobody is named.",
     within: "To collectives and people of",
     citation: "Provision that gives the power",
     order: "The last day cannot precede the first",
     beforeIssue: "A text cannot take effect before its date of issue",
-    overlaps: (other: string) =>
-      `These dates overlap with: ${other}. Change the dates here or there`,
+    overlaps: (other: string) => `These dates overlap with: ${other}. Change the dates here or there`,
     orSupersede: (label: string) => `, or tick “${label}”`,
     save: "Save",
     remove: "Remove this entry",

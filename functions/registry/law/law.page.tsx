@@ -2,17 +2,17 @@ import { selectLegalRows } from "../../../schemas/law/legal-register.rules.ts";
 import type { LegalRegister, LegalRow, LegalRowKind } from "../../../schemas/law/legal-register.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Season } from "../../../schemas/registry/registry.ts";
-import { isInForce } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { isInForce } from "../../../schemas/values/dates.ts";
 import { awardTitle } from "../../nominations/eligibility/past-awards.rules.ts";
-import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
+import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { StateTag } from "../../platform/components/state-tag.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { ValidityCell } from "../validity-cell.page.tsx";
 import { registryMessages } from "../registry.messages.ts";
+import { ValidityCell } from "../validity-cell.page.tsx";
 import { lawMessages } from "./law.messages.ts";
 import { describeLegalRow, legalRowKinds } from "./law.rules.ts";
 
@@ -23,8 +23,7 @@ type Props = {
   readonly isSaved: boolean;
 };
 
-const isUnconfirmed = (row: LegalRow): boolean =>
-  row.kind !== "competence" && row.unconfirmed === true;
+const isUnconfirmed = (row: LegalRow): boolean => row.kind !== "competence" && row.unconfirmed === true;
 
 /** Renders the legal register, with the unconfirmed rows in force flagged at the top. */
 export const LawPage = (props: Props) => {
@@ -64,9 +63,7 @@ export const LawPage = (props: Props) => {
           ]}
           rows={seasons.map(({ id, name, openToCooperatives = [] }) => ({
             season: <a href={routes.registrySeasonCompetence(id)}>{name}</a>,
-            awards:
-              openToCooperatives.map((code) => awardTitle(code, language)).join("; ") ||
-              messages.noException,
+            awards: openToCooperatives.map((code) => awardTitle(code, language)).join("; ") || messages.noException,
           }))}
           empty={messages.noSeason}
         />
@@ -83,13 +80,7 @@ const RowLink = ({ row }: { readonly row: LegalRow }) => {
   return <a href={routes.registryLawRow(row.kind, row.id)}>{describeLegalRow(row, language)[0]}</a>;
 };
 
-const Successor = ({
-  row,
-  register,
-}: {
-  readonly row: LegalRow;
-  readonly register: LegalRegister;
-}) => {
+const Successor = ({ row, register }: { readonly row: LegalRow; readonly register: LegalRegister }) => {
   const { language } = usePageContext();
   const id = row.kind === "basis" ? row.replacedBy : undefined;
   const successor = selectLegalRows(register, "basis").find((other) => other.id === id);
@@ -102,16 +93,12 @@ const KindSection = ({ day, register, kind }: Props & { readonly kind: LegalRowK
   const { language } = usePageContext();
   const messages = lawMessages[language];
   const { title, add } = messages.kinds[kind];
-  const rows = selectLegalRows(register, kind).toSorted((a, b) =>
-    (b.from ?? "").localeCompare(a.from ?? ""),
-  );
+  const rows = selectLegalRows(register, kind).toSorted((a, b) => (b.from ?? "").localeCompare(a.from ?? ""));
   return (
     <section aria-labelledby={kind}>
       <h2 id={kind}>{title}</h2>
       <details>
-        <summary>
-          {messages.rowCount(rows.length, rows.filter((row) => isInForce(row, day)).length)}
-        </summary>
+        <summary>{messages.rowCount(rows.length, rows.filter((row) => isInForce(row, day)).length)}</summary>
         <DataTable
           caption={title}
           captionHidden
@@ -128,9 +115,7 @@ const KindSection = ({ day, register, kind }: Props & { readonly kind: LegalRowK
                   .map((line) => (
                     <span class="facts">{line}</span>
                   ))}
-                {row.kind !== "competence" && row.note !== undefined && (
-                  <span class="facts">{row.note}</span>
-                )}
+                {row.kind !== "competence" && row.note !== undefined && <span class="facts">{row.note}</span>}
               </div>
             ),
             validity: (

@@ -14,8 +14,7 @@ export const legalRowKinds = ["basis", "salary", "multiple", "competence"] as co
 /** Describes a row in a few lines. The first one names it. */
 export const describeLegalRow = (row: LegalRow, language: Language): string[] => {
   const messages = lawMessages[language];
-  const awards =
-    "awards" in row ? row.awards.map((code) => getAward(code).name[language]).join("; ") : "";
+  const awards = "awards" in row ? row.awards.map((code) => getAward(code).name[language]).join("; ") : "";
   switch (row.kind) {
     case "salary":
       return [messages.amount(formatFigure(row.dong, language))];
@@ -64,11 +63,7 @@ export type LegalEditResult =
  * Checks that one value applies on each day. With `supersede`, earlier rows that the new one wholly
  * replaces end on the day before it.
  */
-export const planLegalEdit = (
-  register: LegalRegister,
-  row: LegalRow,
-  supersede: boolean,
-): LegalEditResult => {
+export const planLegalEdit = (register: LegalRegister, row: LegalRow, supersede: boolean): LegalEditResult => {
   const others = register.filter(({ id }) => id !== row.id);
   const twin = others.find((other) => isSameText(row, other));
   if (twin) return { outcome: "taken", other: twin };
@@ -111,9 +106,7 @@ const listSubjects = (row: LegalRow): readonly string[] => {
         ? []
         : [row.citedAs];
     case "competence":
-      return row.awards.flatMap((award) =>
-        row.within.map((kind) => `${row.grantor} ${award} ${kind}`),
-      );
+      return row.awards.flatMap((award) => row.within.map((kind) => `${row.grantor} ${award} ${kind}`));
   }
 };
 

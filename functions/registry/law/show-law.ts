@@ -15,10 +15,7 @@ export async function showLaw(
   { pageContext, query }: SignedInRequest,
 ): Promise<Reply> {
   const day = toLocalDate(clock.now());
-  const [changes, seasons] = await Promise.all([
-    registry.listLegalChanges(),
-    registry.listSeasons(),
-  ]);
+  const [changes, seasons] = await Promise.all([registry.listLegalChanges(), registry.listSeasons()]);
   return htmlReply(pageContext, LawPage, {
     day,
     register: buildLegalRegister(changes),

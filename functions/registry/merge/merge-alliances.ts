@@ -1,21 +1,21 @@
 import type { Organisation } from "../../../schemas/registry/registry.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { isPendingMerger, mergerLogFacts } from "../../../schemas/rules/registry/merger.rules.ts";
+import { formatShortDate, toLocalDate } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
 import { serveForm } from "../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type AuthorisedRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
-import { formatShortDate, toLocalDate } from "../../../schemas/values/dates.ts";
 import { IllegalMove } from "../../platform/pure/errors.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { isPendingMerger, mergerLogFacts } from "../../../schemas/rules/registry/merger.rules.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
 import { proposeChange } from "../second-approval/propose-change.ts";
-import { mergeMessages } from "./merge.messages.ts";
-import { isResultOf, listUnmergeable, mergeForm, toSuccessor } from "./merge.rules.ts";
 import { findLastActivityDay, previewMergeEffects } from "./merge-effects.ts";
+import { mergeMessages } from "./merge.messages.ts";
 import { MergePage } from "./merge.page.tsx";
+import { isResultOf, listUnmergeable, mergeForm, toSuccessor } from "./merge.rules.ts";
 import { PreviewMergePage } from "./preview-merge.page.tsx";
 
 const dependencies = [
@@ -42,10 +42,7 @@ export async function mergeAlliances(deps: MergeDeps, request: AuthorisedRequest
   const alliances = await registry.listAlliances();
   const definition = mergeForm(pageContext.language, alliances, today);
   const step = method === "POST" ? form.getAll("step").join() : "";
-  if (
-    step === "merge" &&
-    alliances.some((alliance) => isResultOf(alliance, definition.parse(form)))
-  )
+  if (step === "merge" && alliances.some((alliance) => isResultOf(alliance, definition.parse(form))))
     return seeOther(routes.registryLog());
   const pageProps = {
     unmergeable: listUnmergeable(alliances, today),
@@ -57,8 +54,7 @@ export async function mergeAlliances(deps: MergeDeps, request: AuthorisedRequest
     render: (state) => MergePage({ ...pageProps, form: state }),
     save: async (values, posted) => {
       const { members, from, reason } = values;
-      const lastActivityDay =
-        from < today ? await findLastActivityDay(deps, members, from) : undefined;
+      const lastActivityDay = from < today ? await findLastActivityDay(deps, members, from) : undefined;
       if (lastActivityDay !== undefined && from <= lastActivityDay) {
         const { contradicted } = mergeMessages[pageContext.language].errors;
         return { errors: { from: contradicted(formatShortDate(lastActivityDay)) } };
@@ -119,8 +115,7 @@ const saveMerger = async (
     // The id holds only the province and the day, so another merger may have it.
     const stored = await registry.findOrganisation(successor.id);
     const isResubmission =
-      stored?.name === successor.name &&
-      stored.predecessors.join() === successor.predecessors.join();
+      stored?.name === successor.name && stored.predecessors.join() === successor.predecessors.join();
     if (!isResubmission) throw error;
   }
 };

@@ -1,12 +1,12 @@
+import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation } from "../../../schemas/registry/registry.ts";
-import type { Session, SessionSummary } from "../../../schemas/votes/session.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
+import type { Session, SessionSummary } from "../../../schemas/votes/session.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
-import { planSeatMoves } from "./mergers.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { MergeEffects } from "./merge-effects.rules.ts";
-import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
+import { planSeatMoves } from "./mergers.rules.ts";
 
 type MergeEffectsDeps = Pick<Deps, "clock" | "registry" | "reportSums" | "sessions">;
 
@@ -64,20 +64,15 @@ export async function previewMergeEffects(
         year,
         members: members.filter(isPredecessor).map(nameOf),
         leads: isPredecessor(leader) || isPredecessor(deputy),
-        isTooSmall:
-          members.filter((id) => !isPredecessor(id)).length + 1 < sessionRules.minVotersForSecrecy,
+        isTooSmall: members.filter((id) => !isPredecessor(id)).length + 1 < sessionRules.minVotersForSecrecy,
       })),
     pledges,
     sessions: affectedSessions.map(({ title, closesAt }) => ({ title, closesAt })),
   };
 }
 
-const loadOpenClusterSessions = async ({
-  sessions,
-}: Pick<Deps, "sessions">): Promise<Session[]> => {
-  const heads = (await sessions.listUnfinished("national")).filter(
-    ({ body }) => body === "cluster",
-  );
+const loadOpenClusterSessions = async ({ sessions }: Pick<Deps, "sessions">): Promise<Session[]> => {
+  const heads = (await sessions.listUnfinished("national")).filter(({ body }) => body === "cluster");
   const found = await mapInBatches(heads, ({ id }) => sessions.find(id));
   return found.filter((session) => session !== undefined);
 };
@@ -99,18 +94,12 @@ export async function findLastActivityDay(
   ids: readonly string[],
   since: LocalDate,
 ): Promise<LocalDate | undefined> {
-  const seats = (await mapInBatches(ids, registry.listSeatsByOrganisation))
-    .flat()
-    .map(({ from }) => from);
+  const seats = (await mapInBatches(ids, registry.listSeatsByOrganisation)).flat().map(({ from }) => from);
   const recent = (
-    await mapInBatches(await registry.listSeasons(), ({ id }) =>
-      listSessionsOpenedSince(sessions, id, since),
-    )
+    await mapInBatches(await registry.listSeasons(), ({ id }) => listSessionsOpenedSince(sessions, id, since))
   ).flat();
   // The seasons' lists lag, and a session that they still miss is unfinished.
-  const open = (await sessions.listUnfinished("national")).filter(
-    ({ opensAt }) => toLocalDate(opensAt) >= since,
-  );
+  const open = (await sessions.listUnfinished("national")).filter(({ opensAt }) => toLocalDate(opensAt) >= since);
   const sessionIds = new Set([...recent, ...open].map(({ id }) => id));
   const found = await mapInBatches([...sessionIds], sessions.find);
   const votes = found.flatMap((session) =>

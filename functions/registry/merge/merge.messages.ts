@@ -11,8 +11,7 @@ export const mergeMessages = defineMessages({
     leaderHint:
       "Liên minh mới có một phiếu. Người bỏ phiếu của liên minh được chọn tiếp tục; của các liên minh khác thì thôi. Người thẩm định của tất cả đều tiếp tục.",
     name: "Tên liên minh mới",
-    nameHint:
-      "Ví dụ: Liên minh HTX tỉnh Gia Lai. Dùng lại tên của một liên minh sáp nhập cũng được.",
+    nameHint: "Ví dụ: Liên minh HTX tỉnh Gia Lai. Dùng lại tên của một liên minh sáp nhập cũng được.",
     province: "Tỉnh, thành phố",
     provinceHint: "Tên tỉnh mới, ví dụ: Gia Lai.",
     from: "Ngày đầu tiên của liên minh mới",
@@ -52,8 +51,7 @@ export const mergeMessages = defineMessages({
       clusters: "Cụm thi đua",
       cluster: (name: string, members: string) => `${name}: liên minh mới thay ${members}.`,
       leads: "Liên minh mới giữ vai trò cụm trưởng hoặc cụm phó.",
-      tooSmall:
-        "Cụm sẽ không còn đủ thành viên để bỏ phiếu kín: hồ sơ chờ cho đến khi ông/bà chia lại cụm.",
+      tooSmall: "Cụm sẽ không còn đủ thành viên để bỏ phiếu kín: hồ sơ chờ cho đến khi ông/bà chia lại cụm.",
       twoClusters:
         "Các liên minh này thuộc nhiều cụm. Liên minh mới ở cả các cụm đó cho đến khi ông/bà chia lại cụm trong danh bạ.",
       sessions: "Phiên bỏ phiếu đang mở",
@@ -72,8 +70,7 @@ export const mergeMessages = defineMessages({
     },
     errors: {
       members: "Chọn ít nhất hai liên minh",
-      circle: (names: string) =>
-        `Không thể sáp nhập một liên minh với liên minh đã thay nó: ${names}`,
+      circle: (names: string) => `Không thể sáp nhập một liên minh với liên minh đã thay nó: ${names}`,
       merged: (names: string) => `Đã sáp nhập hoặc đã có ngày kết thúc: ${names}`,
       lead: "Chọn một trong các liên minh sáp nhập",
       name: "Ghi tên liên minh mới, từ 2 đến 200 ký tự",
@@ -95,8 +92,7 @@ export const mergeMessages = defineMessages({
     leaderHint:
       "The new alliance has one vote. The voter of the alliance chosen here keeps the role; the other voters lose it. All reviewers keep their roles.",
     name: "Name of the new alliance",
-    nameHint:
-      "For example: Liên minh HTX tỉnh Gia Lai. You may reuse the name of one of the merging alliances.",
+    nameHint: "For example: Liên minh HTX tỉnh Gia Lai. You may reuse the name of one of the merging alliances.",
     province: "Province",
     provinceHint: "The new province, for example: Gia Lai.",
     from: "First day of the new alliance",
@@ -164,8 +160,7 @@ export const mergeMessages = defineMessages({
       province: "Enter a province of 2 to 40 characters",
       provinceTaken: "This province has another alliance; if it is also merging, select it too",
       from: "Enter a date after the old alliances began and at most a year from now",
-      contradicted: (day: string) =>
-        `The old alliances assigned roles or voted as late as ${day}; choose a later date`,
+      contradicted: (day: string) => `The old alliances assigned roles or voted as late as ${day}; choose a later date`,
       reason: "Enter a reason of 5 to 500 characters",
     },
   },

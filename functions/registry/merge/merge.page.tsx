@@ -1,14 +1,14 @@
 import type { Organisation } from "../../../schemas/registry/registry.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { formatShortDate } from "../../../schemas/values/dates.ts";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { formatShortDate } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
-import { pagePathname } from "../../platform/pure/page-context.ts";
 import { FormField, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
-import type { mergeForm } from "./merge.rules.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { mergeMessages } from "./merge.messages.ts";
+import type { mergeForm } from "./merge.rules.ts";
 
 type Props = {
   readonly form: StateOf<typeof mergeForm>;

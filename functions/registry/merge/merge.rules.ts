@@ -1,9 +1,9 @@
 import type { Language, LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation } from "../../../schemas/registry/registry.ts";
-import { isInForce } from "../../../schemas/values/dates.ts";
-import { normaliseForSearch, slugify } from "../../../schemas/values/normalise-text.ts";
 import { organisationLineage } from "../../../schemas/rules/award-history.rules.ts";
+import { isInForce } from "../../../schemas/values/dates.ts";
 import { compareAlliances } from "../../../schemas/values/name-order.ts";
+import { normaliseForSearch, slugify } from "../../../schemas/values/normalise-text.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm, type FormState, type ValuesOf } from "../../platform/forms/form.rules.ts";
 import { reasonField } from "../reason-field.rules.ts";
@@ -11,9 +11,7 @@ import { mergeMessages } from "./merge.messages.ts";
 
 /** Returns the ids of the alliances that the form does not offer: those not in force, or ending. */
 export const listUnmergeable = (alliances: readonly Organisation[], day: LocalDate): string[] =>
-  alliances
-    .filter((alliance) => !isInForce(alliance, day) || alliance.until !== undefined)
-    .map(({ id }) => id);
+  alliances.filter((alliance) => !isInForce(alliance, day) || alliance.until !== undefined).map(({ id }) => id);
 
 const maxNoticeMs = 366 * 86_400_000;
 
@@ -21,16 +19,10 @@ const maxNoticeMs = 366 * 86_400_000;
  * The merger form. It needs at least two alliances with no end date, and a name and province that
  * no other alliance has. `alliances` are all of them: past, current and future.
  */
-export const mergeForm = (
-  language: Language,
-  alliances: readonly Organisation[],
-  today: LocalDate,
-) => {
+export const mergeForm = (language: Language, alliances: readonly Organisation[], today: LocalDate) => {
   const messages = mergeMessages[language];
   const { errors } = messages;
-  const options = alliances
-    .toSorted(compareAlliances)
-    .map(({ id, name }) => ({ value: id, label: name }));
+  const options = alliances.toSorted(compareAlliances).map(({ id, name }) => ({ value: id, label: name }));
   const texts = (name: "from" | "name" | "province" | "reason") => ({
     label: messages[name],
     hint: messages[`${name}Hint`],
@@ -80,18 +72,14 @@ const checkMembers = (
   if (chosen.length < 2) return errors.members;
   const alliancesById = new Map(alliances.map((alliance) => [alliance.id, alliance]));
   const ancestors = chosen.filter((alliance) =>
-    chosen.some(
-      (other) =>
-        other !== alliance && organisationLineage(other.id, alliancesById).includes(alliance),
-    ),
+    chosen.some((other) => other !== alliance && organisationLineage(other.id, alliancesById).includes(alliance)),
   );
   if (ancestors.length > 0) return errors.circle(listNames(ancestors));
   const alreadyEnded = chosen.filter(({ until }) => until !== undefined);
   return alreadyEnded.length > 0 && errors.merged(listNames(alreadyEnded));
 };
 
-const listNames = (alliances: readonly Organisation[]): string =>
-  alliances.map(({ name }) => name).join("; ");
+const listNames = (alliances: readonly Organisation[]): string => alliances.map(({ name }) => name).join("; ");
 
 export const toSuccessor = (
   { members, lead, name, province, from }: ValuesOf<typeof mergeForm>,
@@ -104,10 +92,7 @@ export const toSuccessor = (
   from,
   sample: false,
   // The first predecessor's cluster voter becomes the successor's voter.
-  predecessors: [
-    lead,
-    ...alliances.map(({ id }) => id).filter((id) => id !== lead && members.includes(id)),
-  ],
+  predecessors: [lead, ...alliances.map(({ id }) => id).filter((id) => id !== lead && members.includes(id))],
 });
 
 /** Returns whether an alliance was created by this very input, which was therefore sent twice. */

@@ -1,9 +1,9 @@
 import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { Person } from "../../../schemas/registry/registry.ts";
 import type { SeatProposal } from "../../../schemas/registry/seat-change.ts";
-import type { MailBlock } from "../../platform/mails/mail-body.ts";
-import { formatDateTime, formatShortDate } from "../../../schemas/values/dates.ts";
 import { formatMerger } from "../../../schemas/rules/registry/merger.rules.ts";
+import { formatDateTime, formatShortDate } from "../../../schemas/values/dates.ts";
+import type { MailBlock } from "../../platform/mails/mail-body.ts";
 import { buildRoleMail } from "../people/role-email.mails.ts";
 
 /** Emails are sent in Vietnamese, because most recipients have not chosen a language. */
@@ -18,8 +18,7 @@ const messages = {
   refusedIntro: (by: string) =>
     `${by} không đồng ý với đề nghị dưới đây của ông/bà. Các liên minh vẫn như cũ; không có gì thay đổi.`,
   undo: {
-    subject: (until: string, name: string) =>
-      `Cần ý kiến, hạn ${until}: hủy việc sáp nhập thành ${name}`,
+    subject: (until: string, name: string) => `Cần ý kiến, hạn ${until}: hủy việc sáp nhập thành ${name}`,
     proposedIntro: (by: string) =>
       `${by} đề nghị hủy việc sáp nhập dưới đây, đã được đồng ý trước đó. Việc này thay đổi quyền bỏ phiếu, nên cần thêm một người đồng ý. Ông/bà là một trong những người có quyền trả lời.`,
     ifUnanswered: "Nếu không ai đồng ý trước hạn, các liên minh vẫn sáp nhập vào ngày đã ghi.",

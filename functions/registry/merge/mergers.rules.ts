@@ -1,11 +1,6 @@
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type {
-  Cluster,
-  Organisation,
-  PersonRole,
-  Seat,
-} from "../../../schemas/registry/registry.ts";
+import type { Cluster, Organisation, PersonRole, Seat } from "../../../schemas/registry/registry.ts";
 
 /** Maps the id of each merged alliance to its current successor. */
 export type SuccessorMap = ReadonlyMap<string, Organisation>;
@@ -27,8 +22,7 @@ export const planSeatMoves = (
   const held = [...existing];
   return seats.map((seat) => {
     const match = held.find(
-      ({ role, personId }) =>
-        role === seat.role && (role === "cluster-voter" || personId === seat.personId),
+      ({ role, personId }) => role === seat.role && (role === "cluster-voter" || personId === seat.personId),
     );
     const to = match ?? { ...seat, organisationId, from };
     if (!match) held.push(to);
@@ -40,10 +34,7 @@ export const planSeatMoves = (
  * Returns a cluster with merged members replaced by their successors. Duplicates are removed, as is
  * a deputy that became the leader.
  */
-export const clusterAfterMergers = (
-  { deputy, ...cluster }: Cluster,
-  successors: SuccessorMap,
-): Cluster => {
+export const clusterAfterMergers = ({ deputy, ...cluster }: Cluster, successors: SuccessorMap): Cluster => {
   const currentId = (id: string) => successors.get(id)?.id ?? id;
   const leader = currentId(cluster.leader);
   const currentDeputy = deputy === undefined ? leader : currentId(deputy);
@@ -61,10 +52,7 @@ export const clusterAfterMergers = (
  * Returns a nomination with its owner and alliance replaced by their successors. The nominee keeps
  * its original name.
  */
-export const nominationAfterMergers = (
-  nomination: Nomination,
-  successors: SuccessorMap,
-): Nomination => {
+export const nominationAfterMergers = (nomination: Nomination, successors: SuccessorMap): Nomination => {
   const successor = successors.get(nomination.allianceId);
   return {
     ...nomination,
@@ -76,10 +64,7 @@ export const nominationAfterMergers = (
 /**
  * Returns the same seat at the successor alliance, or the seat unchanged if there was no merger.
  */
-export const seatAfterMergers = (
-  { role, organisationId }: Seat,
-  successors: SuccessorMap,
-): Seat => ({
+export const seatAfterMergers = ({ role, organisationId }: Seat, successors: SuccessorMap): Seat => ({
   role,
   organisationId: successors.get(organisationId)?.id ?? organisationId,
 });

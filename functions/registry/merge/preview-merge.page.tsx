@@ -1,14 +1,14 @@
 import type { Organisation } from "../../../schemas/registry/registry.ts";
-import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
+import { formatDateTime, formatLongDate } from "../../../schemas/values/dates.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
+import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { formatDateTime, formatLongDate } from "../../../schemas/values/dates.ts";
+import { carryAllInput, type FormState } from "../../platform/forms/form.rules.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { registryMessages } from "../registry.messages.ts";
-import { carryAllInput, type FormState } from "../../platform/forms/form.rules.ts";
 import type { MergeEffects } from "./merge-effects.rules.ts";
 import { mergeMessages } from "./merge.messages.ts";
 
@@ -48,9 +48,7 @@ export const PreviewMergePage = (props: Props) => {
       <SeatsSection {...props} />
       {effects.pledges.map(({ year, signedBy }) => (
         <p>
-          {signedBy.length === 0
-            ? messages.pledgeUnsigned(year)
-            : messages.pledgeSigned(year, signedBy.join("; "))}
+          {signedBy.length === 0 ? messages.pledgeUnsigned(year) : messages.pledgeSigned(year, signedBy.join("; "))}
         </p>
       ))}
       <VotingSections {...props} />

@@ -1,14 +1,14 @@
+import { routes } from "../../../schemas/routes/routes.ts";
+import type { Merger } from "../../../schemas/rules/registry/merger.rules.ts";
+import { formatLongDate } from "../../../schemas/values/dates.ts";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { formatLongDate } from "../../../schemas/values/dates.ts";
-import { pagePathname } from "../../platform/pure/page-context.ts";
-import type { Merger } from "../../../schemas/rules/registry/merger.rules.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { mergeMessages } from "./merge.messages.ts";
 
 type Props = {
@@ -22,13 +22,7 @@ type Props = {
 };
 
 /** Renders a merger that has not taken effect yet, with the form that cancels it. */
-export const UndoMergerPage = ({
-  merges,
-  needsApproval,
-  form,
-  formVersion,
-  noApprover = false,
-}: Props) => {
+export const UndoMergerPage = ({ merges, needsApproval, form, formVersion, noApprover = false }: Props) => {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = mergeMessages[language];

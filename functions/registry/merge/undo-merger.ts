@@ -1,15 +1,15 @@
+import { routes } from "../../../schemas/routes/routes.ts";
+import { isPendingMerger, mergerLogFacts } from "../../../schemas/rules/registry/merger.rules.ts";
+import { toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
 import { serveForm } from "../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type AuthorisedRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
-import { toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
 import { IllegalMove, NotFound } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
-import { isPendingMerger, mergerLogFacts } from "../../../schemas/rules/registry/merger.rules.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
 import { proposeChange } from "../second-approval/propose-change.ts";
 import { undoMergerForm } from "./merge.rules.ts";
 import { UndoMergerPage } from "./undo-merger.page.tsx";
@@ -46,9 +46,7 @@ export async function undoMerger(
     mapInBatches(successor.predecessors, registry.listSeatsByOrganisation),
     deps.seatChanges.getLogHead(),
   ]);
-  const needsApproval = seats
-    .flat()
-    .some((seat) => seat.role === "cluster-voter" && isInForce(seat, today));
+  const needsApproval = seats.flat().some((seat) => seat.role === "cluster-voter" && isInForce(seat, today));
   const merges = {
     heir: successor,
     before: predecessors.map(({ name }) => name),
@@ -84,12 +82,7 @@ export async function undoMerger(
       });
       return proposed.outcome === "proposed"
         ? `${routes.registry()}?proposed=${proposed.proposal.id}#proposals`
-        : htmlReply(
-            pageContext,
-            UndoMergerPage,
-            { ...pageProps, form: posted, noApprover: true },
-            409,
-          );
+        : htmlReply(pageContext, UndoMergerPage, { ...pageProps, form: posted, noApprover: true }, 409);
     },
   });
 }

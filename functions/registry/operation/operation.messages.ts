@@ -11,8 +11,7 @@ export const operationMessages = defineMessages({
       "Quyết định in chữ MẪU và chưa có giá trị pháp lý. Cần có: ảnh con dấu (seal.png), chứng thư số (certificate.pem) và khóa của chứng thư (key.pem), để chung trong một thư mục.",
     orOffice: "Nếu văn phòng ký bằng USB token hoặc ký giấy thì không cần các tệp trên.",
     officeSeal: "Văn phòng tự ký và đóng dấu quyết định",
-    officeSealNext:
-      "Chủ tịch đồng ý ban hành, Ban Tổ chức cán bộ tải lên bản đã ký, rồi người thứ hai xác nhận.",
+    officeSealNext: "Chủ tịch đồng ý ban hành, Ban Tổ chức cán bộ tải lên bản đã ký, rồi người thứ hai xác nhận.",
     ownSeal: "Đang dùng con dấu và chứng thư của Liên minh",
     ownSealNext: "Quyết định được đóng dấu và ký số bằng con dấu và chứng thư này.",
     helpLine: "Số điện thoại giúp đỡ",
@@ -38,8 +37,7 @@ export const operationMessages = defineMessages({
       "Decisions are marked MẪU and have no legal force. Put three files in one folder: an image of the seal (seal.png), the certificate (certificate.pem) and its key (key.pem).",
     orOffice: "If the office signs with a USB token or on paper, it needs none of these files.",
     officeSeal: "The office signs and seals decisions itself",
-    officeSealNext:
-      "The chairman approves, the desk uploads the signed copy, and a second person confirms it.",
+    officeSealNext: "The chairman approves, the desk uploads the signed copy, and a second person confirms it.",
     ownSeal: "The Alliance’s own seal and certificate are in use",
     ownSealNext: "Decisions are sealed and signed with them.",
     helpLine: "Help line",
@@ -50,8 +48,7 @@ export const operationMessages = defineMessages({
     operatorMissing: "The organisation, its contact or the hosting country is missing",
     operatorNamed: "The organisation, its contact and the hosting country are set",
     readNotice: "Read the notice that everyone sees",
-    provinceLine:
-      "An administrator changes this number in the registry, under “Serving one province”.",
+    provinceLine: "An administrator changes this number in the registry, under “Serving one province”.",
     selfHosted: "On your own server, put this before the start command:",
     cloud: "On AWS, put this after the deploy command:",
     readme: "For details, see “The organisation's own seal” in the software’s README.",

@@ -1,11 +1,11 @@
+import type { Instant } from "../../../schemas/primitives.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { CertificateRenewalNotice } from "../../decisions/keys/certificate-notice.page.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { isOperatorNamed, isSampleHelpLine } from "../setup/setup.rules.ts";
 import { operationMessages } from "./operation.messages.ts";
-import type { Instant } from "../../../schemas/primitives.ts";
-import { CertificateRenewalNotice } from "../../decisions/keys/certificate-notice.page.tsx";
 
 type Props = { readonly isExternal?: boolean; readonly certificateExpiresAt?: Instant | undefined };
 
@@ -27,10 +27,7 @@ export const OperationPage = ({ isExternal, certificateExpiresAt }: Props) => {
         <CertificateRenewalNotice expiresAt={certificateExpiresAt} />
         {mock && (
           <>
-            <SetupCommands
-              selfHosted="SEAL_DIR=/duong-dan/thu-muc"
-              cloud="-c sealMode=configured"
-            />
+            <SetupCommands selfHosted="SEAL_DIR=/duong-dan/thu-muc" cloud="-c sealMode=configured" />
             <p>{messages.orOffice}</p>
             <SetupCommands selfHosted="SEAL_MODE=external" cloud="-c sealMode=external" />
           </>
@@ -69,10 +66,7 @@ const OperatorSection = () => {
   return (
     <section aria-labelledby="privacy">
       <h2 id="privacy">{messages.privacy}</h2>
-      <Notice
-        kind={isNamed ? "done" : "warning"}
-        title={isNamed ? messages.operatorNamed : messages.operatorMissing}
-      >
+      <Notice kind={isNamed ? "done" : "warning"} title={isNamed ? messages.operatorNamed : messages.operatorMissing}>
         <p>
           <a href={routes.privacy()}>{messages.readNotice}</a>
         </p>

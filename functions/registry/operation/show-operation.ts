@@ -1,9 +1,9 @@
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
 import { OperationPage } from "./operation.page.tsx";
-import * as providers from "../../adapters/providers.ts";
-import { type DepsFrom, inject } from "../../platform/inject.ts";
 
 const dependencies = [providers.mode, providers.operation];
 

@@ -8,10 +8,7 @@ const messages = defineMessages({
 });
 
 /** States the facts that tell a unit from another with a similar name. */
-export function describeUnit(
-  unit: Pick<Organisation, "place" | "registrationNumber">,
-  language: Language,
-): string {
+export function describeUnit(unit: Pick<Organisation, "place" | "registrationNumber">, language: Language): string {
   const { number, place, missing } = messages[language];
   return `${number}: ${unit.registrationNumber ?? missing}. ${place}: ${unit.place ?? missing}.`;
 }

@@ -1,39 +1,34 @@
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation } from "../../../schemas/registry/registry.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { isInForce, toLocalDate } from "../../../schemas/values/dates.ts";
 import { normaliseForSearch } from "../../../schemas/values/normalise-text.ts";
-import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
+import { locateUnitDossiers } from "../../nominations/list/load-located.ts";
+import { withErrors } from "../../platform/forms/form.rules.ts";
 import { serveForm } from "../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { Forbidden } from "../../platform/pure/errors.ts";
+import { findDeskSeat } from "../../platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
-import { withErrors } from "../../platform/forms/form.rules.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
+import { assertUnchanged } from "../assert-unchanged.ts";
+import { listDuplicateUnits } from "./duplicate-units.ts";
 import {
   hasNominationsInProgress,
   managerActor,
   requireManagedOrganisation,
   loadManagedProvinces,
 } from "./managed-provinces.ts";
-import { assertUnchanged } from "../assert-unchanged.ts";
-import { listDuplicateUnits } from "./duplicate-units.ts";
 import { OrganisationPage } from "./organisation.page.tsx";
-import {
-  isEditableOrganisation,
-  withNewName,
-  organisationForm,
-  toOrganisationDetails,
-} from "./organisation.rules.ts";
+import { isEditableOrganisation, withNewName, organisationForm, toOrganisationDetails } from "./organisation.rules.ts";
 import { organisationMessages } from "./organisations.messages.ts";
-import { locateUnitDossiers } from "../../nominations/list/load-located.ts";
-import { findSuccessor, withSuccessorLinks } from "./successor.ts";
 import { renameAlliance } from "./rename-alliance.ts";
-import { findDeskSeat } from "../../platform/pure/permissions.ts";
+import { findSuccessor, withSuccessorLinks } from "./successor.ts";
 
 const dependencies = [
   providers.clock,
@@ -64,13 +59,10 @@ export function editOrganisation(
       id === "new" ? undefined : registry.findOrganisation(id),
       id === "new" ? [] : registry.listHoldersByOrganisation(id, toLocalDate(deps.clock.now())),
     ]);
-    const existing =
-      id === "new" ? undefined : requireManagedOrganisation(provinces, viewer, found);
+    const existing = id === "new" ? undefined : requireManagedOrganisation(provinces, viewer, found);
     const people = holders.toSorted((a, b) => (a.role.role < b.role.role ? -1 : 1));
     const previousSuccessor =
-      existing?.mergedInto === undefined
-        ? undefined
-        : await registry.findOrganisation(existing.mergedInto);
+      existing?.mergedInto === undefined ? undefined : await registry.findOrganisation(existing.mergedInto);
     const dossiers =
       existing && method === "GET"
         ? await locateUnitDossiers(deps, viewer, existing.id, query.get("dossiers") ?? undefined)
@@ -101,9 +93,7 @@ export function editOrganisation(
         OrganisationPage({ ...pageProps, notice, form, canRename: true }),
       );
     if (method === "POST" && existing && !isEditableOrganisation(existing))
-      throw new Forbidden(
-        `Organisation ${existing.id} is of a kind that cannot be edited on this page`,
-      );
+      throw new Forbidden(`Organisation ${existing.id} is of a kind that cannot be edited on this page`);
     const province = provinces.length === 1 ? provinces[0] : pageContext.ownAlliance?.province;
     return serveForm(request, {
       form: organisationForm(pageContext.language, provinces, existing),
@@ -128,18 +118,11 @@ export function editOrganisation(
           existing?.name === organisation.name &&
           existing.registrationNumber === organisation.registrationNumber &&
           existing.until === undefined;
-        const [duplicate] = keepsIdentity
-          ? []
-          : await listDuplicateUnits(deps, organisation, today);
-        if (
-          duplicate &&
-          (duplicate.by === "number" || (!values.distinct && organisation.until === undefined))
-        ) {
+        const [duplicate] = keepsIdentity ? [] : await listDuplicateUnits(deps, organisation, today);
+        if (duplicate && (duplicate.by === "number" || (!values.distinct && organisation.until === undefined))) {
           const form = withErrors(
             posted,
-            duplicate.by === "number"
-              ? { registrationNumber: errors.numberTaken }
-              : { name: errors.taken },
+            duplicate.by === "number" ? { registrationNumber: errors.numberTaken } : { name: errors.taken },
           );
           return htmlReply(pageContext, OrganisationPage, { ...pageProps, form, duplicate }, 422);
         }
@@ -152,9 +135,7 @@ export function editOrganisation(
         if (successorQuery !== "" && !successor) return { errors: { heir: errors.heir } };
         // Read first, so that it covers every submission that the check misses.
         const seenSubmissions =
-          organisation.until === undefined
-            ? undefined
-            : await deps.nominations.getSubmissionCount(organisation.id);
+          organisation.until === undefined ? undefined : await deps.nominations.getSubmissionCount(organisation.id);
         if (seenSubmissions && (await hasNominationsInProgress(deps, organisation.id)))
           return { errors: { until: errors.busy } };
         const organisations = withSuccessorLinks(organisation, successor, previousSuccessor);
@@ -164,9 +145,7 @@ export function editOrganisation(
             { organisations },
             {
               kind: existing ? "corrected" : "added",
-              precondition: assertUnchanged(existing, () =>
-                registry.findOrganisation(organisation.id),
-              ),
+              precondition: assertUnchanged(existing, () => registry.findOrganisation(organisation.id)),
               seenSubmissions,
               actor: managerActor(viewer),
               facts: { name: organisation.name, organisation: organisation.id, reason },

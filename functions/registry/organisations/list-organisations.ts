@@ -1,18 +1,14 @@
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { compareUnitNames } from "../../../schemas/values/name-order.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { compareUnitNames } from "../../../schemas/values/name-order.ts";
 import { findDeskSeat } from "../../platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { loadManagedProvinces } from "./managed-provinces.ts";
-import {
-  type PendingJoinRequests,
-  maxUnitsShown,
-  OrganisationsPage,
-} from "./organisations.page.tsx";
+import { type PendingJoinRequests, maxUnitsShown, OrganisationsPage } from "./organisations.page.tsx";
 
 const dependencies = [providers.clock, providers.registry];
 
@@ -48,11 +44,7 @@ const listUnits = async (
   province: string,
   after: string | undefined,
 ) => {
-  const { items, next } = await registry.listOrganisationsPage(
-    province,
-    toLocalDate(clock.now()),
-    after,
-  );
+  const { items, next } = await registry.listOrganisationsPage(province, toLocalDate(clock.now()), after);
   // The index orders the pages, but ignores tones.
   const found = [...Map.groupBy(items, ({ kind }) => kind).values()].flatMap((units) =>
     units.toSorted((a, b) => compareUnitNames(a.name, b.name)),
@@ -60,17 +52,11 @@ const listUnits = async (
   return { found, next, isLaterPage: after !== undefined };
 };
 
-const searchUnits = async (
-  { registry, clock }: DepsFrom<typeof dependencies>,
-  province: string,
-  search: string,
-) => {
+const searchUnits = async ({ registry, clock }: DepsFrom<typeof dependencies>, province: string, search: string) => {
   const today = toLocalDate(clock.now());
   const { names, total } = await registry.searchUnits(province, today, search);
   const sorted = names.toSorted((a, b) => (a.name < b.name ? -1 : 1));
-  const units = await registry.findOrganisations(
-    sorted.slice(0, maxUnitsShown).map(({ id }) => id),
-  );
+  const units = await registry.findOrganisations(sorted.slice(0, maxUnitsShown).map(({ id }) => id));
   return { found: units.toSorted((a, b) => compareUnitNames(a.name, b.name)), total };
 };
 

@@ -3,8 +3,8 @@ import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
 import { compareNames } from "../../../schemas/values/name-order.ts";
 import { Forbidden, NotFound } from "../../platform/pure/errors.ts";
-import type { Viewer } from "../../platform/pure/page-context.ts";
 import { isListedOrganisation } from "../../platform/pure/join-status.ts";
+import type { Viewer } from "../../platform/pure/page-context.ts";
 import { actorFromSeat, findDeskSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
 import type { Deps } from "../../ports/deps.ts";
 
@@ -53,8 +53,7 @@ export const requireManagedOrganisation = (
   viewer: Viewer,
   found: Organisation | undefined,
 ): Organisation => {
-  const canManage =
-    found && (findDeskSeat(viewer) !== undefined || provinces.includes(found.province));
+  const canManage = found && (findDeskSeat(viewer) !== undefined || provinces.includes(found.province));
   if (!canManage || !isListedOrganisation(found))
     throw new NotFound("Organisation was not found among those that the viewer manages");
   return found;
@@ -74,7 +73,5 @@ export async function hasNominationsInProgress(
   { nominations }: Pick<Deps, "nominations">,
   id: string,
 ): Promise<boolean> {
-  return (await nominations.listAllByOwner(id)).some(
-    ({ state }) => state === "in-stage" || state === "returned",
-  );
+  return (await nominations.listAllByOwner(id)).some(({ state }) => state === "in-stage" || state === "returned");
 }

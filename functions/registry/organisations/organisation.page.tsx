@@ -1,27 +1,27 @@
+import type { Instant } from "../../../schemas/primitives.ts";
 import type { Organisation, Person, PersonRole } from "../../../schemas/registry/registry.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
 import type { DuplicateUnit } from "../../../schemas/rules/registry/duplicate-unit.rules.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
+import { locatedMessages } from "../../nominations/list/located.messages.ts";
+import { type LocatedDossier, LocatedTable } from "../../nominations/list/located.page.tsx";
+import { DataTable } from "../../platform/components/data-table.tsx";
+import { EarlierAwardsLink } from "../../platform/components/earlier-awards-link.tsx";
 import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
-import { DataTable } from "../../platform/components/data-table.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
+import { PageLinks } from "../../platform/components/page-links.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { FormField, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
+import type { FormState } from "../../platform/forms/form.rules.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { findViewerSeat } from "../../platform/pure/permissions.ts";
-import { EarlierAwardsLink } from "../../platform/components/earlier-awards-link.tsx";
-import { usePageContext } from "../../platform/components/use-page-context.ts";
-import type { FormState } from "../../platform/forms/form.rules.ts";
-import { FormField, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
-import { assignableRoles } from "../seats/appoint/appoint.rules.ts";
 import { registryMessages } from "../registry.messages.ts";
+import { assignableRoles } from "../seats/appoint/appoint.rules.ts";
 import { describeUnit } from "./describe-unit.messages.ts";
 import { isEditableOrganisation } from "./organisation.rules.ts";
 import { organisationMessages } from "./organisations.messages.ts";
-import type { Instant } from "../../../schemas/primitives.ts";
-import { locatedMessages } from "../../nominations/list/located.messages.ts";
-import { type LocatedDossier, LocatedTable } from "../../nominations/list/located.page.tsx";
-import { PageLinks } from "../../platform/components/page-links.tsx";
 
 type Props = {
   /** The stored organisation; undefined when adding a new one. */
@@ -59,14 +59,8 @@ export const OrganisationPage = (props: Props) => {
       )}
       <PageHead
         title={title}
-        caption={
-          existing && `${registryMessages[language].kinds[existing.kind]}, ${existing.province}`
-        }
-        lead={
-          existing
-            ? existing.until && messages.ended(formatShortDate(existing.until))
-            : messages.newLead
-        }
+        caption={existing && `${registryMessages[language].kinds[existing.kind]}, ${existing.province}`}
+        lead={existing ? existing.until && messages.ended(formatShortDate(existing.until)) : messages.newLead}
       />
       {existing && <RoleHoldersSection {...props} existing={existing} />}
       {dossiers?.items[0] && (
@@ -78,9 +72,7 @@ export const OrganisationPage = (props: Props) => {
       )}
       {existing && isEditableOrganisation(existing) && <h2>{messages.correct}</h2>}
       {props.canRename && <h2>{messages.rename.title}</h2>}
-      {(!existing || props.canRename === true || isEditableOrganisation(existing)) && (
-        <OrganisationFields {...props} />
-      )}
+      {(!existing || props.canRename === true || isEditableOrganisation(existing)) && <OrganisationFields {...props} />}
     </Layout>
   );
 };
@@ -106,11 +98,7 @@ const RoleHoldersSection = ({ people, existing }: Props & { existing: Organisati
         rows={people.map(({ person, role }) => ({
           person: (
             <div>
-              {canChange(role.role) ? (
-                <a href={routes.registryPerson(person.id)}>{person.name}</a>
-              ) : (
-                person.name
-              )}
+              {canChange(role.role) ? <a href={routes.registryPerson(person.id)}>{person.name}</a> : person.name}
               <span class="facts">{person.email}</span>
             </div>
           ),
@@ -161,10 +149,7 @@ const OrganisationFields = ({ existing, form, duplicate }: Props) => {
           : { href: routes.registryOrganisations(), label: messages.back }
       }
     >
-      <FormFields
-        form={form}
-        names={Object.keys(form.fields).filter((name) => name !== "distinct")}
-      />
+      <FormFields form={form} names={Object.keys(form.fields).filter((name) => name !== "distinct")} />
       {duplicate && (
         <Notice kind="warning" title={messages.listed(duplicate.unit.name)}>
           <p>{describeUnit(duplicate.unit, language)}</p>

@@ -1,21 +1,17 @@
-import type { Organisation } from "../../../schemas/registry/registry.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import { defineForm, type ValuesOf } from "../../platform/forms/form.rules.ts";
+import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { field } from "../../platform/forms/field.rules.ts";
-import { registryMessages } from "../registry.messages.ts";
+import { defineForm, type ValuesOf } from "../../platform/forms/form.rules.ts";
 import { reasonField } from "../reason-field.rules.ts";
-import { registrationNumberField } from "./registration-number-field.rules.ts";
+import { registryMessages } from "../registry.messages.ts";
 import { organisationMessages } from "./organisations.messages.ts";
+import { registrationNumberField } from "./registration-number-field.rules.ts";
 
 /**
  * Organisation kinds that can be added and edited in the web UI. Alliances come from the registry
  * file.
  */
-export const editableOrganisationKinds = [
-  "cooperative",
-  "cooperative-union",
-  "credit-fund",
-] as const;
+export const editableOrganisationKinds = ["cooperative", "cooperative-union", "credit-fund"] as const;
 
 /** Returns whether an organisation is of a kind that can be edited in the web UI. */
 export const isEditableOrganisation = ({ kind }: Pick<Organisation, "kind">): boolean =>
@@ -28,9 +24,7 @@ export const withNewName = (
   { name: previousName, calledBefore = [] }: Pick<Organisation, "calledBefore" | "name">,
   name: string,
 ): Pick<Organisation, "calledBefore" | "name"> => {
-  const formerNames = [...new Set([...calledBefore, previousName])].filter(
-    (candidate) => candidate !== name,
-  );
+  const formerNames = [...new Set([...calledBefore, previousName])].filter((candidate) => candidate !== name);
   return { name, ...(formerNames.length > 0 && { calledBefore: formerNames }) };
 };
 
@@ -82,25 +76,16 @@ export const organisationForm = (
           options: provinces.map((value) => ({ value, label: value })),
         }),
       ),
-      place: field.optional(
-        field.line({ label: messages.place, hint: messages.placeHint, maxChars: 200 }),
-      ),
+      place: field.optional(field.line({ label: messages.place, hint: messages.placeHint, maxChars: 200 })),
       representative: field.optional(
         field.line({ label: messages.representative, maxChars: 120, autocomplete: "off" }),
       ),
-      phone: field.optional(
-        field.note({ label: messages.phone, maxChars: 60, autocomplete: "off" }),
-      ),
+      phone: field.optional(field.note({ label: messages.phone, maxChars: 60, autocomplete: "off" })),
       distinct: field.checkbox({ label: messages.distinct, hint: messages.distinctHint }),
-      until: field.when(
-        !isNew,
-        field.optional(field.date({ label: messages.until, hint: messages.untilHint })),
-      ),
+      until: field.when(!isNew, field.optional(field.date({ label: messages.until, hint: messages.untilHint }))),
       heir: field.when(
         !isNew,
-        field.optional(
-          field.note({ label: messages.successor, hint: messages.successorHint, maxChars: 200 }),
-        ),
+        field.optional(field.note({ label: messages.successor, hint: messages.successorHint, maxChars: 200 })),
       ),
       reason: field.when(
         !isNew,
@@ -131,14 +116,7 @@ export const toOrganisationDetails = (
   existing: Organisation | undefined,
 ): Pick<
   Organisation,
-  | "kind"
-  | "name"
-  | "phone"
-  | "place"
-  | "province"
-  | "registrationNumber"
-  | "representative"
-  | "until"
+  "kind" | "name" | "phone" | "place" | "province" | "registrationNumber" | "representative" | "until"
 > => ({
   kind: existing?.kind ?? kind,
   name,

@@ -9,8 +9,7 @@ export const organisationMessages = defineMessages({
     province: "Tỉnh, thành phố",
     search: "Tên đơn vị",
     searchHint: "Có thể gõ không dấu, ví dụ: nam yang.",
-    count: (shown: number, all: number) =>
-      shown < all ? `${shown} trong số ${all} đơn vị` : `${all} đơn vị`,
+    count: (shown: number, all: number) => (shown < all ? `${shown} trong số ${all} đơn vị` : `${all} đơn vị`),
     more: "Hãy gõ thêm tên để thấy những đơn vị khác.",
     part: (shown: number) => `${shown} đơn vị trên trang này`,
     next: "Các đơn vị tiếp theo",
@@ -44,8 +43,7 @@ export const organisationMessages = defineMessages({
       title: "Đổi tên Liên minh",
       hint: "Khi tỉnh trở thành thành phố, thay “tỉnh” bằng “thành phố”. Văn bản lập từ nay ghi theo tên mới; văn bản đã ban hành giữ tên cũ.",
       reasonHint: "Ghi số và ngày của văn bản đổi tên. Lý do được ghi vào nhật ký.",
-      noRank:
-        "Ghi tên có “tỉnh” hoặc “thành phố” rồi đến địa danh, ví dụ: Liên minh HTX thành phố Huế",
+      noRank: "Ghi tên có “tỉnh” hoặc “thành phố” rồi đến địa danh, ví dụ: Liên minh HTX thành phố Huế",
       taken: (name: string) => `Địa danh này đã thuộc về ${name}`,
     },
     until: "Ngày hoạt động cuối cùng",
@@ -140,8 +138,7 @@ export const organisationMessages = defineMessages({
       title: "Rename the alliance",
       hint: "If the province becomes a city, replace “tỉnh” with “thành phố”. New papers use the new name; issued papers keep the old one.",
       reasonHint: "Cite the text that renames it. This is recorded in the log.",
-      noRank:
-        "Enter a name that ends in “tỉnh” or “thành phố” and the place, for example Liên minh HTX thành phố Huế",
+      noRank: "Enter a name that ends in “tỉnh” or “thành phố” and the place, for example Liên minh HTX thành phố Huế",
       taken: (name) => `This place belongs to ${name}`,
     },
     until: "Last day of activity",
@@ -184,8 +181,7 @@ export const organisationMessages = defineMessages({
       kind: "Choose the kind",
       name: "Enter a name of 3 to 200 characters",
       province: "Choose the province",
-      registrationNumber:
-        "Enter the number as registered, for example 5900 123 456, or leave it empty",
+      registrationNumber: "Enter the number as registered, for example 5900 123 456, or leave it empty",
       until: "Enter a date no earlier than the day the unit was added to the registry",
       heir: "Enter the name or number of an active unit in the province, together with the last day of activity; if two units have the name, enter the number, or the “Mã” from the registry’s spreadsheet",
       reason: "Enter a reason of 5 to 500 characters",

@@ -1,17 +1,17 @@
 import type { JoinRecord } from "../../../schemas/registry/joining.ts";
 import type { Organisation } from "../../../schemas/registry/registry.ts";
-import { ButtonLink } from "../../platform/components/forms/button.tsx";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
+import { EarlierAwardsLink } from "../../platform/components/earlier-awards-link.tsx";
+import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { SelectField, TextField } from "../../platform/components/forms/field.tsx";
 import { FilterRow } from "../../platform/components/forms/filter-row.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
-import { registryMessages } from "../registry.messages.ts";
-import { organisationMessages } from "./organisations.messages.ts";
-import { EarlierAwardsLink } from "../../platform/components/earlier-awards-link.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
+import { registryMessages } from "../registry.messages.ts";
+import { organisationMessages } from "./organisations.messages.ts";
 
 type Props = {
   readonly provinces: readonly string[];
@@ -42,24 +42,14 @@ export const maxUnitsShown = 100;
 /** Renders the searchable list of a province's cooperatives. */
 export const OrganisationsPage = (props: Props) => {
   const { language } = usePageContext();
-  const {
-    provinces,
-    province,
-    search,
-    found,
-    next,
-    isLaterPage = false,
-    total = found.length,
-  } = props;
+  const { provinces, province, search, found, next, isLaterPage = false, total = found.length } = props;
   const listUrl = `${routes.registryOrganisations()}?${new URLSearchParams({ province }).toString()}`;
   const messages = organisationMessages[language];
   const visibleUnits = found.slice(0, maxUnitsShown);
   return (
     <Layout title={messages.title} width="board">
       <PageHead title={messages.title} lead={messages.lead} />
-      {(props.asking.units.length > 0 || props.asking.next !== undefined) && (
-        <JoinRequestsSection {...props} />
-      )}
+      {(props.asking.units.length > 0 || props.asking.next !== undefined) && <JoinRequestsSection {...props} />}
       <div class="acts">
         <ButtonLink href={routes.registryOrganisation("new")}>{messages.add}</ButtonLink>
         <ButtonLink href={routes.registryUpload()} kind="secondary">
@@ -67,11 +57,7 @@ export const OrganisationsPage = (props: Props) => {
         </ButtonLink>
       </div>
       <EarlierAwardsLink />
-      <FilterRow
-        action={routes.registryOrganisations()}
-        label={messages.filter}
-        filtered={search !== ""}
-      >
+      <FilterRow action={routes.registryOrganisations()} label={messages.filter} filtered={search !== ""}>
         {provinces.length > 1 ? (
           <SelectField
             name="province"
@@ -91,9 +77,7 @@ export const OrganisationsPage = (props: Props) => {
           maxlength={80}
         />
       </FilterRow>
-      {visibleUnits.length > 0 && visibleUnits.length < total && (
-        <p role="status">{messages.more}</p>
-      )}
+      {visibleUnits.length > 0 && visibleUnits.length < total && <p role="status">{messages.more}</p>}
       <DataTable
         caption={
           next !== undefined || isLaterPage
@@ -113,15 +97,11 @@ export const OrganisationsPage = (props: Props) => {
         empty={
           total > 0
             ? messages.more
-            : [messages.none(province), ...(provinces.length > 1 ? [messages.noneHere] : [])].join(
-                " ",
-              )
+            : [messages.none(province), ...(provinces.length > 1 ? [messages.noneHere] : [])].join(" ")
         }
       />
       <div class="acts">
-        {next !== undefined && (
-          <a href={`${listUrl}&after=${encodeURIComponent(next)}`}>{messages.next}</a>
-        )}
+        {next !== undefined && <a href={`${listUrl}&after=${encodeURIComponent(next)}`}>{messages.next}</a>}
         {isLaterPage && <a href={listUrl}>{messages.first}</a>}
       </div>
     </Layout>

@@ -16,20 +16,14 @@ type SuccessorSearch = {
 /** Finds the successor of an ending unit in its province, by id, name or registration number. */
 export const findSuccessor = async (
   { registry }: Pick<Deps, "registry">,
-  {
-    organisation: { id, until, province },
-    successorQuery,
-    today,
-    previousSuccessor,
-  }: SuccessorSearch,
+  { organisation: { id, until, province }, successorQuery, today, previousSuccessor }: SuccessorSearch,
 ): Promise<Organisation | undefined> => {
   if (successorQuery === "" || until === undefined) return undefined;
   // The recorded successor may itself have ended since, so it is not looked up again.
   if (successorQuery === previousSuccessor?.name) return previousSuccessor;
   const isOtherId = successorQuery !== id && Slug.safeParse(successorQuery).success;
   const byId = isOtherId ? await registry.findOrganisation(successorQuery) : undefined;
-  if (byId?.province === province && isInForce(byId, today) && isEditableOrganisation(byId))
-    return byId;
+  if (byId?.province === province && isInForce(byId, today) && isEditableOrganisation(byId)) return byId;
   const registrationNumber = isRegistrationNumber(successorQuery) ? successorQuery : undefined;
   const candidate = {
     id,
@@ -52,15 +46,12 @@ export const withSuccessorLinks = (
   successor: Organisation | undefined,
   previousSuccessor: Organisation | undefined,
 ): Organisation[] => {
-  const otherPredecessors = (organisation: Organisation) =>
-    organisation.predecessors.filter((id) => id !== unit.id);
+  const otherPredecessors = (organisation: Organisation) => organisation.predecessors.filter((id) => id !== unit.id);
   return [
     { ...unit, ...(successor && { mergedInto: successor.id }) },
     ...(previousSuccessor && previousSuccessor.id !== successor?.id
       ? [{ ...previousSuccessor, predecessors: otherPredecessors(previousSuccessor) }]
       : []),
-    ...(successor
-      ? [{ ...successor, predecessors: [...otherPredecessors(successor), unit.id] }]
-      : []),
+    ...(successor ? [{ ...successor, predecessors: [...otherPredecessors(successor), unit.id] }] : []),
   ];
 };

@@ -1,7 +1,8 @@
 import type { Person, PersonRole } from "../../../schemas/registry/registry.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { isDecidingRole, isGuardedSeat } from "../../../schemas/rules/registry/seat-log.rules.ts";
+import type { OpenVote } from "../../../schemas/registry/seat-change.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { isDecidingRole, isGuardedSeat } from "../../../schemas/rules/registry/seat-log.rules.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
 import { serveForm } from "../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
@@ -13,17 +14,16 @@ import { actorFromSeat, findDeskSeat, findViewerSeat } from "../../platform/pure
 import type { Reply } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { SeatHolder } from "../../ports/registry/registry.ts";
-import { followUpOnCorrection, saveCorrection } from "./correct-record.ts";
+import { findVoteAsDeputy, findOpenVote } from "../../votes/seats/open-ballots.ts";
+import { assertUnchanged } from "../assert-unchanged.ts";
 import { loadManagedOrganisation } from "../organisations/managed-provinces.ts";
 import { proposeChange } from "../second-approval/propose-change.ts";
-import { needsSecondApproval, findSecondApprovers } from "../second-approval/second-approval.ts";
-import { assertUnchanged } from "../assert-unchanged.ts";
-import { CorrectPersonPage } from "./correct.page.tsx";
-import { correctPersonMessages } from "./correct.messages.ts";
-import { correctionForm } from "./correct.rules.ts";
 import { proposedPath } from "../second-approval/proposed-path.rules.ts";
-import { findVoteAsDeputy, findOpenVote } from "../../votes/seats/open-ballots.ts";
-import type { OpenVote } from "../../../schemas/registry/seat-change.ts";
+import { needsSecondApproval, findSecondApprovers } from "../second-approval/second-approval.ts";
+import { followUpOnCorrection, saveCorrection } from "./correct-record.ts";
+import { correctPersonMessages } from "./correct.messages.ts";
+import { CorrectPersonPage } from "./correct.page.tsx";
+import { correctionForm } from "./correct.rules.ts";
 import { wouldLoseSecondPerson } from "./last-second-person.ts";
 
 const dependencies = [
@@ -49,10 +49,7 @@ type CorrectPersonDeps = DepsFrom<typeof dependencies>;
  * for holders of such roles, and for anyone who votes in an open session, the change needs a
  * second approval, once an approver exists.
  */
-export function correctPerson(
-  deps: CorrectPersonDeps,
-  request: SignedInRequest<{ person: string }>,
-): Promise<Reply> {
+export function correctPerson(deps: CorrectPersonDeps, request: SignedInRequest<{ person: string }>): Promise<Reply> {
   const { pageContext, viewer, params, form } = request;
   return retryOnConflict(async () => {
     const { registry } = deps;
@@ -162,8 +159,7 @@ const requireManagerSeat = async (
   const managerSeat = findViewerSeat(viewer, ["desk", "reviewer"]);
   if (!managerSeat || seats.length === 0 || seats.some(({ role }) => role !== "officer"))
     throw new Forbidden("Only an administrator may correct this person");
-  for (const { organisationId } of seats)
-    await loadManagedOrganisation(deps, viewer, organisationId);
+  for (const { organisationId } of seats) await loadManagedOrganisation(deps, viewer, organisationId);
   return managerSeat;
 };
 
@@ -174,10 +170,7 @@ const assertUnguarded = async (
   person: Person,
   isAddressKept: boolean,
 ): Promise<void> => {
-  const seats = await deps.registry.listCurrentAndFutureSeats(
-    person.id,
-    toLocalDate(deps.clock.now()),
-  );
+  const seats = await deps.registry.listCurrentAndFutureSeats(person.id, toLocalDate(deps.clock.now()));
   const guarded = await findGuardedSeat(deps, viewer, person, seats);
   if (guarded && !(guarded.isAddressOnly && isAddressKept))
     throw new StaleWrite(`The seats of ${person.id} changed during the correction`);

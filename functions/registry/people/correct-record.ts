@@ -1,17 +1,14 @@
 import type { Person } from "../../../schemas/registry/registry.ts";
+import { affiliationsOfCorrection, withAffiliations } from "../../../schemas/rules/registry/affiliations.rules.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { inviteAtNewAddress } from "../../votes/seats/invite-at-new-address.ts";
-import { refreshVoterChangesAtSeats } from "../../votes/seats/changed-voters/refresh-voter-changes.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { SeatChangeContext } from "../../ports/registry/seat-log.ts";
+import { refreshVoterChangesAtSeats } from "../../votes/seats/changed-voters/refresh-voter-changes.ts";
+import { inviteAtNewAddress } from "../../votes/seats/invite-at-new-address.ts";
+import type { DailyDigestDeps } from "../../work/digest/send-digest.ts";
 import { forwardPendingWork } from "./forward-pending-work.ts";
 import { recordCorrectedMails } from "./people.mails.ts";
-import type { DailyDigestDeps } from "../../work/digest/send-digest.ts";
 import { resendMovedLinks } from "./resend-moved-links.ts";
-import {
-  affiliationsOfCorrection,
-  withAffiliations,
-} from "../../../schemas/rules/registry/affiliations.rules.ts";
 
 /**
  * A change to a person's name or email address, from `was` to `now`. `occasion` is its idempotency

@@ -28,8 +28,7 @@ export const correctPersonMessages = defineMessages({
     errors: {
       name: "Ghi họ và tên, tối đa 120 ký tự",
       reason: "Ghi lý do, từ 5 đến 500 ký tự",
-      taken:
-        "Địa chỉ này là của một người khác trong danh bạ. Nếu người đó nhận vai trò, hãy dùng “Bàn giao”",
+      taken: "Địa chỉ này là của một người khác trong danh bạ. Nếu người đó nhận vai trò, hãy dùng “Bàn giao”",
       nobody:
         "Chưa có người thứ hai nào được phép đồng ý: những người khác mới nhận vai trò chưa đủ 30 ngày. Xin thử lại sau, hoặc nhờ người vận hành hệ thống nạp tệp danh bạ",
       own: "Ông/bà không tự đổi được địa chỉ của chính mình: ghi sai một chữ thì không ai vào được nữa. Hãy ghi thêm một quản trị danh bạ và nhờ người đó sửa",
@@ -43,13 +42,11 @@ export const correctPersonMessages = defineMessages({
     nameHint: "For example: Nguyễn Thị Lan.",
     email: "Email address",
     phone: "Phone",
-    phoneHint:
-      "Seen only by those who may remind this person. It is saved at once, without an approval.",
+    phoneHint: "Seen only by those who may remind this person. It is saved at once, without an approval.",
     emailHint: "Emails, sign-in codes and links are sent here. Please double-check it.",
     reason: "Reason",
     firstName: "Name entered for the first time",
-    reasonHint:
-      "For example: wrong domain; the office has a new mailbox. This is recorded in the log.",
+    reasonHint: "For example: wrong domain; the office has a new mailbox. This is recorded in the log.",
     consequence:
       "The change takes effect immediately. Both the old and the new address are notified. Links sent to the old address stop working; new ones are sent for all pending work.",
     proposalConsequence: (approvers: string) =>
@@ -63,8 +60,7 @@ export const correctPersonMessages = defineMessages({
     errors: {
       name: "Enter a name of at most 120 characters",
       reason: "Enter a reason of 5 to 500 characters",
-      taken:
-        "This address belongs to another person in the registry. If that person is taking over, use “Hand over”",
+      taken: "This address belongs to another person in the registry. If that person is taking over, use “Hand over”",
       nobody:
         "No second person can agree yet: the others received their roles less than 30 days ago. Try again later, or ask the system operator to load a registry file",
       own: "You cannot change your own address alone: a single typo would lock everyone out. Add a second administrator and ask them to change it",

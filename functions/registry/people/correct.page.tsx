@@ -1,15 +1,15 @@
+import { seatRules } from "../../../schemas/catalogue/seat-rules.ts";
 import type { PersonRole } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { pagePathname } from "../../platform/pure/page-context.ts";
-import type { FormState } from "../../platform/forms/form.rules.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
+import type { FormState } from "../../platform/forms/form.rules.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { registryMessages } from "../registry.messages.ts";
 import { correctPersonMessages } from "./correct.messages.ts";
-import { Notice } from "../../platform/components/notice.tsx";
-import { seatRules } from "../../../schemas/catalogue/seat-rules.ts";
 
 type Props = {
   /** The name currently in the registry. */
@@ -26,14 +26,7 @@ type Props = {
 };
 
 /** Renders the form that corrects a person's name or email address. Their roles are unaffected. */
-export const CorrectPersonPage = ({
-  name,
-  seats,
-  form,
-  values,
-  approvers,
-  losesSecondPerson,
-}: Props) => {
+export const CorrectPersonPage = ({ name, seats, form, values, approvers, losesSecondPerson }: Props) => {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = correctPersonMessages[language];
@@ -61,11 +54,7 @@ export const CorrectPersonPage = ({
         }}
       >
         <FormFields form={form} />
-        <p>
-          {approvers.length > 0
-            ? messages.proposalConsequence(approvers.join("; "))
-            : messages.consequence}
-        </p>
+        <p>{approvers.length > 0 ? messages.proposalConsequence(approvers.join("; ")) : messages.consequence}</p>
       </ConfirmStep>
     </Layout>
   );

@@ -1,6 +1,6 @@
 import type { Language } from "../../../schemas/primitives.ts";
-import { defineForm } from "../../platform/forms/form.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
+import { defineForm } from "../../platform/forms/form.rules.ts";
 import { reasonField } from "../reason-field.rules.ts";
 import { correctPersonMessages } from "./correct.messages.ts";
 
@@ -16,9 +16,7 @@ export const correctionForm = (language: Language) => {
       autocomplete: "off",
     }),
     email: field.email({ label: messages.email, hint: messages.emailHint, autocomplete: "off" }),
-    phone: field.optional(
-      field.phone({ label: messages.phone, hint: messages.phoneHint, autocomplete: "off" }),
-    ),
+    phone: field.optional(field.phone({ label: messages.phone, hint: messages.phoneHint, autocomplete: "off" })),
     reason: reasonField({
       label: messages.reason,
       hint: messages.reasonHint,

@@ -5,12 +5,12 @@ import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import type { Person, Seat } from "../../../schemas/registry/registry.ts";
 import { buildSignatureRequestEmails } from "../../decisions/sign/ask-signer.ts";
+import { signingSeat } from "../../decisions/sign/signature-work.rules.ts";
+import { buildNoReviewerAlerts } from "../../nominations/dossier/recipients.ts";
+import { loadRecusedHolders } from "../../nominations/stages/recusals.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
-import { loadRecusedHolders } from "../../nominations/stages/recusals.ts";
-import { buildNoReviewerAlerts } from "../../nominations/dossier/recipients.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { signingSeat } from "../../decisions/sign/signature-work.rules.ts";
 import { sendDigestNow, type DailyDigestDeps } from "../../work/digest/send-digest.ts";
 
 /**
@@ -45,9 +45,7 @@ export async function forwardPendingWork(
   const unsigned = await loadUnsignedDecisions(deps, seat);
   await mapInBatches(unsigned.slice(0, maxMailsPerRequest), async (decision) => {
     if (await shouldRequestSignature(decision.id))
-      await deps.mailer.send(
-        ...filterMailsFor(newHolder, await buildSignatureRequestEmails(deps, decision, true)),
-      );
+      await deps.mailer.send(...filterMailsFor(newHolder, await buildSignatureRequestEmails(deps, decision, true)));
   });
   const left = Math.max(0, unsigned.length - maxMailsPerRequest);
   return { asked: waiting.length + unsigned.length - left, left };
@@ -64,31 +62,19 @@ const filterMailsFor = ({ id }: Person, mails: readonly Mail[]): Mail[] =>
  * Records which current holders are recused from each pending review, and asks the desk for a
  * reviewer if all of them are. All are compared first, because a write drops the request's cache.
  */
-async function refreshRecusals(
-  deps: DailyDigestDeps,
-  waiting: readonly Nomination[],
-): Promise<void> {
+async function refreshRecusals(deps: DailyDigestDeps, waiting: readonly Nomination[]): Promise<void> {
   const outdated = await mapInBatches(
     waiting,
     async (nomination) => ((await findChangedReview(deps, nomination)) ? [nomination.id] : []),
     batchSize,
   );
-  const alerts = await mapInBatches(
-    outdated.flat(),
-    (id) => retryOnConflict(() => saveRecusals(deps, id)),
-    batchSize,
-  );
+  const alerts = await mapInBatches(outdated.flat(), (id) => retryOnConflict(() => saveRecusals(deps, id)), batchSize);
   // The sweep sends the rest from the outbox.
-  await mapInBatches(alerts.flat().slice(0, maxMailsPerRequest), (mail) =>
-    deps.mailer.sendQueued(mail),
-  );
+  await mapInBatches(alerts.flat().slice(0, maxMailsPerRequest), (mail) => deps.mailer.sendQueued(mail));
 }
 
 /** Returns a pending review with today's recusals, if they differ from the stored ones. */
-async function findChangedReview(
-  deps: DailyDigestDeps,
-  nomination: Nomination,
-): Promise<StageRecord | undefined> {
+async function findChangedReview(deps: DailyDigestDeps, nomination: Nomination): Promise<StageRecord | undefined> {
   const stage = await deps.nominations.findStage(nomination.id, nomination.visit);
   if (stage?.kind !== "review" || stage.answer) return undefined;
   const recused = await loadRecusedHolders(deps, nomination, stage.stage, stage.holder);
@@ -104,20 +90,13 @@ async function saveRecusals(deps: DailyDigestDeps, id: Id): Promise<readonly Mai
   return mails;
 }
 
-const loadUnsignedDecisions = async (
-  { decisions }: Pick<Deps, "decisions">,
-  seat: Seat,
-): Promise<Decision[]> => {
-  const isSigningSeat =
-    seat.role === signingSeat.role && seat.organisationId === signingSeat.organisationId;
+const loadUnsignedDecisions = async ({ decisions }: Pick<Deps, "decisions">, seat: Seat): Promise<Decision[]> => {
+  const isSigningSeat = seat.role === signingSeat.role && seat.organisationId === signingSeat.organisationId;
   if (!isSigningSeat) return [];
   return (await decisions.listUnfinished()).filter(({ state }) => state === "waiting");
 };
 
-const loadHeldNominations = async (
-  { nominations }: Pick<Deps, "nominations">,
-  seat: Seat,
-): Promise<Nomination[]> => {
+const loadHeldNominations = async ({ nominations }: Pick<Deps, "nominations">, seat: Seat): Promise<Nomination[]> => {
   const held: Nomination[] = [];
   for (const isVote of [false, true]) {
     let cursor: string | undefined;

@@ -12,13 +12,9 @@ export async function wouldLoseSecondPerson(
   seats: readonly PersonRole[],
 ): Promise<boolean> {
   if (author.id === person.id) return false;
-  const corrected = withAffiliations(person, [
-    { personId: author.id, until: toLocalDate(deps.clock.now()) },
-  ]);
+  const corrected = withAffiliations(person, [{ personId: author.id, until: toLocalDate(deps.clock.now()) }]);
   const found = await Promise.all(
-    seats
-      .filter(({ role }) => role === "reviewer")
-      .map((seat) => findSecondPersons(deps, seat, [corrected])),
+    seats.filter(({ role }) => role === "reviewer").map((seat) => findSecondPersons(deps, seat, [corrected])),
   );
   return found.includes(undefined);
 }

@@ -1,9 +1,9 @@
 import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { Organisation, Person, RoleName } from "../../../schemas/registry/registry.ts";
-import type { MailBlock } from "../../platform/mails/mail-body.ts";
 import { formatLongDate, formatShortDate } from "../../../schemas/values/dates.ts";
-import { buildRoleMail } from "./role-email.mails.ts";
+import type { MailBlock } from "../../platform/mails/mail-body.ts";
 import { registryMessages } from "../registry.messages.ts";
+import { buildRoleMail } from "./role-email.mails.ts";
 
 /** Emails are sent in Vietnamese, because most recipients have not chosen a language. */
 const messages = {
@@ -66,9 +66,7 @@ export const rolesAssignedMail = ({
         { label: messages.role, value: roleNames },
         { label: messages.organisation, value: organisation.name },
         { label: messages.since, value: formatLongDate(day, "vi") },
-        ...(until === undefined
-          ? []
-          : [{ label: "Làm thay đến hết", value: formatLongDate(until, "vi") }]),
+        ...(until === undefined ? [] : [{ label: "Làm thay đến hết", value: formatLongDate(until, "vi") }]),
       ],
     },
     { kind: "paragraph", text: messages.assigned.next[mainRole ?? "other"] },
@@ -92,13 +90,7 @@ type RecordCorrectedInput = {
  * Builds the emails that report a corrected record: one to the old address, and one to the new
  * address if it changed.
  */
-export const recordCorrectedMails = ({
-  was,
-  now,
-  by,
-  reason,
-  occasion,
-}: RecordCorrectedInput): Mail[] => {
+export const recordCorrectedMails = ({ was, now, by, reason, occasion }: RecordCorrectedInput): Mail[] => {
   const emailChanged = was.email !== now.email;
   const { corrected } = messages;
   const blocks: MailBlock[] = [
@@ -117,12 +109,6 @@ export const recordCorrectedMails = ({
   ];
   const recipients = { old: { ...now, email: was.email }, ...(emailChanged && { new: now }) };
   return Object.entries(recipients).map(([label, to]) =>
-    buildRoleMail(
-      "seat-changed",
-      `record-corrected-${occasion}-${label}`,
-      to,
-      corrected.subject,
-      blocks,
-    ),
+    buildRoleMail("seat-changed", `record-corrected-${occasion}-${label}`, to, corrected.subject, blocks),
   );
 };

@@ -1,6 +1,8 @@
 import type { Link } from "../../../schemas/auth/link.ts";
 import type { Person, PersonRole, RoleName, Seat } from "../../../schemas/registry/registry.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { resentLinkMail } from "../../auth/resent-link.mails.ts";
+import { findIndependentWriter } from "../../nominations/achievement-report/assisted-writing/find-writer.ts";
 import { loadRecusalCheck } from "../../nominations/stages/recusals.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";
@@ -9,8 +11,6 @@ import { loadWorkOfLink } from "../../work/records/load-linked-work.ts";
 import type { WorkDeps } from "../../work/records/work-deps.ts";
 import { rowTitle } from "../../work/row-text.rules.ts";
 import { groupTasks, listRequests } from "../../work/task.rules.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { findIndependentWriter } from "../../nominations/achievement-report/assisted-writing/find-writer.ts";
 
 export type ReissueDeps = WorkDeps & Pick<Deps, "hasher" | "links" | "mailer" | "publicUrl">;
 
@@ -30,8 +30,7 @@ export async function resendMovedLinks(
     deps.registry.listSeatsByPerson(person.id, toLocalDate(now)),
   ]);
   const moved = selectCurrentLinks(sent, seats).filter(
-    ({ personId, purpose, deputyFor }) =>
-      personId === person.id && (purpose !== "ballot" || deputyFor !== undefined),
+    ({ personId, purpose, deputyFor }) => personId === person.id && (purpose !== "ballot" || deputyFor !== undefined),
   );
   await reissueLinks(deps, person, moved, occasion);
 }
@@ -47,9 +46,7 @@ export async function resendLinksOfSeat(
   organisationId: string,
 ): Promise<void> {
   const sent = await deps.taskSources.listAllLinksSentTo(person.email, deps.clock.now());
-  const open = selectCurrentLinks(sent, [seat]).filter(({ purpose }) =>
-    requestPurposes.includes(purpose),
-  );
+  const open = selectCurrentLinks(sent, [seat]).filter(({ purpose }) => requestPurposes.includes(purpose));
   await reissueLinks(deps, person, open, organisationId, { organisationId });
 }
 
@@ -66,13 +63,9 @@ export async function forwardOpenRequests(
 ): Promise<void> {
   if (!askedRoles.includes(role)) return;
   const { registry, taskSources, clock } = deps;
-  const terms = (await registry.listSeatsByOrganisation(organisationId)).filter(
-    (term) => term.role === role,
-  );
+  const terms = (await registry.listSeatsByOrganisation(organisationId)).filter((term) => term.role === role);
   const holders = await registry.findPeople([...new Set(terms.map(({ personId }) => personId))]);
-  const sent = await mapInBatches(holders, ({ email }) =>
-    taskSources.listAllLinksSentTo(email, clock.now()),
-  );
+  const sent = await mapInBatches(holders, ({ email }) => taskSources.listAllLinksSentTo(email, clock.now()));
   const requests = sent.flat().filter(({ purpose }) => requestPurposes.includes(purpose));
   const own = selectCurrentLinks(
     requests.filter(({ personId }) => personId === newHolder.id),
@@ -80,9 +73,7 @@ export async function forwardOpenRequests(
   );
   const missing = selectCurrentLinks(requests, terms).filter(
     ({ purpose, subjectId, occasion }) =>
-      !own.some(
-        (one) => one.purpose === purpose && one.subjectId === subjectId && one.occasion >= occasion,
-      ),
+      !own.some((one) => one.purpose === purpose && one.subjectId === subjectId && one.occasion >= occasion),
   );
   const answerable = await mapInBatches(missing, async (link) =>
     (await mayAnswer(deps, link, newHolder)) ? [link] : [],
@@ -92,16 +83,11 @@ export async function forwardOpenRequests(
 }
 
 /** Applies the conflicts of interest by which the first recipients were chosen. */
-async function mayAnswer(
-  deps: ReissueDeps,
-  { purpose, subjectId }: Link,
-  person: Person,
-): Promise<boolean> {
+async function mayAnswer(deps: ReissueDeps, { purpose, subjectId }: Link, person: Person): Promise<boolean> {
   if (purpose === "question") return true;
   const nomination = await deps.nominations.find(subjectId);
   if (!nomination) return false;
-  if (purpose === "scores")
-    return !(await loadRecusalCheck(deps, nomination, "cluster-vote"))(person);
+  if (purpose === "scores") return !(await loadRecusalCheck(deps, nomination, "cluster-vote"))(person);
   return (await findIndependentWriter(deps, nomination, person)) !== undefined;
 }
 

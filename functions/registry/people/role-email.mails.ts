@@ -17,8 +17,7 @@ export const messages = {
   until: "Hạn trả lời",
   since: "Từ ngày",
   proposed: {
-    subject: (until: string, role: string) =>
-      `Cần ý kiến, hạn ${until}: thay người giữ vai trò ${role}`,
+    subject: (until: string, role: string) => `Cần ý kiến, hạn ${until}: thay người giữ vai trò ${role}`,
     proposedIntro: (by: string) =>
       `${by} đề nghị thay người giữ vai trò dưới đây. Đây là vai trò quyết định, nên cần thêm một người đồng ý. Ông/bà là một trong những người có quyền trả lời.`,
     button: "Xem và trả lời",
@@ -26,27 +25,23 @@ export const messages = {
       "Trước khi có người đồng ý, không có gì thay đổi. Nếu không ai trả lời đến hết hạn, đề nghị tự hết hiệu lực. Nếu thấy đề nghị này bất thường, xin chọn “Không đồng ý” và gọi ngay số điện thoại ở cuối thư.",
   },
   added: {
-    subject: (until: string, role: string) =>
-      `Cần ý kiến, hạn ${until}: thêm người giữ vai trò ${role}`,
+    subject: (until: string, role: string) => `Cần ý kiến, hạn ${until}: thêm người giữ vai trò ${role}`,
     proposedIntro: (by: string) =>
       `${by} đề nghị giao vai trò dưới đây cho thêm một người. Đây là vai trò quyết định hoặc có quyền bỏ phiếu, nên cần thêm một người đồng ý. Ông/bà là một trong những người có quyền trả lời.`,
   },
   record: {
-    subject: (until: string, name: string) =>
-      `Cần ý kiến, hạn ${until}: sửa tên, địa chỉ thư của ${name}`,
+    subject: (until: string, name: string) => `Cần ý kiến, hạn ${until}: sửa tên, địa chỉ thư của ${name}`,
     proposedIntro: (by: string) =>
       `${by} đề nghị sửa tên hoặc địa chỉ thư của người giữ vai trò dưới đây. Người này ký, quyết định hoặc bỏ phiếu bằng thư gửi đến địa chỉ đó, nên cần thêm một người đồng ý; ông/bà là một trong những người có quyền trả lời. Xin gọi điện hỏi chính người được sửa trước khi đồng ý.`,
     from: "Đang ghi",
     to: "Sửa thành",
     refused: {
       subject: (name: string) => `Không được đồng ý: sửa thông tin của ${name}`,
-      intro: (by: string) =>
-        `${by} không đồng ý với đề nghị dưới đây của ông/bà. Thông tin trong danh bạ vẫn như cũ.`,
+      intro: (by: string) => `${by} không đồng ý với đề nghị dưới đây của ông/bà. Thông tin trong danh bạ vẫn như cũ.`,
     },
   },
   lostPasskeys: {
-    subject: (until: string, name: string) =>
-      `Cần ý kiến, hạn ${until}: gỡ khóa truy cập của ${name}`,
+    subject: (until: string, name: string) => `Cần ý kiến, hạn ${until}: gỡ khóa truy cập của ${name}`,
     proposedIntro: (name: string) =>
       `${name} báo mất khóa truy cập và xin gỡ mọi khóa đã đăng ký, để lại ký và trả lời được bằng đường dẫn trong thư. Cần một người thứ hai đồng ý; ông/bà là một trong những người có quyền trả lời. Xin gọi điện hỏi chính người đó trước khi đồng ý: người chiếm đoạt hộp thư cũng có thể gửi đề nghị này.`,
     refused: {
@@ -84,8 +79,7 @@ export const messages = {
     subject: (role: string) => `Ông/bà đã bàn giao vai trò ${role}`,
     intro: (day: string, next: string) =>
       `Từ ngày ${day}, ${next} giữ vai trò dưới đây thay ông/bà. Việc đang chờ đã chuyển sang người nhận; các đường dẫn đã gửi cho ông/bà về việc đó không còn dùng được.`,
-    ifUnexpected:
-      "Nếu ông/bà không biết việc này hoặc không đồng ý, xin gọi ngay số điện thoại ở cuối thư.",
+    ifUnexpected: "Nếu ông/bà không biết việc này hoặc không đồng ý, xin gọi ngay số điện thoại ở cuối thư.",
   },
   incoming: {
     subject: (role: string) => `Ông/bà nhận vai trò ${role}`,
@@ -99,13 +93,7 @@ export const messages = {
  * Builds an email about roles, with a greeting. The recipient's id is appended to `id`, which must
  * identify the event.
  */
-export const buildRoleMail = (
-  kind: MailKind,
-  id: string,
-  to: Person,
-  subject: string,
-  blocks: MailBlock[],
-): Mail => ({
+export const buildRoleMail = (kind: MailKind, id: string, to: Person, subject: string, blocks: MailBlock[]): Mail => ({
   id: `${id}-${to.id}`.slice(0, 120),
   kind,
   to: { personId: to.id, name: to.name, email: to.email },

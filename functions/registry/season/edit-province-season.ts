@@ -10,11 +10,7 @@ import { actorFromSeat, findViewerSeat } from "../../platform/pure/permissions.t
 import type { Reply } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import { assertUnchanged } from "../assert-unchanged.ts";
-import {
-  EditProvinceSeasonPage,
-  ProvinceSeasonsPage,
-  provinceSeasonsPath,
-} from "./province-season.page.tsx";
+import { EditProvinceSeasonPage, ProvinceSeasonsPage, provinceSeasonsPath } from "./province-season.page.tsx";
 import {
   checkPlaces,
   provinceSeasonForm,
@@ -60,9 +56,7 @@ export function editProvinceSeason(deps: SeasonDeps, request: AuthorisedRequest)
         if (canonicalJson(existing ?? namesake ?? {}) === canonicalJson(season)) return saved;
         if (namesake && namesake.id !== existing?.id && existing?.name !== season.name)
           return { errors: { name: seasonMessages[language].errors.taken } };
-        const blocs = usesBlocs(season)
-          ? await registry.listClusters(season.year, alliance.id)
-          : [];
+        const blocs = usesBlocs(season) ? await registry.listClusters(season.year, alliance.id) : [];
         const tooMany = checkPlaces(language, season, blocs);
         if (tooMany !== undefined) return { errors: { flags: tooMany } };
         await registry.saveEdit(
@@ -86,24 +80,14 @@ export function editProvinceSeason(deps: SeasonDeps, request: AuthorisedRequest)
   });
 }
 
-async function loadProvince(
-  { registry }: SeasonDeps,
-  request: AuthorisedRequest<{ season?: string }>,
-) {
+async function loadProvince({ registry }: SeasonDeps, request: AuthorisedRequest<{ season?: string }>) {
   const { viewer, params, query } = request;
   const id = params.season;
   const existing = id === undefined ? undefined : await registry.findSeason(id);
-  const allianceId =
-    id === undefined
-      ? (query.get("alliance") ?? request.seat.organisationId)
-      : existing?.allianceId;
-  const seat =
-    allianceId === undefined ? undefined : findViewerSeat(viewer, ["reviewer"], allianceId);
+  const allianceId = id === undefined ? (query.get("alliance") ?? request.seat.organisationId) : existing?.allianceId;
+  const seat = allianceId === undefined ? undefined : findViewerSeat(viewer, ["reviewer"], allianceId);
   const [alliance, seasons] = seat
-    ? await Promise.all([
-        registry.findOrganisation(seat.organisationId),
-        registry.listSeasons(seat.organisationId),
-      ])
+    ? await Promise.all([registry.findOrganisation(seat.organisationId), registry.listSeasons(seat.organisationId)])
     : [];
   if (!seat || !seasons || alliance?.kind !== "provincial-alliance")
     throw new NotFound("The season or province was not found, or the viewer does not review there");

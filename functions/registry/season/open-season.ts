@@ -1,7 +1,8 @@
+import { routes } from "../../../schemas/routes/routes.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
+import { resolveCampaign } from "../../campaigns/choose-campaign.rules.ts";
 import { serveForm } from "../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type AuthorisedRequest } from "../../platform/page.ts";
@@ -10,10 +11,9 @@ import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, type Reply } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import { assertUnchanged } from "../assert-unchanged.ts";
-import { resolveCampaign } from "../../campaigns/choose-campaign.rules.ts";
+import { seasonMessages } from "./season.messages.ts";
 import { SeasonPage } from "./season.page.tsx";
 import { firstSeasonForm, nextSeasonForm, seasonForm, toSeason } from "./season.rules.ts";
-import { seasonMessages } from "./season.messages.ts";
 
 const dependencies = [providers.clock, providers.registry];
 
@@ -21,17 +21,11 @@ const dependencies = [providers.clock, providers.registry];
  * Handles the form that opens a season, prefilled from the season named in the `like` query
  * parameter or else the latest one.
  */
-export function openSeason(
-  deps: DepsFrom<typeof dependencies>,
-  request: AuthorisedRequest,
-): Promise<Reply> {
+export function openSeason(deps: DepsFrom<typeof dependencies>, request: AuthorisedRequest): Promise<Reply> {
   const { pageContext, seat, method, query, form } = request;
   return retryOnConflict(async () => {
     const { registry, clock } = deps;
-    const [seasons, campaignYears] = await Promise.all([
-      registry.listSeasons(),
-      registry.listCampaignYears(),
-    ]);
+    const [seasons, campaignYears] = await Promise.all([registry.listSeasons(), registry.listCampaignYears()]);
     const templateId = query.get("like");
     if (method === "GET" && templateId === null) {
       // Prefer the annual season, since it recurs each year.

@@ -1,8 +1,7 @@
 import { defineMessages } from "../../platform/messages/catalogue.ts";
 
 /** Cooperatives read a season's name in Vietnamese, whatever the reviewer's language. */
-export const defaultSeasonName = (province: string, year: number): string =>
-  `Khen thưởng ${province} năm ${year}`;
+export const defaultSeasonName = (province: string, year: number): string => `Khen thưởng ${province} năm ${year}`;
 
 export const provinceSeasonMessages = defineMessages({
   vi: {

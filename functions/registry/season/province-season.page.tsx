@@ -18,8 +18,7 @@ type Props = {
   readonly form: FormState;
 };
 
-export const provinceSeasonsPath = (allianceId: string): string =>
-  `${routes.provinceSeasons()}?alliance=${allianceId}`;
+export const provinceSeasonsPath = (allianceId: string): string => `${routes.provinceSeasons()}?alliance=${allianceId}`;
 
 type ListProps = Props & {
   readonly seasons: readonly Season[];
@@ -34,11 +33,7 @@ export const ProvinceSeasonsPage = (props: ListProps) => {
   const { alliance, seasons, hasCurrent, wasSaved, form } = props;
   const messages = provinceSeasonMessages[language];
   const fields = (
-    <ConfirmStep
-      draftChoices
-      action={provinceSeasonsPath(alliance.id)}
-      submitLabel={seasonMessages[language].act}
-    >
+    <ConfirmStep draftChoices action={provinceSeasonsPath(alliance.id)} submitLabel={seasonMessages[language].act}>
       <FormFields form={form} />
     </ConfirmStep>
   );

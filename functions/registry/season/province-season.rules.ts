@@ -16,10 +16,7 @@ type FormContext = {
   readonly today: LocalDate;
 };
 
-export const provinceSeasonForm = (
-  language: Language,
-  { allianceId, existing, today }: FormContext,
-) => {
+export const provinceSeasonForm = (language: Language, { allianceId, existing, today }: FormContext) => {
   const messages = provinceSeasonMessages[language];
   const { errors, days } = seasonMessages[language];
   const { kind, name, year, opens, closes } = seasonFields(language);

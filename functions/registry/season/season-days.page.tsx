@@ -3,9 +3,9 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { pagePathname } from "../../platform/pure/page-context.ts";
-import type { FormState } from "../../platform/forms/form.rules.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
+import type { FormState } from "../../platform/forms/form.rules.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { seasonMessages } from "./season.messages.ts";
 
 type Props = {

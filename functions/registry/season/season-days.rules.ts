@@ -1,7 +1,7 @@
 import type { LocalDate, Language } from "../../../schemas/primitives.ts";
 import type { Campaign, Season } from "../../../schemas/registry/registry.ts";
-import { defineForm, type ValuesOf } from "../../platform/forms/form.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
+import { defineForm, type ValuesOf } from "../../platform/forms/form.rules.ts";
 import { reasonField } from "../reason-field.rules.ts";
 import { seasonMessages } from "./season.messages.ts";
 
@@ -48,10 +48,7 @@ export const seasonDaysForm = (language: Language, season: Season, today: LocalD
   return defineForm(
     language,
     {
-      opens: field.when(
-        !hasSeasonBegun(season, today),
-        field.date({ label: messages.opens, error: errors.opens }),
-      ),
+      opens: field.when(!hasSeasonBegun(season, today), field.date({ label: messages.opens, error: errors.opens })),
       closes: field.date({ label: messages.closes, error: errors.closes }),
       published: publicationDaysField(language),
       pledge: pledgeField(language, pledgeSetting(season)),

@@ -96,8 +96,7 @@ export const seasonMessages = defineMessages({
       title: "Change a season’s dates and conditions",
       lead: "Existing dossiers are kept. The season’s campaign is extended to match.",
       reason: "Reason",
-      reasonHint:
-        "For example: more time, as the provinces requested. This is recorded in the log.",
+      reasonHint: "For example: more time, as the provinces requested. This is recorded in the log.",
       act: "Save the changes",
       errors: {
         past: "Choose today or a later day",

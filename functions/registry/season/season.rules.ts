@@ -1,23 +1,14 @@
 import { nationalAwardCodes, getAward } from "../../../schemas/catalogue/awards.ts";
 import type { LocalDate, Language } from "../../../schemas/primitives.ts";
 import { type Campaign, type Season, SeasonKind } from "../../../schemas/registry/registry.ts";
+import { listSeasonAwards } from "../../../schemas/rules/provincial.rules.ts";
 import { isInForce } from "../../../schemas/values/dates.ts";
 import { idForName, slugify } from "../../../schemas/values/normalise-text.ts";
-import { listSeasonAwards } from "../../../schemas/rules/provincial.rules.ts";
-import { type FieldInput, defineForm, type ValuesOf } from "../../platform/forms/form.rules.ts";
+import { resolveCampaign, campaignFields, checkNewCampaign } from "../../campaigns/choose-campaign.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
-import {
-  resolveCampaign,
-  campaignFields,
-  checkNewCampaign,
-} from "../../campaigns/choose-campaign.rules.ts";
+import { type FieldInput, defineForm, type ValuesOf } from "../../platform/forms/form.rules.ts";
 import { registryMessages } from "../registry.messages.ts";
-import {
-  opensBeforeYear,
-  pledgeField,
-  pledgeSetting,
-  publicationDaysField,
-} from "./season-days.rules.ts";
+import { opensBeforeYear, pledgeField, pledgeSetting, publicationDaysField } from "./season-days.rules.ts";
 import { seasonMessages } from "./season.messages.ts";
 
 const firstSeasonDays = 90;
@@ -31,9 +22,7 @@ type DefaultNames = Readonly<Record<"campaignName" | "name", (year: string) => s
  */
 export const firstSeasonForm = (today: LocalDate, defaultNames: DefaultNames): FieldInput => {
   const year = today.slice(0, 4);
-  const closes = new Date(Date.parse(today) + firstSeasonDays * 86_400_000)
-    .toISOString()
-    .slice(0, 10);
+  const closes = new Date(Date.parse(today) + firstSeasonDays * 86_400_000).toISOString().slice(0, 10);
   return {
     kind: "annual",
     name: defaultNames.name(year),
@@ -70,10 +59,7 @@ export const nextSeasonForm = (previous: Season, campaigns: readonly Campaign[])
     campaign: endedCampaign ? "new" : previous.campaignId,
     ...(endedCampaign && {
       // A name without a year would duplicate that of the ended campaign.
-      campaignName:
-        withNextYear(endedCampaign.name) === endedCampaign.name
-          ? ""
-          : withNextYear(endedCampaign.name),
+      campaignName: withNextYear(endedCampaign.name) === endedCampaign.name ? "" : withNextYear(endedCampaign.name),
       campaignFrom: yearLater(endedCampaign.from),
       campaignUntil: closes,
     }),
@@ -130,15 +116,11 @@ type SeasonBasics = {
   readonly [Key in "closes" | "name" | "opens" | "year"]?: Season[Key] | undefined;
 };
 
-export const checkSeason = (
-  language: Language,
-  { name = "", year, opens, closes }: SeasonBasics,
-) => {
+export const checkSeason = (language: Language, { name = "", year, opens, closes }: SeasonBasics) => {
   const { errors } = seasonMessages[language];
   return {
     name: slugify(name) === "" && errors.name,
-    opens:
-      year !== undefined && opens !== undefined && opensBeforeYear(opens, year) && errors.early,
+    opens: year !== undefined && opens !== undefined && opensBeforeYear(opens, year) && errors.early,
     closes: opens !== undefined && closes !== undefined && closes < opens && errors.order,
   };
 };
@@ -164,9 +146,7 @@ export const seasonForm = (language: Language, campaigns: readonly Campaign[]) =
         ...checkNewCampaign(language, values, campaigns),
         ...checkSeason(language, values),
         campaign:
-          campaign &&
-          [opens, closes].some((day) => day !== undefined && !isInForce(campaign, day)) &&
-          errors.expired,
+          campaign && [opens, closes].some((day) => day !== undefined && !isInForce(campaign, day)) && errors.expired,
       };
     },
   );
@@ -174,17 +154,7 @@ export const seasonForm = (language: Language, campaigns: readonly Campaign[]) =
 
 /** Builds the season that a valid form describes. Its awards are in the order of `posted`. */
 export const toSeason = (
-  {
-    name,
-    kind,
-    year,
-    opens,
-    closes,
-    awards,
-    flags,
-    published,
-    pledge,
-  }: ValuesOf<typeof seasonForm>,
+  { name, kind, year, opens, closes, awards, flags, published, pledge }: ValuesOf<typeof seasonForm>,
   campaign: Campaign,
   posted: readonly string[],
   seasons: readonly Season[],

@@ -1,6 +1,6 @@
+import { routes } from "../../../schemas/routes/routes.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
 import { serveForm } from "../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
@@ -11,13 +11,8 @@ import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { type Reply } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import { assertUnchanged } from "../assert-unchanged.ts";
-import {
-  extendCampaignToCover,
-  pledgeSetting,
-  seasonDaysForm,
-  withNewDays,
-} from "./season-days.rules.ts";
 import { SeasonDaysPage } from "./season-days.page.tsx";
+import { extendCampaignToCover, pledgeSetting, seasonDaysForm, withNewDays } from "./season-days.rules.ts";
 
 const dependencies = [providers.clock, providers.registry];
 
@@ -54,10 +49,7 @@ export function setSeasonDays(
         const isPledgeChanged = pledge !== pledgeSetting(existing);
         // A resubmitted form changes nothing, so nothing is written.
         if (canonicalJson(season) !== canonicalJson(existing)) {
-          const campaigns = extendCampaignToCover(
-            season,
-            await registry.findSeasonCampaign(season),
-          );
+          const campaigns = extendCampaignToCover(season, await registry.findSeasonCampaign(season));
           const facts = {
             name: season.name,
             season: season.id,

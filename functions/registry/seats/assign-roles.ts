@@ -30,8 +30,7 @@ export async function assignRoles(
   deps: Pick<Deps, "clock" | "mailer" | "publicUrl" | "registry">,
   assignment: RoleAssignment,
 ): Promise<void> {
-  const { organisationId, roles, next, actor, givenBy, reason, proposal, precondition } =
-    assignment;
+  const { organisationId, roles, next, actor, givenBy, reason, proposal, precondition } = assignment;
   if (roles.length === 0) return;
   const { registry, clock, mailer, publicUrl } = deps;
   const { standsIn, signsAs } = assignment;
@@ -39,9 +38,7 @@ export async function assignRoles(
   const day = standsIn && standsIn.from > today ? standsIn.from : today;
   const organisation = await registry.findOrganisation(organisationId);
   if (!organisation) throw new NotFound(`Organisation ${organisationId} was not found`);
-  const mails = [
-    rolesAssignedMail({ roles, organisation, next, day, until: standsIn?.until, publicUrl }),
-  ];
+  const mails = [rolesAssignedMail({ roles, organisation, next, day, until: standsIn?.until, publicUrl })];
   const facts = {
     role: roles.join(" "),
     organisation: organisationId,

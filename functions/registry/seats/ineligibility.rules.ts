@@ -1,9 +1,4 @@
-import type {
-  Organisation,
-  Person,
-  PersonRole,
-  RoleName,
-} from "../../../schemas/registry/registry.ts";
+import type { Organisation, Person, PersonRole, RoleName } from "../../../schemas/registry/registry.ts";
 import { normalisePersonForSearch } from "../../../schemas/values/normalise-text.ts";
 import { isEditableOrganisation } from "../organisations/organisation.rules.ts";
 
@@ -31,16 +26,10 @@ export const findRoleIneligibility = (
   // The first administrator's name is their email address until they enter one.
   if (name !== email && normalisePersonForSearch(name) !== normalisePersonForSearch(enteredName))
     return { reason: "named", name };
-  if (
-    isEditableOrganisation(target.organisation) &&
-    currentSeats.some(({ role }) => role !== "officer")
-  )
+  if (isEditableOrganisation(target.organisation) && currentSeats.some(({ role }) => role !== "officer"))
     return { reason: "judges", name };
   const votesElsewhere = currentSeats.some(
-    ({ role, organisationId }) =>
-      role === "cluster-voter" && organisationId !== target.organisation.id,
+    ({ role, organisationId }) => role === "cluster-voter" && organisationId !== target.organisation.id,
   );
-  return votesElsewhere && target.roles.includes("cluster-voter")
-    ? { reason: "votes", name }
-    : undefined;
+  return votesElsewhere && target.roles.includes("cluster-voter") ? { reason: "votes", name } : undefined;
 };

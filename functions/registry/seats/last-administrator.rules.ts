@@ -21,19 +21,14 @@ export const leavesNoAdministrator = (
       (term) =>
         isInForce(term, day) &&
         // An ending shortens the current term only.
-        !(
-          isInForce(term, today) &&
-          endings.some(({ personId, until }) => personId === term.personId && until < day)
-        ),
+        !(isInForce(term, today) && endings.some(({ personId, until }) => personId === term.personId && until < day)),
     );
   const others = pending.filter(({ personId }) => personId !== ending.personId);
   // A gap can begin only today or on the day after a term ends.
   const lastDays = [...terms, ...others, ending].flatMap(({ until }) => until ?? []);
   return [today, ...lastDays.map(dayAfter)].some(
-    (day) =>
-      day >= today && isAdministered(day, others) && !isAdministered(day, [...others, ending]),
+    (day) => day >= today && isAdministered(day, others) && !isAdministered(day, [...others, ending]),
   );
 };
 
-const dayAfter = (day: LocalDate): LocalDate =>
-  new Date(Date.parse(day) + 86_400_000).toISOString().slice(0, 10);
+const dayAfter = (day: LocalDate): LocalDate => new Date(Date.parse(day) + 86_400_000).toISOString().slice(0, 10);

@@ -2,9 +2,9 @@ import type { Id } from "../../../schemas/primitives.ts";
 import type { Person, RoleName } from "../../../schemas/registry/registry.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { Deps } from "../../ports/deps.ts";
+import type { DailyDigestDeps } from "../../work/digest/send-digest.ts";
 import { forwardPendingWork } from "../people/forward-pending-work.ts";
 import { forwardOpenRequests } from "../people/resend-moved-links.ts";
-import type { DailyDigestDeps } from "../../work/digest/send-digest.ts";
 
 /** Dependencies for sending a newly appointed holder their pending work. */
 export type NotifyNewHolderDeps = DailyDigestDeps & Pick<Deps, "decisions" | "hasher" | "links">;
@@ -32,10 +32,7 @@ export async function notifyNewHolder(
       isStandIn ||
       !(await mailRecords.listBySubject(decisionId)).some(
         ({ kind, personId, state }) =>
-          kind === "sign-asked" &&
-          state !== "bounced" &&
-          personId !== newHolder.id &&
-          holderIds.includes(personId),
+          kind === "sign-asked" && state !== "bounced" && personId !== newHolder.id && holderIds.includes(personId),
       );
     await forwardPendingWork(deps, seat, newHolder, undefined, isUnassigned);
     await forwardOpenRequests(deps, seat, newHolder);

@@ -1,11 +1,11 @@
-import { standInRow } from "./stand-in/stand-in.rules.ts";
 import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { Person, Seat } from "../../../schemas/registry/registry.ts";
 import type { SeatProposal } from "../../../schemas/registry/seat-change.ts";
-import type { MailBlock } from "../../platform/mails/mail-body.ts";
 import { formatDateTime, formatLongDate, formatShortDate } from "../../../schemas/values/dates.ts";
-import { registryMessages } from "../registry.messages.ts";
+import type { MailBlock } from "../../platform/mails/mail-body.ts";
 import { messages, buildRoleMail, paragraph } from "../people/role-email.mails.ts";
+import { registryMessages } from "../registry.messages.ts";
+import { standInRow } from "./stand-in/stand-in.rules.ts";
 
 const roleName = ({ role }: Seat) => registryMessages.vi.roleNames[role];
 
@@ -46,17 +46,13 @@ const proposalRows = ({ proposal, organisation, fromName }: ProposalMailContext)
 export const seatProposedMail = (facts: ProposalMailContext, to: Person, link: string): Mail => {
   const { proposal } = facts;
   const { button, ifUnanswered } = messages.proposed;
-  const { subject, proposedIntro } =
-    proposal.from === undefined ? messages.added : messages.proposed;
+  const { subject, proposedIntro } = proposal.from === undefined ? messages.added : messages.proposed;
   const until = formatShortDate(proposal.expires.slice(0, 10));
   const { by, corrects, removes, seat } = proposal;
   const [subjectLine, introText] = corrects
     ? [messages.record.subject(until, corrects.name), messages.record.proposedIntro(by.name)]
     : removes
-      ? [
-          messages.lostPasskeys.subject(until, by.name),
-          messages.lostPasskeys.proposedIntro(by.name),
-        ]
+      ? [messages.lostPasskeys.subject(until, by.name), messages.lostPasskeys.proposedIntro(by.name)]
       : [subject(until, roleName(seat)), proposedIntro(by.name)];
   return buildRoleMail("seat-proposed", `seat-proposed-${proposal.id}`, to, subjectLine, [
     paragraph(introText),
@@ -76,10 +72,7 @@ export const seatRefusedMail = (facts: ProposalMailContext, to: Person, by: stri
   }
   const { subject, intro } = proposal.corrects ? messages.record.refused : messages.refused;
   const topic = proposal.corrects?.name ?? roleName(proposal.seat);
-  return buildRoleMail("seat-refused", id, to, subject(topic), [
-    paragraph(intro(by)),
-    proposalRows(facts),
-  ]);
+  return buildRoleMail("seat-refused", id, to, subject(topic), [paragraph(intro(by)), proposalRows(facts)]);
 };
 
 /** A completed hand-over of a seat. `occasion` is its idempotency key. */
@@ -93,20 +86,10 @@ type HandOverMailInput = {
 };
 
 /** Builds the two hand-over emails, to the outgoing holder and to the successor. */
-export const handOverMails = ({
-  seat,
-  organisation,
-  from,
-  next,
-  day,
-  occasion,
-}: HandOverMailInput): Mail[] => {
+export const handOverMails = ({ seat, organisation, from, next, day, occasion }: HandOverMailInput): Mail[] => {
   const facts: MailBlock = {
     kind: "facts",
-    rows: [
-      ...seatRows(seat, organisation),
-      { label: messages.since, value: formatLongDate(day, "vi") },
-    ],
+    rows: [...seatRows(seat, organisation), { label: messages.since, value: formatLongDate(day, "vi") }],
   };
   const buildMail = (
     to: Person,
@@ -119,11 +102,7 @@ export const handOverMails = ({
       paragraph(ifUnexpected),
     ]);
   return [
-    buildMail(
-      from,
-      messages.outgoing,
-      messages.outgoing.intro(formatShortDate(day), `${next.name} (${next.email})`),
-    ),
+    buildMail(from, messages.outgoing, messages.outgoing.intro(formatShortDate(day), `${next.name} (${next.email})`)),
     buildMail(next, messages.incoming, messages.incoming.intro(formatShortDate(day), from.name)),
   ];
 };

@@ -39,8 +39,7 @@ export const approvalMessages = defineMessages({
       until: "Ngày cuối cùng giữ vai trò",
       agreed: {
         title: "Đã đồng ý: vai trò kết thúc",
-        detail:
-          "Người đó đã được báo qua thư. Khi có người thay, quản trị ghi thêm người đó trong danh bạ.",
+        detail: "Người đó đã được báo qua thư. Khi có người thay, quản trị ghi thêm người đó trong danh bạ.",
       },
     },
     passkeys: {
@@ -79,12 +78,10 @@ export const approvalMessages = defineMessages({
       before: "Các liên minh cũ",
       after: "Liên minh mới",
       since: "Từ ngày",
-      check:
-        "Xin xem văn bản về việc sáp nhập, hoặc hỏi trực tiếp người đề nghị, không hỏi qua thư.",
+      check: "Xin xem văn bản về việc sáp nhập, hoặc hỏi trực tiếp người đề nghị, không hỏi qua thư.",
       agreed: {
         title: "Đã đồng ý sáp nhập",
-        detail:
-          "Từ ngày đã ghi, mọi việc tự chuyển sang liên minh mới. Ai giữ vai trò được báo qua thư.",
+        detail: "Từ ngày đã ghi, mọi việc tự chuyển sang liên minh mới. Ai giữ vai trò được báo qua thư.",
       },
       states: {
         waiting: { title: "Đang chờ", detail: "Chưa có ai trả lời." },
@@ -94,13 +91,11 @@ export const approvalMessages = defineMessages({
         },
         lapsed: {
           title: "Đề nghị đã hết hạn",
-          detail:
-            "Không ai trả lời trước hạn, nên không có gì thay đổi. Nếu vẫn cần, xin gửi đề nghị mới.",
+          detail: "Không ai trả lời trước hạn, nên không có gì thay đổi. Nếu vẫn cần, xin gửi đề nghị mới.",
         },
         overtaken: {
           title: "Đề nghị không còn hiệu lực",
-          detail:
-            "Một trong các liên minh đã sáp nhập theo cách khác, hoặc người đề nghị không còn là quản trị.",
+          detail: "Một trong các liên minh đã sáp nhập theo cách khác, hoặc người đề nghị không còn là quản trị.",
         },
       },
     },
@@ -111,8 +106,7 @@ export const approvalMessages = defineMessages({
       consequence:
         "Nếu ông/bà đồng ý, các liên minh cũ tiếp tục như chưa có việc sáp nhập. Nếu không đồng ý, các liên minh vẫn sáp nhập vào ngày đã ghi. Câu trả lời đầu tiên được ghi và không đổi được.",
       agree: "Đồng ý hủy sáp nhập",
-      check:
-        "Xin xem văn bản về việc hủy hoặc hoãn sáp nhập, hoặc hỏi trực tiếp người đề nghị, không hỏi qua thư.",
+      check: "Xin xem văn bản về việc hủy hoặc hoãn sáp nhập, hoặc hỏi trực tiếp người đề nghị, không hỏi qua thư.",
       agreed: {
         title: "Đã đồng ý hủy việc sáp nhập",
         detail: "Các liên minh tiếp tục như trước.",
@@ -144,8 +138,7 @@ export const approvalMessages = defineMessages({
       more: "Xem tiếp các phiên cũ hơn",
       agreed: {
         title: "Đã đồng ý: quy định sẽ được áp dụng",
-        detail:
-          "Phiên mở từ ngày có hiệu lực trở đi theo quy định này. Người đề nghị đã được báo qua thư.",
+        detail: "Phiên mở từ ngày có hiệu lực trở đi theo quy định này. Người đề nghị đã được báo qua thư.",
       },
       states: {
         waiting: { title: "Đang chờ", detail: "Chưa có ai trả lời." },
@@ -185,8 +178,7 @@ export const approvalMessages = defineMessages({
       },
       lapsed: {
         title: "Đề nghị đã hết hạn",
-        detail:
-          "Không ai trả lời trước hạn, nên không có gì thay đổi. Nếu vẫn cần, xin gửi đề nghị mới.",
+        detail: "Không ai trả lời trước hạn, nên không có gì thay đổi. Nếu vẫn cần, xin gửi đề nghị mới.",
       },
       overtaken: {
         title: "Đề nghị không còn hiệu lực",
@@ -250,8 +242,7 @@ export const approvalMessages = defineMessages({
       until: "Last day in the role",
       agreed: {
         title: "Agreed: the role ends",
-        detail:
-          "The person was notified by email. A successor can be recorded in the registry later.",
+        detail: "The person was notified by email. A successor can be recorded in the registry later.",
       },
     },
     passkeys: {
@@ -290,8 +281,7 @@ export const approvalMessages = defineMessages({
       before: "Old alliances",
       after: "New alliance",
       since: "From",
-      check:
-        "Check the document that orders the merger, or ask the proposer in person, not by email.",
+      check: "Check the document that orders the merger, or ask the proposer in person, not by email.",
       agreed: {
         title: "Agreed: the alliances will merge",
         detail:
@@ -302,8 +292,7 @@ export const approvalMessages = defineMessages({
         refused: { title: "Not agreed", detail: "The alliances stay as they are." },
         lapsed: {
           title: "The proposal has lapsed",
-          detail:
-            "No one answered in time, so nothing has changed. If it is still needed, propose it again.",
+          detail: "No one answered in time, so nothing has changed. If it is still needed, propose it again.",
         },
         overtaken: {
           title: "The proposal is void",
@@ -319,8 +308,7 @@ export const approvalMessages = defineMessages({
       consequence:
         "If you agree, the old alliances continue as if there had been no merger. If you do not, they merge on that day. The first answer is recorded and is final.",
       agree: "Agree to cancel it",
-      check:
-        "Check the document that cancels the merger, or ask the proposer in person, not by email.",
+      check: "Check the document that cancels the merger, or ask the proposer in person, not by email.",
       agreed: {
         title: "Agreed: the merger was cancelled",
         detail: "The alliances continue as before.",
@@ -345,13 +333,11 @@ export const approvalMessages = defineMessages({
       consequence:
         "If you agree, it applies to sessions opened on or after its effective date; sessions whose invitations went out earlier, and results already announced, are unaffected. If you do not, nothing changes. The first answer is recorded and is final.",
       agree: "Agree to the rule",
-      check:
-        "Please compare it with the regulation itself: its number, its effective date and every threshold.",
+      check: "Please compare it with the regulation itself: its number, its effective date and every threshold.",
       more: "Continue with older sessions",
       agreed: {
         title: "Agreed: the rule will apply",
-        detail:
-          "It applies to sessions opened on or after its effective date. The proposer was notified by email.",
+        detail: "It applies to sessions opened on or after its effective date. The proposer was notified by email.",
       },
       states: {
         waiting: { title: "Waiting", detail: "No one has answered yet." },
@@ -391,13 +377,11 @@ export const approvalMessages = defineMessages({
       },
       lapsed: {
         title: "The proposal has lapsed",
-        detail:
-          "No one answered in time, so nothing has changed. If it is still needed, propose it again.",
+        detail: "No one answered in time, so nothing has changed. If it is still needed, propose it again.",
       },
       overtaken: {
         title: "The proposal is void",
-        detail:
-          "The person to be replaced no longer holds the role, so there is nothing to agree to.",
+        detail: "The person to be replaced no longer holds the role, so there is nothing to agree to.",
       },
     },
     changed: {

@@ -1,30 +1,25 @@
 import type { Person } from "../../../schemas/registry/registry.ts";
 import type { SeatProposal } from "../../../schemas/registry/seat-change.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
+import { showDeadLink } from "../../auth/dead-link.ts";
+import { resolveLink } from "../../auth/resolve-link.ts";
+import type { FormState } from "../../platform/forms/form.rules.ts";
 import { inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { derivePasskeyChallenge } from "../../platform/pure/challenge.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { IllegalMove, InvalidInput, NotFound, StaleWrite } from "../../platform/pure/errors.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
-import { showDeadLink } from "../../auth/dead-link.ts";
-import { resolveLink } from "../../auth/resolve-link.ts";
-import { seatEndingRefusedMail } from "../seats/end-role/ending.mails.ts";
 import { mergerRefusedMail } from "../merge/merger.mails.ts";
-import { loadProposalState } from "./proposal-state.ts";
+import { seatEndingRefusedMail } from "../seats/end-role/ending.mails.ts";
+import { seatRefusedMail } from "../seats/seat-changes.mails.ts";
 import { regulationRefusedMail } from "../vote-regulations/regulation.mails.ts";
 import { simulateRegulation } from "../vote-regulations/simulate-regulation.ts";
-import { seatRefusedMail } from "../seats/seat-changes.mails.ts";
-import { findSecondApprovers } from "./second-approval.ts";
-import type { FormState } from "../../platform/forms/form.rules.ts";
+import { type ProposalAnswerDeps, applyProposal, followUpOnProposal, recordProposalAnswer } from "./apply-proposal.ts";
 import { proposalForm } from "./proposal-form.rules.ts";
-import {
-  type ProposalAnswerDeps,
-  applyProposal,
-  followUpOnProposal,
-  recordProposalAnswer,
-} from "./apply-proposal.ts";
+import { loadProposalState } from "./proposal-state.ts";
 import { ProposalPage } from "./proposal.page.tsx";
+import { findSecondApprovers } from "./second-approval.ts";
 
 type LinkRequest = Pick<PageRequest, "method" | "form" | "pageContext" | "query"> & {
   readonly token: string;
@@ -34,10 +29,7 @@ type LinkRequest = Pick<PageRequest, "method" | "form" | "pageContext" | "query"
  * Handles the emailed link for the second approval of a registry proposal: GET shows the proposal,
  * POST records the first answer.
  */
-export async function answerProposal(
-  deps: ProposalAnswerDeps,
-  request: LinkRequest,
-): Promise<Reply> {
+export async function answerProposal(deps: ProposalAnswerDeps, request: LinkRequest): Promise<Reply> {
   const { pageContext, method, form, token, query } = request;
   const { registry, passkeys } = deps;
   const today = toLocalDate(deps.clock.now());
@@ -90,14 +82,8 @@ export async function answerProposal(
     status: number,
     problem: { readonly passkeyFailed?: true; readonly form?: FormState } = {},
   ) => {
-    const simulation =
-      regulates && (await simulateRegulation(deps, regulates, query.get("after") ?? ""));
-    return htmlReply(
-      pageContext,
-      ProposalPage,
-      { ...pageProps, rehearsal: simulation, ...problem },
-      status,
-    );
+    const simulation = regulates && (await simulateRegulation(deps, regulates, query.get("after") ?? ""));
+    return htmlReply(pageContext, ProposalPage, { ...pageProps, rehearsal: simulation, ...problem }, status);
   };
   if (method === "GET") return showProposal(200);
 
@@ -132,8 +118,7 @@ export async function answerProposal(
     const proposer = await registry.findPerson(proposal.by.personId);
     const mailContext = { proposal, ...facts };
     const buildRefusalMail = selectRefusalMail(proposal);
-    if (proposer)
-      await deps.mailer.send(buildRefusalMail(mailContext, proposer, approver.person.name));
+    if (proposer) await deps.mailer.send(buildRefusalMail(mailContext, proposer, approver.person.name));
   }
   return seeOther(pageContext.path);
 }

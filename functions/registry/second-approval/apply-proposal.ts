@@ -7,24 +7,16 @@ import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { SeatHolder } from "../../ports/registry/registry.ts";
 import type { Precondition } from "../../ports/registry/seat-log.ts";
-import { notifyNewHolder } from "../seats/notify-new-holder.ts";
-import {
-  type PersonCorrection,
-  followUpOnCorrection,
-  saveCorrection,
-} from "../people/correct-record.ts";
-import { endSeat } from "../seats/end-role/end-seat.ts";
+import { type PersonCorrection, followUpOnCorrection, saveCorrection } from "../people/correct-record.ts";
+import { passkeysRemovedMail } from "../people/passkeys/passkey.mails.ts";
 import { assignRoles } from "../seats/assign-roles.ts";
-import {
-  followUpOnHandOver,
-  handOverSeat,
-  seatChangeLogFacts,
-} from "../seats/hand-over/hand-over-seat.ts";
-import { loadProposalState } from "./proposal-state.ts";
-import { nonSeatLogFacts } from "./propose-change.ts";
+import { endSeat } from "../seats/end-role/end-seat.ts";
+import { followUpOnHandOver, handOverSeat, seatChangeLogFacts } from "../seats/hand-over/hand-over-seat.ts";
+import { notifyNewHolder } from "../seats/notify-new-holder.ts";
 import { regulationAgreedMail } from "../vote-regulations/regulation.mails.ts";
 import { regulationLogFacts } from "../vote-regulations/regulation.rules.ts";
-import { passkeysRemovedMail } from "../people/passkeys/passkey.mails.ts";
+import { loadProposalState } from "./proposal-state.ts";
+import { nonSeatLogFacts } from "./propose-change.ts";
 import { revokeForeignPasskeys } from "./revoke-foreign-passkeys.ts";
 
 export type ProposalAnswerDeps = Pick<
@@ -67,14 +59,7 @@ export const applyProposal = async (
   };
   const audit = { actor: actorFromSeat(link), proposal, precondition };
   if (proposal.removes === "passkeys") {
-    return recordProposalAnswer(
-      deps,
-      "passkeys-removed",
-      proposal,
-      link,
-      holding?.person,
-      precondition,
-    );
+    return recordProposalAnswer(deps, "passkeys-removed", proposal, link, holding?.person, precondition);
   }
   if (proposal.corrects) {
     return saveCorrection(deps, toCorrection(proposal, proposal.corrects), audit);
@@ -93,17 +78,13 @@ export const applyProposal = async (
     return deps.registry.saveRegulation(regulation, { ...audit, facts });
   }
   if (proposal.ends !== undefined) {
-    if (!holding)
-      throw new IllegalMove(`Proposal ${proposal.id} ends a seat that the person does not hold`);
+    if (!holding) throw new IllegalMove(`Proposal ${proposal.id} ends a seat that the person does not hold`);
     return endSeat(deps, { holding, until: proposal.ends, reason: proposal.reason, ...audit });
   }
   const next = proposedHolder(proposal);
   await revokeForeignPasskeys(deps, next, proposal.id);
   // An outgoing holder who only approves did not choose the successor; the proposer always did.
-  const givenBy = [
-    proposal.by.personId,
-    ...(link.personId === proposal.from ? [] : [link.personId]),
-  ];
+  const givenBy = [proposal.by.personId, ...(link.personId === proposal.from ? [] : [link.personId])];
   const { signsAs, seat, reason, standsIn } = proposal;
   if (!holding)
     return assignRoles(deps, {
@@ -119,10 +100,7 @@ export const applyProposal = async (
   await handOverSeat(deps, { holding, next, signsAs, occasion: proposal.id, givenBy, ...audit });
 };
 
-const toCorrection = (
-  proposal: SeatProposal,
-  was: NonNullable<SeatProposal["corrects"]>,
-): PersonCorrection => ({
+const toCorrection = (proposal: SeatProposal, was: NonNullable<SeatProposal["corrects"]>): PersonCorrection => ({
   was,
   now: proposedHolder(proposal),
   reason: proposal.reason,
@@ -148,8 +126,7 @@ export const recordProposalAnswer = (
       at: proposal.answer?.at ?? proposal.at,
       actor: actorFromSeat(link),
       facts: {
-        ...(nonSeatLogFacts(proposal) ??
-          seatChangeLogFacts(proposal.seat, from, proposedHolder(proposal))),
+        ...(nonSeatLogFacts(proposal) ?? seatChangeLogFacts(proposal.seat, from, proposedHolder(proposal))),
         proposal: proposal.id,
         ...(proposal.corrects && { fromEmail: proposal.corrects.email }),
         ...(proposal.ends !== undefined && { until: proposal.ends }),
@@ -173,17 +150,13 @@ export const followUpOnProposal = async (
   if (answer?.given !== "agreed" || proposal.merges || proposal.ends !== undefined) return;
   if (proposal.regulates) {
     const proposer = await deps.registry.findPerson(proposal.by.personId);
-    if (proposer)
-      await deps.mailer.send(regulationAgreedMail({ proposal }, proposer, answer.by.name));
+    if (proposer) await deps.mailer.send(regulationAgreedMail({ proposal }, proposer, answer.by.name));
     return;
   }
-  if (!from)
-    return notifyNewHolder(deps, seat.organisationId, [seat.role], proposedHolder(proposal));
+  if (!from) return notifyNewHolder(deps, seat.organisationId, [seat.role], proposedHolder(proposal));
   if (corrects) return followUpOnCorrection(deps, toCorrection(proposal, corrects));
   if (proposal.removes === "passkeys") {
-    const lost = (await deps.passkeys.listByPerson(from.id)).filter(
-      ({ addedAt }) => addedAt < answer.at,
-    );
+    const lost = (await deps.passkeys.listByPerson(from.id)).filter(({ addedAt }) => addedAt < answer.at);
     if (lost.length === 0) return;
     await deps.passkeys.remove(lost);
     const names = lost.map(({ name }) => name).join("; ");

@@ -24,10 +24,7 @@ export const isProposalLogEntry = ({ id }: SeatProposal, { kind, facts }: LogEnt
  * The log catches a change that was reverted; the records catch one made by a registry file. Only
  * fields that every release stored are used.
  */
-export const haveProposalDetailsChanged = (
-  proposal: SeatProposal,
-  current: CurrentRecords,
-): boolean => {
+export const haveProposalDetailsChanged = (proposal: SeatProposal, current: CurrentRecords): boolean => {
   const { log } = current;
   const position = log.findIndex((entry) => isProposalLogEntry(proposal, entry));
   const since = position < 0 ? log.filter(({ at }) => at >= proposal.at) : log.slice(position + 1);
@@ -45,9 +42,7 @@ const peopleDiffer = (
 ): boolean => {
   const differs = (id: string | undefined, shown: { name: string; email?: string }) =>
     people.some(
-      (person) =>
-        person.id === id &&
-        (person.name !== shown.name || person.email !== (shown.email ?? person.email)),
+      (person) => person.id === id && (person.name !== shown.name || person.email !== (shown.email ?? person.email)),
     );
   return (
     differs(by.personId, by) ||

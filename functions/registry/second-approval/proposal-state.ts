@@ -1,12 +1,12 @@
 import type { SeatProposal } from "../../../schemas/registry/seat-change.ts";
+import { findRegulationConflict } from "../../../schemas/rules/votes/regulation-conflicts.rules.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { Deps } from "../../ports/deps.ts";
+import { loadProposalFacts } from "../../work/records/load-proposal.ts";
 import { leavesNoAdministrator } from "../seats/last-administrator.rules.ts";
 import { haveProposalDetailsChanged, isProposalLogEntry } from "./proposal-binding.rules.ts";
-import { findRegulationConflict } from "../../../schemas/rules/votes/regulation-conflicts.rules.ts";
-import type { ProposalState } from "./second-approval.rules.ts";
-import { loadProposalFacts } from "../../work/records/load-proposal.ts";
 import { hasSubjectGone } from "./proposal-work.rules.ts";
+import type { ProposalState } from "./second-approval.rules.ts";
 
 type ProposalStateDeps = Pick<Deps, "clock" | "registry" | "seatChanges">;
 
@@ -17,10 +17,7 @@ const recentLogEntryCount = 200;
  * Loads a proposal's state: `waiting` if it can still be approved, otherwise its answer or the
  * reason it no longer can.
  */
-export const loadProposalState = async (
-  deps: ProposalStateDeps,
-  proposal: SeatProposal,
-): Promise<ProposalState> => {
+export const loadProposalState = async (deps: ProposalStateDeps, proposal: SeatProposal): Promise<ProposalState> => {
   if (proposal.answer) return proposal.answer.given;
   const { ends, expires, from, seat } = proposal;
   const now = deps.clock.now();
@@ -34,9 +31,7 @@ export const loadProposalState = async (
   if (changed) return "changed";
   if (seat.role !== "administrator" || from === undefined || ends === undefined) return "waiting";
   const ending = { personId: from, until: ends };
-  return leavesNoAdministrator(seats, ending, [], toLocalDate(now))
-    ? "lastAdministrator"
-    : "waiting";
+  return leavesNoAdministrator(seats, ending, [], toLocalDate(now)) ? "lastAdministrator" : "waiting";
 };
 
 /** Returns the proposals that can still be approved. */
@@ -60,10 +55,7 @@ const isOvertaken = async (deps: ProposalStateDeps, proposal: SeatProposal): Pro
     : hasSubjectGone(await loadProposalFacts(deps, proposal), toLocalDate(deps.clock.now()));
 };
 
-const isChanged = async (
-  { registry, seatChanges }: ProposalStateDeps,
-  proposal: SeatProposal,
-): Promise<boolean> => {
+const isChanged = async ({ registry, seatChanges }: ProposalStateDeps, proposal: SeatProposal): Promise<boolean> => {
   const { by, from, merges, to } = proposal;
   const [people, addressOwner, alliances, recent] = await Promise.all([
     registry.findPeople([by.personId, to.personId, ...(from === undefined ? [] : [from])]),
@@ -71,8 +63,6 @@ const isChanged = async (
     registry.findOrganisations(merges ? [merges.heir.id, ...merges.heir.predecessors] : []),
     seatChanges.listEvents(recentLogEntryCount),
   ]);
-  const log = recent.some((entry) => isProposalLogEntry(proposal, entry))
-    ? recent
-    : await seatChanges.listEvents();
+  const log = recent.some((entry) => isProposalLogEntry(proposal, entry)) ? recent : await seatChanges.listEvents();
   return haveProposalDetailsChanged(proposal, { people, addressOwner, alliances, log });
 };

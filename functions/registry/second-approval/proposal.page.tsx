@@ -1,35 +1,30 @@
-import { standInRow } from "../seats/stand-in/stand-in.rules.ts";
 import { decisionSigningCapacities } from "../../../schemas/catalogue/documents/signing-capacities.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { SeatProposal } from "../../../schemas/registry/seat-change.ts";
+import { formatDateTime, dayBefore, toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
 import { Button } from "../../platform/components/forms/button.tsx";
 import { CsrfField } from "../../platform/components/forms/field.tsx";
-import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import { Notice } from "../../platform/components/notice.tsx";
 import {
   passkeyFormAttributes,
   type PasskeyRequest,
   PasskeyFields,
   PasskeyRejectedNotice,
 } from "../../platform/components/forms/passkey-fields.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import {
-  formatDateTime,
-  dayBefore,
-  toLocalDate,
-  formatLongDate,
-} from "../../../schemas/values/dates.ts";
-import { pagePathname } from "../../platform/pure/page-context.ts";
-import { normaliseMailbox } from "../../platform/pure/people/same-person.ts";
-import { RegulationDetails, SimulationResults } from "../vote-regulations/rule-simulation.page.tsx";
-import type { RuleSimulation } from "../vote-regulations/rule-simulation.rules.ts";
-import type { ProposalState } from "./second-approval.rules.ts";
-import { registryMessages } from "../registry.messages.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
-import { changeKind, proposalForm } from "./proposal-form.rules.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
+import { normaliseMailbox } from "../../platform/pure/people/same-person.ts";
+import { registryMessages } from "../registry.messages.ts";
+import { standInRow } from "../seats/stand-in/stand-in.rules.ts";
+import { RegulationDetails, SimulationResults } from "../vote-regulations/rule-simulation.page.tsx";
+import type { RuleSimulation } from "../vote-regulations/rule-simulation.rules.ts";
 import { approvalMessages } from "./agree.messages.ts";
+import { changeKind, proposalForm } from "./proposal-form.rules.ts";
+import type { ProposalState } from "./second-approval.rules.ts";
 
 type Props = {
   readonly proposal: SeatProposal;
@@ -76,14 +71,10 @@ export const ProposalPage = (props: Props) => {
       <Layout title={title}>
         <PageHead
           title={title}
-          caption={
-            nonSeatMessages?.title ?? registryMessages[language].roleNames[proposal.seat.role]
-          }
+          caption={nonSeatMessages?.title ?? registryMessages[language].roleNames[proposal.seat.role]}
         />
         <Notice kind={state === "agreed" ? "done" : "info"} title={detail}>
-          {answer && (
-            <p>{messages.answered(answer.by.name, formatDateTime(answer.at, language))}</p>
-          )}
+          {answer && <p>{messages.answered(answer.by.name, formatDateTime(answer.at, language))}</p>}
           <p>{messages.done}</p>
         </Notice>
         <ProposalDetails {...props} />
@@ -102,12 +93,7 @@ export const ProposalPage = (props: Props) => {
       <ProposalDetails {...props} />
       {duringVote && (
         <Notice kind="warning" title={messages.duringVote.title}>
-          <p>
-            {messages.duringVote.detail(
-              duringVote.title,
-              formatDateTime(duringVote.closesAt, language),
-            )}
-          </p>
+          <p>{messages.duringVote.detail(duringVote.title, formatDateTime(duringVote.closesAt, language))}</p>
         </Notice>
       )}
       {usesProposersMailbox(proposal) && (
@@ -120,9 +106,7 @@ export const ProposalPage = (props: Props) => {
           simulation={props.rehearsal}
           more={
             <p>
-              <a href={`?after=${encodeURIComponent(props.rehearsal.next ?? "")}`}>
-                {messages.regulation.more}
-              </a>
+              <a href={`?after=${encodeURIComponent(props.rehearsal.next ?? "")}`}>{messages.regulation.more}</a>
             </p>
           }
         />
@@ -161,8 +145,7 @@ const effectiveLastDay = (ends: LocalDate, { proposal, state, today }: Props): L
 const firstDayRows = ({ proposal, state, today }: Props) => {
   const { language } = usePageContext();
   const { standsIn, answer } = proposal;
-  if (state !== "waiting" && state !== "agreed")
-    return standsIn ? [standInRow(standsIn, language)] : [];
+  if (state !== "waiting" && state !== "agreed") return standsIn ? [standInRow(standsIn, language)] : [];
   const earliest = answer ? toLocalDate(answer.at) : today;
   if (standsIn) {
     const from = standsIn.from > earliest ? standsIn.from : earliest;
@@ -222,9 +205,7 @@ const ProposalDetails = (props: Props) => {
               value: formatLongDate(effectiveLastDay(proposal.ends, props), language),
             },
         ...firstDayRows(props),
-        ...(signsAs === undefined
-          ? []
-          : [{ label: messages.signsAs, value: signing[signsAs].label }]),
+        ...(signsAs === undefined ? [] : [{ label: messages.signsAs, value: signing[signsAs].label }]),
         ...reasonRows,
       ]}
     />

@@ -1,24 +1,24 @@
-import { seatRules } from "../../../schemas/catalogue/seat-rules.ts";
 import type { SigningCapacity } from "../../../schemas/catalogue/documents/signing-capacities.ts";
-import type { Id } from "../../../schemas/primitives.ts";
+import { seatRules } from "../../../schemas/catalogue/seat-rules.ts";
 import { linkTokenPlaceholder, type Mail } from "../../../schemas/messaging/mail.ts";
+import type { Id } from "../../../schemas/primitives.ts";
 import type { Person, PersonRole, Seat } from "../../../schemas/registry/registry.ts";
 import type { NewSeatEvent, SeatProposal } from "../../../schemas/registry/seat-change.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { mergerLogFacts, type Merger } from "../../../schemas/rules/registry/merger.rules.ts";
 import { dayBefore, endOfDay } from "../../../schemas/values/dates.ts";
+import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
-import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { SeatHolder } from "../../ports/registry/registry.ts";
-import { seatEndingProposedMail } from "../seats/end-role/ending.mails.ts";
 import { mergerProposedMail } from "../merge/merger.mails.ts";
-import { mergerLogFacts, type Merger } from "../../../schemas/rules/registry/merger.rules.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
+import { seatEndingProposedMail } from "../seats/end-role/ending.mails.ts";
 import { seatChangeLogFacts } from "../seats/hand-over/hand-over-seat.ts";
-import { loadProposalState } from "./proposal-state.ts";
 import { seatProposedMail, markUrgent } from "../seats/seat-changes.mails.ts";
-import { regulationLogFacts } from "../vote-regulations/regulation.rules.ts";
 import { regulationProposedMail } from "../vote-regulations/regulation.mails.ts";
+import { regulationLogFacts } from "../vote-regulations/regulation.rules.ts";
+import { loadProposalState } from "./proposal-state.ts";
 import { findSecondApprovers } from "./second-approval.ts";
 
 /**
@@ -43,9 +43,7 @@ type ProposalInput = {
 };
 
 /** `nobody`: no second approver is available, so nothing was stored. */
-type ProposeResult =
-  | { readonly outcome: "proposed"; readonly proposal: SeatProposal }
-  | { readonly outcome: "nobody" };
+type ProposeResult = { readonly outcome: "proposed"; readonly proposal: SeatProposal } | { readonly outcome: "nobody" };
 
 /**
  * Stores a proposal for a registry change that needs a second approval, and emails every possible
@@ -99,10 +97,7 @@ export const nonSeatLogFacts = ({
 }: SeatProposal): Readonly<Record<string, string>> | undefined =>
   merges ? mergerLogFacts(merges, reason) : regulates && regulationLogFacts(regulates);
 
-const buildProposal = (
-  { clock, hasher }: Pick<Deps, "clock" | "hasher">,
-  input: ProposalInput,
-): SeatProposal => {
+const buildProposal = ({ clock, hasher }: Pick<Deps, "clock" | "hasher">, input: ProposalInput): SeatProposal => {
   const {
     by,
     seat,
@@ -137,8 +132,7 @@ const buildProposal = (
     ...(standsIn ? [standsIn.from, standsIn.until] : []),
   ];
   const expires = dueAfterWorkingDays(at, seatRules.workingDaysToAgree);
-  const deadlineDay =
-    standsIn?.until ?? regulates?.from ?? (merges?.undone && dayBefore(merges.heir.from));
+  const deadlineDay = standsIn?.until ?? regulates?.from ?? (merges?.undone && dayBefore(merges.heir.from));
   const deadline = deadlineDay && endOfDay(deadlineDay);
   return {
     id: `h-${hasher(JSON.stringify(idParts)).slice(0, 16)}` satisfies Id,

@@ -1,9 +1,9 @@
 import { seatRules } from "../../../schemas/catalogue/seat-rules.ts";
-import { mayBeSamePerson } from "../../platform/pure/people/same-person.ts";
+import type { Instant, LocalDate } from "../../../schemas/primitives.ts";
 import type { Person, PersonRole } from "../../../schemas/registry/registry.ts";
 import type { SeatProposal } from "../../../schemas/registry/seat-change.ts";
 import { areIndependent } from "../../platform/pure/people/independence.ts";
-import type { Instant, LocalDate } from "../../../schemas/primitives.ts";
+import { mayBeSamePerson } from "../../platform/pure/people/same-person.ts";
 
 type Holder = { readonly person: Person; readonly role: PersonRole };
 
@@ -41,9 +41,7 @@ export const selectSecondApprovers = (
     [person, ...accountsOf(person)].some((account) =>
       proposers.some((proposer) => !areIndependent(proposer, account, at)),
     );
-  const leaving = holders.filter(
-    (candidate) => candidate.person.id === parties.from && !isLinkedToProposer(candidate),
-  );
+  const leaving = holders.filter((candidate) => candidate.person.id === parties.from && !isLinkedToProposer(candidate));
   const withoutRecipient = (approvers: readonly Holder[]) =>
     uniqueByPerson(approvers.filter((other) => !isRecipient(other, parties)));
   const others = [...holders, ...overseers].filter((candidate) => !isLinkedToProposer(candidate));
@@ -52,9 +50,7 @@ export const selectSecondApprovers = (
   // cannot be the only approver.
   // The same holds for the absent holders for whom a stand-in is proposed.
   const mayBeAway = parties.standsIn ? holders : parties.corrects && leaving;
-  const reachable = mayBeAway
-    ? withoutRecipient(others.filter((other) => !mayBeAway.includes(other)))
-    : approvers;
+  const reachable = mayBeAway ? withoutRecipient(others.filter((other) => !mayBeAway.includes(other))) : approvers;
   return reachable.length > 0
     ? approvers
     : withoutRecipient([...approvers, ...heads.filter((head) => !isLinkedToProposer(head))]);
@@ -65,43 +61,27 @@ export const selectSecondApprovers = (
  * impersonator.
  */
 const isRecipient = ({ person }: Holder, { to, from }: ProposalParties): boolean =>
-  to !== undefined &&
-  person.id !== from &&
-  (to.personId === person.id || mayBeSamePerson(to, person));
+  to !== undefined && person.id !== from && (to.personId === person.id || mayBeSamePerson(to, person));
 
 /**
  * Returns whether a person is still setting up a new system and may fill seats without approval: no
  * one else has ever held a decision-making seat, except people whom this person appointed recently.
  */
-export const isInitialSetup = (
-  decidingTerms: readonly PersonRole[],
-  personId: string,
-  today: LocalDate,
-): boolean =>
+export const isInitialSetup = (decidingTerms: readonly PersonRole[], personId: string, today: LocalDate): boolean =>
   decidingTerms.every(
     (role) =>
-      role.personId === personId ||
-      (role.givenBy?.includes(personId) === true && isRecentAppointment(role, today)),
+      role.personId === personId || (role.givenBy?.includes(personId) === true && isRecentAppointment(role, today)),
   );
 
 const isRecentAppointment = ({ from }: PersonRole, today: LocalDate): boolean =>
   Date.parse(today) - Date.parse(from) < seatRules.coolingOffDays * 86_400_000;
 
 const uniqueByPerson = (approvers: readonly Holder[]): Holder[] =>
-  approvers.filter(
-    ({ person }, index) => approvers.findIndex((other) => other.person.id === person.id) === index,
-  );
+  approvers.filter(({ person }, index) => approvers.findIndex((other) => other.person.id === person.id) === index);
 
 /**
  * State of a registry proposal. `overtaken`: its purpose was met another way. `changed`: something
  * that it shows has changed. `lastAdministrator`: approving it would leave a day without an
  * administrator.
  */
-export type ProposalState =
-  | "waiting"
-  | "agreed"
-  | "refused"
-  | "lapsed"
-  | "overtaken"
-  | "changed"
-  | "lastAdministrator";
+export type ProposalState = "waiting" | "agreed" | "refused" | "lapsed" | "overtaken" | "changed" | "lastAdministrator";

@@ -1,17 +1,13 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
+import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Person, RoleName, Seat } from "../../../schemas/registry/registry.ts";
+import type { OpenVote } from "../../../schemas/registry/seat-change.ts";
+import { isDecidingRole, isGuardedSeat } from "../../../schemas/rules/registry/seat-log.rules.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { SeatHolder } from "../../ports/registry/registry.ts";
-import {
-  isInitialSetup,
-  selectSecondApprovers,
-  type ProposalParties,
-} from "./second-approval.rules.ts";
-import { isDecidingRole, isGuardedSeat } from "../../../schemas/rules/registry/seat-log.rules.ts";
 import { findOpenVote } from "../../votes/seats/open-ballots.ts";
-import type { OpenVote } from "../../../schemas/registry/seat-change.ts";
-import type { LocalDate } from "../../../schemas/primitives.ts";
+import { isInitialSetup, selectSecondApprovers, type ProposalParties } from "./second-approval.rules.ts";
 
 /** Loads the people who may currently give the second approval for a proposal. */
 export async function findSecondApprovers(
@@ -48,9 +44,7 @@ async function loadReviewers(
 ): Promise<SeatHolder[]> {
   const unit = await registry.findOrganisation(organisationId);
   const alliance = unit && (await registry.findAllianceByProvince(unit.province, today));
-  return alliance
-    ? registry.listSeatHolders({ role: "reviewer", organisationId: alliance.id }, today)
-    : [];
+  return alliance ? registry.listSeatHolders({ role: "reviewer", organisationId: alliance.id }, today) : [];
 }
 
 /**

@@ -14,9 +14,7 @@ export const wholeCountry = "all";
 
 export const provinceForm = (language: Language, alliances: readonly Organisation[]) => {
   const messages = chooseProvinceMessages[language];
-  const provinces = alliances
-    .map(({ province }) => province)
-    .toSorted((a, b) => a.localeCompare(b, "vi"));
+  const provinces = alliances.map(({ province }) => province).toSorted((a, b) => a.localeCompare(b, "vi"));
   return defineForm(language, {
     province: field.choice({
       label: messages.province,

@@ -8,9 +8,7 @@ import { type SetupState, type SetupTask, buildSetupTasks } from "./setup.rules.
  * mode.
  */
 export const canSeeSetupTasks = ({ viewer, demoPeople = "" }: PageContext): boolean =>
-  viewer !== undefined &&
-  findViewerSeat(viewer, ["administrator"]) !== undefined &&
-  demoPeople === "";
+  viewer !== undefined && findViewerSeat(viewer, ["administrator"]) !== undefined && demoPeople === "";
 
 /** Returns the setup checklist while any task is unfinished, otherwise an empty list. */
 export const pendingSetupChecklist = (

@@ -1,11 +1,5 @@
 import type { Instant } from "../../../schemas/primitives.ts";
-import type {
-  Cluster,
-  Organisation,
-  Person,
-  PersonRole,
-  Season,
-} from "../../../schemas/registry/registry.ts";
+import type { Cluster, Organisation, Person, PersonRole, Season } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { isListedOrganisation } from "../../platform/pure/join-status.ts";
 import { areIndependent } from "../../platform/pure/people/independence.ts";
@@ -29,15 +23,10 @@ export type ProvinceSetup = {
 };
 
 /** A province needs no desk, chairman, council, cluster or seal. */
-export function buildProvinceTasks(
-  state: SetupState,
-  province: ProvinceSetup,
-): readonly SetupTask[] {
+export function buildProvinceTasks(state: SetupState, province: ProvinceSetup): readonly SetupTask[] {
   const { day, officers, administrator } = state;
   const { now, alliance, holders, blocs, seasons } = province;
-  const reviewers = holders.filter(
-    ({ role }) => role.role === "reviewer" && role.organisationId === alliance.id,
-  );
+  const reviewers = holders.filter(({ role }) => role.role === "reviewer" && role.organisationId === alliance.id);
   const checkers = [
     ...reviewers,
     ...holders.filter(({ role }) => role.role === "desk" || role.role === "administrator"),
@@ -46,8 +35,7 @@ export function buildProvinceTasks(
     checkers.some((other) => areIndependent(person, other.person, now));
   // Only a reviewer can open the pages of blocs and seasons.
   const isReviewer = reviewers.some(({ person }) => person.id === administrator.id);
-  const reviewerHref = (path: string) =>
-    isReviewer ? `${path}?alliance=${alliance.id}` : undefined;
+  const reviewerHref = (path: string) => (isReviewer ? `${path}?alliance=${alliance.id}` : undefined);
   const appointReviewer = appointUrl(alliance.id, "reviewer");
   return [
     buildOwnNameTask(state),

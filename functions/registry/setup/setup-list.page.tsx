@@ -1,12 +1,12 @@
+import type { LegalRowOf } from "../../../schemas/law/legal-register.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
+import { UnconfirmedTextsNotice } from "../../decisions/document/draft-warnings.page.tsx";
 import { type Task, TaskList } from "../../platform/components/task-list.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import type { SetupTask } from "./setup.rules.ts";
 import { setupMessages } from "./setup.messages.ts";
-import { UnconfirmedTextsNotice } from "../../decisions/document/draft-warnings.page.tsx";
-import type { LegalRowOf } from "../../../schemas/law/legal-register.ts";
+import type { SetupTask } from "./setup.rules.ts";
 
 type Props = {
   readonly tasks: readonly SetupTask[];

@@ -1,9 +1,7 @@
 import { defineMessages } from "../../platform/messages/catalogue.ts";
 
 const formatNameList = (names: readonly string[], others: (count: number) => string): string =>
-  names.length > 3
-    ? `${names.slice(0, 3).join(", ")} ${others(names.length - 3)}`
-    : names.join(", ");
+  names.length > 3 ? `${names.slice(0, 3).join(", ")} ${others(names.length - 3)}` : names.join(", ");
 
 /**
  * Messages for the checklist that guides an administrator from an empty system to the first

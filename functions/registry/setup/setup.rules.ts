@@ -2,16 +2,11 @@ import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance
 import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation, Person, Season } from "../../../schemas/registry/registry.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
 import type { OperatorSettings } from "../../../schemas/runtime/env.ts";
 import { isInForce } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
 import { isListedOrganisation } from "../../platform/pure/join-status.ts";
-import {
-  appointUrl,
-  findUnstaffedAlliances,
-  isSeatHeld,
-  type Staffing,
-} from "./vacancies.rules.ts";
+import { appointUrl, findUnstaffedAlliances, isSeatHeld, type Staffing } from "./vacancies.rules.ts";
 
 /** The registry data from which a new system's setup progress is derived. */
 export type SetupState = Staffing & {
@@ -65,8 +60,7 @@ export type SetupTask = {
 /** Returns every setup task in the recommended order, with its status and the URL of its page. */
 export const buildSetupTasks = (state: SetupState): readonly SetupTask[] => {
   const { seats, clusters } = state;
-  const isHeld = (role: "chairman" | "council-chair" | "desk") =>
-    isSeatHeld(seats, role, nationalAllianceId);
+  const isHeld = (role: "chairman" | "council-chair" | "desk") => isSeatHeld(seats, role, nationalAllianceId);
   const singleHolderTask = (name: "chairman" | "desk"): SetupTask => ({
     name,
     done: isHeld(name),
@@ -75,14 +69,9 @@ export const buildSetupTasks = (state: SetupState): readonly SetupTask[] => {
   const hasChair = isHeld("council-chair");
   // A chair who is also a member has only one ballot.
   const council = new Set(
-    seats.flatMap(({ role, personId }) =>
-      role === "council-chair" || role === "council-member" ? [personId] : [],
-    ),
+    seats.flatMap(({ role, personId }) => (role === "council-chair" || role === "council-member" ? [personId] : [])),
   );
-  const missingMembers = Math.max(
-    sessionRules.minVotersForSecrecy - council.size,
-    hasChair ? 0 : 1,
-  );
+  const missingMembers = Math.max(sessionRules.minVotersForSecrecy - council.size, hasChair ? 0 : 1);
   const unstaffed = findUnstaffedAlliances(state);
   const [first] = unstaffed;
   return [
@@ -117,10 +106,7 @@ export const buildOwnNameTask = ({ administrator }: SetupState): SetupTask => ({
 });
 
 /** The settings that every system needs, whomever it serves. */
-export const buildSettingTasks = (
-  state: SetupState,
-  helpLineHref: string,
-): readonly SetupTask[] => [
+export const buildSettingTasks = (state: SetupState, helpLineHref: string): readonly SetupTask[] => [
   {
     name: "help-line",
     done: !isSampleHelpLine(state.helpLine),
@@ -140,21 +126,16 @@ export const buildSettingTasks = (
 const buildClustersTask = (state: SetupState): SetupTask => {
   const { day, year, seats, clusters } = state;
   const alliances = state.alliances.filter((alliance) => isInForce(alliance, day));
-  const others = alliances.filter(
-    ({ id }) => !clusters.some(({ members }) => members.includes(id)),
-  );
+  const others = alliances.filter(({ id }) => !clusters.some(({ members }) => members.includes(id)));
   const outside = others.filter(({ id }) => isSeatHeld(seats, "reviewer", id));
   const leaders = findUnstaffedAlliances(state).filter(
-    ({ id, roles }) =>
-      roles.includes("cluster-voter") && clusters.some(({ leader }) => leader === id),
+    ({ id, roles }) => roles.includes("cluster-voter") && clusters.some(({ leader }) => leader === id),
   );
   const [leader] = leaders;
   return {
     name: "clusters",
     done: clusters.length > 0 && outside.length === 0 && !leader,
-    href: leader
-      ? appointUrl(leader.id, ...leader.roles)
-      : `${routes.registrySubject("clusters")}?year=${year}`,
+    href: leader ? appointUrl(leader.id, ...leader.roles) : `${routes.registrySubject("clusters")}?year=${year}`,
     coverage: { year, inClusters: alliances.length - others.length, all: alliances.length },
     lacking: leaders.map(({ name }) => name),
     outside: outside.map(({ name }) => name),
@@ -173,9 +154,7 @@ const buildOfficersTask = ({ day, officers, alliances, seats }: SetupState): Set
   );
   const [first] = unreviewed;
   const hasApplicant = officers.some(({ joining }) => joining && !joining.answer);
-  const unitsUrl = hasApplicant
-    ? routes.registryOrganisations()
-    : routes.registryOrganisation("new");
+  const unitsUrl = hasApplicant ? routes.registryOrganisations() : routes.registryOrganisation("new");
   return {
     name: "officers",
     done: units.some(({ province }) => !unreviewed.some((one) => one.province === province)),
@@ -184,13 +163,8 @@ const buildOfficersTask = ({ day, officers, alliances, seats }: SetupState): Set
   };
 };
 
-export const buildSeasonTask = ({
-  day,
-  seasons,
-}: Pick<SetupState, "day" | "seasons">): SetupTask => {
-  const [next] = seasons
-    .filter(({ closes }) => day <= closes)
-    .toSorted((a, b) => a.opens.localeCompare(b.opens));
+export const buildSeasonTask = ({ day, seasons }: Pick<SetupState, "day" | "seasons">): SetupTask => {
+  const [next] = seasons.filter(({ closes }) => day <= closes).toSorted((a, b) => a.opens.localeCompare(b.opens));
   if (!next) return { name: "season", done: false, href: routes.newSeason() };
   if (next.opens <= day) return { name: "season", done: true };
   return { name: "season", done: false, href: routes.registrySeason(next.id), opens: next.opens };
@@ -200,5 +174,4 @@ export const isOperatorNamed = (operator: OperatorSettings | undefined): boolean
   operator !== undefined && !Object.values(operator).includes("");
 
 /** Returns whether the help line is unset or still the sample number. */
-export const isSampleHelpLine = (line: string | undefined): boolean =>
-  line === undefined || line.includes("(số mẫu)");
+export const isSampleHelpLine = (line: string | undefined): boolean => line === undefined || line.includes("(số mẫu)");

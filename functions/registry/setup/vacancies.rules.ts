@@ -1,13 +1,8 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type {
-  Cluster,
-  Organisation,
-  PersonRole,
-  RoleName,
-} from "../../../schemas/registry/registry.ts";
-import { isInForce } from "../../../schemas/values/dates.ts";
+import type { Cluster, Organisation, PersonRole, RoleName } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { isInForce } from "../../../schemas/values/dates.ts";
 
 /** Who holds which seat on a day, and which alliances need holders. */
 export type Staffing = {
@@ -30,30 +25,17 @@ export type Vacancy = {
 export const appointUrl = (organisationId: string, ...roles: readonly RoleName[]): string =>
   `${routes.registryOrganisationPeople(organisationId)}?${roles.map((role) => `role=${role}`).join("&")}`;
 
-export const isSeatHeld = (
-  seats: Staffing["seats"],
-  role: RoleName,
-  organisationId: string,
-): boolean => seats.some((seat) => seat.role === role && seat.organisationId === organisationId);
+export const isSeatHeld = (seats: Staffing["seats"], role: RoleName, organisationId: string): boolean =>
+  seats.some((seat) => seat.role === role && seat.organisationId === organisationId);
 
 /** Finds the clusters' members that lack a reviewer or a voter. */
-export const findUnstaffedAlliances = ({
-  day,
-  seats,
-  clusters,
-  alliances,
-}: Staffing): Required<Vacancy>[] =>
+export const findUnstaffedAlliances = ({ day, seats, clusters, alliances }: Staffing): Required<Vacancy>[] =>
   alliances
-    .filter(
-      (alliance) =>
-        isInForce(alliance, day) && clusters.some(({ members }) => members.includes(alliance.id)),
-    )
+    .filter((alliance) => isInForce(alliance, day) && clusters.some(({ members }) => members.includes(alliance.id)))
     .map(({ id, name }) => ({
       id,
       name,
-      roles: (["reviewer", "cluster-voter"] as const).filter(
-        (role) => !isSeatHeld(seats, role, id),
-      ),
+      roles: (["reviewer", "cluster-voter"] as const).filter((role) => !isSeatHeld(seats, role, id)),
     }))
     .filter(({ roles }) => roles.length > 0);
 
@@ -61,8 +43,7 @@ export const findOwnAlliance = (
   alliances: readonly Organisation[],
   ownProvince: string | undefined,
   day: LocalDate,
-): Organisation | undefined =>
-  alliances.find((one) => one.province === ownProvince && isInForce(one, day));
+): Organisation | undefined => alliances.find((one) => one.province === ownProvince && isInForce(one, day));
 
 const nationalRoles = ["desk", "chairman", "council-chair", "council-member"] as const;
 
@@ -70,15 +51,9 @@ const nationalRoles = ["desk", "chairman", "council-chair", "council-member"] as
 export const findVacancies = (staffing: Staffing): Vacancy[] => {
   const { day, seats, alliances, ownProvince } = staffing;
   const own = findOwnAlliance(alliances, ownProvince, day);
-  if (own)
-    return isSeatHeld(seats, "reviewer", own.id)
-      ? []
-      : [{ id: own.id, name: own.name, roles: ["reviewer"] }];
+  if (own) return isSeatHeld(seats, "reviewer", own.id) ? [] : [{ id: own.id, name: own.name, roles: ["reviewer"] }];
   const roles = nationalRoles.filter((role) => !isSeatHeld(seats, role, nationalAllianceId));
-  return [
-    ...(roles.length > 0 ? [{ id: nationalAllianceId, roles }] : []),
-    ...findUnstaffedAlliances(staffing),
-  ];
+  return [...(roles.length > 0 ? [{ id: nationalAllianceId, roles }] : []), ...findUnstaffedAlliances(staffing)];
 };
 
 export const countVacantSeats = (vacancies: readonly Vacancy[]): number =>

@@ -5,9 +5,6 @@ type Calendar = { readonly seasons: readonly Season[]; readonly campaigns: reado
 
 /** Loads all seasons, and the campaigns that have a season or have been launched. */
 export const loadCalendar = async (registry: Deps["registry"]): Promise<Calendar> => {
-  const [seasons, years] = await Promise.all([
-    registry.listSeasons(),
-    registry.listCampaignYears(),
-  ]);
+  const [seasons, years] = await Promise.all([registry.listSeasons(), registry.listCampaignYears()]);
   return { seasons, campaigns: await registry.findCampaignsForSeasons([...seasons, ...years]) };
 };

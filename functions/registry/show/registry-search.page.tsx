@@ -1,17 +1,12 @@
 import type { Organisation } from "../../../schemas/registry/registry.ts";
-import { matchesSearch } from "../../../schemas/values/normalise-text.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { matchesSearch } from "../../../schemas/values/normalise-text.ts";
 import { Button } from "../../platform/components/forms/button.tsx";
 import { TextField } from "../../platform/components/forms/field.tsx";
 import { LinkList } from "../../platform/components/link-list.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import {
-  RoleFilterForm,
-  type RolesProps,
-  RolesTable,
-  WiderSearchLink,
-} from "../seats/list/registry-roles.page.tsx";
 import { registryMessages } from "../registry.messages.ts";
+import { RoleFilterForm, type RolesProps, RolesTable, WiderSearchLink } from "../seats/list/registry-roles.page.tsx";
 import { SubjectLayout } from "./subject-layout.page.tsx";
 import { subjectMessages } from "./subjects.messages.ts";
 
@@ -52,11 +47,7 @@ export const RegistrySearchPage = (props: Props) => {
         <h2 id="roles">{messages.titles.roles}</h2>
         <RolesTable {...props} />
       </section>
-      {unitSearch ? (
-        <FoundUnits search={filter.search} {...unitSearch} />
-      ) : (
-        <WiderSearchLink filter={filter} />
-      )}
+      {unitSearch ? <FoundUnits search={filter.search} {...unitSearch} /> : <WiderSearchLink filter={filter} />}
     </SubjectLayout>
   );
 };
@@ -69,8 +60,7 @@ const FoundUnits = ({ search, units, hasMore, isByEnd, alliances }: FormProps & 
     `${routes.registryOrganisations()}?${name}=${encodeURIComponent(value)}`;
   // Alliances are not in the index of unit names. Only the province tells their names apart.
   const named = alliances.filter(
-    ({ name, province }) =>
-      matchesSearch(name, search) && !matchesSearch(name.replace(province, ""), search),
+    ({ name, province }) => matchesSearch(name, search) && !matchesSearch(name.replace(province, ""), search),
   );
   const items = [
     ...named.map(({ province }) => ({
@@ -88,14 +78,10 @@ const FoundUnits = ({ search, units, hasMore, isByEnd, alliances }: FormProps & 
       <h2 id="units">{messages.units}</h2>
       {items.length > 0 && <LinkList items={items} />}
       {hasMore && <p role="status">{messages.moreUnits}</p>}
-      {items.length === 0 && !hasMore && (
-        <p class="empty">{isByEnd ? messages.noUnitsByEnd : messages.noUnits}</p>
-      )}
+      {items.length === 0 && !hasMore && <p class="empty">{isByEnd ? messages.noUnitsByEnd : messages.noUnits}</p>}
       {isByEnd && (
         <p>
-          <a href={`${routes.registry()}?q=${encodeURIComponent(search)}&anywhere=yes#units`}>
-            {messages.anywhere}
-          </a>
+          <a href={`${routes.registry()}?q=${encodeURIComponent(search)}&anywhere=yes#units`}>{messages.anywhere}</a>
         </p>
       )}
       <p>

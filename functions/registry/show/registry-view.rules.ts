@@ -45,8 +45,8 @@ export const readYear = (query: URLSearchParams): number | undefined =>
 
 /** Returns the year whose clusters new dossiers go to: the open annual season's, or else today's. */
 export const currentClusterYear = (seasons: readonly Season[], day: LocalDate): number =>
-  seasons.find(({ kind, opens, closes }) => kind === "annual" && opens <= day && day <= closes)
-    ?.year ?? Number(day.slice(0, 4));
+  seasons.find(({ kind, opens, closes }) => kind === "annual" && opens <= day && day <= closes)?.year ??
+  Number(day.slice(0, 4));
 
 type ClusterRecords = Pick<ClustersView, "year" | "clusters" | "alliances"> & {
   readonly day: LocalDate;

@@ -1,25 +1,20 @@
+import { listUnconfirmedTexts } from "../../../schemas/law/legal-register.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { findViewerSeat } from "../../platform/pure/permissions.ts";
+import { registryMessages } from "../registry.messages.ts";
+import { SetupChecklist } from "../setup/setup-list.page.tsx";
+import type { SetupTask } from "../setup/setup.rules.ts";
+import { RegistrySearchForm } from "./registry-search.page.tsx";
+import type { ClustersView, HandOverSummary, PendingProposal, registryNotices } from "./registry-view.rules.ts";
 import { authorityMessages } from "./sections/authority.messages.ts";
 import { ProposalsTable } from "./sections/registry-authority.page.tsx";
 import { SeasonsTable } from "./sections/registry-calendar.page.tsx";
 import { RegistryClusters } from "./sections/registry-clusters.page.tsx";
-import { RegistrySearchForm } from "./registry-search.page.tsx";
-import type {
-  ClustersView,
-  HandOverSummary,
-  PendingProposal,
-  registryNotices,
-} from "./registry-view.rules.ts";
-import { registryMessages } from "../registry.messages.ts";
-import { SetupChecklist } from "../setup/setup-list.page.tsx";
-import type { SetupTask } from "../setup/setup.rules.ts";
 import { describeSubjects, type RegistryFacts } from "./subject-states.rules.ts";
 import { subjectMessages } from "./subjects.messages.ts";
-import { listUnconfirmedTexts } from "../../../schemas/law/legal-register.rules.ts";
 
 type Props = {
   readonly facts: RegistryFacts;
@@ -41,10 +36,7 @@ export const RegistryPage = (props: Props) => {
   const { title } = registryMessages[language];
   const { links, seasonsOf } = subjectMessages[language];
   // A subject's anchor is on its line, unless the page also shows the subject in full.
-  const shownInFull = [
-    ...(selectedYear ? ["seasons", "clusters"] : []),
-    ...(proposed ? ["proposals"] : []),
-  ];
+  const shownInFull = [...(selectedYear ? ["seasons", "clusters"] : []), ...(proposed ? ["proposals"] : [])];
   return (
     <Layout title={title} width="board">
       <CompletedAction {...props} />

@@ -8,13 +8,15 @@ import { audiences } from "../../platform/pure/audiences.ts";
 import { isListedOrganisation } from "../../platform/pure/join-status.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { findSecondApprovers } from "../second-approval/second-approval.ts";
-import { loadCalendar } from "./load-calendar.ts";
-import { loadPendingProposals } from "./load-proposals.ts";
 import { loadRoles } from "../seats/list/load-roles.ts";
+import { selectListPage } from "../seats/list/paging.rules.ts";
+import { readRoleFilter } from "../seats/list/role-filter.rules.ts";
+import { findSecondApprovers } from "../second-approval/second-approval.ts";
 import { loadProvinceSetup } from "../setup/load-province-setup.ts";
 import { canSeeSetupTasks, pendingSetupChecklist } from "../setup/open-tasks.rules.ts";
-import { selectListPage } from "../seats/list/paging.rules.ts";
+import type { SetupState } from "../setup/setup.rules.ts";
+import { loadCalendar } from "./load-calendar.ts";
+import { loadPendingProposals } from "./load-proposals.ts";
 import { RegistrySearchPage } from "./registry-search.page.tsx";
 import {
   buildClustersView,
@@ -24,8 +26,6 @@ import {
   registryNotices,
 } from "./registry-view.rules.ts";
 import { RegistryPage } from "./registry.page.tsx";
-import { readRoleFilter } from "../seats/list/role-filter.rules.ts";
-import type { SetupState } from "../setup/setup.rules.ts";
 
 const dependencies = [providers.clock, providers.registry, providers.seatChanges];
 type RegistryDeps = DepsFrom<typeof dependencies>;
@@ -78,21 +78,19 @@ const showStartPage = async (
     ]);
     return { year, clusters, previousClusters, isCurrentYear: year === currentYear };
   };
-  const [calendar, ofYear, proposals, seats, alliances, regulations, legalChanges, officers] =
-    await Promise.all([
-      loadCalendar(registry),
-      loadClusters(),
-      loadPendingProposals(deps),
-      registry.listNonOfficerSeats(day),
-      registry.listAlliances(),
-      registry.listRegulations(),
-      registry.listLegalChanges(),
-      showsSetup ? loadOfficerUnits(registry, day) : undefined,
-    ]);
+  const [calendar, ofYear, proposals, seats, alliances, regulations, legalChanges, officers] = await Promise.all([
+    loadCalendar(registry),
+    loadClusters(),
+    loadPendingProposals(deps),
+    registry.listNonOfficerSeats(day),
+    registry.listAlliances(),
+    registry.listRegulations(),
+    registry.listLegalChanges(),
+    showsSetup ? loadOfficerUnits(registry, day) : undefined,
+  ]);
   const facts = { ...calendar, ...ofYear, day, seats, alliances };
   const { ownAlliance } = pageContext;
-  const province =
-    showsSetup && ownAlliance ? await loadProvinceSetup(deps, ownAlliance.province) : undefined;
+  const province = showsSetup && ownAlliance ? await loadProvinceSetup(deps, ownAlliance.province) : undefined;
   const sent = proposals.find(({ proposal }) => proposal.id === query.get("proposed"));
   const approvers = sent ? await findSecondApprovers(deps, sent.proposal) : [];
   return htmlReply(pageContext, RegistryPage, {
@@ -104,10 +102,7 @@ const showStartPage = async (
       proposalCount: proposals.length,
     },
     selectedYear: requestedYear === undefined ? undefined : buildClustersView(facts),
-    setup:
-      officers && ofYear.isCurrentYear
-        ? pendingSetupChecklist(pageContext, { ...facts, officers }, province)
-        : [],
+    setup: officers && ofYear.isCurrentYear ? pendingSetupChecklist(pageContext, { ...facts, officers }, province) : [],
     notice: registryNotices.find((value) => value === query.get("said")),
     handedOver: await loadHandOverSummary(deps, query),
     proposed: sent && { ...sent, approvers: approvers.map(({ person }) => person.name) },
@@ -117,10 +112,7 @@ const showStartPage = async (
 /** A registry with this many officers is past its first cooperative, so no more are read. */
 const maxOfficersRead = 25;
 
-const loadOfficerUnits = async (
-  registry: Deps["registry"],
-  day: LocalDate,
-): Promise<SetupState["officers"]> => {
+const loadOfficerUnits = async (registry: Deps["registry"], day: LocalDate): Promise<SetupState["officers"]> => {
   const seats = await registry.listFirstSeatsByRole("officer", maxOfficersRead);
   if (seats.length >= maxOfficersRead) return "many";
   const ids = seats.filter((seat) => isInForce(seat, day)).map((seat) => seat.organisationId);

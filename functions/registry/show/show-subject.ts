@@ -6,12 +6,13 @@ import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
-import { loadCalendar } from "./load-calendar.ts";
-import { loadPendingProposals } from "./load-proposals.ts";
 import { loadRoles } from "../seats/list/load-roles.ts";
 import { selectListPage } from "../seats/list/paging.rules.ts";
-import { buildClustersView, currentClusterYear, readYear } from "./registry-view.rules.ts";
 import { readRoleFilter } from "../seats/list/role-filter.rules.ts";
+import { findVacancies } from "../setup/vacancies.rules.ts";
+import { loadCalendar } from "./load-calendar.ts";
+import { loadPendingProposals } from "./load-proposals.ts";
+import { buildClustersView, currentClusterYear, readYear } from "./registry-view.rules.ts";
 import {
   AuthorityPage,
   CampaignsPage,
@@ -22,15 +23,10 @@ import {
   RolesPage,
   SeasonsPage,
 } from "./subjects.page.tsx";
-import { findVacancies } from "../setup/vacancies.rules.ts";
 
 const dependencies = [providers.clock, providers.registry, providers.seatChanges];
 
-type ShowSubject = (
-  deps: DepsFrom<typeof dependencies>,
-  request: SignedInRequest,
-  day: LocalDate,
-) => Promise<Reply>;
+type ShowSubject = (deps: DepsFrom<typeof dependencies>, request: SignedInRequest, day: LocalDate) => Promise<Reply>;
 
 const newestFirst = <Item extends { readonly from: string }>(items: readonly Item[]): Item[] =>
   items.toSorted((a, b) => b.from.localeCompare(a.from));
@@ -41,9 +37,7 @@ const subjects: Readonly<Record<string, ShowSubject>> = {
     const [{ roles, hasMoreRoles, alliances }, seats, clusters] = await Promise.all([
       loadRoles(registry, filter, day),
       registry.listNonOfficerSeats(day),
-      registry
-        .listSeasons()
-        .then((seasons) => registry.listClusters(currentClusterYear(seasons, day))),
+      registry.listSeasons().then((seasons) => registry.listClusters(currentClusterYear(seasons, day))),
     ]);
     const ownProvince = pageContext.ownAlliance?.province;
     const vacancies = findVacancies({ day, seats, clusters, alliances, ownProvince });

@@ -1,5 +1,5 @@
-import { routes } from "../../../schemas/routes/routes.ts";
 import type { Child } from "hono/jsx";
+import { routes } from "../../../schemas/routes/routes.ts";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { registryMessages } from "../registry.messages.ts";

@@ -1,14 +1,14 @@
 import type { LegalRegister } from "../../../schemas/law/legal-register.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import type { Campaign, Season } from "../../../schemas/registry/registry.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
 import { isPendingMerger } from "../../../schemas/rules/registry/merger.rules.ts";
 import { formatShortDate, isInForce } from "../../../schemas/values/dates.ts";
 import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
-import { authorityMessages } from "./sections/authority.messages.ts";
 import { registryMessages } from "../registry.messages.ts";
-import { subjectMessages } from "./subjects.messages.ts";
 import { countVacantSeats, findVacancies, type Staffing } from "../setup/vacancies.rules.ts";
+import { authorityMessages } from "./sections/authority.messages.ts";
+import { subjectMessages } from "./subjects.messages.ts";
 
 /** The records from which the start page derives each subject's state. */
 export type RegistryFacts = Staffing & {
@@ -40,18 +40,14 @@ export const describeSubjects = (facts: RegistryFacts, language: Language): Subj
     title,
     state,
   });
-  const texts = [
-    ...facts.legalRegister.filter(({ kind }) => kind === "basis"),
-    ...facts.regulations,
-  ];
+  const texts = [...facts.legalRegister.filter(({ kind }) => kind === "basis"), ...facts.regulations];
   const countInForce = (records: readonly Parameters<typeof isInForce>[0][]) =>
     records.filter((record) => isInForce(record, day)).length;
   const members = new Set(clusters.flatMap((cluster) => cluster.members));
   const mergers = alliances.filter((alliance) => isPendingMerger(alliance, day));
   const [firstMerger] = mergers.map(({ from }) => from).toSorted();
   // These lines count national records, so they would tell a province that no season is open.
-  const unused =
-    facts.ownProvince !== undefined && facts.seasons.length === 0 ? ["seasons", "clusters"] : [];
+  const unused = facts.ownProvince !== undefined && facts.seasons.length === 0 ? ["seasons", "clusters"] : [];
   return [
     ...(proposalCount > 0
       ? [line("proposals", authorityMessages[language].proposals, states.proposals(proposalCount))]
@@ -59,26 +55,17 @@ export const describeSubjects = (facts: RegistryFacts, language: Language): Subj
     line("roles", titles.roles, states.roles(seats.length, countVacantSeats(findVacancies(facts)))),
     line("organisations", registryText.organisations.title, registryText.organisations.hint),
     line("seasons", registryText.seasons.title, describeSeasons(facts, language)),
-    line(
-      "clusters",
-      titles.clusters,
-      states.clusters(year, clusters.length, members.size),
-      `?year=${year}`,
-    ),
+    line("clusters", titles.clusters, states.clusters(year, clusters.length, members.size), `?year=${year}`),
     line(
       "campaigns",
       registryText.campaigns.title,
-      campaigns.length === 0
-        ? states.noCampaigns
-        : states.campaigns(campaigns.length, countInForce(campaigns)),
+      campaigns.length === 0 ? states.noCampaigns : states.campaigns(campaigns.length, countInForce(campaigns)),
     ),
     line("regulations", titles.regulations, states.regulations(texts.length, countInForce(texts))),
     line(
       "mergers",
       titles.mergers,
-      firstMerger === undefined
-        ? states.noMergers
-        : states.mergers(mergers.length, formatShortDate(firstMerger)),
+      firstMerger === undefined ? states.noMergers : states.mergers(mergers.length, formatShortDate(firstMerger)),
     ),
   ].filter(({ id }) => !unused.includes(id));
 };
@@ -87,8 +74,7 @@ const describeSeasons = ({ day, seasons }: RegistryFacts, language: Language): s
   const { states } = subjectMessages[language];
   const open = seasons.filter(({ opens, closes }) => opens <= day && day <= closes);
   const [firstClosing] = open.map(({ closes }) => closes).toSorted();
-  if (firstClosing !== undefined)
-    return states.openSeasons(open.length, formatShortDate(firstClosing));
+  if (firstClosing !== undefined) return states.openSeasons(open.length, formatShortDate(firstClosing));
   const [next] = seasons
     .map(({ opens }) => opens)
     .filter((opens) => day < opens)

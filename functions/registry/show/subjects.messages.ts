@@ -20,13 +20,10 @@ export const subjectMessages = defineMessages({
       noSeasons: "Không có đợt nào đang nhận hồ sơ",
       clusters: (year: number, count: number, members: number) =>
         `Năm ${year}: ${count === 0 ? "chưa có cụm nào" : `${count} cụm, ${members} liên minh`}`,
-      campaigns: (count: number, inForce: number) =>
-        `${count} phong trào, ${inForce} đang có hiệu lực`,
+      campaigns: (count: number, inForce: number) => `${count} phong trào, ${inForce} đang có hiệu lực`,
       noCampaigns: "Chưa có phong trào nào có đợt xét hoặc được phát động",
-      regulations: (count: number, inForce: number) =>
-        `${count} văn bản, ${inForce} đang có hiệu lực`,
-      mergers: (count: number, from: string) =>
-        `${count} việc sáp nhập đang chờ, sớm nhất từ ${from}`,
+      regulations: (count: number, inForce: number) => `${count} văn bản, ${inForce} đang có hiệu lực`,
+      mergers: (count: number, from: string) => `${count} việc sáp nhập đang chờ, sớm nhất từ ${from}`,
       noMergers: "Không có việc sáp nhập nào đang chờ",
     },
     links: {
@@ -71,21 +68,17 @@ export const subjectMessages = defineMessages({
     },
     states: {
       proposals: (count: number) => plural(count, "proposal"),
-      roles: (held: number, vacant: number) =>
-        `${plural(held, "role")} held, ${vacant === 0 ? "none" : vacant} vacant`,
+      roles: (held: number, vacant: number) => `${plural(held, "role")} held, ${vacant === 0 ? "none" : vacant} vacant`,
       openSeasons: (count: number, closes: string) =>
         `${plural(count, "season")} open, ${count === 1 ? "until" : "the first closing on"} ${closes}`,
       nextSeason: (opens: string) => `The next season opens on ${opens}`,
       noSeasons: "No season is open",
       clusters: (year: number, count: number, members: number) =>
         `${year}: ${count === 0 ? "no cluster yet" : `${plural(count, "cluster")}, ${plural(members, "alliance")}`}`,
-      campaigns: (count: number, inForce: number) =>
-        `${plural(count, "campaign")}, ${inForce} in force`,
+      campaigns: (count: number, inForce: number) => `${plural(count, "campaign")}, ${inForce} in force`,
       noCampaigns: "No campaign has a season or has been launched",
-      regulations: (count: number, inForce: number) =>
-        `${plural(count, "text")}, ${inForce} in force`,
-      mergers: (count: number, from: string) =>
-        `${plural(count, "merger")} pending, the first from ${from}`,
+      regulations: (count: number, inForce: number) => `${plural(count, "text")}, ${inForce} in force`,
+      mergers: (count: number, from: string) => `${plural(count, "merger")} pending, the first from ${from}`,
       noMergers: "No merger is pending",
     },
     links: {

@@ -1,37 +1,32 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Campaign, Organisation, Season } from "../../../schemas/registry/registry.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
 import { isPendingMerger } from "../../../schemas/rules/registry/merger.rules.ts";
 import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
-import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
+import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import type { PageContext } from "../../platform/pure/page-context.ts";
 import { findViewerSeat } from "../../platform/pure/permissions.ts";
 import { lawMessages } from "../law/law.messages.ts";
 import { mergeMessages } from "../merge/merge.messages.ts";
-import { regulationMessages } from "../vote-regulations/regulate.messages.ts";
-import { ValidityCell } from "../validity-cell.page.tsx";
-import { authorityMessages } from "./sections/authority.messages.ts";
+import { registryMessages } from "../registry.messages.ts";
 import { Pager } from "../seats/list/pager.page.tsx";
 import type { ListPage } from "../seats/list/paging.rules.ts";
+import { RoleFilterForm, RolesTable, WiderSearchLink, type RolesProps } from "../seats/list/registry-roles.page.tsx";
+import { appointUrl, countVacantSeats, type Vacancy } from "../setup/vacancies.rules.ts";
+import { ValidityCell } from "../validity-cell.page.tsx";
+import { regulationMessages } from "../vote-regulations/regulate.messages.ts";
+import type { ClustersView, PendingProposal } from "./registry-view.rules.ts";
+import { authorityMessages } from "./sections/authority.messages.ts";
 import { AuthoritySummary, ProposalsTable } from "./sections/registry-authority.page.tsx";
 import { CampaignsTable, SeasonsTable } from "./sections/registry-calendar.page.tsx";
 import { RegistryClusters } from "./sections/registry-clusters.page.tsx";
 import { RegulationsTable } from "./sections/registry-regulations.page.tsx";
-import {
-  RoleFilterForm,
-  RolesTable,
-  WiderSearchLink,
-  type RolesProps,
-} from "../seats/list/registry-roles.page.tsx";
-import type { ClustersView, PendingProposal } from "./registry-view.rules.ts";
-import { registryMessages } from "../registry.messages.ts";
 import { RulesInForce } from "./sections/rules-in-force.page.tsx";
 import { SubjectLayout } from "./subject-layout.page.tsx";
 import { subjectMessages } from "./subjects.messages.ts";
-import { appointUrl, countVacantSeats, type Vacancy } from "../setup/vacancies.rules.ts";
 
 type ListProps<Item> = { readonly day: LocalDate; readonly page: ListPage<Item> };
 
@@ -53,10 +48,7 @@ export const RolesPage = (props: RolesProps & { readonly vacancies: readonly Vac
             {vacancies.map(({ id, name = kinds["national-alliance"], roles }) => {
               const text = `${name}: ${roles.map((role) => roleNames[role]).join(", ")}`;
               // One person may hold both seats of a province, but not all the national ones.
-              const href = appointUrl(
-                id,
-                ...(id === nationalAllianceId ? roles.slice(0, 1) : roles),
-              );
+              const href = appointUrl(id, ...(id === nationalAllianceId ? roles.slice(0, 1) : roles));
               return <li>{isAdministrator(pageContext) ? <a href={href}>{text}</a> : text}</li>;
             })}
           </ul>
@@ -69,17 +61,12 @@ export const RolesPage = (props: RolesProps & { readonly vacancies: readonly Vac
   );
 };
 
-export const SeasonsPage = ({
-  page,
-  campaigns,
-}: ListProps<Season> & { readonly campaigns: readonly Campaign[] }) => {
+export const SeasonsPage = ({ page, campaigns }: ListProps<Season> & { readonly campaigns: readonly Campaign[] }) => {
   const { language } = usePageContext();
   return (
     <SubjectLayout title={registryMessages[language].seasons.title}>
       <p>
-        <ButtonLink href={routes.newSeason()}>
-          {subjectMessages[language].links.newSeason}
-        </ButtonLink>
+        <ButtonLink href={routes.newSeason()}>{subjectMessages[language].links.newSeason}</ButtonLink>
       </p>
       <SeasonsTable seasons={page.items} campaigns={campaigns} />
       <Pager page={page} />

@@ -6,11 +6,7 @@ import { describePassingShare } from "../../votes/session/describe-rule.rules.ts
 import { regulationMessages } from "./regulate.messages.ts";
 import { formatShare, votingBodiesOf } from "./regulation.rules.ts";
 
-const currentRules = (
-  award: AwardCode,
-  today: LocalDate,
-  existingRegulations: readonly VoteRegulation[],
-) =>
+const currentRules = (award: AwardCode, today: LocalDate, existingRegulations: readonly VoteRegulation[]) =>
   votingBodiesOf(award).map((body) => ({
     body,
     rule: resolveVoteRule({ body }, award, today, existingRegulations),
@@ -23,24 +19,17 @@ export const describeCurrentShare = (
   existingRegulations: readonly VoteRegulation[],
   language: Language,
 ): string => {
-  const shares = currentRules(award, today, existingRegulations).map(
-    ({ body, rule: { passing } }) => ({
-      body: regulationMessages[language].bodyNames[body],
-      share: `${describePassingShare(passing, language)}.`,
-    }),
-  );
+  const shares = currentRules(award, today, existingRegulations).map(({ body, rule: { passing } }) => ({
+    body: regulationMessages[language].bodyNames[body],
+    share: `${describePassingShare(passing, language)}.`,
+  }));
   const [first, ...others] = shares;
   return others.every(({ share }) => share === first?.share)
     ? (first?.share ?? "")
     : shares.map(({ body, share }) => `${body}: ${share}`).join(" ");
 };
 
-export const describeCurrentQuorum = (
-  today: LocalDate,
-  existingRegulations: readonly VoteRegulation[],
-): string => {
-  const rules = nationalAwardCodes.flatMap((award) =>
-    currentRules(award, today, existingRegulations),
-  );
+export const describeCurrentQuorum = (today: LocalDate, existingRegulations: readonly VoteRegulation[]): string => {
+  const rules = nationalAwardCodes.flatMap((award) => currentRules(award, today, existingRegulations));
   return [...new Set(rules.map(({ rule }) => formatShare(rule.quorum)))].join("; ");
 };

@@ -1,18 +1,18 @@
+import { routes } from "../../../schemas/routes/routes.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
 import { serveForm } from "../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type AuthorisedRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
 import { proposeChange } from "../second-approval/propose-change.ts";
 import { findOtherProposers, regulationSeat } from "./find-other-proposers.ts";
-import { simulateRegulation } from "./simulate-regulation.ts";
 import { findConflictError, regulationForm, toRegulation } from "./regulation-form.rules.ts";
-import { noRuleChange } from "./rule-change-form.rules.ts";
 import { RegulationPage } from "./regulation.page.tsx";
+import { noRuleChange } from "./rule-change-form.rules.ts";
 import { SimulateRegulationPage } from "./simulate-regulation.page.tsx";
+import { simulateRegulation } from "./simulate-regulation.ts";
 
 const dependencies = [
   providers.clock,
@@ -28,10 +28,7 @@ const dependencies = [
  * Handles entry of a new voting regulation in three steps: the form, a simulation on past sessions
  * and the proposal. It applies only after a second approval.
  */
-export async function enterRegulation(
-  deps: DepsFrom<typeof dependencies>,
-  request: AuthorisedRequest,
-): Promise<Reply> {
+export async function enterRegulation(deps: DepsFrom<typeof dependencies>, request: AuthorisedRequest): Promise<Reply> {
   const { pageContext, viewer, seat, form } = request;
   const today = toLocalDate(deps.clock.now());
   const [existingRegulations, clusters, otherProposers] = await Promise.all([
@@ -45,8 +42,7 @@ export async function enterRegulation(
     form: regulationForm(pageContext.language, context),
     defaults: noRuleChange,
     isGoingBack: step === "edit",
-    render: (state) =>
-      RegulationPage({ hasClusters: clusters.length > 0, otherProposers, form: state }),
+    render: (state) => RegulationPage({ hasClusters: clusters.length > 0, otherProposers, form: state }),
     save: async (values, posted) => {
       const regulation = toRegulation(values, context);
       const conflict = findConflictError(pageContext.language, regulation, existingRegulations);

@@ -22,10 +22,7 @@ export async function findOtherProposers(
     return (await findSecondApprovers(deps, { seat: regulationSeat, by, to: by })).length > 0;
   };
   if (await hasApprover(proposer)) return undefined;
-  const holders = await deps.registry.listHoldersByOrganisation(
-    nationalAllianceId,
-    toLocalDate(deps.clock.now()),
-  );
+  const holders = await deps.registry.listHoldersByOrganisation(nationalAllianceId, toLocalDate(deps.clock.now()));
   const names = await mapInBatches(
     holders.filter(({ role }) => role.role === "desk" || role.role === "administrator"),
     async ({ person }) => ((await hasApprover(person)) ? [person.name] : []),

@@ -13,8 +13,7 @@ export const regulationMessages = defineMessages({
     date: "Ngày ban hành",
     dateHint: "Ngày ghi ở đầu văn bản.",
     subject: "Trích yếu",
-    subjectHint:
-      "Ví dụ: Về việc ban hành Quy chế bình xét thi đua. Biên bản và quyết định viện dẫn câu này.",
+    subjectHint: "Ví dụ: Về việc ban hành Quy chế bình xét thi đua. Biên bản và quyết định viện dẫn câu này.",
     citation: "Câu viện dẫn",
     from: "Ngày có hiệu lực",
     fromHint:
@@ -36,8 +35,7 @@ export const regulationMessages = defineMessages({
     quorum: "Số thành viên phải bỏ phiếu để phiên có giá trị",
     quorumHint: (now: string) =>
       `Hiện nay: ${now}. Ghi phân số hoặc phần trăm, ví dụ: 3/4 hoặc 75%. Để trống thì giữ như hiện nay.`,
-    needsQuorum: (share: string) =>
-      `Phiên có giá trị khi ít nhất ${share} số thành viên được bỏ phiếu đã bỏ phiếu.`,
+    needsQuorum: (share: string) => `Phiên có giá trị khi ít nhất ${share} số thành viên được bỏ phiếu đã bỏ phiếu.`,
     rounds: "Khi bằng phiếu ở vị trí cuối cùng",
     roundsHint: "Chỉ xảy ra khi số lượng có hạn, như Cờ thi đua của cụm.",
     again: "Bỏ phiếu lại một vòng, sau đó chủ tọa quyết định",
@@ -63,8 +61,7 @@ export const regulationMessages = defineMessages({
     alliancePlacesHint:
       "Ví dụ: 1. Để trống cả hai ô thì giữ như hiện nay; ghi 0 vào cả hai ô thì không chia theo loại.",
     cooperativePlaces: "Số cờ của cụm dành cho hợp tác xã",
-    cooperativePlacesHint:
-      "Ví dụ: 2. Đợt xét có ít cờ hơn tổng hai số này thì không chia theo loại.",
+    cooperativePlacesHint: "Ví dụ: 2. Đợt xét có ít cờ hơn tổng hai số này thì không chia theo loại.",
     undivided: "Số cờ không chia theo loại.",
     simulateButton: "Thử trên các phiên đã qua",
     back: "Về danh bạ",
@@ -82,16 +79,12 @@ export const regulationMessages = defineMessages({
       note: "Ghi đường dẫn hoặc ghi chú, từ 5 đến 500 ký tự",
       bodies: "Chọn ít nhất một nơi bỏ phiếu",
       awards: "Chọn ít nhất một danh hiệu hoặc hình thức khen thưởng",
-      passing:
-        "Chưa có gì thay đổi; hãy đổi tỷ lệ đồng ý, số thành viên phải bỏ phiếu hoặc cách xử lý khi bằng phiếu",
-      percent:
-        "Ghi số phần trăm từ 1 đến 100, không có số lẻ, hoặc phân số không quá 1, ví dụ: 85 hoặc 2/3",
-      clusters:
-        "Chỉ chọn cụm trong danh sách, và chỉ khi quy định áp dụng cho phiên của Cụm thi đua",
+      passing: "Chưa có gì thay đổi; hãy đổi tỷ lệ đồng ý, số thành viên phải bỏ phiếu hoặc cách xử lý khi bằng phiếu",
+      percent: "Ghi số phần trăm từ 1 đến 100, không có số lẻ, hoặc phân số không quá 1, ví dụ: 85 hoặc 2/3",
+      clusters: "Chỉ chọn cụm trong danh sách, và chỉ khi quy định áp dụng cho phiên của Cụm thi đua",
       alliancePlaces:
         "Ghi số cờ cho Liên minh HTX tỉnh, ví dụ: 1. Chỉ dùng cho Cờ thi đua của cụm; tổng số cờ không quá số thành viên của cụm",
-      cooperativePlaces:
-        "Ghi số cờ cho hợp tác xã, ví dụ: 2. Tổng số cờ không quá số thành viên của cụm",
+      cooperativePlaces: "Ghi số cờ cho hợp tác xã, ví dụ: 2. Tổng số cờ không quá số thành viên của cụm",
       quorum: "Ghi phân số không quá 1 hoặc phần trăm từ 1 đến 100, ví dụ: 3/4 hoặc 75%",
     },
     inForce: {
@@ -107,14 +100,11 @@ export const regulationMessages = defineMessages({
       title: "Thử quy định mới",
       lead: "Chưa có gì thay đổi. Phiếu của các phiên đã qua được đếm lại theo quy định mới, chỉ để so sánh: kết quả đã công bố giữ nguyên.",
       results: "So với các phiên đã qua",
-      same: (recounted: number) =>
-        `Không có kết quả nào khác, trong ${recounted} phiên đã đếm lại theo quy định này.`,
+      same: (recounted: number) => `Không có kết quả nào khác, trong ${recounted} phiên đã đếm lại theo quy định này.`,
       differ: (count: number, recounted: number) =>
         `${count} kết quả sẽ khác, trong ${recounted} phiên đã đếm lại theo quy định này.`,
-      nothing:
-        "Chưa có phiên nào đã công bố về các danh hiệu này, nên chưa so sánh được với kết quả cũ.",
-      days: (first: string, last: string) =>
-        `Đã xem mọi phiên đã công bố, mở từ ${first} đến ${last}.`,
+      nothing: "Chưa có phiên nào đã công bố về các danh hiệu này, nên chưa so sánh được với kết quả cũ.",
+      days: (first: string, last: string) => `Đã xem mọi phiên đã công bố, mở từ ${first} đến ${last}.`,
       alreadyInvited: (titles: string) =>
         `Đã gửi thư mời theo quy tắc cũ nên vẫn theo quy tắc cũ, dù mở khi quy định mới đã có hiệu lực: ${titles}. Muốn khác thì hủy phiên và mở lại sau khi có người đồng ý.`,
       proposalHeading: "Quy định sẽ gửi đi",
@@ -147,10 +137,8 @@ export const regulationMessages = defineMessages({
       reasonHint: "Ví dụ: văn bản được hoãn đến năm sau.",
       reasonError: "Ghi lý do, từ 5 đến 500 ký tự",
       act: "Rút quy định",
-      alreadyInvited: (titles: string) =>
-        `Chưa rút được: đã mời bỏ phiếu theo quy định này (${titles})`,
-      alreadyInvitedNext:
-        "Quy định vẫn còn. Hãy hủy phiên đó trước, rồi rút quy định và mở phiên lại.",
+      alreadyInvited: (titles: string) => `Chưa rút được: đã mời bỏ phiếu theo quy định này (${titles})`,
+      alreadyInvitedNext: "Quy định vẫn còn. Hãy hủy phiên đó trước, rồi rút quy định và mở phiên lại.",
     },
   },
   en: {
@@ -164,8 +152,7 @@ export const regulationMessages = defineMessages({
     date: "Date of issue",
     dateHint: "The date at the head of the text.",
     subject: "Subject",
-    subjectHint:
-      "For example: Về việc ban hành Quy chế bình xét thi đua. Minutes and decisions cite it.",
+    subjectHint: "For example: Về việc ban hành Quy chế bình xét thi đua. Minutes and decisions cite it.",
     citation: "Cited as",
     from: "Comes into force on",
     fromHint:
@@ -187,8 +174,7 @@ export const regulationMessages = defineMessages({
     quorum: "Members who must vote for a session to count",
     quorumHint: (now: string) =>
       `Now: ${now}. A fraction or percentage, for example 3/4 or 75%. Leave it empty for no change.`,
-    needsQuorum: (share: string) =>
-      `A session counts when at least ${share} of the members who may vote have voted.`,
+    needsQuorum: (share: string) => `A session counts when at least ${share} of the members who may vote have voted.`,
     rounds: "Nominees tied for the last place",
     roundsHint: "Applies only where places are limited, such as a cluster’s flags.",
     again: "Vote once more, then the chair decides",
@@ -214,8 +200,7 @@ export const regulationMessages = defineMessages({
     alliancePlacesHint:
       "For example: 1. Leave both fields empty to change nothing; 0 in both ends the division by kind.",
     cooperativePlaces: "A cluster's places for cooperatives",
-    cooperativePlacesHint:
-      "For example: 2. A season with fewer places than the two together is not divided by kind.",
+    cooperativePlacesHint: "For example: 2. A season with fewer places than the two together is not divided by kind.",
     undivided: "Places are not divided by kind.",
     simulateButton: "Try it on past sessions",
     back: "Back to the registry",
@@ -233,10 +218,8 @@ export const regulationMessages = defineMessages({
       note: "Enter a link or a note of 5 to 500 characters",
       bodies: "Choose at least one voting body",
       awards: "Choose at least one award",
-      passing:
-        "Nothing would change; change the share that must agree, the quorum, or how ties are decided",
-      percent:
-        "Enter a whole number from 1 to 100 or a fraction of at most 1, for example 85 or 2/3",
+      passing: "Nothing would change; change the share that must agree, the quorum, or how ties are decided",
+      percent: "Enter a whole number from 1 to 100 or a fraction of at most 1, for example 85 or 2/3",
       clusters: "Choose only listed clusters, and only for a regulation that applies to clusters",
       alliancePlaces:
         "Enter the places for provincial alliances, for example 1. They apply only to cluster flags, and a cluster cannot have more places than members",
@@ -296,8 +279,7 @@ export const regulationMessages = defineMessages({
       reasonHint: "For example: the regulation was postponed until next year.",
       reasonError: "Enter a reason of 5 to 500 characters",
       act: "Withdraw the regulation",
-      alreadyInvited: (titles: string) =>
-        `Not withdrawn: members have been invited to vote under it (${titles})`,
+      alreadyInvited: (titles: string) => `Not withdrawn: members have been invited to vote under it (${titles})`,
       alreadyInvitedNext:
         "The regulation still applies. Cancel that session first, withdraw the regulation, then open the session again.",
     },

@@ -41,10 +41,7 @@ export const regulationForm = (language: Language, context: Context) => {
   const fields = {
     number: field.line({ ...texts("number"), minChars: 2, maxChars: 60 }),
     issuer: field.line({ ...texts("issuer"), minChars: 2, maxChars: 200 }),
-    date: field.ifAbsent<LocalDate | undefined>(
-      undefined,
-      field.date({ ...texts("date"), max: today }),
-    ),
+    date: field.ifAbsent<LocalDate | undefined>(undefined, field.date({ ...texts("date"), max: today })),
     subject: field.ifAbsent<string | undefined>(
       undefined,
       field.line({ ...texts("subject"), minChars: 5, maxChars: 300 }),
@@ -106,10 +103,7 @@ const changesNothing = (values: Parameters<typeof toRuleChange>[0]): boolean =>
   (values.alliancePlaces ?? values.cooperativePlaces) === undefined &&
   Object.keys(toRuleChange(values)).length === 0;
 
-export const toRegulation = (
-  values: ValuesOf<typeof regulationForm>,
-  context: Context,
-): VoteRegulation => {
+export const toRegulation = (values: ValuesOf<typeof regulationForm>, context: Context): VoteRegulation => {
   const { number, issuer, date, subject, from, note } = values;
   const clusters = context.clusters
     .filter(({ id }) => values.clusters.includes(id))
@@ -148,9 +142,7 @@ export const findConflictError = (
   const conflict = findRegulationConflict(regulation, existingRegulations);
   if (conflict) {
     const { problem, other } = conflict;
-    return problem === "taken"
-      ? { number: errors.taken(other.issuer) }
-      : { from: errors[problem](other.number) };
+    return problem === "taken" ? { number: errors.taken(other.issuer) } : { from: errors[problem](other.number) };
   }
   const passing = changes.passingShare ?? changes.passing;
   const decree = voteRules.find(
@@ -166,10 +158,6 @@ export const findConflictError = (
 };
 
 export const withdrawalForm = (language: Language) => {
-  const {
-    reason: label,
-    reasonHint: hint,
-    reasonError: error,
-  } = regulationMessages[language].withdraw;
+  const { reason: label, reasonHint: hint, reasonError: error } = regulationMessages[language].withdraw;
   return defineForm(language, { reason: reasonField({ label, hint, error }) });
 };

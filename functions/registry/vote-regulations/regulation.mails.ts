@@ -1,15 +1,14 @@
 import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { Person } from "../../../schemas/registry/registry.ts";
 import type { SeatProposal } from "../../../schemas/registry/seat-change.ts";
-import type { MailBlock } from "../../platform/mails/mail-body.ts";
 import { formatDateTime, formatShortDate } from "../../../schemas/values/dates.ts";
-import { describeRegulationFields } from "./regulation.rules.ts";
+import type { MailBlock } from "../../platform/mails/mail-body.ts";
 import { buildRoleMail } from "../people/role-email.mails.ts";
+import { describeRegulationFields } from "./regulation.rules.ts";
 
 /** Emails are sent in Vietnamese, because most recipients have not chosen a language. */
 const messages = {
-  subject: (until: string, number: string) =>
-    `Cần ý kiến, hạn ${until}: quy định ${number} về bỏ phiếu`,
+  subject: (until: string, number: string) => `Cần ý kiến, hạn ${until}: quy định ${number} về bỏ phiếu`,
   proposedIntro: (by: string) =>
     `${by} đề nghị áp dụng quy định mới dưới đây khi kiểm phiếu. Việc thay đổi quy tắc bỏ phiếu cần thêm một người đồng ý; ông/bà là một trong những người có quyền trả lời. Trang trả lời cho thấy kết quả nào của các phiên đã qua sẽ khác.`,
   button: "Xem và trả lời",
@@ -20,8 +19,7 @@ const messages = {
   reason: "Lý do",
   refused: {
     subject: (number: string) => `Không được đồng ý: quy định ${number} về bỏ phiếu`,
-    intro: (by: string) =>
-      `${by} không đồng ý với đề nghị dưới đây của ông/bà. Quy tắc bỏ phiếu vẫn như cũ.`,
+    intro: (by: string) => `${by} không đồng ý với đề nghị dưới đây của ông/bà. Quy tắc bỏ phiếu vẫn như cũ.`,
   },
   agreed: {
     subject: (number: string) => `Đã được đồng ý: quy định ${number} về bỏ phiếu`,
@@ -49,17 +47,10 @@ const factsBlock = (
 });
 
 /** Builds the email that asks a second approver to approve a new voting regulation. */
-export const regulationProposedMail = (
-  { proposal }: MailContext,
-  to: Person,
-  url: string,
-): Mail => {
+export const regulationProposedMail = ({ proposal }: MailContext, to: Person, url: string): Mail => {
   const { id, by, expires, regulates } = proposal;
   const subject = messages.subject(formatShortDate(expires.slice(0, 10)), regulates?.number ?? "");
-  const extraRows = [
-    [messages.by, by.name] as const,
-    [messages.until, formatDateTime(expires, "vi")] as const,
-  ];
+  const extraRows = [[messages.by, by.name] as const, [messages.until, formatDateTime(expires, "vi")] as const];
   return buildRoleMail("seat-proposed", `seat-proposed-${id}`, to, subject, [
     { kind: "paragraph", text: messages.proposedIntro(by.name) },
     factsBlock(regulates, extraRows),
@@ -69,32 +60,18 @@ export const regulationProposedMail = (
 };
 
 /** Builds the email that tells the proposer that a voting regulation was refused. */
-export const regulationRefusedMail = (
-  { proposal: { id, regulates } }: MailContext,
-  to: Person,
-  by: string,
-) =>
-  buildRoleMail(
-    "seat-refused",
-    `seat-refused-${id}`,
-    to,
-    messages.refused.subject(regulates?.number ?? ""),
-    [{ kind: "paragraph", text: messages.refused.intro(by) }, factsBlock(regulates)],
-  );
+export const regulationRefusedMail = ({ proposal: { id, regulates } }: MailContext, to: Person, by: string) =>
+  buildRoleMail("seat-refused", `seat-refused-${id}`, to, messages.refused.subject(regulates?.number ?? ""), [
+    { kind: "paragraph", text: messages.refused.intro(by) },
+    factsBlock(regulates),
+  ]);
 
 /** Builds the email that tells the proposer that a voting regulation was approved. */
-export const regulationAgreedMail = (
-  { proposal: { id, regulates } }: MailContext,
-  to: Person,
-  by: string,
-) =>
-  buildRoleMail(
-    "seat-changed",
-    `regulation-agreed-${id}`,
-    to,
-    messages.agreed.subject(regulates?.number ?? ""),
-    [{ kind: "paragraph", text: messages.agreed.intro(by) }, factsBlock(regulates)],
-  );
+export const regulationAgreedMail = ({ proposal: { id, regulates } }: MailContext, to: Person, by: string) =>
+  buildRoleMail("seat-changed", `regulation-agreed-${id}`, to, messages.agreed.subject(regulates?.number ?? ""), [
+    { kind: "paragraph", text: messages.agreed.intro(by) },
+    factsBlock(regulates),
+  ]);
 
 /** Builds the email that tells a regulation's proposer or approver that it was withdrawn. */
 export const regulationWithdrawnMail = (
@@ -103,13 +80,7 @@ export const regulationWithdrawnMail = (
   to: Person,
   by: string,
 ): Mail =>
-  buildRoleMail(
-    "seat-changed",
-    `regulation-withdrawn-${id}`,
-    to,
-    messages.withdrawn.subject(regulates?.number ?? ""),
-    [
-      { kind: "paragraph", text: messages.withdrawn.intro(by) },
-      factsBlock(regulates, [[messages.reason, reason]]),
-    ],
-  );
+  buildRoleMail("seat-changed", `regulation-withdrawn-${id}`, to, messages.withdrawn.subject(regulates?.number ?? ""), [
+    { kind: "paragraph", text: messages.withdrawn.intro(by) },
+    factsBlock(regulates, [[messages.reason, reason]]),
+  ]);

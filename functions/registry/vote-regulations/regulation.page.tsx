@@ -45,17 +45,10 @@ export const RegulationPage = ({ hasClusters, otherProposers, form }: Props) => 
         submitLabel={messages.simulateButton}
         back={{ href: routes.registrySubject("regulations"), label: messages.back }}
       >
-        <FormFields
-          form={form}
-          names={["number", "issuer", "date", "subject", "from", "note", "bodies"]}
-        />
+        <FormFields form={form} names={["number", "issuer", "date", "subject", "from", "note", "bodies"]} />
         {hasClusters && <FormField form={form} name="clusters" />}
         <FormField form={form} name="awards" />
-        <FormField
-          form={form}
-          name="passing"
-          more={{ percent: <FormField form={form} name="percent" /> }}
-        />
+        <FormField form={form} name="passing" more={{ percent: <FormField form={form} name="percent" /> }} />
         <FormFields form={form} names={["quorum", "absent", "basis", "ties", "rounds"]} />
         <FormFields form={form} names={["alliancePlaces", "cooperativePlaces"]} />
       </ConfirmStep>

@@ -1,14 +1,14 @@
 import { getAward, type AwardCode } from "../../../schemas/catalogue/awards.ts";
 import type { Language, LocalDate } from "../../../schemas/primitives.ts";
-import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { formatLongDate, formatShortDate } from "../../../schemas/values/dates.ts";
+import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
 import { awardTitle } from "../../nominations/eligibility/past-awards.rules.ts";
+import { citeRegulation } from "../../nominations/letters/bases.rules.ts";
 import { describePassingShare } from "../../votes/session/describe-rule.rules.ts";
 import { openingMessages } from "../../votes/session/open/opening.messages.ts";
 import { voteMessages } from "../../votes/session/votes.messages.ts";
 import { regulationMessages } from "./regulate.messages.ts";
-import { citeRegulation } from "../../nominations/letters/bases.rules.ts";
 
 /**
  * Returns the bodies that vote on an award. Only awards with places per cluster go before a
@@ -21,14 +21,10 @@ export const votingBodiesOf = (award: AwardCode): VoteRegulation["bodies"] =>
  * Returns whether a regulation can still be withdrawn, which is until the day before it takes
  * effect.
  */
-export const canWithdrawRegulation = ({ from }: VoteRegulation, today: LocalDate): boolean =>
-  today < from;
+export const canWithdrawRegulation = ({ from }: VoteRegulation, today: LocalDate): boolean => today < from;
 
 /** Describes what a regulation changes, one sentence per change. */
-export const describeRuleChanges = (
-  { changes }: Pick<VoteRegulation, "changes">,
-  language: Language,
-): string[] => {
+export const describeRuleChanges = ({ changes }: Pick<VoteRegulation, "changes">, language: Language): string[] => {
   const preview = openingMessages[language].preview;
   const messages = regulationMessages[language];
   const { quorum, basis, absent, rounds, ties, placesByKind } = changes;
@@ -41,9 +37,7 @@ export const describeRuleChanges = (
     basis && `${messages.basis}: ${messages.basisOptions[basis].toLocaleLowerCase(language)}.`,
     ties && preview.ties[ties],
     rounds === undefined ? undefined : preview.rounds(rounds),
-    undivided
-      ? messages.undivided
-      : placesByKind && voteMessages[language].placesByKind(placesByKind),
+    undivided ? messages.undivided : placesByKind && voteMessages[language].placesByKind(placesByKind),
   ].filter((line) => line !== undefined);
 };
 
@@ -60,9 +54,7 @@ export const describeRegulationFields = (regulation: VoteRegulation, language: L
     { label: messages.citation, value: citeRegulation(regulation) },
     { label: messages.from, value: formatLongDate(from, language) },
     { label: messages.bodies, value: bodies.map((body) => messages.bodyNames[body]).join("\n") },
-    ...(clusters
-      ? [{ label: messages.clusters, value: clusters.map(({ name }) => name).join("\n") }]
-      : []),
+    ...(clusters ? [{ label: messages.clusters, value: clusters.map(({ name }) => name).join("\n") }] : []),
     {
       label: messages.awards,
       value: awards.map((award) => awardTitle(award, language)).join("\n"),
@@ -76,9 +68,7 @@ export const describeRegulationFields = (regulation: VoteRegulation, language: L
  * Returns the seat log fields for a regulation. They contain the whole rule, so that the log shows
  * exactly what was approved.
  */
-export const regulationLogFacts = (
-  regulation: VoteRegulation,
-): Readonly<Record<string, string>> => ({
+export const regulationLogFacts = (regulation: VoteRegulation): Readonly<Record<string, string>> => ({
   regulates: [
     `${regulation.number}, ${regulation.issuer}, ${formatShortDate(regulation.from)}:`,
     ...describeRuleChanges(regulation, "vi"),

@@ -24,16 +24,11 @@ export const ruleChangeFields = (language: Language, currentQuorum: string) => {
       "same",
       field.choice({
         ...texts,
-        options: [
-          { value: "same", label: messages.same },
-          ...options.map(([value, label]) => ({ value, label })),
-        ],
+        options: [{ value: "same", label: messages.same }, ...options.map(([value, label]) => ({ value, label }))],
       }),
     );
   const places = (name: "alliancePlaces" | "cooperativePlaces") =>
-    field.optional(
-      field.number({ label: messages[name], hint: messages[`${name}Hint`], error: errors[name] }),
-    );
+    field.optional(field.number({ label: messages[name], hint: messages[`${name}Hint`], error: errors[name] }));
   return {
     passing: choice({ label: messages.passing, hint: messages.passingHint }, [
       ["majority", messages.majority],
@@ -78,8 +73,7 @@ export const checkPlaces = (
 ): FieldMessages<RuleChangeFields> => {
   if (alliance === undefined && cooperative === undefined) return {};
   const { errors } = regulationMessages[language];
-  const isTooMany =
-    alliance !== undefined && cooperative !== undefined && alliance + cooperative > maxPlaces;
+  const isTooMany = alliance !== undefined && cooperative !== undefined && alliance + cooperative > maxPlaces;
   return {
     alliancePlaces: (alliance === undefined || isTooMany) && errors.alliancePlaces,
     cooperativePlaces: (cooperative === undefined || isTooMany) && errors.cooperativePlaces,
@@ -102,8 +96,7 @@ export const toRuleChange = (values: RuleChangeValues): RuleChange => {
     ...(basis && { basis }),
     ...(ties && { ties }),
     ...(rounds !== undefined && { rounds }),
-    ...(alliance !== undefined &&
-      cooperative !== undefined && { placesByKind: { alliance, cooperative } }),
+    ...(alliance !== undefined && cooperative !== undefined && { placesByKind: { alliance, cooperative } }),
   };
 };
 
@@ -114,8 +107,7 @@ const toPassing = (share: Share): RuleChange =>
 const shareField = (texts: FieldTexts & { readonly error: string }) =>
   field.refine(field.note({ ...texts, maxChars: 30, width: "short" }), (text) => {
     // NFKC spells `⅔` with a fraction slash.
-    const [, parts, of = "100"] =
-      /^(\d{1,3}) ?(?:%|[/⁄] ?(\d{1,2}))?$/u.exec(text.normalize("NFKC")) ?? [];
+    const [, parts, of = "100"] = /^(\d{1,3}) ?(?:%|[/⁄] ?(\d{1,2}))?$/u.exec(text.normalize("NFKC")) ?? [];
     const value: Share = { parts: Number(parts), of: Number(of) };
     return value.parts >= 1 && value.parts <= value.of
       ? { value, understood: formatShare(value) }

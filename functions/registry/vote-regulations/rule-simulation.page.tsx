@@ -1,18 +1,18 @@
 import type { Child } from "hono/jsx";
 import type { Language } from "../../../schemas/primitives.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import type { CandidateResult } from "../../../schemas/votes/session.ts";
 import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
+import { awardTitle } from "../../nominations/eligibility/past-awards.rules.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
-import { awardTitle } from "../../nominations/eligibility/past-awards.rules.ts";
 import { describeResult } from "../../votes/results/results.rules.ts";
 import { voteMessages } from "../../votes/session/votes.messages.ts";
-import type { ResultDifference, RuleSimulation } from "./rule-simulation.rules.ts";
 import { regulationMessages } from "./regulate.messages.ts";
 import { describeRegulationFields } from "./regulation.rules.ts";
+import type { ResultDifference, RuleSimulation } from "./rule-simulation.rules.ts";
 
 type RegulationDetailsProps = {
   readonly regulation: VoteRegulation;
@@ -24,12 +24,10 @@ export const RegulationDetails = ({ regulation, more = [] }: RegulationDetailsPr
   const { language } = usePageContext();
   return (
     <SummaryList
-      rows={[...describeRegulationFields(regulation, language), ...more].map(
-        ({ label, value }) => ({
-          label,
-          value: /^https?:\/\/\S+$/u.test(value) ? <a href={value}>{value}</a> : value,
-        }),
-      )}
+      rows={[...describeRegulationFields(regulation, language), ...more].map(({ label, value }) => ({
+        label,
+        value: /^https?:\/\/\S+$/u.test(value) ? <a href={value}>{value}</a> : value,
+      }))}
     />
   );
 };
@@ -97,11 +95,7 @@ export const SimulationResults = ({ simulation, more }: Props) => {
   );
 };
 
-const renderOutcome = (
-  result: CandidateResult,
-  round: ResultDifference["rounds"]["simulated"],
-  language: Language,
-) => (
+const renderOutcome = (result: CandidateResult, round: ResultDifference["rounds"]["simulated"], language: Language) => (
   <div>
     {result.why === "tie-at-last-place" && result.outcome === "not-chosen"
       ? regulationMessages[language].simulation.chair

@@ -1,18 +1,14 @@
 import type { LocalDate } from "../../../schemas/primitives.ts";
+import { roundCandidates, hasLimitedPlaces, withPlaceKinds } from "../../../schemas/rules/votes/rounds.rules.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { CandidateResult, Session, SessionResult } from "../../../schemas/votes/session.ts";
 import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { applyRegulation, sessionRule } from "../../votes/session/applicable-rule.rules.ts";
-import { tallyRound } from "../../votes/results/tally.rules.ts";
-import { remainingFlagPlaces } from "../../votes/session/places.rules.ts";
 import { finalResults, findFinalTie } from "../../votes/results/results.rules.ts";
-import {
-  roundCandidates,
-  hasLimitedPlaces,
-  withPlaceKinds,
-} from "../../../schemas/rules/votes/rounds.rules.ts";
-import { withCountedElectorate } from "../../votes/seats/seats.rules.ts";
 import { publishedResults, type PublishedResult } from "../../votes/results/secrecy.rules.ts";
+import { tallyRound } from "../../votes/results/tally.rules.ts";
+import { withCountedElectorate } from "../../votes/seats/seats.rules.ts";
+import { applyRegulation, sessionRule } from "../../votes/session/applicable-rule.rules.ts";
+import { remainingFlagPlaces } from "../../votes/session/places.rules.ts";
 
 /** A past voting result that would differ under a new rule. */
 export type ResultDifference = {
@@ -42,16 +38,11 @@ export type RuleSimulation = {
  * Returns the results of an announced session that would differ if it were counted under a
  * regulation. Withheld counts are left out, because trying rules on them would reveal them.
  */
-export const findResultDifferences = (
-  session: Session,
-  regulation: VoteRegulation,
-): ResultDifference[] => {
+export const findResultDifferences = (session: Session, regulation: VoteRegulation): ResultDifference[] => {
   const recounted = recountSession(session, regulation);
   const actualResults = finalResults(session);
   return finalResults(recounted).flatMap((simulated) => {
-    const actual = actualResults.find(
-      ({ nominationId }) => nominationId === simulated.nominationId,
-    );
+    const actual = actualResults.find(({ nominationId }) => nominationId === simulated.nominationId);
     if (!actual || actual.withheld || outcomeKey(actual) === outcomeKey(simulated)) return [];
     const rounds = { actual: session.results.length, simulated: recounted.results.length };
     return [{ session, actual, simulated, rounds }];
@@ -59,8 +50,7 @@ export const findResultDifferences = (
 };
 
 /** A tie that was never put to the chair is undecided, so it counts as a distinct outcome. */
-const outcomeKey = ({ outcome, why }: CandidateResult) =>
-  why === "tie-at-last-place" ? `${outcome} ${why}` : outcome;
+const outcomeKey = ({ outcome, why }: CandidateResult) => (why === "tie-at-last-place" ? `${outcome} ${why}` : outcome);
 
 /**
  * Recounts a session's rounds under a regulation, stopping where that would have needed a vote that
@@ -109,8 +99,7 @@ const placesUnder = (
   { awards, changes }: VoteRegulation,
 ): Partial<Session> => {
   const flag = candidates.find(hasLimitedPlaces);
-  if (flagPlaces === undefined || !changes.placesByKind || !flag || !awards.includes(flag.award))
-    return {};
+  if (flagPlaces === undefined || !changes.placesByKind || !flag || !awards.includes(flag.award)) return {};
   const allianceIds = electorate.map(({ organisationId }) => organisationId);
   return {
     placesByKind: undefined,
@@ -133,27 +122,22 @@ const tieKey = (session: Session): string => {
 };
 
 const idsExcludedFor = ({ candidates }: SessionResult, why: CandidateResult["why"]): Set<string> =>
-  new Set(
-    candidates.filter((candidate) => candidate.why === why).map(({ nominationId }) => nominationId),
-  );
+  new Set(candidates.filter((candidate) => candidate.why === why).map(({ nominationId }) => nominationId));
 
 /**
  * Reconstructs as many ballots as were counted. All answers go on the first, because who gave which
  * is not known.
  */
 const reconstructBallots = (result: SessionResult) => {
-  const answers = publishedResults(result).flatMap(
-    ({ nominationId, agree, disagree, returned, abstain }) =>
-      (
-        [
-          ["agree", agree],
-          ["disagree", disagree],
-          ["return", returned],
-          ["abstain", abstain],
-        ] as const
-      ).flatMap(([choice, count]) =>
-        Array.from({ length: count }, () => ({ nominationId, choice })),
-      ),
+  const answers = publishedResults(result).flatMap(({ nominationId, agree, disagree, returned, abstain }) =>
+    (
+      [
+        ["agree", agree],
+        ["disagree", disagree],
+        ["return", returned],
+        ["abstain", abstain],
+      ] as const
+    ).flatMap(([choice, count]) => Array.from({ length: count }, () => ({ nominationId, choice }))),
   );
   return Array.from({ length: result.present }, (_, index) => ({
     answers: index === 0 ? answers : [],

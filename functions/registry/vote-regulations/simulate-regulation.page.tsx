@@ -2,12 +2,12 @@ import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { carryAllInput, type FormState } from "../../platform/forms/form.rules.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
+import { regulationMessages } from "./regulate.messages.ts";
 import { NoApproverNotice, type NoApproverProps } from "./regulation.page.tsx";
 import { RegulationDetails, SimulationResults } from "./rule-simulation.page.tsx";
 import type { RuleSimulation } from "./rule-simulation.rules.ts";
-import { carryAllInput, type FormState } from "../../platform/forms/form.rules.ts";
-import { regulationMessages } from "./regulate.messages.ts";
 
 type Props = NoApproverProps & {
   readonly regulation: VoteRegulation;

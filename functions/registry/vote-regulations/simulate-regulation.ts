@@ -1,8 +1,8 @@
+import { regulationAppliesTo } from "../../../schemas/rules/votes/regulation-scope.rules.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { SessionSummary } from "../../../schemas/votes/session.ts";
 import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
-import { regulationAppliesTo } from "../../../schemas/rules/votes/regulation-scope.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { findResultDifferences, type RuleSimulation } from "./rule-simulation.rules.ts";
 
@@ -17,44 +17,30 @@ export async function simulateRegulation(
   regulation: VoteRegulation,
   after = "",
 ): Promise<RuleSimulation> {
-  const [seasons, unfinished] = await Promise.all([
-    registry.listSeasons(),
-    sessions.listUnfinished("national"),
-  ]);
+  const [seasons, unfinished] = await Promise.all([registry.listSeasons(), sessions.listUnfinished("national")]);
   const [seasonId, sessionCursor] = after.split(" ");
   const seasonIndex = seasons.findIndex(({ id }) => id === seasonId);
   const heads: SessionSummary[] = [];
   let cursor = seasonIndex < 0 ? undefined : sessionCursor;
   let remainingSeasons = seasons.slice(Math.max(seasonIndex, 0));
   while (remainingSeasons[0] && heads.length < maxSessionsPerPage) {
-    const batch = await sessions.listPageBySeason(
-      remainingSeasons[0].id,
-      maxSessionsPerPage - heads.length,
-      cursor,
-    );
+    const batch = await sessions.listPageBySeason(remainingSeasons[0].id, maxSessionsPerPage - heads.length, cursor);
     heads.push(...batch.items);
     cursor = batch.next;
     if (cursor === undefined) remainingSeasons = remainingSeasons.slice(1);
   }
-  const past = heads.filter(
-    (head) => head.state === "announced" && regulationAppliesTo(regulation, head),
-  );
+  const past = heads.filter((head) => head.state === "announced" && regulationAppliesTo(regulation, head));
   const recountable = (await mapInBatches(past, ({ id }) => sessions.find(id), 6)).filter(
-    (session) =>
-      session?.candidates.some(({ award }) => regulation.awards.includes(award)) === true,
+    (session) => session?.candidates.some(({ award }) => regulation.awards.includes(award)) === true,
   );
   const alreadyInvited = unfinished.filter(
     (head) =>
-      head.state === "open" &&
-      regulationAppliesTo(regulation, head) &&
-      regulation.from <= toLocalDate(head.opensAt),
+      head.state === "open" && regulationAppliesTo(regulation, head) && regulation.from <= toLocalDate(head.opensAt),
   );
   const days = heads.map(({ opensAt }) => toLocalDate(opensAt)).toSorted();
   const [first, last] = [days.at(0), days.at(-1)];
   return {
-    differences: recountable.flatMap((session) =>
-      session ? findResultDifferences(session, regulation) : [],
-    ),
+    differences: recountable.flatMap((session) => (session ? findResultDifferences(session, regulation) : [])),
     recountedCount: recountable.length,
     alreadyInvited: alreadyInvited.map(({ title }) => title),
     ...(first !== undefined && last !== undefined && { days: { first, last } }),

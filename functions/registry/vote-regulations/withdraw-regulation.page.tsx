@@ -1,16 +1,16 @@
 import type { SeatProposal } from "../../../schemas/registry/seat-change.ts";
-import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { pagePathname } from "../../platform/pure/page-context.ts";
-import { approvalMessages } from "../second-approval/agree.messages.ts";
-import { RegulationDetails } from "./rule-simulation.page.tsx";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
+import { approvalMessages } from "../second-approval/agree.messages.ts";
 import { regulationMessages } from "./regulate.messages.ts";
+import { RegulationDetails } from "./rule-simulation.page.tsx";
 
 type Props = {
   readonly regulation: VoteRegulation;
@@ -40,10 +40,7 @@ export const WithdrawRegulationPage = (props: Props) => {
           <p>{messages.alreadyInvitedNext}</p>
         </Notice>
       )}
-      <PageHead
-        title={regulation.number}
-        lead={proposal.answer ? messages.agreed : messages.waiting}
-      />
+      <PageHead title={regulation.number} lead={proposal.answer ? messages.agreed : messages.waiting} />
       <RegulationDetails
         regulation={regulation}
         more={[

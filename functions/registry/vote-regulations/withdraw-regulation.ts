@@ -1,29 +1,23 @@
 import type { SeatProposal } from "../../../schemas/registry/seat-change.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
 import * as providers from "../../adapters/providers.ts";
 import { serveForm } from "../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type AuthorisedRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
 import { NotFound, StaleWrite } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { regulationWithdrawnMail } from "./regulation.mails.ts";
 import { withdrawalForm } from "./regulation-form.rules.ts";
+import { regulationWithdrawnMail } from "./regulation.mails.ts";
 import { canWithdrawRegulation, regulationLogFacts } from "./regulation.rules.ts";
 import { WithdrawRegulationPage } from "./withdraw-regulation.page.tsx";
 
-const dependencies = [
-  providers.clock,
-  providers.mailer,
-  providers.registry,
-  providers.seatChanges,
-  providers.sessions,
-];
+const dependencies = [providers.clock, providers.mailer, providers.registry, providers.seatChanges, providers.sessions];
 
 /**
  * Shows a manually entered regulation and withdraws it before it takes effect, whether or not it
@@ -50,28 +44,20 @@ export async function withdrawRegulation(
     inForce: inForce === true,
     form: definition.blank({ reason: form.get("reason") ?? "" }),
   };
-  if (inForce && method === "POST")
-    return htmlReply(pageContext, WithdrawRegulationPage, pageProps, 409);
+  if (inForce && method === "POST") return htmlReply(pageContext, WithdrawRegulationPage, pageProps, 409);
   return serveForm(request, {
     form: definition,
     render: (state) => WithdrawRegulationPage({ ...pageProps, form: state }),
     save: async ({ reason }) => {
       const blockingSessions = await findSessionsUsing(deps, regulation);
       if (blockingSessions.length > 0)
-        return htmlReply(
-          pageContext,
-          WithdrawRegulationPage,
-          { ...pageProps, blockingSessions },
-          409,
-        );
+        return htmlReply(pageContext, WithdrawRegulationPage, { ...pageProps, blockingSessions }, 409);
 
       const { by, answer } = proposal;
       const ids = [by.personId, ...(answer ? [answer.by.personId] : [])];
       const recipients = await registry.findPeople(ids);
       const { id: personId, name } = viewer.person;
-      const mails = recipients.map((recipient) =>
-        regulationWithdrawnMail({ proposal }, reason, recipient, name),
-      );
+      const mails = recipients.map((recipient) => regulationWithdrawnMail({ proposal }, reason, recipient, name));
       const actor = actorFromSeat(seat);
       const { regulates = "", ...facts } = regulationLogFacts(regulation);
       if (answer) {
@@ -120,9 +106,7 @@ const findSessionsUsing = async (
     ({ state, body }) => state === "open" && bodies.includes(body),
   );
   const open = await mapInBatches(heads, (head) => sessions.find(head.id));
-  return open.flatMap((session) =>
-    session?.regulations?.some((applied) => applied.id === id) ? [session.title] : [],
-  );
+  return open.flatMap((session) => (session?.regulations?.some((applied) => applied.id === id) ? [session.title] : []));
 };
 
 export const handler = page({

@@ -15,14 +15,7 @@ import { buildScoreWorkbook } from "./score-workbook.rules.ts";
 
 export type ContentDeps = Pick<
   Deps,
-  | "drawMinutes"
-  | "files"
-  | "hasher"
-  | "makeWorkbook"
-  | "nominations"
-  | "publicUrl"
-  | "registry"
-  | "sessions"
+  "drawMinutes" | "files" | "hasher" | "makeWorkbook" | "nominations" | "publicUrl" | "registry" | "sessions"
 >;
 
 type BundleFile = { readonly name: string; readonly read: () => Promise<Uint8Array> };
@@ -40,16 +33,12 @@ export async function listBundleFolders(
   const sheets = new Map(found.map(({ id, scoreSheet }) => [id, scoreSheet]));
   const papers = [
     ...(issue?.signed ?? []).map((file, index) => stored(deps, `to-trinh-${index + 1}`, file)),
-    ...(issue?.minutes ?? []).map((file, index) =>
-      stored(deps, `bien-ban/bien-ban-hoi-dong-${index + 1}`, file),
-    ),
+    ...(issue?.minutes ?? []).map((file, index) => stored(deps, `bien-ban/bien-ban-hoi-dong-${index + 1}`, file)),
   ];
   return [
     () => Promise.resolve(papers),
     ...[...voteIds].toSorted((a, b) => a.localeCompare(b)).map((id) => () => loadMinutes(deps, id)),
-    ...entries.map(
-      (entry, index) => () => loadDossier(deps, entry, index, sheets.get(entry.nominationId ?? "")),
-    ),
+    ...entries.map((entry, index) => () => loadDossier(deps, entry, index, sheets.get(entry.nominationId ?? ""))),
   ];
 }
 
@@ -57,10 +46,7 @@ export async function listBundleFolders(
 const stored = ({ files }: ContentDeps, path: string, file: SubmissionFile): BundleFile => ({
   name: path.replace(/[^/]+$/u, (name) => fileNameForType(name, file.type)),
   read: async () => {
-    const [content, sha256] = await Promise.all([
-      files.download(file.key, file.versionId),
-      files.computeHash(file),
-    ]);
+    const [content, sha256] = await Promise.all([files.download(file.key, file.versionId), files.computeHash(file)]);
     if (typeof content !== "object" || sha256 !== file.sha256)
       throw new Altered(`File ${file.key} does not match its hash`);
     return content.bytes;
@@ -72,23 +58,16 @@ async function loadMinutes(deps: ContentDeps, id: string): Promise<BundleFile[]>
   const isMeeting = id.startsWith("m-");
   const session = isMeeting ? undefined : await deps.sessions.find(id);
   if (!isMeeting && session?.state !== "announced") return [];
-  const body =
-    session?.allianceId === undefined ? "bo-phieu" : toFileSlug(session.bodyName).slice(0, 50);
+  const body = session?.allianceId === undefined ? "bo-phieu" : toFileSlug(session.bodyName).slice(0, 50);
   const path = `bien-ban/bien-ban-${isMeeting ? "hop-khoi" : body}-${id}`;
   const pages = currentFiles(await deps.sessions.listMeetingFiles(id));
-  if (!session || pages.length > 0)
-    return pages.map((file, index) => stored(deps, `${path}-${index + 1}`, file));
+  if (!session || pages.length > 0) return pages.map((file, index) => stored(deps, `${path}-${index + 1}`, file));
   const facts = { leaderId: session.leader?.organisationId, voted: new Set<string>() };
   const read = () => drawSessionMinutes(deps, session, () => Promise.resolve(facts));
   return [{ name: `${path}-chua-ky.pdf`, read }];
 }
 
-async function loadDossier(
-  deps: ContentDeps,
-  entry: SubmissionEntry,
-  index: number,
-  sheet: Nomination["scoreSheet"],
-) {
+async function loadDossier(deps: ContentDeps, entry: SubmissionEntry, index: number, sheet: Nomination["scoreSheet"]) {
   const { nominationId, dossierVersion, name } = entry;
   if (nominationId === undefined || dossierVersion === undefined) return [];
   const [dossier, received] = await Promise.all([

@@ -1,19 +1,16 @@
 import { maxDossierFileBytes } from "../../../schemas/files/dossier.ts";
+import { minutesUploadOwner } from "../../../schemas/files/upload-key.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import type { BundlePosition } from "../../../schemas/submissions/bundle-part.ts";
 import * as providers from "../../adapters/providers.ts";
-import {
-  loadOwnSubmission,
-  type SenderRequest,
-} from "../../nominations/province-submission/sender.ts";
+import { loadUnrecordedUploads } from "../../nominations/documents/pending/pending-uploads.ts";
+import { loadOwnSubmission, type SenderRequest } from "../../nominations/province-submission/sender.ts";
 import type { DepsFrom } from "../../platform/inject.ts";
 import { IllegalMove } from "../../platform/pure/errors.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { type Reply, seeOther, htmlReply } from "../../platform/reply.ts";
 import { type BundleFolder, listBundleFolders } from "./bundle-contents.ts";
-import { loadUnrecordedUploads } from "../../nominations/documents/pending/pending-uploads.ts";
 import { MinutesPendingPage } from "./minutes-pending.page.tsx";
-import { minutesUploadOwner } from "../../../schemas/files/upload-key.ts";
 
 export const bundleProviders = [
   providers.clock,
@@ -61,12 +58,7 @@ export async function packBundle(
     const owner = { ownerId: minutesUploadOwner(sessionId), files: minutes, isOpen: true };
     const { pending } = await loadUnrecordedUploads(deps, owner);
     if (pending.length > 0)
-      return htmlReply(
-        request.pageContext,
-        MinutesPendingPage,
-        { sessionId, bloc, pending, backUrl },
-        409,
-      );
+      return htmlReply(request.pageContext, MinutesPendingPage, { sessionId, bloc, pending, backUrl }, 409);
   }
   const { files, next } = await readPart(await listBundleFolders(deps, submission), start);
   const bytes = await deps.packFiles(files);

@@ -7,9 +7,7 @@ import { sumScoreColumn } from "../../nominations/scores/scores.rules.ts";
 /** Builds the score sheet of a dossier that was scored on a scale, and so has no such file. */
 export function buildScoreWorkbook(nominee: string, lines: readonly ScoreLine[]): Workbook {
   const messages = scoreMessages.vi;
-  const scorers = (["self", "checked", "appraised"] as const).filter((column) =>
-    lines.some((line) => line[column]),
-  );
+  const scorers = (["self", "checked", "appraised"] as const).filter((column) => lines.some((line) => line[column]));
   const columns = [
     messages.criterion,
     messages.reachedShort,

@@ -1,6 +1,8 @@
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Cluster, Organisation } from "../../../schemas/registry/registry.ts";
 import type { AwardSum, RankComparison, NominationSum } from "../../../schemas/report-sums.ts";
+import { sortByDisagreement } from "../../../schemas/rules/votes/votes-and-scores.rules.ts";
+import { compareNames } from "../../../schemas/values/name-order.ts";
 import { type SelfScoreComparison, compareSelfScores } from "./own-scores.rules.ts";
 import { yearsInPeriod, type FairnessPeriod } from "./period.rules.ts";
 import {
@@ -12,8 +14,6 @@ import {
 } from "./provinces.rules.ts";
 import { computeRotation, type RotationStats, type AwardWin } from "./rotation.rules.ts";
 import { computeShares, type NomineeShares } from "./shares.rules.ts";
-import { sortByDisagreement } from "../../../schemas/rules/votes/votes-and-scores.rules.ts";
-import { compareNames } from "../../../schemas/values/name-order.ts";
 
 /** The raw data from which a fairness report is computed. */
 export type FairnessData = {
@@ -112,9 +112,7 @@ const buildClusterRotations = (
     .toSorted((a, b) => compareNames(a.name, b.name))
     .map(({ name, members }) => ({ name, members: new Set(members.map(currentIdOf)) }));
   const inCluster = (id: string) => listed.some(({ members }) => members.has(id));
-  const winners = new Set(
-    wins.filter(({ year }) => years.includes(year)).map(({ member }) => member),
-  );
+  const winners = new Set(wins.filter(({ year }) => years.includes(year)).map(({ member }) => member));
   const groups = [
     ...listed.map(({ name, members }) => ({
       name,

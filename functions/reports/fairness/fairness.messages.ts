@@ -50,9 +50,7 @@ export const fairnessMessages = defineMessages({
           ? `Chưa so được với các năm trước, vì ${years} năm trước đó chưa ghi khen thưởng nào.`
           : `${count} trên ${of} khen thưởng về tỉnh không có khen thưởng nào trong ${years} năm trước đó.`,
       run: (years: number, names: string) =>
-        years <= 1
-          ? "Không tỉnh nào được hai năm liền."
-          : `Dài nhất là ${years} năm liền: ${names}.`,
+        years <= 1 ? "Không tỉnh nào được hai năm liền." : `Dài nhất là ${years} năm liền: ${names}.`,
       turns: (strict: boolean | undefined, { count, of }: Part) =>
         strict === undefined
           ? "Chưa đủ năm để nói có theo lượt hay không."
@@ -109,8 +107,7 @@ export const fairnessMessages = defineMessages({
       chart: "Biểu đồ",
       firstTimeMeans: (years: number) =>
         `Lần đầu: trong ${years} năm trước năm xét, chưa ghi khen thưởng nào cho đối tượng ấy dưới bất cứ tên cũ nào.`,
-      cooperativeMeans:
-        "Hợp tác xã: hợp tác xã, liên hiệp hợp tác xã, quỹ tín dụng nhân dân và người làm việc ở đó.",
+      cooperativeMeans: "Hợp tác xã: hợp tác xã, liên hiệp hợp tác xã, quỹ tín dụng nhân dân và người làm việc ở đó.",
       compared: (more: boolean | undefined, part: Part, percent: number) =>
         more === undefined
           ? `Chưa có hồ sơ nào được khen để so với mức trên ${percent} %.`
@@ -126,8 +123,7 @@ export const fairnessMessages = defineMessages({
       lead: "Tỉnh có hồ sơ đã xét xong mà chưa có khen thưởng nào, và tỉnh không nộp hồ sơ nào.",
       neverChosen: (count: number) => `${count} tỉnh có hồ sơ đã xét xong nhưng chưa được khen`,
       neverChosenNone: "Không có tỉnh nào nộp hồ sơ, đã xét xong mà chưa được khen lần nào.",
-      neverNominated: (count: number) =>
-        `${count} tỉnh không nộp hồ sơ nào và không có khen thưởng`,
+      neverNominated: (count: number) => `${count} tỉnh không nộp hồ sơ nào và không có khen thưởng`,
       neverNominatedNone: "Tỉnh nào cũng đã có hồ sơ hoặc khen thưởng.",
       others: "Các tỉnh khác",
       othersNone: "Chưa có tỉnh nào khác.",
@@ -140,8 +136,7 @@ export const fairnessMessages = defineMessages({
     },
     granted: {
       title: "Số liệu đã in của những năm này",
-      lead: (source: string) =>
-        `${source}. Nguồn chỉ có con số, không có tên, nên không tính được vào các bảng trên.`,
+      lead: (source: string) => `${source}. Nguồn chỉ có con số, không có tên, nên không tính được vào các bảng trên.`,
       award: "Danh hiệu",
       collectives: "Tập thể",
       individuals: "Cá nhân",
@@ -203,9 +198,7 @@ export const fairnessMessages = defineMessages({
           ? `Nothing to compare with yet: no award is on record in the ${years} years before.`
           : `${count} of ${of} awards went to a province without any in the ${years} years before.`,
       run: (years, names) =>
-        years <= 1
-          ? "No province had one two years running."
-          : `The longest run is ${years} years: ${names}.`,
+        years <= 1 ? "No province had one two years running." : `The longest run is ${years} years: ${names}.`,
       turns: (strict, { count, of }) =>
         strict === undefined
           ? "Too few years to say whether turns were taken."
@@ -238,8 +231,7 @@ export const fairnessMessages = defineMessages({
       chosen: "chosen",
       notChosen: "not chosen",
       outcome: "Outcome",
-      more: (left) =>
-        `${left} more nominees have smaller differences; the spreadsheet lists all of them.`,
+      more: (left) => `${left} more nominees have smaller differences; the spreadsheet lists all of them.`,
       unread: "Older sessions are not in this table. Choose earlier years to see them.",
       how: (minimum) =>
         `How it is counted: only the first round is used; ties share a place; a member who may not vote on a nominee does not count for that nominee. Vote counts are not shown, and a nominee with fewer than ${minimum} answers is left out.`,
@@ -262,8 +254,7 @@ export const fairnessMessages = defineMessages({
       chart: "Chart",
       firstTimeMeans: (years) =>
         `First time: nothing on record for the nominee, under any earlier name, in the ${years} years before.`,
-      cooperativeMeans:
-        "Cooperatives: cooperatives, their unions, people’s credit funds, and their staff.",
+      cooperativeMeans: "Cooperatives: cooperatives, their unions, people’s credit funds, and their staff.",
       compared: (more, part, percent) =>
         more === undefined
           ? `No dossier was honoured yet that could be compared with the share of over ${percent}%.`
@@ -277,8 +268,7 @@ export const fairnessMessages = defineMessages({
     provinces: {
       title: "Never chosen",
       lead: "Provinces whose dossiers ended without an award, and those that submitted none.",
-      neverChosen: (count) =>
-        `${count} ${count === 1 ? "province" : "provinces"} had dossiers, and no award`,
+      neverChosen: (count) => `${count} ${count === 1 ? "province" : "provinces"} had dossiers, and no award`,
       neverChosenNone: "There is no province whose dossiers all came to an end without an award.",
       neverNominated: (count) =>
         `${count} ${count === 1 ? "province" : "provinces"} submitted nothing and won no award`,
@@ -294,8 +284,7 @@ export const fairnessMessages = defineMessages({
     },
     granted: {
       title: "Published figures for these years",
-      lead: (source) =>
-        `${source}. It has figures and no names, so the tables above cannot count them.`,
+      lead: (source) => `${source}. It has figures and no names, so the tables above cannot count them.`,
       award: "Award",
       collectives: "Collectives",
       individuals: "Individuals",

@@ -1,7 +1,4 @@
-import {
-  cooperativeShare,
-  fairnessRules,
-} from "../../../schemas/catalogue/reports/fairness-rules.ts";
+import { cooperativeShare, fairnessRules } from "../../../schemas/catalogue/reports/fairness-rules.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import type { RankComparison } from "../../../schemas/report-sums.ts";
 import type { ClusterRotation } from "./fairness-report.rules.ts";
@@ -28,10 +25,7 @@ export const rotationFindings = (cluster: ClusterRotation, language: Language): 
 };
 
 /** Returns the localised findings of one comparison between votes and scores. */
-export const comparisonFindings = (
-  { pairs, nominees }: RankComparison,
-  language: Language,
-): string[] => {
+export const comparisonFindings = ({ pairs, nominees }: RankComparison, language: Language): string[] => {
   const messages = fairnessMessages[language].votes;
   const ranksAgree = nominees.every(({ byScore, byVotes }) => byScore === byVotes);
   return [
@@ -43,19 +37,11 @@ export const comparisonFindings = (
 /**
  * Returns the localised findings that compare the cooperatives' share with the published benchmark.
  */
-export const shareFindings = (
-  { cooperative }: NomineeShares,
-  allAwards: boolean,
-  language: Language,
-): string[] => {
+export const shareFindings = ({ cooperative }: NomineeShares, allAwards: boolean, language: Language): string[] => {
   const messages = fairnessMessages[language].shares;
   const { percent, source, quoted } = cooperativeShare;
   return [
-    messages.compared(
-      exceedsShare(cooperative.chosen, cooperativeShare),
-      cooperative.chosen,
-      percent,
-    ),
+    messages.compared(exceedsShare(cooperative.chosen, cooperativeShare), cooperative.chosen, percent),
     messages.source(source, quoted),
     ...(allAwards ? [] : [messages.sourceAll]),
   ];

@@ -1,8 +1,8 @@
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation } from "../../../schemas/registry/registry.ts";
 import type { NominationSum } from "../../../schemas/report-sums.ts";
-import { isInForce } from "../../../schemas/values/dates.ts";
 import { successorsOn } from "../../../schemas/rules/registry/successors.rules.ts";
+import { isInForce } from "../../../schemas/values/dates.ts";
 import { compareNames } from "../../../schemas/values/name-order.ts";
 
 /** A province's counts of submitted dossiers, ended dossiers and awards on record. */
@@ -45,9 +45,7 @@ export const groupProvincesByResult = (
   const isNeverChosen = ({ ended, won }: ProvinceResult) => ended > 0 && won === 0;
   const isNeverNominated = (a: ProvinceResult) => a.nominated === 0 && a.won === 0;
   return {
-    neverChosen: results
-      .filter(isNeverChosen)
-      .sort((a, b) => b.nominated - a.nominated || byName(a, b)),
+    neverChosen: results.filter(isNeverChosen).sort((a, b) => b.nominated - a.nominated || byName(a, b)),
     neverNominated: results.filter(isNeverNominated).sort(byName),
     others: results
       .filter((a) => !isNeverChosen(a) && !isNeverNominated(a))
@@ -73,16 +71,12 @@ export type AllianceLineages = {
 };
 
 /** Resolves every alliance through its mergers to the one that exists on `day`. */
-export const resolveAllianceLineages = (
-  alliances: readonly Organisation[],
-  day: LocalDate,
-): AllianceLineages => {
+export const resolveAllianceLineages = (alliances: readonly Organisation[], day: LocalDate): AllianceLineages => {
   const sorted = alliances.toSorted((a, b) => (a.id < b.id ? -1 : 1));
   const successors = successorsOn(sorted, day);
   const activeIds = new Set(sorted.filter((a) => isInForce(a, day)).map(({ id }) => id));
   const byProvince = Map.groupBy(sorted, ({ province }) => province);
-  const currentIdOf = (id: string): string | undefined =>
-    activeIds.has(id) ? id : successors.get(id)?.id;
+  const currentIdOf = (id: string): string | undefined => (activeIds.has(id) ? id : successors.get(id)?.id);
   return {
     lines: sorted
       .filter((a) => isInForce(a, day))
@@ -113,10 +107,7 @@ const mergedProvinceNames = (
   [
     ...new Set(
       alliances
-        .filter(
-          (alliance) =>
-            alliance.id !== id && alliance.province !== province && become(alliance.id) === id,
-        )
+        .filter((alliance) => alliance.id !== id && alliance.province !== province && become(alliance.id) === id)
         .map((alliance) => alliance.province),
     ),
   ].sort(compareNames);

@@ -1,18 +1,15 @@
 import { getAward, nationalAwards } from "../../../schemas/catalogue/awards.ts";
-import {
-  cooperativeShare,
-  fairnessRules,
-} from "../../../schemas/catalogue/reports/fairness-rules.ts";
+import { cooperativeShare, fairnessRules } from "../../../schemas/catalogue/reports/fairness-rules.ts";
 import { publishedAwardCounts } from "../../../schemas/catalogue/reports/published-award-counts.ts";
-import { ButtonLink } from "../../platform/components/forms/button.tsx";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { formatShortDate } from "../../../schemas/values/dates.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
+import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { SelectField } from "../../platform/components/forms/field.tsx";
 import { FilterRow } from "../../platform/components/forms/filter-row.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { formatShortDate } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
 import type { FairnessReport } from "./fairness-report.rules.ts";
 import { fairnessMessages } from "./fairness.messages.ts";
 import { shareFindings } from "./findings.rules.ts";
@@ -45,11 +42,7 @@ export const FairnessReportPage = ({ report, years }: Props) => {
           <p>{messages.shortened.next(from, to)}</p>
         </Notice>
       )}
-      <PageHead
-        title={messages.title}
-        caption={messages.over(awardLabel, from, to)}
-        lead={messages.lead}
-      />
+      <PageHead title={messages.title} caption={messages.over(awardLabel, from, to)} lead={messages.lead} />
       <PeriodFilter report={report} years={years} />
       {isEmpty && (
         <Notice kind="info" title={messages.nothing.title}>
@@ -59,10 +52,7 @@ export const FairnessReportPage = ({ report, years }: Props) => {
       <p>{messages.basis(nominated, report.awards, formatShortDate(asOf))}</p>
       {withoutProvince > 0 && <p>{messages.withoutProvince(withoutProvince)}</p>}
       <p class="acts">
-        <ButtonLink
-          kind="secondary"
-          href={`${routes.fairnessSheet()}?${fairnessPeriodQuery(period)}`}
-        >
+        <ButtonLink kind="secondary" href={`${routes.fairnessSheet()}?${fairnessPeriodQuery(period)}`}>
           {messages.download}
         </ButtonLink>
         <a href={routes.resultsReport()}>{messages.other}</a>
@@ -87,12 +77,7 @@ const PeriodFilter = ({ report: { period }, years }: Props) => {
   const yearOptions = years.map((year) => ({ value: String(year), label: String(year) }));
   return (
     <FilterRow action={routes.fairnessReport()} label={messages.label}>
-      <SelectField
-        name="from"
-        label={messages.from}
-        value={String(period.from)}
-        options={yearOptions}
-      />
+      <SelectField name="from" label={messages.from} value={String(period.from)} options={yearOptions} />
       <SelectField name="to" label={messages.to} value={String(period.to)} options={yearOptions} />
       <SelectField
         name="award"
@@ -180,20 +165,18 @@ const SharesSection = ({ report }: SharesSectionProps) => {
               { key: "percent", title: messages.percent, numeric: true },
               { key: "chart", title: messages.chart },
             ]}
-            rows={shareRows(report.shares, language).map(
-              ({ measure, part, percent, compared }) => ({
-                measure,
-                part: partOf(part),
-                percent: percent === undefined ? unknown : inPercent(percent),
-                chart: percent !== undefined && (
-                  <ShareBar
-                    percent={percent}
-                    label={partOf(part)}
-                    {...(compared && { mark: cooperativeShare.percent })}
-                  />
-                ),
-              }),
-            )}
+            rows={shareRows(report.shares, language).map(({ measure, part, percent, compared }) => ({
+              measure,
+              part: partOf(part),
+              percent: percent === undefined ? unknown : inPercent(percent),
+              chart: percent !== undefined && (
+                <ShareBar
+                  percent={percent}
+                  label={partOf(part)}
+                  {...(compared && { mark: cooperativeShare.percent })}
+                />
+              ),
+            }))}
           />
           <p>{messages.mark(cooperativeShare.percent)}</p>
           <ul>

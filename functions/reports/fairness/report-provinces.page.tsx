@@ -13,10 +13,7 @@ export const ProvincesSection = ({ report }: Props) => {
   const { language } = usePageContext();
   const messages = fairnessMessages[language].provinces;
   const { neverChosen, neverNominated, others } = report.provinces;
-  const most = Math.max(
-    1,
-    ...[...neverChosen, ...others].flatMap((entry) => [entry.nominated, entry.won]),
-  );
+  const most = Math.max(1, ...[...neverChosen, ...others].flatMap((entry) => [entry.nominated, entry.won]));
   return (
     <section aria-labelledby="provinces">
       <h2 id="provinces">{messages.title}</h2>
@@ -43,12 +40,7 @@ export const ProvincesSection = ({ report }: Props) => {
         </ul>
       )}
       <h3>{messages.others}</h3>
-      <ProvinceTable
-        caption={messages.others}
-        provinces={others}
-        maxCount={most}
-        empty={messages.othersNone}
-      />
+      <ProvinceTable caption={messages.others} provinces={others} maxCount={most} empty={messages.othersNone} />
       <p class="hint">{messages.how}</p>
     </section>
   );
@@ -126,13 +118,7 @@ type ShareBarProps = {
  * policy forbids inline styles.
  */
 export const ShareBar = ({ percent, label, mark }: ShareBarProps) => (
-  <svg
-    class="bar-chart"
-    viewBox="0 0 100 16"
-    preserveAspectRatio="none"
-    role="img"
-    aria-label={label}
-  >
+  <svg class="bar-chart" viewBox="0 0 100 16" preserveAspectRatio="none" role="img" aria-label={label}>
     <rect class="track" y="3" width="100" height="10" />
     <rect class="fill" y="3" width={Math.max(0, Math.min(100, percent))} height="10" />
     {mark !== undefined && <rect class="mark" x={mark - 0.5} width="1" height="16" />}

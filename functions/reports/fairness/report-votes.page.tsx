@@ -2,10 +2,10 @@ import { getAward } from "../../../schemas/catalogue/awards.ts";
 import { fairnessRules } from "../../../schemas/catalogue/reports/fairness-rules.ts";
 import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
 import type { RankComparison } from "../../../schemas/report-sums.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
 import type { FairnessReport } from "./fairness-report.rules.ts";
 import { fairnessMessages } from "./fairness.messages.ts";
 import { comparisonFindings } from "./findings.rules.ts";
@@ -20,11 +20,7 @@ export const VotesSection = ({ report }: Props) => {
     <section aria-labelledby="votes">
       <h2 id="votes">{messages.title}</h2>
       <p>{messages.lead}</p>
-      {report.comparisons.length === 0 ? (
-        <p class="empty">{messages.none}</p>
-      ) : (
-        <p>{messages.key}</p>
-      )}
+      {report.comparisons.length === 0 ? <p class="empty">{messages.none}</p> : <p>{messages.key}</p>}
       {report.comparisons.map((comparison) => (
         <SessionRanks comparison={comparison} />
       ))}
@@ -47,8 +43,7 @@ const SessionRanks = ({ comparison }: SessionRanksProps) => {
         <a href={routes.session(sessionId)}>{title}</a>
       </h3>
       <p class="facts">
-        {messages.over(bodyName, formatShortDate(toLocalDate(closedAt)))}.{" "}
-        {getAward(award).name[language]}
+        {messages.over(bodyName, formatShortDate(toLocalDate(closedAt)))}. {getAward(award).name[language]}
       </p>
       <ul>
         {comparisonFindings(comparison, language).map((finding) => (
@@ -106,8 +101,7 @@ const axisEndX = 112;
 
 /** Draws two ranks on one axis, as a ring and a dot joined by a line. */
 const RankChart = ({ ring, dot, of, label }: RankChartProps) => {
-  const rankToX = (rank: number) =>
-    axisStartX + ((rank - 1) * (axisEndX - axisStartX)) / Math.max(1, of - 1);
+  const rankToX = (rank: number) => axisStartX + ((rank - 1) * (axisEndX - axisStartX)) / Math.max(1, of - 1);
   return (
     <svg class="two-places" viewBox="0 0 120 20" role="img" aria-label={label}>
       <line class="axis" x1={axisStartX} x2={axisEndX} y1="10" y2="10" />

@@ -1,8 +1,8 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
 import { fairnessRules } from "../../../schemas/catalogue/reports/fairness-rules.ts";
 import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
-import type { Language, LocalDate } from "../../../schemas/primitives.ts";
 import type { Sheet, SheetCell, Workbook } from "../../../schemas/documents/workbook.ts";
+import type { Language, LocalDate } from "../../../schemas/primitives.ts";
 import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import type { FairnessReport } from "./fairness-report.rules.ts";
 import { fairnessMessages } from "./fairness.messages.ts";
@@ -13,11 +13,7 @@ import { shareRows } from "./shares.rules.ts";
 /**
  * Builds the fairness report as a workbook with all rows and notes on how each sheet is counted.
  */
-export const buildFairnessWorkbook = (
-  report: FairnessReport,
-  today: LocalDate,
-  language: Language,
-): Workbook => ({
+export const buildFairnessWorkbook = (report: FairnessReport, today: LocalDate, language: Language): Workbook => ({
   sheets: [
     summarySheet(report, today, language),
     rotationSheet(report, language),
@@ -31,10 +27,8 @@ export const buildFairnessWorkbook = (
 const summarySheet = (report: FairnessReport, today: LocalDate, language: Language): Sheet => {
   const messages = fairnessMessages[language];
   const { period, nominated, awards, asOf, withoutProvince, rotations, comparisons } = report;
-  const awardLabel =
-    period.award === undefined ? messages.allAwards : getAward(period.award).name[language];
-  const findingRows = (subject: string, findings: readonly string[]) =>
-    findings.map((finding) => [subject, finding]);
+  const awardLabel = period.award === undefined ? messages.allAwards : getAward(period.award).name[language];
+  const findingRows = (subject: string, findings: readonly string[]) => findings.map((finding) => [subject, finding]);
   return {
     name: messages.sheets.summary,
     notes: [
@@ -47,18 +41,10 @@ const summarySheet = (report: FairnessReport, today: LocalDate, language: Langua
     columns: [messages.rotation.measure, messages.rotation.figure],
     rows: [
       ...rotations.flatMap((cluster) =>
-        findingRows(
-          cluster.name ?? messages.rotation.noCluster,
-          rotationFindings(cluster, language),
-        ),
+        findingRows(cluster.name ?? messages.rotation.noCluster, rotationFindings(cluster, language)),
       ),
-      ...comparisons.flatMap((comparison) =>
-        findingRows(comparison.title, comparisonFindings(comparison, language)),
-      ),
-      ...findingRows(
-        messages.shares.title,
-        shareFindings(report.shares, period.award === undefined, language),
-      ),
+      ...comparisons.flatMap((comparison) => findingRows(comparison.title, comparisonFindings(comparison, language))),
+      ...findingRows(messages.shares.title, shareFindings(report.shares, period.award === undefined, language)),
     ],
   };
 };
@@ -67,10 +53,7 @@ const rotationSheet = ({ rotations, years }: FairnessReport, language: Language)
   const messages = fairnessMessages[language];
   return {
     name: messages.sheets.rotation,
-    notes: [
-      messages.rotation.lead,
-      messages.rotation.how(fairnessRules.restYears, fairnessRules.minRotationYears),
-    ],
+    notes: [messages.rotation.lead, messages.rotation.how(fairnessRules.restYears, fairnessRules.minRotationYears)],
     columns: [messages.sheets.cluster, messages.province, ...years.map(String), messages.all],
     rows: rotations.flatMap(({ name, rows, lines }) =>
       rows.map(({ member, counts }): SheetCell[] => [
@@ -122,20 +105,8 @@ const selfScoresSheet = ({ ownScores }: FairnessReport, language: Language): She
   return {
     name: messages.title,
     notes: [messages.lead],
-    columns: [
-      fairnessMessages[language].province,
-      messages.scored,
-      messages.own,
-      messages.appraised,
-      messages.over,
-    ],
-    rows: ownScores.map(({ line, scored, own, appraised, over }) => [
-      line.province,
-      scored,
-      own,
-      appraised,
-      over,
-    ]),
+    columns: [fairnessMessages[language].province, messages.scored, messages.own, messages.appraised, messages.over],
+    rows: ownScores.map(({ line, scored, own, appraised, over }) => [line.province, scored, own, appraised, over]),
   };
 };
 
@@ -143,11 +114,7 @@ const sharesSheet = ({ shares }: FairnessReport, language: Language): Sheet => {
   const { all, sheets, shares: messages } = fairnessMessages[language];
   return {
     name: sheets.shares,
-    notes: [
-      messages.lead,
-      messages.firstTimeMeans(fairnessRules.firstTimeYears),
-      messages.cooperativeMeans,
-    ],
+    notes: [messages.lead, messages.firstTimeMeans(fairnessRules.firstTimeYears), messages.cooperativeMeans],
     columns: [messages.measure, messages.figure, all, messages.percent],
     rows: shareRows(shares, language).map(({ measure, part, percent }) => [
       measure,
@@ -168,9 +135,7 @@ const provincesSheet = ({ provinces }: FairnessReport, language: Language): Shee
     rows: groups.flatMap((group) =>
       provinces[group].map((line): SheetCell[] => [
         sheets.groups[group],
-        line.joined.length === 0
-          ? line.province
-          : `${line.province} (${joined(line.joined.join(", "))})`,
+        line.joined.length === 0 ? line.province : `${line.province} (${joined(line.joined.join(", "))})`,
         line.nominated,
         line.ended,
         line.won,

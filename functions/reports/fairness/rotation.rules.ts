@@ -65,11 +65,7 @@ const countWins = (members: readonly string[], wins: readonly AwardWin[]) => {
 
 const sum = (counts: readonly number[]) => counts.reduce((total, count) => total + count, 0);
 
-const restedFraction = (
-  members: readonly string[],
-  years: readonly number[],
-  wonIn: WonIn,
-): Fraction => {
+const restedFraction = (members: readonly string[], years: readonly number[], wonIn: WonIn): Fraction => {
   const precedingYears = (year: number) =>
     Array.from({ length: fairnessRules.restYears }, (_, offset) => year - 1 - offset);
   const isRested = (member: string, year: number) =>
@@ -101,16 +97,11 @@ const findLongestRun = (
   const maxYears = Math.max(0, ...runs.map(({ longest }) => longest));
   return {
     years: maxYears,
-    members: runs
-      .filter(({ longest }) => maxYears > 0 && longest === maxYears)
-      .map((run) => run.member),
+    members: runs.filter(({ longest }) => maxYears > 0 && longest === maxYears).map((run) => run.member),
   };
 };
 
-const analyseTurns = (
-  members: readonly string[],
-  byYear: readonly ReadonlySet<string>[],
-): RotationStats["turns"] => {
+const analyseTurns = (members: readonly string[], byYear: readonly ReadonlySet<string>[]): RotationStats["turns"] => {
   const awarded = byYear.filter((winners) => winners.size > 0);
   let roundWinners: ReadonlySet<string> = new Set();
   let conformingYears = 0;
@@ -118,8 +109,7 @@ const analyseTurns = (
     const repeatWinners = [...winners].filter((member) => roundWinners.has(member));
     const stillWaiting = members.filter((member) => !roundWinners.has(member));
     // A repeat winner starts the next round, provided that this year completes the current one.
-    const conforms =
-      repeatWinners.length === 0 || stillWaiting.every((member) => winners.has(member));
+    const conforms = repeatWinners.length === 0 || stillWaiting.every((member) => winners.has(member));
     if (conforms && index > 0) conformingYears += 1;
     const updatedWinners = conforms ? new Set([...roundWinners, ...winners]) : winners;
     roundWinners = members.every((member) => updatedWinners.has(member))

@@ -38,10 +38,8 @@ export const toRoundedPercent = ({ count, of }: Fraction): number | undefined =>
   of === 0 ? undefined : Math.floor((200 * count + of) / (2 * of));
 
 /** Returns whether a fraction is strictly above a benchmark share; undefined if the total is 0. */
-export const exceedsShare = (
-  { count, of }: Fraction,
-  { percent }: BenchmarkShare,
-): boolean | undefined => (of === 0 ? undefined : count * 100 > percent * of);
+export const exceedsShare = ({ count, of }: Fraction, { percent }: BenchmarkShare): boolean | undefined =>
+  of === 0 ? undefined : count * 100 > percent * of;
 
 type ShareRow = {
   readonly measure: string;
@@ -52,10 +50,7 @@ type ShareRow = {
 };
 
 /** Returns the four localised rows of the shares table. */
-export const shareRows = (
-  { firstTime, cooperative }: NomineeShares,
-  language: Language,
-): ShareRow[] => {
+export const shareRows = ({ firstTime, cooperative }: NomineeShares, language: Language): ShareRow[] => {
   const messages = fairnessMessages[language].shares;
   const row = (group: string, of: string, part: Fraction, compared: boolean): ShareRow => ({
     measure: `${group} – ${of}`,

@@ -1,31 +1,21 @@
 import { fairnessRules } from "../../../schemas/catalogue/reports/fairness-rules.ts";
 import type { Cluster } from "../../../schemas/registry/registry.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { htmlReply, xlsxReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { buildFairnessReport, type FairnessData } from "./fairness-report.rules.ts";
 import { fairnessMessages } from "./fairness.messages.ts";
-import {
-  type FairnessPeriod,
-  parseFairnessPeriod,
-  yearsInPeriod,
-  selectableYears,
-} from "./period.rules.ts";
+import { type FairnessPeriod, parseFairnessPeriod, yearsInPeriod, selectableYears } from "./period.rules.ts";
 import { FairnessReportPage } from "./report-fairness.page.tsx";
 import { buildFairnessWorkbook } from "./report-workbook.rules.ts";
 
 type ReportRequest = Pick<SignedInRequest, "pageContext" | "viewer" | "query" | "path">;
 
-const dependencies = [
-  providers.clock,
-  providers.makeWorkbook,
-  providers.registry,
-  providers.reportSums,
-];
+const dependencies = [providers.clock, providers.makeWorkbook, providers.registry, providers.reportSums];
 
 /** Serves the fairness report as a page or as a spreadsheet download. */
 export async function showFairnessReport(

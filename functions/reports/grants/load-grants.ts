@@ -3,11 +3,7 @@ import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance
 import { isVoided } from "../../../schemas/earlier-awards/earlier-award.rules.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Deps } from "../../ports/deps.ts";
-import {
-  type AnsweredSubmission,
-  listRecordedGrants,
-  type OutsideGrant,
-} from "./outside-grant.rules.ts";
+import { type AnsweredSubmission, listRecordedGrants, type OutsideGrant } from "./outside-grant.rules.ts";
 
 /** Leaves out a grant whose entry in the unit's history was refused or withdrawn as a mistake. */
 export async function loadValidGrants(

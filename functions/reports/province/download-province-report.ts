@@ -28,23 +28,17 @@ export async function downloadProvinceReport(
 ): Promise<Reply> {
   const allianceId = query.get("alliance") ?? seat.organisationId;
   const alliance =
-    findViewerSeat(viewer, ["reviewer"], allianceId) &&
-    (await deps.registry.findOrganisation(allianceId));
+    findViewerSeat(viewer, ["reviewer"], allianceId) && (await deps.registry.findOrganisation(allianceId));
   if (alliance?.kind !== "provincial-alliance")
     throw new NotFound("The province was not found, or the viewer does not review there");
   const thisYear = Number(toLocalDate(deps.clock.now()).slice(0, 4));
   const year = query.has("year") ? readYear(query) : thisYear;
-  if (year === undefined)
-    throw new InvalidInput('Query parameter "year" must be a year from 2000 to 2099');
+  if (year === undefined) throw new InvalidInput('Query parameter "year" must be a year from 2000 to 2099');
   const report = buildProvinceReport(await loadRecords(deps, alliance, year));
   return docxReply(await deps.makeDocument(report), `bao-cao-thi-dua-khen-thuong-${year}.docx`);
 }
 
-async function loadRecords(
-  deps: ReportDeps,
-  alliance: Organisation,
-  year: number,
-): Promise<ProvinceRecords> {
+async function loadRecords(deps: ReportDeps, alliance: Organisation, year: number): Promise<ProvinceRecords> {
   // A sent paper stays with its issuer, also after a merger.
   const issuerIds = [alliance.id, ...alliance.predecessors];
   const [blocs, ...lists] = await Promise.all([

@@ -1,20 +1,14 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
 import type { WordDocument } from "../../../schemas/documents/word-document.ts";
 import { formatOfficialDate } from "../../../schemas/values/dates.ts";
+import { formatLocality } from "../../../schemas/values/province-name.ts";
 import {
   buildIssuerHeading,
   formatIssuerName,
   nameProvince,
 } from "../../nominations/province-submission/draw/submission-document.rules.ts";
 import { totalGranted } from "../results/results.rules.ts";
-import {
-  formatCount,
-  formatRecipients,
-  heading,
-  paragraph,
-  placeholder,
-  title,
-} from "../word-parts.rules.ts";
+import { formatCount, formatRecipients, heading, paragraph, placeholder, title } from "../word-parts.rules.ts";
 import {
   type AwardResult,
   describeChangedAwards,
@@ -22,7 +16,6 @@ import {
   summariseAwards,
 } from "./province-report.rules.ts";
 import { buildProvinceTables } from "./province-tables.rules.ts";
-import { formatLocality } from "../../../schemas/values/province-name.ts";
 
 /** Builds a province's editable annual report. Sections without data get marked placeholders. */
 export function buildProvinceReport(records: ProvinceRecords): WordDocument {
@@ -32,10 +25,7 @@ export function buildProvinceReport(records: ProvinceRecords): WordDocument {
     code: "BC-LMHTX",
     year: Number(today.slice(0, 4)),
     kind: "BÁO CÁO",
-    subject: [
-      `Tổng kết công tác thi đua, khen thưởng năm ${year},`,
-      `phương hướng, nhiệm vụ năm ${year + 1}`,
-    ],
+    subject: [`Tổng kết công tác thi đua, khen thưởng năm ${year},`, `phương hướng, nhiệm vụ năm ${year + 1}`],
     body: [
       ...title("Phần I", `KẾT QUẢ CÔNG TÁC THI ĐUA, KHEN THƯỞNG NĂM ${year}`),
       heading("I. Công tác chỉ đạo, triển khai"),
@@ -73,13 +63,11 @@ function describeAwards(records: ProvinceRecords): string[] {
   const { alliance, year, today } = records;
   const results = summariseAwards(records);
   const opening = `Tính đến ${formatOfficialDate(today)}`;
-  if (results.length === 0)
-    return [`${opening}, chưa có đề nghị hay quyết định khen thưởng nào của năm ${year}.`];
+  if (results.length === 0) return [`${opening}, chưa có đề nghị hay quyết định khen thưởng nào của năm ${year}.`];
   return [
     `${opening}, kết quả khen thưởng năm ${year} như sau:`,
     ...results.map(
-      (result) =>
-        `- ${nameProvince(getAward(result.award).name.vi, alliance)}: ${describeResult(result)}.`,
+      (result) => `- ${nameProvince(getAward(result.award).name.vi, alliance)}: ${describeResult(result)}.`,
     ),
   ];
 }
@@ -87,8 +75,7 @@ function describeAwards(records: ProvinceRecords): string[] {
 function describeResult(result: AwardResult): string {
   const { award, proposed, granted, refused, unanswered } = result;
   const { gained, lost } = describeChangedAwards(result);
-  if (getAward(award).grantor === "provincial-alliance")
-    return `đã tặng cho ${formatRecipients(granted)}`;
+  if (getAward(award).grantor === "provincial-alliance") return `đã tặng cho ${formatRecipients(granted)}`;
   return [
     totalGranted(proposed) > 0 && `đã trình ${formatRecipients(proposed)}`,
     totalGranted(granted) > 0 &&

@@ -1,11 +1,7 @@
 import { type AwardCode, awardCodes } from "../../../schemas/catalogue/awards.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Cluster, Organisation } from "../../../schemas/registry/registry.ts";
-import {
-  type AnsweredSubmission,
-  countRecipients,
-  type OutsideGrant,
-} from "../grants/outside-grant.rules.ts";
+import { type AnsweredSubmission, countRecipients, type OutsideGrant } from "../grants/outside-grant.rules.ts";
 import type { GrantCounts } from "../results/results.rules.ts";
 import { formatCount } from "../word-parts.rules.ts";
 
@@ -48,9 +44,7 @@ export function summariseAwards({ sent, grants }: ProvinceRecords): AwardResult[
     });
   const counted = new Set(grants.map(({ earlierAwardId }) => earlierAwardId));
   const changes = entries.flatMap(({ award, outcome: { granted } = {} }) =>
-    granted && granted.award !== award && counted.has(granted.earlierAwardId)
-      ? { from: award, to: granted.award }
-      : [],
+    granted && granted.award !== award && counted.has(granted.earlierAwardId) ? { from: award, to: granted.award } : [],
   );
   return awardCodes.flatMap((award) => {
     const proposed = entries.filter((entry) => entry.award === award);
@@ -73,7 +67,6 @@ export const describeChangedAwards = ({
   proposedForOther,
   grantedOther,
 }: AwardResult): Record<"gained" | "lost", string | false> => ({
-  gained:
-    proposedForOther > 0 && `${formatCount(proposedForOther)} trường hợp được trình hình thức khác`,
+  gained: proposedForOther > 0 && `${formatCount(proposedForOther)} trường hợp được trình hình thức khác`,
   lost: grantedOther > 0 && `${formatCount(grantedOther)} trường hợp được tặng hình thức khác`,
 });

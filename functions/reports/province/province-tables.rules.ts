@@ -5,11 +5,7 @@ import { compareNominees } from "../../../schemas/values/name-order.ts";
 import { nameProvince } from "../../nominations/province-submission/draw/submission-document.rules.ts";
 import type { OutsideGrant } from "../grants/outside-grant.rules.ts";
 import { totalGranted } from "../results/results.rules.ts";
-import {
-  describeChangedAwards,
-  type ProvinceRecords,
-  summariseAwards,
-} from "./province-report.rules.ts";
+import { describeChangedAwards, type ProvinceRecords, summariseAwards } from "./province-report.rules.ts";
 
 /** Builds the report's appendix, without the tables that would be empty. */
 export function buildProvinceTables(records: ProvinceRecords): WordTable[] {
@@ -19,12 +15,7 @@ export function buildProvinceTables(records: ProvinceRecords): WordTable[] {
     withTotals({
       caption: "Các khối thi đua",
       columns: ["Khối thi đua", "Khối trưởng", "Số thành viên", "Đã ký giao ước"],
-      rows: blocs.map(({ bloc, pledged }) => [
-        bloc.name,
-        names.get(bloc.leader) ?? "",
-        bloc.members.length,
-        pledged,
-      ]),
+      rows: blocs.map(({ bloc, pledged }) => [bloc.name, names.get(bloc.leader) ?? "", bloc.members.length, pledged]),
     }),
     withTotals(buildProposalTable(records)),
     {
@@ -45,12 +36,8 @@ export function buildProvinceTables(records: ProvinceRecords): WordTable[] {
 }
 
 function buildProposalTable(records: ProvinceRecords): WordTable {
-  const results = summariseAwards(records).filter(
-    ({ award }) => getAward(award).grantor !== "provincial-alliance",
-  );
-  const notes = results.map((result) =>
-    Object.values(describeChangedAwards(result)).filter(Boolean).join("; "),
-  );
+  const results = summariseAwards(records).filter(({ award }) => getAward(award).grantor !== "provincial-alliance");
+  const notes = results.map((result) => Object.values(describeChangedAwards(result)).filter(Boolean).join("; "));
   const hasNotes = notes.some(Boolean);
   return {
     caption: "Kết quả trình cấp trên khen thưởng",

@@ -32,16 +32,12 @@ export const findAwardCluster = (
   ];
   const inherited = predecessors.flatMap((id) => clusterOf(id) ?? []);
   const own = clusterOf(alliance.id);
-  const isMember = ({ members, mergedMembers = [] }: Cluster) =>
-    [...members, ...mergedMembers].includes(alliance.id);
+  const isMember = ({ members, mergedMembers = [] }: Cluster) => [...members, ...mergedMembers].includes(alliance.id);
   const successors = listSuccessors(alliance, alliances).flatMap(({ id }) => clusterOf(id) ?? []);
   return (inherited.find(isMember) ?? own ?? inherited[0] ?? successors[0])?.name;
 };
 
-const listSuccessors = (
-  first: Organisation,
-  alliances: readonly Organisation[],
-): Organisation[] => {
+const listSuccessors = (first: Organisation, alliances: readonly Organisation[]): Organisation[] => {
   const line = new Set([first]);
   for (const { id } of line) {
     const successor = alliances.find(({ predecessors }) => predecessors.includes(id));

@@ -9,10 +9,7 @@ import { lastDayOfPeriod } from "./period.rules.ts";
 import { type ResultsReport, totalGranted } from "./results.rules.ts";
 
 /** Says how a report differs from the one of its period's last day. Empty if it does not. */
-export const summariseLaterChanges = (
-  { changes, period, all }: ResultsReport,
-  language: Language,
-): string[] => {
+export const summariseLaterChanges = ({ changes, period, all }: ResultsReport, language: Language): string[] => {
   if (changes.length === 0) return [];
   const messages = laterChangeMessages[language];
   const [revoked, total] = [countRevokedLater(changes), totalGranted(all)];
@@ -23,22 +20,15 @@ export const summariseLaterChanges = (
 };
 
 /** Builds the table of later changes, if there are any. */
-export const buildLaterChangeTables = (
-  { changes }: ResultsReport,
-  language: Language,
-): WordTable[] => {
+export const buildLaterChangeTables = ({ changes }: ResultsReport, language: Language): WordTable[] => {
   const { title, columns } = laterChangeMessages[language];
-  const rows = changes.map((change) => [
-    formatShortDate(change.date),
-    ...describeChange(change, language),
-  ]);
+  const rows = changes.map((change) => [formatShortDate(change.date), ...describeChange(change, language)]);
   return rows.length === 0 ? [] : [{ caption: title, columns: [...columns], rows }];
 };
 
 const describeChange = (change: LaterChange, language: Language): string[] => {
   const messages = laterChangeMessages[language];
-  if (change.kind === "merger")
-    return [messages.merger, messages.merged(change.from.join(", "), change.into)];
+  if (change.kind === "merger") return [messages.merger, messages.merged(change.from.join(", "), change.into)];
   const { by, amends } = change;
   const details =
     amends.act === "revoke"
@@ -46,10 +36,6 @@ const describeChange = (change: LaterChange, language: Language): string[] => {
       : amends.changes.map(({ from, to }) => messages.changed(from, to));
   return [
     messages.acts[amends.act],
-    messages.amendment(
-      formatDecisionNumber(by.number),
-      formatShortCitation(amends),
-      details.join("; "),
-    ),
+    messages.amendment(formatDecisionNumber(by.number), formatShortCitation(amends), details.join("; ")),
   ];
 };

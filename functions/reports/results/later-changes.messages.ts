@@ -11,10 +11,8 @@ export const laterChangeMessages = defineMessages({
       `Khi kết thúc kỳ có ${then} khen thưởng; sau đó ${revoked} khen thưởng bị thu hồi, nên báo cáo này tính ${now}.`,
     sameTotal: "Tổng số khen thưởng không đổi.",
     acts: { revoke: "Thu hồi", correct: "Đính chính", change: "Sửa đổi, bổ sung" },
-    amendment: (by: string, of: string, what: string) =>
-      `Quyết định số ${by}, đối với Quyết định số ${of}: ${what}.`,
-    changed: (from: string, to: string) =>
-      from === "" ? `bổ sung “${to}”` : `“${from}” thành “${to}”`,
+    amendment: (by: string, of: string, what: string) => `Quyết định số ${by}, đối với Quyết định số ${of}: ${what}.`,
+    changed: (from: string, to: string) => (from === "" ? `bổ sung “${to}”` : `“${from}” thành “${to}”`),
     merger: "Sáp nhập",
     merged: (from: string, into: string) =>
       `${from} sáp nhập thành ${into}. Khen thưởng vẫn tính cho cụm thi đua lúc được tặng.`,

@@ -34,13 +34,7 @@ type ChangeData = {
  * the mergers of its honoured provinces. A merger within the period is listed too, because it may
  * have been entered afterwards.
  */
-export const listLaterChanges = ({
-  period,
-  today,
-  alliances,
-  granted,
-  decisions,
-}: ChangeData): LaterChange[] => {
+export const listLaterChanges = ({ period, today, alliances, granted, decisions }: ChangeData): LaterChange[] => {
   const [firstDay, lastDay] = [firstDayOfPeriod(period), lastDayOfPeriod(period)];
   if (today <= lastDay) return [];
   const amendments = decisions
@@ -64,9 +58,7 @@ export const listLaterChanges = ({
         .filter(({ id }) => predecessors.includes(id))
         .map(({ province }) => province)
         .sort(compareNames);
-      return from.some((province) => honoured.has(province))
-        ? [{ kind: "merger", date, from, into }]
-        : [];
+      return from.some((province) => honoured.has(province)) ? [{ kind: "merger", date, from, into }] : [];
     });
   return [...amendments, ...mergers].sort((a, b) => a.date.localeCompare(b.date));
 };
@@ -75,9 +67,6 @@ export const listLaterChanges = ({
 export const countRevokedLater = (changes: readonly LaterChange[]): number =>
   changes.reduce(
     (count, change) =>
-      count +
-      (change.kind === "amendment" && change.amends.act === "revoke"
-        ? change.amends.lines.length
-        : 0),
+      count + (change.kind === "amendment" && change.amends.act === "revoke" ? change.amends.lines.length : 0),
     0,
   );

@@ -13,9 +13,7 @@ export type ResultsPeriod = { readonly year: number; readonly part: YearPart };
  */
 export const parseResultsPeriod = (query: URLSearchParams, today: LocalDate): ResultsPeriod => {
   const thisYear = Number(today.slice(0, 4));
-  const year = selectableYears(thisYear).find(
-    (candidate) => String(candidate) === query.get("year"),
-  );
+  const year = selectableYears(thisYear).find((candidate) => String(candidate) === query.get("year"));
   const part = yearParts.find((candidate) => candidate === query.get("part"));
   const currentHalf = Number(today.slice(5, 7)) <= 6 ? "H1" : "H2";
   return { year: year ?? thisYear, part: part ?? (year === undefined ? currentHalf : "year") };

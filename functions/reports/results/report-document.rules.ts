@@ -3,9 +3,9 @@ import type { LocalDate } from "../../../schemas/primitives.ts";
 import { heading, paragraph, placeholder, title } from "../word-parts.rules.ts";
 import { summariseLaterChanges } from "./later-changes-text.rules.ts";
 import { formatPeriodInVietnamese, nextPeriod } from "./period.rules.ts";
-import type { ResultsReport } from "./results.rules.ts";
 import { buildResultTables } from "./result-tables.rules.ts";
 import { formatResultsProse } from "./results-prose.rules.ts";
+import type { ResultsReport } from "./results.rules.ts";
 
 /**
  * Builds the editable Word report, following the outline of the Alliance's report of 18/6/2021. The
@@ -13,10 +13,7 @@ import { formatResultsProse } from "./results-prose.rules.ts";
  */
 export const buildResultsDocument = (results: ResultsReport, today: LocalDate): WordDocument => {
   const { period } = results;
-  const [current, next] = [
-    formatPeriodInVietnamese(period),
-    formatPeriodInVietnamese(nextPeriod(period)),
-  ];
+  const [current, next] = [formatPeriodInVietnamese(period), formatPeriodInVietnamese(nextPeriod(period))];
   const isFullYear = period.part === "year";
   const tasks = isFullYear ? "phương hướng, nhiệm vụ" : "nhiệm vụ công tác";
   return {
@@ -25,10 +22,7 @@ export const buildResultsDocument = (results: ResultsReport, today: LocalDate): 
     place: "Hà Nội",
     year: Number(today.slice(0, 4)),
     kind: "BÁO CÁO",
-    subject: [
-      `${isFullYear ? "Tổng kết" : "Sơ kết"} công tác thi đua, khen thưởng ${current},`,
-      `${tasks} ${next}`,
-    ],
+    subject: [`${isFullYear ? "Tổng kết" : "Sơ kết"} công tác thi đua, khen thưởng ${current},`, `${tasks} ${next}`],
     body: [
       title("Phần I", `KẾT QUẢ CÔNG TÁC THI ĐUA, KHEN THƯỞNG ${current.toUpperCase()}`),
       heading("I. Công tác chỉ đạo, triển khai"),
@@ -40,11 +34,7 @@ export const buildResultsDocument = (results: ResultsReport, today: LocalDate): 
       ...[...formatResultsProse(results), ...summariseLaterChanges(results, "vi")].map(paragraph),
       ...(results.stateAwards.length > 0
         ? []
-        : [
-            placeholder(
-              "khen thưởng cấp Nhà nước: Huân chương, Cờ thi đua và Bằng khen của Thủ tướng Chính phủ",
-            ),
-          ]),
+        : [placeholder("khen thưởng cấp Nhà nước: Huân chương, Cờ thi đua và Bằng khen của Thủ tướng Chính phủ")]),
       heading("III. Đánh giá chung"),
       placeholder("kết quả đạt được; tồn tại, hạn chế; nguyên nhân"),
       title("Phần II", `${tasks.toUpperCase()} ${next.toUpperCase()}`),

@@ -1,13 +1,15 @@
+import { awardNameOn } from "../../../schemas/catalogue/award-names.ts";
 import { getAward } from "../../../schemas/catalogue/awards.ts";
 import { slots } from "../../../schemas/catalogue/documents/slots.ts";
 import { getStageRule } from "../../../schemas/catalogue/stages.ts";
-import type { Workbook } from "../../../schemas/documents/workbook.ts";
 import type { WordTable } from "../../../schemas/documents/word-document.ts";
+import type { Workbook } from "../../../schemas/documents/workbook.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import type { Campaign } from "../../../schemas/registry/registry.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
 import { buildLaterChangeTables, summariseLaterChanges } from "./later-changes-text.rules.ts";
 import { lastDayOfPeriod } from "./period.rules.ts";
+import { resultsMessages } from "./results.messages.ts";
 import {
   totalGranted,
   type GrantCounts,
@@ -15,9 +17,7 @@ import {
   sumStateAwards,
   type ResultsReport,
 } from "./results.rules.ts";
-import { resultsMessages } from "./results.messages.ts";
 import { buildStatisticalSheets } from "./statistical-form.rules.ts";
-import { awardNameOn } from "../../../schemas/catalogue/award-names.ts";
 
 /**
  * Builds all tables of the results report, including empty ones. The page, the spreadsheet and the
@@ -33,9 +33,7 @@ export const buildResultTables = (results: ResultsReport, language: Language): W
       caption: byAward.title,
       columns: [byAward.award, ...countColumns],
       rows: results.awards.map((entry) => [
-        language === "vi"
-          ? awardNameOn(entry.award, lastDayOfPeriod(results.period))
-          : getAward(entry.award).name.en,
+        language === "vi" ? awardNameOn(entry.award, lastDayOfPeriod(results.period)) : getAward(entry.award).name.en,
         ...countCells(entry),
       ]),
       total: [messages.all, ...total],
@@ -53,10 +51,7 @@ export const buildResultTables = (results: ResultsReport, language: Language): W
     ...(["clusters", "provinces"] as const).map((places) => ({
       caption: messages[places].title,
       columns: [messages[places].name, ...countColumns],
-      rows: results[places].map(({ name, ...granted }) => [
-        name ?? messages[places].others,
-        ...countCells(granted),
-      ]),
+      rows: results[places].map(({ name, ...granted }) => [name ?? messages[places].others, ...countCells(granted)]),
       total: [messages.all, ...total],
     })),
     {
@@ -82,18 +77,12 @@ export const buildResultTables = (results: ResultsReport, language: Language): W
     {
       caption: lacking.title,
       columns: [lacking.what, lacking.count],
-      rows: results.lacking.map(({ what, count }) => [
-        what === "text" ? lacking.text : slots[what][language],
-        count,
-      ]),
+      rows: results.lacking.map(({ what, count }) => [what === "text" ? lacking.text : slots[what][language], count]),
     },
     {
       caption: messages.stateAwards,
       columns: [byAward.award, ...countColumns],
-      rows: sumStateAwards(results).map((entry) => [
-        getAward(entry.award).name[language],
-        ...countCells(entry),
-      ]),
+      rows: sumStateAwards(results).map((entry) => [getAward(entry.award).name[language], ...countCells(entry)]),
       total: [messages.all, ...countCells(sumSeasonGrants(results.stateAwards))],
     },
     ...buildLaterChangeTables(results, language),
@@ -108,8 +97,7 @@ export const buildResultsWorkbook = (
 ): Workbook => {
   const messages = resultsMessages[language];
   const { asOf, period } = results;
-  const runningNote =
-    asOf < lastDayOfPeriod(period) ? [messages.running(formatShortDate(asOf))] : [];
+  const runningNote = asOf < lastDayOfPeriod(period) ? [messages.running(formatShortDate(asOf))] : [];
   return {
     sheets: [
       ...buildResultTables(results, language).map(({ caption, columns, rows, total }) => ({

@@ -1,6 +1,8 @@
+import { awardNameOn } from "../../../schemas/catalogue/award-names.ts";
 import { getAward } from "../../../schemas/catalogue/awards.ts";
 import { slots } from "../../../schemas/catalogue/documents/slots.ts";
 import { getStageRule } from "../../../schemas/catalogue/stages.ts";
+import type { LocalDate } from "../../../schemas/primitives.ts";
 import { formatOfficialDate } from "../../../schemas/values/dates.ts";
 import { formatCount, formatRecipients } from "../word-parts.rules.ts";
 import { formatPeriodInVietnamese, lastDayOfPeriod } from "./period.rules.ts";
@@ -13,8 +15,6 @@ import {
   type ResultsReport,
   type StageResult,
 } from "./results.rules.ts";
-import { awardNameOn } from "../../../schemas/catalogue/award-names.ts";
-import type { LocalDate } from "../../../schemas/primitives.ts";
 
 /**
  * Writes the results as Vietnamese prose, following section II.2 of the Alliance's report of
@@ -25,16 +25,9 @@ export const formatResultsProse = (results: ResultsReport): string[] => {
   const isRunning = asOf < lastDayOfPeriod(period);
   const until = isRunning ? ` (tính đến ${formatOfficialDate(asOf)})` : "";
   const opening = `Trong ${formatPeriodInVietnamese(period)}${until}, Liên minh Hợp tác xã Việt Nam`;
-  const closing = [
-    ...formatStateAwards(results),
-    ...formatReturns(results),
-    ...formatProcessingTimes(stages),
-  ];
+  const closing = [...formatStateAwards(results), ...formatReturns(results), ...formatProcessingTimes(stages)];
   if (totalGranted(all) === 0) {
-    return [
-      `${opening} ${isRunning ? "chưa" : "không"} có quyết định khen thưởng nào.`,
-      ...closing,
-    ];
+    return [`${opening} ${isRunning ? "chưa" : "không"} có quyết định khen thưởng nào.`, ...closing];
   }
   const adHoc = sumSeasonGrants(seasons.filter(({ kind }) => kind === "ad-hoc"));
   return [
@@ -112,9 +105,7 @@ const formatProcessingTimes = (stages: readonly StageResult[]): string[] => {
   const perStage = stages.flatMap(({ stage, days }) =>
     stage === "revision" ? [] : [`${getStageRule(stage).title.vi}: ${formatDays(days)}`],
   );
-  return perStage.length === 0
-    ? []
-    : [`- Thời gian giải quyết bình quân mỗi hồ sơ: ${perStage.join("; ")}.`];
+  return perStage.length === 0 ? [] : [`- Thời gian giải quyết bình quân mỗi hồ sơ: ${perStage.join("; ")}.`];
 };
 
 const formatDays = (days: number): string =>

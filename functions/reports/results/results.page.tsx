@@ -1,22 +1,22 @@
-import type { SheetCell } from "../../../schemas/documents/workbook.ts";
 import type { WordTable } from "../../../schemas/documents/word-document.ts";
+import type { SheetCell } from "../../../schemas/documents/workbook.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import { ButtonLink } from "../../platform/components/forms/button.tsx";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { formatShortDate } from "../../../schemas/values/dates.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
+import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { SelectField } from "../../platform/components/forms/field.tsx";
 import { FilterRow } from "../../platform/components/forms/filter-row.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { formatShortDate } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
 import { seasonMessages } from "../season/season.messages.ts";
 import { summariseLaterChanges } from "./later-changes-text.rules.ts";
 import { lastDayOfPeriod, yearParts, resultsPeriodQuery } from "./period.rules.ts";
-import type { ResultsReport } from "./results.rules.ts";
-import { resultsMessages } from "./results.messages.ts";
 import { buildResultTables } from "./result-tables.rules.ts";
 import { formatResultsProse } from "./results-prose.rules.ts";
+import { resultsMessages } from "./results.messages.ts";
+import type { ResultsReport } from "./results.rules.ts";
 
 type Props = {
   readonly results: ResultsReport;
@@ -47,18 +47,14 @@ export const ResultsPage = ({ results, years }: Props) => {
         />
       </FilterRow>
       <p class="acts">
-        <ButtonLink href={`${routes.resultsFile("report.docx")}?${query}`}>
-          {messages.word}
-        </ButtonLink>
+        <ButtonLink href={`${routes.resultsFile("report.docx")}?${query}`}>{messages.word}</ButtonLink>
         <ButtonLink kind="secondary" href={`${routes.resultsFile("sheet.xlsx")}?${query}`}>
           {messages.sheet}
         </ButtonLink>
         <a href={routes.fairnessReport()}>{messages.other}</a>
         <a href={routes.deskSeason()}>{seasonMessages[language].title}</a>
       </p>
-      {asOf < lastDayOfPeriod(period) && (
-        <p class="hint">{messages.running(formatShortDate(asOf))}</p>
-      )}
+      {asOf < lastDayOfPeriod(period) && <p class="hint">{messages.running(formatShortDate(asOf))}</p>}
       {results.changes.length > 0 && (
         <Notice kind="warning" title={messages.changed}>
           <p>{summariseLaterChanges(results, language).join(" ")}</p>
@@ -121,6 +117,4 @@ const ResultTable = ({ table: { caption, columns, rows, total }, id }: TableProp
 const maxExpandedRows = 15;
 
 const formatCell = (cell: SheetCell, language: Language): string =>
-  typeof cell === "number"
-    ? cell.toLocaleString(language === "vi" ? "vi-VN" : "en-GB")
-    : (cell ?? "");
+  typeof cell === "number" ? cell.toLocaleString(language === "vi" ? "vi-VN" : "en-GB") : (cell ?? "");

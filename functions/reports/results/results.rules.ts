@@ -1,9 +1,4 @@
-import {
-  type AwardCode,
-  awardCodes,
-  nationalAwardCodes,
-  isAwardCode,
-} from "../../../schemas/catalogue/awards.ts";
+import { type AwardCode, awardCodes, nationalAwardCodes, isAwardCode } from "../../../schemas/catalogue/awards.ts";
 import { type Slot, slotNames } from "../../../schemas/catalogue/documents/slots.ts";
 import { nationalStageNames } from "../../../schemas/catalogue/stages.ts";
 import type { DecisionReference } from "../../../schemas/decision.ts";
@@ -114,9 +109,7 @@ export const buildResultsReport = (data: ResultsData): ResultsReport => {
       .map((award) => ({ award, ...sumGrants(granted.filter((a) => a.award === award)) }))
       .filter(hasGrants),
     kinds,
-    cooperative: sum(
-      kinds.filter(({ kind }) => cooperativeKinds.includes(kind)).map(({ count }) => count),
-    ),
+    cooperative: sum(kinds.filter(({ kind }) => cooperativeKinds.includes(kind)).map(({ count }) => count)),
     ...groupByPlace(data),
     stateAwards: groupStateAwards(data),
     stages: summariseStages(dealtWith),
@@ -128,17 +121,11 @@ export const buildResultsReport = (data: ResultsData): ResultsReport => {
 };
 
 /** Returns the total number of awards to collectives and individuals. */
-export const totalGranted = ({ collectives, individuals }: GrantCounts): number =>
-  collectives + individuals;
+export const totalGranted = ({ collectives, individuals }: GrantCounts): number => collectives + individuals;
 
 /** Adds up the awards granted in the given seasons, or only one of them. */
-export const sumSeasonGrants = (
-  seasons: readonly GrantedSeason[],
-  only?: AwardCode,
-): GrantCounts => {
-  const awards = seasons
-    .flatMap((season) => season.awards)
-    .filter(({ award }) => only === undefined || award === only);
+export const sumSeasonGrants = (seasons: readonly GrantedSeason[], only?: AwardCode): GrantCounts => {
+  const awards = seasons.flatMap((season) => season.awards).filter(({ award }) => only === undefined || award === only);
   return {
     collectives: sum(awards.map(({ collectives }) => collectives)),
     individuals: sum(awards.map(({ individuals }) => individuals)),
@@ -163,11 +150,7 @@ const groupStateAwards = ({ seasons, stateAwards }: ResultsData): GrantedSeason[
     return awards.length === 0 ? [] : { name, kind, awards };
   });
 
-const cooperativeKinds: readonly OrganisationKind[] = [
-  "cooperative",
-  "cooperative-union",
-  "credit-fund",
-];
+const cooperativeKinds: readonly OrganisationKind[] = ["cooperative", "cooperative-union", "credit-fund"];
 
 const sum = (counts: readonly number[]) => counts.reduce((total, count) => total + count, 0);
 
@@ -225,17 +208,14 @@ const groupByPlace = ({
 
 /** Sorts alphabetically, with unnamed entries last. */
 const compareGroups = (a: string | undefined, b: string | undefined): number =>
-  a === undefined || b === undefined
-    ? Number(a === undefined) - Number(b === undefined)
-    : compareNames(a, b);
+  a === undefined || b === undefined ? Number(a === undefined) - Number(b === undefined) : compareNames(a, b);
 
 const summariseStages = (sums: readonly StageSum[]): StageResult[] =>
   ([...nationalStageNames, "revision"] as const).flatMap((stage) => {
     const matching = sums.filter((entry) => entry.stage === stage);
     const total = (name: "advanced" | "days" | "late" | "not-chosen" | "rejected" | "returned") =>
       sum(matching.map((entry) => entry[name]));
-    const dealtWith =
-      total("advanced") + total("returned") + total("rejected") + total("not-chosen");
+    const dealtWith = total("advanced") + total("returned") + total("rejected") + total("not-chosen");
     if (dealtWith === 0) return [];
     const days = Math.round((total("days") * 10) / dealtWith) / 10;
     return [{ stage, dealtWith, returned: total("returned"), late: total("late"), days }];

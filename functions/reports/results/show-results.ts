@@ -1,8 +1,8 @@
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { htmlReply, xlsxReply, docxReply, type Reply } from "../../platform/reply.ts";
@@ -18,13 +18,10 @@ import {
 } from "./period.rules.ts";
 import { buildResultsDocument } from "./report-document.rules.ts";
 import { buildResultsWorkbook } from "./result-tables.rules.ts";
-import { type ResultsReport, buildResultsReport } from "./results.rules.ts";
 import { ResultsPage } from "./results.page.tsx";
+import { type ResultsReport, buildResultsReport } from "./results.rules.ts";
 
-type ResultsRequest = Pick<
-  SignedInRequest<{ file?: string }>,
-  "pageContext" | "viewer" | "query" | "params"
->;
+type ResultsRequest = Pick<SignedInRequest<{ file?: string }>, "pageContext" | "viewer" | "query" | "params">;
 
 const dependencies = [
   providers.clock,
@@ -55,10 +52,7 @@ export async function showResults(
         years: selectableYears(Number(today.slice(0, 4))),
       });
     case "report.docx":
-      return docxReply(
-        await deps.makeDocument(buildResultsDocument(results, today)),
-        `${name}.docx`,
-      );
+      return docxReply(await deps.makeDocument(buildResultsDocument(results, today)), `${name}.docx`);
     case "sheet.xlsx": {
       const { registry } = deps;
       const campaigns = await registry.findCampaignsForSeasons(await registry.listSeasons());
@@ -72,10 +66,7 @@ export async function showResults(
 
 /** Loads a period's pre-aggregated totals and computes its results report. */
 export async function loadResultsReport(
-  deps: Pick<
-    Deps,
-    "clock" | "decisions" | "earlierAwards" | "registry" | "reportSums" | "submissions"
-  >,
+  deps: Pick<Deps, "clock" | "decisions" | "earlierAwards" | "registry" | "reportSums" | "submissions">,
   period: ResultsPeriod,
 ): Promise<ResultsReport> {
   const { clock, decisions, registry, reportSums } = deps;

@@ -13,13 +13,8 @@ import {
 import type { Sheet } from "../../../schemas/documents/workbook.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Campaign } from "../../../schemas/registry/registry.ts";
-import {
-  totalGranted,
-  type GrantedAward,
-  type GrantedSeason,
-  type ResultsReport,
-} from "./results.rules.ts";
 import { formatPeriodInVietnamese } from "./period.rules.ts";
+import { totalGranted, type GrantedAward, type GrantedSeason, type ResultsReport } from "./results.rules.ts";
 
 /**
  * Builds the sector's annual statistical forms on campaigns, State awards and the Alliance's own
@@ -41,8 +36,7 @@ export const buildStatisticalSheets = (
     ],
   });
   const activeCampaigns = campaigns.filter(
-    ({ from, until }) =>
-      from <= `${period.year}-12-31` && (until === undefined || until >= `${period.year}-01-01`),
+    ({ from, until }) => from <= `${period.year}-12-31` && (until === undefined || until >= `${period.year}-01-01`),
   );
   return [
     {
@@ -85,9 +79,7 @@ function fillAwardForm(
         counts,
         columns.flatMap(({ awards }) => awards),
       );
-      const cells = columns.map(({ awards }) =>
-        awards.length > 0 ? countOf(counts, awards) : null,
-      );
+      const cells = columns.map(({ awards }) => (awards.length > 0 ? countOf(counts, awards) : null));
       return [title, code, unit, total, ...cells];
     }),
   };
@@ -97,10 +89,7 @@ function fillAwardForm(
  * Returns a campaign's length in calendar months, counting partial ones; undefined if it has no end
  * date.
  */
-const durationInMonths = ({
-  from,
-  until,
-}: Pick<Campaign, "from" | "until">): number | undefined => {
+const durationInMonths = ({ from, until }: Pick<Campaign, "from" | "until">): number | undefined => {
   const monthIndex = (day: LocalDate) => Number(day.slice(0, 4)) * 12 + Number(day.slice(5, 7));
   return until === undefined ? undefined : monthIndex(until) - monthIndex(from) + 1;
 };
@@ -108,12 +97,7 @@ const durationInMonths = ({
 const isWithin = (months: number | undefined, [from, before]: readonly [number, number]) =>
   months !== undefined && from <= months && months < before;
 
-const isSeasonKind = (counts: StatisticalCount) =>
-  counts === "annual" || counts === "thematic" || counts === "ad-hoc";
+const isSeasonKind = (counts: StatisticalCount) => counts === "annual" || counts === "thematic" || counts === "ad-hoc";
 
 const selectCount = (granted: GrantedAward, counts: StatisticalCount): number =>
-  counts === "collective"
-    ? granted.collectives
-    : counts === "individual"
-      ? granted.individuals
-      : totalGranted(granted);
+  counts === "collective" ? granted.collectives : counts === "individual" ? granted.individuals : totalGranted(granted);

@@ -1,7 +1,7 @@
 import { revisionWorkingDays, getStageRule } from "../../../schemas/catalogue/stages.ts";
+import type { WaitingCount } from "../../../schemas/nominations/stage.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { StageSum } from "../../../schemas/report-sums.ts";
-import type { WaitingCount } from "../../../schemas/nominations/stage.ts";
 import { workingDaysBetween } from "../../../schemas/values/working-days.ts";
 
 /** Historical totals of one stage and alliance: the outcomes, and how many were late. */
@@ -37,38 +37,28 @@ const priorWeight = 4;
 const holderCorrelation = 1;
 
 const countAnswers = (sums: readonly StageHistory[]): number =>
-  sumOf(
-    sums.map((entry) => entry.advanced + entry.returned + entry.rejected + entry["not-chosen"]),
-  );
+  sumOf(sums.map((entry) => entry.advanced + entry.returned + entry.rejected + entry["not-chosen"]));
 
 /** Fewer past answers than this give no reliable forecast. */
 const minAnswers = 20;
 
 /** Returns whether there are enough past answers to forecast delays. */
-export const hasEnoughHistory = (history: readonly StageHistory[]): boolean =>
-  countAnswers(history) >= minAnswers;
+export const hasEnoughHistory = (history: readonly StageHistory[]): boolean => countAnswers(history) >= minAnswers;
 
 /**
  * Returns an organisation's late rate for a stage, smoothed towards the overall rate when it has
  * few answers.
  */
-const lateRate = (
-  history: readonly StageHistory[],
-  awaited: WaitingCount["awaited"],
-  placeId: string,
-): number => {
+const lateRate = (history: readonly StageHistory[], awaited: WaitingCount["awaited"], placeId: string): number => {
   const stageHistory = history.filter(({ stage }) => stage === awaited);
   // Totals are stored by the nominee's alliance, which identifies the holder only in these stages.
   const isPerAlliance = awaited === "province-review" || awaited === "revision";
-  const allianceHistory = isPerAlliance
-    ? stageHistory.filter(({ allianceId }) => allianceId === placeId)
-    : [];
+  const allianceHistory = isPerAlliance ? stageHistory.filter(({ allianceId }) => allianceId === placeId) : [];
   const countLate = (sums: readonly StageHistory[]) => sumOf(sums.map((entry) => entry.late));
   // Without any history, assume that one in ten is late.
   const overallRate = (countLate(stageHistory) + 0.1) / (countAnswers(stageHistory) + 1);
   return isPerAlliance
-    ? (countLate(allianceHistory) + priorWeight * overallRate) /
-        (countAnswers(allianceHistory) + priorWeight)
+    ? (countLate(allianceHistory) + priorWeight * overallRate) / (countAnswers(allianceHistory) + priorWeight)
     : overallRate;
 };
 
@@ -91,21 +81,17 @@ export const forecastLateNominations = (
     .flatMap(([due, dueEntries]) => {
       if (due === undefined) return [];
       const daysLeft = workingDaysBetween(noon(today), noon(due));
-      const places = [
-        ...Map.groupBy(dueEntries, ({ awaited, placeId }) => `${awaited} ${placeId}`).values(),
-      ].flatMap((group) => {
-        const [entry] = group;
-        if (!entry) return [];
-        const { awaited, placeId } = entry;
-        const count = group.reduce((sum, { count: entryCount }) => sum + entryCount, 0);
-        const chance = lateProbability(
-          lateRate(history, awaited, placeId),
-          daysLeft,
-          allowedWorkingDays(awaited),
-        );
-        const variance = count * chance * (1 - chance) * (1 + (count - 1) * holderCorrelation);
-        return [{ awaited, placeId, count, expected: count * chance, variance }];
-      });
+      const places = [...Map.groupBy(dueEntries, ({ awaited, placeId }) => `${awaited} ${placeId}`).values()].flatMap(
+        (group) => {
+          const [entry] = group;
+          if (!entry) return [];
+          const { awaited, placeId } = entry;
+          const count = group.reduce((sum, { count: entryCount }) => sum + entryCount, 0);
+          const chance = lateProbability(lateRate(history, awaited, placeId), daysLeft, allowedWorkingDays(awaited));
+          const variance = count * chance * (1 - chance) * (1 + (count - 1) * holderCorrelation);
+          return [{ awaited, placeId, count, expected: count * chance, variance }];
+        },
+      );
       const count = sumOf(places.map((place) => place.count));
       const expected = sumOf(places.map((place) => place.expected));
       const margin = 1.28 * Math.sqrt(sumOf(places.map((place) => place.variance)));
@@ -123,5 +109,4 @@ export const forecastLateNominations = (
     .toSorted((entry, other) => (entry.due < other.due ? -1 : 1));
 };
 
-const sumOf = (numbers: readonly number[]): number =>
-  numbers.reduce((sum, entry) => sum + entry, 0);
+const sumOf = (numbers: readonly number[]): number => numbers.reduce((sum, entry) => sum + entry, 0);

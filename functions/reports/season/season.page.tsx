@@ -1,18 +1,18 @@
 import { getStageRule } from "../../../schemas/catalogue/stages.ts";
+import type { WaitingCount } from "../../../schemas/nominations/stage.ts";
 import type { Instant, Language } from "../../../schemas/primitives.ts";
 import type { Season } from "../../../schemas/registry/registry.ts";
-import type { WaitingCount } from "../../../schemas/nominations/stage.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { formatDateTime, formatShortDate } from "../../../schemas/values/dates.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { SelectField } from "../../platform/components/forms/field.tsx";
 import { FilterRow } from "../../platform/components/forms/filter-row.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { formatDateTime, formatShortDate } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
 import { findDeskSeat } from "../../platform/pure/permissions.ts";
 import type { DueDayForecast } from "./forecast.rules.ts";
-import { topLateHolders, type StageBacklog } from "./season.rules.ts";
 import { seasonMessages } from "./season.messages.ts";
+import { topLateHolders, type StageBacklog } from "./season.rules.ts";
 
 /** Resolves a stage and organisation to the names of the responsible organisation and people. */
 export type HolderNameResolver = (place: Pick<WaitingCount, "awaited" | "placeId">) => {
@@ -62,9 +62,7 @@ export const SeasonPage = (props: Props) => {
 };
 
 const stageLabel = (awaited: WaitingCount["awaited"], language: Language): string =>
-  awaited === "revision"
-    ? seasonMessages[language].backlog.revision
-    : getStageRule(awaited).title[language];
+  awaited === "revision" ? seasonMessages[language].backlog.revision : getStageRule(awaited).title[language];
 
 const BacklogSection = ({ backlog }: Props) => {
   const { language } = usePageContext();
@@ -73,9 +71,7 @@ const BacklogSection = ({ backlog }: Props) => {
   const sum = (numbers: readonly number[]) => numbers.reduce((all, entry) => all + entry, 0);
   // Leave zeros blank: they distract from the other figures, and each takes a line on a phone.
   const figures = (byAge: readonly number[], count: number) => {
-    const [a0 = "", a1 = "", a2 = "", a3 = ""] = byAge.map((bucketCount) =>
-      bucketCount === 0 ? "" : bucketCount,
-    );
+    const [a0 = "", a1 = "", a2 = "", a3 = ""] = byAge.map((bucketCount) => (bucketCount === 0 ? "" : bucketCount));
     return { count, a0, a1, a2, a3 };
   };
   const [a0 = "", a1 = "", a2 = "", a3 = ""] = messages.ages;
@@ -118,13 +114,7 @@ const ageOpacities = [0.25, 0.45, 0.7, 1] as const;
  * Renders a bar stacked by age. It is hidden from screen readers, since the adjacent figures say
  * the same.
  */
-const AgeBar = ({
-  byAge,
-  maxCount,
-}: {
-  readonly byAge: readonly number[];
-  readonly maxCount: number;
-}) => (
+const AgeBar = ({ byAge, maxCount }: { readonly byAge: readonly number[]; readonly maxCount: number }) => (
   <svg class="bar-chart" viewBox="0 0 100 10" preserveAspectRatio="none" aria-hidden="true">
     {byAge.map((count, age) => {
       const offset = byAge.slice(0, age).reduce((all, entry) => all + entry, 0);
@@ -189,11 +179,7 @@ const ForecastSection = ({ late, nameOf }: Props) => {
                       const label = messages.place(name, people.join(", "), place.late);
                       const query = new URLSearchParams({ name: first ?? "" }).toString();
                       const isLink = first !== undefined && findDeskSeat(viewer);
-                      return (
-                        <li>
-                          {isLink ? <a href={`${routes.desk()}?${query}`}>{label}</a> : label}
-                        </li>
-                      );
+                      return <li>{isLink ? <a href={`${routes.desk()}?${query}`}>{label}</a> : label}</li>;
                     })}
                   </ul>
                 ),

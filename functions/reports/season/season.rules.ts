@@ -1,5 +1,5 @@
-import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { WaitingCount } from "../../../schemas/nominations/stage.ts";
+import type { LocalDate } from "../../../schemas/primitives.ts";
 import { workingDaysBetween } from "../../../schemas/values/working-days.ts";
 import type { DueDayForecast } from "./forecast.rules.ts";
 
@@ -26,10 +26,7 @@ export type StageBacklog = {
 /**
  * Counts the waiting nominations per stage and age bucket, in route order, including empty stages.
  */
-export const backlogByStage = (
-  waiting: readonly WaitingCount[],
-  today: LocalDate,
-): readonly StageBacklog[] =>
+export const backlogByStage = (waiting: readonly WaitingCount[], today: LocalDate): readonly StageBacklog[] =>
   stageOrder.map((awaited) => {
     const inStage = waiting.filter((entry) => entry.awaited === awaited);
     const byAge = ageBucketDays.map(() => 0);

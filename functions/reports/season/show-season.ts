@@ -1,27 +1,22 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
-import type { RoleName } from "../../../schemas/registry/registry.ts";
 import type { WaitingCount } from "../../../schemas/nominations/stage.ts";
+import type { RoleName } from "../../../schemas/registry/registry.ts";
 import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
 import { forecastLateNominations, hasEnoughHistory } from "./forecast.rules.ts";
+import { seasonMessages } from "./season.messages.ts";
 import { type HolderNameResolver, SeasonPage } from "./season.page.tsx";
 import { backlogByStage } from "./season.rules.ts";
-import { seasonMessages } from "./season.messages.ts";
 
 /** Number of earliest due days shown in the forecast. */
 const maxForecastDays = 10;
 
-const dependencies = [
-  providers.clock,
-  providers.registry,
-  providers.reportSums,
-  providers.nominations,
-];
+const dependencies = [providers.clock, providers.registry, providers.reportSums, providers.nominations];
 
 /**
  * Shows the overview of one season or all: nominations per stage, their waiting times and the
@@ -43,25 +38,18 @@ export async function showSeason(
     reportSums.listStageSums(String(year)),
   ]);
   const season = seasons.find(({ id }) => id === query.get("season"))?.id ?? "";
-  const waiting = counts.filter(
-    (count) => !isProvincial(count) && (season === "" || count.seasonId === season),
-  );
+  const waiting = counts.filter((count) => !isProvincial(count) && (season === "" || count.seasonId === season));
   const history = years.flat();
 
   const { late: messages } = seasonMessages[pageContext.language];
   const [national] = await registry.findOrganisations([nationalAllianceId]);
   const names = new Map(
-    [...alliances, ...(national ? [national] : [])].map((organisation) => [
-      organisation.id,
-      organisation.name,
-    ]),
+    [...alliances, ...(national ? [national] : [])].map((organisation) => [organisation.id, organisation.name]),
   );
   const nameOf: HolderNameResolver = ({ awaited, placeId }) => {
     const name = names.get(placeId) ?? placeId;
     if (awaited === "revision") return { name: messages.units(name), people: [] };
-    const people = holders.filter(
-      ({ role }) => role.organisationId === placeId && role.role === roleByStage[awaited],
-    );
+    const people = holders.filter(({ role }) => role.organisationId === placeId && role.role === roleByStage[awaited]);
     return { name, people: people.map(({ person }) => person.name) };
   };
   return htmlReply(pageContext, SeasonPage, {

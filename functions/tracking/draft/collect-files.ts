@@ -3,20 +3,20 @@ import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { PersonRole } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
+import { findIndependentWriter } from "../../nominations/achievement-report/assisted-writing/find-writer.ts";
+import { fileEditRedirectSuffix, parseFileEdit } from "../../nominations/documents/files.rules.ts";
+import { discardUpload } from "../../nominations/documents/pending/pending-uploads.ts";
+import { changeDraft } from "../../nominations/dossier/change-draft.ts";
+import { isEditable } from "../../nominations/dossier/editing.rules.ts";
+import { loadNominationForAuthor } from "../../nominations/dossier/find-nomination.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { actorFromSeat, findOwnerSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { changeDraft } from "../../nominations/dossier/change-draft.ts";
-import { isEditable } from "../../nominations/dossier/editing.rules.ts";
-import { loadNominationForAuthor } from "../../nominations/dossier/find-nomination.ts";
-import { fileEditRedirectSuffix, parseFileEdit } from "../../nominations/documents/files.rules.ts";
-import { discardUpload } from "../../nominations/documents/pending/pending-uploads.ts";
 import { loadStatusOf } from "../load-status.ts";
 import { showDraft } from "./show-draft.ts";
-import { findIndependentWriter } from "../../nominations/achievement-report/assisted-writing/find-writer.ts";
 
 const dependencies = [
   providers.clock,
@@ -38,16 +38,10 @@ export async function collectFiles(
   deps: DepsFrom<typeof dependencies>,
   request: SignedInRequest<{ id: string }>,
 ): Promise<Reply> {
-  const { nomination, seat } = await loadNominationForAuthor(
-    deps,
-    request.viewer,
-    request.params.id,
-  );
+  const { nomination, seat } = await loadNominationForAuthor(deps, request.viewer, request.params.id);
   if (!isEditable(nomination)) return seeOther(`${routes.nomination(nomination.id)}?said=sealed`);
   await discardUpload(deps, nomination.id, request.form);
-  return request.method === "POST"
-    ? applyEdit(deps, request, nomination, seat)
-    : showFiles(deps, request, nomination);
+  return request.method === "POST" ? applyEdit(deps, request, nomination, seat) : showFiles(deps, request, nomination);
 }
 
 const applyEdit = async (

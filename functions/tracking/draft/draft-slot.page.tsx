@@ -4,10 +4,7 @@ import { formatDateTime } from "../../../schemas/values/dates.ts";
 import { SlotCard } from "../../nominations/documents/collect-files.page.tsx";
 import type { UploadStatus } from "../../nominations/documents/files.rules.ts";
 import { SlotFiles } from "../../nominations/documents/slot-files.page.tsx";
-import {
-  type SlotUploadForm,
-  SlotUploads,
-} from "../../nominations/documents/slot-uploads.page.tsx";
+import { type SlotUploadForm, SlotUploads } from "../../nominations/documents/slot-uploads.page.tsx";
 import { type SlotEntry, textEditPath } from "../../nominations/dossier/checklist.rules.ts";
 import { generationPath } from "../../nominations/letters/report-documents.rules.ts";
 import { reportMessages, reportStatusHint } from "../../nominations/letters/report.messages.ts";
@@ -42,9 +39,7 @@ export const DraftSlot = (props: Props) => {
   return (
     <SlotCard entry={entry} uploadStatus={uploadStatus}>
       <SlotFiles uploadUrl={uploadUrl} entry={entry} forms={forms} />
-      {forms && (
-        <SlotUploads uploadUrl={uploadUrl} entry={entry} forms={forms} isNext={props.isNext} />
-      )}
+      {forms && <SlotUploads uploadUrl={uploadUrl} entry={entry} forms={forms} isNext={props.isNext} />}
       {isGeneratedSlot(slot) && <Generation {...props} />}
       {byScale && <Points {...props} />}
     </SlotCard>
@@ -63,9 +58,7 @@ const Generation = ({ nomination, files, entry, isNext }: Props) => {
     );
   return confirmed ? (
     <>
-      <p class="hint">
-        {messages.confirmedBy(confirmed.by, formatDateTime(confirmed.at, language))}
-      </p>
+      <p class="hint">{messages.confirmedBy(confirmed.by, formatDateTime(confirmed.at, language))}</p>
       <ButtonLink href={textEditPath(nomination)} kind={isNext ? "primary" : "secondary"}>
         {messages.change}
         <span class="hidden">: {slots[entry.slot][language]}</span>
@@ -82,10 +75,7 @@ const Points = ({ nomination, entry, isNext }: Props) => {
     <>
       <p class="hint">{getScaleMessages(language, nomination.award).task}</p>
       {entry.filled && points !== undefined && <p>{messages.points(points)}</p>}
-      <ButtonLink
-        href={routes.nominationScores(nomination.id)}
-        kind={isNext ? "primary" : "secondary"}
-      >
+      <ButtonLink href={routes.nominationScores(nomination.id)} kind={isNext ? "primary" : "secondary"}>
         {messages.title}
       </ButtonLink>
     </>

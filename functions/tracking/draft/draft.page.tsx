@@ -1,24 +1,31 @@
-import type { NominationSummary } from "../../../schemas/nominations/nomination.ts";
 import { needsOnlyMerit, shortAwardName } from "../../../schemas/catalogue/awards.ts";
 import { slots } from "../../../schemas/catalogue/documents/slots.ts";
+import type { DossierFile } from "../../../schemas/files/dossier.ts";
+import type { NominationSummary } from "../../../schemas/nominations/nomination.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { formatLongDate } from "../../../schemas/values/dates.ts";
 import { meritMessages } from "../../nominations/achievement-report/merit.messages.ts";
 import { hasOnlyMeritLine } from "../../nominations/achievement-report/merit.rules.ts";
 import { ReceivedNotice } from "../../nominations/documents/collect-files.page.tsx";
+import { filesMessages } from "../../nominations/documents/files.messages.ts";
+import { PendingUploads } from "../../nominations/documents/pending/pending-uploads.page.tsx";
 import type { SlotEntry } from "../../nominations/dossier/checklist.rules.ts";
-import {
-  nominationMessages,
-  withReference,
-} from "../../nominations/dossier/nomination.messages.ts";
+import { nominationMessages, withReference } from "../../nominations/dossier/nomination.messages.ts";
 import { ConfirmedTextNotice } from "../../nominations/dossier/view/dossier-parts.page.tsx";
 import { UnlistedNotice } from "../../nominations/dossier/view/unlisted.page.tsx";
 import { UnpledgedNotice } from "../../nominations/dossier/view/unpledged.page.tsx";
+import {
+  DuplicateNotice,
+  type FullGroup,
+  NamesakeNotice,
+  NoFlagNotice,
+} from "../../nominations/eligibility/warnings.page.tsx";
 import { findConfirmingHead } from "../../nominations/letters/report-documents.rules.ts";
 import { Fold } from "../../platform/components/fold.tsx";
 import { Button } from "../../platform/components/forms/button.tsx";
 import { UploadExpiryNote } from "../../platform/components/forms/upload-form.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
 import { StageDots } from "../../platform/components/stage-track.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { Form, FormFields } from "../../platform/forms/form.page.tsx";
@@ -28,17 +35,7 @@ import { ActionNotice, MissedSeasonNotice } from "../status.page.tsx";
 import { FactConfirmationSection } from "../written-facts.page.tsx";
 import { type DraftDocumentsProps, DraftSlot } from "./draft-slot.page.tsx";
 import { draftMessages } from "./draft.messages.ts";
-import { PendingUploads } from "../../nominations/documents/pending/pending-uploads.page.tsx";
-import type { DossierFile } from "../../../schemas/files/dossier.ts";
-import { Notice } from "../../platform/components/notice.tsx";
-import { filesMessages } from "../../nominations/documents/files.messages.ts";
 import { Resubmission } from "./resubmission.page.tsx";
-import {
-  DuplicateNotice,
-  type FullGroup,
-  NamesakeNotice,
-  NoFlagNotice,
-} from "../../nominations/eligibility/warnings.page.tsx";
 
 type Props = DraftDocumentsProps & {
   readonly received: readonly DossierFile[];
@@ -57,9 +54,7 @@ export const DraftPage = (props: Props) => {
   const { refresh } = uploadStatus;
   const messages = draftMessages[language];
   const required = checklist.slots.filter((entry) => entry.required).toSorted(reportFirst);
-  const missing = required.find(
-    ({ filled, state }) => state === "fix" || (!filled && state !== "asked"),
-  );
+  const missing = required.find(({ filled, state }) => state === "fix" || (!filled && state !== "asked"));
   const isReturned = nomination.state === "returned";
   // A notice at the top then has the page's one primary button, or says that nothing can be done.
   const isBlocked = hasMissedSeason || props.unpledged.length > 0;
@@ -72,11 +67,7 @@ export const DraftPage = (props: Props) => {
       {props.removed && <Notice kind="done" title={filesMessages[language].removed} />}
       <PageHead
         title={nomination.nominee.name}
-        caption={withReference(
-          `${shortAwardName(nomination.award)[language]} · ${season.name}`,
-          nomination,
-          language,
-        )}
+        caption={withReference(`${shortAwardName(nomination.award)[language]} · ${season.name}`, nomination, language)}
         lead={
           isReturned
             ? messages.returnedLead
@@ -123,9 +114,7 @@ const DraftEnding = (props: Props & { readonly isNext: boolean }) => {
         {draftMessages[language].notSubmitted}
       </p>
       <p>
-        <a href={routes.nominationWithdraw(nomination.id)}>
-          {nominationMessages[language].discard}
-        </a>
+        <a href={routes.nominationWithdraw(nomination.id)}>{nominationMessages[language].discard}</a>
       </p>
     </>
   );
@@ -155,22 +144,12 @@ const OptionalDocuments = (props: Props) => {
   );
 };
 
-const MeritForm = ({
-  nomination,
-  files,
-  meritForm,
-  seen,
-  isNext,
-}: Props & { readonly isNext: boolean }) => (
+const MeritForm = ({ nomination, files, meritForm, seen, isNext }: Props & { readonly isNext: boolean }) => (
   <Form form={meritForm} action={routes.nominationDetails(nomination.id)}>
     <input type="hidden" name="part" value="merit" />
     <input type="hidden" name="seen" value={seen} />
-    {hasOnlyMeritLine(nomination) && (
-      <ConfirmedTextNotice confirmedBy={findConfirmingHead(files)} />
-    )}
+    {hasOnlyMeritLine(nomination) && <ConfirmedTextNotice confirmedBy={findConfirmingHead(files)} />}
     <FormFields form={meritForm} />
-    <Button kind={isNext ? "primary" : "secondary"}>
-      {meritMessages[usePageContext().language].saveAndCheck}
-    </Button>
+    <Button kind={isNext ? "primary" : "secondary"}>{meritMessages[usePageContext().language].saveAndCheck}</Button>
   </Form>
 );

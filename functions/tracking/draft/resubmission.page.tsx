@@ -1,9 +1,5 @@
 import { routes } from "../../../schemas/routes/routes.ts";
-import {
-  findDossierGaps,
-  isOpenPoint,
-  textEditPath,
-} from "../../nominations/dossier/checklist.rules.ts";
+import { findDossierGaps, isOpenPoint, textEditPath } from "../../nominations/dossier/checklist.rules.ts";
 import { ReturnReasonsNotice } from "../../nominations/dossier/view/dossier-parts.page.tsx";
 import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
@@ -32,11 +28,7 @@ export const Resubmission = (props: DraftDocumentsProps) => {
       <h2>{messages.notResubmitted}</h2>
       <p>{messages.notResubmittedNext}</p>
       {isReady ? (
-        <ConfirmStep
-          action={submitUrl}
-          submitLabel={messages.resubmit}
-          values={{ seen: String(nomination.version) }}
-        />
+        <ConfirmStep action={submitUrl} submitLabel={messages.resubmit} values={{ seen: String(nomination.version) }} />
       ) : (
         <div class="acts">
           <ButtonLink href={submitUrl} kind="secondary">

@@ -1,11 +1,6 @@
 import { editMeritForm } from "../../nominations/achievement-report/part-form.rules.ts";
 import { serializeStoredPart } from "../../nominations/achievement-report/stored-part.rules.ts";
 import { prepareUploads } from "../../nominations/documents/show-upload-page.ts";
-import type { SignedInRequest } from "../../platform/page.ts";
-import { htmlReply, type Reply } from "../../platform/reply.ts";
-import type { Deps } from "../../ports/deps.ts";
-import type { NominationView } from "../status.rules.ts";
-import { DraftPage } from "./draft.page.tsx";
 import {
   loadLatestNominations,
   loadOtherDossiers,
@@ -13,13 +8,15 @@ import {
 } from "../../nominations/dossier/season-nominations.ts";
 import { findNamesakeDossier } from "../../nominations/eligibility/duplicates.rules.ts";
 import { findFullGroup } from "../../nominations/eligibility/flag-places.ts";
+import type { SignedInRequest } from "../../platform/page.ts";
+import { htmlReply, type Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
+import type { NominationView } from "../status.rules.ts";
+import { DraftPage } from "./draft.page.tsx";
 
 /** Shows a draft or a returned dossier to its author, as the page on which its documents are uploaded. */
 export async function showDraft(
-  deps: Pick<
-    Deps,
-    "files" | "hasher" | "nominations" | "publicUrl" | "registry" | "sessions" | "uploadInbox"
-  >,
+  deps: Pick<Deps, "files" | "hasher" | "nominations" | "publicUrl" | "registry" | "sessions" | "uploadInbox">,
   { pageContext, query }: SignedInRequest,
   returnPath: string,
   view: NominationView,

@@ -1,10 +1,10 @@
 import * as providers from "../../adapters/providers.ts";
+import { showDeadLink } from "../../auth/dead-link.ts";
+import { resolveLink } from "../../auth/resolve-link.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import type { Reply } from "../../platform/reply.ts";
-import { showDeadLink } from "../../auth/dead-link.ts";
-import { resolveLink } from "../../auth/resolve-link.ts";
 import { handleUnitAnswer } from "./handle-unit-answer.ts";
 
 const dependencies = [
@@ -34,9 +34,7 @@ export async function answerQuestionsByLink(
     deps.registry.findPerson(link.personId),
   ]);
   if (!nomination || !person)
-    throw new NotFound(
-      `Nomination ${link.subjectId} or person ${link.personId} of a question link was not found`,
-    );
+    throw new NotFound(`Nomination ${link.subjectId} or person ${link.personId} of a question link was not found`);
   return handleUnitAnswer(deps, request, nomination, { person, seat: link });
 }
 

@@ -1,34 +1,31 @@
-import type { Nomination } from "../../../schemas/nominations/nomination.ts";
-import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
-import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import { Notice } from "../../platform/components/notice.tsx";
-import { formatDateTime } from "../../../schemas/values/dates.ts";
-import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
-import { pagePathname } from "../../platform/pure/page-context.ts";
-import { QuestionList } from "../../nominations/dossier/view/questions.page.tsx";
-import type { Question } from "../../nominations/questions/questions.rules.ts";
-import { questionMessages } from "../../nominations/questions/questions.messages.ts";
-import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
-import type { FormState } from "../../platform/forms/form.rules.ts";
-import { unitAnswerForm } from "../../nominations/questions/ask-forms.rules.ts";
-import { TooLateNotice } from "../../platform/components/forms/kept-input.tsx";
-import { usePageContext } from "../../platform/components/use-page-context.ts";
 import type { AcceptedFile } from "../../../schemas/files/dossier.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { Instant } from "../../../schemas/primitives.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
+import { formatDateTime } from "../../../schemas/values/dates.ts";
 import { filesMessages } from "../../nominations/documents/files.messages.ts";
 import type { UploadStatus } from "../../nominations/documents/files.rules.ts";
-import { requestMessages } from "../../nominations/questions/council-requests.messages.ts";
-import { formatRequestDay } from "../../nominations/questions/council-requests.page.tsx";
-import { toCouncilRequests } from "../../nominations/questions/council-requests.rules.ts";
-import { CsrfField } from "../../platform/components/forms/field.tsx";
-import {
-  type PresignedUploadForm,
-  UploadForm,
-} from "../../platform/components/forms/upload-form.tsx";
-import { StateTag } from "../../platform/components/state-tag.tsx";
 import { PendingUploads } from "../../nominations/documents/pending/pending-uploads.page.tsx";
 import { RefusalNotice } from "../../nominations/documents/slot-files.page.tsx";
 import type { RefusedFile } from "../../nominations/dossier/checklist.rules.ts";
-import type { Instant } from "../../../schemas/primitives.ts";
+import { QuestionList } from "../../nominations/dossier/view/questions.page.tsx";
+import { unitAnswerForm } from "../../nominations/questions/ask-forms.rules.ts";
+import { requestMessages } from "../../nominations/questions/council-requests.messages.ts";
+import { formatRequestDay } from "../../nominations/questions/council-requests.page.tsx";
+import { toCouncilRequests } from "../../nominations/questions/council-requests.rules.ts";
+import { questionMessages } from "../../nominations/questions/questions.messages.ts";
+import type { Question } from "../../nominations/questions/questions.rules.ts";
+import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
+import { CsrfField } from "../../platform/components/forms/field.tsx";
+import { TooLateNotice } from "../../platform/components/forms/kept-input.tsx";
+import { type PresignedUploadForm, UploadForm } from "../../platform/components/forms/upload-form.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { StateTag } from "../../platform/components/state-tag.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
+import type { FormState } from "../../platform/forms/form.rules.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 
 /** The files that the answer to one of the council's requests will take. */
 export type Attachments = {
@@ -66,16 +63,11 @@ export const AnswerQuestionsPage = ({
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = questionMessages[language];
-  const openQuestions =
-    nomination.state === "closed" ? [] : questions.filter(({ answer }) => !answer);
+  const openQuestions = nomination.state === "closed" ? [] : questions.filter(({ answer }) => !answer);
   const answered = questions.filter(({ answer }) => answer);
   const refresh = attachments.find(({ status }) => status.refresh)?.status.refresh;
   return (
-    <Layout
-      title={messages.answerTitle}
-      {...(attachments.length > 0 && { script: "upload" })}
-      refresh={refresh}
-    >
+    <Layout title={messages.answerTitle} {...(attachments.length > 0 && { script: "upload" })} refresh={refresh}>
       {refused && <FormProblems form={refused.form} />}
       {attachments.map(({ question, status }) => (
         <PendingUploads status={status} action={`${pagePathname(pageContext)}?to=${question}`} />
@@ -113,9 +105,7 @@ export const AnswerQuestionsPage = ({
               >
                 <FormFields
                   form={
-                    refused?.to === number
-                      ? refused.form
-                      : unitAnswerForm(language, number, attached?.files).blank()
+                    refused?.to === number ? refused.form : unitAnswerForm(language, number, attached?.files).blank()
                   }
                 />
               </ConfirmStep>

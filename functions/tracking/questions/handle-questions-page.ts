@@ -1,14 +1,14 @@
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
+import { loadReadableNomination } from "../../nominations/dossier/find-nomination.ts";
+import { askUnitOrOffice } from "../../nominations/questions/ask-office.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { findAllianceManagerSeat, findOwnerSeat } from "../../platform/pure/permissions.ts";
 import type { Reply } from "../../platform/reply.ts";
-import { loadReadableNomination } from "../../nominations/dossier/find-nomination.ts";
 import { handleUnitAnswer } from "./handle-unit-answer.ts";
-import { askUnitOrOffice } from "../../nominations/questions/ask-office.ts";
 
 const dependencies = [
   providers.clock,
@@ -36,15 +36,8 @@ export async function handleQuestionsPage(
   const officer = findOwnerSeat(viewer, nomination);
   if (officer) return handleUnitAnswer(deps, request, nomination, { person, seat: officer });
   const seat = findAllianceManagerSeat(viewer, nomination.allianceId);
-  if (!seat)
-    throw new NotFound(`Nomination ${nomination.id} has no questions page for this viewer`);
-  return askUnitOrOffice(
-    deps,
-    request,
-    nomination,
-    { person, seat },
-    routes.nomination(nomination.id),
-  );
+  if (!seat) throw new NotFound(`Nomination ${nomination.id} has no questions page for this viewer`);
+  return askUnitOrOffice(deps, request, nomination, { person, seat }, routes.nomination(nomination.id));
 }
 
 export const handler = page({

@@ -2,6 +2,11 @@ import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { currentFiles } from "../../nominations/documents/file-order.rules.ts";
 import { uploadReturnQuery } from "../../nominations/documents/files.rules.ts";
 import { remainingSlotCapacity } from "../../nominations/documents/pages.rules.ts";
+import {
+  discardUpload,
+  loadUnrecordedUploads,
+  loadUploadStatus,
+} from "../../nominations/documents/pending/pending-uploads.ts";
 import { answerFieldName, unitAnswerForm } from "../../nominations/questions/ask-forms.rules.ts";
 import type { QuestionDeps } from "../../nominations/questions/ask-unit.ts";
 import {
@@ -21,11 +26,6 @@ import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { tellCouncilOfAnswer } from "../../votes/ballot/requests/tell-council.ts";
 import { AnswerQuestionsPage, type AnswerPageProps, type Attachments } from "./answer.page.tsx";
-import {
-  discardUpload,
-  loadUnrecordedUploads,
-  loadUploadStatus,
-} from "../../nominations/documents/pending/pending-uploads.ts";
 
 type AnswerDeps = QuestionDeps & Pick<Deps, "files" | "sessions" | "uploadInbox">;
 type AnswerRequest = Pick<PageRequest, "form" | "pageContext" | "method" | "query">;
@@ -47,15 +47,11 @@ export async function handleUnitAnswer(
   const show = async (props: Pick<AnswerPageProps, "refused" | "tooLate">, status = 200) => {
     const questions = await loadQuestions();
     const attachments = await Promise.all(
-      toCouncilRequests(questions).map((asked) =>
-        loadAttachments(deps, request, nomination, asked),
-      ),
+      toCouncilRequests(questions).map((asked) => loadAttachments(deps, request, nomination, asked)),
     );
     const open = toCouncilRequests(questions).filter(({ answer }) => !answer);
     const sessions = await Promise.all(open.map(({ sessionId }) => deps.sessions.find(sessionId)));
-    const closingTimes = new Map(
-      sessions.flatMap((one) => (one ? [[one.id, one.closesAt] as const] : [])),
-    );
+    const closingTimes = new Map(sessions.flatMap((one) => (one ? [[one.id, one.closesAt] as const] : [])));
     const done = query.has("said");
     const pageProps = { ...props, nomination, questions, attachments, closingTimes, done };
     return htmlReply(pageContext, AnswerQuestionsPage, pageProps, status);
@@ -105,9 +101,7 @@ async function loadAttachments(
       ownerId: id,
       question,
       // A file that was stored while the answer was being recorded is not part of it.
-      files: answer
-        ? [...sent, ...files.filter((file) => file.removed || file.state === "refused")]
-        : files,
+      files: answer ? [...sent, ...files.filter((file) => file.removed || file.state === "refused")] : files,
       isOpen: !answer && state !== "closed",
     },
   );

@@ -1,16 +1,16 @@
 import { routes } from "../../../schemas/routes/routes.ts";
-import { ButtonLink } from "../../platform/components/forms/button.tsx";
-import { Fold } from "../../platform/components/fold.tsx";
-import { traceMessages } from "../trace/trace.messages.ts";
-import { Notice } from "../../platform/components/notice.tsx";
-import { usePageContext } from "../../platform/components/use-page-context.ts";
 import {
   ConsultationsSection,
   PublicObjections,
   QuestionList,
 } from "../../nominations/dossier/view/questions.page.tsx";
 import { questionMessages } from "../../nominations/questions/questions.messages.ts";
+import { Fold } from "../../platform/components/fold.tsx";
+import { ButtonLink } from "../../platform/components/forms/button.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { hasQuestionToAnswer, type NominationView } from "../status.rules.ts";
+import { traceMessages } from "../trace/trace.messages.ts";
 
 /** Renders a notice that links an officer to an unanswered question, if there is one. */
 export const OpenQuestionNotice = (view: NominationView) => {
@@ -45,10 +45,7 @@ export const QuestionsSection = ({ nomination, questions, is, ...view }: Nominat
         <section aria-labelledby="questions">
           <h2 id="questions">{messages.title}</h2>
           {questions.length > 0 && (
-            <QuestionList
-              questions={questions}
-              fileUrl={(file) => routes.nominationFile(nomination.id, file)}
-            />
+            <QuestionList questions={questions} fileUrl={(file) => routes.nominationFile(nomination.id, file)} />
           )}
           {canAsk && (
             <p>

@@ -1,7 +1,4 @@
-import {
-  parseDecisionNumber,
-  yearOf,
-} from "../../../schemas/rules/decisions/decision-number.rules.ts";
+import { parseDecisionNumber, yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { locateDossiers, maxLocatedPerList } from "../../nominations/list/load-located.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
@@ -23,8 +20,7 @@ export async function findDecisions(
   const { number, year } = parseDecisionNumber(text);
   if (number === undefined) return [];
   const thisYear = yearOf(toLocalDate(deps.clock.now()));
-  const years =
-    year === undefined ? Array.from({ length: searchedYears }, (_, age) => thisYear - age) : [year];
+  const years = year === undefined ? Array.from({ length: searchedYears }, (_, age) => thisYear - age) : [year];
   const provinces = findDeskSeat(viewer) ? undefined : await loadManagedProvinces(deps, viewer);
   const found = await Promise.all(years.map((one) => deps.decisions.findByNumber(number, one)));
   const results = await Promise.all(

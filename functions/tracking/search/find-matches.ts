@@ -28,14 +28,11 @@ export async function findMatches(
 ): Promise<Matches> {
   const { registry, clock } = deps;
   const managed = findDeskSeat(viewer) ? undefined : await loadManagedProvinces(deps, viewer);
-  const provinces =
-    place === undefined ? managed : [place].filter((one) => managed?.includes(one) ?? true);
+  const provinces = place === undefined ? managed : [place].filter((one) => managed?.includes(one) ?? true);
   if (provinces?.length === 0) return { units: [], holders: [], hasMore: false };
   const [named, found] = await Promise.all([
     registry.lookUpUnits(text, provinces),
-    isUnitName(text)
-      ? { holders: [], hasMore: false }
-      : registry.searchHolders(text, toLocalDate(clock.now())),
+    isUnitName(text) ? { holders: [], hasMore: false } : registry.searchHolders(text, toLocalDate(clock.now())),
   ]);
   const people = found.holders.filter(({ person }) => matchesSearch(person.name, text));
   const isInScope = ({ kind, province }: Organisation) =>
@@ -46,20 +43,13 @@ export async function findMatches(
       ...named.units.flatMap(({ mergedInto }) => mergedInto ?? []),
     ]),
   ]);
-  const pick = (id: string | undefined) =>
-    organisations.filter((one) => one.id === id && isInScope(one));
+  const pick = (id: string | undefined) => organisations.filter((one) => one.id === id && isInScope(one));
   const holders = people.flatMap((holder) =>
     pick(holder.role.organisationId).map((organisation) => ({ ...holder, organisation })),
   );
-  const withSuccessors = named.units
-    .filter(isInScope)
-    .flatMap((unit) => [unit, ...pick(unit.mergedInto)]);
-  const ofOfficers = holders.flatMap(({ role, organisation }) =>
-    role.role === "officer" ? [organisation] : [],
-  );
-  const units = [
-    ...new Map([...withSuccessors, ...ofOfficers].map((unit) => [unit.id, unit])).values(),
-  ];
+  const withSuccessors = named.units.filter(isInScope).flatMap((unit) => [unit, ...pick(unit.mergedInto)]);
+  const ofOfficers = holders.flatMap(({ role, organisation }) => (role.role === "officer" ? [organisation] : []));
+  const units = [...new Map([...withSuccessors, ...ofOfficers].map((unit) => [unit.id, unit])).values()];
   return {
     units: units.slice(0, maxUnits),
     holders: holders.filter(({ role }) => role.role !== "officer"),

@@ -1,10 +1,10 @@
+import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import { parseReference } from "../../../schemas/nominations/reference.ts";
 import type { Organisation, RoleName } from "../../../schemas/registry/registry.ts";
-import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
 import { parseDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { successorsOn } from "../../../schemas/rules/registry/successors.rules.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { toSearchWords } from "../../../schemas/values/normalise-text.ts";
 import * as providers from "../../adapters/providers.ts";
@@ -16,10 +16,10 @@ import { audiences } from "../../platform/pure/audiences.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import { findDeskSeat } from "../../platform/pure/permissions.ts";
 import { htmlReply, type Reply, seeOther } from "../../platform/reply.ts";
-import { findMatches } from "./find-matches.ts";
-import { type SearchResults, SearchPage } from "./search.page.tsx";
-import { mayNameProvince, type NameSearch, parseNameSearch } from "./search-text.rules.ts";
 import { findDecisions } from "./find-decisions.ts";
+import { findMatches } from "./find-matches.ts";
+import { mayNameProvince, type NameSearch, parseNameSearch } from "./search-text.rules.ts";
+import { type SearchResults, SearchPage } from "./search.page.tsx";
 
 const dependencies = [
   providers.clock,
@@ -70,8 +70,7 @@ export async function searchDossiers(
     const results = await searchNames(deps, viewer, text);
     // A registration number can look like a reference.
     if (results.units.length > 0) return show({ results });
-    if (/[/\p{L}]/u.test(text) && parseDecisionNumber(text).number !== undefined)
-      return show({ problem: "decision" });
+    if (/[/\p{L}]/u.test(text) && parseDecisionNumber(text).number !== undefined) return show({ problem: "decision" });
     return show(reference === undefined ? { results } : { problem: "reference" });
   }
   if (nomination.state !== "draft") return seeOther(routes.nomination(nomination.id));
@@ -101,11 +100,7 @@ async function searchNames(deps: SearchDeps, viewer: Viewer, text: string): Prom
   const listedUnits = units.slice(0, listCount - queues.length);
   const [owned, held] = await Promise.all([
     Promise.all(listedUnits.map(({ id }) => nominations.listLatestByOwner(id, maxLocatedPerList))),
-    Promise.all(
-      queues.map(({ seat, queue }) =>
-        taskSources.listQueue(seat, queue === "votes", maxLocatedPerList),
-      ),
-    ),
+    Promise.all(queues.map(({ seat, queue }) => taskSources.listQueue(seat, queue === "votes", maxLocatedPerList))),
   ]);
   const listed = [...owned.flatMap(({ items }) => items), ...held.flat()];
   const others = nominees.items
@@ -151,9 +146,7 @@ async function loadSearchScope(
 ): Promise<{ readonly search: NameSearch; readonly allianceIds: readonly string[] | undefined }> {
   const reviewed = findDeskSeat(viewer)
     ? undefined
-    : viewer.seats.flatMap(({ role, organisationId }) =>
-        role === "reviewer" ? [organisationId] : [],
-      );
+    : viewer.seats.flatMap(({ role, organisationId }) => (role === "reviewer" ? [organisationId] : []));
   const alliances = mayNameProvince(text) ? await registry.listAlliances() : [];
   const search = parseNameSearch(
     text,

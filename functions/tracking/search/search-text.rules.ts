@@ -5,8 +5,7 @@ export type NameSearch = { readonly name: string; readonly province: string | un
 /** These also stand within names, so only a known province after one is split off. */
 const separators = /[,·]|\s[-–ởo]\s/giu;
 
-export const mayNameProvince = (text: string): boolean =>
-  text.normalize("NFC").search(separators) > 0;
+export const mayNameProvince = (text: string): boolean => text.normalize("NFC").search(separators) > 0;
 
 export const isUnitName = (text: string): boolean => toSearchWords(text).includes("htx");
 
@@ -21,9 +20,7 @@ export function parseNameSearch(text: string, provinces: readonly string[]): Nam
 function splitProvince(text: string, provinces: readonly string[]): NameSearch {
   const known = new Map(provinces.map((province) => [normaliseProvince(province), province]));
   for (const separator of text.matchAll(separators)) {
-    const province = known.get(
-      normaliseProvince(text.slice(separator.index + separator[0].length)),
-    );
+    const province = known.get(normaliseProvince(text.slice(separator.index + separator[0].length)));
     if (province !== undefined) return { name: text.slice(0, separator.index).trim(), province };
   }
   return { name: text, province: undefined };

@@ -30,8 +30,7 @@ export const searchMessages = defineMessages({
     title: "Find a dossier",
     results: (text) => `Results for “${text}”`,
     problems: {
-      empty:
-        "Enter a reference such as 26-0412 in the search field, or a name, a tax code or a decision’s number.",
+      empty: "Enter a reference such as 26-0412 in the search field, or a name, a tax code or a decision’s number.",
       long: "The search is too long. Enter only the reference, or the last words of the name.",
       reference:
         "None of the dossiers that you may open has this reference. Ask for it again, or search for the unit’s name.",
@@ -42,8 +41,7 @@ export const searchMessages = defineMessages({
     more: "There are more results. Enter more of the name, or search for the reference.",
     inRegistry: "Search the whole registry, including units that never had a dossier",
     decision: (number, year) => `Decision ${number} of ${year}`,
-    firstAwardees: (shown, total) =>
-      `These are ${shown} of ${total} dossiers. Open the decision for the whole list.`,
+    firstAwardees: (shown, total) => `These are ${shown} of ${total} dossiers. Open the decision for the whole list.`,
     formerly: (names) => `Formerly: ${names}`,
     mergedInto: (name) => `Merged into ${name}.`,
     noOfficer: "The unit has no officer.",

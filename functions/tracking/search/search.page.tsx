@@ -1,6 +1,7 @@
 import type { Id, Instant, LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation, RoleName } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { formatDecisionNumber, yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { locatedMessages } from "../../nominations/list/located.messages.ts";
 import { type LocatedDossier, LocatedTable } from "../../nominations/list/located.page.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
@@ -9,10 +10,6 @@ import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { findDeskSeat } from "../../platform/pure/permissions.ts";
 import { registryMessages } from "../../registry/registry.messages.ts";
 import { searchMessages } from "./search.messages.ts";
-import {
-  formatDecisionNumber,
-  yearOf,
-} from "../../../schemas/rules/decisions/decision-number.rules.ts";
 
 type Contact = { readonly name: string; readonly phone: string | undefined };
 
@@ -87,9 +84,7 @@ const Results = (props: SearchResults & Pick<Props, "now" | "text">) => {
             {contact.name}, {organisation.name}
           </h2>
           <ContactLine {...contact} role={role} />
-          {dossiers.length > 0 && (
-            <LocatedTable caption={messages.holds(contact.name)} dossiers={dossiers} now={now} />
-          )}
+          {dossiers.length > 0 && <LocatedTable caption={messages.holds(contact.name)} dossiers={dossiers} now={now} />}
         </section>
       ))}
       {nominees.length > 0 && (
@@ -101,38 +96,25 @@ const Results = (props: SearchResults & Pick<Props, "now" | "text">) => {
       {hasMore && <p>{messages.more}</p>}
       {decisions.length === 0 && findDeskSeat(viewer) && (
         <p>
-          <a href={`${routes.registry()}?q=${encodeURIComponent(text)}&anywhere=yes#units`}>
-            {messages.inRegistry}
-          </a>
+          <a href={`${routes.registry()}?q=${encodeURIComponent(text)}&anywhere=yes#units`}>{messages.inRegistry}</a>
         </p>
       )}
     </>
   );
 };
 
-const DecisionSection = ({
-  id,
-  number,
-  date,
-  dossiers,
-  dossierCount,
-  now,
-}: DecisionResult & Pick<Props, "now">) => {
+const DecisionSection = ({ id, number, date, dossiers, dossierCount, now }: DecisionResult & Pick<Props, "now">) => {
   const { language, viewer } = usePageContext();
   const messages = searchMessages[language];
   const title = messages.decision(formatDecisionNumber(number), yearOf(date));
-  const href = findDeskSeat(viewer)
-    ? routes.decision(id)
-    : routes.verifyDecision(number, yearOf(date));
+  const href = findDeskSeat(viewer) ? routes.decision(id) : routes.verifyDecision(number, yearOf(date));
   return (
     <section>
       <h2>
         <a href={href}>{title}</a>
       </h2>
       {dossiers.length > 0 && <LocatedTable caption={title} dossiers={dossiers} now={now} />}
-      {dossiers.length < dossierCount && (
-        <p>{messages.firstAwardees(dossiers.length, dossierCount)}</p>
-      )}
+      {dossiers.length < dossierCount && <p>{messages.firstAwardees(dossiers.length, dossierCount)}</p>}
     </section>
   );
 };
@@ -153,9 +135,7 @@ const UnitSection = ({
       <h2>
         <a href={href}>{unit.name}</a>, {unit.province}
       </h2>
-      {unit.calledBefore?.[0] && (
-        <p class="muted">{messages.formerly(unit.calledBefore.join("; "))}</p>
-      )}
+      {unit.calledBefore?.[0] && <p class="muted">{messages.formerly(unit.calledBefore.join("; "))}</p>}
       {successor && <p>{messages.mergedInto(successor.name)}</p>}
       {officers.length === 0 && !successor && <p class="muted">{messages.noOfficer}</p>}
       {officers.map((officer) => (

@@ -1,26 +1,23 @@
 import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
 import { isSlot, slots } from "../../../schemas/catalogue/documents/slots.ts";
 import { isStage, getStageRule } from "../../../schemas/catalogue/stages.ts";
+import type { MailRecord } from "../../../schemas/messaging/mail.ts";
+import { FactName } from "../../../schemas/nominations/assisted-writing.ts";
 import type { NominationEvent } from "../../../schemas/nominations/event.ts";
 import { FreezeKind, FreezeOutcome } from "../../../schemas/nominations/freeze.ts";
-import type { MailRecord } from "../../../schemas/messaging/mail.ts";
 import type { Instant, Language } from "../../../schemas/primitives.ts";
-import { FactName } from "../../../schemas/nominations/assisted-writing.ts";
 import { getStageTitles } from "../../../schemas/rules/provincial.rules.ts";
+import { SubmissionKind } from "../../../schemas/submissions/submission-reference.ts";
 import { toLocalDate, formatShortDate, startOfDay } from "../../../schemas/values/dates.ts";
-import { parseOfficeVerdict } from "../../nominations/questions/offices.rules.ts";
-import { officeMessages } from "../../nominations/questions/offices.messages.ts";
-import { freezeMessages } from "../../nominations/eligibility/freeze.messages.ts";
 import { writingMessages } from "../../nominations/achievement-report/writing.messages.ts";
 import { describeFileRefusal } from "../../nominations/documents/refusals.messages.ts";
-import { timelineMessages } from "./timeline.messages.ts";
-import { SubmissionKind } from "../../../schemas/submissions/submission-reference.ts";
-import {
-  formatSubmissionName,
-  submissionFactMessages,
-} from "../../nominations/dossier/submission-facts.messages.ts";
+import { formatSubmissionName, submissionFactMessages } from "../../nominations/dossier/submission-facts.messages.ts";
 import { revealsBallots } from "../../nominations/dossier/view/stage-results.rules.ts";
+import { freezeMessages } from "../../nominations/eligibility/freeze.messages.ts";
 import { isCouncilRequest } from "../../nominations/questions/council-requests.rules.ts";
+import { officeMessages } from "../../nominations/questions/offices.messages.ts";
+import { parseOfficeVerdict } from "../../nominations/questions/offices.rules.ts";
+import { timelineMessages } from "./timeline.messages.ts";
 
 export type NominationTimelineEntry = {
   readonly at: Instant;
@@ -54,9 +51,7 @@ export const buildNominationTimeline = (
   [
     ...events.map((event) => {
       const entry = eventEntry(event, names, language);
-      return forDesk
-        ? { ...entry, lines: [...entry.lines, ...freezeLines(event, language)] }
-        : entry;
+      return forDesk ? { ...entry, lines: [...entry.lines, ...freezeLines(event, language)] } : entry;
     }),
     ...mails.map((mail) => mailEntry(mail, language)),
   ]
@@ -88,11 +83,7 @@ export const buildMailEntries = (
     .toSorted((a, b) => b.at.localeCompare(a.at))
     .map(withoutSecretTime);
 
-const eventEntry = (
-  event: NominationEvent,
-  names: TimelineNames,
-  language: Language,
-): NominationTimelineEntry => ({
+const eventEntry = (event: NominationEvent, names: TimelineNames, language: Language): NominationTimelineEntry => ({
   at: event.at,
   ...(isCouncilRequest(event) && { isDayOnly: true }),
   kind: event.kind,
@@ -101,10 +92,7 @@ const eventEntry = (
   lines: eventLines(event, names, language),
 });
 
-const mailEntry = (
-  { at, kind, subject, name, state }: MailRecord,
-  language: Language,
-): NominationTimelineEntry => {
+const mailEntry = ({ at, kind, subject, name, state }: MailRecord, language: Language): NominationTimelineEntry => {
   const messages = timelineMessages[language];
   return {
     at,
@@ -114,11 +102,7 @@ const mailEntry = (
   };
 };
 
-const actorName = (
-  { actor }: NominationEvent,
-  names: TimelineNames,
-  language: Language,
-): string => {
+const actorName = ({ actor }: NominationEvent, names: TimelineNames, language: Language): string => {
   if (actor.kind === "system") return timelineMessages[language].system;
   if (actor.kind === "body") return actor.name;
   const person = names.people.find(({ id }) => id === actor.personId)?.name;
@@ -138,31 +122,20 @@ const eventLines = (
   language: Language,
 ): string[] => {
   const messages = timelineMessages[language];
-  const { stage, organisation, due, slot, name, reason, refusal, version, formerName, number } =
-    facts;
+  const { stage, organisation, due, slot, name, reason, refusal, version, formerName, number } = facts;
   const organisationName = organisations.find(({ id }) => id === organisation)?.name;
   const verdict = parseOfficeVerdict(facts["verdict"]);
   const lines = [
-    slot !== undefined && isSlot(slot) && name !== undefined
-      ? messages.file(slots[slot][language], name)
-      : undefined,
+    slot !== undefined && isSlot(slot) && name !== undefined ? messages.file(slots[slot][language], name) : undefined,
     stage !== undefined && isStage(stage)
-      ? messages.stage(
-          (award === undefined ? getStageRule(stage) : getStageTitles(stage, { award })).title[
-            language
-          ],
-        )
+      ? messages.stage((award === undefined ? getStageRule(stage) : getStageTitles(stage, { award })).title[language])
       : undefined,
     organisationName === undefined ? undefined : messages.with(organisationName),
-    due === undefined || Number.isNaN(Date.parse(due))
-      ? undefined
-      : messages.due(formatShortDate(toLocalDate(due))),
+    due === undefined || Number.isNaN(Date.parse(due)) ? undefined : messages.due(formatShortDate(toLocalDate(due))),
     number === undefined ? undefined : messages.decision(number),
     facts["head"] === undefined ? undefined : messages.head(facts["head"]),
     facts["facts"] ? messages.confirmed(factNames(facts["facts"], language)) : undefined,
-    facts["score"] === undefined || kind === "stage-approved"
-      ? undefined
-      : messages.score(facts["score"]),
+    facts["score"] === undefined || kind === "stage-approved" ? undefined : messages.score(facts["score"]),
     kind === "submission-issued"
       ? formatSubmissionName(
           {
@@ -179,12 +152,8 @@ const eventLines = (
     verdict && officeMessages[language].verdicts[verdict],
     facts["question"] ?? facts["answer"],
     refusal === undefined ? undefined : messages.reason(describeFileRefusal(refusal, language).why),
-    reason === undefined || reason === "" || revealsBallots(facts)
-      ? undefined
-      : messages.reason(reason),
-    facts["chair"] === undefined
-      ? undefined
-      : messages.chair(facts["chair"], facts["chairReason"] ?? ""),
+    reason === undefined || reason === "" || revealsBallots(facts) ? undefined : messages.reason(reason),
+    facts["chair"] === undefined ? undefined : messages.chair(facts["chair"], facts["chairReason"] ?? ""),
     version === undefined || !kind.includes("submitted") ? undefined : messages.version(version),
     formerName === undefined || name === undefined ? undefined : messages.renamed(formerName, name),
   ];
@@ -198,10 +167,7 @@ const factNames = (names: string, language: Language): string =>
     .join(", ");
 
 /** Formats the desk-only details of a freeze event: kind, document, outcome and note. */
-const freezeLines = (
-  { kind, facts }: Pick<NominationEvent, "kind" | "facts">,
-  language: Language,
-): string[] => {
+const freezeLines = ({ kind, facts }: Pick<NominationEvent, "kind" | "facts">, language: Language): string[] => {
   if (kind !== "frozen" && kind !== "unfrozen") return [];
   const messages = freezeMessages[language];
   const freezeKind = FreezeKind.safeParse(facts["freeze"]);

@@ -3,11 +3,11 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import { findDeskSeat, findViewerSeat, canContactHolder } from "../../platform/pure/permissions.ts";
 import type { Deps } from "../../ports/deps.ts";
-import type { NominationStatus } from "../status.rules.ts";
-import type { HolderContact, Trace } from "./trace.rules.ts";
 import { listHelpActions } from "../../work/stalls/help.rules.ts";
 import { findQueueHead, loadWaits, type WaitDeps } from "../../work/stalls/load-waits.ts";
 import { detectStall, findCurrentStall } from "../../work/stalls/stall.rules.ts";
+import type { NominationStatus } from "../status.rules.ts";
+import type { HolderContact, Trace } from "./trace.rules.ts";
 
 /**
  * Works out where a nomination waits and why, from its records as they are now. Its reads run
@@ -50,11 +50,8 @@ export async function loadTrace(
   const isAdministrator = findViewerSeat(viewer, ["administrator"]) !== undefined;
   const returnTo = routes.nomination(id);
   const viewerId = viewer.person.id;
-  const help = isDesk
-    ? listHelpActions({ wait, stall, queueHead, isAdministrator, viewerId, returnTo, now })
-    : [];
-  const mayReview =
-    work?.kind === "review" && wait.eligible.some((person) => person.id === viewerId);
+  const help = isDesk ? listHelpActions({ wait, stall, queueHead, isAdministrator, viewerId, returnTo, now }) : [];
+  const mayReview = work?.kind === "review" && wait.eligible.some((person) => person.id === viewerId);
   const review = {
     name: "review",
     href: routes.openTask(),
@@ -68,8 +65,7 @@ export async function loadTrace(
     remindedAt:
       work?.kind === "sign"
         ? decision?.remindedAt
-        : status.events.findLast(({ kind, at }) => kind === "reminded" && at >= nomination.since)
-            ?.at,
+        : status.events.findLast(({ kind, at }) => kind === "reminded" && at >= nomination.since)?.at,
     stall,
     session: vote?.session,
     actions: mayReview ? [review, ...help.filter(({ name }) => name !== "own")] : help,
@@ -82,8 +78,6 @@ const listContacts = (
 ): HolderContact[] => {
   const isEntitled = canContactHolder(viewer, nomination);
   return holders.map(({ id, name, email, phone }) =>
-    isEntitled
-      ? { name, email, phone: phone ?? (joining?.personId === id ? joining.phone : undefined) }
-      : { name },
+    isEntitled ? { name, email, phone: phone ?? (joining?.personId === id ? joining.phone : undefined) } : { name },
   );
 };

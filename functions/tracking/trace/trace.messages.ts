@@ -113,8 +113,7 @@ export const traceMessages = defineMessages({
       tasks: "Parts of the dossier",
       tasksDone: (count) => `${count} complete, with nothing to redo`,
       about: "Achievements and earlier awards",
-      scores: (self, checked) =>
-        `Self-scored ${self}${checked === undefined ? "" : `, cross-checked ${checked}`}`,
+      scores: (self, checked) => `Self-scored ${self}${checked === undefined ? "" : `, cross-checked ${checked}`}`,
       opinions: "Questions and opinions",
       open: (count, open) => (count === 0 ? "None yet" : `${count} in all, ${open} unanswered`),
       mails: "Emails about it",

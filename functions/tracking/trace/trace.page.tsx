@@ -1,22 +1,22 @@
 import type { Instant, Language } from "../../../schemas/primitives.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
 import { getStageTitles } from "../../../schemas/rules/provincial.rules.ts";
 import { formatLongDate, formatShortDate, toLocalDate } from "../../../schemas/values/dates.ts";
 import { workingDaysBetween } from "../../../schemas/values/working-days.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
+import type { Deadline } from "../../../schemas/work/obligation.ts";
+import { freezeMessages } from "../../nominations/eligibility/freeze.messages.ts";
+import { activeFreeze } from "../../nominations/eligibility/freeze.rules.ts";
 import { ActionList } from "../../platform/components/action-list.tsx";
+import { PhoneLink } from "../../platform/components/phone-link.tsx";
 import { StateTag } from "../../platform/components/state-tag.tsx";
 import { SummaryList, type SummaryRow } from "../../platform/components/summary-list.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { uiMessages } from "../../platform/messages/ui.messages.ts";
-import { freezeMessages } from "../../nominations/eligibility/freeze.messages.ts";
-import { activeFreeze } from "../../nominations/eligibility/freeze.rules.ts";
+import { labelHelpActions } from "../../work/stalls/help.rules.ts";
+import { formatStallReason, stallMessages } from "../../work/stalls/stalls.messages.ts";
 import type { NominationView } from "../status.rules.ts";
 import { traceMessages } from "./trace.messages.ts";
 import { describeWait, type HolderContact } from "./trace.rules.ts";
-import type { Deadline } from "../../../schemas/work/obligation.ts";
-import { labelHelpActions } from "../../work/stalls/help.rules.ts";
-import { formatStallReason, stallMessages } from "../../work/stalls/stalls.messages.ts";
-import { PhoneLink } from "../../platform/components/phone-link.tsx";
 
 const shortDay = (at: Instant) => formatShortDate(toLocalDate(at));
 
@@ -48,9 +48,7 @@ export const TraceSection = (view: NominationView) => {
     },
     { label: messages.since, value: formatLongDate(toLocalDate(since), language) },
     ...(deadline ? deadlineRows(deadline, now, language) : []),
-    ...(remindedAt === undefined
-      ? []
-      : [{ label: messages.reminded, value: shortDay(remindedAt) }]),
+    ...(remindedAt === undefined ? [] : [{ label: messages.reminded, value: shortDay(remindedAt) }]),
     ...(deadline && !session ? takeOverRows(deadline, now, language) : []),
   ];
   return (
@@ -106,11 +104,7 @@ export const DueDate = ({ deadline: { due, isOverdue }, now }: DueProps) => {
   return (
     <>
       {formatLongDate(toLocalDate(due), language)} –{" "}
-      {isOverdue ? (
-        <StateTag shape="alert" text={days < 0 ? left : traceMessages[language].missed} />
-      ) : (
-        left
-      )}
+      {isOverdue ? <StateTag shape="alert" text={days < 0 ? left : traceMessages[language].missed} /> : left}
     </>
   );
 };
@@ -129,11 +123,7 @@ const deadlineRows = (deadline: Deadline, now: Instant, language: Language): Sum
 };
 
 /** Says who has taken over from a silent holder, or who will once the deadline is missed. */
-const takeOverRows = (
-  { passedOn, passesOn, isOverdue }: Deadline,
-  now: Instant,
-  language: Language,
-): SummaryRow[] => {
+const takeOverRows = ({ passedOn, passesOn, isOverdue }: Deadline, now: Instant, language: Language): SummaryRow[] => {
   const messages = traceMessages[language];
   if (passedOn) {
     const value = messages.passedSince(messages.fallbacks[passedOn.to], shortDay(passedOn.at));

@@ -1,14 +1,14 @@
 import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
-import type { Instant, Language } from "../../../schemas/primitives.ts";
-import type { SessionSummary } from "../../../schemas/votes/session.ts";
 import type { Stall } from "../../../schemas/nominations/stage.ts";
+import type { Instant, Language } from "../../../schemas/primitives.ts";
 import { formatDateTime } from "../../../schemas/values/dates.ts";
-import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
-import { traceMessages } from "./trace.messages.ts";
+import type { SessionSummary } from "../../../schemas/votes/session.ts";
 import type { Deadline } from "../../../schemas/work/obligation.ts";
+import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import type { Work } from "../../work/kinds.rules.ts";
 import type { HelpAction } from "../../work/stalls/help.rules.ts";
+import { traceMessages } from "./trace.messages.ts";
 
 /** A person who holds a nomination. The contact details are set only for an entitled viewer. */
 export type HolderContact = {
@@ -34,11 +34,7 @@ export type Trace = {
 };
 
 /** Says what a nomination that has not stalled is waiting for. */
-export const describeWait = (
-  nomination: Nomination,
-  { work, session }: Trace,
-  language: Language,
-): string => {
+export const describeWait = (nomination: Nomination, { work, session }: Trace, language: Language): string => {
   const { waitsFor } = traceMessages[language];
   const { state, route, current, published } = nomination;
   const stage = route[current];
@@ -47,9 +43,7 @@ export const describeWait = (
   if (stage.name === "dispatch") return waitsFor.dispatch;
   if (work?.kind === "blocMeeting") return waitsFor.meeting;
   if (session)
-    return session.state === "open"
-      ? waitsFor.ballots(formatDateTime(session.closesAt, language))
-      : waitsFor.result;
+    return session.state === "open" ? waitsFor.ballots(formatDateTime(session.closesAt, language)) : waitsFor.result;
   if (published && work?.blockedBy === "publication")
     return waitsFor.publication(formatDateTime(published.until, language));
   if (work?.kind === "fileCopy" || work?.kind === "confirmCopy") return waitsFor[work.kind];

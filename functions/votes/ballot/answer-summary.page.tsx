@@ -35,9 +35,7 @@ export const FoldedAnswers = ({
   return (
     <FoldedList
       items={orderByAward(candidates)}
-      countBy={(one) =>
-        `${shortAwardName(one.award)[language]}: ${labels[choiceOf(one) ?? "none"]}`
-      }
+      countBy={(one) => `${shortAwardName(one.award)[language]}: ${labels[choiceOf(one) ?? "none"]}`}
       isException={isException ?? isUnusual}
       groupBy={({ province }) => province}
       render={render}
@@ -52,9 +50,7 @@ export const AnswerSummary = (
   const describe = (id: string): string => {
     const answer = props.answers.find(({ nominationId }) => nominationId === id);
     if (!answer) return props.explainNoVote(id);
-    return answer.choice === "return"
-      ? `${choices.return}: ${answer.reason}`
-      : choices[answer.choice];
+    return answer.choice === "return" ? `${choices.return}: ${answer.reason}` : choices[answer.choice];
   };
   return (
     <FoldedAnswers

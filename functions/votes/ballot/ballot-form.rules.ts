@@ -1,14 +1,14 @@
+import { type AwardCode, shortAwardName } from "../../../schemas/catalogue/awards.ts";
 import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
 import type { Language } from "../../../schemas/primitives.ts";
+import { hasLimitedPlaces } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { type BallotAnswer, VoteChoice } from "../../../schemas/votes/ballot-answer.ts";
 import type { Candidate } from "../../../schemas/votes/session.ts";
-import { hasLimitedPlaces } from "../../../schemas/rules/votes/rounds.rules.ts";
 import type { FieldDefinition } from "../../platform/forms/field-types.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm, type Fields, type FormState } from "../../platform/forms/form.rules.ts";
 import { voteMessages } from "../session/votes.messages.ts";
 import { ballotMessages } from "./ballot.messages.ts";
-import { type AwardCode, shortAwardName } from "../../../schemas/catalogue/awards.ts";
 import { type BallotPaper, votableCandidates } from "./ballot.rules.ts";
 import { groupMessages } from "./groups/groups.messages.ts";
 import { followsGroup, groupChoices, isGrouped } from "./groups/groups.rules.ts";
@@ -26,9 +26,7 @@ export const ballotForm = (language: Language, paper: BallotPaper, wording?: Bal
   ]);
   return defineForm(language, fields, (values) => {
     const answers = toAnswers(paper, values);
-    const unanswered = groups.filter(([, nominees]) =>
-      nominees.some((one) => !findChoice(paper, one, values)),
-    );
+    const unanswered = groups.filter(([, nominees]) => nominees.some((one) => !findChoice(paper, one, values)));
     const names = new Map(paper.candidates.map(({ nominationId, name }) => [nominationId, name]));
     const toErrors = (part: string, ids: readonly string[], message: (name: string) => string) =>
       Object.fromEntries(ids.map((id) => [`${part}-${id}`, message(names.get(id) ?? "")]));
@@ -58,10 +56,7 @@ const toOptions = (language: Language, choices: readonly VoteChoice[]) =>
 function groupField(language: Language, award: AwardCode): NamedField {
   const label = groupMessages[language].question(shortAwardName(award)[language]);
   const options = toOptions(language, groupChoices);
-  return [
-    `group-${award}`,
-    field.ifEmpty<string>("", field.choice({ label, options, as: "inline" })),
-  ];
+  return [`group-${award}`, field.ifEmpty<string>("", field.choice({ label, options, as: "inline" }))];
 }
 
 function nomineeFields(
@@ -147,9 +142,7 @@ export const parseBallotAnswers = (
   posted: URLSearchParams,
   wording?: BallotWording,
 ): ParsedBallot => {
-  const current = [...posted].filter(
-    ([name]) => !paper.withdrawn.has(name.replace(/^(choice|reason)-/, "")),
-  );
+  const current = [...posted].filter(([name]) => !paper.withdrawn.has(name.replace(/^(choice|reason)-/, "")));
   const form = ballotForm(language, paper, wording).parse(new URLSearchParams(current));
   if (!hasOnlyOfferedValues(paper, form)) return { outcome: "not-offered", form };
   return form.values
@@ -158,10 +151,7 @@ export const parseBallotAnswers = (
 };
 
 /** A nominee may have left its group, or a group lost its last nominee, since the form was shown. */
-const hasOnlyOfferedValues = (
-  { groups, candidates }: BallotPaper,
-  { fields, input }: FormState,
-): boolean => {
+const hasOnlyOfferedValues = ({ groups, candidates }: BallotPaper, { fields, input }: FormState): boolean => {
   const posted = [...input].filter(([name]) => /^(choice|reason|group)-./.test(name));
   const isOffered = ([name, value]: [string, string]): boolean => {
     if (name.startsWith("group-"))
@@ -171,22 +161,15 @@ const hasOnlyOfferedValues = (
         candidates.some(({ award }) => name === `group-${award}`)
       );
     const isUndone = groups !== undefined && [followsGroup, ""].includes(value);
-    return (
-      name in fields && (name.startsWith("reason") || isUndone || toChoice(value) !== undefined)
-    );
+    return name in fields && (name.startsWith("reason") || isUndone || toChoice(value) !== undefined);
   };
   return new Set(posted.map(([name]) => name)).size === posted.length && posted.every(isOffered);
 };
 
 /** Returns the flag nominees to whom the voter agreed after the quota was used up. */
-const findOverQuota = (
-  { candidates, places }: BallotPaper,
-  answers: readonly BallotAnswer[],
-): string[] => {
+const findOverQuota = ({ candidates, places }: BallotPaper, answers: readonly BallotAnswer[]): string[] => {
   if (places === undefined) return [];
-  const flags = new Set(
-    candidates.filter(hasLimitedPlaces).map(({ nominationId }) => nominationId),
-  );
+  const flags = new Set(candidates.filter(hasLimitedPlaces).map(({ nominationId }) => nominationId));
   return answers
     .filter(({ nominationId, choice }) => choice === "agree" && flags.has(nominationId))
     .slice(places)

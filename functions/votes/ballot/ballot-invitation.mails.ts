@@ -1,7 +1,10 @@
+import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
 import type { Mail } from "../../../schemas/messaging/mail.ts";
-import type { Session, Voter } from "../../../schemas/votes/session.ts";
-import { formatDateTime, toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { remainingCandidates } from "../../../schemas/rules/votes/rounds.rules.ts";
+import { formatDateTime, toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
+import type { Session, Voter } from "../../../schemas/votes/session.ts";
+import { abridgeText } from "../../platform/mails/mail-length.rules.ts";
 import { describeMeeting } from "../session/meeting.rules.ts";
 import {
   ballotInvitationMailId,
@@ -13,15 +16,10 @@ import {
   buildSessionMail,
   voteButton,
 } from "../session/session.mails.ts";
-import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
-import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
-import { abridgeText } from "../../platform/mails/mail-length.rules.ts";
 
 const messages = {
   subject: (due: string, title: string, round: number) =>
-    round === 1
-      ? `Cần bỏ phiếu, hạn ${due}: ${title}`
-      : `Cần bỏ phiếu vòng ${round}, hạn ${due}: ${title}`,
+    round === 1 ? `Cần bỏ phiếu, hạn ${due}: ${title}` : `Cần bỏ phiếu vòng ${round}, hạn ${due}: ${title}`,
   invitation: (body: string) =>
     `${body} mời ông/bà bỏ phiếu kín, với tư cách thành viên, cho từng tập thể, cá nhân trong danh sách.`,
   runoffNote:
@@ -42,9 +40,7 @@ function listNominees(session: Session): readonly string[] {
     ? [...Map.groupBy(candidates, ({ award }) => award)].map(
         ([award, { length }]) => `${shortAwardName(award).vi}: ${length}`,
       )
-    : candidates.map(
-        (one) => `${labelNominee(one)} (${one.province}): ${shortAwardName(one.award).vi}`,
-      );
+    : candidates.map((one) => `${labelNominee(one)} (${one.province}): ${shortAwardName(one.award).vi}`);
 }
 
 /**

@@ -1,30 +1,24 @@
+import type { NewLink } from "../../../schemas/auth/link.ts";
 import type { Mandate } from "../../../schemas/ballots/ballot-box.ts";
 import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
-import type { NewLink } from "../../../schemas/auth/link.ts";
 import { linkTokenPlaceholder, type Mail } from "../../../schemas/messaging/mail.ts";
-import type { Session, Voter } from "../../../schemas/votes/session.ts";
-import { addSeconds } from "../../../schemas/values/dates.ts";
-import { NotFound } from "../../platform/pure/errors.ts";
-import {
-  resolveLink,
-  type DeadLinkReason,
-  type LinkDeps,
-  type ResolvedLink,
-} from "../../auth/resolve-link.ts";
-import type { Deps } from "../../ports/deps.ts";
-import type { BallotStatus } from "./ballot-state.page.tsx";
-import { sessionDisplayState } from "../../../schemas/rules/votes/rounds.rules.ts";
-import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
+import { sessionDisplayState } from "../../../schemas/rules/votes/rounds.rules.ts";
+import { addSeconds } from "../../../schemas/values/dates.ts";
+import type { Session, Voter } from "../../../schemas/votes/session.ts";
+import { resolveLink, type DeadLinkReason, type LinkDeps, type ResolvedLink } from "../../auth/resolve-link.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
+import type { PageContext } from "../../platform/pure/page-context.ts";
+import type { Deps } from "../../ports/deps.ts";
 import { buildDeputyInvitationMail } from "../seats/seats.mails.ts";
 import { withDeputyRecusals } from "../seats/seats.rules.ts";
 import { loadRoundElectorate } from "../seats/seats.ts";
-import type { PageContext } from "../../platform/pure/page-context.ts";
 import { isRoundOver, withBallotDraft } from "./ballot-draft.rules.ts";
+import type { BallotStatus } from "./ballot-state.page.tsx";
 
 /** Returns the ballot URL for an email body, with a placeholder for the recipient's link token. */
-export const ballotUrlTemplate = (publicUrl: string): string =>
-  `${publicUrl}${routes.ballot(linkTokenPlaceholder)}`;
+export const ballotUrlTemplate = (publicUrl: string): string => `${publicUrl}${routes.ballot(linkTokenPlaceholder)}`;
 
 /**
  * Builds the emailed link that lets a member, or the deputy named in `mandate`, vote in the current
@@ -54,12 +48,7 @@ export const buildDeputyInvitation = (
 ): Mail => {
   const { electorate } = withDeputyRecusals({ electorate: [member] }, [mandate]);
   return {
-    ...buildDeputyInvitationMail(
-      session,
-      electorate[0] ?? member,
-      mandate,
-      ballotUrlTemplate(publicUrl),
-    ),
+    ...buildDeputyInvitationMail(session, electorate[0] ?? member, mandate, ballotUrlTemplate(publicUrl)),
     link: buildBallotLink(session, member, mandate),
   };
 };
@@ -103,10 +92,7 @@ export async function resolveBallotLink(
   return { ...result, pageContext: withBallotDraft(pageContext, resolved.link, isObsolete) };
 }
 
-async function loadBallotStatus(
-  deps: BallotLinkDeps,
-  resolved: ResolvedLink,
-): Promise<BallotLinkResult> {
+async function loadBallotStatus(deps: BallotLinkDeps, resolved: ResolvedLink): Promise<BallotLinkResult> {
   if (resolved.outcome === "dead") return resolved;
   const { subjectId, personId, deputyFor, occasion: round } = resolved.link;
   const memberId = deputyFor ?? personId;
@@ -123,10 +109,8 @@ async function loadBallotStatus(
   }
   const { electorate } = withDeputyRecusals(session, mandate ? [mandate] : []);
   const isMember = (member: Voter) => member.personId === memberId;
-  const voter =
-    electorate.find(isMember) ?? withCurrentHolders(storedSession).electorate.find(isMember);
-  if (!voter)
-    throw new NotFound(`Member ${memberId} is not in the electorate of session ${subjectId}`);
+  const voter = electorate.find(isMember) ?? withCurrentHolders(storedSession).electorate.find(isMember);
+  if (!voter) throw new NotFound(`Member ${memberId} is not in the electorate of session ${subjectId}`);
   // A live link has its recipient's current address, which the session's copy may not be.
   const { email } = resolved.link;
   const context = {

@@ -55,9 +55,7 @@ export const BallotProgress = ({ paper }: Pick<Props, "paper">) => (
 );
 
 export const SetApartField = ({ paper: { setApart } }: Pick<Props, "paper">) =>
-  setApart ? (
-    <input type="hidden" name={setApartField} value={[...setApart.keys()].join(" ")} />
-  ) : null;
+  setApart ? <input type="hidden" name={setApartField} value={[...setApart.keys()].join(" ")} /> : null;
 
 const GroupedQuestions = (props: Props) => {
   const { paper } = props;
@@ -68,9 +66,7 @@ const GroupedQuestions = (props: Props) => {
   return (
     <>
       <SetApartField paper={paper} />
-      {groups.length > 0 && (
-        <h2 class="award">{messages.grouped(groups.flatMap(([, all]) => all).length)}</h2>
-      )}
+      {groups.length > 0 && <h2 class="award">{messages.grouped(groups.flatMap(([, all]) => all).length)}</h2>}
       {groups.map(([award, nominees]) => (
         <GroupCard {...props} award={award} nominees={nominees} />
       ))}
@@ -96,8 +92,7 @@ const GroupCard = ({ award, nominees, ...props }: GroupProps) => {
   const { language } = usePageContext();
   const messages = groupMessages[language];
   const scores = nominees.flatMap(({ appraisedScore }) => appraisedScore ?? []);
-  const render = (part: readonly Candidate[]) =>
-    part.map((one) => <NomineeFold {...props} candidate={one} />);
+  const render = (part: readonly Candidate[]) => part.map((one) => <NomineeFold {...props} candidate={one} />);
   // The decrees require a ballot on these awards, so every name is in sight.
   const showsNames = getAward(award).passingPercent !== undefined;
   return (
@@ -127,9 +122,7 @@ const GroupCard = ({ award, nominees, ...props }: GroupProps) => {
 const hasError = ({ errors }: FormState, { nominationId }: Candidate): boolean =>
   errors.some(({ field }) => field.endsWith(nominationId));
 
-const OwnAnswerBadge = () => (
-  <span class="tag is-info if-own">{groupMessages[usePageContext().language].hasOwn}</span>
-);
+const OwnAnswerBadge = () => <span class="tag is-info if-own">{groupMessages[usePageContext().language].hasOwn}</span>;
 
 const listPost = ({ name, position = "", organisationName }: Candidate): string[] =>
   [position, organisationName].filter((fact) => fact !== "" && fact !== name);
@@ -155,19 +148,10 @@ const NomineeCard = ({ number, ...props }: NomineeProps & { readonly number?: nu
   const { nominationId: id, name, award } = candidate;
   const reason = paper.setApart?.get(id);
   const className = hasLimitedPlaces(candidate) ? "card limited" : "card";
-  const facts = [shortAwardName(award)[language], ...listPost(candidate), candidate.province].join(
-    " · ",
-  );
+  const facts = [shortAwardName(award)[language], ...listPost(candidate), candidate.province].join(" · ");
   return (
-    <section
-      class={paper.withdrawn.has(id) ? "card withdrawn" : className}
-      aria-labelledby={`name-${id}`}
-    >
-      {number === undefined ? (
-        <h3 id={`name-${id}`}>{name}</h3>
-      ) : (
-        <h2 id={`name-${id}`}>{`${number}. ${name}`}</h2>
-      )}
+    <section class={paper.withdrawn.has(id) ? "card withdrawn" : className} aria-labelledby={`name-${id}`}>
+      {number === undefined ? <h3 id={`name-${id}`}>{name}</h3> : <h2 id={`name-${id}`}>{`${number}. ${name}`}</h2>}
       {reason && (
         <p>
           <StateTag shape="info" text={groupMessages[language].reasons[reason]} />

@@ -4,13 +4,13 @@ import { Button } from "../../platform/components/forms/button.tsx";
 import { CsrfField } from "../../platform/components/forms/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { pagePathname } from "../../platform/pure/page-context.ts";
-import { HiddenAnswers } from "./hidden-answers.page.tsx";
-import { type BallotPaper, explainNoVote } from "./ballot.rules.ts";
-import { ballotMessages } from "./ballot.messages.ts";
 import type { FormState } from "../../platform/forms/form.rules.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { AnswerSummary } from "./answer-summary.page.tsx";
 import { SetApartField } from "./ballot-questions.page.tsx";
+import { ballotMessages } from "./ballot.messages.ts";
+import { type BallotPaper, explainNoVote } from "./ballot.rules.ts";
+import { HiddenAnswers } from "./hidden-answers.page.tsx";
 
 type Props = {
   readonly session: SessionSummary;
@@ -26,9 +26,7 @@ export const BallotReviewPage = ({ session, paper, form, answers }: Props) => {
   const messages = ballotMessages[language];
   // The next step gets the answers as they were given, so that going back restores the groups.
   const groups = [...form.input].filter(([name]) => name.startsWith("group-"));
-  const own = answers.filter(
-    ({ nominationId, choice }) => form.input.get(`choice-${nominationId}`) === choice,
-  );
+  const own = answers.filter(({ nominationId, choice }) => form.input.get(`choice-${nominationId}`) === choice);
   const ownIds = new Set(own.map(({ nominationId }) => nominationId));
   return (
     <Layout title={messages.reviewTitle}>

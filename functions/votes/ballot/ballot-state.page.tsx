@@ -1,4 +1,7 @@
+import { routes } from "../../../schemas/routes/routes.ts";
+import { formatDateTime } from "../../../schemas/values/dates.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
+import { linkProblemMessages } from "../../auth/link-problem.messages.ts";
 import { Button } from "../../platform/components/forms/button.tsx";
 import { CsrfField } from "../../platform/components/forms/field.tsx";
 import { HelpLine } from "../../platform/components/help-line.tsx";
@@ -6,18 +9,15 @@ import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { LinkList } from "../../platform/components/link-list.tsx";
 import { Notice, type NoticeKind } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { formatDateTime } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
-import { linkProblemMessages } from "../../auth/link-problem.messages.ts";
-import { ballotMessages } from "./ballot.messages.ts";
-import { ChangedVoters } from "../seats/changed-voters/changed-voters.page.tsx";
 import { PublishedVoteLists } from "../results/entry-lists.page.tsx";
-import { receiptMessages } from "./receipts/receipts.messages.ts";
-import { describeResult } from "../results/results.rules.ts";
-import { voteMessages } from "../session/votes.messages.ts";
-import { RequestLinks } from "./requests/requests.page.tsx";
 import { FoldedResults } from "../results/folded-results.page.tsx";
+import { describeResult } from "../results/results.rules.ts";
+import { ChangedVoters } from "../seats/changed-voters/changed-voters.page.tsx";
+import { voteMessages } from "../session/votes.messages.ts";
+import { ballotMessages } from "./ballot.messages.ts";
+import { receiptMessages } from "./receipts/receipts.messages.ts";
+import { RequestLinks } from "./requests/requests.page.tsx";
 
 /**
  * Why a ballot link cannot be used to vote now. `written`: one person entered the member's written
@@ -46,9 +46,7 @@ type Props = {
   /** The member's deputy, if any. */
   readonly mandate?: { readonly name: string; readonly position: string } | undefined;
   /** Set if this link cast the ballot: the receipt email's status and recipient. */
-  readonly receipt?:
-    | { readonly mailStatus: (typeof receiptMailStatuses)[number]; readonly to: string }
-    | undefined;
+  readonly receipt?: { readonly mailStatus: (typeof receiptMailStatuses)[number]; readonly to: string } | undefined;
   /** The contact person for problems. Defaults to the desk. */
   readonly contact?: { readonly name: string; readonly organisation: string } | undefined;
 };
@@ -116,9 +114,7 @@ export const BallotStatePage = (props: Props) => {
       {namesContact(status) && (
         <p>
           {messages.whenWrong}{" "}
-          {contact
-            ? contactMessages.contact(contact.name, contact.organisation)
-            : contactMessages.contactDesk}{" "}
+          {contact ? contactMessages.contact(contact.name, contact.organisation) : contactMessages.contactDesk}{" "}
           <HelpLine line={pageContext.helpLine} />
         </p>
       )}
@@ -167,5 +163,4 @@ const AnnouncedResults = ({ session }: { readonly session: Session }) => {
 };
 
 /** A member who did not cast the ballot may need to dispute it. */
-export const namesContact = (status: BallotStatus): boolean =>
-  status === "written" || status === "by-deputy";
+export const namesContact = (status: BallotStatus): boolean => status === "written" || status === "by-deputy";

@@ -1,18 +1,12 @@
-import type { Mail } from "../../../schemas/messaging/mail.ts";
-import type { Session, Voter } from "../../../schemas/votes/session.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
-import {
-  paragraph,
-  sessionFactsBlock,
-  buildSessionMail,
-  deputyRecipient,
-} from "../session/session.mails.ts";
 import type { Mandate } from "../../../schemas/ballots/ballot-box.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import type { Session, Voter } from "../../../schemas/votes/session.ts";
+import { paragraph, sessionFactsBlock, buildSessionMail, deputyRecipient } from "../session/session.mails.ts";
 
 const messages = {
   subject: (title: string) => `Đã nhận phiếu của ông/bà: ${title}`,
-  intro:
-    "Lá phiếu của ông/bà đã được niêm phong và bỏ vào hòm. Thư này không ghi ông/bà đã chọn gì.",
+  intro: "Lá phiếu của ông/bà đã được niêm phong và bỏ vào hòm. Thư này không ghi ông/bà đã chọn gì.",
   receipt: "Mã biên nhận",
   openLink: "mở lại đường dẫn bỏ phiếu của ông/bà, rồi bấm “Gửi lại mã vào hộp thư của tôi”",
   use: "Xin giữ mã biên nhận. Sau khi công bố kết quả, ông/bà dùng mã này để tự kiểm tra rằng phiếu của mình đã được đếm đúng. Không đưa mã cho ai: người có mã biết được lựa chọn của ông/bà.",
@@ -38,9 +32,7 @@ export const buildBallotReceiptMail = (
     messages.subject(session.title),
     [
       paragraph(messages.intro),
-      sessionFactsBlock(session, [
-        { label: messages.receipt, value: receipt ?? messages.openLink },
-      ]),
+      sessionFactsBlock(session, [{ label: messages.receipt, value: receipt ?? messages.openLink }]),
       paragraph(messages.use),
       {
         kind: "button",

@@ -14,17 +14,14 @@ export const ballotMessages = defineMessages({
     placesUsed: "Cờ thi đua đã chọn:",
     bloc: {
       placesUsed: "Đã chọn:",
-      places: (places: number) =>
-        `Được chọn “Đồng ý” cho nhiều nhất ${places} đơn vị, gồm cả Cờ thi đua và Bằng khen.`,
+      places: (places: number) => `Được chọn “Đồng ý” cho nhiều nhất ${places} đơn vị, gồm cả Cờ thi đua và Bằng khen.`,
       recused: "Ông/bà không bỏ phiếu cho đơn vị của mình.",
-      tooMany: (name: string) =>
-        `Đã chọn đồng ý quá số được đề nghị; xin đổi ý kiến về ${name} hoặc một đơn vị khác`,
+      tooMany: (name: string) => `Đã chọn đồng ý quá số được đề nghị; xin đổi ý kiến về ${name} hoặc một đơn vị khác`,
     },
     secret:
       "Phiếu kín: phiếu được niêm phong, không ai biết ông/bà chọn gì và không ai xem được kết quả trước khi đóng phiên.",
     note: "Ghi chú chuẩn bị",
-    places: (places: number) =>
-      `Được chọn “Đồng ý” cho nhiều nhất ${places} đối tượng nhận Cờ thi đua.`,
+    places: (places: number) => `Được chọn “Đồng ý” cho nhiều nhất ${places} đối tượng nhận Cờ thi đua.`,
     opinion: (name: string) => `Ý kiến của ông/bà về ${name}`,
     reason: "Lý do trả lại",
     reasonHint:
@@ -37,29 +34,23 @@ export const ballotMessages = defineMessages({
     pane: "Hồ sơ của đối tượng được chọn",
     score: (score: number) => `Điểm thẩm định: ${score}/100`,
     own: (score: number) => `Tự chấm: ${score}/100`,
-    against: (offices: number) =>
-      `${offices} cơ quan được hỏi có ý kiến không thống nhất; xin đọc trong hồ sơ.`,
+    against: (offices: number) => `${offices} cơ quan được hỏi có ý kiến không thống nhất; xin đọc trong hồ sơ.`,
     checked: (score: number | undefined) => `Kiểm tra chéo: ${score ?? "chưa có"}`,
     recused: "Ông/bà không bỏ phiếu cho đối tượng này, vì cùng đơn vị hoặc cùng tỉnh.",
-    recusedByName:
-      "Ông/bà không bỏ phiếu cho hồ sơ này, vì là người được đề nghị hoặc người viết hồ sơ.",
+    recusedByName: "Ông/bà không bỏ phiếu cho hồ sơ này, vì là người được đề nghị hoặc người viết hồ sơ.",
     withdrawn: "Đã rút hồ sơ: không cần cho ý kiến, và không tính vào số được chọn.",
     review: "Xem lại phiếu",
     reviewTitle: "Xem lại trước khi bỏ phiếu",
-    reviewLead:
-      "Sau khi bỏ, phiếu được niêm phong và không sửa được nữa. Xin kiểm tra lại từng ý kiến.",
+    reviewLead: "Sau khi bỏ, phiếu được niêm phong và không sửa được nữa. Xin kiểm tra lại từng ý kiến.",
     cast: "Bỏ phiếu",
     edit: "Sửa lại",
     notOffered: "Phiếu này có điều mà mẫu phiếu không cho chọn, nên chưa có gì được ghi.",
     notOfferedNext: "Các ý kiến hợp lệ còn giữ ở dưới. Xin kiểm tra rồi gửi lại.",
     errors: {
       unanswered: (name: string) => `Chưa có ý kiến về ${name}`,
-      "reason-missing": (name: string) =>
-        `Cần ghi điều phải bổ sung cho ${name}, ví dụ: thiếu xác nhận thuế năm 2021`,
-      "reasons-long": (name: string) =>
-        `Tổng các lý do quá dài cho một lá phiếu; xin rút ngắn từ ${name}`,
-      "too-many-flags": (name: string) =>
-        `Đã chọn đồng ý quá số cờ; xin đổi ý kiến về ${name} hoặc một đối tượng khác`,
+      "reason-missing": (name: string) => `Cần ghi điều phải bổ sung cho ${name}, ví dụ: thiếu xác nhận thuế năm 2021`,
+      "reasons-long": (name: string) => `Tổng các lý do quá dài cho một lá phiếu; xin rút ngắn từ ${name}`,
+      "too-many-flags": (name: string) => `Đã chọn đồng ý quá số cờ; xin đổi ý kiến về ${name} hoặc một đối tượng khác`,
     },
     receiptTitle: "Đã nhận phiếu của ông/bà",
     receiptLead: "Phiếu đã được niêm phong và bỏ vào hòm. Không ai, kể cả quản trị viên, xem được.",
@@ -105,18 +96,15 @@ export const ballotMessages = defineMessages({
       },
       "not-yet": {
         title: "Phiên chưa đến giờ mở",
-        tell: (at: string) =>
-          `Phiên nhận phiếu từ ${at}. Lần này chưa ghi gì; xin mở lại đường dẫn này từ lúc đó.`,
+        tell: (at: string) => `Phiên nhận phiếu từ ${at}. Lần này chưa ghi gì; xin mở lại đường dẫn này từ lúc đó.`,
       },
       closed: {
         title: "Phiên đã đóng",
-        tell: (at: string) =>
-          `Phiên nhận phiếu đến ${at}. Việc mở trang này không làm thay đổi gì.`,
+        tell: (at: string) => `Phiên nhận phiếu đến ${at}. Việc mở trang này không làm thay đổi gì.`,
       },
     },
     hasOpinion: "Có một ý kiến bằng văn bản được nhập cho ông/bà",
-    opinionNext:
-      "Ý kiến đó chỉ được tính nếu ông/bà không tự bỏ phiếu. Lá phiếu ông/bà bỏ ở đây luôn được ưu tiên.",
+    opinionNext: "Ý kiến đó chỉ được tính nếu ông/bà không tự bỏ phiếu. Lá phiếu ông/bà bỏ ở đây luôn được ưu tiên.",
     checkOpinion: "Xem điều đã nhập, và xác nhận nếu đúng",
     seeOpinion: "Xem ý kiến đã được tính và mã biên nhận",
     seeDeputy: "Xem người thay, hoặc tự bỏ phiếu trở lại",
@@ -126,8 +114,7 @@ export const ballotMessages = defineMessages({
       `Ông/bà bỏ phiếu thay ${member}. Đây là lá phiếu của thành viên đó, không phải lá phiếu thêm.`,
     result: "Kết quả được công bố trên trang của phiên, khi đã kiểm phiếu.",
     seeSession: "Xem phiên (cần đăng nhập)",
-    until: (at: string) =>
-      `Phiên đóng khi mọi thành viên đã bỏ phiếu, chậm nhất ${at}; sau đó kết quả được công bố.`,
+    until: (at: string) => `Phiên đóng khi mọi thành viên đã bỏ phiếu, chậm nhất ${at}; sau đó kết quả được công bố.`,
     back: "Về phiếu bầu: đóng trang này",
   },
   en: {
@@ -140,8 +127,7 @@ export const ballotMessages = defineMessages({
     placesUsed: "Flags chosen:",
     bloc: {
       placesUsed: "Chosen:",
-      places: (places) =>
-        `You may agree to at most ${places} units, for flags and certificates together.`,
+      places: (places) => `You may agree to at most ${places} units, for flags and certificates together.`,
       recused: "You do not vote on your own unit.",
       tooMany: (name) =>
         `You agreed to more units than there are places. Change your answer for ${name} or another unit`,
@@ -173,13 +159,11 @@ export const ballotMessages = defineMessages({
     reviewLead: "Once cast, the ballot is sealed and cannot be changed. Please check every answer.",
     cast: "Cast the ballot",
     edit: "Change",
-    notOffered:
-      "This ballot contains a value that the form does not offer, so nothing was recorded.",
+    notOffered: "This ballot contains a value that the form does not offer, so nothing was recorded.",
     notOfferedNext: "Your valid answers are shown below. Please check them and submit again.",
     errors: {
       unanswered: (name: string) => `Choose an answer for ${name}`,
-      "reason-missing": (name: string) =>
-        `Say what ${name} needs to add, for example: the 2021 tax confirmation`,
+      "reason-missing": (name: string) => `Say what ${name} needs to add, for example: the 2021 tax confirmation`,
       "reasons-long": (name: string) =>
         `Together, the reasons are too long for one ballot. Please shorten them, starting with ${name}`,
       "too-many-flags": (name: string) =>
@@ -193,8 +177,7 @@ export const ballotMessages = defineMessages({
       "The receipt is in the email “Đã nhận phiếu của ông/bà”. It is not shown here, because anyone who has it can see what you chose.",
     mailReceipt: "Email me the receipt again",
     receiptSent: "The receipt is on its way to your inbox",
-    receiptHeld:
-      "This is a restored copy that may not send email yet. Ask the operator to declare it live.",
+    receiptHeld: "This is a restored copy that may not send email yet. Ask the operator to declare it live.",
     receiptFailed: "The receipt email could not be sent. Please try again in a few minutes.",
     standings: {
       "already-cast": {
@@ -229,8 +212,7 @@ export const ballotMessages = defineMessages({
       },
       "not-yet": {
         title: "The session is not open yet",
-        tell: (at: string) =>
-          `Voting opens at ${at}. Nothing was recorded. Please open this link again then.`,
+        tell: (at: string) => `Voting opens at ${at}. Nothing was recorded. Please open this link again then.`,
       },
       closed: {
         title: "The session is closed",
@@ -238,8 +220,7 @@ export const ballotMessages = defineMessages({
       },
     },
     hasOpinion: "A written opinion was entered for you",
-    opinionNext:
-      "It counts only if you do not vote yourself. A ballot that you cast here always takes priority.",
+    opinionNext: "It counts only if you do not vote yourself. A ballot that you cast here always takes priority.",
     checkOpinion: "See what was entered, and confirm it if it is right",
     seeOpinion: "See the opinion that was counted, and its receipt",
     seeDeputy: "See your deputy, or vote yourself instead",

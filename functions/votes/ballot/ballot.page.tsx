@@ -1,23 +1,23 @@
+import type { RequestCount } from "../../../schemas/nominations/council-request.ts";
+import { formatDateTime } from "../../../schemas/values/dates.ts";
 import type { EarlierAwards, Session, SessionSummary } from "../../../schemas/votes/session.ts";
-import { Button } from "../../platform/components/forms/button.tsx";
+import { requestMessages } from "../../nominations/questions/council-requests.messages.ts";
 import { Fold } from "../../platform/components/fold.tsx";
+import { Button } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { formatDateTime } from "../../../schemas/values/dates.ts";
-import { pagePathname } from "../../platform/pure/page-context.ts";
-import { Form, FormProblems } from "../../platform/forms/form.page.tsx";
-import type { FormState } from "../../platform/forms/form.rules.ts";
-import { type BallotPaper, explainNoVote } from "./ballot.rules.ts";
-import { ballotMessages } from "./ballot.messages.ts";
 import { StateTag } from "../../platform/components/state-tag.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { orderByAward } from "./award-groups.rules.ts";
+import { Form, FormProblems } from "../../platform/forms/form.page.tsx";
+import type { FormState } from "../../platform/forms/form.rules.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { ChangedVoters } from "../seats/changed-voters/changed-voters.page.tsx";
-import type { RequestCount } from "../../../schemas/nominations/council-request.ts";
-import { requestMessages } from "../../nominations/questions/council-requests.messages.ts";
-import { paneName, dossierUrl, NomineeEvidence } from "./nominee-evidence.page.tsx";
+import { orderByAward } from "./award-groups.rules.ts";
 import { BallotProgress, BallotQuestions } from "./ballot-questions.page.tsx";
+import { ballotMessages } from "./ballot.messages.ts";
+import { type BallotPaper, explainNoVote } from "./ballot.rules.ts";
 import { groupMessages } from "./groups/groups.messages.ts";
+import { paneName, dossierUrl, NomineeEvidence } from "./nominee-evidence.page.tsx";
 
 type Props = {
   readonly session: SessionSummary & Pick<Session, "voterChanges">;
@@ -93,10 +93,7 @@ export const BallotPage = (props: Props) => {
       )}
       {paper.places !== undefined && (
         <p class="places">
-          <StateTag
-            shape="info"
-            text={(paper.inBloc ? messages.bloc : messages).places(paper.places)}
-          />
+          <StateTag shape="info" text={(paper.inBloc ? messages.bloc : messages).places(paper.places)} />
         </p>
       )}
       <div class="beside">
@@ -123,8 +120,7 @@ export const BallotPage = (props: Props) => {
               <BallotProgress paper={paper} />
               {paper.places !== undefined && (
                 <p>
-                  {(paper.inBloc ? messages.bloc : messages).placesUsed}{" "}
-                  <strong class="used">/{paper.places}</strong>
+                  {(paper.inBloc ? messages.bloc : messages).placesUsed} <strong class="used">/{paper.places}</strong>
                 </p>
               )}
             </div>

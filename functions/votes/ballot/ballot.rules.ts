@@ -1,14 +1,14 @@
+import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import type { Candidate, Session, Voter } from "../../../schemas/votes/session.ts";
+import { isRecusedByName } from "../../../schemas/rules/votes/current-voters.rules.ts";
 import {
   roundCandidates,
   hasLimitedPlaces,
   freePlacesInRound,
   withdrawnIds,
 } from "../../../schemas/rules/votes/rounds.rules.ts";
-import { isRecusedByName } from "../../../schemas/rules/votes/current-voters.rules.ts";
+import type { Candidate, Session, Voter } from "../../../schemas/votes/session.ts";
 import { ballotMessages } from "./ballot.messages.ts";
-import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
 
 /** `earlier`: the form that the voter filled in had set the nominee apart. */
 export type SetApartReason = "objection" | "request" | "concern" | "revocation" | "earlier";
@@ -35,9 +35,7 @@ export const buildBallotPaper = (session: Session, voter: Voter, round: number):
   return {
     candidates,
     recused: new Set(voter.recusedFrom),
-    recusedByName: new Set(
-      candidates.filter((one) => isRecusedByName(voter, one)).map((one) => one.nominationId),
-    ),
+    recusedByName: new Set(candidates.filter((one) => isRecusedByName(voter, one)).map((one) => one.nominationId)),
     withdrawn: withdrawnIds(session, round),
     places: candidates.some(hasLimitedPlaces) ? freePlacesInRound(session, round) : undefined,
     ...(session.allianceId !== undefined && { inBloc: true }),

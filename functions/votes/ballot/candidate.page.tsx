@@ -1,31 +1,25 @@
 import type { AcceptedFile, DossierVersion } from "../../../schemas/files/dossier.ts";
-import type { Pledge } from "../../../schemas/registry/pledge.ts";
-import type { ScoreSheet } from "../../../schemas/nominations/scores.ts";
-import type { Candidate, EarlierAwards } from "../../../schemas/votes/session.ts";
-import { Layout, PageHead } from "../../platform/components/layout.tsx";
-import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { FramedLayout } from "../../platform/components/documents/viewer.tsx";
-import { pagePathname } from "../../platform/pure/page-context.ts";
-import type { OfficeConsultation } from "../../nominations/questions/offices.rules.ts";
-import type { AnsweredObjection } from "../../nominations/dossier/objections.rules.ts";
-import { awardTitle } from "../../nominations/eligibility/past-awards.rules.ts";
-import {
-  ConsultationsSection,
-  PublicObjections,
-} from "../../nominations/dossier/view/questions.page.tsx";
-import { ballotMessages } from "./ballot.messages.ts";
-import { DossierReading } from "../../nominations/dossier/view/dossier-reading.page.tsx";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { ScoreSheet } from "../../../schemas/nominations/scores.ts";
+import type { Pledge } from "../../../schemas/registry/pledge.ts";
+import type { Candidate, EarlierAwards } from "../../../schemas/votes/session.ts";
+import { withReference } from "../../nominations/dossier/nomination.messages.ts";
+import type { AnsweredObjection } from "../../nominations/dossier/objections.rules.ts";
+import { DossierReading } from "../../nominations/dossier/view/dossier-reading.page.tsx";
+import { ConsultationsSection, PublicObjections } from "../../nominations/dossier/view/questions.page.tsx";
 import { ResubmissionCard } from "../../nominations/dossier/view/resubmission.page.tsx";
 import type { Resubmission } from "../../nominations/dossier/view/resubmission.rules.ts";
 import type { StageResult } from "../../nominations/dossier/view/stage-results.rules.ts";
-import type { CouncilRequest } from "../../nominations/questions/council-requests.rules.ts";
+import { awardTitle } from "../../nominations/eligibility/past-awards.rules.ts";
 import { RequestsSection } from "../../nominations/questions/council-requests.page.tsx";
-import { withReference } from "../../nominations/dossier/nomination.messages.ts";
-import {
-  ConferenceMinutes,
-  type MinutedMeeting,
-} from "../bloc-meeting/conference-minutes.page.tsx";
+import type { CouncilRequest } from "../../nominations/questions/council-requests.rules.ts";
+import type { OfficeConsultation } from "../../nominations/questions/offices.rules.ts";
+import { FramedLayout } from "../../platform/components/documents/viewer.tsx";
+import { Layout, PageHead } from "../../platform/components/layout.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
+import { ConferenceMinutes, type MinutedMeeting } from "../bloc-meeting/conference-minutes.page.tsx";
+import { ballotMessages } from "./ballot.messages.ts";
 
 type Props = {
   /** The page is shown inside the ballot. */
@@ -67,17 +61,10 @@ export const CandidatePage = (props: Props) => {
     <>
       <PageHead
         title={name}
-        caption={withReference(
-          awardTitle(award, language),
-          props.nomination ?? candidate,
-          language,
-        )}
+        caption={withReference(awardTitle(award, language), props.nomination ?? candidate, language)}
         lead={facts.join(" · ")}
       />
-      <ResubmissionCard
-        resubmission={props.resubmission}
-        at={`${pagePathname(pageContext)}/files`}
-      />
+      <ResubmissionCard resubmission={props.resubmission} at={`${pagePathname(pageContext)}/files`} />
       <DossierReading
         award={award}
         nomination={props.nomination}
@@ -95,9 +82,7 @@ export const CandidatePage = (props: Props) => {
         requests={props.requests ?? []}
         fileUrl={(file) => `${pagePathname(pageContext)}/files/${file}`}
       />
-      {props.conference && (
-        <ConferenceMinutes {...props.conference} at={`${pagePathname(pageContext)}/files`} />
-      )}
+      {props.conference && <ConferenceMinutes {...props.conference} at={`${pagePathname(pageContext)}/files`} />}
       <ConsultationsSection consulted={props.consulted} />
       <PublicObjections objections={props.objections} />
     </>

@@ -2,25 +2,25 @@ import type { Mandate } from "../../../schemas/ballots/ballot-box.ts";
 import { linkTokenPlaceholder } from "../../../schemas/messaging/mail.ts";
 import type { Session, Voter } from "../../../schemas/votes/session.ts";
 import * as providers from "../../adapters/providers.ts";
+import { loadDeskContact, showDeadLink } from "../../auth/dead-link.ts";
+import { loadCandidateAwards } from "../../nominations/eligibility/past-awards.ts";
 import { htmlReplyWithFrames } from "../../platform/http/framing.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
-import { loadDeskContact, showDeadLink } from "../../auth/dead-link.ts";
-import { loadCandidateAwards } from "../../nominations/eligibility/past-awards.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { resolveBallotLink } from "./ballot-link.ts";
-import { BallotStatePage, namesContact, receiptMailStatuses } from "./ballot-state.page.tsx";
-import { submitBallot, resumeIfAllVoted } from "./submit-ballot.ts";
 import { absenceRuleFor } from "../seats/seats.rules.ts";
 import { toMailId } from "../session/session.mails.ts";
+import { ballotForm, parseBallotAnswers } from "./ballot-form.rules.ts";
+import { resolveBallotLink } from "./ballot-link.ts";
 import { BallotReviewPage } from "./ballot-review.page.tsx";
+import { BallotStatePage, namesContact, receiptMailStatuses } from "./ballot-state.page.tsx";
 import { buildBallotReceiptMail } from "./ballot.mails.ts";
 import { BallotPage } from "./ballot.page.tsx";
-import { ballotForm, parseBallotAnswers } from "./ballot-form.rules.ts";
 import type { BallotPaper } from "./ballot.rules.ts";
 import { loadBallotPaper } from "./groups/load-ballot-paper.ts";
+import { submitBallot, resumeIfAllVoted } from "./submit-ballot.ts";
 
 type LinkRequest = Pick<PageRequest, "method" | "form" | "pageContext" | "query"> & {
   readonly token: string;
@@ -56,10 +56,7 @@ const dependencies = [
  * Handles a voter's ballot page. GET shows the form; POST validates the answers, shows them for
  * review or casts the ballot.
  */
-export async function castBallot(
-  deps: DepsFrom<typeof dependencies>,
-  request: LinkRequest,
-): Promise<Reply> {
+export async function castBallot(deps: DepsFrom<typeof dependencies>, request: LinkRequest): Promise<Reply> {
   const { method, token, form, query } = request;
   const resolved = await resolveBallotLink(deps, request);
   const { pageContext } = resolved;
@@ -70,17 +67,14 @@ export async function castBallot(
   if (outcome === "open") {
     const paper = await loadBallotPaper(deps, session, voter, form);
     const context = { session, voter, paper, pageContext, mandate, receipt };
-    return method === "POST"
-      ? handleBallotPost(deps, context, form)
-      : showBallotForm(deps, context, {}, 200);
+    return method === "POST" ? handleBallotPost(deps, context, form) : showBallotForm(deps, context, {}, 200);
   }
   const [contact, wasCastByThisLink] = await Promise.all([
     namesContact(outcome) ? loadDeskContact(deps) : undefined,
     deps.ballotBoxes.hasBallot(id, round, deps.ballotEncryptor.deriveBallotId(id, round, receipt)),
   ]);
   const deputy = resolved.byDeputy ? mandate : undefined;
-  const mailStatus =
-    receiptMailStatuses.find((status) => status === query.get("receipt")) ?? "offered";
+  const mailStatus = receiptMailStatuses.find((status) => status === query.get("receipt")) ?? "offered";
   const mail = wasCastByThisLink ? { mailStatus, to: (deputy ?? voter).email } : undefined;
   const state = { session, status: outcome, mandate, contact, receipt: mail };
   if (method === "GET") return htmlReply(pageContext, BallotStatePage, state);
@@ -98,12 +92,7 @@ export async function castBallot(
  * never shows the receipt, since it reveals the choices.
  */
 async function resendReceipt(
-  {
-    clock,
-    mailer,
-    mailRecords,
-    publicUrl,
-  }: Pick<Deps, "clock" | "mailer" | "mailRecords" | "publicUrl">,
+  { clock, mailer, mailRecords, publicUrl }: Pick<Deps, "clock" | "mailer" | "mailRecords" | "publicUrl">,
   { session, voter, mandate, receipt }: Omit<VotingContext, "pageContext" | "paper">,
 ): Promise<boolean> {
   const hour = clock.now().slice(0, 13).replace("T", "-");
@@ -128,8 +117,7 @@ const showBallotForm = async (
   ]);
   const mayNameDeputy = !mandate && absenceRuleFor(session).deputies !== "none";
   const representedMember = mandate && voter.name;
-  const opinion =
-    !mandate && (await deps.ballotBoxes.findOpinion(session.id, session.round, voter.personId));
+  const opinion = !mandate && (await deps.ballotBoxes.findOpinion(session.id, session.round, voter.personId));
   return htmlReplyWithFrames(
     pageContext,
     BallotPage,
@@ -180,19 +168,13 @@ const handleBallotPost = async (
     answers: parsed.answers,
     receipt,
     how: mandate && { by: "deputy", deputyId: mandate.deputyId },
-    mail: (receiptCode) =>
-      buildBallotReceiptMail(session, voter, receiptCode, deps.publicUrl, mandate),
+    mail: (receiptCode) => buildBallotReceiptMail(session, voter, receiptCode, deps.publicUrl, mandate),
   });
   if (result.outcome === "mandate-ended") return showDeadLink(deps, pageContext, result.outcome);
   if (result.outcome === "seat-passed") return showDeadLink(deps, pageContext, "role-passed");
   if (result.outcome !== "cast") {
     const contact = namesContact(result.outcome) ? await loadDeskContact(deps) : undefined;
-    return htmlReply(
-      pageContext,
-      BallotStatePage,
-      { session, status: result.outcome, contact },
-      409,
-    );
+    return htmlReply(pageContext, BallotStatePage, { session, status: result.outcome, contact }, 409);
   }
   return seeOther(`${pagePathname(pageContext)}?receipt=${result.mailed ? "new" : "failed"}`);
 };

@@ -1,16 +1,16 @@
+import type { RequestCount } from "../../../schemas/nominations/council-request.ts";
 import type { Candidate, SessionSummary, EarlierAwards } from "../../../schemas/votes/session.ts";
-import { Fold } from "../../platform/components/fold.tsx";
-import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
-import { formatAwardHistory } from "../../nominations/eligibility/past-awards.rules.ts";
 import { summaryCardMessages } from "../../nominations/dossier/view/summary-card.messages.ts";
-import { viewerMessages } from "../../platform/messages/viewer.messages.ts";
-import { ballotMessages, formatCandidateScores } from "./ballot.messages.ts";
+import { formatAwardHistory } from "../../nominations/eligibility/past-awards.rules.ts";
+import { requestMessages } from "../../nominations/questions/council-requests.messages.ts";
+import { Fold } from "../../platform/components/fold.tsx";
 import { StateTag } from "../../platform/components/state-tag.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { RequestsFold, requestsUrl } from "./requests/requests.page.tsx";
-import type { RequestCount } from "../../../schemas/nominations/council-request.ts";
-import { requestMessages } from "../../nominations/questions/council-requests.messages.ts";
+import { viewerMessages } from "../../platform/messages/viewer.messages.ts";
+import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { blocMeetingMessages } from "../bloc-meeting/bloc-meeting.messages.ts";
+import { ballotMessages, formatCandidateScores } from "./ballot.messages.ts";
+import { RequestsFold, requestsUrl } from "./requests/requests.page.tsx";
 
 /** The frame in which a wide screen shows one dossier at a time. */
 export const paneName = "dossier";
@@ -49,9 +49,7 @@ export const NomineeEvidence = (props: NomineeProps) => {
           />
         </p>
       )}
-      {candidate.clusterVotes?.meetingId && (
-        <p class="facts">{blocMeetingMessages[language].fromMeeting}</p>
-      )}
+      {candidate.clusterVotes?.meetingId && <p class="facts">{blocMeetingMessages[language].fromMeeting}</p>}
       {scores !== "" && <p class="facts">{scores}</p>}
       {candidate.against !== undefined && (
         <p>
@@ -95,10 +93,7 @@ export const NomineeEvidence = (props: NomineeProps) => {
         </div>
       )}
       {!isFolded && session.body === "council" && (
-        <RequestsFold
-          candidate={candidate}
-          count={requestCounts.find(({ nominationId }) => nominationId === id)}
-        />
+        <RequestsFold candidate={candidate} count={requestCounts.find(({ nominationId }) => nominationId === id)} />
       )}
     </>
   );

@@ -19,9 +19,7 @@ export async function openOwnBallot(
 ): Promise<Reply> {
   const { session, voter } = await loadOwnBallot(deps, viewer, params.id);
   if (!voter) return seeOther(routes.session(session.id));
-  if (
-    !(await deps.webSessions.tryConsumeRateLimit(`open ${viewer.person.id}`, maxOpenedLinksPerHour))
-  )
+  if (!(await deps.webSessions.tryConsumeRateLimit(`open ${viewer.person.id}`, maxOpenedLinksPerHour)))
     return seeOther(`${routes.home()}?said=tooOften`);
   return seeOther(routes.ballot(await deps.issueLink(buildBallotLink(session, voter))));
 }

@@ -2,9 +2,9 @@ import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.
 import { roundVoters } from "../../../schemas/rules/votes/rounds.rules.ts";
 import type { Session, Voter } from "../../../schemas/votes/session.ts";
 import * as providers from "../../adapters/providers.ts";
-import type { Viewer } from "../../platform/pure/page-context.ts";
 import type { DepsFrom } from "../../platform/inject.ts";
 import { Forbidden } from "../../platform/pure/errors.ts";
+import type { Viewer } from "../../platform/pure/page-context.ts";
 import { loadRoundElectorate } from "../seats/seats.ts";
 import { loadVisibleSession } from "../session/find-session.ts";
 import { hasOwnBallot } from "./own-ballot.rules.ts";

@@ -1,38 +1,32 @@
 import type { Candidate, Session } from "../../../schemas/votes/session.ts";
 import * as providers from "../../adapters/providers.ts";
+import { showDeadLink } from "../../auth/dead-link.ts";
+import { resolveLink } from "../../auth/resolve-link.ts";
+import { findSignedPledge } from "../../campaigns/find-pledge.ts";
+import { currentFiles, filesOfVersion } from "../../nominations/documents/file-order.rules.ts";
+import {
+  redirectToSubmissionFile,
+  redirectToSubmittedFile,
+} from "../../nominations/documents/redirect-to-submitted-file.ts";
+import { extractAnsweredObjections } from "../../nominations/dossier/objections.rules.ts";
+import { loadResubmission } from "../../nominations/dossier/view/load-resubmission.ts";
+import { listStageResults } from "../../nominations/dossier/view/stage-results.rules.ts";
+import { loadCandidateAwards } from "../../nominations/eligibility/past-awards.ts";
+import { parseSubmissionFileName } from "../../nominations/province-submission/province-submission.rules.ts";
+import { extractRequests, findAddendumFile } from "../../nominations/questions/council-requests.rules.ts";
+import { extractConsultations } from "../../nominations/questions/offices.rules.ts";
 import { fileOpenerFor } from "../../platform/http/file-reply.ts";
 import { frameable, htmlReplyWithFrames, isFramedRequest } from "../../platform/http/framing.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import type { Reply } from "../../platform/reply.ts";
-import { showDeadLink } from "../../auth/dead-link.ts";
-import { resolveLink } from "../../auth/resolve-link.ts";
-import { extractConsultations } from "../../nominations/questions/offices.rules.ts";
-import { extractAnsweredObjections } from "../../nominations/dossier/objections.rules.ts";
-import {
-  redirectToSubmissionFile,
-  redirectToSubmittedFile,
-} from "../../nominations/documents/redirect-to-submitted-file.ts";
-import { loadCandidateAwards } from "../../nominations/eligibility/past-awards.ts";
-import { findSignedPledge } from "../../campaigns/find-pledge.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { currentFiles, filesOfVersion } from "../../nominations/documents/file-order.rules.ts";
-import { CandidatePage } from "./candidate.page.tsx";
-import { parseSubmissionFileName } from "../../nominations/province-submission/province-submission.rules.ts";
-import { loadResubmission } from "../../nominations/dossier/view/load-resubmission.ts";
-import { listStageResults } from "../../nominations/dossier/view/stage-results.rules.ts";
-import {
-  extractRequests,
-  findAddendumFile,
-} from "../../nominations/questions/council-requests.rules.ts";
-import { isRoundOver, withBallotDraft } from "./ballot-draft.rules.ts";
 import type { MinutedMeeting } from "../bloc-meeting/conference-minutes.page.tsx";
+import { isRoundOver, withBallotDraft } from "./ballot-draft.rules.ts";
+import { CandidatePage } from "./candidate.page.tsx";
 
-type LinkRequest = Pick<
-  PageRequest<{ id: string; file?: string }>,
-  "params" | "pageContext" | "query"
-> & {
+type LinkRequest = Pick<PageRequest<{ id: string; file?: string }>, "params" | "pageContext" | "query"> & {
   readonly token: string;
 };
 
@@ -49,10 +43,7 @@ const dependencies = [
 ];
 
 /** Serves a nominee's dossier, or one of its files, to the holder of a ballot link. */
-export async function showCandidateDossier(
-  deps: DepsFrom<typeof dependencies>,
-  request: LinkRequest,
-): Promise<Reply> {
+export async function showCandidateDossier(deps: DepsFrom<typeof dependencies>, request: LinkRequest): Promise<Reply> {
   const { token, params } = request;
   const open = fileOpenerFor(deps, request);
   const resolved = await resolveLink(deps, token, "ballot");
@@ -66,8 +57,7 @@ export async function showCandidateDossier(
     throw new NotFound(`The requested candidate is not in session ${resolved.link.subjectId}`);
   const { dossier, files, scores, nomination } = await loadListedDossier(deps, candidate);
   const submissionFile = parseSubmissionFileName(params.file);
-  if (submissionFile)
-    return redirectToSubmissionFile(deps, nomination?.provinceSubmission, submissionFile, open);
+  if (submissionFile) return redirectToSubmissionFile(deps, nomination?.provinceSubmission, submissionFile, open);
   const fileId = params.file;
   const conference = await loadConference(deps, candidate);
   const minutes = conference?.minutes.find(({ id }) => id === fileId);
@@ -96,10 +86,7 @@ export async function showCandidateDossier(
       objections: extractAnsweredObjections(events),
     });
   }
-  const addendum = findAddendumFile(
-    await deps.nominations.listEvents(candidate.nominationId),
-    fileId,
-  );
+  const addendum = findAddendumFile(await deps.nominations.listEvents(candidate.nominationId), fileId);
   if (addendum) return open(addendum, await deps.files.createViewUrl(addendum));
   return redirectToSubmittedFile(deps, dossier, files, fileId, open);
 }
@@ -110,10 +97,7 @@ async function loadConference(
 ): Promise<MinutedMeeting | undefined> {
   const id = clusterVotes?.meetingId;
   if (id === undefined) return undefined;
-  const [meeting, files] = await Promise.all([
-    sessions.findMeeting(id),
-    sessions.listMeetingFiles(id),
-  ]);
+  const [meeting, files] = await Promise.all([sessions.findMeeting(id), sessions.listMeetingFiles(id)]);
   return meeting && { meeting, minutes: currentFiles(files) };
 }
 
@@ -122,10 +106,7 @@ const loadPledge = async (
   { seasonId }: Session,
   { organisationId }: Candidate,
 ) => {
-  const lookups = [
-    registry.findSeason(seasonId),
-    registry.findOrganisation(organisationId),
-  ] as const;
+  const lookups = [registry.findSeason(seasonId), registry.findOrganisation(organisationId)] as const;
   return findSignedPledge({ registry }, ...(await Promise.all(lookups)));
 };
 
@@ -141,8 +122,7 @@ const loadListedDossier = async (
     nominations.listFiles(nominationId),
     nominations.find(nominationId),
   ]);
-  if (dossier?.hash !== dossierHash)
-    return { dossier: undefined, files: [], scores: undefined, nomination };
+  if (dossier?.hash !== dossierHash) return { dossier: undefined, files: [], scores: undefined, nomination };
   const files = filesOfVersion(dossier, allFiles);
   const scores = nomination?.dossierHash === dossierHash ? nomination.scoreSheet : undefined;
   return {

@@ -5,8 +5,8 @@ import type { BallotAnswer } from "../../../schemas/votes/ballot-answer.ts";
 import type { Session, Voter } from "../../../schemas/votes/session.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { reportFailure, reportResumeFailure } from "../../platform/report-failure.ts";
-import type { CastOutcome } from "../../ports/votes/ballots.ts";
 import type { Deps } from "../../ports/deps.ts";
+import type { CastOutcome } from "../../ports/votes/ballots.ts";
 
 /** The receipt of a cast ballot, or why it was not cast. */
 type SubmitBallotResult =

@@ -3,9 +3,14 @@ import { Id } from "../../../schemas/primitives.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import type { BlocMeeting } from "../../../schemas/votes/bloc-meeting.ts";
 import * as providers from "../../adapters/providers.ts";
-import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import { currentFiles } from "../../nominations/documents/file-order.rules.ts";
 import { uploadReturnQuery } from "../../nominations/documents/files.rules.ts";
+import {
+  discardUpload,
+  loadUnrecordedUploads,
+  loadUploadStatus,
+} from "../../nominations/documents/pending/pending-uploads.ts";
+import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { type SignedInRequest, page } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
@@ -26,11 +31,6 @@ import {
   loadBlocInSeason,
   loadMeetingChoices,
 } from "./meeting-context.ts";
-import {
-  discardUpload,
-  loadUnrecordedUploads,
-  loadUploadStatus,
-} from "../../nominations/documents/pending/pending-uploads.ts";
 import { listRepeatedRanks } from "./repeated-ranks.rules.ts";
 
 const dependencies = [
@@ -58,18 +58,14 @@ type Context = BlocInSeason & {
  * Shows a meeting's record, opens a page of its minutes (`?file=`), and lets it be sent, sent back
  * or confirmed. A repeated POST finishes an interrupted one.
  */
-export function answerMeeting(
-  deps: MeetingDeps,
-  request: SignedInRequest<{ id: string }>,
-): Promise<Reply> {
+export function answerMeeting(deps: MeetingDeps, request: SignedInRequest<{ id: string }>): Promise<Reply> {
   const { method, query, viewer, form } = request;
   return retryOnConflict(async () => {
     const stored = await loadContext(deps, request);
     const marked = await loadMeetingWithdrawals(deps, stored.meeting);
     // Saving raises the version, so a form that was shown before the withdrawal confirms nothing.
     const mayChange = stored.mayConfirm || findOrganiserSeat(viewer, stored.bloc) !== undefined;
-    const current =
-      marked && method === "POST" && mayChange ? await deps.sessions.saveMeeting(marked) : marked;
+    const current = marked && method === "POST" && mayChange ? await deps.sessions.saveMeeting(marked) : marked;
     const context = { ...stored, meeting: current ?? stored.meeting };
     const { meeting, files, bloc } = context;
     if (method === "GET" && query.has("file")) {
@@ -95,10 +91,7 @@ const isSecondPersonsTurn = ({ mayConfirm, meeting, request }: Context): boolean
   mayConfirm && (meeting.state !== "draft" || request.form.get("act") === "return");
 
 /** The desk sees the record once it was sent, and members once it is confirmed. The council sees a cluster's. */
-async function loadContext(
-  deps: MeetingDeps,
-  request: SignedInRequest<{ id: string }>,
-): Promise<Context> {
+async function loadContext(deps: MeetingDeps, request: SignedInRequest<{ id: string }>): Promise<Context> {
   const { viewer, params } = request;
   const id = Id.safeParse(params.id).data;
   // An upload raises the version. Read in this order, a page never shows a file newer than `seen`.
@@ -106,8 +99,7 @@ async function loadContext(
   const meeting = id === undefined ? undefined : await deps.sessions.findMeeting(id);
   if (!meeting) throw new NotFound("The requested meeting was not found");
   const { season, bloc } = await loadBlocInSeason(deps, meeting.seasonId, meeting.clusterId);
-  const isOnCouncil =
-    meeting.conference && findViewerSeat(viewer, ["council-member", "council-chair"]);
+  const isOnCouncil = meeting.conference && findViewerSeat(viewer, ["council-member", "council-chair"]);
   const isReader = findDeskSeat(viewer)
     ? meeting.sent
     : (belongsToCluster(viewer, bloc) || isOnCouncil) && meeting.confirmed;
@@ -118,10 +110,7 @@ async function loadContext(
   return { request, meeting, season, bloc, files, mayConfirm };
 }
 
-async function removeFile(
-  deps: MeetingDeps,
-  { request, meeting, files }: Context,
-): Promise<BlocMeeting> {
+async function removeFile(deps: MeetingDeps, { request, meeting, files }: Context): Promise<BlocMeeting> {
   await discardUpload(deps, meeting.id, request.form);
   const file = files.find(({ id, removed }) => id === request.form.get("remove") && !removed);
   return file && meeting.state === "draft"
@@ -138,8 +127,7 @@ async function act(deps: MeetingDeps, context: Context): Promise<BlocMeeting | R
   } = context;
   const action = (["send", "return", "confirm"] as const).find((name) => name === form.get("act"));
   if (!action) throw new InvalidInput("The form field act must be send, return or confirm");
-  if (action === "confirm" && !mayConfirm)
-    throw new Forbidden(`The viewer may not confirm meeting ${meeting.id}`);
+  if (action === "confirm" && !mayConfirm) throw new Forbidden(`The viewer may not confirm meeting ${meeting.id}`);
   const isDone = {
     send: meeting.state !== "draft",
     return: meeting.state === "draft",
@@ -167,14 +155,11 @@ async function act(deps: MeetingDeps, context: Context): Promise<BlocMeeting | R
   }
   const confirmForm = forms.confirm.parse(form);
   if (!confirmForm.values) return show(deps, context, { confirmForm }, 422);
-  const nominations = await deps.nominations.findMany(
-    meeting.entries.map((one) => one.nominationId),
-  );
+  const nominations = await deps.nominations.findMany(meeting.entries.map((one) => one.nominationId));
   if (nominations.some((one) => one.state === "in-stage" && isFrozen(one)))
     return show(deps, context, { obstacle: "frozen" }, 409);
   const waiting = nominations.filter(({ state }) => state === "in-stage");
-  if (listRepeatedRanks(meeting, { waiting }).length > 0)
-    return show(deps, context, { obstacle: "repeated" }, 409);
+  if (listRepeatedRanks(meeting, { waiting }).length > 0) return show(deps, context, { obstacle: "repeated" }, 409);
   return deps.sessions.saveMeeting({ ...meeting, state: "confirming", confirmed: by });
 }
 
@@ -198,10 +183,7 @@ async function send(
       throw new StaleWrite(`Meeting ${meeting.id} was sent meanwhile`);
     return refuse("outdated");
   }
-  return deps.sessions.saveMeeting(
-    { ...meeting, state: "waiting", authorIds, sent },
-    { opened: choices },
-  );
+  return deps.sessions.saveMeeting({ ...meeting, state: "waiting", authorIds, sent }, { opened: choices });
 }
 
 async function show(

@@ -1,9 +1,5 @@
 import type { Cluster, Person, Seat } from "../../../schemas/registry/registry.ts";
-import {
-  leaderSeat,
-  memberSeat,
-  overseerSeat,
-} from "../../../schemas/rules/registry/cluster.rules.ts";
+import { leaderSeat, memberSeat, overseerSeat } from "../../../schemas/rules/registry/cluster.rules.ts";
 import { formatShortDate, toLocalDate } from "../../../schemas/values/dates.ts";
 import type { BlocMeeting } from "../../../schemas/votes/bloc-meeting.ts";
 import { recordAnswerAndResume } from "../../nominations/stages/answer-stage.ts";
@@ -11,27 +7,20 @@ import { applyReassignment } from "../../nominations/stages/reassignment.rules.t
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
+import { loadPeopleWho } from "../../work/load-people-who.ts";
 import { resultAward } from "../results/results.rules.ts";
 import { blocVoteMessages } from "../session/bloc-votes.messages.ts";
+import { findSecondPersons } from "../session/second-persons.ts";
+import { findOrganiserSeat } from "../session/session-body.rules.ts";
 import { buildMeetingResultMail, buildMeetingReturnedMail } from "./bloc-meeting.mails.ts";
 import { describeEntry } from "./bloc-meeting.rules.ts";
-import type { BlocInSeason } from "./meeting-context.ts";
-import { findSecondPersons } from "../session/second-persons.ts";
-import { loadPeopleWho } from "../../work/load-people-who.ts";
-import { findOrganiserSeat } from "../session/session-body.rules.ts";
-import { hashMeeting } from "./meeting-hash.rules.ts";
 import { countEntry } from "./conference.rules.ts";
+import type { BlocInSeason } from "./meeting-context.ts";
+import { hashMeeting } from "./meeting-hash.rules.ts";
 
 type ApplyDeps = Pick<
   Deps,
-  | "clock"
-  | "executions"
-  | "hasher"
-  | "mailer"
-  | "nominations"
-  | "publicUrl"
-  | "registry"
-  | "sessions"
+  "clock" | "executions" | "hasher" | "mailer" | "nominations" | "publicUrl" | "registry" | "sessions"
 >;
 type Entry = BlocMeeting["entries"][number];
 
@@ -40,11 +29,7 @@ type Entry = BlocMeeting["entries"][number];
  * second person while it is sent, for the leader while it is a draft, and get its result once it is
  * confirmed. Idempotent.
  */
-export async function applyMeeting(
-  deps: ApplyDeps,
-  meeting: BlocMeeting,
-  { bloc }: BlocInSeason,
-): Promise<void> {
+export async function applyMeeting(deps: ApplyDeps, meeting: BlocMeeting, { bloc }: BlocInSeason): Promise<void> {
   const { state, entries, returned, authorIds } = meeting;
   if (state === "confirmed") return;
   const authors = await deps.registry.findPeople(authorIds);
@@ -65,11 +50,7 @@ export async function applyMeeting(
       : moveNomination(deps, meeting, { bloc, holder, authors }, entry),
   );
   const facts = { meeting, bloc, publicUrl: deps.publicUrl };
-  const organisers = await loadPeopleWho(
-    deps,
-    authorIds,
-    (one) => findOrganiserSeat(one, bloc) !== undefined,
-  );
+  const organisers = await loadPeopleWho(deps, authorIds, (one) => findOrganiserSeat(one, bloc) !== undefined);
   if (state === "draft" && returned) {
     const others = organisers.filter(({ id }) => id !== returned.personId);
     await deps.mailer.send(...others.map((to) => buildMeetingReturnedMail(facts, returned, to)));
@@ -78,17 +59,11 @@ export async function applyMeeting(
   const today = toLocalDate(deps.clock.now());
   const officers = await Promise.all(
     bloc.members.map(async (id) =>
-      (await deps.registry.listSeatHolders(memberSeat(bloc, id), today)).map(
-        ({ person }) => person,
-      ),
+      (await deps.registry.listSeatHolders(memberSeat(bloc, id), today)).map(({ person }) => person),
     ),
   );
   const people = new Map([...organisers, ...officers.flat()].map((person) => [person.id, person]));
-  await mapInBatches(
-    [...people.values()],
-    (to) => deps.mailer.send(buildMeetingResultMail(facts, to)),
-    5,
-  );
+  await mapInBatches([...people.values()], (to) => deps.mailer.send(buildMeetingResultMail(facts, to)), 5);
   await deps.sessions.saveMeeting({ ...meeting, state: "confirmed" });
 }
 

@@ -3,7 +3,6 @@ import type { Cluster, Person } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
 import type { BlocMeeting } from "../../../schemas/votes/bloc-meeting.ts";
-
 import type { MailBlock } from "../../platform/mails/mail-body.ts";
 import { abridgeList } from "../../platform/messages/long-list.messages.ts";
 import { buildSessionMail, paragraph } from "../session/session.mails.ts";
@@ -32,14 +31,10 @@ function buildMeetingMail(
     label: mail.button,
     url: `${publicUrl}${routes.meeting(meeting.id)}`,
   } as const;
-  return buildSessionMail(
-    meeting,
-    mail.kind,
-    `${mail.id}-${personId}`,
-    { personId, name, email },
-    mail.subject,
-    [...blocks, button],
-  );
+  return buildSessionMail(meeting, mail.kind, `${mail.id}-${personId}`, { personId, name, email }, mail.subject, [
+    ...blocks,
+    button,
+  ]);
 }
 
 export function buildMeetingResultMail(facts: MeetingFacts, to: Person): Mail {
@@ -53,9 +48,7 @@ export function buildMeetingResultMail(facts: MeetingFacts, to: Person): Mail {
     subject: `Đã có kết quả bình xét: ${bloc.name}`,
     button: "Xem kết quả và biên bản",
   } as const;
-  const proposed = entries
-    .filter(({ rank }) => rank !== undefined)
-    .toSorted((a, b) => (a.rank ?? 0) - (b.rank ?? 0));
+  const proposed = entries.filter(({ rank }) => rank !== undefined).toSorted((a, b) => (a.rank ?? 0) - (b.rank ?? 0));
   const results = [...proposed, ...entries.filter(({ rank }) => rank === undefined)].map(
     (entry) => `${entry.name} – ${describeEntry(entry, "vi")}`,
   );
@@ -64,9 +57,7 @@ export function buildMeetingResultMail(facts: MeetingFacts, to: Person): Mail {
       `${bloc.name} đã họp bình xét ngày ${formatShortDate(date)}, có ${present}/${members} đơn vị dự. ${confirmed?.name ?? ""} đã đối chiếu với biên bản và xác nhận kết quả: ${proposed.length}/${entries.length} hồ sơ được đề nghị khen thưởng.`,
     ),
     { kind: "list", items: abridgeList(results, "vi") },
-    ...(entries.some(({ withdrawn }) => withdrawn)
-      ? [paragraph(blocMeetingMessages.vi.withdrawalRule)]
-      : []),
+    ...(entries.some(({ withdrawn }) => withdrawn) ? [paragraph(blocMeetingMessages.vi.withdrawalRule)] : []),
     paragraph(
       `Ông/bà không cần làm gì thêm. Nếu kết quả khác với cuộc họp, xin báo ngay cho ${bloc.allianceId === undefined ? "Ban Tổ chức cán bộ" : "Liên minh HTX tỉnh"}.`,
     ),

@@ -20,10 +20,8 @@ export const blocMeetingMessages = defineMessages({
       quorum: (count: number) => `Cần ít nhất ${count} Liên minh dự họp`,
       tooManyVotes: (count: number, name: string) =>
         `${name} có nhiều nhất ${count} phiếu: không tính Liên minh vắng mặt và Liên minh của tỉnh đó`,
-      tooFewVotes: (count: number, name: string) =>
-        `${name} cần ít nhất ${count} phiếu đồng ý mới được đề nghị`,
-      outvoted: (count: number, name: string) =>
-        `${name} ít phiếu hơn một đơn vị không được đề nghị (${count} phiếu)`,
+      tooFewVotes: (count: number, name: string) => `${name} cần ít nhất ${count} phiếu đồng ý mới được đề nghị`,
+      outvoted: (count: number, name: string) => `${name} ít phiếu hơn một đơn vị không được đề nghị (${count} phiếu)`,
       alliance: (count: number, name: string) =>
         `Không còn suất cho ${name}: năm này cụm còn ${count} Cờ cho Liên minh`,
       cooperative: (count: number, name: string) =>
@@ -38,8 +36,7 @@ export const blocMeetingMessages = defineMessages({
     minuted: (result: string, rank: number) => `${result} (biên bản xếp thứ ${rank})`,
     withdrawalRule:
       "Đơn vị rút hồ sơ trước khi kết quả được xác nhận thì không giữ suất; các đơn vị xếp sau được đôn lên.",
-    rankTwice: (rank: string, name: string) =>
-      `Thứ ${rank} đã ghi cho ${name}; mỗi thứ hạng chỉ có một đơn vị`,
+    rankTwice: (rank: string, name: string) => `Thứ ${rank} đã ghi cho ${name}; mỗi thứ hạng chỉ có một đơn vị`,
     repeated: (name: string, hasVotes: boolean) =>
       `${name} đã được đề nghị bằng một hồ sơ khác. Với hồ sơ thừa này, xin chọn “Không đề nghị”${hasVotes ? " và ghi 0 phiếu" : ""}`,
     next: "Lưu, rồi gửi biên bản",
@@ -60,8 +57,7 @@ export const blocMeetingMessages = defineMessages({
     edit: "Sửa kết quả",
     send: "Gửi để xác nhận",
     checked: "Tôi đã đối chiếu kết quả với biên bản",
-    confirmLead:
-      "Khi xác nhận, kết quả được ghi vào từng hồ sơ, các thành viên được báo, và không sửa được nữa.",
+    confirmLead: "Khi xác nhận, kết quả được ghi vào từng hồ sơ, các thành viên được báo, và không sửa được nữa.",
     confirm: "Xác nhận kết quả",
     finish: "Ghi tiếp vào các hồ sơ",
     sendBack: "Trả lại để sửa",
@@ -77,10 +73,8 @@ export const blocMeetingMessages = defineMessages({
       alone:
         "Kết quả cần một người độc lập với ông/bà xác nhận, mà Liên minh tỉnh và Liên minh Hợp tác xã Việt Nam đều chưa có ai. Xin để cán bộ của đơn vị khối trưởng ghi và gửi kết quả, rồi ông/bà xác nhận; hoặc mở phiên bỏ phiếu kín. Nếu Liên minh là khối trưởng, người ghi là cán bộ lập hồ sơ của Liên minh.",
       minutes: "Cần gửi biên bản đã ký trước.",
-      outdated:
-        "Danh sách hồ sơ, thành viên, quy chế hoặc số suất đã thay đổi. Xin mở “Sửa kết quả” và lưu lại.",
-      frozen:
-        "Có hồ sơ đang tạm dừng xét. Xin chờ đến khi được xét tiếp, hoặc trả lại để ghi lại kết quả.",
+      outdated: "Danh sách hồ sơ, thành viên, quy chế hoặc số suất đã thay đổi. Xin mở “Sửa kết quả” và lưu lại.",
+      frozen: "Có hồ sơ đang tạm dừng xét. Xin chờ đến khi được xét tiếp, hoặc trả lại để ghi lại kết quả.",
       repeated: "Có đơn vị được xếp hạng hai lần, bằng hai hồ sơ. Xin trả lại để sửa.",
       changed: "Kết quả này vừa thay đổi, nên chưa có gì được ghi. Xin xem lại.",
     },
@@ -90,8 +84,7 @@ export const blocMeetingMessages = defineMessages({
     lead: "Enter what the minutes say. You upload the signed minutes in the next step. The result counts once a second person has checked and confirmed it.",
     date: "Day of the meeting",
     present: "Units present",
-    presentHint: (quorum, members) =>
-      `The bloc has ${members} members; at least ${quorum} must be present.`,
+    presentHint: (quorum, members) => `The bloc has ${members} members; at least ${quorum} must be present.`,
     rank: (rank, award) => `Rank ${rank}: ${award}`,
     rankHint: "Choose its rank, or “Not proposed”.",
     attendees: "Alliances present",
@@ -105,10 +98,8 @@ export const blocMeetingMessages = defineMessages({
       tooManyVotes: (count, name) =>
         `${name} can have at most ${count} votes: absent alliances and its own do not count`,
       tooFewVotes: (count, name) => `${name} needs at least ${count} votes to be proposed`,
-      outvoted: (count, name) =>
-        `${name} has fewer votes than a nominee that is not proposed (${count})`,
-      alliance: (count, name) =>
-        `No place is left for ${name}: the year’s remaining flags for alliances are ${count}`,
+      outvoted: (count, name) => `${name} has fewer votes than a nominee that is not proposed (${count})`,
+      alliance: (count, name) => `No place is left for ${name}: the year’s remaining flags for alliances are ${count}`,
       cooperative: (count, name) =>
         `No place is left for ${name}: the year’s remaining flags for cooperatives are ${count}`,
     },
@@ -162,8 +153,7 @@ export const blocMeetingMessages = defineMessages({
       outdated:
         "The nominations, members, regulation or places have changed. Open “Correct the result” and save it again.",
       frozen: "A nomination is on hold. Wait until the hold is lifted, or send the result back.",
-      repeated:
-        "A unit is ranked twice, through two dossiers. Send the result back for correction.",
+      repeated: "A unit is ranked twice, through two dossiers. Send the result back for correction.",
       changed: "This result has just changed, so nothing was recorded. Please check it again.",
     },
   },

@@ -4,6 +4,7 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import { formatDateTime, formatLongDate } from "../../../schemas/values/dates.ts";
 import type { BlocMeeting } from "../../../schemas/votes/bloc-meeting.ts";
 import type { UploadStatus } from "../../nominations/documents/files.rules.ts";
+import { PendingUploads } from "../../nominations/documents/pending/pending-uploads.page.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { TypedTexts } from "../../platform/components/forms/kept-input.tsx";
@@ -18,7 +19,6 @@ import { MinutesFiles } from "../minutes/minutes-files.page.tsx";
 import { blocsPath, newMeetingPath } from "../session/bloc-paths.rules.ts";
 import { type MeetingObstacle, blocMeetingMessages } from "./bloc-meeting.messages.ts";
 import { describeEntry, meetingAnswerForms } from "./bloc-meeting.rules.ts";
-import { PendingUploads } from "../../nominations/documents/pending/pending-uploads.page.tsx";
 
 export type MeetingPageProps = {
   readonly season: Season;
@@ -41,13 +41,10 @@ export const BlocMeetingPage = (props: MeetingPageProps) => {
   const { language } = pageContext;
   const messages = blocMeetingMessages[language];
   const { state, returned, sent, confirmed, conference } = meeting;
-  const absent =
-    conference?.alliances.flatMap(({ name, isPresent }) => (isPresent ? [] : [name])) ?? [];
+  const absent = conference?.alliances.flatMap(({ name, isPresent }) => (isPresent ? [] : [name])) ?? [];
   const invalid = props.confirmForm ?? props.returnForm;
   const describe = (label: string, by: BlocMeeting["sent"]) =>
-    by && state !== "draft"
-      ? [{ label, value: `${by.name}, ${formatDateTime(by.at, language)}` }]
-      : [];
+    by && state !== "draft" ? [{ label, value: `${by.name}, ${formatDateTime(by.at, language)}` }] : [];
   return (
     <Layout title={messages.title} script="upload" refresh={uploadStatus?.refresh}>
       {invalid && <FormProblems form={invalid} />}
@@ -92,15 +89,12 @@ export const BlocMeetingPage = (props: MeetingPageProps) => {
         </p>
       )}
       <MinutesFiles {...props} path={routes.meeting(meeting.id)} />
-      {(props.isOrganiser || (props.mayConfirm && props.meeting.state !== "draft")) && (
-        <Actions {...props} />
+      {(props.isOrganiser || (props.mayConfirm && props.meeting.state !== "draft")) && <Actions {...props} />}
+      {!conference && pageContext.viewer?.seats.some(({ role }) => role === "officer" || role === "reviewer") && (
+        <p>
+          <a href={blocsPath(bloc)}>{messages.back}</a>
+        </p>
       )}
-      {!conference &&
-        pageContext.viewer?.seats.some(({ role }) => role === "officer" || role === "reviewer") && (
-          <p>
-            <a href={blocsPath(bloc)}>{messages.back}</a>
-          </p>
-        )}
     </Layout>
   );
 };
@@ -118,8 +112,7 @@ const Actions = (props: MeetingPageProps) => {
     values: { act, seen: String(version) },
   });
   if (state === "draft") return <ConfirmStep {...step("send")} submitLabel={messages.send} />;
-  if (state === "confirming" && mayConfirm)
-    return <ConfirmStep {...step("confirm")} submitLabel={messages.finish} />;
+  if (state === "confirming" && mayConfirm) return <ConfirmStep {...step("confirm")} submitLabel={messages.finish} />;
   if (state !== "waiting") return null;
   return (
     <>

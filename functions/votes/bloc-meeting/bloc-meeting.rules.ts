@@ -2,22 +2,18 @@ import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
 import { defaultClusterRule } from "../../../schemas/catalogue/votes/vote-rules.ts";
 import type { Language, LocalDate, Instant } from "../../../schemas/primitives.ts";
 import type { Cluster, Season, Person } from "../../../schemas/registry/registry.ts";
+import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import type { BlocMeeting } from "../../../schemas/votes/bloc-meeting.ts";
-import type { Viewer } from "../../platform/pure/page-context.ts";
 import { field } from "../../platform/forms/field.rules.ts";
-import {
-  type FieldInput,
-  type Fields,
-  type Values,
-  defineForm,
-} from "../../platform/forms/form.rules.ts";
+import { type FieldInput, type Fields, type Values, defineForm } from "../../platform/forms/form.rules.ts";
+import type { Viewer } from "../../platform/pure/page-context.ts";
+import { areIndependent } from "../../platform/pure/people/independence.ts";
+import { findDeskSeat } from "../../platform/pure/permissions.ts";
 import { resultAward } from "../results/results.rules.ts";
 import { requiredQuorum } from "../results/thresholds.rules.ts";
 import type { BlocPlaces } from "../session/places.rules.ts";
 import { findBlocReviewerSeat } from "../session/session-body.rules.ts";
 import { blocMeetingMessages } from "./bloc-meeting.messages.ts";
-import { areIndependent } from "../../platform/pure/people/independence.ts";
-import { findDeskSeat } from "../../platform/pure/permissions.ts";
 import {
   checkConference,
   type ConferenceChoices,
@@ -25,7 +21,6 @@ import {
   toConferenceTerms,
   votesFieldName,
 } from "./conference-form.rules.ts";
-import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { listRepeatedRanks, type MeetingProposals } from "./repeated-ranks.rules.ts";
 
 type Entry = BlocMeeting["entries"][number];
@@ -44,17 +39,11 @@ export type MeetingChoices = {
 const fieldName = ({ nominationId }: Entry): string => `rank-${nominationId}`;
 const notProposed = "none";
 
-export const describeEntry = (
-  entry: Omit<Entry, "name" | "nominationId" | "visit">,
-  language: Language,
-): string => {
+export const describeEntry = (entry: Omit<Entry, "name" | "nominationId" | "visit">, language: Language): string => {
   const messages = blocMeetingMessages[language];
   const { rank, withdrawn, minutedRank, agree } = entry;
   const unranked = withdrawn ? messages.withdrawn : messages.notProposed;
-  const result =
-    rank === undefined
-      ? unranked
-      : messages.rank(rank, shortAwardName(resultAward(entry))[language]);
+  const result = rank === undefined ? unranked : messages.rank(rank, shortAwardName(resultAward(entry))[language]);
   const minuted = minutedRank === undefined ? result : messages.minuted(result, minutedRank);
   return agree === undefined ? minuted : messages.withVotes(minuted, agree);
 };
@@ -67,12 +56,8 @@ const toPlace = ({ flagsPerCluster }: Season, rank: number): Pick<Entry, "rank" 
 /** Earlier results hold the first places of each kind. */
 function listFreeRanks({ season, places }: MeetingChoices): number[] {
   const { flagsPerCluster, meritsPerCluster = 0 } = season;
-  const endingAt = (last: number, length: number) =>
-    Array.from({ length }, (_, index) => last - length + index + 1);
-  return [
-    ...endingAt(flagsPerCluster, places.flags),
-    ...endingAt(flagsPerCluster + meritsPerCluster, places.merits),
-  ];
+  const endingAt = (last: number, length: number) => Array.from({ length }, (_, index) => last - length + index + 1);
+  return [...endingAt(flagsPerCluster, places.flags), ...endingAt(flagsPerCluster + meritsPerCluster, places.merits)];
 }
 
 export const blocMeetingForm = (language: Language, choices: MeetingChoices) => {
@@ -130,8 +115,7 @@ export const blocMeetingForm = (language: Language, choices: MeetingChoices) => 
     if (!isComplete) return Object.fromEntries(rankErrors);
     const result = toMeetingResult(values, choices);
     const repeatErrors = listRepeatedRanks(result, choices.proposals).map(
-      (entry) =>
-        [fieldName(entry), messages.repeated(entry.name, conference !== undefined)] as const,
+      (entry) => [fieldName(entry), messages.repeated(entry.name, conference !== undefined)] as const,
     );
     return {
       ...Object.fromEntries([...rankErrors, ...repeatErrors]),
@@ -154,37 +138,24 @@ export function toMeetingResult(
   });
   const date = String(values["date"]);
   const conference =
-    choices &&
-    entries[0] &&
-    toConferenceTerms(choices, entries[0], date, [values["attendees"]].flat());
+    choices && entries[0] && toConferenceTerms(choices, entries[0], date, [values["attendees"]].flat());
   return {
     date,
     ...(conference && { conference }),
     present: conference ? listAttendeeIds(conference).length : Number(values["present"]),
     members,
-    entries: entries.toSorted(
-      (a, b) => (a.rank ?? Number.MAX_SAFE_INTEGER) - (b.rank ?? Number.MAX_SAFE_INTEGER),
-    ),
+    entries: entries.toSorted((a, b) => (a.rank ?? Number.MAX_SAFE_INTEGER) - (b.rank ?? Number.MAX_SAFE_INTEGER)),
   };
 }
 
-export const toMeetingInput = ({
-  date,
-  present,
-  entries,
-  conference,
-}: BlocMeeting): FieldInput => ({
+export const toMeetingInput = ({ date, present, entries, conference }: BlocMeeting): FieldInput => ({
   date,
   present: String(present),
   ...(conference && {
     attendees: listAttendeeIds(conference),
-    ...Object.fromEntries(
-      entries.map((entry) => [votesFieldName(entry), String(entry.agree ?? 0)]),
-    ),
+    ...Object.fromEntries(entries.map((entry) => [votesFieldName(entry), String(entry.agree ?? 0)])),
   }),
-  ...Object.fromEntries(
-    entries.map((entry) => [fieldName(entry), String(entry.rank ?? notProposed)]),
-  ),
+  ...Object.fromEntries(entries.map((entry) => [fieldName(entry), String(entry.rank ?? notProposed)])),
 });
 
 /** Whether a draft still fits the members, the rule, the waiting nominations and the free places. */
@@ -207,8 +178,7 @@ export function isMeetingCurrent(
     remaining.every(
       ({ nominationId, visit, rank, runnerUp }) =>
         choices.nominees.some((one) => one.nominationId === nominationId && one.visit === visit) &&
-        (rank === undefined ||
-          (free.includes(rank) && toPlace(choices.season, rank).runnerUp === runnerUp)),
+        (rank === undefined || (free.includes(rank) && toPlace(choices.season, rank).runnerUp === runnerUp)),
     )
   );
 }

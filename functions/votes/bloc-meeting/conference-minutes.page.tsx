@@ -10,11 +10,7 @@ export type MinutedMeeting = {
 };
 
 /** Tells a council member that the cluster met instead of voting by ballot. */
-export const ConferenceMinutes = ({
-  meeting,
-  minutes,
-  at,
-}: MinutedMeeting & { readonly at: string }) => {
+export const ConferenceMinutes = ({ meeting, minutes, at }: MinutedMeeting & { readonly at: string }) => {
   const messages = blocMeetingMessages[usePageContext().language];
   return (
     <section>

@@ -1,4 +1,5 @@
 /* A cluster's conference is held to the quorum, share, recusals and places of its ballot. */
+
 import type { BlocMeeting, ConferenceTerms } from "../../../schemas/votes/bloc-meeting.ts";
 import { countVotes, requiredQuorum } from "../results/thresholds.rules.ts";
 
@@ -38,8 +39,7 @@ export function findConferenceFaults({
   if (!conference) return [];
   const { rule, alliances, placesByKind } = conference;
   const quorum = requiredQuorum(rule, alliances.length);
-  if (alliances.filter(({ isPresent }) => isPresent).length < quorum)
-    return [{ kind: "quorum", count: quorum }];
+  if (alliances.filter(({ isPresent }) => isPresent).length < quorum) return [{ kind: "quorum", count: quorum }];
   const remaining = entries.filter(({ withdrawn }) => !withdrawn);
   return remaining.flatMap((entry): ConferenceFault[] => {
     const { agree, needed, mayVote } = countEntry(conference, entry);

@@ -5,16 +5,13 @@ import { compareUnitNames } from "../../../schemas/values/name-order.ts";
 import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { remainingBlocPlaces } from "../session/places.rules.ts";
-import {
-  type WaitingListWithHistory,
-  loadWaitingListWithHistory,
-} from "../session/session-nominations.ts";
-import type { MeetingObstacle } from "./bloc-meeting.messages.ts";
-import type { MeetingChoices } from "./bloc-meeting.rules.ts";
-import { findSecondPersons } from "../session/second-persons.ts";
 import { mustRepeatBallot } from "../session/cancellation.rules.ts";
 import { loadEarlierProposals } from "../session/open/earlier-proposals.ts";
+import { remainingBlocPlaces } from "../session/places.rules.ts";
+import { findSecondPersons } from "../session/second-persons.ts";
+import { type WaitingListWithHistory, loadWaitingListWithHistory } from "../session/session-nominations.ts";
+import type { MeetingObstacle } from "./bloc-meeting.messages.ts";
+import type { MeetingChoices } from "./bloc-meeting.rules.ts";
 
 export type BlocInSeason = { readonly season: Season; readonly bloc: Cluster };
 
@@ -48,9 +45,7 @@ export async function loadMeetingChoices(
   // As on a ballot, a unit that has merged or was dissolved is no longer a member. One that
   // submitted before its last day counts until it has a result, or no member might be left.
   const members = units.filter(
-    (unit) =>
-      isInForce(unit, today) ||
-      waiting.nominations.some((one) => competitorIn(bloc, one) === unit.id),
+    (unit) => isInForce(unit, today) || waiting.nominations.some((one) => competitorIn(bloc, one) === unit.id),
   );
   const isCluster = bloc.allianceId === undefined;
   const listed = waiting.nominations.filter((one) => !isFrozen(one));

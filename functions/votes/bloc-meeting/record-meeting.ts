@@ -9,34 +9,16 @@ import { type Reply, htmlReply, seeOther } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import { findOrganiserSeat } from "../session/session-body.rules.ts";
 import { blocMeetingForm, toMeetingInput, toMeetingResult } from "./bloc-meeting.rules.ts";
-import {
-  noConfirmerIn,
-  hasConfirmer,
-  loadBlocInSeason,
-  loadMeetingChoices,
-} from "./meeting-context.ts";
+import { noConfirmerIn, hasConfirmer, loadBlocInSeason, loadMeetingChoices } from "./meeting-context.ts";
 import { RecordMeetingPage } from "./record-meeting.page.tsx";
 
-const dependencies = [
-  providers.clock,
-  providers.hasher,
-  providers.nominations,
-  providers.registry,
-  providers.sessions,
-];
+const dependencies = [providers.clock, providers.hasher, providers.nominations, providers.registry, providers.sessions];
 
 /** Enters or corrects the draft of what a bloc or a cluster decided in a meeting. Each has one draft at a time. */
-export function recordMeeting(
-  deps: DepsFrom<typeof dependencies>,
-  request: SignedInRequest,
-): Promise<Reply> {
+export function recordMeeting(deps: DepsFrom<typeof dependencies>, request: SignedInRequest): Promise<Reply> {
   const { pageContext, query, viewer } = request;
   return retryOnConflict(async () => {
-    const { season, bloc } = await loadBlocInSeason(
-      deps,
-      query.get("season") ?? "",
-      query.get("cluster") ?? "",
-    );
+    const { season, bloc } = await loadBlocInSeason(deps, query.get("season") ?? "", query.get("cluster") ?? "");
     if (!findOrganiserSeat(viewer, bloc) || season.allianceId !== bloc.allianceId)
       throw new NotFound("The viewer does not run the requested bloc in that season");
     const choices = await loadMeetingChoices(deps, { season, bloc });
@@ -54,12 +36,7 @@ export function recordMeeting(
       (choices.needsBallot && "cancelled") ||
       (!canBeConfirmed && noConfirmerIn(bloc));
     if (obstacle)
-      return htmlReply(
-        pageContext,
-        RecordMeetingPage,
-        { ...props, obstacle },
-        request.method === "GET" ? 200 : 409,
-      );
+      return htmlReply(pageContext, RecordMeetingPage, { ...props, obstacle }, request.method === "GET" ? 200 : 409);
     return serveForm(request, {
       form: blocMeetingForm(pageContext.language, choices),
       defaults: draft ? toMeetingInput(draft) : {},

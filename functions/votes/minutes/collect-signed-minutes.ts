@@ -1,8 +1,10 @@
+import { minutesUploadOwner } from "../../../schemas/files/upload-key.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
 import { changeSignedMinutes } from "../../nominations/documents/change-signed-minutes.ts";
 import { currentFiles } from "../../nominations/documents/file-order.rules.ts";
 import { uploadReturnQuery } from "../../nominations/documents/files.rules.ts";
+import { discardUpload, loadUploadStatus } from "../../nominations/documents/pending/pending-uploads.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
@@ -10,11 +12,6 @@ import { NotFound } from "../../platform/pure/errors.ts";
 import { htmlReply, type Reply, seeOther } from "../../platform/reply.ts";
 import { loadManagedSession } from "../session/find-session.ts";
 import { SignedMinutesPage } from "./signed-minutes.page.tsx";
-import {
-  discardUpload,
-  loadUploadStatus,
-} from "../../nominations/documents/pending/pending-uploads.ts";
-import { minutesUploadOwner } from "../../../schemas/files/upload-key.ts";
 
 const dependencies = [
   providers.files,
@@ -56,11 +53,7 @@ export async function collectSignedMinutes(
   return htmlReply(pageContext, SignedMinutesPage, {
     session,
     files,
-    uploadStatus: await loadUploadStatus(
-      deps,
-      { pageContext, query },
-      { ownerId, files, isOpen: true },
-    ),
+    uploadStatus: await loadUploadStatus(deps, { pageContext, query }, { ownerId, files, isOpen: true }),
     uploadForm: await deps.files.createUploadForm(id, "minutes", returnTo),
   });
 }

@@ -22,17 +22,12 @@ export async function drawSessionMinutes(
     loadSessionActorNames(deps, session),
     deps.registry.listLegalChanges(),
   ]);
-  const units = new Map(
-    organisations.map((unit) => [unit.id, asOf(unit, finalCountTime(session)).name]),
-  );
+  const units = new Map(organisations.map((unit) => [unit.id, asOf(unit, finalCountTime(session)).name]));
   // An alliance that leads a bloc has no ballot in it.
   const chair =
     allianceId !== undefined && facts.leaderId === allianceId
       ? { personId: openedBy, name: names.get(openedBy) ?? openedBy }
-      : electorate.find(
-          ({ role, organisationId }) =>
-            role === "council-chair" || organisationId === facts.leaderId,
-        );
+      : electorate.find(({ role, organisationId }) => role === "council-chair" || organisationId === facts.leaderId);
   return deps.drawMinutes(
     buildMinutes({
       ...facts,

@@ -4,24 +4,14 @@ import { blocVoteMessages } from "../session/bloc-votes.messages.ts";
 import { minutesMessages as messages } from "./minutes.messages.ts";
 
 /** Describes the units that a bloc ranked equal, and what its reviewer chose and why. */
-export function describeBlocTie(
-  { chairDecision }: Session,
-  tied: readonly CandidateResult[],
-): string[] {
+export function describeBlocTie({ chairDecision }: Session, tied: readonly CandidateResult[]): string[] {
   const tie = messages.bloc.tieLeft(tied.map(({ name }) => name).join("; "));
   if (!chairDecision) return [tie, messages.bloc.undecided];
   const { name, at, chosen, runnersUp = [], reason } = chairDecision;
   const choices = tied
     .filter(({ nominationId }) => chosen.includes(nominationId))
-    .map(
-      (one) =>
-        `${one.name} (${blocVoteMessages.vi.tie[runnersUp.includes(one.nominationId) ? "merit" : "flag"]})`,
-    );
-  return [
-    tie,
-    messages.bloc.decided(name, formatOfficialDateTime(at), choices.join("; ")),
-    messages.because(reason),
-  ];
+    .map((one) => `${one.name} (${blocVoteMessages.vi.tie[runnersUp.includes(one.nominationId) ? "merit" : "flag"]})`);
+  return [tie, messages.bloc.decided(name, formatOfficialDateTime(at), choices.join("; ")), messages.because(reason)];
 }
 
 /** Returns a bloc's wording of an outcome, where it differs from a cluster's. */

@@ -4,10 +4,7 @@ import { describeFileRefusal } from "../../nominations/documents/refusals.messag
 import { FileList, FileRow } from "../../platform/components/documents/file-list.tsx";
 import { Button } from "../../platform/components/forms/button.tsx";
 import { CsrfField } from "../../platform/components/forms/field.tsx";
-import {
-  type PresignedUploadForm,
-  UploadForm,
-} from "../../platform/components/forms/upload-form.tsx";
+import { type PresignedUploadForm, UploadForm } from "../../platform/components/forms/upload-form.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { signedMinutesMessages } from "./signed-minutes.messages.ts";
 

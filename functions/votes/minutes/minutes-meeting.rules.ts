@@ -1,9 +1,9 @@
 import type { MinutesMember } from "../../../schemas/documents/minutes-document.ts";
+import { isVietnameseSyllable } from "../../../schemas/values/syllables.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
 import { meetingMessages } from "../session/meeting.messages.ts";
 import { describeRecusalGround } from "../session/recusal.messages.ts";
 import { minutesMessages as messages } from "./minutes.messages.ts";
-import { isVietnameseSyllable } from "../../../schemas/values/syllables.ts";
 
 /** Builds the minutes' subject. The lead says "Họp" only if a meeting was entered. */
 export const buildMinutesSubject = (session: Session): string => {
@@ -15,11 +15,7 @@ export const buildMinutesSubject = (session: Session): string => {
 };
 
 /** A typed title may be in any language, so only a session without a stored matter prints it. */
-export const officialTitle = ({
-  matter,
-  title,
-  body,
-}: Pick<Session, "body" | "matter" | "title">): string =>
+export const officialTitle = ({ matter, title, body }: Pick<Session, "body" | "matter" | "title">): string =>
   matter ?? (isVietnamese(title) ? title : messages.subject.general[body]);
 
 /** Ignores abbreviations, and capitalised words after the first: names are spelled in many ways. */
@@ -37,9 +33,7 @@ export const describeVenue = ({ meeting: { form, place } = {} }: Session): strin
   return [
     ...(place === undefined ? [] : [messages.place(place)]),
     ...(place === undefined && needsPlace ? [messages.placeUnknown] : []),
-    form === undefined
-      ? messages.formUnknown
-      : messages.form(lowerFirst(meetingMessages.vi.forms[form])),
+    form === undefined ? messages.formUnknown : messages.form(lowerFirst(meetingMessages.vi.forms[form])),
     messages.ballot,
   ];
 };
@@ -57,19 +51,14 @@ const waysToAttend = {
  * Counts the members, those who attended the meeting, and how their ballots were cast. A meeting
  * whose attendance was not entered gets blanks to fill in.
  */
-export const describeAttendance = (
-  session: Session,
-  members: readonly MinutesMember[],
-): string[] => {
+export const describeAttendance = (session: Session, members: readonly MinutesMember[]): string[] => {
   const { results, meeting, electorate, unrepresentedCount } = session;
   const entered = (["inPerson", "remote"] as const).flatMap((how) => {
     const count = meeting?.[how]?.length ?? 0;
     return count === 0 ? [] : [messages.attended[how](count)];
   });
   const attendees =
-    entered.length > 0
-      ? entered
-      : waysToAttend[meeting?.form ?? "written"].map((how) => messages.attended[how]("………"));
+    entered.length > 0 ? entered : waysToAttend[meeting?.form ?? "written"].map((how) => messages.attended[how]("………"));
   const ballots = presences.flatMap((presence) => {
     const count = members.filter((member) => member.presence === presence).length;
     return count === 0 ? [] : [messages.participation[presence](count)];
@@ -88,5 +77,4 @@ export const describeAttendance = (
   ];
 };
 
-const lowerFirst = (text: string): string =>
-  text.slice(0, 1).toLocaleLowerCase("vi") + text.slice(1);
+const lowerFirst = (text: string): string => text.slice(0, 1).toLocaleLowerCase("vi") + text.slice(1);

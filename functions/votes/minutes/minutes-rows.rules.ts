@@ -16,9 +16,7 @@ export function inRowOrder<Item extends { readonly nominationId: string }>(
   items: readonly Item[],
 ): (Item & { readonly row: number })[] {
   const rows = numberRows(session);
-  return items
-    .map((item) => ({ ...item, row: rows.get(item.nominationId) ?? 0 }))
-    .toSorted((a, b) => a.row - b.row);
+  return items.map((item) => ({ ...item, row: rows.get(item.nominationId) ?? 0 })).toSorted((a, b) => a.row - b.row);
 }
 
 /** Formats the rows of some nominees as `01–17, 19, 20`. */
@@ -34,7 +32,5 @@ export function formatRows(
     continuesRun = ids.has(id);
     if (continuesRun) runs.at(-1)?.push(String(row).padStart(2, "0"));
   }
-  return runs
-    .map((run) => (run.length > 2 ? `${run[0]}–${run.at(-1)}` : run.join(", ")))
-    .join(", ");
+  return runs.map((run) => (run.length > 2 ? `${run[0]}–${run.at(-1)}` : run.join(", "))).join(", ");
 }

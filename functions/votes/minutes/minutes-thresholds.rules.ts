@@ -1,8 +1,8 @@
+import { awardNameOn } from "../../../schemas/catalogue/award-names.ts";
 import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
 import type { VoteRule } from "../../../schemas/votes/vote-rule.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { awardNameOn } from "../../../schemas/catalogue/award-names.ts";
 import { sessionRule } from "../session/applicable-rule.rules.ts";
 import { blocVoteMessages } from "../session/bloc-votes.messages.ts";
 import { voteMessages } from "../session/votes.messages.ts";
@@ -17,9 +17,7 @@ export const describeThresholds = (session: Session): string[] => {
   const awards = [...new Set(session.candidates.map(({ award }) => award))];
   const bases = awards.map((award) => {
     const { absent, basis } = sessionRule(session, award, day);
-    return session.allianceId === undefined
-      ? voteMessages.vi.basis[absent][basis]
-      : blocVoteMessages.vi.basis;
+    return session.allianceId === undefined ? voteMessages.vi.basis[absent][basis] : blocVoteMessages.vi.basis;
   });
   return [
     ...awards.flatMap((award) => describeAwardThreshold(session, award)),
@@ -33,28 +31,17 @@ export const describeThresholds = (session: Session): string[] => {
  * source.
  */
 const describeAwardThreshold = (session: Session, award: AwardCode): string[] => {
-  const { passing, citation, unconfirmed } = sessionRule(
-    session,
-    award,
-    toLocalDate(session.opensAt),
-  );
+  const { passing, citation, unconfirmed } = sessionRule(session, award, toLocalDate(session.opensAt));
   const confirmed = citation !== undefined && unconfirmed === undefined;
   const numbers = session.results
     .flatMap(({ candidates }) => candidates)
     .filter((item) => item.award === award && item.basis > 0)
     .map(({ needed, basis }) => messages.needed(needed, basis));
-  const parts = [
-    ...(confirmed ? [`${formatShare(passing)}${messages.by(citation)}`] : []),
-    ...new Set(numbers),
-  ];
-  return parts.length === 0
-    ? []
-    : [`${awardNameOn(award, toLocalDate(session.opensAt))}: ${parts.join("; ")}.`];
+  const parts = [...(confirmed ? [`${formatShare(passing)}${messages.by(citation)}`] : []), ...new Set(numbers)];
+  return parts.length === 0 ? [] : [`${awardNameOn(award, toLocalDate(session.opensAt))}: ${parts.join("; ")}.`];
 };
 
 const formatShare = (passing: VoteRule["passing"]): string => {
   if (passing === "majority") return messages.majority;
-  return messages.atLeast(
-    "percent" in passing ? `${passing.percent}%` : `${passing.parts}/${passing.of}`,
-  );
+  return messages.atLeast("percent" in passing ? `${passing.percent}%` : `${passing.parts}/${passing.of}`);
 };

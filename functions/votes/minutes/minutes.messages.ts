@@ -1,8 +1,7 @@
 import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
 
 /** Official documents write numbers from 1 to 9 with a leading zero. */
-const pad = (count: number | string): string =>
-  count === 0 ? "0" : String(count).padStart(2, "0");
+const pad = (count: number | string): string => (count === 0 ? "0" : String(count).padStart(2, "0"));
 
 /** The fixed text of a session's minutes. Always Vietnamese, regardless of the page language. */
 export const minutesMessages = {
@@ -19,11 +18,9 @@ export const minutesMessages = {
   clusterRegulationBasis: (day: string) =>
     `Căn cứ Văn bản số 172/LMHTXVN-TCCB ${day} của Liên minh Hợp tác xã Việt Nam về việc phân chia lại các Cụm, Khối thi đua`,
 
-  times: (opens: string, closes: string) =>
-    `Thời gian: mở phiên lúc ${opens}; đóng phiên lúc ${closes}.`,
+  times: (opens: string, closes: string) => `Thời gian: mở phiên lúc ${opens}; đóng phiên lúc ${closes}.`,
   rounds: (rounds: number) => `Số vòng bỏ phiếu: ${pad(rounds)}.`,
-  extended: (from: string, to: string, name: string) =>
-    `Gia hạn: từ ${from} sang ${to}; người gia hạn: ${name}.`,
+  extended: (from: string, to: string, name: string) => `Gia hạn: từ ${from} sang ${to}; người gia hạn: ${name}.`,
   extendedForOutage: (from: string, to: string, minutes: number) =>
     `Gia hạn: từ ${from} sang ${to}; hệ thống tự gia hạn, vì bị gián đoạn ${minutes} phút trong thời gian bỏ phiếu.`,
   extendedAutomatically: (from: string, to: string, names: string) =>
@@ -85,8 +82,7 @@ export const minutesMessages = {
     mayVote === 0
       ? `Không thành viên nào được bỏ phiếu, vì mọi thành viên đều ${ground} với các đối tượng trong danh sách`
       : `Có ${pad(present)}/${pad(mayVote)} thành viên có quyền bỏ phiếu đã bỏ phiếu; yêu cầu ít nhất ${pad(quorum)} thành viên${share}`,
-  quorumShare: (parts: number, of: number) =>
-    ` (${of === 100 ? `${parts}%` : `${parts}/${of}`} tổng số)`,
+  quorumShare: (parts: number, of: number) => ` (${of === 100 ? `${parts}%` : `${parts}/${of}`} tổng số)`,
   quorate: ": đủ điều kiện.",
   inquorate: ": không đủ điều kiện, các đề nghị được giữ lại cho phiên sau.",
 
@@ -98,8 +94,7 @@ export const minutesMessages = {
   atLeast: (share: string) => `từ ${share} tổng số thành viên trở lên`,
   majority: "trên một nửa tổng số thành viên",
   by: (citation: string) => `, theo ${citation}`,
-  needed: (needed: number, basis: number) =>
-    `xét trên ${pad(basis)} thành viên: cần ${pad(needed)} phiếu đồng ý`,
+  needed: (needed: number, basis: number) => `xét trên ${pad(basis)} thành viên: cần ${pad(needed)} phiếu đồng ý`,
 
   round: (round: number) => `Vòng ${round}`,
   why: {
@@ -135,16 +130,13 @@ export const minutesMessages = {
   decidedInstead: (name: string, at: string, chosen: string) =>
     `${name}, được mời quyết định thay chủ tọa, quyết định lúc ${at}, chọn: ${chosen}.`,
   because: (reason: string) => `Lý do: ${reason.replace(/[\s.;,]+$/u, "")}.`,
-  undecided:
-    "Chủ tọa chưa quyết định trong thời hạn, nên các hồ sơ này được giữ lại cho phiên sau.",
+  undecided: "Chủ tọa chưa quyết định trong thời hạn, nên các hồ sơ này được giữ lại cho phiên sau.",
   unanimous: (rows: string) =>
     `Mọi phiếu đều giống nhau đối với đối tượng số ${rows}. Vì vậy kết quả cho biết lựa chọn của mọi thành viên đã bỏ phiếu cho đối tượng đó.`,
 
   chosen: {
-    council: (award: string, count: string) =>
-      `Hội đồng thống nhất đề nghị tặng ${award} cho ${count}`,
-    cluster: (award: string, count: string) =>
-      `Cụm thi đua thống nhất suy tôn, đề nghị tặng ${award} cho ${count}`,
+    council: (award: string, count: string) => `Hội đồng thống nhất đề nghị tặng ${award} cho ${count}`,
+    cluster: (award: string, count: string) => `Cụm thi đua thống nhất suy tôn, đề nghị tặng ${award} cho ${count}`,
   },
   bloc: {
     leader: "Khối trưởng",
@@ -156,13 +148,8 @@ export const minutesMessages = {
       `${name}, thay mặt Liên minh Hợp tác xã tỉnh, quyết định lúc ${at}, chọn: ${chosen}.`,
     undecided:
       "Liên minh Hợp tác xã tỉnh chưa quyết định trong thời hạn, nên các hồ sơ này được giữ lại cho phiên sau.",
-    chosen: (award: string, count: string) =>
-      `Khối thi đua thống nhất suy tôn, đề nghị tặng ${award} cho ${count}`,
-    recipients: (alliance: string) => [
-      alliance,
-      "Các thành viên Khối thi đua",
-      "Lưu: hồ sơ Khối thi đua",
-    ],
+    chosen: (award: string, count: string) => `Khối thi đua thống nhất suy tôn, đề nghị tặng ${award} cho ${count}`,
+    recipients: (alliance: string) => [alliance, "Các thành viên Khối thi đua", "Lưu: hồ sơ Khối thi đua"],
   },
   nomineeKinds: { collective: "tập thể", individual: "cá nhân" },
   nobodyChosen: (award: string) => `Không có đối tượng nào được chọn tặng ${award}.`,
@@ -178,22 +165,13 @@ export const minutesMessages = {
   closing: "Biên bản được lập tự động từ kết quả kiểm phiếu; thư ký và chủ tọa ký xác nhận.",
   unprintable: (codes: string) =>
     `Lưu ý trước khi ký: biên bản có ký tự không in được (${codes}), hiện thành ô vuông. Thư ký đối chiếu với trang phiên và ghi lại bằng tay.`,
-  closingWithMembers:
-    "Biên bản được lập tự động từ kết quả kiểm phiếu; thư ký, chủ tọa và các thành viên ký xác nhận.",
+  closingWithMembers: "Biên bản được lập tự động từ kết quả kiểm phiếu; thư ký, chủ tọa và các thành viên ký xác nhận.",
 
   secretary: "THƯ KÝ",
   chair: "CHỦ TỌA",
   unnamed: "(ký, ghi rõ họ tên)",
   recipients: {
-    council: [
-      "Chủ tịch Liên minh HTX Việt Nam (để báo cáo)",
-      "Các thành viên Hội đồng",
-      "Lưu: VT, TCCB",
-    ],
-    cluster: [
-      "Ban Tổ chức cán bộ, Liên minh HTX Việt Nam",
-      "Các thành viên Cụm thi đua",
-      "Lưu: VT, hồ sơ Cụm thi đua",
-    ],
+    council: ["Chủ tịch Liên minh HTX Việt Nam (để báo cáo)", "Các thành viên Hội đồng", "Lưu: VT, TCCB"],
+    cluster: ["Ban Tổ chức cán bộ, Liên minh HTX Việt Nam", "Các thành viên Cụm thi đua", "Lưu: VT, hồ sơ Cụm thi đua"],
   },
 } as const;

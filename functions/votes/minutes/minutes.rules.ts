@@ -1,44 +1,30 @@
 import type { MinutesDocument } from "../../../schemas/documents/minutes-document.ts";
+import { buildLegalRegister, selectLegalRows } from "../../../schemas/law/legal-register.rules.ts";
+import type { LegalChange } from "../../../schemas/law/legal-register.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
 import { sessionEndTime } from "../../../schemas/rules/votes/rounds.rules.ts";
-import type { Session } from "../../../schemas/votes/session.ts";
-import {
-  formatOfficialDate,
-  toLocalDate,
-  isInForce,
-  formatOfficialDateTime,
-} from "../../../schemas/values/dates.ts";
+import { formatOfficialDate, toLocalDate, isInForce, formatOfficialDateTime } from "../../../schemas/values/dates.ts";
 import { findUnprintableTexts, formatCodePoint } from "../../../schemas/values/printable.ts";
-import {
-  manualLegalBases,
-  standardLegalBases,
-  stateLegalBases,
-} from "../../nominations/letters/bases.rules.ts";
+import { withRankOf } from "../../../schemas/values/province-name.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
+import { manualLegalBases, standardLegalBases, stateLegalBases } from "../../nominations/letters/bases.rules.ts";
 import { summarizeOpinions } from "../opinion/opinion-summary.rules.ts";
 import { finalResults, findFinalTie } from "../results/results.rules.ts";
+import { blocVoteMessages } from "../session/bloc-votes.messages.ts";
+import { withCorrectedMeeting } from "../session/meeting.rules.ts";
 import { describeBlocTie } from "./minutes-bloc.rules.ts";
+import { buildMinutesSubject, describeAttendance, describeVenue, officialTitle } from "./minutes-meeting.rules.ts";
 import {
   type MinutesFacts,
   buildMinutesMembers,
   buildMinutesHandovers,
   buildMinutesSigners,
 } from "./minutes-people.rules.ts";
-import {
-  buildMinutesSubject,
-  describeAttendance,
-  describeVenue,
-  officialTitle,
-} from "./minutes-meeting.rules.ts";
 import { buildMinutesConclusion, buildMinutesRound } from "./minutes-results.rules.ts";
-import { minutesMessages as messages } from "./minutes.messages.ts";
-import { describeThresholds } from "./minutes-thresholds.rules.ts";
-import { buildLegalRegister, selectLegalRows } from "../../../schemas/law/legal-register.rules.ts";
-import type { LegalChange } from "../../../schemas/law/legal-register.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
-import { withCorrectedMeeting } from "../session/meeting.rules.ts";
-import { blocVoteMessages } from "../session/bloc-votes.messages.ts";
 import { formatRows, inRowOrder } from "./minutes-rows.rules.ts";
-import { withRankOf } from "../../../schemas/values/province-name.ts";
+import { describeThresholds } from "./minutes-thresholds.rules.ts";
+import { minutesMessages as messages } from "./minutes.messages.ts";
 
 /**
  * Builds the minutes of an announced session from its stored data, ready to be rendered and signed.
@@ -64,9 +50,7 @@ const composeMinutes = (stored: MinutesFacts): MinutesDocument => {
   const final = inRowOrder(session, finalResults(session));
   const withRank = (text: string) => withRankOf(allianceName ?? "", text);
   const unanimous = final.filter((item) => item.unanimous);
-  const returned = final.filter(
-    ({ outcome, reasons }) => outcome === "returned" && reasons.length > 0,
-  );
+  const returned = final.filter(({ outcome, reasons }) => outcome === "returned" && reasons.length > 0);
   const signers = buildMinutesSigners(facts, members);
   const { agenda = [] } = session;
   return {
@@ -102,10 +86,7 @@ const composeMinutes = (stored: MinutesFacts): MinutesDocument => {
     ],
     signatures: signers.signatures,
     ...(signers.coSigners && { coSigners: signers.coSigners }),
-    recipients:
-      allianceName === undefined
-        ? [...messages.recipients[body]]
-        : messages.bloc.recipients(allianceName),
+    recipients: allianceName === undefined ? [...messages.recipients[body]] : messages.bloc.recipients(allianceName),
     verifyUrl: `${publicUrl}${routes.session(session.id)}`,
   };
 };
@@ -127,9 +108,7 @@ const buildLegalBases = (
   const standard = standardLegalBases(day, register);
   // The national Alliance's own regulations do not bind a province's bloc.
   if (allianceId !== undefined) return stateLegalBases(day, register);
-  const clusterRegulation = selectLegalRows(register, "basis").find(
-    ({ id }) => id === "vb-172-2021",
-  );
+  const clusterRegulation = selectLegalRows(register, "basis").find(({ id }) => id === "vb-172-2021");
   const citesClusterRegulation =
     body === "cluster" &&
     clusterRegulation !== undefined &&
@@ -138,54 +117,29 @@ const buildLegalBases = (
   return [
     ...standard,
     ...manualLegalBases(enteredRegulations, standard),
-    ...(citesClusterRegulation
-      ? [messages.clusterRegulationBasis(formatOfficialDate(clusterRegulation.date))]
-      : []),
+    ...(citesClusterRegulation ? [messages.clusterRegulationBasis(formatOfficialDate(clusterRegulation.date))] : []),
   ];
 };
 
 const buildOpening = ({ session, names }: MinutesFacts): string[] => {
-  const {
-    opensAt,
-    extensions = [],
-    closedEarly,
-    results,
-    cancelledBefore = [],
-    keptBack,
-  } = session;
+  const { opensAt, extensions = [], closedEarly, results, cancelledBefore = [], keptBack } = session;
   return [
-    messages.times(
-      formatOfficialDateTime(opensAt),
-      formatOfficialDateTime(actualClosingTime(session)),
-    ),
+    messages.times(formatOfficialDateTime(opensAt), formatOfficialDateTime(actualClosingTime(session))),
     ...describeVenue(session),
     ...(results.length > 1 ? [messages.rounds(results.length)] : []),
     ...extensions.map(({ from, to, by, unreached, lostSeconds }) =>
       lostSeconds !== undefined
-        ? messages.extendedForOutage(
-            formatOfficialDateTime(from),
-            formatOfficialDateTime(to),
-            lostSeconds / 60,
-          )
+        ? messages.extendedForOutage(formatOfficialDateTime(from), formatOfficialDateTime(to), lostSeconds / 60)
         : unreached
           ? messages.extendedAutomatically(
               formatOfficialDateTime(from),
               formatOfficialDateTime(to),
               unreached.join(", "),
             )
-          : messages.extended(
-              formatOfficialDateTime(from),
-              formatOfficialDateTime(to),
-              names.get(by) ?? by,
-            ),
+          : messages.extended(formatOfficialDateTime(from), formatOfficialDateTime(to), names.get(by) ?? by),
     ),
     ...(closedEarly
-      ? [
-          messages.closedEarly(
-            formatOfficialDateTime(closedEarly.at),
-            formatOfficialDateTime(closedEarly.from),
-          ),
-        ]
+      ? [messages.closedEarly(formatOfficialDateTime(closedEarly.at), formatOfficialDateTime(closedEarly.from))]
       : []),
     ...cancelledBefore.map(({ title, by, at, cast = 0, reason }) =>
       messages.cancelledBefore(
@@ -196,9 +150,7 @@ const buildOpening = ({ session, names }: MinutesFacts): string[] => {
         reason,
       ),
     ),
-    ...(keptBack
-      ? [messages.keptBack(keptBack.nominees.map(({ name }) => name).join("; "), keptBack.reason)]
-      : []),
+    ...(keptBack ? [messages.keptBack(keptBack.nominees.map(({ name }) => name).join("; "), keptBack.reason)] : []),
     ...buildMinutesHandovers(session),
   ];
 };
@@ -233,18 +185,11 @@ const describeChairDecision = ({
     return describeBlocTie(session, tie.tied).map((line) => withRankOf(allianceName, line));
   const { chairDecision, chairWait } = session;
   const tieSentence = messages.tieLeft(tie.tied.map(({ name }) => name).join("; "), tie.places);
-  if (!chairDecision)
-    return [tieSentence, ...(chairWait?.lapsed === undefined ? [] : [messages.undecided])];
+  if (!chairDecision) return [tieSentence, ...(chairWait?.lapsed === undefined ? [] : [messages.undecided])];
   const { by, name, at, chosen, reason } = chairDecision;
   const decided = by === chair?.personId ? messages.decided : messages.decidedInstead;
-  const names = tie.tied
-    .filter(({ nominationId }) => chosen.includes(nominationId))
-    .map((item) => item.name);
-  return [
-    tieSentence,
-    decided(name, formatOfficialDateTime(at), names.join("; ")),
-    messages.because(reason),
-  ];
+  const names = tie.tied.filter(({ nominationId }) => chosen.includes(nominationId)).map((item) => item.name);
+  return [tieSentence, decided(name, formatOfficialDateTime(at), names.join("; ")), messages.because(reason)];
 };
 
 /** Spells a cluster's name out in capitals, with "Liên minh Hợp tác xã" on a line of its own. */

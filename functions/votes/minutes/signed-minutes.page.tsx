@@ -2,13 +2,13 @@ import type { DossierFile } from "../../../schemas/files/dossier.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import type { SessionSummary } from "../../../schemas/votes/session.ts";
 import type { UploadStatus } from "../../nominations/documents/files.rules.ts";
+import { PendingUploads } from "../../nominations/documents/pending/pending-uploads.page.tsx";
 import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import type { PresignedUploadForm } from "../../platform/components/forms/upload-form.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { MinutesFiles } from "./minutes-files.page.tsx";
 import { signedMinutesMessages } from "./signed-minutes.messages.ts";
-import { PendingUploads } from "../../nominations/documents/pending/pending-uploads.page.tsx";
 
 type Props = {
   readonly session: Pick<SessionSummary, "bodyName" | "id" | "title">;
@@ -23,11 +23,7 @@ export const SignedMinutesPage = ({ session, files, uploadStatus, uploadForm }: 
   return (
     <Layout title={messages.title} script="upload" refresh={uploadStatus?.refresh}>
       <PendingUploads status={uploadStatus} />
-      <PageHead
-        title={messages.title}
-        caption={`${session.bodyName} · ${session.title}`}
-        lead={messages.lead}
-      />
+      <PageHead title={messages.title} caption={`${session.bodyName} · ${session.title}`} lead={messages.lead} />
       <p>
         <ButtonLink href={routes.sessionMinutesPdf(session.id)} kind="secondary">
           {messages.download}

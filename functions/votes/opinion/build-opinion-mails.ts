@@ -1,31 +1,28 @@
-import type { Mail } from "../../../schemas/messaging/mail.ts";
-import type { Session, Voter } from "../../../schemas/votes/session.ts";
 import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
-import type { Deps } from "../../ports/deps.ts";
-import { ballotUrlTemplate, buildBallotLink } from "../ballot/ballot-link.ts";
-import { roundCandidates } from "../../../schemas/rules/votes/rounds.rules.ts";
-import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
+import type { Person } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { leaderSeat } from "../../../schemas/rules/registry/cluster.rules.ts";
+import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
+import { roundCandidates } from "../../../schemas/rules/votes/rounds.rules.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import type { Session, Voter } from "../../../schemas/votes/session.ts";
+import { deskSeat } from "../../../schemas/work/obligation.ts";
+import { areIndependent } from "../../platform/pure/people/independence.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { listHolderIds } from "../../work/list-holder-ids.ts";
+import { loadPeopleWho } from "../../work/load-people-who.ts";
+import { ballotUrlTemplate, buildBallotLink } from "../ballot/ballot-link.ts";
 import { loadRoundElectorate } from "../seats/seats.ts";
 import { loadOverseerSeat, loadSessionCluster } from "../session/find-session.ts";
+import { loadSeatedMembers } from "../session/seated-members.ts";
+import { findSecondPersons } from "../session/second-persons.ts";
 import { getOpinionReaderRole, type OpinionReaderRole } from "../session/session-body.rules.ts";
 import type { SessionMailRecipient } from "../session/session.mails.ts";
 import { buildOpinionEnteredMail, buildCheckOpinionMail } from "./opinion.mails.ts";
 import { getOpinionStatus } from "./opinion.rules.ts";
-import { findSecondPersons } from "../session/second-persons.ts";
-import { areIndependent } from "../../platform/pure/people/independence.ts";
-import { loadSeatedMembers } from "../session/seated-members.ts";
-import { leaderSeat } from "../../../schemas/rules/registry/cluster.rules.ts";
-import type { Person } from "../../../schemas/registry/registry.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { deskSeat } from "../../../schemas/work/obligation.ts";
-import { listHolderIds } from "../../work/list-holder-ids.ts";
-import { loadPeopleWho } from "../../work/load-people-who.ts";
 
-export type OpinionMailDeps = Pick<
-  Deps,
-  "ballotBoxes" | "clock" | "mailer" | "publicUrl" | "registry" | "seating"
->;
+export type OpinionMailDeps = Pick<Deps, "ballotBoxes" | "clock" | "mailer" | "publicUrl" | "registry" | "seating">;
 
 /**
  * Builds the emails that follow a reading of a written opinion: to the member, to possible second
@@ -57,8 +54,7 @@ const buildMemberMail = async (
   const { id, round } = storedSession;
   const session = await loadRoundElectorate(deps, storedSession, round);
   const isSeated = (await loadSeatedMembers(deps, session, [member])).length > 0;
-  const isVoter =
-    isSeated && session.electorate.some(({ personId }) => personId === member.personId);
+  const isVoter = isSeated && session.electorate.some(({ personId }) => personId === member.personId);
   const voted = await deps.ballotBoxes.hasVoted(id, round, member.personId);
   const { entered: first, compared: second, ready } = opinion;
   const entered = {
@@ -95,20 +91,14 @@ const buildReaderMails = async (
     case "entered": {
       const because = { enteredBy: (await loadRecipient(deps, entered.by)).name };
       const others = await loadSecondReaders(deps, session, member, entered);
-      return others.map((to) =>
-        buildCheckOpinionMail(session, to, opinion, { ...details, because }),
-      );
+      return others.map((to) => buildCheckOpinionMail(session, to, opinion, { ...details, because }));
     }
     case "differs": {
       const other = reader === "enters" ? compared : entered;
       const role = reader === "enters" ? "compares" : "enters";
-      const same = (await loadReaders(deps, session, role, other ? [other.by] : [])).map(
-        toRecipient,
-      );
+      const same = (await loadReaders(deps, session, role, other ? [other.by] : [])).map(toRecipient);
       const loadSuccessors = () =>
-        role === "enters"
-          ? loadFirstReaders(deps, session)
-          : loadSecondReaders(deps, session, member, entered);
+        role === "enters" ? loadFirstReaders(deps, session) : loadSecondReaders(deps, session, member, entered);
       const names = roundCandidates(session, session.round)
         .filter(({ nominationId }) => differing.includes(nominationId))
         .map(({ name }) => name);
@@ -119,10 +109,7 @@ const buildReaderMails = async (
   }
 };
 
-const loadRecipient = async (
-  { registry }: Pick<Deps, "registry">,
-  personId: string,
-): Promise<SessionMailRecipient> => {
+const loadRecipient = async ({ registry }: Pick<Deps, "registry">, personId: string): Promise<SessionMailRecipient> => {
   const person = await registry.findPerson(personId);
   return { personId, name: person?.name ?? personId, email: person?.email ?? "" };
 };
@@ -141,11 +128,7 @@ async function loadReaders(
   personIds: readonly string[],
 ): Promise<Person[]> {
   const cluster = await loadSessionCluster(deps, session);
-  return loadPeopleWho(
-    deps,
-    personIds,
-    (one) => getOpinionReaderRole(one, session, cluster ? [cluster] : []) === role,
-  );
+  return loadPeopleWho(deps, personIds, (one) => getOpinionReaderRole(one, session, cluster ? [cluster] : []) === role);
 }
 
 async function loadFirstReaders(
@@ -185,9 +168,7 @@ const loadSecondReaders = async (
   )
     .filter((person) => firstReaders.every((first) => areIndependent(first, person, at)))
     .map(({ id }) => id);
-  const others = electorate.filter(
-    ({ personId }) => personId !== member && independentIds.includes(personId),
-  );
+  const others = electorate.filter(({ personId }) => personId !== member && independentIds.includes(personId));
   const chairs = others.filter(({ role }) => role === "council-chair");
   return chairs.length > 0 ? chairs : others;
 };

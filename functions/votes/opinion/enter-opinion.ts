@@ -1,30 +1,28 @@
-import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
 import type { OpinionScan, PinnedScan } from "../../../schemas/ballots/opinion.ts";
 import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
+import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
+import { roundVoters } from "../../../schemas/rules/votes/rounds.rules.ts";
+import { addSeconds } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
+import { findJustReceived, uploadReturnQuery } from "../../nominations/documents/files.rules.ts";
+import { discardUpload } from "../../nominations/documents/pending/pending-uploads.ts";
 import { fileOpenerFor } from "../../platform/http/file-reply.ts";
 import { frameable, htmlReplyWithFrames } from "../../platform/http/framing.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
-import { addSeconds } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
-import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { mayBeSamePerson } from "../../platform/pure/people/same-person.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { ballotForm, parseBallotAnswers } from "../ballot/ballot-form.rules.ts";
-import { loadSessionForOpinions } from "../session/find-session.ts";
-import { roundVoters } from "../../../schemas/rules/votes/rounds.rules.ts";
+import { toBallotInput } from "../ballot/groups/groups.rules.ts";
+import { loadBallotPaper } from "../ballot/groups/load-ballot-paper.ts";
 import { absenceRuleFor } from "../seats/seats.rules.ts";
-import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
-import { OpinionStatusPage } from "./opinion-status.page.tsx";
-import { opinionMessages } from "./opinion.messages.ts";
-import { OpinionPage } from "./opinion.page.tsx";
-import { getOpinionStatus } from "./opinion.rules.ts";
-import { recordReading } from "./record-reading.ts";
-import { getRequestedScanPage } from "./scan-pages.rules.ts";
+import { loadSessionForOpinions } from "../session/find-session.ts";
 import {
   type OpinionRequest,
   type OpinionContext,
@@ -33,10 +31,12 @@ import {
   loadScanUploads,
   scanOwnerId,
 } from "./opinion-context.ts";
-import { discardUpload } from "../../nominations/documents/pending/pending-uploads.ts";
-import { findJustReceived, uploadReturnQuery } from "../../nominations/documents/files.rules.ts";
-import { loadBallotPaper } from "../ballot/groups/load-ballot-paper.ts";
-import { toBallotInput } from "../ballot/groups/groups.rules.ts";
+import { OpinionStatusPage } from "./opinion-status.page.tsx";
+import { opinionMessages } from "./opinion.messages.ts";
+import { OpinionPage } from "./opinion.page.tsx";
+import { getOpinionStatus } from "./opinion.rules.ts";
+import { recordReading } from "./record-reading.ts";
+import { getRequestedScanPage } from "./scan-pages.rules.ts";
 
 const dependencies = [
   providers.ballotBoxes,
@@ -62,10 +62,7 @@ type OpinionDeps = DepsFrom<typeof dependencies>;
  * Handles the page on which two readers independently enter an absent member's written opinion from
  * its scan. The response never depends on whether the member has voted.
  */
-export async function enterOpinionRoute(
-  deps: OpinionDeps,
-  request: OpinionRequest,
-): Promise<Reply> {
+export async function enterOpinionRoute(deps: OpinionDeps, request: OpinionRequest): Promise<Reply> {
   const { viewer, params, pageContext, method } = request;
   const { session, reader } = await loadSessionForOpinions(deps, viewer, params.id);
   const member = roundVoters(withCurrentHolders(session), session.round).find(
@@ -73,29 +70,21 @@ export async function enterOpinionRoute(
   );
   if (!member) throw new NotFound(`The requested person is not a voter in session ${session.id}`);
   const opinion = await deps.ballotBoxes.findOpinion(session.id, session.round, member.personId);
-  const isOwnOpinion =
-    member.personId === viewer.person.id || mayBeSamePerson(member, viewer.person);
+  const isOwnOpinion = member.personId === viewer.person.id || mayBeSamePerson(member, viewer.person);
   if (reader === "compares" && (!opinion || isOwnOpinion))
-    throw new NotFound(
-      `The viewer has no written opinion to check for this member in session ${session.id}`,
-    );
-  const scans =
-    reader === "enters" ? await deps.opinionScans.listByMember(session.id, member.personId) : [];
-  const scan =
-    (opinion?.ready === undefined ? latestAcceptedScan(scans) : undefined) ?? opinion?.scan;
+    throw new NotFound(`The viewer has no written opinion to check for this member in session ${session.id}`);
+  const scans = reader === "enters" ? await deps.opinionScans.listByMember(session.id, member.personId) : [];
+  const scan = (opinion?.ready === undefined ? latestAcceptedScan(scans) : undefined) ?? opinion?.scan;
   const context = { request, session, member, reader, opinion, scans, scan };
 
   const now = deps.clock.now();
   const isOpen = session.state === "open" && session.closesAt > now;
   // An opinion entered just before closing would leave the member no time to vote instead.
   const isTooLate = session.closesAt < addSeconds(now, sessionRules.secondsToAnswerOpinion);
-  if (pagePathname(request).endsWith("/scan"))
-    return frameable(() => redirectToScan(deps, context, isOpen))(request);
-  if (absenceRuleFor(session).written !== "counted")
-    return seeOther(routes.sessionOpinions(session.id));
+  if (pagePathname(request).endsWith("/scan")) return frameable(() => redirectToScan(deps, context, isOpen))(request);
+  if (absenceRuleFor(session).written !== "counted") return seeOther(routes.sessionOpinions(session.id));
   const storedStatus = isOpen ? opinion && getOpinionStatus(opinion) : "closed";
-  const status =
-    reader === "enters" && isTooLate && storedStatus !== "agreed" && isOpen ? "late" : storedStatus;
+  const status = reader === "enters" && isTooLate && storedStatus !== "agreed" && isOpen ? "late" : storedStatus;
   if (status === "closed" || status === "agreed" || status === "late") {
     const visibleScan =
       opinion && readerIds(opinion).includes(viewer.person.id)
@@ -110,9 +99,7 @@ export async function enterOpinionRoute(
     } as const;
     return htmlReply(pageContext, OpinionStatusPage, pageProps, method === "POST" ? 409 : 200);
   }
-  return method === "POST"
-    ? handleOpinionPost(deps, context)
-    : showOpinionForm(deps, context, {}, 200);
+  return method === "POST" ? handleOpinionPost(deps, context) : showOpinionForm(deps, context, {}, 200);
 }
 
 const latestAcceptedScan = (scans: readonly OpinionScan[]): PinnedScan | undefined => {
@@ -131,8 +118,7 @@ const redirectToScan = async (
   isOpen: boolean,
 ): Promise<Reply> => {
   const mayView = isOpen || readerIds(opinion).includes(request.viewer.person.id);
-  if (!scan || !mayView)
-    throw new NotFound("The scan does not exist or is not visible to the viewer");
+  if (!scan || !mayView) throw new NotFound("The scan does not exist or is not visible to the viewer");
   const file = getRequestedScanPage(scan, request.query);
   return fileOpenerFor(deps, request)(file, await deps.files.createViewUrl(file));
 };
@@ -172,19 +158,13 @@ const showOpinionForm = async (
       member,
       reader,
       uploadStatus: await loadScanUploads(deps, context, true),
-      received:
-        scans.at(-1)?.state === "refused" ? scans.at(-1) : findJustReceived(query, scans)[0],
+      received: scans.at(-1)?.state === "refused" ? scans.at(-1) : findJustReceived(query, scans)[0],
       scan,
       paper,
       standing: statusForReader(context),
       ...(reader === "enters" && {
         upload: await deps.files.createOpinionUploadForm(session.id, member.personId, returnUrl),
-        addPage: await deps.files.createOpinionUploadForm(
-          session.id,
-          member.personId,
-          returnUrl,
-          "add",
-        ),
+        addPage: await deps.files.createOpinionUploadForm(session.id, member.personId, returnUrl, "add"),
       }),
       ...formProps,
       form,
@@ -207,8 +187,7 @@ const handleOpinionPost = async (deps: OpinionDeps, context: OpinionContext): Pr
     return showOpinionForm(deps, context, { form: unchecked, notOffered: true }, 400);
   }
   const uploads = await loadScanUploads(deps, context, true);
-  if (uploads && uploads.pending.length > 0)
-    return showOpinionForm(deps, context, { form: parsed.form }, 409);
+  if (uploads && uploads.pending.length > 0) return showOpinionForm(deps, context, { form: parsed.form }, 409);
   const scanReplaced = scan?.id !== form.get("scan");
   if (!scan || scanReplaced || parsed.outcome !== "complete") {
     return showOpinionForm(deps, context, { form: parsed.form, scanReplaced }, 422);

@@ -1,12 +1,12 @@
-import type { SessionSummary } from "../../../schemas/votes/session.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import type { SessionSummary } from "../../../schemas/votes/session.ts";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { LinkList } from "../../platform/components/link-list.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import type { OpinionReaderRole } from "../session/session-body.rules.ts";
-import type { OpinionStatus } from "./opinion.rules.ts";
 import { opinionMessages } from "./opinion.messages.ts";
+import type { OpinionStatus } from "./opinion.rules.ts";
 
 /** A member's row on the written opinions page. Never says whether the member has voted. */
 export type AbsentMember = {

@@ -1,3 +1,5 @@
+import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
+import { roundVoters } from "../../../schemas/rules/votes/rounds.rules.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
@@ -5,17 +7,12 @@ import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { loadSessionForOpinions } from "../session/find-session.ts";
-import { roundVoters } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { absenceRuleFor } from "../seats/seats.rules.ts";
-import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
+import { loadSessionForOpinions } from "../session/find-session.ts";
 import { ListOpinionsPage, type AbsentMember } from "./list-opinions.page.tsx";
 import { getOpinionStatus } from "./opinion.rules.ts";
 
-type ListOpinionsRequest = Pick<
-  SignedInRequest<{ id: string }>,
-  "params" | "pageContext" | "viewer"
->;
+type ListOpinionsRequest = Pick<SignedInRequest<{ id: string }>, "params" | "pageContext" | "viewer">;
 
 const dependencies = [
   providers.ballotBoxes,
@@ -39,8 +36,7 @@ export async function listOpinions(
   // The first reader of an open session sees every member. Otherwise, list only entered opinions,
   // except the viewer's own.
   const members = all.filter(
-    ({ personId, opinionStatus }) =>
-      (open && reader === "enters") || (opinionStatus && personId !== viewer.person.id),
+    ({ personId, opinionStatus }) => (open && reader === "enters") || (opinionStatus && personId !== viewer.person.id),
   );
   const counted = absenceRuleFor(session).written === "counted";
   return htmlReply(pageContext, ListOpinionsPage, { session, reader, open, counted, members });
@@ -50,26 +46,21 @@ export async function listOpinions(
  * Loads the current holder of each seat. The deputy of a handed-over seat is omitted, because it
  * would reveal that the seat had not voted.
  */
-const loadMemberRows = (
-  deps: Pick<Deps, "ballotBoxes" | "seating">,
-  session: Session,
-): Promise<AbsentMember[]> => {
+const loadMemberRows = (deps: Pick<Deps, "ballotBoxes" | "seating">, session: Session): Promise<AbsentMember[]> => {
   const { id, round, passed = [] } = session;
-  const members = roundVoters(withCurrentHolders(session), round).map(
-    async ({ personId, name }) => {
-      const isSuccessor = passed.some((handover) => handover.personId === personId);
-      const [opinion, mandate] = await Promise.all([
-        deps.ballotBoxes.findOpinion(id, round, personId),
-        isSuccessor ? undefined : deps.seating.findMandate(id, round, personId),
-      ]);
-      return {
-        personId,
-        name,
-        ...(opinion && { opinionStatus: getOpinionStatus(opinion) }),
-        ...(mandate && { deputy: mandate.name }),
-      };
-    },
-  );
+  const members = roundVoters(withCurrentHolders(session), round).map(async ({ personId, name }) => {
+    const isSuccessor = passed.some((handover) => handover.personId === personId);
+    const [opinion, mandate] = await Promise.all([
+      deps.ballotBoxes.findOpinion(id, round, personId),
+      isSuccessor ? undefined : deps.seating.findMandate(id, round, personId),
+    ]);
+    return {
+      personId,
+      name,
+      ...(opinion && { opinionStatus: getOpinionStatus(opinion) }),
+      ...(mandate && { deputy: mandate.name }),
+    };
+  });
   return Promise.all(members);
 };
 

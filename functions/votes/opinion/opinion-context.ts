@@ -1,16 +1,16 @@
 import type { OpinionScan, PinnedScan } from "../../../schemas/ballots/opinion.ts";
+import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
+import { roundCandidates } from "../../../schemas/rules/votes/rounds.rules.ts";
 import type { BallotAnswer } from "../../../schemas/votes/ballot-answer.ts";
 import type { Session, Voter } from "../../../schemas/votes/session.ts";
-import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
+import type { UploadStatus } from "../../nominations/documents/files.rules.ts";
+import { loadUploadStatus } from "../../nominations/documents/pending/pending-uploads.ts";
 import type { SignedInRequest } from "../../platform/page.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { roundCandidates } from "../../../schemas/rules/votes/rounds.rules.ts";
 import type { OpinionReaderRole } from "../session/session-body.rules.ts";
 import type { DisplayedOpinionStatus } from "./opinion-status.page.tsx";
 import { getOpinionStatus } from "./opinion.rules.ts";
 import { loadScanBytes } from "./record-reading.ts";
-import { loadUploadStatus } from "../../nominations/documents/pending/pending-uploads.ts";
-import type { UploadStatus } from "../../nominations/documents/files.rules.ts";
 
 export type OpinionRequest = Pick<
   SignedInRequest<{ id: string; person: string }>,
@@ -56,17 +56,12 @@ export const loadOwnReading = async (
   { request, reader, opinion, scan }: OpinionContext,
 ): Promise<readonly BallotAnswer[]> => {
   const ownReading = reader === "enters" ? opinion?.entered : opinion?.compared;
-  if (!opinion || opinion.scan.id !== scan?.id || ownReading?.by !== request.viewer.person.id)
-    return [];
-  const { answers } = deps.opinionEncryptor.decrypt(
-    ownReading.sealed,
-    await loadScanBytes(deps, opinion.scan),
-  );
+  if (!opinion || opinion.scan.id !== scan?.id || ownReading?.by !== request.viewer.person.id) return [];
+  const { answers } = deps.opinionEncryptor.decrypt(ownReading.sealed, await loadScanBytes(deps, opinion.scan));
   return answers;
 };
 
-export const scanOwnerId = ({ session, member }: OpinionContext): string =>
-  `${session.id}/${member.personId}`;
+export const scanOwnerId = ({ session, member }: OpinionContext): string => `${session.id}/${member.personId}`;
 
 /** Only the first reader uploads. Once the opinion is closed, a scan after its own came too late. */
 export async function loadScanUploads(

@@ -1,20 +1,16 @@
-import {
-  maxOpinionFiles,
-  type OpinionScan,
-  type PinnedScan,
-} from "../../../schemas/ballots/opinion.ts";
+import { maxOpinionFiles, type OpinionScan, type PinnedScan } from "../../../schemas/ballots/opinion.ts";
+import { filesMessages } from "../../nominations/documents/files.messages.ts";
+import { describeFileRefusal } from "../../nominations/documents/refusals.messages.ts";
 import { assetPaths } from "../../platform/assets/paths.ts";
 import { FileList, FileRow } from "../../platform/components/documents/file-list.tsx";
-import { Notice } from "../../platform/components/notice.tsx";
+import { Viewer } from "../../platform/components/documents/viewer.tsx";
 import {
   UploadExpiryNote,
   UploadForm,
   type PresignedUploadForm,
 } from "../../platform/components/forms/upload-form.tsx";
-import { Viewer } from "../../platform/components/documents/viewer.tsx";
+import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { filesMessages } from "../../nominations/documents/files.messages.ts";
-import { describeFileRefusal } from "../../nominations/documents/refusals.messages.ts";
 import { opinionMessages } from "./opinion.messages.ts";
 import { scanPages, scanPageUrl } from "./scan-pages.rules.ts";
 

@@ -1,17 +1,17 @@
 import type { PinnedScan } from "../../../schemas/ballots/opinion.ts";
 import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
-import type { SessionSummary, Voter } from "../../../schemas/votes/session.ts";
+import type { Language } from "../../../schemas/primitives.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import type { SessionSummary, Voter } from "../../../schemas/votes/session.ts";
+import type { UploadStatus } from "../../nominations/documents/files.rules.ts";
+import { PendingUploads } from "../../nominations/documents/pending/pending-uploads.page.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice, type NoticeKind } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import type { OpinionStatus } from "./opinion.rules.ts";
-import { opinionMessages } from "./opinion.messages.ts";
-import { ScanLinks } from "./scan-links.page.tsx";
-import { PendingUploads } from "../../nominations/documents/pending/pending-uploads.page.tsx";
-import type { UploadStatus } from "../../nominations/documents/files.rules.ts";
 import { abridgeNames } from "../../platform/messages/long-list.messages.ts";
-import type { Language } from "../../../schemas/primitives.ts";
+import { opinionMessages } from "./opinion.messages.ts";
+import type { OpinionStatus } from "./opinion.rules.ts";
+import { ScanLinks } from "./scan-links.page.tsx";
 
 /**
  * The status of a written opinion as shown to a reader, with the nominees on which the two readings

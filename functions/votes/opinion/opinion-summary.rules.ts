@@ -1,6 +1,6 @@
 import type { WrittenOpinionOutcome } from "../../../schemas/ballots/ballot-box.ts";
-import type { Language } from "../../../schemas/primitives.ts";
 import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
+import type { Language } from "../../../schemas/primitives.ts";
 import { opinionMessages } from "./opinion.messages.ts";
 
 /**
@@ -29,13 +29,10 @@ export const summarizeOpinions = (
   if (opinions.length === 0) return [];
   const messages = opinionMessages[language].summary;
   const compared = opinions.flatMap(({ comparedBy }) => comparedBy ?? []);
-  const waiting = opinions.filter(
-    (opinion) => opinion.end === undefined && opinion.comparedBy === undefined,
-  );
+  const waiting = opinions.filter((opinion) => opinion.end === undefined && opinion.comparedBy === undefined);
   const countWithOutcome = (end: WrittenOpinionOutcome["end"]) =>
     opinions.filter((opinion) => opinion.end === end).length;
-  const formatNames = (ids: readonly string[]) =>
-    [...new Set(ids)].map((id) => names.get(id) ?? id).join("; ");
+  const formatNames = (ids: readonly string[]) => [...new Set(ids)].map((id) => names.get(id) ?? id).join("; ");
   return [
     messages.entered(opinions.length, formatNames(opinions.map(({ enteredBy }) => enteredBy))),
     ...(compared.length > 0 ? [messages.compared(compared.length, formatNames(compared))] : []),

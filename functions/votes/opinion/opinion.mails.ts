@@ -1,7 +1,8 @@
-import type { Mail } from "../../../schemas/messaging/mail.ts";
-import type { Session, Voter } from "../../../schemas/votes/session.ts";
 import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
 import { formatDateTime, toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
+import type { Session, Voter } from "../../../schemas/votes/session.ts";
+import { abridgeNames } from "../../platform/messages/long-list.messages.ts";
 import {
   deadlineRow,
   nameSessionContact,
@@ -10,21 +11,18 @@ import {
   buildSessionMail,
   type SessionMailRecipient,
 } from "../session/session.mails.ts";
-import { abridgeNames } from "../../platform/messages/long-list.messages.ts";
 
 const messages = {
   entered: {
     subject: (title: string) => `Có ý kiến bằng văn bản được nhập cho ông/bà: ${title}`,
-    intro: (name: string, at: string) =>
-      `${name} đã nhập một tờ ý kiến ghi là của ông/bà, kèm bản quét, lúc ${at}.`,
+    intro: (name: string, at: string) => `${name} đã nhập một tờ ý kiến ghi là của ông/bà, kèm bản quét, lúc ${at}.`,
     counts:
       "Ý kiến này chưa phải là phiếu. Ý kiến chỉ được bỏ vào hòm phiếu khi phiên đóng, nếu một người thứ hai đọc bản quét và đọc giống như vậy, và nếu ông/bà không tự bỏ phiếu. Đến lúc đó, lá phiếu của chính ông/bà luôn được ưu tiên.",
     agreed: {
       subject: (title: string) => `Hai người đã đọc tờ ý kiến ghi là của ông/bà: ${title}`,
       intro: (name: string, other: string) =>
         `${name} và ${other} đã đọc tờ ý kiến ghi là của ông/bà, và đọc giống nhau.`,
-      counts:
-        "Khi phiên đóng, ý kiến này vào hòm thành lá phiếu của ông/bà, trừ khi ông/bà tự bỏ phiếu trước đó.",
+      counts: "Khi phiên đóng, ý kiến này vào hòm thành lá phiếu của ông/bà, trừ khi ông/bà tự bỏ phiếu trước đó.",
     },
     act: "Ông/bà mở phiếu bầu bằng đường dẫn dưới đây để xem điều đã nhập, xác nhận, hoặc bỏ phiếu khác đi. Đường dẫn này chỉ dành riêng cho ông/bà.",
     button: "Mở phiếu bầu",
@@ -35,8 +33,7 @@ const messages = {
       `Nếu ông/bà không gửi tờ ý kiến nào, xin tự bỏ phiếu trước khi phiên đóng, và báo cho ${contact}.`,
   },
   compare: {
-    subject: (member: string, due: string, title: string) =>
-      `Cần đọc lại ý kiến của ${member}, hạn ${due}: ${title}`,
+    subject: (member: string, due: string, title: string) => `Cần đọc lại ý kiến của ${member}, hạn ${due}: ${title}`,
     ask: (name: string, member: string) =>
       `${name} đã nhập ý kiến bằng văn bản của ${member}, thành viên vắng mặt. Ý kiến chỉ được tính khi một người thứ hai đọc bản quét và đọc giống như vậy. Xin ông/bà mở bản quét và nhập lại những gì ghi trên đó; ông/bà không được xem bản đã nhập.`,
     differs: (member: string, names: string) =>
@@ -54,11 +51,7 @@ const messages = {
 export const buildOpinionEnteredMail = (
   session: Session,
   voter: Voter,
-  {
-    opinion,
-    name,
-    other,
-  }: { readonly opinion: WrittenOpinion; readonly name: string; readonly other?: string },
+  { opinion, name, other }: { readonly opinion: WrittenOpinion; readonly name: string; readonly other?: string },
   destination: { readonly ballot: string } | { readonly session: string | undefined },
 ): Mail => {
   const { entered } = messages;
@@ -72,9 +65,7 @@ export const buildOpinionEnteredMail = (
     (other === undefined ? entered : agreed).subject(session.title),
     [
       paragraph(
-        other === undefined
-          ? entered.intro(name, formatDateTime(opinion.entered.at, "vi"))
-          : agreed.intro(name, other),
+        other === undefined ? entered.intro(name, formatDateTime(opinion.entered.at, "vi")) : agreed.intro(name, other),
       ),
       sessionFactsBlock(session, [deadlineRow(session)]),
       ...("ballot" in destination

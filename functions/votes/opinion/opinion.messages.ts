@@ -32,12 +32,10 @@ export const opinionMessages = defineMessages({
     received: "Đã nhận bản quét",
     refused: (name: string) => `Không nhận được tệp “${name}”`,
     answersTitle: "2. Ý kiến cho từng đối tượng",
-    answersLead:
-      "Nhập đúng như trên giấy. Đối tượng nào trên giấy không ghi, chọn “Không có ý kiến”.",
+    answersLead: "Nhập đúng như trên giấy. Đối tượng nào trên giấy không ghi, chọn “Không có ý kiến”.",
     scanFirst: "Gửi bản quét trước, rồi nhập ý kiến ở đây.",
     opinion: (name: string) => `Ý kiến về ${name}`,
-    recused:
-      "Không bỏ phiếu cho đối tượng này, vì có liên quan. Ý kiến trên giấy về đối tượng này không được nhập.",
+    recused: "Không bỏ phiếu cho đối tượng này, vì có liên quan. Ý kiến trên giấy về đối tượng này không được nhập.",
     record: { enters: "Ghi ý kiến và báo thành viên", compares: "Gửi kết quả đối chiếu" },
     back: "Về danh sách ý kiến bằng văn bản",
     backToSession: "Về phiên",
@@ -87,10 +85,8 @@ export const opinionMessages = defineMessages({
       nobody: "Chưa có; ý kiến chưa được tính",
       scan: "Bản quét",
       receipt: "Mã biên nhận",
-      receiptUse:
-        "Dùng mã này để tự kiểm tra rằng ý kiến của mình được đếm đúng. Không đưa mã cho ai.",
-      choice:
-        "Nếu đúng, ông/bà xác nhận để bỏ phiếu này ngay. Phiếu được niêm phong và không sửa được nữa.",
+      receiptUse: "Dùng mã này để tự kiểm tra rằng ý kiến của mình được đếm đúng. Không đưa mã cho ai.",
+      choice: "Nếu đúng, ông/bà xác nhận để bỏ phiếu này ngay. Phiếu được niêm phong và không sửa được nữa.",
       checked: "Tôi đã so với giấy và xác nhận là đúng",
       confirm: "Đúng, bỏ phiếu này",
       otherwise: "Không đúng, hoặc muốn chọn khác: tự bỏ phiếu",
@@ -99,8 +95,7 @@ export const opinionMessages = defineMessages({
     summary: {
       label: "Ý kiến bằng văn bản",
       entered: (count: number, names: string) => `${count} được nhập, người nhập: ${names}`,
-      compared: (count: number, names: string) =>
-        `${count} được người thứ hai đọc giống như vậy: ${names}`,
+      compared: (count: number, names: string) => `${count} được người thứ hai đọc giống như vậy: ${names}`,
       waiting: (count: number) => `${count} chưa được đọc giống nhau, nên chưa được tính`,
       counted: (count: number) => `${count} được tính`,
       replaced: (count: number) => `${count} không được tính vì thành viên đã có phiếu riêng`,
@@ -168,8 +163,7 @@ export const opinionMessages = defineMessages({
       lateNext: (hours: number) =>
         `A member needs at least ${hours} hours to see what was entered and to vote if it is wrong. Please extend the session first, or ask the member to vote. Nothing was recorded, but the scan has been kept.`,
       closed: "The session is closed",
-      closedNext:
-        "Voting has ended, so nothing was recorded. The session page shows how many opinions were counted.",
+      closedNext: "Voting has ended, so nothing was recorded. The session page shows how many opinions were counted.",
     },
     errors: {
       choice: (name: string) =>
@@ -177,11 +171,9 @@ export const opinionMessages = defineMessages({
       reason: (name: string, other: string) =>
         `The other reader entered “${other}” as what ${name} needs to add. Please look at the scan again, and enter the same text if it is correct`,
     },
-    notOffered:
-      "The submission contains a value that the form does not offer, so nothing was recorded.",
+    notOffered: "The submission contains a value that the form does not offer, so nothing was recorded.",
     notOfferedNext: "Your valid answers are shown below. Please check them and submit again.",
-    scanMissing:
-      "The scan has changed since you opened this page. Please look at it and submit again",
+    scanMissing: "The scan has changed since you opened this page. Please look at it and submit again",
     own: {
       recused: "You do not vote on this nominee, because you are connected with it.",
       title: "The written opinion that was entered for you",
@@ -193,8 +185,7 @@ export const opinionMessages = defineMessages({
       receipt: "Receipt",
       receiptUse:
         "You can use the receipt to check that your opinion was counted correctly. Do not share it with anyone.",
-      choice:
-        "If it is correct, you can confirm it and cast this ballot now. It is then sealed and cannot be changed.",
+      choice: "If it is correct, you can confirm it and cast this ballot now. It is then sealed and cannot be changed.",
       checked: "I have compared this with my written opinion and confirm it",
       confirm: "It is correct: cast this ballot",
       otherwise: "It is wrong, or I want to vote differently: go to the ballot",

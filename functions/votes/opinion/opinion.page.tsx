@@ -1,28 +1,28 @@
 import type { OpinionScan, PinnedScan } from "../../../schemas/ballots/opinion.ts";
-import type { SessionSummary, Voter } from "../../../schemas/votes/session.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import type { SessionSummary, Voter } from "../../../schemas/votes/session.ts";
+import type { UploadStatus } from "../../nominations/documents/files.rules.ts";
+import { PendingUploads } from "../../nominations/documents/pending/pending-uploads.page.tsx";
+import { Beside } from "../../platform/components/documents/viewer.tsx";
+import { maxUnfoldedItems } from "../../platform/components/folded-list.tsx";
 import { Button } from "../../platform/components/forms/button.tsx";
 import { ErrorSummary, type FieldError } from "../../platform/components/forms/field.tsx";
+import type { PresignedUploadForm } from "../../platform/components/forms/upload-form.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import type { PresignedUploadForm } from "../../platform/components/forms/upload-form.tsx";
-import { Beside } from "../../platform/components/documents/viewer.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { Form } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
+import { abridgeNames } from "../../platform/messages/long-list.messages.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
-import type { BallotPaper } from "../ballot/ballot.rules.ts";
+import { BallotQuestions } from "../ballot/ballot-questions.page.tsx";
 import { ballotMessages } from "../ballot/ballot.messages.ts";
+import type { BallotPaper } from "../ballot/ballot.rules.ts";
 import type { OpinionReaderRole } from "../session/session-body.rules.ts";
 import { OpinionScanSection } from "./opinion-scan.page.tsx";
 import { OpinionStatusNotice, type DisplayedOpinionStatus } from "./opinion-status.page.tsx";
-import type { ReadingDifference } from "./opinion.rules.ts";
 import { opinionMessages } from "./opinion.messages.ts";
-import { PendingUploads } from "../../nominations/documents/pending/pending-uploads.page.tsx";
-import type { UploadStatus } from "../../nominations/documents/files.rules.ts";
-import { BallotQuestions } from "../ballot/ballot-questions.page.tsx";
-import { maxUnfoldedItems } from "../../platform/components/folded-list.tsx";
-import { abridgeNames } from "../../platform/messages/long-list.messages.ts";
+import type { ReadingDifference } from "./opinion.rules.ts";
 
 type Props = {
   readonly session: SessionSummary;
@@ -65,14 +65,8 @@ export const OpinionPage = (props: Props) => {
           <p>{messages.notOfferedNext}</p>
         </Notice>
       )}
-      <PageHead
-        title={messages.of(member.name)}
-        caption={session.title}
-        lead={messages.secrecy[reader]}
-      />
-      {standing && (
-        <OpinionStatusNotice session={session} member={member} opinionStatus={standing} />
-      )}
+      <PageHead title={messages.of(member.name)} caption={session.title} lead={messages.secrecy[reader]} />
+      {standing && <OpinionStatusNotice session={session} member={member} opinionStatus={standing} />}
       <Beside
         title={messages.answersTitle}
         documents={
@@ -103,14 +97,11 @@ const toFieldErrors = (props: Props): FieldError[] => {
   const { language } = usePageContext();
   const { paper, form, differences = [], scanReplaced = false } = props;
   const messages = opinionMessages[language];
-  const candidateName = (id: string) =>
-    paper.candidates.find(({ nominationId }) => nominationId === id)?.name ?? "";
+  const candidateName = (id: string) => paper.candidates.find(({ nominationId }) => nominationId === id)?.name ?? "";
   const differingIds = new Set(differences.map(({ nominationId }) => nominationId));
   // Two readings of a group's answer differ on most of its nominees, which is one error.
   const groups = [...(paper.groups ?? [])].flatMap(([award, nominees]) => {
-    const ids = nominees
-      .map(({ nominationId }) => nominationId)
-      .filter((id) => differingIds.has(id));
+    const ids = nominees.map(({ nominationId }) => nominationId).filter((id) => differingIds.has(id));
     return ids.length > maxUnfoldedItems ? [{ award, ids }] : [];
   });
   return [
@@ -151,9 +142,7 @@ const OpinionAnswers = ({ reader, paper, scan, form }: OpinionAnswersProps) => {
         paper={paper}
         form={form}
         explainNoVote={(id) =>
-          paper.withdrawn.has(id)
-            ? ballot.withdrawn
-            : (paper.inBloc ? ballot.bloc : messages).recused
+          paper.withdrawn.has(id) ? ballot.withdrawn : (paper.inBloc ? ballot.bloc : messages).recused
         }
       />
       <div class="send">

@@ -1,6 +1,6 @@
-import type { BallotAnswer } from "../../../schemas/votes/ballot-answer.ts";
 import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
 import { normaliseForMatch } from "../../../schemas/values/normalise-text.ts";
+import type { BallotAnswer } from "../../../schemas/votes/ballot-answer.ts";
 
 /**
  * The status of a written opinion: read once (`entered`), read twice with differences (`differs`),
@@ -9,10 +9,7 @@ import { normaliseForMatch } from "../../../schemas/values/normalise-text.ts";
 export type OpinionStatus = "entered" | "differs" | "agreed";
 
 /** Returns a written opinion's status. It does not depend on whether the member has voted. */
-export const getOpinionStatus = ({
-  ready,
-  compared,
-}: Pick<WrittenOpinion, "ready" | "compared">): OpinionStatus => {
+export const getOpinionStatus = ({ ready, compared }: Pick<WrittenOpinion, "ready" | "compared">): OpinionStatus => {
   if (ready !== undefined) return "agreed";
   return compared ? "differs" : "entered";
 };

@@ -1,18 +1,18 @@
 import type { PinnedScan } from "../../../schemas/ballots/opinion.ts";
-import type { Session } from "../../../schemas/votes/session.ts";
 import type { OpinionTranscription } from "../../../schemas/ballots/written-opinion.ts";
+import { roundCandidates, withdrawnIds } from "../../../schemas/rules/votes/rounds.rules.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import { Button } from "../../platform/components/forms/button.tsx";
 import { untickedError } from "../../platform/components/forms/consent.tsx";
 import { CheckboxField, ErrorSummary, CsrfField } from "../../platform/components/forms/field.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { AnswerSummary } from "../ballot/answer-summary.page.tsx";
 import { ballotMessages } from "../ballot/ballot.messages.ts";
 import { HiddenAnswers } from "../ballot/hidden-answers.page.tsx";
-import { roundCandidates, withdrawnIds } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { opinionMessages } from "./opinion.messages.ts";
 import { ScanLinks } from "./scan-links.page.tsx";
-import { AnswerSummary } from "../ballot/answer-summary.page.tsx";
 
 type Props = {
   readonly session: Session;
@@ -62,9 +62,7 @@ export const OwnOpinionPage = (props: Props) => {
       <AnswerSummary
         candidates={roundCandidates(session, round)}
         answers={reading.answers}
-        explainNoVote={(id) =>
-          withdrawn.has(id) ? ballotMessages[language].withdrawn : own.recused
-        }
+        explainNoVote={(id) => (withdrawn.has(id) ? ballotMessages[language].withdrawn : own.recused)}
       />
       {open ? (
         <form method="post" action={ballotPath}>

@@ -1,17 +1,17 @@
 import type { PinnedScan } from "../../../schemas/ballots/opinion.ts";
+import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
+import { withdrawnIds } from "../../../schemas/rules/votes/rounds.rules.ts";
 import type { BallotAnswer } from "../../../schemas/votes/ballot-answer.ts";
 import type { Session, Voter } from "../../../schemas/votes/session.ts";
-import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
-import { withdrawnIds } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { StaleWrite, NotFound, Unavailable } from "../../platform/pure/errors.ts";
+import { areIndependent } from "../../platform/pure/people/independence.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { encryptAnswers } from "../ballot/submit-ballot.ts";
 import type { OpinionReaderRole } from "../session/session-body.rules.ts";
 import { buildOpinionMails, type OpinionMailDeps } from "./build-opinion-mails.ts";
 import { type ReadingDifference, compareReadings } from "./opinion.rules.ts";
-import { areIndependent } from "../../platform/pure/people/independence.ts";
 
 /** One reader's entry of a member's written opinion. */
 type ReadingInput = {
@@ -41,8 +41,7 @@ type RecordReadingResult =
  * never depends on whether the member has voted. Idempotent.
  */
 export async function recordReading(
-  deps: OpinionMailDeps &
-    Pick<Deps, "ballotEncryptor" | "files" | "random" | "opinionEncryptor" | "signBallot">,
+  deps: OpinionMailDeps & Pick<Deps, "ballotEncryptor" | "files" | "random" | "opinionEncryptor" | "signBallot">,
   session: Session,
   { member, scan, reader, by, answers }: ReadingInput,
 ): Promise<RecordReadingResult> {
@@ -51,10 +50,8 @@ export async function recordReading(
   return retryOnConflict(
     async (): Promise<RecordReadingResult> => {
       const existing = await deps.ballotBoxes.findOpinion(sessionId, round, member.personId);
-      if (existing?.ready !== undefined)
-        return { outcome: "kept", opinion: existing, differences: [] };
-      const previous =
-        existing?.scan.id === scan.id ? decryptReadings(deps, existing, scanBytes) : undefined;
+      if (existing?.ready !== undefined) return { outcome: "kept", opinion: existing, differences: [] };
+      const previous = existing?.scan.id === scan.id ? decryptReadings(deps, existing, scanBytes) : undefined;
       if (reader === "compares" && !previous) return { outcome: "other-paper" };
       const counterpart = reader === "enters" ? previous?.compared : previous?.entered;
       const isSecondPerson = !counterpart || (await isIndependentOf(deps, counterpart, by));
@@ -64,15 +61,9 @@ export async function recordReading(
       const reading = { by, at: now, answers };
       const readings = withReading(isSecondPerson ? previous : undefined, reader, reading);
       const other = reader === "enters" ? readings.compared : readings.entered;
-      const differences = other
-        ? compareReadings(answers, other.answers, withdrawnIds(session))
-        : [];
+      const differences = other ? compareReadings(answers, other.answers, withdrawnIds(session)) : [];
       const ownPrevious = reader === "enters" ? previous?.entered : previous?.compared;
-      if (
-        existing &&
-        ownPrevious?.by === by &&
-        JSON.stringify(ownPrevious.answers) === JSON.stringify(answers)
-      ) {
+      if (existing && ownPrevious?.by === by && JSON.stringify(ownPrevious.answers) === JSON.stringify(answers)) {
         return { outcome: "kept", opinion: existing, differences };
       }
       const opinion: WrittenOpinion = {
@@ -111,10 +102,7 @@ const isIndependentOf = async (
   { by, at }: Reading,
   readerId: string,
 ): Promise<boolean> => {
-  const [first, second] = await Promise.all([
-    registry.findPerson(by),
-    registry.findPerson(readerId),
-  ]);
+  const [first, second] = await Promise.all([registry.findPerson(by), registry.findPerson(readerId)]);
   return first && second ? areIndependent(first, second, at) : by !== readerId;
 };
 
@@ -125,11 +113,7 @@ type Reading = {
 };
 type Readings = { readonly entered: Reading; readonly compared?: Reading };
 
-const withReading = (
-  previous: Readings | undefined,
-  reader: OpinionReaderRole,
-  reading: Reading,
-): Readings => {
+const withReading = (previous: Readings | undefined, reader: OpinionReaderRole, reading: Reading): Readings => {
   if (reader === "compares" && previous) return { ...previous, compared: reading };
   const compared = previous?.compared;
   return { entered: reading, ...(compared && { compared }) };
@@ -180,7 +164,6 @@ export async function loadScanBytes(
   { key, versionId }: Pick<PinnedScan, "key" | "versionId">,
 ): Promise<Uint8Array> {
   const found = await files.download(key, versionId);
-  if (found === undefined || found === "too-large")
-    throw new NotFound("The scan file is missing or too large");
+  if (found === undefined || found === "too-large") throw new NotFound("The scan file is missing or too large");
   return found.bytes;
 }

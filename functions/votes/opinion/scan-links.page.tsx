@@ -1,8 +1,8 @@
 import type { PinnedScan } from "../../../schemas/ballots/opinion.ts";
 import { filesMessages } from "../../nominations/documents/files.messages.ts";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { opinionMessages } from "./opinion.messages.ts";
 import { scanPages, scanPageUrl } from "./scan-pages.rules.ts";
-import { usePageContext } from "../../platform/components/use-page-context.ts";
 
 type Props = {
   readonly href: string;

@@ -2,14 +2,10 @@ import type { PinnedScan } from "../../../schemas/ballots/opinion.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 
 /** Returns the files of a scanned opinion, in page order. */
-export const scanPages = (scan: PinnedScan): readonly PinnedScan[] => [
-  scan,
-  ...(scan.laterPages ?? []),
-];
+export const scanPages = (scan: PinnedScan): readonly PinnedScan[] => [scan, ...(scan.laterPages ?? [])];
 
 /** Returns the URL of one page (zero-based `index`) of the scan at `href`. */
-export const scanPageUrl = (href: string, index: number): string =>
-  index === 0 ? href : `${href}?page=${index + 1}`;
+export const scanPageUrl = (href: string, index: number): string => (index === 0 ? href : `${href}?page=${index + 1}`);
 
 /**
  * Returns the page of a scan that the `page` query parameter (one-based) selects. Throws `NotFound`

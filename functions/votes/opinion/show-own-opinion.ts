@@ -1,10 +1,10 @@
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
-import { pagePathname } from "../../platform/pure/page-context.ts";
+import { showDeadLink } from "../../auth/dead-link.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
-import { showDeadLink } from "../../auth/dead-link.ts";
 import { resolveBallotLink } from "../ballot/ballot-link.ts";
 import { OwnOpinionPage } from "./own-opinion.page.tsx";
 import { loadScanBytes } from "./record-reading.ts";
@@ -27,10 +27,7 @@ const dependencies = [
  * Shows the written opinion entered for a member, or its scan, through the member's own ballot
  * link. A deputy is redirected to the ballot.
  */
-export async function showOwnOpinion(
-  deps: DepsFrom<typeof dependencies>,
-  request: LinkRequest,
-): Promise<Reply> {
+export async function showOwnOpinion(deps: DepsFrom<typeof dependencies>, request: LinkRequest): Promise<Reply> {
   const { path, query, token } = request;
   const resolved = await resolveBallotLink(deps, request);
   const { pageContext } = resolved;

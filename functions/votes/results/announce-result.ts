@@ -1,25 +1,25 @@
-import { undecidedMail } from "./undecided.mails.ts";
-import { buildMailsForOfficers } from "../../nominations/dossier/recipients.ts";
-import { extendedDueDate } from "../../../schemas/values/working-days.ts";
-import { extendDeadline } from "../../../schemas/rules/deadline.rules.ts";
 import type { NewEvent } from "../../../schemas/nominations/event.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
-import type { Session } from "../../../schemas/votes/session.ts";
+import { extendDeadline } from "../../../schemas/rules/deadline.rules.ts";
 import { AnnounceResultInput, AnnounceResultOutput } from "../../../schemas/runtime/steps.ts";
+import { extendedDueDate } from "../../../schemas/values/working-days.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import * as providers from "../../adapters/providers.ts";
+import { buildMailsForOfficers } from "../../nominations/dossier/recipients.ts";
+import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
+import { recordAnswerAndResume } from "../../nominations/stages/answer-stage.ts";
+import { tryWriteAuditCheckpoint } from "../../platform/audit-checkpoint.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { step } from "../../platform/step.ts";
-import { tryWriteAuditCheckpoint } from "../../platform/audit-checkpoint.ts";
-import { recordAnswerAndResume } from "../../nominations/stages/answer-stage.ts";
-import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { finalResults } from "./results.rules.ts";
 import { notifyDeferredNominations } from "../session/open/notify-deferred.ts";
 import { buildAnnouncement, isResultOfSession, toBlocResult } from "./announcement.rules.ts";
-import type { PublishedResult } from "./secrecy.rules.ts";
 import { notifyCancellation, notifyResult } from "./notify-voters.ts";
+import { finalResults } from "./results.rules.ts";
+import type { PublishedResult } from "./secrecy.rules.ts";
+import { undecidedMail } from "./undecided.mails.ts";
 
 const dependencies = [
   providers.checkpoints,
@@ -55,9 +55,7 @@ export async function announceResult(
   const results = finalResults(session);
   await mapInBatches(results, (result) => applyResult(deps, session, result));
   const announced =
-    session.state === "announced"
-      ? session
-      : await deps.sessions.save({ ...session, state: "announced" });
+    session.state === "announced" ? session : await deps.sessions.save({ ...session, state: "announced" });
   await notifyResult(deps, announced);
   await notifyDeferredNominations(deps, announced);
   await tryWriteAuditCheckpoint(deps);
@@ -82,13 +80,9 @@ const holdBackFrozen = async (
     (nomination) => isFrozen(nomination) && nomination.visit === stageSeqById.get(nomination.id),
   );
   const stages = await deps.nominations.findCurrentStages(frozen);
-  const answeredIds = new Set(
-    stages.flatMap(({ answer, nominationId }) => (answer ? nominationId : [])),
-  );
+  const answeredIds = new Set(stages.flatMap(({ answer, nominationId }) => (answer ? nominationId : [])));
   const nominationIds = frozen.map(({ id }) => id).filter((id) => !answeredIds.has(id));
-  return nominationIds.length === 0
-    ? session
-    : deps.sessions.save({ ...session, heldBack: { at, nominationIds } });
+  return nominationIds.length === 0 ? session : deps.sessions.save({ ...session, heldBack: { at, nominationIds } });
 };
 
 const applyResult = async (
@@ -107,9 +101,7 @@ const applyResult = async (
   const actor = { kind: "body", name: session.bodyName } as const;
   if (!outcome) return recordUndecided(deps, nomination, { ...event, actor });
   const { agree, basis, withheld } = result;
-  const clusterVotes = session.body === "cluster" &&
-    outcome.outcome === "advanced" &&
-    !withheld && { agree, basis };
+  const clusterVotes = session.body === "cluster" && outcome.outcome === "advanced" && !withheld && { agree, basis };
   const blocResult = toBlocResult(session, result);
   await recordAnswerAndResume(deps, {
     nominationId,
@@ -141,16 +133,12 @@ const recordUndecided = async (
   const stage = await nominations.findStage(nomination.id, nomination.visit);
   const due = stage && !stage.answer ? extendedDueDate(stage, at) : undefined;
   const extended =
-    due === undefined
-      ? nomination
-      : extendDeadline(nomination, { to: due, at, reason: "vote-undecided" });
+    due === undefined ? nomination : extendDeadline(nomination, { to: due, at, reason: "vote-undecided" });
   await nominations.save({
     before: nomination,
     after: { ...extended, updatedAt: at },
     events: [{ ...event, at }],
-    mails: await buildMailsForOfficers(deps, extended, (context) =>
-      undecidedMail(context, sessionId),
-    ),
+    mails: await buildMailsForOfficers(deps, extended, (context) => undecidedMail(context, sessionId)),
     ...(stage && due !== undefined && { stage: { ...stage, due } }),
   });
 };

@@ -1,10 +1,10 @@
 import type { NewEvent } from "../../../schemas/nominations/event.ts";
 import type { StageOutcome, Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
-import { describeResult, resultAward } from "./results.rules.ts";
-import type { PublishedResult } from "./secrecy.rules.ts";
 import { blocVoteMessages } from "../session/bloc-votes.messages.ts";
 import { voteMessages } from "../session/votes.messages.ts";
+import { describeResult, resultAward } from "./results.rules.ts";
+import type { PublishedResult } from "./secrecy.rules.ts";
 
 /**
  * The effect of a vote result on a nomination: its stage outcome, if decided, and its timeline
@@ -16,10 +16,8 @@ type Announcement = {
 };
 
 /** Returns whether an event records a session's result. An extension names its session too. */
-export const isResultOfSession = (
-  { kind, facts }: Pick<NewEvent, "kind" | "facts">,
-  sessionId: string,
-): boolean => facts["session"] === sessionId && kind !== "vote-extended";
+export const isResultOfSession = ({ kind, facts }: Pick<NewEvent, "kind" | "facts">, sessionId: string): boolean =>
+  facts["session"] === sessionId && kind !== "vote-extended";
 
 /**
  * Maps a nominee's vote result to a stage outcome and a timeline event. Returns undefined if the

@@ -1,11 +1,11 @@
 import type { WrittenOpinionOutcome } from "../../../schemas/ballots/ballot-box.ts";
 import type { Ballot } from "../../../schemas/ballots/ballot.ts";
-import type { Session } from "../../../schemas/votes/session.ts";
 import type { RoundKey } from "../../../schemas/ballots/round-key.ts";
 import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
+import { roundVoters } from "../../../schemas/rules/votes/rounds.rules.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { buildBallotPaper, votableCandidates } from "../ballot/ballot.rules.ts";
-import { roundVoters } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { loadRoundElectorate } from "../seats/seats.ts";
 
 /**
@@ -59,11 +59,7 @@ const castOpinion = async (
  * Whether an opinion answers for exactly the nominees that its member may now vote on. It may also
  * answer for one that withdrew after it was entered.
  */
-const coversVotableNominees = (
-  session: Session,
-  personId: string,
-  { round, answers }: Ballot,
-): boolean => {
+const coversVotableNominees = (session: Session, personId: string, { round, answers }: Ballot): boolean => {
   const voter = roundVoters(session, round).find((item) => item.personId === personId);
   if (!voter) return false;
   const paper = buildBallotPaper(session, voter, round);

@@ -1,14 +1,14 @@
 import type { BallotBox } from "../../../schemas/ballots/ballot-box.ts";
-import type { Session } from "../../../schemas/votes/session.ts";
 import type { Ballot } from "../../../schemas/ballots/ballot.ts";
-import type { SessionResult } from "../../../schemas/votes/session.ts";
-import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import {
   roundCandidates,
   hasLimitedPlaces,
   freePlacesInRound,
   roundVoters,
 } from "../../../schemas/rules/votes/rounds.rules.ts";
+import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
+import type { SessionResult } from "../../../schemas/votes/session.ts";
 
 /** A closed ballot box with its voter markers and decrypted ballots. */
 export type OpenedBallotBox = {
@@ -31,8 +31,7 @@ export const findBallotBoxProblem = (
   const voters = roundVoters(session, round);
   const voterIds = new Set(voters.map(({ personId }) => personId));
   if (box.state !== "closed") return "the box is open";
-  if (markers.length !== box.cast)
-    return "the number of voter markers differs from the box's count";
+  if (markers.length !== box.cast) return "the number of voter markers differs from the box's count";
   if (ballots.length !== box.cast) return "the number of ballots differs from the box's count";
   if (!markers.every((personId) => voterIds.has(personId)))
     return "a voter marker does not belong to an eligible voter";
@@ -55,9 +54,7 @@ const hasValidAnswers = (session: Session, round: number, { answers }: Ballot): 
   const flags = candidates.filter(
     (candidate) =>
       hasLimitedPlaces(candidate) &&
-      answers.some(
-        ({ nominationId, choice }) => nominationId === candidate.nominationId && choice === "agree",
-      ),
+      answers.some(({ nominationId, choice }) => nominationId === candidate.nominationId && choice === "agree"),
   );
   return (
     new Set(ids).size === ids.length &&
@@ -67,18 +64,10 @@ const hasValidAnswers = (session: Session, round: number, { answers }: Ballot): 
 };
 
 /** Whether no nominee has more votes than there are members eligible to vote on it. */
-const isWithinEligibleVoters = (
-  session: Session,
-  round: number,
-  ballots: readonly Ballot[],
-): boolean =>
+const isWithinEligibleVoters = (session: Session, round: number, ballots: readonly Ballot[]): boolean =>
   roundCandidates(session, round).every(({ nominationId }) => {
-    const eligible = session.electorate.filter(
-      ({ recusedFrom }) => !recusedFrom.includes(nominationId),
-    );
-    const entries = ballots.filter(({ answers }) =>
-      answers.some((answer) => answer.nominationId === nominationId),
-    );
+    const eligible = session.electorate.filter(({ recusedFrom }) => !recusedFrom.includes(nominationId));
+    const entries = ballots.filter(({ answers }) => answers.some((answer) => answer.nominationId === nominationId));
     return entries.length <= eligible.length;
   });
 
@@ -91,10 +80,7 @@ export const detectBoxTampering = (
   { box, markers, ballots }: OpenedBallotBox,
   refused: number,
 ): SessionResult["damage"] => {
-  const unmatched = Math.max(
-    Math.abs(markers.length - ballots.length),
-    Math.abs(box.cast - ballots.length),
-  );
+  const unmatched = Math.max(Math.abs(markers.length - ballots.length), Math.abs(box.cast - ballots.length));
   return refused > 0 || unmatched > 0 ? { refused, unmatched } : undefined;
 };
 
@@ -120,7 +106,5 @@ export const legacyOpeningDigest = (
  * Hashes the ids of those who voted in a round. Stored with the result, so that later changes to
  * the voter markers are detectable.
  */
-export const votersDigest = (
-  markers: readonly string[],
-  sha256: (text: string) => string,
-): string => sha256(canonicalJson([...markers].sort()));
+export const votersDigest = (markers: readonly string[], sha256: (text: string) => string): string =>
+  sha256(canonicalJson([...markers].sort()));

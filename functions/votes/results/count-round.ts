@@ -1,22 +1,13 @@
-import type {
-  Mandate,
-  WrittenOpinionOutcome,
-  Succession,
-} from "../../../schemas/ballots/ballot-box.ts";
-import type { CandidateResult, Session, SessionResult } from "../../../schemas/votes/session.ts";
+import type { Mandate, WrittenOpinionOutcome, Succession } from "../../../schemas/ballots/ballot-box.ts";
 import { withdrawnIds } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
+import type { CandidateResult, Session, SessionResult } from "../../../schemas/votes/session.ts";
 import { IllegalMove } from "../../platform/pure/errors.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { withCountedElectorate } from "../seats/seats.rules.ts";
 import { loadExcludedNominees } from "../session/session-nominations.ts";
-import {
-  detectBoxTampering,
-  sessionListDigest,
-  votersDigest,
-  findBallotBoxProblem,
-} from "./check-ballots.rules.ts";
+import { detectBoxTampering, sessionListDigest, votersDigest, findBallotBoxProblem } from "./check-ballots.rules.ts";
 import { tallyRound } from "./tally.rules.ts";
 
 /**
@@ -27,14 +18,7 @@ import { tallyRound } from "./tally.rules.ts";
 export async function countRound(
   deps: Pick<
     Deps,
-    | "ballotBoxes"
-    | "ballotKeys"
-    | "ballotEncryptor"
-    | "clock"
-    | "hasher"
-    | "nominations"
-    | "random"
-    | "seating"
+    "ballotBoxes" | "ballotKeys" | "ballotEncryptor" | "clock" | "hasher" | "nominations" | "random" | "seating"
   >,
   storedSession: Session,
   round: number,
@@ -42,8 +26,7 @@ export async function countRound(
 ): Promise<SessionResult> {
   const { ballotBoxes, ballotKeys, ballotEncryptor, random, clock, hasher } = deps;
   const key = storedSession.keys.find((roundKey) => roundKey.round === round);
-  if (!key)
-    throw new IllegalMove(`Round ${round} of session ${storedSession.id} has no ballot key`);
+  if (!key) throw new IllegalMove(`Round ${round} of session ${storedSession.id} has no ballot key`);
 
   const box = await ballotBoxes.close(storedSession.id, round, clock.now());
   // Read after closing the box, when mandates and seat successions can no longer change.
@@ -54,9 +37,7 @@ export async function countRound(
   const markers = tookPart.map(({ personId }) => personId);
   const { ballots, refused, stamped } = await ballotKeys.decryptBallots(sealed, key, session.id);
   const damage = stamped ? detectBoxTampering({ box, markers, ballots }, refused) : undefined;
-  const problem = damage
-    ? undefined
-    : findBallotBoxProblem(session, round, { box, markers, ballots });
+  const problem = damage ? undefined : findBallotBoxProblem(session, round, { box, markers, ballots });
   if (problem !== undefined) throw new IllegalMove(problem);
 
   const excluded = await loadExcludedNominees(deps, session, round);
@@ -70,9 +51,7 @@ export async function countRound(
     damaged: damage !== undefined,
   });
   const offBallot = withdrawnIds(session, round);
-  const withdrawn = candidates
-    .map(({ nominationId }) => nominationId)
-    .filter((id) => offBallot.has(id));
+  const withdrawn = candidates.map(({ nominationId }) => nominationId).filter((id) => offBallot.has(id));
   const result: Omit<SessionResult, "digest"> = {
     round,
     ...numbers,
@@ -93,9 +72,7 @@ export async function countRound(
       );
       return {
         ...counted,
-        reasons: random.shuffle(
-          votes.flatMap(({ answer }) => (answer.choice === "return" ? [answer.reason] : [])),
-        ),
+        reasons: random.shuffle(votes.flatMap(({ answer }) => (answer.choice === "return" ? [answer.reason] : []))),
         entries: random.shuffle(
           votes.map(({ answer, receipt }) => ({
             code: ballotEncryptor.deriveEntryCode(receipt, counted.nominationId),
@@ -108,8 +85,5 @@ export async function countRound(
   return { ...result, digest: hasher(canonicalJson(result)) };
 }
 
-const omitRoundKey = <Item extends Mandate | Succession>({
-  sessionId: _sessionId,
-  round: _round,
-  ...item
-}: Item) => item;
+const omitRoundKey = <Item extends Mandate | Succession>({ sessionId: _sessionId, round: _round, ...item }: Item) =>
+  item;

@@ -1,10 +1,10 @@
 import type { Session } from "../../../schemas/votes/session.ts";
-import { receiptMessages } from "../ballot/receipts/receipts.messages.ts";
-import { publishedResults } from "./secrecy.rules.ts";
-import { voteMessages } from "../session/votes.messages.ts";
-import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { FoldedList } from "../../platform/components/folded-list.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { receiptMessages } from "../ballot/receipts/receipts.messages.ts";
+import { voteMessages } from "../session/votes.messages.ts";
 import { provinceLookup } from "./folded-results.page.tsx";
+import { publishedResults } from "./secrecy.rules.ts";
 
 type Props = {
   readonly session: Pick<Session, "candidates" | "results">;
@@ -36,8 +36,7 @@ export const PublishedVoteLists = ({ session, ownCodes }: Props) => {
                 part.map(({ name, entries, why, withheld: isWithheld }) =>
                   isWithheld ? (
                     <p>
-                      {name}:{" "}
-                      {why === "withdrawn" ? voteMessages[language].why.withdrawn() : withheld}
+                      {name}: {why === "withdrawn" ? voteMessages[language].why.withdrawn() : withheld}
                     </p>
                   ) : (
                     <details>

@@ -1,34 +1,25 @@
 import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
-import type { Session } from "../../../schemas/votes/session.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { closeOfBusiness, dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { changeClosingTime } from "../session/update-session.ts";
-import { loadPendingBallots } from "../turnout/pending-ballots.ts";
 import { loadMandates } from "../seats/seats.ts";
+import { changeClosingTime } from "../session/update-session.ts";
 import { loadUnreachedVoters } from "../turnout/load-unreached.ts";
+import { loadPendingBallots } from "../turnout/pending-ballots.ts";
 
 /**
  * Extends an expired round, a limited number of times, if a voter's invitation was not delivered in
  * time. It ignores whether that voter has voted, so the extension does not reveal it.
  */
 export async function extendForUnreachedVoters(
-  deps: Pick<
-    Deps,
-    "ballotBoxes" | "clock" | "mailRecords" | "nominations" | "registry" | "seating" | "sessions"
-  >,
+  deps: Pick<Deps, "ballotBoxes" | "clock" | "mailRecords" | "nominations" | "registry" | "seating" | "sessions">,
   session: Session,
 ): Promise<void> {
   const { id, round, closesAt: from, closedEarly, extensions = [] } = session;
   const at = deps.clock.now();
-  const extensionCount = extensions.filter(
-    (extension) => extension.round === round && extension.unreached,
-  ).length;
-  if (
-    from > at ||
-    closedEarly?.round === round ||
-    extensionCount >= sessionRules.maxAutoExtensions
-  ) {
+  const extensionCount = extensions.filter((extension) => extension.round === round && extension.unreached).length;
+  if (from > at || closedEarly?.round === round || extensionCount >= sessionRules.maxAutoExtensions) {
     return;
   }
   // An invitation that the index still misses is too new to have reached its voter.
@@ -36,9 +27,7 @@ export async function extendForUnreachedVoters(
   const mandates = await loadMandates(deps, session, round);
   const unreached = await loadUnreachedVoters(deps, session, records, mandates);
   if (unreached.length === 0 || (await loadPendingBallots(deps, session)).canCloseEarly) return;
-  const to = closeOfBusiness(
-    toLocalDate(dueAfterWorkingDays(at, sessionRules.autoExtensionWorkingDays)),
-  );
+  const to = closeOfBusiness(toLocalDate(dueAfterWorkingDays(at, sessionRules.autoExtensionWorkingDays)));
   const names = unreached.map(({ name }) => name);
   await changeClosingTime(
     deps,
@@ -46,10 +35,7 @@ export async function extendForUnreachedVoters(
     to,
     (latest) => ({
       ...latest,
-      extensions: [
-        ...(latest.extensions ?? []),
-        { by: "system", at, round, from, to, unreached: names },
-      ],
+      extensions: [...(latest.extensions ?? []), { by: "system", at, round, from, to, unreached: names }],
     }),
     true,
   );

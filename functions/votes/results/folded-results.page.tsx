@@ -8,11 +8,8 @@ import { finalResults, resultAward } from "./results.rules.ts";
 import type { PublishedResult } from "./secrecy.rules.ts";
 
 export function provinceLookup({ candidates }: Pick<Session, "candidates">) {
-  const provinces = new Map(
-    candidates.map(({ nominationId, province }) => [nominationId, province]),
-  );
-  return ({ nominationId }: { readonly nominationId: string }): string =>
-    provinces.get(nominationId) ?? "";
+  const provinces = new Map(candidates.map(({ nominationId, province }) => [nominationId, province]));
+  return ({ nominationId }: { readonly nominationId: string }): string => provinces.get(nominationId) ?? "";
 }
 
 type Props = {

@@ -1,18 +1,14 @@
-import { loadActingOpener, loadOverseerSeat } from "../session/find-session.ts";
-import type { Session } from "../../../schemas/votes/session.ts";
+import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
+import { roundVoters } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { roundVoters } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { withCountedElectorate } from "../seats/seats.rules.ts";
-import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
-import type { SessionMailRecipient } from "../session/session.mails.ts";
-import {
-  buildVoterResultMail,
-  buildOpenerResultMail,
-  buildSessionCancelledMail,
-} from "./results.mails.ts";
+import { loadActingOpener, loadOverseerSeat } from "../session/find-session.ts";
 import { loadSeatedMembers } from "../session/seated-members.ts";
+import type { SessionMailRecipient } from "../session/session.mails.ts";
+import { buildVoterResultMail, buildOpenerResultMail, buildSessionCancelledMail } from "./results.mails.ts";
 
 /** Emails the result to the opener, the voters and their deputies. */
 export async function notifyResult(
@@ -24,9 +20,7 @@ export async function notifyResult(
   await mapInBatches(
     listVotersExcept(openerId, announced),
     (voter) =>
-      deps.mailer.send(
-        buildVoterResultMail(announced, voter, deps.publicUrl, linkHolderIds.has(voter.personId)),
-      ),
+      deps.mailer.send(buildVoterResultMail(announced, voter, deps.publicUrl, linkHolderIds.has(voter.personId))),
     5,
   );
 }
@@ -42,23 +36,14 @@ export const notifyCancellation = async (
   const { mailer, publicUrl } = deps;
   await deps.links.revoke(session.id, "cancelled", { purpose: "ballot" });
   const { round } = session;
-  const voters = [
-    ...roundVoters(session, round),
-    ...roundVoters(withCurrentHolders(session), round),
-  ];
+  const voters = [...roundVoters(session, round), ...roundVoters(withCurrentHolders(session), round)];
   const recipients = [
     ...(await loadSeatedMembers(deps, session, voters)),
     ...(await loadOpenerAndOverseers(deps, session)),
   ];
   const seen = new Set<string>();
-  const uniqueRecipients = recipients.filter(
-    ({ personId }) => !seen.has(personId) && seen.add(personId),
-  );
-  await mapInBatches(
-    uniqueRecipients,
-    (to) => mailer.send(buildSessionCancelledMail(session, to, publicUrl)),
-    5,
-  );
+  const uniqueRecipients = recipients.filter(({ personId }) => !seen.has(personId) && seen.add(personId));
+  await mapInBatches(uniqueRecipients, (to) => mailer.send(buildSessionCancelledMail(session, to, publicUrl)), 5);
   const { taskToken, ...withoutToken } = session;
   if (taskToken !== undefined) await deps.sessions.save(withoutToken);
 };
@@ -70,9 +55,11 @@ const loadOpenerAndOverseers = async (
   const opener = await loadActingOpener({ clock, registry }, session);
   const seat = await loadOverseerSeat({ registry }, session);
   const desk = await registry.listSeatHolders(seat, toLocalDate(clock.now()));
-  return [...(opener ? [opener] : []), ...desk.map(({ person }) => person)].map(
-    ({ id, name, email }) => ({ personId: id, name, email }),
-  );
+  return [...(opener ? [opener] : []), ...desk.map(({ person }) => person)].map(({ id, name, email }) => ({
+    personId: id,
+    name,
+    email,
+  }));
 };
 
 const notifyOpener = async (
@@ -92,9 +79,7 @@ const loadLinkHolderIds = async (
   session: Session,
 ): Promise<ReadonlySet<string>> => {
   // A successor to a seat that had already voted got no link.
-  const counted = session.results.flatMap(
-    (result) => withCountedElectorate(session, result).electorate,
-  );
+  const counted = session.results.flatMap((result) => withCountedElectorate(session, result).electorate);
   const memberIds = (await loadSeatedMembers(deps, session, counted)).map((one) => one.personId);
   const deputies = session.results
     .flatMap(({ mandates = [] }) => mandates)
@@ -106,10 +91,7 @@ const loadLinkHolderIds = async (
  * Returns everyone invited to vote in any round, without duplicates. Excludes the opener, who gets
  * a separate email.
  */
-const listVotersExcept = (
-  openedBy: string | undefined,
-  session: Session,
-): SessionMailRecipient[] => {
+const listVotersExcept = (openedBy: string | undefined, session: Session): SessionMailRecipient[] => {
   const deputies = session.results
     .flatMap(({ mandates = [] }) => mandates)
     .map(({ deputyId, name, email }) => ({ personId: deputyId, name, email }));

@@ -8,9 +8,7 @@ type Contender = Pick<Candidate, "nominationId" | "appraisedScore"> & {
 };
 
 export const isPreferred = ({ workers }: Candidate, { womenFirst }: VoteRule): boolean =>
-  workers !== undefined &&
-  womenFirst !== undefined &&
-  workers.women * 100 >= womenFirst.percent * workers.all;
+  workers !== undefined && womenFirst !== undefined && workers.women * 100 >= womenFirst.percent * workers.all;
 
 /**
  * The rank of a nominee who passed the threshold, and whether it wins one of the limited places.
@@ -33,32 +31,15 @@ const isAhead = (a: Contender, b: Contender): boolean =>
  * If there are too few places for all of them, those with the legal preference go first; any who
  * still cannot be separated remain tied.
  */
-export const allocatePlaces = (
-  contenders: readonly Contender[],
-  quota: Quota,
-): ReadonlyMap<string, Placement> =>
-  new Map(
-    contenders.map((contender) => [
-      contender.nominationId,
-      rankContender(contender, contenders, quota),
-    ]),
-  );
+export const allocatePlaces = (contenders: readonly Contender[], quota: Quota): ReadonlyMap<string, Placement> =>
+  new Map(contenders.map((contender) => [contender.nominationId, rankContender(contender, contenders, quota)]));
 
-const rankContender = (
-  contender: Contender,
-  contenders: readonly Contender[],
-  quota: Quota,
-): Placement => {
+const rankContender = (contender: Contender, contenders: readonly Contender[], quota: Quota): Placement => {
   const aheadCount = contenders.filter((other) => isAhead(other, contender)).length;
-  const equal = contenders.filter(
-    (other) => !isAhead(other, contender) && !isAhead(contender, other),
-  );
+  const equal = contenders.filter((other) => !isAhead(other, contender) && !isAhead(contender, other));
   const samePreference = equal.filter(({ preferred }) => preferred === contender.preferred);
-  const byLaw =
-    placeOutcome(aheadCount, equal.length, quota) === "tied" &&
-    samePreference.length < equal.length;
-  const first =
-    byLaw && !contender.preferred ? aheadCount + equal.length - samePreference.length : aheadCount;
+  const byLaw = placeOutcome(aheadCount, equal.length, quota) === "tied" && samePreference.length < equal.length;
+  const first = byLaw && !contender.preferred ? aheadCount + equal.length - samePreference.length : aheadCount;
   const place = placeOutcome(first, byLaw ? samePreference.length : equal.length, quota);
   return { rank: first + 1, place, byLaw };
 };
@@ -67,11 +48,7 @@ const rankContender = (
  * Returns the placement of `tiedCount` equally ranked nominees that have `aheadCount` nominees
  * ahead of them.
  */
-const placeOutcome = (
-  aheadCount: number,
-  tiedCount: number,
-  { places, flags }: Quota,
-): Placement["place"] => {
+const placeOutcome = (aheadCount: number, tiedCount: number, { places, flags }: Quota): Placement["place"] => {
   if (aheadCount + tiedCount <= flags) return "taken";
   if (aheadCount >= flags && aheadCount + tiedCount <= places) return "runner-up";
   return aheadCount < places ? "tied" : "beyond";

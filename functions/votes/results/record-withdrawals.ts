@@ -3,16 +3,13 @@ import type { BlocMeeting } from "../../../schemas/votes/bloc-meeting.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
+import { loadSeatedMembers } from "../session/seated-members.ts";
 import { loadExcludedNominees, loadExclusions } from "../session/session-nominations.ts";
 import { updateSession } from "../session/update-session.ts";
 import { buildWithdrawalMail } from "./withdrawal.mails.ts";
 import { isResultPending, withMeetingWithdrawals, withWithdrawals } from "./withdrawal.rules.ts";
-import { loadSeatedMembers } from "../session/seated-members.ts";
 
-export type WithdrawalDeps = Pick<
-  Deps,
-  "clock" | "mailer" | "nominations" | "registry" | "sessions"
->;
+export type WithdrawalDeps = Pick<Deps, "clock" | "mailer" | "nominations" | "registry" | "sessions">;
 
 /**
  * Marks the nominees that have left a session's vote, and notifies the members of an open round.
@@ -53,8 +50,7 @@ export async function removeFromVote(
   const unfinished = await deps.sessions.listUnfinished();
   for (const summary of unfinished.filter((item) => item.seasonId === seasonId)) {
     const session = await deps.sessions.find(summary.id);
-    if (session?.candidates.some(({ nominationId }) => nominationId === id))
-      await recordWithdrawals(deps, session);
+    if (session?.candidates.some(({ nominationId }) => nominationId === id)) await recordWithdrawals(deps, session);
   }
 }
 

@@ -1,19 +1,14 @@
+import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
 import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
 import type { Mail } from "../../../schemas/messaging/mail.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { addSeconds, toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
 import type { MailBlock } from "../../platform/mails/mail-body.ts";
-import { addSeconds, toLocalDate, formatLongDate } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
-import { finalResults, findFailedQuorum, describeResult, resultAward } from "./results.rules.ts";
-import {
-  paragraph,
-  sessionFactsBlock,
-  buildSessionMail,
-  type SessionMailRecipient,
-} from "../session/session.mails.ts";
-import { voteMessages } from "../session/votes.messages.ts";
-import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
 import { abridgeList } from "../../platform/messages/long-list.messages.ts";
+import { paragraph, sessionFactsBlock, buildSessionMail, type SessionMailRecipient } from "../session/session.mails.ts";
+import { voteMessages } from "../session/votes.messages.ts";
+import { finalResults, findFailedQuorum, describeResult, resultAward } from "./results.rules.ts";
 
 const messages = {
   subject: (title: string) => `Đã có kết quả: ${title}`,
@@ -22,8 +17,7 @@ const messages = {
   total: (award: string, chosen: number, all: number) => `${award}: ${chosen}/${all} được chọn.`,
   button: "Xem kết quả và biên bản",
   next: "Ông/bà không cần làm gì thêm. Biên bản có thể tải về từ trang kết quả để ký.",
-  voterIntro:
-    "Phiên bỏ phiếu mà ông/bà được mời tham gia đã đóng và đã kiểm phiếu. Kết quả như sau:",
+  voterIntro: "Phiên bỏ phiếu mà ông/bà được mời tham gia đã đóng và đã kiểm phiếu. Kết quả như sau:",
   check:
     "Nếu đã bỏ phiếu, ông/bà có thể dùng mã biên nhận trong thư “Đã nhận phiếu của ông/bà” để tự kiểm tra rằng phiếu của mình được đếm đúng. Không cần đăng nhập.",
   checkButton: "Kiểm tra phiếu bằng mã biên nhận",
@@ -41,11 +35,7 @@ const messages = {
 };
 
 /** Builds the result email for the person who opened the session. */
-export const buildOpenerResultMail = (
-  session: Session,
-  to: SessionMailRecipient,
-  publicUrl: string,
-): Mail => ({
+export const buildOpenerResultMail = (session: Session, to: SessionMailRecipient, publicUrl: string): Mail => ({
   ...buildSessionMail(
     session,
     "session-announced",
@@ -88,9 +78,7 @@ export const buildVoterResultMail = (
       buildResultList(session),
       paragraph(messages.check),
       { kind: "button", label: messages.checkButton, url },
-      ...(hasLiveLink
-        ? [paragraph(messages.linkValidity(formatLongDate(toLocalDate(linksExpireAt), "vi")))]
-        : []),
+      ...(hasLiveLink ? [paragraph(messages.linkValidity(formatLongDate(toLocalDate(linksExpireAt), "vi")))] : []),
     ],
   );
   return { ...mail, mayWait: true, summary: formatSummary(session) };
@@ -99,15 +87,10 @@ export const buildVoterResultMail = (
 /** The totals per award, and the first of those who were not chosen. Without a quorum, only that. */
 function summariseResults(session: Session): [totals: string[], names: string[]] {
   const failed = findFailedQuorum(session);
-  if (failed)
-    return [[voteMessages.vi.noQuorum(failed.present, failed.mayVote, failed.quorum)], []];
+  if (failed) return [[voteMessages.vi.noQuorum(failed.present, failed.mayVote, failed.quorum)], []];
   const results = finalResults(session);
   const totals = [...Map.groupBy(results, resultAward)].map(([award, all]) =>
-    messages.total(
-      shortAwardName(award).vi,
-      all.filter(({ outcome }) => outcome === "chosen").length,
-      all.length,
-    ),
+    messages.total(shortAwardName(award).vi, all.filter(({ outcome }) => outcome === "chosen").length, all.length),
   );
   const others = results
     .filter(({ outcome }) => outcome !== "chosen")
@@ -138,11 +121,7 @@ const buildResultList = (session: Session): MailBlock => ({
 });
 
 /** Builds the email that notifies a voter or the desk of a cancelled session. */
-export const buildSessionCancelledMail = (
-  session: Session,
-  to: SessionMailRecipient,
-  publicUrl: string,
-): Mail => {
+export const buildSessionCancelledMail = (session: Session, to: SessionMailRecipient, publicUrl: string): Mail => {
   const { subject, intro, reason, secrecyNote, next, see } = messages.cancelled;
   return buildSessionMail(
     session,

@@ -1,15 +1,11 @@
 import { type AwardCode, runnerUpOf } from "../../../schemas/catalogue/awards.ts";
 import { womenFirst } from "../../../schemas/catalogue/votes/vote-rules.ts";
 import type { Language } from "../../../schemas/primitives.ts";
+import { freePlacesInRound, type SessionPlaces, withdrawnIds } from "../../../schemas/rules/votes/rounds.rules.ts";
 import type { CandidateResult, Session } from "../../../schemas/votes/session.ts";
-import {
-  freePlacesInRound,
-  type SessionPlaces,
-  withdrawnIds,
-} from "../../../schemas/rules/votes/rounds.rules.ts";
 import { blocVoteMessages } from "../session/bloc-votes.messages.ts";
-import { publishedResults, type PublishedResult } from "./secrecy.rules.ts";
 import { voteMessages } from "../session/votes.messages.ts";
+import { publishedResults, type PublishedResult } from "./secrecy.rules.ts";
 
 /**
  * Returns each nominee's final result, in list order: that of its last round, with the chair's
@@ -22,10 +18,7 @@ export const finalResults = (session: CountedSession): PublishedResult[] =>
   );
 
 /** Returns the award that a chosen nominee is proposed for. */
-export const resultAward = ({
-  award,
-  runnerUp,
-}: Pick<CandidateResult, "award" | "runnerUp">): AwardCode =>
+export const resultAward = ({ award, runnerUp }: Pick<CandidateResult, "award" | "runnerUp">): AwardCode =>
   (runnerUp && runnerUpOf(award)) ?? award;
 
 /**
@@ -42,30 +35,17 @@ type CountedSession = Pick<
   "allianceId" | "candidates" | "results" | "chairDecision" | "chairWait" | "heldBack" | "withdrawn"
 >;
 
-const lastResults = (
-  session: CountedSession,
-  counted: readonly PublishedResult[],
-): PublishedResult[] =>
+const lastResults = (session: CountedSession, counted: readonly PublishedResult[]): PublishedResult[] =>
   session.candidates.flatMap(({ nominationId }) => {
     const last = counted.findLast((result) => result.nominationId === nominationId);
-    return last
-      ? applyWithdrawal(session, applyHoldBack(session, applyChairDecision(session, last)))
-      : [];
+    return last ? applyWithdrawal(session, applyHoldBack(session, applyChairDecision(session, last))) : [];
   });
 
 /** A nominee can withdraw after its count, during a second round or the chair's tie-break. */
-const applyWithdrawal = (
-  session: Pick<Session, "withdrawn">,
-  result: CandidateResult,
-): CandidateResult =>
-  withdrawnIds(session).has(result.nominationId)
-    ? { ...result, outcome: "not-chosen", why: "withdrawn" }
-    : result;
+const applyWithdrawal = (session: Pick<Session, "withdrawn">, result: CandidateResult): CandidateResult =>
+  withdrawnIds(session).has(result.nominationId) ? { ...result, outcome: "not-chosen", why: "withdrawn" } : result;
 
-const applyHoldBack = (
-  { heldBack: held }: Pick<Session, "heldBack">,
-  result: CandidateResult,
-): CandidateResult =>
+const applyHoldBack = ({ heldBack: held }: Pick<Session, "heldBack">, result: CandidateResult): CandidateResult =>
   held?.nominationIds.includes(result.nominationId) === true
     ? { ...result, outcome: "waiting", why: "frozen" }
     : result;
@@ -89,9 +69,7 @@ const applyChairDecision = (
       ...(isRunnerUp && { runnerUp: true }),
     };
   }
-  return chairWait?.lapsed === undefined
-    ? result
-    : { ...result, outcome: "waiting", why: "chair-silent" };
+  return chairWait?.lapsed === undefined ? result : { ...result, outcome: "waiting", why: "chair-silent" };
 };
 
 /**
@@ -110,9 +88,7 @@ type FinalTie = {
 export const findFinalTie = (session: SessionPlaces): FinalTie | undefined => {
   const last = session.results.at(-1);
   if (!last) return undefined;
-  const tied = last.candidates.filter(
-    ({ outcome, why }) => outcome === "not-chosen" && why === "tie-at-last-place",
-  );
+  const tied = last.candidates.filter(({ outcome, why }) => outcome === "not-chosen" && why === "tie-at-last-place");
   const places = freePlacesInRound(session, last.round + 1) ?? 0;
   return tied.length > 0 && places > 0 ? { tied, places } : undefined;
 };
@@ -148,9 +124,7 @@ export const describeResult = (
 ): string =>
   result.withheld && !sentencesWithoutCounts.has(result.why)
     ? voteMessages[language].withheld
-    : { ...voteMessages[language].why, ...(result.inBloc && blocVoteMessages[language].why) }[
-        result.why
-      ]({
+    : { ...voteMessages[language].why, ...(result.inBloc && blocVoteMessages[language].why) }[result.why]({
         ...result,
         rank: result.rank ?? 0,
         law: womenFirst,
@@ -161,11 +135,7 @@ export const describeResult = (
       });
 
 /** Returns the last round of a session that decided nothing because too few voted. */
-export function findFailedQuorum({
-  results,
-}: Pick<Session, "results">): Session["results"][number] | undefined {
-  const hasFailed = results.every(
-    ({ quorate, mayVote, damage }) => !quorate && mayVote > 0 && !damage,
-  );
+export function findFailedQuorum({ results }: Pick<Session, "results">): Session["results"][number] | undefined {
+  const hasFailed = results.every(({ quorate, mayVote, damage }) => !quorate && mayVote > 0 && !damage);
   return hasFailed ? results.at(-1) : undefined;
 }

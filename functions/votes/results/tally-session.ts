@@ -1,19 +1,19 @@
 import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { Session, SessionResult } from "../../../schemas/votes/session.ts";
 import { TallySessionInput, TallySessionOutput } from "../../../schemas/runtime/steps.ts";
-import * as providers from "../../adapters/providers.ts";
-import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { addSeconds, secondsBetween } from "../../../schemas/values/dates.ts";
 import { deadlineInWorkingHours } from "../../../schemas/values/working-days.ts";
+import type { Session, SessionResult } from "../../../schemas/votes/session.ts";
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { IllegalMove, NotFound } from "../../platform/pure/errors.ts";
 import { step } from "../../platform/step.ts";
-import { finalizeCancellation } from "../session/update-session.ts";
-import { findFinalTie } from "./results.rules.ts";
-import { countRound } from "./count-round.ts";
-import { castWrittenOpinions } from "./cast-written-opinions.ts";
-import { extendForUnreachedVoters } from "./extend-for-unreached.ts";
 import { extendForDowntime } from "../session/manage/extend-for-downtime.ts";
+import { finalizeCancellation } from "../session/update-session.ts";
+import { castWrittenOpinions } from "./cast-written-opinions.ts";
+import { countRound } from "./count-round.ts";
+import { extendForUnreachedVoters } from "./extend-for-unreached.ts";
+import { findFinalTie } from "./results.rules.ts";
 
 const dependencies = [
   providers.ballotBoxes,
@@ -83,17 +83,11 @@ const withRoundResult = (
 };
 
 /** Returns the step output that tells the workflow how to continue after a count. */
-const toStepOutput = (
-  { state, round, closesAt }: Session,
-  countedRound: number,
-  now: Instant,
-): TallySessionOutput => {
+const toStepOutput = ({ state, round, closesAt }: Session, countedRound: number, now: Instant): TallySessionOutput => {
   if (round > countedRound) {
     return { outcome: "second-round", round, secondsToAnswer: secondsBetween(now, closesAt) };
   }
-  return state === "tied"
-    ? { outcome: "tied", secondsToAnswer: sessionRules.secondsForChair }
-    : { outcome: "final" };
+  return state === "tied" ? { outcome: "tied", secondsToAnswer: sessionRules.secondsForChair } : { outcome: "final" };
 };
 
 export const handler = step({

@@ -1,13 +1,13 @@
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { BallotAnswer } from "../../../schemas/votes/ballot-answer.ts";
-import type { Candidate, CandidateResult, Session } from "../../../schemas/votes/session.ts";
-import { sessionRule } from "../session/applicable-rule.rules.ts";
 import {
   roundCandidates,
   hasLimitedPlaces,
   roundPlacePools,
   roundVoters,
 } from "../../../schemas/rules/votes/rounds.rules.ts";
+import type { BallotAnswer } from "../../../schemas/votes/ballot-answer.ts";
+import type { Candidate, CandidateResult, Session } from "../../../schemas/votes/session.ts";
+import { sessionRule } from "../session/applicable-rule.rules.ts";
 import { type Placement, allocatePlaces, isPreferred } from "./ranking.rules.ts";
 import { type VoteCount, countVotes, quorumForList } from "./thresholds.rules.ts";
 
@@ -88,9 +88,7 @@ export const tallyRound = (input: TallyInput): TallyResult => {
   });
   const contenders = counts
     .filter(({ enoughBallots }) => enoughBallots)
-    .filter(
-      ({ candidate, count }) => hasLimitedPlaces(candidate) && mayWin(count, candidate, exclusions),
-    )
+    .filter(({ candidate, count }) => hasLimitedPlaces(candidate) && mayWin(count, candidate, exclusions))
     .map(({ candidate, rule, count }) => ({
       ...candidate,
       appraisedScore: rule.ties === "by-score" ? candidate.appraisedScore : undefined,

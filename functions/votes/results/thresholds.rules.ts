@@ -31,25 +31,13 @@ export const quorumForList = (
   const mayVote = electorate.filter((voter) =>
     candidates.some(({ nominationId }) => !voter.recusedFrom.includes(nominationId)),
   ).length;
-  return Math.max(
-    0,
-    ...candidates.map(({ award }) => requiredQuorum(sessionRule(rules, award, day), mayVote)),
-  );
+  return Math.max(0, ...candidates.map(({ award }) => requiredQuorum(sessionRule(rules, award, day), mayVote)));
 };
 
 /** One nominee's vote counts, before the quorum and the quota are applied. */
 export type VoteCount = Pick<
   CandidateResult,
-  | "agree"
-  | "disagree"
-  | "returned"
-  | "abstain"
-  | "recused"
-  | "absent"
-  | "members"
-  | "basis"
-  | "needed"
-  | "unanimous"
+  "agree" | "disagree" | "returned" | "abstain" | "recused" | "absent" | "members" | "basis" | "needed" | "unanimous"
 > & {
   readonly passed: boolean;
   /** Enough members asked for a supplement. */
@@ -68,8 +56,7 @@ export const countVotes = (
   rule: VoteRule,
 ): VoteCount => {
   const votes = answers.filter((answer) => answer.nominationId === nominationId);
-  const countChoice = (choice: BallotAnswer["choice"]) =>
-    votes.filter((answer) => answer.choice === choice).length;
+  const countChoice = (choice: BallotAnswer["choice"]) => votes.filter((answer) => answer.choice === choice).length;
   const members = electorate.length;
   const recused = electorate.filter((voter) => voter.recusedFrom.includes(nominationId)).length;
   // Votes can exceed members if a voter marker was removed and that member voted again.

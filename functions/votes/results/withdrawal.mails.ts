@@ -1,6 +1,7 @@
 import type { Mail } from "../../../schemas/messaging/mail.ts";
 import { freePlacesInRound } from "../../../schemas/rules/votes/rounds.rules.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
+import { abridgeNames } from "../../platform/messages/long-list.messages.ts";
 import {
   buildSessionMail,
   deadlineRow,
@@ -8,7 +9,6 @@ import {
   sessionFactsBlock,
   type SessionMailRecipient,
 } from "../session/session.mails.ts";
-import { abridgeNames } from "../../platform/messages/long-list.messages.ts";
 
 const messages = {
   subject: (title: string) => `Có đối tượng rút hồ sơ: ${title}`,
@@ -27,9 +27,7 @@ const messages = {
 export function buildWithdrawalMail(session: Session, to: SessionMailRecipient): Mail {
   const { id, round, title, candidates, withdrawn = [] } = session;
   const names = candidates
-    .filter(({ nominationId }) =>
-      withdrawn.some((item) => item.nominationId === nominationId && item.round === round),
-    )
+    .filter(({ nominationId }) => withdrawn.some((item) => item.nominationId === nominationId && item.round === round))
     .map(({ name }) => name);
   const places = freePlacesInRound(session, round);
   return buildSessionMail(

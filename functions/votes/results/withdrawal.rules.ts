@@ -12,11 +12,7 @@ export const isResultPending = ({ state, chairDecision, chairWait }: Session): b
  * Marks the nominees that are `gone` as withdrawn, except those that an earlier round has already
  * turned down. Returns undefined if there is nothing to mark.
  */
-export function withWithdrawals(
-  session: Session,
-  gone: ReadonlySet<string>,
-  at: Instant,
-): Session | undefined {
+export function withWithdrawals(session: Session, gone: ReadonlySet<string>, at: Instant): Session | undefined {
   if (!isResultPending(session)) return undefined;
   const turnedDown = finalResults(session)
     .filter(({ outcome, why }) => outcome !== "chosen" && why !== "tie-at-last-place")
@@ -32,20 +28,13 @@ export function withWithdrawals(
  * Applies a ballot's rule to a meeting that awaits confirmation: a nominee that is `gone` takes no
  * place, and those ranked behind it move up. Returns undefined if there is nothing to mark.
  */
-export function withMeetingWithdrawals(
-  meeting: BlocMeeting,
-  gone: ReadonlySet<string>,
-): BlocMeeting | undefined {
+export function withMeetingWithdrawals(meeting: BlocMeeting, gone: ReadonlySet<string>): BlocMeeting | undefined {
   const isNew = meeting.entries.some((one) => gone.has(one.nominationId) && !one.withdrawn);
   if (meeting.state !== "waiting" || !isNew) return undefined;
   const places = meeting.entries
-    .flatMap(({ rank, runnerUp }) =>
-      rank === undefined ? [] : { rank, ...(runnerUp && { runnerUp }) },
-    )
+    .flatMap(({ rank, runnerUp }) => (rank === undefined ? [] : { rank, ...(runnerUp && { runnerUp }) }))
     .toSorted((a, b) => a.rank - b.rank);
-  const vacated = meeting.entries.flatMap(({ nominationId, rank }) =>
-    gone.has(nominationId) ? (rank ?? []) : [],
-  );
+  const vacated = meeting.entries.flatMap(({ nominationId, rank }) => (gone.has(nominationId) ? (rank ?? []) : []));
   const entries = meeting.entries.map(({ rank, runnerUp: _runnerUp, ...entry }) => {
     const withdrawn = gone.has(entry.nominationId) && ({ withdrawn: true } as const);
     if (rank === undefined) return { ...entry, ...withdrawn };

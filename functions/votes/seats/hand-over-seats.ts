@@ -1,17 +1,14 @@
 import type { Mandate, Succession } from "../../../schemas/ballots/ballot-box.ts";
 import type { Person, Seat } from "../../../schemas/registry/registry.ts";
+import { withCurrentHolders, withSeatHolder } from "../../../schemas/rules/votes/current-voters.rules.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { SeatHandover } from "../../../schemas/votes/session-actions.ts";
 import type { Session, Voter } from "../../../schemas/votes/session.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { updateSession } from "../session/update-session.ts";
 import { ballotUrlTemplate, buildBallotLink } from "../ballot/ballot-link.ts";
+import { updateSession } from "../session/update-session.ts";
 import { buildMandateEndedMail, buildSeatHandoverMail } from "./seats.mails.ts";
-import {
-  withCurrentHolders,
-  withSeatHolder,
-} from "../../../schemas/rules/votes/current-voters.rules.ts";
 import {
   exceedsHandoverLimit,
   findSuccessionObstacle,
@@ -49,15 +46,10 @@ type SessionHandoverResult = {
  * voted. Idempotent.
  */
 export async function handOverSeatInSessions(
-  deps: Pick<
-    Deps,
-    "ballotBoxes" | "clock" | "mailer" | "publicUrl" | "registry" | "seating" | "sessions"
-  >,
+  deps: Pick<Deps, "ballotBoxes" | "clock" | "mailer" | "publicUrl" | "registry" | "seating" | "sessions">,
   handOver: SeatHandOver,
 ): Promise<SessionHandoverResult[]> {
-  const handOverInSession = async (
-    session: Session,
-  ): Promise<SessionHandoverResult | undefined> => {
+  const handOverInSession = async (session: Session): Promise<SessionHandoverResult | undefined> => {
     const listedVoter = findListedSeat(session, handOver);
     if (!listedVoter) return undefined;
     const handover = await buildHandover(deps, session, listedVoter, handOver);
@@ -76,9 +68,7 @@ export async function handOverSeatInSessions(
     return { session: recorded, outcome: transfer.outcome };
   };
 
-  const open = (await listSessionsOfSeat(deps, handOver.seat)).filter(
-    ({ state }) => state === "open",
-  );
+  const open = (await listSessionsOfSeat(deps, handOver.seat)).filter(({ state }) => state === "open");
   const results = await mapInBatches(open, async ({ id }) => {
     const session = await deps.sessions.find(id);
     return session?.state === "open" ? handOverInSession(session) : undefined;
@@ -90,18 +80,14 @@ export async function handOverSeatInSessions(
  * Finds the seat's entry in the electorate: the one held by the previous holder or, on a retry,
  * already handed to the new one.
  */
-const findListedSeat = (
-  session: Session,
-  { seat, from, next }: SeatHandOver,
-): Voter | undefined => {
+const findListedSeat = (session: Session, { seat, from, next }: SeatHandOver): Voter | undefined => {
   const sameSeat = session.electorate.filter(
     ({ role, organisationId }) => role === seat.role && organisationId === seat.organisationId,
   );
   return (
     sameSeat.find((listedVoter) => currentHolderId(session, listedVoter) === from) ??
     sameSeat.find(
-      (listedVoter) =>
-        listedVoter.personId !== next.id && currentHolderId(session, listedVoter) === next.id,
+      (listedVoter) => listedVoter.personId !== next.id && currentHolderId(session, listedVoter) === next.id,
     )
   );
 };
@@ -142,9 +128,7 @@ export async function transferSeatVotes(
   deps: Pick<Deps, "ballotBoxes" | "clock" | "mailer" | "seating" | "sessions">,
   session: Session,
 ): Promise<VoteTransfer[]> {
-  const latestBySeat = new Map(
-    (session.passed ?? []).map((handover) => [handover.memberId, handover]),
-  );
+  const latestBySeat = new Map((session.passed ?? []).map((handover) => [handover.memberId, handover]));
   const transfers: VoteTransfer[] = [];
   for (const handover of latestBySeat.values()) {
     transfers.push({ handover, outcome: await transferSeatVote(deps, session, handover) });
@@ -159,8 +143,7 @@ const transferSeatVote = (
 ): Promise<VoteTransfer["outcome"]> =>
   updateSeating(deps, storedSession, async ({ session, successions, mandates, seatingVersion }) => {
     const { memberId: seat, personId, name, email, recusedFrom, at } = handover;
-    const member =
-      session.electorate[storedSession.electorate.findIndex((item) => item.personId === seat)];
+    const member = session.electorate[storedSession.electorate.findIndex((item) => item.personId === seat)];
     if (!member) return "closed";
     if (member.personId === personId) {
       const existing = successions.findLast((item) => item.personId === personId);
@@ -174,9 +157,7 @@ const transferSeatVote = (
     // with this one.
     const others = successions.filter(({ memberId }) => memberId !== personId);
     const next = { ...handover, memberId: member.personId };
-    const voterIdsAfter = withSuccessors(storedSession, [...others, next]).electorate.map(
-      (item) => item.personId,
-    );
+    const voterIdsAfter = withSuccessors(storedSession, [...others, next]).electorate.map((item) => item.personId);
     if (new Set(voterIdsAfter).size < voterIdsAfter.length) return "is-member";
     const deputy = mandates.find(({ memberId }) => memberId === member.personId);
     const succession: Succession = {

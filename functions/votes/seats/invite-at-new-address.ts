@@ -1,11 +1,11 @@
+import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
+import { roundVoters } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { buildBallotInvitationMail } from "../ballot/ballot-invitation.mails.ts";
 import { ballotUrlTemplate, buildBallotLink } from "../ballot/ballot-link.ts";
-import { roundVoters } from "../../../schemas/rules/votes/rounds.rules.ts";
-import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
-import { toMailId } from "../session/session.mails.ts";
 import { loadSeatedMembers } from "../session/seated-members.ts";
+import { toMailId } from "../session/session.mails.ts";
 
 /**
  * Resends a member's invitations to all open sessions after their email address changes. They are

@@ -1,7 +1,7 @@
-import type { Voter } from "../../../schemas/votes/session.ts";
 import type { Person, Seat } from "../../../schemas/registry/registry.ts";
 import type { OpenVote } from "../../../schemas/registry/seat-change.ts";
 import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
+import type { Voter } from "../../../schemas/votes/session.ts";
 import { seatKey } from "../../../schemas/work/obligation.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { listSessionsOfSeat } from "./sessions-of-seat.ts";
@@ -35,9 +35,7 @@ export async function findVoteAsDeputy(
   { id: personId }: Person,
 ): Promise<OpenVote | undefined> {
   const open = (await sessions.listUnfinished()).filter(({ state }) => state === "open");
-  const isDeputy = await Promise.all(
-    open.map(({ id, round }) => seating.isDeputy(id, round, personId)),
-  );
+  const isDeputy = await Promise.all(open.map(({ id, round }) => seating.isDeputy(id, round, personId)));
   const session = open.find((_session, index) => isDeputy[index]);
   return session && { title: session.title, closesAt: session.closesAt };
 }

@@ -1,9 +1,7 @@
 import type { Mandate } from "../../../schemas/ballots/ballot-box.ts";
 import type { Mail } from "../../../schemas/messaging/mail.ts";
-import type { Session, Voter } from "../../../schemas/votes/session.ts";
 import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
-import type { SuccessionObstacle } from "./seats.rules.ts";
-import { seatMessages } from "./seats.messages.ts";
+import type { Session, Voter } from "../../../schemas/votes/session.ts";
 import {
   votingNoteBlocks,
   deadlineRow,
@@ -16,6 +14,8 @@ import {
   buildSessionMail,
   voteButton,
 } from "../session/session.mails.ts";
+import { seatMessages } from "./seats.messages.ts";
+import type { SuccessionObstacle } from "./seats.rules.ts";
 
 const messages = {
   passed: {
@@ -60,10 +60,8 @@ const messages = {
  * Returns the id of the handover email to a seat's new holder, so that callers can check whether it
  * was sent.
  */
-export const seatHandoverMailId = (
-  { id, round }: Pick<Session, "id" | "round">,
-  personId: string,
-) => toMailId(`seat-passed-${id}-${round}-${personId}`);
+export const seatHandoverMailId = ({ id, round }: Pick<Session, "id" | "round">, personId: string) =>
+  toMailId(`seat-passed-${id}-${round}-${personId}`);
 
 /**
  * Builds the email to a seat's new holder. Its subject and kind are the same in every case, so only
@@ -73,9 +71,7 @@ export const buildSeatHandoverMail = (
   session: Session,
   voter: Voter,
   previousHolder: string,
-  voteStatus:
-    | { readonly ballot: string }
-    | { readonly outcome: "already-cast" | SuccessionObstacle },
+  voteStatus: { readonly ballot: string } | { readonly outcome: "already-cast" | SuccessionObstacle },
 ): Mail =>
   buildSessionMail(
     session,
@@ -105,21 +101,13 @@ export const buildSeatHandoverMail = (
 /**
  * Builds the email that invites a deputy to vote. `voter` is the member, with the recusals of both.
  */
-export const buildDeputyInvitationMail = (
-  session: Session,
-  voter: Voter,
-  mandate: Mandate,
-  link: string,
-): Mail =>
+export const buildDeputyInvitationMail = (session: Session, voter: Voter, mandate: Mandate, link: string): Mail =>
   buildSessionMail(
     session,
     "deputy-asked",
     `deputy-asked-${mandate.sessionId}-${mandate.round}-${mandate.id}`,
     deputyRecipient(mandate),
-    messages.deputyInvitation.subject(
-      formatShortDate(toLocalDate(session.closesAt)),
-      session.title,
-    ),
+    messages.deputyInvitation.subject(formatShortDate(toLocalDate(session.closesAt)), session.title),
     [
       paragraph(messages.deputyInvitation.invitation(voter.name, session.bodyName)),
       sessionFactsBlock(session, [deadlineRow(session)]),

@@ -10,8 +10,7 @@ export const seatMessages = defineMessages({
         "Người nhận đã là thành viên của phiên này ở một vị trí khác, mà mỗi người chỉ bỏ một lá phiếu; vị trí vừa nhận không bỏ phiếu thêm trong vòng này.",
       "is-deputy":
         "Người nhận đang được một thành viên khác cử bỏ phiếu thay, mà mỗi người chỉ bỏ một lá phiếu; vị trí vừa nhận không bỏ phiếu thêm trong vòng này.",
-      "not-asked":
-        "Vị trí này không bỏ phiếu trong vòng này, vì khi chốt danh sách đã có liên quan đến mọi đối tượng.",
+      "not-asked": "Vị trí này không bỏ phiếu trong vòng này, vì khi chốt danh sách đã có liên quan đến mọi đối tượng.",
       "may-judge-nobody":
         "Người nhận có liên quan đến mọi đối tượng của vòng này, nên vị trí vừa nhận không bỏ phiếu thêm trong vòng này.",
       "not-secret":
@@ -26,8 +25,7 @@ export const seatMessages = defineMessages({
   },
   en: {
     historyLabel: "A member's role was handed over",
-    handoverLine: (next: string, before: string, at: string) =>
-      `${next} replaces ${before}, from ${at}`,
+    handoverLine: (next: string, before: string, at: string) => `${next} replaces ${before}, from ${at}`,
     obstacles: {
       "is-member":
         "The new holder already has another seat in this session and cannot vote twice, so this seat casts no further ballot in this round.",

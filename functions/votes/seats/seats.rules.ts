@@ -1,25 +1,12 @@
 import type { Mandate, Succession } from "../../../schemas/ballots/ballot-box.ts";
-import {
-  absenceRules,
-  type AbsenceRule,
-  blocDeputyIs,
-} from "../../../schemas/catalogue/votes/absence-rules.ts";
+import { absenceRules, type AbsenceRule, blocDeputyIs } from "../../../schemas/catalogue/votes/absence-rules.ts";
 import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { SeatHandover } from "../../../schemas/votes/session-actions.ts";
-import type {
-  Candidate,
-  Session,
-  SessionSummary,
-  SessionResult,
-  Voter,
-} from "../../../schemas/votes/session.ts";
-import { toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
+import { type VoterIdentity, withSeatHolder } from "../../../schemas/rules/votes/current-voters.rules.ts";
 import { roundCandidates } from "../../../schemas/rules/votes/rounds.rules.ts";
-import {
-  type VoterIdentity,
-  withSeatHolder,
-} from "../../../schemas/rules/votes/current-voters.rules.ts";
+import { toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
+import type { SeatHandover } from "../../../schemas/votes/session-actions.ts";
+import type { Candidate, Session, SessionSummary, SessionResult, Voter } from "../../../schemas/votes/session.ts";
 
 /*
  * A session's electorate as fixed at opening. Since then a seat may have been handed over, and its
@@ -148,22 +135,14 @@ export const findSuccessionObstacle = (
   );
   const { electorate } = withDeputyRecusals({ electorate: seated }, others);
   const lost = votableBy(member).filter((candidate) => !votableBy(next).includes(candidate));
-  return lost.some((candidate) => hasTooFewVoters(candidate, electorate))
-    ? "not-secret"
-    : undefined;
+  return lost.some((candidate) => hasTooFewVoters(candidate, electorate)) ? "not-secret" : undefined;
 };
 
-const isSamePerson = (
-  a: Pick<Voter, "personId" | "email">,
-  b: Pick<Voter, "personId" | "email">,
-): boolean => a.personId === b.personId || a.email.toLowerCase() === b.email.toLowerCase();
+const isSamePerson = (a: Pick<Voter, "personId" | "email">, b: Pick<Voter, "personId" | "email">): boolean =>
+  a.personId === b.personId || a.email.toLowerCase() === b.email.toLowerCase();
 
-const hasTooFewVoters = (
-  { nominationId }: Candidate,
-  electorate: readonly Pick<Voter, "recusedFrom">[],
-): boolean =>
-  electorate.filter(({ recusedFrom }) => !recusedFrom.includes(nominationId)).length <
-  sessionRules.minVotersForSecrecy;
+const hasTooFewVoters = ({ nominationId }: Candidate, electorate: readonly Pick<Voter, "recusedFrom">[]): boolean =>
+  electorate.filter(({ recusedFrom }) => !recusedFrom.includes(nominationId)).length < sessionRules.minVotersForSecrecy;
 
 /**
  * Whether one person has handed over so many of a session's seats, including this one, that the new
@@ -174,17 +153,12 @@ export const exceedsHandoverLimit = (
   { electorate, passed = [] }: Pick<Session, "electorate" | "passed">,
   { by, memberId }: Pick<SeatHandover, "by" | "memberId">,
 ): boolean => {
-  const seats = new Set(
-    passed.filter((handover) => handover.by === by).map((handover) => handover.memberId),
-  );
+  const seats = new Set(passed.filter((handover) => handover.by === by).map((handover) => handover.memberId));
   return 2 * ([...seats].indexOf(memberId) + 1) >= electorate.length;
 };
 
 /** Why a person cannot be a member's deputy. */
-export type DeputyObstacle =
-  | "is-yourself"
-  | "not-registered"
-  | Exclude<SuccessionObstacle, "not-asked" | "one-hand">;
+export type DeputyObstacle = "is-yourself" | "not-registered" | Exclude<SuccessionObstacle, "not-asked" | "one-hand">;
 
 /**
  * Returns why a person cannot be a member's deputy, or undefined if they can. The rules for

@@ -1,10 +1,10 @@
 import type { Mandate, Succession } from "../../../schemas/ballots/ballot-box.ts";
 import type { Seat } from "../../../schemas/registry/registry.ts";
+import { findRecusals } from "../../../schemas/rules/votes/current-voters.rules.ts";
 import type { Candidate, Session, Voter } from "../../../schemas/votes/session.ts";
 import { StaleWrite, Unavailable } from "../../platform/pure/errors.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { findRecusals } from "../../../schemas/rules/votes/current-voters.rules.ts";
 import { withSuccessors } from "./seats.rules.ts";
 
 /**
@@ -45,9 +45,7 @@ export async function loadMandates(
   { id, electorate }: Session,
   round: number,
 ): Promise<Mandate[]> {
-  const found = await Promise.all(
-    electorate.map(({ personId }) => seating.findMandate(id, round, personId)),
-  );
+  const found = await Promise.all(electorate.map(({ personId }) => seating.findMandate(id, round, personId)));
   return found.flatMap((mandate) => mandate ?? []);
 }
 
@@ -75,8 +73,7 @@ export function updateSeating<Outcome>(
     async (): Promise<Outcome | "closed"> => {
       const box = await deps.ballotBoxes.find(id, round);
       const storedSession = await deps.sessions.find(id);
-      if (!storedSession || box?.state !== "open" || box.closesAt <= deps.clock.now())
-        return "closed";
+      if (!storedSession || box?.state !== "open" || box.closesAt <= deps.clock.now()) return "closed";
       const successions = await loadSuccessions(deps, storedSession, round);
       const session = withSuccessors(storedSession, successions);
       const mandates = await loadMandates(deps, session, round);

@@ -13,9 +13,7 @@ export async function listSessionsOfSeat(
     return (await sessions.listUnfinished("national")).filter((one) => one.body === body);
   }
   if (role !== "officer") return [];
-  const ofBlocs = (await sessions.listUnfinished()).filter(
-    ({ allianceId }) => allianceId !== undefined,
-  );
+  const ofBlocs = (await sessions.listUnfinished()).filter(({ allianceId }) => allianceId !== undefined);
   const ofUnit = await Promise.all(
     ofBlocs.map(async (session) => {
       const season = await registry.findSeason(session.seasonId);

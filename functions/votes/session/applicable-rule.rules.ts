@@ -7,15 +7,12 @@ import {
   blocRule,
 } from "../../../schemas/catalogue/votes/vote-rules.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
+import { type VotingBody, regulationAppliesTo } from "../../../schemas/rules/votes/regulation-scope.rules.ts";
+import { isInForce } from "../../../schemas/values/dates.ts";
 import type { Candidate, Session } from "../../../schemas/votes/session.ts";
 import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
 import { VoteRule } from "../../../schemas/votes/vote-rule.ts";
-import { isInForce } from "../../../schemas/values/dates.ts";
 import { formatDocumentCitation } from "../../nominations/letters/bases.rules.ts";
-import {
-  type VotingBody,
-  regulationAppliesTo,
-} from "../../../schemas/rules/votes/regulation-scope.rules.ts";
 
 export type SessionRules = Pick<Session, "rules" | "regulations">;
 
@@ -23,13 +20,8 @@ export type SessionRules = Pick<Session, "rules" | "regulations">;
  * Returns the voting rule for an award in a session opened on `day`. Older sessions store no rules
  * and use the legacy table.
  */
-export const sessionRule = (
-  { rules, regulations = [] }: SessionRules,
-  award: AwardCode,
-  day: LocalDate,
-): VoteRule =>
-  rules?.[award] ??
-  applyRegulations(findRule(legacyVoteRules, award, day), award, day, regulations);
+export const sessionRule = ({ rules, regulations = [] }: SessionRules, award: AwardCode, day: LocalDate): VoteRule =>
+  rules?.[award] ?? applyRegulations(findRule(legacyVoteRules, award, day), award, day, regulations);
 
 /**
  * Returns the voting rule that a new session of `body` would use: the catalogue's rule with the
@@ -62,10 +54,7 @@ export const resolveSessionRules = (
 ): NonNullable<Session["rules"]> => {
   const awards = new Set(candidates.map(({ award }) => award));
   return Object.fromEntries(
-    Array.from(awards, (award) => [
-      award,
-      VoteRule.parse(resolveVoteRule(body, award, day, regulations)),
-    ]),
+    Array.from(awards, (award) => [award, VoteRule.parse(resolveVoteRule(body, award, day, regulations))]),
   );
 };
 
@@ -73,8 +62,7 @@ export const resolveSessionRules = (
  * Returns the council's voting rule under the decree in force on `day`, ignoring entered
  * regulations.
  */
-export const councilRule = (award: AwardCode, day: LocalDate): AwardRule =>
-  findRule(voteRules, award, day);
+export const councilRule = (award: AwardCode, day: LocalDate): AwardRule => findRule(voteRules, award, day);
 
 /** A new decree changes only the tie-break preference of a cluster's rule. */
 const clusterRule = (award: AwardCode, day: LocalDate): VoteRule => {
@@ -91,8 +79,7 @@ const findRule = (table: readonly AwardRule[], award: AwardCode, day: LocalDate)
   const period = table.find((rule) => isInForce(rule, day)) ?? table.at(0);
   const rules = table.filter(({ from }) => from === period?.from);
   const rule =
-    rules.find((candidate) => candidate.award === award) ??
-    rules.find((candidate) => candidate.award === "other");
+    rules.find((candidate) => candidate.award === award) ?? rules.find((candidate) => candidate.award === "other");
   if (!rule) throw new Error(`No vote rule for ${award} on ${day}`);
   return rule;
 };
@@ -116,10 +103,7 @@ const applyRegulations = (
  * Returns a voting rule with a regulation's changes applied. A regulation that sets the passing
  * share becomes the rule's source and clears `unconfirmed`.
  */
-export const applyRegulation = (
-  rule: VoteRule,
-  { number, from, changes }: VoteRegulation,
-): VoteRule => {
+export const applyRegulation = (rule: VoteRule, { number, from, changes }: VoteRegulation): VoteRule => {
   const changed = {
     ...rule,
     from,

@@ -10,10 +10,7 @@ export async function loadBlocsWithPledges(
   { id, from, predecessors }: Pick<Organisation, "from" | "id" | "predecessors">,
   { campaignId, year }: { readonly campaignId?: string | undefined; readonly year: number },
 ): Promise<BlocWithPledges[]> {
-  const [blocs, campaignYears] = await Promise.all([
-    registry.listClusters(year, id),
-    registry.listCampaignYears(),
-  ]);
+  const [blocs, campaignYears] = await Promise.all([registry.listClusters(year, id), registry.listCampaignYears()]);
   const campaigns = campaignYears.filter(
     (one) => one.year === year && (campaignId ?? one.campaignId) === one.campaignId,
   );

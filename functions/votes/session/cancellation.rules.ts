@@ -12,10 +12,7 @@ export type CancelRestriction = "voted" | "again";
  * Returns why a person may cancel a session only while its box is empty, if that is so. Otherwise
  * they could cancel to avoid a result.
  */
-export function findCancelRestriction(
-  session: Session,
-  personId: string,
-): CancelRestriction | undefined {
+export function findCancelRestriction(session: Session, personId: string): CancelRestriction | undefined {
   // First, because the other refusal sends a voter to the desk, which could not cancel either.
   if (session.cancelledBefore) return "again";
   const voters = roundVoters(withCurrentHolders(session), 1);

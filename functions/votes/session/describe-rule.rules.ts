@@ -7,25 +7,17 @@ import { openingMessages } from "./open/opening.messages.ts";
 export const describePassingShare = (passing: VoteRule["passing"], language: Language): string => {
   const messages = openingMessages[language].preview.passing;
   if (passing === "majority") return messages.majority;
-  return "percent" in passing
-    ? messages.percent(passing.percent)
-    : messages.share(passing.parts, passing.of);
+  return "percent" in passing ? messages.percent(passing.percent) : messages.share(passing.parts, passing.of);
 };
 
 /**
  * Describes the legal source of a rule's passing share and whether it is confirmed. For officials'
  * pages only, never for documents.
  */
-export const describeRuleSource = (
-  { citation, source, unconfirmed }: VoteRule,
-  language: Language,
-): string => {
+export const describeRuleSource = ({ citation, source, unconfirmed }: VoteRule, language: Language): string => {
   const messages = openingMessages[language].preview;
   if (citation === undefined) return messages.defaultSource;
-  return [
-    messages.source(source),
-    ...(unconfirmed === undefined ? [] : [messages.unconfirmed]),
-  ].join(" ");
+  return [messages.source(source), ...(unconfirmed === undefined ? [] : [messages.unconfirmed])].join(" ");
 };
 
 /**

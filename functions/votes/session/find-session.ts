@@ -2,20 +2,15 @@ import type { WrittenOpinionOutcome } from "../../../schemas/ballots/ballot-box.
 import { Id } from "../../../schemas/primitives.ts";
 import type { Cluster, Person, Season, Seat } from "../../../schemas/registry/registry.ts";
 import { overseerSeat } from "../../../schemas/rules/registry/cluster.rules.ts";
-import type { Session, SessionSummary } from "../../../schemas/votes/session.ts";
+import { asOf } from "../../../schemas/rules/registry/former-facts.rules.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
+import type { Session, SessionSummary } from "../../../schemas/votes/session.ts";
 import { Forbidden, NotFound } from "../../platform/pure/errors.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
-import { asOf } from "../../../schemas/rules/registry/former-facts.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { Page } from "../../ports/paging.ts";
-import {
-  mayManageSession,
-  maySeeSession,
-  getOpinionReaderRole,
-  type OpinionReaderRole,
-} from "./session-body.rules.ts";
 import { loadPeopleWho } from "../../work/load-people-who.ts";
+import { mayManageSession, maySeeSession, getOpinionReaderRole, type OpinionReaderRole } from "./session-body.rules.ts";
 
 /** A session with the data needed for access checks: its season and that year's clusters. */
 type SessionWithSeason = {
@@ -65,8 +60,7 @@ export async function loadSessionForOpinions(
 ): Promise<{ readonly session: Session; readonly reader: OpinionReaderRole }> {
   const { session, clusters } = await loadSessionWithSeason(deps, rawId);
   const reader = getOpinionReaderRole(viewer, session, clusters);
-  if (!reader)
-    throw new NotFound(`The viewer may not read the written opinions of session ${session.id}`);
+  if (!reader) throw new NotFound(`The viewer may not read the written opinions of session ${session.id}`);
   return { session, reader };
 }
 
@@ -78,8 +72,7 @@ const loadSessionWithSeason = async (
   const session = id.success ? await sessions.find(id.data) : undefined;
   const season = session && (await registry.findSeason(session.seasonId));
   if (!session || !season) throw new NotFound("The requested session or its season was not found");
-  if (session.allianceId === undefined)
-    return { session, season, clusters: await registry.listClusters(season.year) };
+  if (session.allianceId === undefined) return { session, season, clusters: await registry.listClusters(season.year) };
   // By id, because a merger moves a bloc but not its closed seasons.
   const bloc = await registry.findCluster(session.clusterId ?? "", season.year);
   return { session, season, clusters: bloc ? [bloc] : [] };
@@ -108,10 +101,7 @@ export async function loadActingOpener(
 }
 
 /** Loads the seat that oversees a session. After a merger, a bloc's is the successor's reviewer. */
-export async function loadOverseerSeat(
-  { registry }: Pick<Deps, "registry">,
-  session: Session,
-): Promise<Seat> {
+export async function loadOverseerSeat({ registry }: Pick<Deps, "registry">, session: Session): Promise<Seat> {
   if (session.allianceId === undefined) return overseerSeat(session);
   return overseerSeat((await loadSessionCluster({ registry }, session)) ?? session);
 }
@@ -206,9 +196,7 @@ export const loadSessionActorNames = async (
   opinions: readonly OpinionReaders[] = session.results.flatMap((result) => result.opinions ?? []),
 ): Promise<ReadonlyMap<string, string>> => {
   const { openedBy, cancelled, cancelledBefore = [], extensions = [], results } = session;
-  const written = (results.at(0)?.tookPart ?? []).flatMap(({ how }) =>
-    how?.by === "written" ? [how] : [],
-  );
+  const written = (results.at(0)?.tookPart ?? []).flatMap(({ how }) => (how?.by === "written" ? [how] : []));
   const readers = [...written, ...opinions].flatMap(({ enteredBy, comparedBy }) => [
     enteredBy,
     ...(comparedBy === undefined ? [] : [comparedBy]),

@@ -1,13 +1,9 @@
 import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
-import { type Meeting, MeetingForm } from "../../../schemas/votes/meeting.ts";
 import type { Language } from "../../../schemas/primitives.ts";
-import type { Voter } from "../../../schemas/votes/session.ts";
 import { comparePersonNames } from "../../../schemas/values/name-order.ts";
-import type {
-  FieldDefinition,
-  FieldTexts,
-  Option,
-} from "../../platform/forms/field-types.rules.ts";
+import { type Meeting, MeetingForm } from "../../../schemas/votes/meeting.ts";
+import type { Voter } from "../../../schemas/votes/session.ts";
+import type { FieldDefinition, FieldTexts, Option } from "../../platform/forms/field-types.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm, type FieldInput, type Values } from "../../platform/forms/form.rules.ts";
 import { meetingMessages } from "./meeting.messages.ts";
@@ -65,16 +61,10 @@ export type MeetingFormInput = Partial<Values<ReturnType<typeof meetingFields>>>
 
 export const meetingForm = (language: Language, electorate: readonly Member[]) =>
   defineForm(language, meetingFields(language, electorate), (values) =>
-    describeMeetingErrors(language, [
-      ...validateMeeting(values),
-      ...validateAttendees(values, electorate),
-    ]),
+    describeMeetingErrors(language, [...validateMeeting(values), ...validateAttendees(values, electorate)]),
   );
 
-export const describeMeetingErrors = (
-  language: Language,
-  errors: readonly MeetingError[],
-): Record<string, string> =>
+export const describeMeetingErrors = (language: Language, errors: readonly MeetingError[]): Record<string, string> =>
   Object.fromEntries(
     errors.map(({ field: name, problem, names = [] }) => [
       name,
@@ -121,26 +111,18 @@ export const toMeeting = (input: MeetingFormInput): Meeting | undefined => {
 /** Checks that the form, place and attendance of a meeting agree with each other. */
 export const validateMeeting = (input: MeetingFormInput): MeetingError[] => {
   const { form, place, inPerson, remote } = toMeeting(input) ?? {};
-  if (form === undefined)
-    return (inPerson ?? remote) ? [{ field: "meetingForm", problem: "form-missing" }] : [];
+  if (form === undefined) return (inPerson ?? remote) ? [{ field: "meetingForm", problem: "form-missing" }] : [];
   const hasRoom = form === "in-person" || form === "mixed";
   const hasCall = form === "remote" || form === "mixed";
   return [
-    ...(hasRoom && place === undefined
-      ? [{ field: "meetingPlace", problem: "place-missing" } as const]
-      : []),
-    ...(inPerson && !hasRoom
-      ? [{ field: "attendedInPerson", problem: "not-in-person" } as const]
-      : []),
+    ...(hasRoom && place === undefined ? [{ field: "meetingPlace", problem: "place-missing" } as const] : []),
+    ...(inPerson && !hasRoom ? [{ field: "attendedInPerson", problem: "not-in-person" } as const] : []),
     ...(remote && !hasCall ? [{ field: "attendedRemotely", problem: "not-remote" } as const] : []),
   ];
 };
 
 /** Checks that each attendee is a member on the day of the session and is listed only once. */
-export const validateAttendees = (
-  input: MeetingFormInput,
-  electorate: readonly Member[],
-): MeetingError[] => {
+export const validateAttendees = (input: MeetingFormInput, electorate: readonly Member[]): MeetingError[] => {
   const memberIds = new Set(electorate.map(({ personId }) => personId));
   const fields = ["attendedInPerson", "attendedRemotely"] as const;
   const names = electorate
@@ -150,8 +132,6 @@ export const validateAttendees = (
     ...fields
       .filter((name) => input[name]?.some((id) => !memberIds.has(id)))
       .map((name) => ({ field: name, problem: "not-a-member" }) as const),
-    ...(names.length > 0
-      ? [{ field: "attendedRemotely", problem: "attended-twice", names } as const]
-      : []),
+    ...(names.length > 0 ? [{ field: "attendedRemotely", problem: "attended-twice", names } as const] : []),
   ];
 };

@@ -35,10 +35,8 @@ export const meetingMessages = defineMessages({
       "place-missing": () => "Họp trực tiếp cần địa điểm, ví dụ: Hội trường Liên minh HTX tỉnh",
       "not-a-member": () => "Có người được đánh dấu không phải là thành viên vào ngày mở phiên",
       "attended-twice": (names: string) => `Chỉ chọn dự trực tiếp hoặc dự trực tuyến cho: ${names}`,
-      "not-in-person": () =>
-        "Hình thức đã chọn không có người dự trực tiếp; xin bỏ đánh dấu hoặc đổi hình thức họp",
-      "not-remote": () =>
-        "Hình thức đã chọn không có người dự trực tuyến; xin bỏ đánh dấu hoặc đổi hình thức họp",
+      "not-in-person": () => "Hình thức đã chọn không có người dự trực tiếp; xin bỏ đánh dấu hoặc đổi hình thức họp",
+      "not-remote": () => "Hình thức đã chọn không có người dự trực tuyến; xin bỏ đánh dấu hoặc đổi hình thức họp",
     },
   },
   en: {
@@ -65,8 +63,7 @@ export const meetingMessages = defineMessages({
       save: "Save the meeting",
       back: "Back to the session",
       closed: "The session has ended and can no longer be corrected",
-      closedNext:
-        "If the minutes lack something, the secretary adds it by hand before signing them.",
+      closedNext: "If the minutes lack something, the secretary adds it by hand before signing them.",
       corrected: "Meeting corrected",
     },
     errors: {
@@ -75,10 +72,8 @@ export const meetingMessages = defineMessages({
       "place-missing": () => "A meeting in person needs a place, such as the alliance's hall",
       "not-a-member": () => "A ticked person is not a member on the day the session opens",
       "attended-twice": (names: string) => `Choose either in person or online for: ${names}`,
-      "not-in-person": () =>
-        "Nobody attends this form of meeting in person; untick them or change the form",
-      "not-remote": () =>
-        "Nobody attends this form of meeting online; untick them or change the form",
+      "not-in-person": () => "Nobody attends this form of meeting in person; untick them or change the form",
+      "not-remote": () => "Nobody attends this form of meeting online; untick them or change the form",
     },
   },
 });

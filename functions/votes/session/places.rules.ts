@@ -1,13 +1,9 @@
 import type { Season } from "../../../schemas/registry/registry.ts";
+import { hasLimitedPlaces, isSessionUnfinished, withPlaceKinds } from "../../../schemas/rules/votes/rounds.rules.ts";
 import type { BlocMeeting } from "../../../schemas/votes/bloc-meeting.ts";
 import type { Candidate, Session } from "../../../schemas/votes/session.ts";
 import type { PlacesByKind } from "../../../schemas/votes/vote-rule.ts";
 import { finalResults } from "../results/results.rules.ts";
-import {
-  hasLimitedPlaces,
-  isSessionUnfinished,
-  withPlaceKinds,
-} from "../../../schemas/rules/votes/rounds.rules.ts";
 
 /** The inputs that limit a cluster's flags in one year. */
 type FlagQuota = {
@@ -30,8 +26,7 @@ export const remainingFlagPlaces = (
 ): { readonly flagPlaces: number; readonly placesByKind?: PlacesByKind } => {
   const { seasonPlaces, byKind, earlier, meetings } = quota;
   const flagPlaces = earlier.reduce(
-    (remaining, session) =>
-      remaining - countPlacesTaken(session, session.candidates, session.flagPlaces),
+    (remaining, session) => remaining - countPlacesTaken(session, session.candidates, session.flagPlaces),
     seasonPlaces - listRanked(meetings).length,
   );
   if (!byKind || byKind.alliance + byKind.cooperative === 0) return { flagPlaces };
@@ -50,9 +45,7 @@ const remainingPlacesOfKind = (
 ): number =>
   earlier.reduce(
     (remaining, session) => {
-      const ofKind = withPlaceKinds(session.candidates, allianceIds).filter(
-        ({ placeKind }) => placeKind === kind,
-      );
+      const ofKind = withPlaceKinds(session.candidates, allianceIds).filter(({ placeKind }) => placeKind === kind);
       const offered = session.placesByKind?.[kind] ?? session.flagPlaces;
       return Math.max(0, remaining - countPlacesTaken(session, ofKind, offered));
     },
@@ -62,16 +55,11 @@ const remainingPlacesOfKind = (
 const listRanked = (meetings: readonly BlocMeeting[] = []): BlocMeeting["entries"] =>
   meetings.flatMap(({ entries }) => entries.filter(({ rank }) => rank !== undefined));
 
-const countPlacesTaken = (
-  session: Session,
-  candidates: readonly Candidate[],
-  offered = 0,
-): number => {
+const countPlacesTaken = (session: Session, candidates: readonly Candidate[], offered = 0): number => {
   const ids = new Set(candidates.filter(hasLimitedPlaces).map(({ nominationId }) => nominationId));
   if (isSessionUnfinished(session)) return Math.min(offered, ids.size);
-  return finalResults(session).filter(
-    ({ outcome, nominationId }) => outcome === "chosen" && ids.has(nominationId),
-  ).length;
+  return finalResults(session).filter(({ outcome, nominationId }) => outcome === "chosen" && ids.has(nominationId))
+    .length;
 };
 
 export type PlaceHolders = {
@@ -95,10 +83,7 @@ export function remainingBlocPlaces(
 }
 
 function listPlaceTakers(session: Session): { readonly runnerUp?: boolean | undefined }[] {
-  if (!isSessionUnfinished(session))
-    return finalResults(session).filter(({ outcome }) => outcome === "chosen");
+  if (!isSessionUnfinished(session)) return finalResults(session).filter(({ outcome }) => outcome === "chosen");
   const { candidates, flagPlaces = 0, meritPlaces = 0 } = session;
-  return candidates
-    .slice(0, flagPlaces + meritPlaces)
-    .map((_, index) => ({ runnerUp: index >= flagPlaces }));
+  return candidates.slice(0, flagPlaces + meritPlaces).map((_, index) => ({ runnerUp: index >= flagPlaces }));
 }

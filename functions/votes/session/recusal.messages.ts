@@ -25,7 +25,5 @@ export function describeRecusalGround(
   language: Language,
 ): string {
   if (allianceId !== undefined) return grounds[language].unit;
-  return grounds[language][
-    candidates.some(({ recusedPeople }) => recusedPeople) ? "name" : "province"
-  ];
+  return grounds[language][candidates.some(({ recusedPeople }) => recusedPeople) ? "name" : "province"];
 }

@@ -3,13 +3,11 @@ import type { FieldDefinition, FieldTexts } from "../../platform/forms/field-typ
 import { field } from "../../platform/forms/field.rules.ts";
 import { formMessages } from "../../platform/forms/form.messages.ts";
 
-const timePattern =
-  /^(\d{1,2}?) ?(?:[:.hg]|giờ)? ?([0-5]\d)? ?(?:phút|p|')? ?(sáng|am|trưa|chiều|tối|pm)?$/u;
+const timePattern = /^(\d{1,2}?) ?(?:[:.hg]|giờ)? ?([0-5]\d)? ?(?:phút|p|')? ?(sáng|am|trưa|chiều|tối|pm)?$/u;
 
 /** Reads a time of day as people type it (`17:00`, `17h`, `1700`, `5 giờ chiều`) into `17:00`. */
 export const readTime = (text: string): string | undefined => {
-  const [, hours, minutes = "00", period] =
-    timePattern.exec(text.normalize("NFKC").trim().toLowerCase()) ?? [];
+  const [, hours, minutes = "00", period] = timePattern.exec(text.normalize("NFKC").trim().toLowerCase()) ?? [];
   // A bare “5” may be in the morning or the afternoon.
   if (hours === undefined || /^\d\d?$/u.test(text.trim())) return undefined;
   const typed = Number(hours);
@@ -34,8 +32,5 @@ export const timeField = (language: Language, texts: FieldTexts): FieldDefinitio
 });
 
 /** A day whose own hint is followed by how to type a date. */
-export const dayField = (
-  language: Language,
-  texts: FieldTexts & { readonly hint: string },
-): FieldDefinition<string> =>
+export const dayField = (language: Language, texts: FieldTexts & { readonly hint: string }): FieldDefinition<string> =>
   field.date({ ...texts, hint: `${texts.hint} ${formMessages[language].dateHint}` });

@@ -17,9 +17,7 @@ export async function loadSeatedMembers(
 ): Promise<Voter[]> {
   const now = deps.clock.now();
   const day = toLocalDate(session.opensAt > now ? session.opensAt : now);
-  const isSeated = await Promise.all(
-    voters.map((voter) => holdsSeat(deps, voter.personId, voter, day)),
-  );
+  const isSeated = await Promise.all(voters.map((voter) => holdsSeat(deps, voter.personId, voter, day)));
   return voters.filter((_voter, index) => isSeated[index]);
 }
 

@@ -23,9 +23,7 @@ export async function findSecondPersons(
   { at = clock.now(), barredUnitIds = [] }: Options = {},
 ): Promise<{ readonly seat: Seat; readonly people: readonly Person[] } | undefined> {
   const today = toLocalDate(clock.now());
-  const barredIds = (
-    await Promise.all(barredUnitIds.map((id) => registry.listSeatsByOrganisation(id)))
-  )
+  const barredIds = (await Promise.all(barredUnitIds.map((id) => registry.listSeatsByOrganisation(id))))
     .flat()
     .filter((term) => isInForce(term, today))
     .map(({ personId }) => personId);

@@ -6,9 +6,7 @@ import type { Viewer } from "../../platform/pure/page-context.ts";
 import { findDeskSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
 
 /** The body that votes in a session: the council, or a cluster. */
-export type SessionBody =
-  | { readonly kind: "council" }
-  | { readonly kind: "cluster"; readonly cluster: Cluster };
+export type SessionBody = { readonly kind: "council" } | { readonly kind: "cluster"; readonly cluster: Cluster };
 
 /** Returns the stage in which nominations wait for a body's vote. */
 export const voteStageForBody = ({ kind }: Pick<SessionBody, "kind">): StageName =>
@@ -48,14 +46,11 @@ export const maySeeSession = (
 ): boolean => {
   if (findDeskSeat(viewer)) return true;
   const isNational = session.allianceId === undefined;
-  if (isNational && (findViewerSeat(viewer, ["chairman"]) || session.openedBy === viewer.person.id))
-    return true;
+  if (isNational && (findViewerSeat(viewer, ["chairman"]) || session.openedBy === viewer.person.id)) return true;
   if (session.body === "council") {
     return findViewerSeat(viewer, ["council-member", "council-chair"]) !== undefined;
   }
-  return clusters.some(
-    (cluster) => cluster.id === session.clusterId && belongsToCluster(viewer, cluster),
-  );
+  return clusters.some((cluster) => cluster.id === session.clusterId && belongsToCluster(viewer, cluster));
 };
 
 /**
@@ -68,9 +63,7 @@ export const mayManageSession = (
   clusters: readonly Cluster[],
 ): boolean =>
   (session.allianceId === undefined && findDeskSeat(viewer) !== undefined) ||
-  clusters.some(
-    (cluster) => cluster.id === session.clusterId && findOrganiserSeat(viewer, cluster),
-  );
+  clusters.some((cluster) => cluster.id === session.clusterId && findOrganiserSeat(viewer, cluster));
 
 /**
  * A reader's role for an absent member's written opinion: the first reader `enters` it, and the
@@ -98,12 +91,8 @@ export const getOpinionReaderRole = (
   if (!cluster) return undefined;
   if (findMemberSeat(viewer, cluster, cluster.leader)) return "enters";
   if (findBlocReviewerSeat(viewer, cluster)) {
-    return cluster.leader === cluster.allianceId && openedBy === viewer.person.id
-      ? "enters"
-      : "compares";
+    return cluster.leader === cluster.allianceId && openedBy === viewer.person.id ? "enters" : "compares";
   }
-  const isClusterMember = viewer.seats.some((seat) =>
-    cluster.members.includes(seat.organisationId),
-  );
+  const isClusterMember = viewer.seats.some((seat) => cluster.members.includes(seat.organisationId));
   return isDesk && !isClusterMember ? "compares" : undefined;
 };

@@ -1,16 +1,16 @@
-import { competesIn } from "../../../schemas/rules/registry/cluster.rules.ts";
-import { formatShortDate } from "../../../schemas/values/dates.ts";
-import type { BlocMeeting } from "../../../schemas/votes/bloc-meeting.ts";
-import type { Viewer } from "../../platform/pure/page-context.ts";
-import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
-import { findDeskSeat } from "../../platform/pure/permissions.ts";
 import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import type { Cluster, Season } from "../../../schemas/registry/registry.ts";
+import { competesIn } from "../../../schemas/rules/registry/cluster.rules.ts";
+import { roundCandidates, isSessionUnfinished } from "../../../schemas/rules/votes/rounds.rules.ts";
+import { formatShortDate } from "../../../schemas/values/dates.ts";
+import type { BlocMeeting } from "../../../schemas/votes/bloc-meeting.ts";
 import type { Candidate, Session } from "../../../schemas/votes/session.ts";
 import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
+import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
+import type { Viewer } from "../../platform/pure/page-context.ts";
+import { findDeskSeat } from "../../platform/pure/permissions.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { Openings } from "../../ports/votes/sessions.ts";
-import { roundCandidates, isSessionUnfinished } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { blocVoteMessages } from "./bloc-votes.messages.ts";
 import type { PlaceHolders } from "./places.rules.ts";
 import { voteStageForBody, type SessionBody } from "./session-body.rules.ts";
@@ -46,17 +46,8 @@ const maxNomineesPerSession = { cluster: 250, council: 500 } as const;
 /** Rows read beyond those missing from a list, since some may be in another session or cluster. */
 const spareRows = 30;
 
-export function loadWaitingList(
-  deps: ListingDeps,
-  season: Season,
-  body: SessionBody,
-): Promise<WaitingList> {
-  return buildWaitingList(
-    deps,
-    season,
-    body,
-    deps.sessions.listByBody(bodyKey(season, body), isSessionUnfinished),
-  );
+export function loadWaitingList(deps: ListingDeps, season: Season, body: SessionBody): Promise<WaitingList> {
+  return buildWaitingList(deps, season, body, deps.sessions.listByBody(bodyKey(season, body), isSessionUnfinished));
 }
 
 /**
@@ -77,9 +68,7 @@ export async function loadWaitingListWithHistory(
   const [listing, own, clusterYear] = await Promise.all([
     buildWaitingList(deps, season, body, bodySessions),
     bodySessions,
-    body.kind === "cluster"
-      ? deps.sessions.findClusterYear(body.cluster.id, season.year)
-      : undefined,
+    body.kind === "cluster" ? deps.sessions.findClusterYear(body.cluster.id, season.year) : undefined,
   ]);
   // Read after `clusterYear`, whose version then covers them.
   const otherIds = clusterYear?.seasonIds.filter((id) => id !== season.id) ?? [];
@@ -104,8 +93,7 @@ export async function loadPassedOnBodies(
   season: Season,
   clusters: readonly Cluster[],
 ): Promise<SessionBody[]> {
-  if (!findDeskSeat(viewer) || season.kind !== "annual" || season.allianceId !== undefined)
-    return [];
+  if (!findDeskSeat(viewer) || season.kind !== "annual" || season.allianceId !== undefined) return [];
   const bodies = await mapInBatches(clusters, async (cluster) => {
     const part = { clusterId: cluster.id, limit: maxNomineesPerSession.cluster };
     const { items } = await nominations.listByStage(season.id, "cluster-vote", part);
@@ -128,9 +116,7 @@ export async function peekAtQueue(
     // The request cache shares this query between seasons.
     const counts = await nominations.countOpen();
     return {
-      isWaiting: counts.some(
-        ({ seasonId, awaited }) => seasonId === id && awaited === "council-vote",
-      ),
+      isWaiting: counts.some(({ seasonId, awaited }) => seasonId === id && awaited === "council-vote"),
     };
   }
   const stage = voteStageForBody(body);
@@ -164,9 +150,7 @@ const buildWaitingList = async (
             candidates: entries,
             title: blocVoteMessages.vi.meetingTitle(formatShortDate(date)),
           })),
-        ].flatMap(({ candidates, title }) =>
-          candidates.map(({ nominationId }) => [nominationId, title] as const),
-        ),
+        ].flatMap(({ candidates, title }) => candidates.map(({ nominationId }) => [nominationId, title] as const)),
       ),
   );
   const limit = maxNomineesPerSession[body.kind];
@@ -185,8 +169,7 @@ const buildWaitingList = async (
       found.push(
         ...page.items.filter(
           (nomination) =>
-            nomination.dossierHash !== undefined &&
-            (body.kind === "council" || competesIn(body.cluster, nomination)),
+            nomination.dossierHash !== undefined && (body.kind === "council" || competesIn(body.cluster, nomination)),
         ),
       );
       cursor = page.next;
@@ -231,13 +214,9 @@ export async function loadExclusions(
 ): Promise<ExcludedNominees> {
   const found = await nominations.findMany(candidates.map(({ nominationId }) => nominationId));
   const isStillInStage = ({ nominationId, visit }: (typeof candidates)[number]) =>
-    found.some(
-      (item) => item.id === nominationId && item.state === "in-stage" && item.visit === visit,
-    );
+    found.some((item) => item.id === nominationId && item.state === "in-stage" && item.visit === visit);
   return {
-    gone: new Set(
-      candidates.filter((item) => !isStillInStage(item)).map((item) => item.nominationId),
-    ),
+    gone: new Set(candidates.filter((item) => !isStillInStage(item)).map((item) => item.nominationId)),
     frozen: new Set(found.filter(isFrozen).map(({ id }) => id)),
   };
 }

@@ -1,13 +1,13 @@
 import type { Mandate } from "../../../schemas/ballots/ballot-box.ts";
 import { getAward } from "../../../schemas/catalogue/awards.ts";
 import type { Mail, MailKind } from "../../../schemas/messaging/mail.ts";
-import type { Session, Voter } from "../../../schemas/votes/session.ts";
-import { renderMailBody, type MailBlock } from "../../platform/mails/mail-body.ts";
-import { sessionRule } from "./applicable-rule.rules.ts";
-import { formatDateTime, toLocalDate } from "../../../schemas/values/dates.ts";
 import { isRecusedByName } from "../../../schemas/rules/votes/current-voters.rules.ts";
 import { roundCandidates } from "../../../schemas/rules/votes/rounds.rules.ts";
+import { formatDateTime, toLocalDate } from "../../../schemas/values/dates.ts";
+import type { Session, Voter } from "../../../schemas/votes/session.ts";
+import { renderMailBody, type MailBlock } from "../../platform/mails/mail-body.ts";
 import { abridgeNames } from "../../platform/messages/long-list.messages.ts";
+import { sessionRule } from "./applicable-rule.rules.ts";
 
 /** Emails are sent in Vietnamese, because most recipients have not chosen a language. */
 const messages = {
@@ -29,8 +29,7 @@ const messages = {
   see: "Xem phiên",
   secret:
     "Đường dẫn này chỉ dành riêng cho ông/bà; không cần tài khoản. Phiếu được niêm phong: không ai biết ông/bà đã chọn gì, và không ai xem được kết quả trước khi đóng phiên.",
-  absenceNote: (effect: string) =>
-    `Nếu không bỏ phiếu trước hạn, ông/bà được ghi là vắng mặt; ${effect}.`,
+  absenceNote: (effect: string) => `Nếu không bỏ phiếu trước hạn, ông/bà được ghi là vắng mặt; ${effect}.`,
   absenceEffect: {
     counted: "người vắng mặt vẫn tính vào tổng số thành viên và không tính là đồng ý",
     "left-out": "người vắng mặt không tính vào tổng số khi tính tỷ lệ đồng ý",
@@ -44,11 +43,7 @@ export type SessionMailRecipient = Pick<Voter, "personId" | "name" | "email">;
  * Sending one of these reveals whether a ballot was cast, so they are not indexed under the
  * session.
  */
-const unindexedMailKinds = new Set<MailKind>([
-  "ballot-receipt",
-  "ballot-reminder",
-  "mandate-ended",
-]);
+const unindexedMailKinds = new Set<MailKind>(["ballot-receipt", "ballot-reminder", "mandate-ended"]);
 
 /** Names the office to which a voter reports a problem. */
 export const nameSessionContact = ({ allianceId }: Pick<Session, "allianceId">): string =>
@@ -150,10 +145,7 @@ export type NoticeDestination = { readonly ballot: string } | { readonly session
 export const destinationBlocks = (session: Session, destination: NoticeDestination): MailBlock[] =>
   "ballot" in destination
     ? [voteButton(destination.ballot), ...votingNoteBlocks(session)]
-    : [
-        paragraph(messages.handedOver),
-        { kind: "button", label: messages.see, url: destination.session },
-      ];
+    : [paragraph(messages.handedOver), { kind: "button", label: messages.see, url: destination.session }];
 
 /** Awards on one list can have different rules. The awards are then named with each effect. */
 const describeAbsenceEffect = (session: Session): string => {
@@ -166,9 +158,7 @@ const describeAbsenceEffect = (session: Session): string => {
     return names.length === 0 ? [] : [{ names, effect: messages.absenceEffect[absent] }];
   });
   return groups
-    .map(({ names, effect }) =>
-      groups.length === 1 ? effect : messages.forAwards(names.join(", "), effect),
-    )
+    .map(({ names, effect }) => (groups.length === 1 ? effect : messages.forAwards(names.join(", "), effect)))
     .join("; ");
 };
 
@@ -176,9 +166,7 @@ const describeAbsenceEffect = (session: Session): string => {
  * How an email's recipient relates to a ballot: their `own`, one `deputed` to `other`, or one they
  * cast as `deputy` for `other`.
  */
-export type BallotRelation =
-  | { readonly as: "own" }
-  | { readonly as: "deputed" | "deputy"; readonly other: string };
+export type BallotRelation = { readonly as: "own" } | { readonly as: "deputed" | "deputy"; readonly other: string };
 
 /**
  * Builds an email paragraph from the sentence that matches the recipient's relation to the ballot.
@@ -196,10 +184,7 @@ type BallotRecipient = {
 };
 
 /** Returns the recipients of emails about a member's ballot: the member and the deputy, if any. */
-export const listBallotRecipients = (
-  voter: Voter,
-  mandate: Mandate | undefined,
-): BallotRecipient[] =>
+export const listBallotRecipients = (voter: Voter, mandate: Mandate | undefined): BallotRecipient[] =>
   mandate
     ? [
         { to: voter, relation: { as: "deputed", other: mandate.name } },
@@ -221,7 +206,5 @@ export const deputyRecipient = ({
  * Returns the id of a member's ballot invitation email, so that callers can check whether it was
  * sent.
  */
-export const ballotInvitationMailId = (
-  { id, round }: Pick<Session, "id" | "round">,
-  personId: string,
-) => toMailId(`ballot-asked-${id}-${round}-${personId}`);
+export const ballotInvitationMailId = ({ id, round }: Pick<Session, "id" | "round">, personId: string) =>
+  toMailId(`ballot-asked-${id}-${round}-${personId}`);

@@ -61,10 +61,8 @@ export const sessionMessages = defineMessages({
         award: "Hình thức khen thưởng",
         province: "Tỉnh, thành phố",
       },
-      secondRound: (count: number) =>
-        `Đang bỏ phiếu vòng hai cho ${count} đối tượng bằng phiếu ở vị trí cuối cùng.`,
-      counting:
-        "Đã kiểm phiếu; đang chuyển kết quả tới từng hồ sơ. Kết quả và biên bản có ở đây sau vài phút.",
+      secondRound: (count: number) => `Đang bỏ phiếu vòng hai cho ${count} đối tượng bằng phiếu ở vị trí cuối cùng.`,
+      counting: "Đã kiểm phiếu; đang chuyển kết quả tới từng hồ sơ. Kết quả và biên bản có ở đây sau vài phút.",
       tied: (names: string) =>
         `Sau vòng cuối, các đối tượng sau vẫn bằng nhau ở vị trí cuối cùng: ${names}. Chủ tọa phiên đã được mời quyết định qua thư; biên bản có ở đây sau quyết định đó.`,
       cancelled: "Phiên đã hủy; các đề nghị trở lại chờ phiên khác.",
@@ -93,8 +91,7 @@ export const sessionMessages = defineMessages({
           ? "Không thành viên nào được bỏ phiếu, vì mọi thành viên đều có liên quan đến các đối tượng trong danh sách."
           : `${present} trên ${mayVote} thành viên được bỏ phiếu đã bỏ phiếu; cần ít nhất ${quorum}.`,
       quorate: "Phiên đủ số thành viên theo quy định.",
-      inquorate:
-        "Phiên không đủ số thành viên, nên chưa quyết định gì; các đề nghị được giữ lại chờ phiên sau.",
+      inquorate: "Phiên không đủ số thành viên, nên chưa quyết định gì; các đề nghị được giữ lại chờ phiên sau.",
       unanimousTitle: "Có kết quả nhất trí hoàn toàn",
       unanimous: (names: string) =>
         `Mọi phiếu đều giống nhau đối với: ${names}. Vì vậy lựa chọn của những người đã bỏ phiếu ở đây không còn kín.`,
@@ -103,8 +100,7 @@ export const sessionMessages = defineMessages({
     },
     absence: {
       deputies: "Người bỏ phiếu thay",
-      standsIn: (deputy: string, position: string, member: string) =>
-        `${deputy} (${position}) bỏ phiếu thay ${member}`,
+      standsIn: (deputy: string, position: string, member: string) => `${deputy} (${position}) bỏ phiếu thay ${member}`,
       opinions: "Ý kiến bằng văn bản của thành viên vắng mặt",
     },
   },
@@ -163,16 +159,14 @@ export const sessionMessages = defineMessages({
       list: "Nominees",
       withdrawn: (name: string) => `${name} (withdrawn)`,
       listColumns: { name: "Nominee", award: "Award", province: "Province" },
-      secondRound: (count: number) =>
-        `A second round is open for ${count} nominees who tied for the last place.`,
+      secondRound: (count: number) => `A second round is open for ${count} nominees who tied for the last place.`,
       counting:
         "The votes have been counted and the results are being applied to the nominations. The result and minutes will appear here in a few minutes.",
       tied: (names: string) =>
         `After the last round, these nominees are still tied for the last place: ${names}. The chair has been asked by email to decide. The minutes will appear here afterwards.`,
       cancelled: "Cancelled. The nominations will wait for another session.",
       opensLater: (at: string) => `The invitations have been sent. Voting opens at ${at}.`,
-      notYet:
-        "The result and the minutes will appear on this page after the session is closed and counted.",
+      notYet: "The result and the minutes will appear on this page after the session is closed and counted.",
       ended: "Being counted",
       endedNext: "Voting has ended. Reload this page in a few minutes to see the result.",
       results: "Result",
@@ -196,8 +190,7 @@ export const sessionMessages = defineMessages({
           ? "No member may vote, because each is connected with every nominee on the list."
           : `${present} of ${mayVote} eligible ${mayVote === 1 ? "member" : "members"} voted; at least ${quorum} ${quorum === 1 ? "was" : "were"} needed.`,
       quorate: "There was a quorum.",
-      inquorate:
-        "There was no quorum, so nothing was decided; the nominations are kept for a later session.",
+      inquorate: "There was no quorum, so nothing was decided; the nominations are kept for a later session.",
       unanimousTitle: "A result is unanimous",
       unanimous: (names: string) =>
         `All ballots made the same choice for: ${names}. The result therefore reveals how each voter voted on them.`,
@@ -206,8 +199,7 @@ export const sessionMessages = defineMessages({
     },
     absence: {
       deputies: "Deputies",
-      standsIn: (deputy: string, position: string, member: string) =>
-        `${deputy} (${position}) votes for ${member}`,
+      standsIn: (deputy: string, position: string, member: string) => `${deputy} (${position}) votes for ${member}`,
       opinions: "Written opinions of absent members",
     },
   },

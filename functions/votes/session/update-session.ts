@@ -37,9 +37,7 @@ export async function changeClosingTime(
   const at = isOver ? undefined : clock.now();
   if (!(await ballotBoxes.setClosingTime(id, round, newClosesAt, at))) return undefined;
   return updateSession({ sessions }, session, (latest) =>
-    latest.state === "open" && latest.round === round
-      ? { ...applyChange(latest), closesAt: newClosesAt }
-      : undefined,
+    latest.state === "open" && latest.round === round ? { ...applyChange(latest), closesAt: newClosesAt } : undefined,
   );
 }
 
@@ -47,10 +45,7 @@ export async function changeClosingTime(
  * Marks a session as cancelled after its ballot box was cancelled, and deletes its private keys so
  * that the ballots can never be decrypted. Idempotent.
  */
-export async function finalizeCancellation(
-  deps: Pick<Deps, "sessions">,
-  session: Session,
-): Promise<Session> {
+export async function finalizeCancellation(deps: Pick<Deps, "sessions">, session: Session): Promise<Session> {
   let ended = session;
   // The workflow may store its task token concurrently. A cancelled box can no longer be counted.
   const saved = await updateSession(deps, session, (latest) => {

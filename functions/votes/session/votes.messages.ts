@@ -47,8 +47,7 @@ export const voteMessages = defineMessages({
       },
       "left-out": {
         "without-recused": "Số phải đạt tính trên số thành viên đã bỏ phiếu cho đối tượng đó.",
-        "all-members":
-          "Số phải đạt tính trên số thành viên đã bỏ phiếu và người không được bỏ phiếu cho đối tượng đó.",
+        "all-members": "Số phải đạt tính trên số thành viên đã bỏ phiếu và người không được bỏ phiếu cho đối tượng đó.",
       },
     },
     choices: {
@@ -113,13 +112,11 @@ export const voteMessages = defineMessages({
       counted: {
         "without-recused":
           "The threshold is based on all members, including absent members. A member who may not vote on a nominee is excluded from the total for that nominee.",
-        "all-members":
-          "The threshold is based on all members, including absent and recused members.",
+        "all-members": "The threshold is based on all members, including absent and recused members.",
       },
       "left-out": {
         "without-recused": "The threshold is based on the members who voted on the nominee.",
-        "all-members":
-          "The threshold is based on the members who voted on the nominee and those who are recused.",
+        "all-members": "The threshold is based on the members who voted on the nominee and those who are recused.",
       },
     },
     choices: {
@@ -136,8 +133,7 @@ export const voteMessages = defineMessages({
       waiting: "Waiting for a later session",
     },
     why: {
-      passed: ({ agree, basis, needed }: ResultFigures) =>
-        `Passed: ${agree} of ${basis} agree, ${needed} needed.`,
+      passed: ({ agree, basis, needed }: ResultFigures) => `Passed: ${agree} of ${basis} agree, ${needed} needed.`,
       "below-threshold": ({ agree, basis, needed, allAbstained }: ResultFigures) =>
         allAbstained
           ? `Did not pass: every ballot abstained, so 0 of ${basis} agree, ${needed} needed.`

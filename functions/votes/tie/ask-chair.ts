@@ -1,11 +1,11 @@
-import type { Session } from "../../../schemas/votes/session.ts";
 import { AskChairInput, TaskTokenStepOutput } from "../../../schemas/runtime/steps.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import * as providers from "../../adapters/providers.ts";
+import { buildMailsForOfficers } from "../../nominations/dossier/recipients.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
-import { step } from "../../platform/step.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
-import { buildMailsForOfficers } from "../../nominations/dossier/recipients.ts";
+import { step } from "../../platform/step.ts";
 import { findFinalTie } from "../results/results.rules.ts";
 import { buildTiePassedOnMail } from "./chair.mails.ts";
 import { tieBreakDue } from "./chair.rules.ts";
@@ -60,16 +60,11 @@ export async function askChair(
   return { parked: true };
 }
 
-const notifyNominatorsIfPassedOn = async (
-  deps: DepsFrom<typeof dependencies>,
-  session: Session,
-): Promise<void> => {
+const notifyNominatorsIfPassedOn = async (deps: DepsFrom<typeof dependencies>, session: Session): Promise<void> => {
   const silentCount = session.chairWait?.silentIds?.length ?? 0;
   if (silentCount === 0) return;
   const ids = findFinalTie(session)?.tied.map(({ nominationId }) => nominationId) ?? [];
-  const waiting = (await deps.nominations.findMany(ids)).filter(
-    ({ state }) => state === "in-stage",
-  );
+  const waiting = (await deps.nominations.findMany(ids)).filter(({ state }) => state === "in-stage");
   await mapInBatches(waiting, async (nomination) => {
     const mails = await buildMailsForOfficers(deps, nomination, (context) =>
       buildTiePassedOnMail(context, `${session.id}-chair-${silentCount}`),

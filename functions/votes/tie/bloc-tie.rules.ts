@@ -4,8 +4,8 @@ import type { CandidateResult, Session } from "../../../schemas/votes/session.ts
 import { field } from "../../platform/forms/field.rules.ts";
 import { type Fields, type Values, defineForm } from "../../platform/forms/form.rules.ts";
 import { findFinalTie } from "../results/results.rules.ts";
-import type { BlocPlaces } from "../session/places.rules.ts";
 import { blocVoteMessages } from "../session/bloc-votes.messages.ts";
+import type { BlocPlaces } from "../session/places.rules.ts";
 import { tieReasonField } from "./chair.rules.ts";
 
 /** Nominees of equal rank, and the flags and certificates that they share. */
@@ -14,14 +14,11 @@ type TiedGroup = BlocPlaces & { readonly nominees: readonly CandidateResult[] };
 /** A bloc's vote can leave two ties: one for the last flag and one for the last certificate. */
 export function listTiedGroups(session: Session, offered: readonly Id[]): TiedGroup[] {
   const { flagPlaces = 0, meritPlaces = 0 } = session;
-  const tied = (findFinalTie(session)?.tied ?? []).filter(({ nominationId }) =>
-    offered.includes(nominationId),
-  );
+  const tied = (findFinalTie(session)?.tied ?? []).filter(({ nominationId }) => offered.includes(nominationId));
   return Array.from(
     Map.groupBy(tied, ({ rank = 1 }) => rank),
     ([rank, nominees]) => {
-      const countWithin = (places: number) =>
-        Math.max(0, Math.min(nominees.length, places - rank + 1));
+      const countWithin = (places: number) => Math.max(0, Math.min(nominees.length, places - rank + 1));
       const flags = countWithin(flagPlaces);
       return { nominees, flags, merits: countWithin(flagPlaces + meritPlaces) - flags };
     },
@@ -34,10 +31,7 @@ const listGiven = (
   values: Readonly<Record<string, unknown>>,
   nominees: readonly CandidateResult[],
   place: "flag" | "merit",
-): Id[] =>
-  nominees
-    .filter((one) => values[fieldName(one)] === place)
-    .map(({ nominationId }) => nominationId);
+): Id[] => nominees.filter((one) => values[fieldName(one)] === place).map(({ nominationId }) => nominationId);
 
 /** The reviewer's form: what each tied nominee is proposed for, and a reason. */
 export const blocTieForm = (language: Language, groups: readonly TiedGroup[]) => {
@@ -62,21 +56,16 @@ export const blocTieForm = (language: Language, groups: readonly TiedGroup[]) =>
         ] as const,
     );
   });
-  return defineForm<Fields>(
-    language,
-    { ...Object.fromEntries(choices), reason: tieReasonField(language) },
-    (values) =>
-      Object.fromEntries(
-        groups.flatMap((group) => {
-          const { flags, merits, nominees } = group;
-          const isRight =
-            listGiven(values, nominees, "flag").length === flags &&
-            listGiven(values, nominees, "merit").length === merits;
-          return isRight
-            ? []
-            : nominees.slice(0, 1).map((first) => [fieldName(first), describe(group)]);
-        }),
-      ),
+  return defineForm<Fields>(language, { ...Object.fromEntries(choices), reason: tieReasonField(language) }, (values) =>
+    Object.fromEntries(
+      groups.flatMap((group) => {
+        const { flags, merits, nominees } = group;
+        const isRight =
+          listGiven(values, nominees, "flag").length === flags &&
+          listGiven(values, nominees, "merit").length === merits;
+        return isRight ? [] : nominees.slice(0, 1).map((first) => [fieldName(first), describe(group)]);
+      }),
+    ),
   );
 };
 

@@ -1,29 +1,22 @@
 import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Person } from "../../../schemas/registry/registry.ts";
-import type { Session } from "../../../schemas/votes/session.ts";
 import { formatDateTime, toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import {
   buildNominationMail,
   nominationFactsBlock,
   type NominationMailContext,
   nominationPageButton,
 } from "../../nominations/dossier/nomination.mails.ts";
+import { abridgeList } from "../../platform/messages/long-list.messages.ts";
 import { findFinalTie } from "../results/results.rules.ts";
 import { blocVoteMessages } from "../session/bloc-votes.messages.ts";
-import {
-  toMailId,
-  paragraph,
-  sessionFactsBlock,
-  buildSessionMail,
-} from "../session/session.mails.ts";
-import { abridgeList } from "../../platform/messages/long-list.messages.ts";
+import { toMailId, paragraph, sessionFactsBlock, buildSessionMail } from "../session/session.mails.ts";
 
 const messages = {
-  subject: (who: string, due: string, title: string) =>
-    `Cần ${who} quyết định, hạn ${due}: ${title}`,
-  reminderSubject: (who: string, due: string, title: string) =>
-    `Nhắc: cần ${who} quyết định, hạn ${due}: ${title}`,
+  subject: (who: string, due: string, title: string) => `Cần ${who} quyết định, hạn ${due}: ${title}`,
+  reminderSubject: (who: string, due: string, title: string) => `Nhắc: cần ${who} quyết định, hạn ${due}: ${title}`,
   intro: (places: number) =>
     places === 1
       ? "Sau vòng bỏ phiếu cuối cùng, các đối tượng dưới đây vẫn bằng phiếu, và bằng điểm thẩm định nếu có, ở vị trí cuối cùng, mà chỉ còn một suất."
@@ -60,15 +53,10 @@ export const buildTieBreakRequestMail = (
       ? messages.subject(decider, until, session.title)
       : messages.reminderSubject(decider, until, session.title),
     [
-      paragraph(
-        isBloc ? blocVoteMessages.vi.tie.lead(session.bodyName) : messages.intro(tie?.places ?? 0),
-      ),
+      paragraph(isBloc ? blocVoteMessages.vi.tie.lead(session.bodyName) : messages.intro(tie?.places ?? 0)),
       {
         kind: "list",
-        items: abridgeList(
-          tie?.tied.map(({ name, agree, basis }) => messages.line(name, agree, basis)) ?? [],
-          "vi",
-        ),
+        items: abridgeList(tie?.tied.map(({ name, agree, basis }) => messages.line(name, agree, basis)) ?? [], "vi"),
       },
       ...(isBloc ? [] : [paragraph(messages.why)]),
       sessionFactsBlock(session, [{ label: messages.deadline, value: formatDateTime(due, "vi") }]),

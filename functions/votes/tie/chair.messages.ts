@@ -17,13 +17,11 @@ export const chairMessages = defineMessages({
       absent: "Vắng",
       score: "Điểm thẩm định",
     },
-    choose: (places: number) =>
-      places === 1 ? "Chọn một đối tượng" : `Chọn đúng ${places} đối tượng`,
+    choose: (places: number) => (places === 1 ? "Chọn một đối tượng" : `Chọn đúng ${places} đối tượng`),
     chooseAmong: (places: number, names: string) => `Chọn ${places} trong số: ${names}.`,
     chooseHint: "Lý do được thông báo cho đối tượng không được chọn.",
     reason: "Lý do",
-    reasonHint:
-      "Ghi vào biên bản và hồ sơ của từng đối tượng. Ví dụ: Phong trào bền hơn, nhiều thành viên hơn",
+    reasonHint: "Ghi vào biên bản và hồ sơ của từng đối tượng. Ví dụ: Phong trào bền hơn, nhiều thành viên hơn",
     consequence: "Quyết định có hiệu lực ngay, được ghi tên ông/bà và không sửa được.",
     act: "Ghi quyết định",
     deadline: (at: string) => `Xin quyết định trước ${at}.`,
@@ -31,13 +29,11 @@ export const chairMessages = defineMessages({
     done: (name: string, at: string) => `${name} đã quyết định lúc ${at}.`,
     chosen: "Được chọn",
     next: "Kết quả đang được chuyển tới từng hồ sơ. Ông/bà không cần làm gì thêm.",
-    already:
-      "Quyết định này đã được ghi trước đó và vẫn giữ nguyên; lần gửi này không thay đổi gì.",
+    already: "Quyết định này đã được ghi trước đó và vẫn giữ nguyên; lần gửi này không thay đổi gì.",
     overTitle: "Việc này không còn chờ quyết định",
     over: "Thời hạn quyết định đã qua hoặc phiên đã kết thúc; lần này không có gì được ghi. Các hồ sơ bằng phiếu được giữ lại cho phiên sau.",
     errors: {
-      count: (places: number) =>
-        places === 1 ? "Chọn một đối tượng" : `Chọn đúng ${places} đối tượng`,
+      count: (places: number) => (places === 1 ? "Chọn một đối tượng" : `Chọn đúng ${places} đối tượng`),
       kinds: () => "Số cờ chia theo loại: xin chọn đúng số đối tượng trong từng nhóm",
       "reason-missing": () => "Cần lý do, ví dụ: Phong trào bền hơn, nhiều thành viên hơn",
     },
@@ -57,28 +53,23 @@ export const chairMessages = defineMessages({
       absent: "Absent",
       score: "Appraised score",
     },
-    choose: (places: number) =>
-      places === 1 ? "Choose one nominee" : `Choose exactly ${places} nominees`,
+    choose: (places: number) => (places === 1 ? "Choose one nominee" : `Choose exactly ${places} nominees`),
     chooseAmong: (places: number, names: string) => `Choose ${places} of: ${names}.`,
     chooseHint: "Nominees who are not chosen are told your reason.",
     reason: "Reason",
-    reasonHint:
-      "Included in the minutes and in each nominee's record. Example: A longer record, more members",
-    consequence:
-      "The decision takes effect immediately, is recorded under your name and cannot be changed.",
+    reasonHint: "Included in the minutes and in each nominee's record. Example: A longer record, more members",
+    consequence: "The decision takes effect immediately, is recorded under your name and cannot be changed.",
     act: "Record the decision",
     deadline: (at: string) => `Please decide before ${at}.`,
     doneTitle: "The chair's decision has been recorded",
     done: (name: string, at: string) => `${name} decided at ${at}.`,
     chosen: "Chosen",
     next: "The results are being applied to the nominations. You do not need to do anything else.",
-    already:
-      "This decision was already recorded and remains in effect. Your submission changed nothing.",
+    already: "This decision was already recorded and remains in effect. Your submission changed nothing.",
     overTitle: "A decision is no longer needed",
     over: "The deadline has passed or the session has ended, so nothing was recorded. The tied nominations are kept for a later session.",
     errors: {
-      count: (places: number) =>
-        places === 1 ? "Choose one nominee" : `Choose exactly ${places} nominees`,
+      count: (places: number) => (places === 1 ? "Choose one nominee" : `Choose exactly ${places} nominees`),
       kinds: () => "Places are divided by kind: choose the stated number from each group",
       "reason-missing": () => "Enter a reason, for example: A longer record, more members",
     },

@@ -1,11 +1,11 @@
 import { chairPolicy } from "../../../schemas/catalogue/reminder-policy.ts";
 import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
 import type { Id, Instant, Language } from "../../../schemas/primitives.ts";
-import type { ChairWait } from "../../../schemas/votes/session-actions.ts";
-import type { Candidate } from "../../../schemas/votes/session.ts";
+import type { PlacePool } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
 import { deadlineInWorkingHours } from "../../../schemas/values/working-days.ts";
-import type { PlacePool } from "../../../schemas/rules/votes/rounds.rules.ts";
+import type { ChairWait } from "../../../schemas/votes/session-actions.ts";
+import type { Candidate } from "../../../schemas/votes/session.ts";
 import type { FieldDefinition } from "../../platform/forms/field-types.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm } from "../../platform/forms/form.rules.ts";
@@ -43,8 +43,7 @@ export const tieBreakForm = (
   { offered, places, pools = [] }: TieBreakOptions,
 ) => {
   const messages = chairMessages[language];
-  const among = (ids: readonly Id[]) =>
-    candidates.filter(({ nominationId }) => ids.includes(nominationId));
+  const among = (ids: readonly Id[]) => candidates.filter(({ nominationId }) => ids.includes(nominationId));
   const poolHints = pools
     .filter((pool) => pool.places > 0)
     .map((pool) =>
@@ -71,25 +70,18 @@ export const tieBreakForm = (
     read: field.optional(field.checkboxes(list)).read,
   };
 
-  return defineForm(
-    language,
-    { chosen, reason: tieReasonField(language) },
-    ({ chosen: ids = [] }) => ({
-      chosen:
-        ids.length === places
-          ? pools.some(
-              (pool) => ids.filter((id) => pool.nominationIds.includes(id)).length !== pool.places,
-            ) && messages.errors.kinds()
-          : list.error,
-    }),
-  );
+  return defineForm(language, { chosen, reason: tieReasonField(language) }, ({ chosen: ids = [] }) => ({
+    chosen:
+      ids.length === places
+        ? pools.some((pool) => ids.filter((id) => pool.nominationIds.includes(id)).length !== pool.places) &&
+          messages.errors.kinds()
+        : list.error,
+  }));
 };
 
 /** Returns the deadline of a chair who is asked now. */
 export const tieBreakDue = (now: Instant): Instant =>
-  deadlineInWorkingHours(
-    addSeconds(now, sessionRules.secondsForChair + chairPolicy.firstReminderHoursBefore * 3_600),
-  );
+  deadlineInWorkingHours(addSeconds(now, sessionRules.secondsForChair + chairPolicy.firstReminderHoursBefore * 3_600));
 
 /** Returns when a chair is next reminded or, after the last reminder, passed over. */
 export function nextChairStepAt({ asked, due }: Pick<ChairWait, "asked" | "due">): Instant {

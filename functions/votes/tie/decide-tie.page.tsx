@@ -1,20 +1,20 @@
 import { Prose } from "../../../schemas/primitives.ts";
+import { formatDateTime } from "../../../schemas/values/dates.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
-import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
+import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { TypedTexts } from "../../platform/components/forms/kept-input.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { formatDateTime } from "../../../schemas/values/dates.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
-import { blocVoteMessages } from "../session/bloc-votes.messages.ts";
-import type { TieBreakOptions } from "./chair.rules.ts";
 import { publishedResults } from "../results/secrecy.rules.ts";
+import { blocVoteMessages } from "../session/bloc-votes.messages.ts";
 import { chairMessages } from "./chair.messages.ts";
+import type { TieBreakOptions } from "./chair.rules.ts";
 
 type Props = {
   readonly session: Session;
@@ -59,9 +59,7 @@ const countFields = ["agree", "disagree", "returned", "abstain", "absent"] as co
 const RoundCountsTable = ({ session, options }: Pick<Props, "session" | "options">) => {
   const { language } = usePageContext();
   const { rounds, columns } = chairMessages[language];
-  const candidates = session.candidates.filter(({ nominationId }) =>
-    options.offered.includes(nominationId),
-  );
+  const candidates = session.candidates.filter(({ nominationId }) => options.offered.includes(nominationId));
   const published = session.results.map((result) => ({
     round: result.round,
     counted: publishedResults(result),
@@ -83,8 +81,7 @@ const RoundCountsTable = ({ session, options }: Pick<Props, "session" | "options
   const scores = {
     key: "score",
     title: columns.score,
-    cellFor: (id: string) =>
-      String(candidates.find(({ nominationId }) => nominationId === id)?.appraisedScore ?? "–"),
+    cellFor: (id: string) => String(candidates.find(({ nominationId }) => nominationId === id)?.appraisedScore ?? "–"),
   };
   // On a phone each row becomes a card, so omit columns that are zero or empty for every nominee.
   const visibleColumns = [...counts, scores].filter(({ cellFor }) =>
@@ -99,9 +96,7 @@ const RoundCountsTable = ({ session, options }: Pick<Props, "session" | "options
       ]}
       rows={candidates.map(({ nominationId, name }) => ({
         name,
-        ...Object.fromEntries(
-          visibleColumns.map(({ key, cellFor }) => [key, cellFor(nominationId)]),
-        ),
+        ...Object.fromEntries(visibleColumns.map(({ key, cellFor }) => [key, cellFor(nominationId)])),
       }))}
     />
   );
@@ -133,12 +128,9 @@ export const TieDecidedPage = ({ session, isRepeatSubmission }: TieDecidedPagePr
   const chosen = session.candidates
     .filter(({ nominationId }) => decision.chosen.includes(nominationId))
     .map(({ name, nominationId }) =>
-      decision.runnersUp?.includes(nominationId)
-        ? `${name} (${blocVoteMessages[language].tie.merit})`
-        : name,
+      decision.runnersUp?.includes(nominationId) ? `${name} (${blocVoteMessages[language].tie.merit})` : name,
     );
-  const title =
-    session.allianceId === undefined ? messages.doneTitle : blocVoteMessages[language].tie.recorded;
+  const title = session.allianceId === undefined ? messages.doneTitle : blocVoteMessages[language].tie.recorded;
   return (
     <Layout title={title}>
       <PageHead title={session.title} caption={session.bodyName} />

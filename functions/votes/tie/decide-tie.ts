@@ -1,7 +1,10 @@
 import type { Id } from "../../../schemas/primitives.ts";
+import { roundPlacePools } from "../../../schemas/rules/votes/rounds.rules.ts";
 import type { ChairDecision } from "../../../schemas/votes/session-actions.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
 import * as providers from "../../adapters/providers.ts";
+import { showDeadLink } from "../../auth/dead-link.ts";
+import { resolveLink } from "../../auth/resolve-link.ts";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import { serveForm } from "../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
@@ -9,13 +12,10 @@ import { page, type PageRequest } from "../../platform/page.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
-import { showDeadLink } from "../../auth/dead-link.ts";
-import { resolveLink } from "../../auth/resolve-link.ts";
 import { reportResumeFailure } from "../../platform/report-failure.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { findFinalTie } from "../results/results.rules.ts";
-import { roundPlacePools } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { loadExcludedNominees } from "../session/session-nominations.ts";
 import { blocTieForm, listTiedGroups, toBlocTieDecision } from "./bloc-tie.rules.ts";
 import { tieBreakForm, type TieBreakOptions } from "./chair.rules.ts";
@@ -37,10 +37,7 @@ const dependencies = [
 ];
 
 /** Handles the chair's tie-break page. GET shows the form; POST records the decision, once. */
-export async function decideTie(
-  deps: DepsFrom<typeof dependencies>,
-  request: LinkRequest,
-): Promise<Reply> {
+export async function decideTie(deps: DepsFrom<typeof dependencies>, request: LinkRequest): Promise<Reply> {
   const { pageContext, token } = request;
   const resolved = await resolveLink(deps, token, "chair");
   if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
@@ -50,12 +47,7 @@ export async function decideTie(
   const isPost = request.method === "POST";
   const resolution = session.chairDecision ?? session.chairWait?.lapsed;
   if (session.state !== "tied" || resolution !== undefined) {
-    return htmlReply(
-      pageContext,
-      TieDecidedPage,
-      { session, isRepeatSubmission: isPost },
-      isPost ? 409 : 200,
-    );
+    return htmlReply(pageContext, TieDecidedPage, { session, isRepeatSubmission: isPost }, isPost ? 409 : 200);
   }
   const options = await loadTieBreakOptions(deps, session);
   const render = (form: FormState) => DecideTiePage({ session, options, form });
@@ -64,12 +56,7 @@ export async function decideTie(
     const result = await settleTie(deps, session.id, { by: personId, name, ...choice });
     return result.outcome === "settled"
       ? pagePathname(pageContext)
-      : htmlReply(
-          pageContext,
-          TieDecidedPage,
-          { session: result.session, isRepeatSubmission: true },
-          409,
-        );
+      : htmlReply(pageContext, TieDecidedPage, { session: result.session, isRepeatSubmission: true }, 409);
   };
   if (session.allianceId !== undefined) {
     const groups = listTiedGroups(session, options.offered);
@@ -82,8 +69,7 @@ export async function decideTie(
   return serveForm(request, {
     form: tieBreakForm(pageContext.language, session.candidates, options),
     render,
-    save: ({ reason, chosen }) =>
-      save({ reason, chosen: options.offered.filter((id) => chosen?.includes(id)) }),
+    save: ({ reason, chosen }) => save({ reason, chosen: options.offered.filter((id) => chosen?.includes(id)) }),
   });
 }
 
@@ -91,10 +77,7 @@ export async function decideTie(
  * Loads the chair's options. Nominees who left the vote since the count, or are frozen, are not
  * offered.
  */
-const loadTieBreakOptions = async (
-  deps: Pick<Deps, "nominations">,
-  session: Session,
-): Promise<TieBreakOptions> => {
+const loadTieBreakOptions = async (deps: Pick<Deps, "nominations">, session: Session): Promise<TieBreakOptions> => {
   const tie = findFinalTie(session);
   const { gone, frozen } = await loadExcludedNominees(deps, session, session.round);
   const offered = (tie?.tied ?? [])

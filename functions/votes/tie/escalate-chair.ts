@@ -1,9 +1,9 @@
 import { chairPolicy } from "../../../schemas/catalogue/reminder-policy.ts";
-import type { ChairWait } from "../../../schemas/votes/session-actions.ts";
 import { EscalateChairInput, EscalateChairOutput } from "../../../schemas/runtime/steps.ts";
+import { secondsBetween } from "../../../schemas/values/dates.ts";
+import type { ChairWait } from "../../../schemas/votes/session-actions.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
-import { secondsBetween } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { step } from "../../platform/step.ts";
 import { nextChairStepAt, tieBreakDue } from "./chair.rules.ts";
@@ -40,8 +40,7 @@ export async function escalateChair(
   const { chairId, silentIds = [] } = wait;
   const mails = await mailRecords.listBySubject(sessionId);
   const wasDelivered = mails.some(
-    ({ kind, state, personId }) =>
-      kind === "chair-asked" && state === "sent" && !silentIds.includes(personId),
+    ({ kind, state, personId }) => kind === "chair-asked" && state === "sent" && !silentIds.includes(personId),
   );
   const isLastRequest = wait.asked >= (chairPolicy.reminders + 1) * (wasDelivered ? 1 : 2);
   if (isLastRequest && chairId === undefined) {

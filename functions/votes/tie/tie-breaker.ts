@@ -3,19 +3,19 @@ import { chairPolicy } from "../../../schemas/catalogue/reminder-policy.ts";
 import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
 import { linkTokenPlaceholder, type Mail } from "../../../schemas/messaging/mail.ts";
 import type { Seat } from "../../../schemas/registry/registry.ts";
-import type { Session } from "../../../schemas/votes/session.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { findRecusals } from "../../../schemas/rules/votes/current-voters.rules.ts";
 import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { SeatHolder } from "../../ports/registry/registry.ts";
+import { selectCurrentLinks } from "../../work/records/current-links.rules.ts";
 import { findFinalTie } from "../results/results.rules.ts";
-import { findRecusals } from "../../../schemas/rules/votes/current-voters.rules.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
+import { isResultPending } from "../results/withdrawal.rules.ts";
 import { loadSessionCluster, loadOverseerSeat } from "../session/find-session.ts";
 import { toMailId } from "../session/session.mails.ts";
 import { buildTieBreakRequestMail } from "./chair.mails.ts";
 import { tieBreakDue } from "./chair.rules.ts";
-import { selectCurrentLinks } from "../../work/records/current-links.rules.ts";
-import { isResultPending } from "../results/withdrawal.rules.ts";
 
 export const buildChairMailWithLink = (
   { publicUrl }: Pick<Deps, "publicUrl">,
@@ -23,12 +23,7 @@ export const buildChairMailWithLink = (
   { person, role }: SeatHolder,
   { asked, due }: { readonly asked: number; readonly due: string },
 ): Mail => ({
-  ...buildTieBreakRequestMail(
-    session,
-    person,
-    { asked, due },
-    `${publicUrl}${routes.chairLink(linkTokenPlaceholder)}`,
-  ),
+  ...buildTieBreakRequestMail(session, person, { asked, due }, `${publicUrl}${routes.chairLink(linkTokenPlaceholder)}`),
   link: {
     purpose: "chair",
     subjectId: session.id,
@@ -89,12 +84,7 @@ const mayBreakTie = async (
   const organisations = await registry.findOrganisations([
     ...new Set(seats.map(({ organisationId }) => organisationId)),
   ]);
-  const recused = findRecusals(
-    { personId: person.id, name: person.name },
-    organisations,
-    session.candidates,
-    session,
-  );
+  const recused = findRecusals({ personId: person.id, name: person.name }, organisations, session.candidates, session);
   return tied.every(({ nominationId }) => !recused.includes(nominationId));
 };
 
@@ -107,8 +97,7 @@ export async function followTieBreakerSeat(
   session: Session,
 ): Promise<Session> {
   const { chairWait: wait } = session;
-  if (session.state !== "tied" || !isResultPending(session) || wait?.chairId === undefined)
-    return session;
+  if (session.state !== "tied" || !isResultPending(session) || wait?.chairId === undefined) return session;
   const now = deps.clock.now();
   const [links, seats] = await Promise.all([
     deps.links.listUnrevoked(session.id, "chair"),

@@ -1,7 +1,7 @@
 import type { Mail } from "../../../schemas/messaging/mail.ts";
-import type { Session } from "../../../schemas/votes/session.ts";
-import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import {
   destinationBlocks,
   deadlineRow,
@@ -21,8 +21,7 @@ const messages = {
     own: () => "Nếu chưa bỏ phiếu, xin ông/bà dành ít phút bỏ phiếu trước hạn.",
     deputed: (deputy: string) =>
       `Ông/bà đã cử ${deputy} bỏ phiếu thay; ${deputy} cũng được nhắc. Nếu muốn tự bỏ phiếu, ông/bà mở đường dẫn dưới đây và bấm “Tự bỏ phiếu trở lại” trước.`,
-    deputy: (member: string) =>
-      `Nếu chưa bỏ phiếu thay ${member}, xin ông/bà dành ít phút bỏ phiếu trước hạn.`,
+    deputy: (member: string) => `Nếu chưa bỏ phiếu thay ${member}, xin ông/bà dành ít phút bỏ phiếu trước hạn.`,
   },
   everyone:
     "Thư này gửi tới mọi thành viên, để không ai biết được ai đã bỏ phiếu. Nếu đã bỏ phiếu, xin bỏ qua thư này: phiếu của ông/bà vẫn còn nguyên.",

@@ -5,8 +5,7 @@ import type { Deps } from "../../ports/deps.ts";
 import { ballotReminderMailId } from "./ballot-reminder.mails.ts";
 
 /** Names an automatic reminder of a round in its emails' ids. `number` starts at 1. */
-export const automaticReminderOccasion = (round: number, number: number): string =>
-  `r${round}-${number}`;
+export const automaticReminderOccasion = (round: number, number: number): string => `r${round}-${number}`;
 
 /** Counts the current round's reminders, by hand and automatic, leaving out the occasion `except`. */
 export const countRoundReminders = async (
@@ -23,7 +22,5 @@ export const countRoundReminders = async (
     .map((occasion) => personIds.map((id) => ballotReminderMailId(session, occasion, id)));
   const stored = await mailRecords.findMany(idsByOccasion.flat());
   const automatic = idsByOccasion.filter((ids) => stored.some(({ id }) => ids.includes(id)));
-  return (
-    automatic.length + reminders.filter((one) => one.round === round && !one.invitationsOnly).length
-  );
+  return automatic.length + reminders.filter((one) => one.round === round && !one.invitationsOnly).length;
 };

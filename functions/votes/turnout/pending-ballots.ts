@@ -1,12 +1,12 @@
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { Candidate, Session, Voter } from "../../../schemas/votes/session.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
-import type { Deps } from "../../ports/deps.ts";
-import { sessionRule } from "../session/applicable-rule.rules.ts";
 import { roundCandidates, roundVoters } from "../../../schemas/rules/votes/rounds.rules.ts";
-import { loadRoundElectorate } from "../seats/seats.ts";
-import { loadExcludedNominees } from "../session/session-nominations.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import type { Candidate, Session, Voter } from "../../../schemas/votes/session.ts";
+import type { Deps } from "../../ports/deps.ts";
 import { quorumForList, computePassRequirement, ceilShare } from "../results/thresholds.rules.ts";
+import { loadRoundElectorate } from "../seats/seats.ts";
+import { sessionRule } from "../session/applicable-rule.rules.ts";
+import { loadExcludedNominees } from "../session/session-nominations.ts";
 
 /**
  * The voters who have not voted in the current round. `canCloseEarly` is true if their ballots
@@ -30,9 +30,7 @@ export async function loadPendingBallots(
     ...all.map(({ personId }) => deps.ballotBoxes.hasVoted(id, round, personId)),
   ]);
   const voters = all.filter((_voter, index) => votedFlags[index] !== true);
-  const voted = new Set(
-    all.filter((_voter, index) => votedFlags[index]).map(({ personId }) => personId),
-  );
+  const voted = new Set(all.filter((_voter, index) => votedFlags[index]).map(({ personId }) => personId));
   const day = toLocalDate(opensAt);
   return {
     voters,
@@ -42,10 +40,7 @@ export async function loadPendingBallots(
 
 /** What is known about an open round without decrypting any ballot. */
 type OpenRoundFacts = {
-  readonly session: Pick<
-    Session,
-    "electorate" | "candidates" | "results" | "flagPlaces" | "regulations" | "rules"
-  >;
+  readonly session: Pick<Session, "electorate" | "candidates" | "results" | "flagPlaces" | "regulations" | "rules">;
   readonly round: number;
   readonly day: LocalDate;
   /** Ids of the people who have voted. */
@@ -69,8 +64,7 @@ export const arePendingBallotsIrrelevant = (facts: OpenRoundFacts): boolean => {
   if (pending.length === 0) return true;
   const list = roundCandidates(session, round);
   const remaining = list.filter(
-    (candidate) =>
-      !gone.has(candidate.nominationId) && countEligibleVoters(session.electorate, candidate) > 0,
+    (candidate) => !gone.has(candidate.nominationId) && countEligibleVoters(session.electorate, candidate) > 0,
   );
   if (remaining.length === 0) return true;
   if (voted.size < quorumForList(list, session.electorate, day, session)) return false;
@@ -80,11 +74,7 @@ export const arePendingBallotsIrrelevant = (facts: OpenRoundFacts): boolean => {
 const countEligibleVoters = (electorate: readonly Voter[], { nominationId }: Candidate): number =>
   electorate.filter(({ recusedFrom }) => !recusedFrom.includes(nominationId)).length;
 
-const canPassOrBeReturned = (
-  candidate: Candidate,
-  session: OpenRoundFacts["session"],
-  day: LocalDate,
-): boolean => {
+const canPassOrBeReturned = (candidate: Candidate, session: OpenRoundFacts["session"], day: LocalDate): boolean => {
   const rule = sessionRule(session, candidate.award, day);
   const { mayVote, basis, passable } = computePassRequirement(candidate, session.electorate, rule);
   return passable || mayVote >= ceilShare(basis, rule.returning);

@@ -1,12 +1,7 @@
 import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { Person } from "../../../schemas/registry/registry.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
-import {
-  buildSessionMail,
-  deadlineRow,
-  paragraph,
-  sessionFactsBlock,
-} from "../session/session.mails.ts";
+import { buildSessionMail, deadlineRow, paragraph, sessionFactsBlock } from "../session/session.mails.ts";
 import { silenceMessages } from "./silence.messages.ts";
 import type { Silence } from "./silence.rules.ts";
 
@@ -21,8 +16,7 @@ export const buildSilenceMail = (
   url: string,
 ): Mail => {
   const { title, advice } = silenceMessages.vi[silence];
-  const occasion =
-    silence === "at-risk" ? `${silence}-${session.extensions?.length ?? 0}` : silence;
+  const occasion = silence === "at-risk" ? `${silence}-${session.extensions?.length ?? 0}` : silence;
   return buildSessionMail(
     session,
     "vote-silent",

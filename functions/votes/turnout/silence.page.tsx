@@ -1,5 +1,5 @@
-import type { SilentVote } from "../../../schemas/runtime/operation.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import type { SilentVote } from "../../../schemas/runtime/operation.ts";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { silenceMessages } from "./silence.messages.ts";

@@ -3,12 +3,12 @@ import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts"
 import type { Instant } from "../../../schemas/primitives.ts";
 import { remainingCandidates, roundCandidates } from "../../../schemas/rules/votes/rounds.rules.ts";
 import type { SilentVote } from "../../../schemas/runtime/operation.ts";
-import type { Session } from "../../../schemas/votes/session.ts";
 import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
 import { workingSecondsBetween } from "../../../schemas/values/working-days.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
+import { computePassRequirement, quorumForList } from "../results/thresholds.rules.ts";
 import { sessionRule } from "../session/applicable-rule.rules.ts";
 import { roundOpensAt } from "../session/manage/downtime.rules.ts";
-import { computePassRequirement, quorumForList } from "../results/thresholds.rules.ts";
 
 /**
  * A problem with a vote's turnout. `open`: almost nobody has voted, as if the invitations never
@@ -37,18 +37,13 @@ export const silenceOf = ({ closed, atRiskUntil }: SilentVote): Silence => {
 };
 
 /** From half time, or earlier if the second half holds too few working hours to act in. */
-export function isTimeToWarn(
-  session: Omit<Session, "candidates" | "electorate">,
-  now: Instant,
-): boolean {
+export function isTimeToWarn(session: Omit<Session, "candidates" | "electorate">, now: Instant): boolean {
   const opensAt = roundOpensAt(session);
   // Measured against the planned length, so that an extension does not end the warning.
   if (now >= addSeconds(opensAt, session.secondsToAnswer / 2)) return true;
   const workedSeconds = workingSecondsBetween(opensAt, now);
   const leftSeconds = workingSecondsBetween(now, session.closesAt);
-  return (
-    workedSeconds > 0 && leftSeconds <= Math.min(workedSeconds, sessionRules.workingSecondsToAct)
-  );
+  return workedSeconds > 0 && leftSeconds <= Math.min(workedSeconds, sessionRules.workingSecondsToAct);
 }
 
 /** The quorum, or more where absent members count against a nominee that could pass. */

@@ -8,10 +8,7 @@ import type { WorkRecords } from "../../../schemas/work/work-records.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import { findDeskSeat } from "../../platform/pure/permissions.ts";
 
-export const listWarnedSeats = (vote: SilentVote): Seat[] => [
-  ...(vote.chair ? [vote.chair] : []),
-  overseerSeat(vote),
-];
+export const listWarnedSeats = (vote: SilentVote): Seat[] => [...(vote.chair ? [vote.chair] : []), overseerSeat(vote)];
 
 /**
  * A vote's chair and its overseers have the warning as a task until it closes. The council's chair

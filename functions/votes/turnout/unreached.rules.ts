@@ -2,14 +2,11 @@ import type { Mandate } from "../../../schemas/ballots/ballot-box.ts";
 import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
 import type { MailKind, MailRecord } from "../../../schemas/messaging/mail.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import type { Session, SessionSummary } from "../../../schemas/votes/session.ts";
-import {
-  latestMailPerRecipient,
-  findUnreachedRecipients,
-} from "../../platform/mails/unreached.rules.ts";
-import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
-import { roundCandidates, roundVoters } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
+import { roundCandidates, roundVoters } from "../../../schemas/rules/votes/rounds.rules.ts";
+import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
+import type { Session, SessionSummary } from "../../../schemas/votes/session.ts";
+import { latestMailPerRecipient, findUnreachedRecipients } from "../../platform/mails/unreached.rules.ts";
 import { quorumForList } from "../results/thresholds.rules.ts";
 
 /**
@@ -32,12 +29,7 @@ export const listUnreachedNames = (
 type RoundVoter = { readonly personId: string; readonly name: string };
 
 /** The email kinds that carry a ballot link for a round. */
-const invitationKinds = new Set<MailKind>([
-  "ballot-asked",
-  "ballot-extended",
-  "deputy-asked",
-  "seat-passed",
-]);
+const invitationKinds = new Set<MailKind>(["ballot-asked", "ballot-extended", "deputy-asked", "seat-passed"]);
 
 /**
  * Returns the current round's voters whose invitation was not delivered, or was delivered too late.
@@ -57,10 +49,7 @@ export const listUnreachedVoters = (
   );
   const arrivedInTime = ({ state, kind, at, sentAt = at }: MailRecord): boolean => {
     const expectedAt = kind === "ballot-asked" ? roundStartedAt : at;
-    return (
-      state === "sent" &&
-      (sentAt <= addSeconds(expectedAt, 3_600) || sentAt <= latestUsefulDelivery(session))
-    );
+    return state === "sent" && (sentAt <= addSeconds(expectedAt, 3_600) || sentAt <= latestUsefulDelivery(session));
   };
   const reached = new Set(latest.filter(arrivedInTime).map(({ personId }) => personId));
   return roundVoters(withCurrentHolders(session), session.round)
@@ -89,8 +78,7 @@ export const listUnreachedBlockingQuorum = (
 };
 
 /** Returns when the current round's invitations should have been sent. */
-const invitationTime = ({ results, calledAt, opensAt }: Session) =>
-  results.at(-1)?.countedAt ?? calledAt ?? opensAt;
+const invitationTime = ({ results, calledAt, opensAt }: Session) => results.at(-1)?.countedAt ?? calledAt ?? opensAt;
 
 /**
  * Returns the latest delivery time at which a delayed invitation still leaves enough time to vote.

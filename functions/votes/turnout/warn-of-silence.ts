@@ -1,10 +1,10 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { Seat } from "../../../schemas/registry/registry.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
 import { leaderSeat, overseerSeat } from "../../../schemas/rules/registry/cluster.rules.ts";
 import type { SilentVote } from "../../../schemas/runtime/operation.ts";
-import type { Session } from "../../../schemas/votes/session.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
+import type { Session } from "../../../schemas/votes/session.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { loadActingOpener, loadSessionCluster } from "../session/find-session.ts";
 import { buildSilenceMail } from "./silence.mails.ts";
@@ -13,17 +13,12 @@ import type { Silence } from "./silence.rules.ts";
 type Organisers = Pick<SilentVote, "allianceId"> & { readonly chair: Seat };
 
 /** Loads who runs a vote today, which a merger or a new leader changes while it is open. */
-export async function loadOrganisers(
-  deps: Pick<Deps, "registry">,
-  session: Session,
-): Promise<Organisers> {
+export async function loadOrganisers(deps: Pick<Deps, "registry">, session: Session): Promise<Organisers> {
   const cluster = await loadSessionCluster(deps, session);
   const { allianceId } = cluster ?? session;
   return {
     ...(allianceId !== undefined && { allianceId }),
-    chair: cluster
-      ? leaderSeat(cluster)
-      : { role: "council-chair", organisationId: nationalAllianceId },
+    chair: cluster ? leaderSeat(cluster) : { role: "council-chair", organisationId: nationalAllianceId },
   };
 }
 

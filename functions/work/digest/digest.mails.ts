@@ -1,17 +1,18 @@
-import {
-  linkTokenPlaceholder,
-  type Mail,
-  type MailRecord,
-} from "../../../schemas/messaging/mail.ts";
+import type { NewLink } from "../../../schemas/auth/link.ts";
+import { linkTokenPlaceholder, type Mail, type MailRecord } from "../../../schemas/messaging/mail.ts";
 import type { Instant, LocalDate } from "../../../schemas/primitives.ts";
 import type { Person } from "../../../schemas/registry/registry.ts";
-import {
-  type MailBlock,
-  renderMailBody,
-  combineMailBodies,
-} from "../../platform/mails/mail-body.ts";
-import { addSeconds, toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { addSeconds, toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
+import { paragraph } from "../../nominations/dossier/nomination.mails.ts";
+import { submittedListId } from "../../nominations/people-list/people-list.rules.ts";
+import { buildReviewPath, type Urgency, urgencyForDueDate } from "../../nominations/stages/waiting.rules.ts";
+import { type MailBlock, renderMailBody, combineMailBodies } from "../../platform/mails/mail-body.ts";
+import { isShortEnough } from "../../platform/mails/mail-length.rules.ts";
+import { abridgeList } from "../../platform/messages/long-list.messages.ts";
+import { rowMessages } from "../kinds.messages.ts";
+import type { Work } from "../kinds.rules.ts";
+import { dueOf, findResponsibleSeat, type ListedWork } from "../task.rules.ts";
 import {
   digestSubject,
   nominationLabel,
@@ -21,19 +22,6 @@ import {
   type Digest,
   summarise,
 } from "./digest.rules.ts";
-import type { NewLink } from "../../../schemas/auth/link.ts";
-import { paragraph } from "../../nominations/dossier/nomination.mails.ts";
-import { submittedListId } from "../../nominations/people-list/people-list.rules.ts";
-import {
-  buildReviewPath,
-  type Urgency,
-  urgencyForDueDate,
-} from "../../nominations/stages/waiting.rules.ts";
-import { rowMessages } from "../kinds.messages.ts";
-import type { Work } from "../kinds.rules.ts";
-import { dueOf, findResponsibleSeat, type ListedWork } from "../task.rules.ts";
-import { isShortEnough } from "../../platform/mails/mail-length.rules.ts";
-import { abridgeList } from "../../platform/messages/long-list.messages.ts";
 import { digestDetails, summariseNotices } from "./held-notices.mails.ts";
 
 /**
@@ -82,8 +70,7 @@ const joinMails = ({ id, to }: Addressed, mails: readonly Mail[]): Mail | undefi
     kind: "daily",
     about: [to.id],
     to: { personId: to.id, name: to.name, email: to.email },
-    subject:
-      others.length === 0 ? subject : `${subject.slice(0, 170)} (và ${others.length} tin khác)`,
+    subject: others.length === 0 ? subject : `${subject.slice(0, 170)} (và ${others.length} tin khác)`,
   };
 };
 
@@ -91,15 +78,10 @@ const joinMails = ({ id, to }: Addressed, mails: readonly Mail[]): Mail | undefi
  * Builds the summary of a person's pending work: what is late, due and new, with one link to all of
  * it.
  */
-const buildPendingWorkMail = (
-  { id, to, publicUrl, now }: Addressed,
-  digest: Digest,
-  maxRows: number,
-): Mail => {
+const buildPendingWorkMail = ({ id, to, publicUrl, now }: Addressed, digest: Digest, maxRows: number): Mail => {
   const { rowCount, reviews, returned, dossiers, rows } = digest;
   const link = buildReviewerLink(to, reviews, now);
-  const thatAre = (urgency: Urgency) =>
-    dossiers.filter((task) => urgencyForDueDate(dueOf(task), now) === urgency);
+  const thatAre = (urgency: Urgency) => dossiers.filter((task) => urgencyForDueDate(dueOf(task), now) === urgency);
   return {
     id,
     kind: "daily",
@@ -111,11 +93,7 @@ const buildPendingWorkMail = (
       ...(reviews.length === 0 ? [] : [paragraph(describeReviews(reviews))]),
       ...(returned.length === 0
         ? []
-        : [
-            paragraph(
-              `Có ${countDossiers(returned)} hồ sơ chờ đơn vị của ông/bà bổ sung và nộp lại.`,
-            ),
-          ]),
+        : [paragraph(`Có ${countDossiers(returned)} hồ sơ chờ đơn vị của ông/bà bổ sung và nộp lại.`)]),
       ...buildListBlocks("Quá hạn, đề nghị xử lý trước:", thatAre("late"), maxRows),
       ...buildListBlocks("Hạn hôm nay hoặc ngày làm việc tới:", thatAre("due"), maxRows),
       ...buildListBlocks("Mới:", thatAre("open"), maxRows),
@@ -152,10 +130,7 @@ export const manualReminderId = (personId: string, day: LocalDate, attempt = 1):
   `reminder-${personId}-${day.replaceAll("-", "")}-${attempt}`;
 
 /** Builds the desk's manual reminder: one email that lists all the given pending nominations. */
-export const manualReminderMail = (
-  { id, to, publicUrl, now }: Addressed,
-  waiting: readonly Work[],
-): Mail => {
+export const manualReminderMail = ({ id, to, publicUrl, now }: Addressed, waiting: readonly Work[]): Mail => {
   const reviews = waiting.filter(({ kind }) => kind === "review");
   const link = buildReviewerLink(to, reviews, now);
   const [first] = waiting;
@@ -169,9 +144,7 @@ export const manualReminderMail = (
       paragraph("Ban Tổ chức cán bộ nhắc ông/bà về hồ sơ dưới đây, đang chờ ông/bà."),
       ...buildListBlocks("", waiting),
       reviews.length > 0 ? listButton(publicUrl) : signedInButton(publicUrl + commonPath(waiting)),
-      paragraph(
-        `${reviews.length === 0 ? "" : personalLinkNote}Khi ông/bà chưa làm, hồ sơ được giữ nguyên.`,
-      ),
+      paragraph(`${reviews.length === 0 ? "" : personalLinkNote}Khi ông/bà chưa làm, hồ sơ được giữ nguyên.`),
     ]),
     about: [waiting.length === 1 && first ? first.subject.id : to.id],
     ...(link && { link }),
@@ -206,11 +179,7 @@ const personalLinkNote =
 const graceSeconds = 14 * 86_400;
 
 /** Builds the link that opens all of a person's reviews. Undefined if there are none. */
-export function buildReviewerLink(
-  to: Person,
-  reviews: readonly Work[],
-  now: Instant,
-): NewLink | undefined {
+export function buildReviewerLink(to: Person, reviews: readonly Work[], now: Instant): NewLink | undefined {
   const [first] = reviews;
   const seat = first && findResponsibleSeat(first);
   if (!seat || !first.nomination) return undefined;
@@ -228,11 +197,7 @@ export function buildReviewerLink(
   };
 }
 
-const buildListBlocks = (
-  title: string,
-  waiting: readonly ListedWork[],
-  maxRows = 10,
-): MailBlock[] => {
+const buildListBlocks = (title: string, waiting: readonly ListedWork[], maxRows = 10): MailBlock[] => {
   if (waiting.length === 0) return [];
   const rows = [
     ...Map.groupBy(
@@ -243,10 +208,7 @@ const buildListBlocks = (
   const items = rows.slice(0, maxRows).flatMap(formatRow);
   const omitted = rows.slice(maxRows).flat();
   const rest = omitted.length > 0 ? [`và ${countOthers(omitted)} hồ sơ khác`] : [];
-  return [
-    ...(title === "" ? [] : [paragraph(title)]),
-    { kind: "list", items: [...items, ...rest] },
-  ];
+  return [...(title === "" ? [] : [paragraph(title)]), { kind: "list", items: [...items, ...rest] }];
 };
 
 /** A people list is answered together, so it is one row. */

@@ -1,6 +1,6 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
-import type { Instant } from "../../../schemas/primitives.ts";
 import type { MailRecord } from "../../../schemas/messaging/mail.ts";
+import type { Instant } from "../../../schemas/primitives.ts";
 import { addSeconds, formatShortDate, toLocalDate } from "../../../schemas/values/dates.ts";
 import { urgencyForDueDate } from "../../nominations/stages/waiting.rules.ts";
 import { deadlinePhrase } from "../../platform/mails/deadline-phrase.rules.ts";
@@ -38,11 +38,7 @@ export const isUntold = (time: Instant, { at, recentNews }: LastDigest): boolean
   recentNews ? time > addSeconds(at, -maxLagSeconds) && !recentNews.includes(time) : time > at;
 
 /** Selects what has become news since the last digest. Undefined if nothing has. */
-export function selectDigest(
-  allRows: readonly TaskRow[],
-  last: LastDigest,
-  now: Instant,
-): Digest | undefined {
+export function selectDigest(allRows: readonly TaskRow[], last: LastDigest, now: Instant): Digest | undefined {
   const isNews = (task: Task) => isUntold(findNewsTime(task, now) ?? "", last);
   const tasksOf = (kind: WorkKind) => allRows.find((row) => row.kind === kind)?.tasks ?? [];
   const [reviews, returned] = [tasksOf("review"), tasksOf("revision")];
@@ -75,8 +71,7 @@ export function digestSubject({ reviews, returned, dossiers, rows }: Digest, now
     dossiers.filter((task) => urgencyForDueDate(dueOf(task), now) === urgency),
   );
   if (!first) return rows[0] ? describeRow(rows[0], now) : "";
-  const [action, all] =
-    first.kind === "review" ? ["Cần ý kiến", reviews] : ["Cần bổ sung hồ sơ", returned];
+  const [action, all] = first.kind === "review" ? ["Cần ý kiến", reviews] : ["Cần bổ sung hồ sơ", returned];
   return `${action}, ${summarise(others.length === 0 ? [first] : all, now)}`;
 }
 
@@ -93,8 +88,7 @@ export function summarise(waiting: readonly ListedWork[], now: Instant): string 
 }
 
 export const countDossiers = (waiting: readonly ListedWork[]): string =>
-  waiting[0]?.total?.toString() ??
-  `${waiting.some(({ hasMore }) => hasMore) ? "hơn " : ""}${waiting.length}`;
+  waiting[0]?.total?.toString() ?? `${waiting.some(({ hasMore }) => hasMore) ? "hơn " : ""}${waiting.length}`;
 
 /** Part of a cut list has no known size. */
 export const countOthers = (others: readonly ListedWork[]): string =>

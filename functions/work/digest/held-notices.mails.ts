@@ -21,11 +21,7 @@ export const digestDetails: readonly DigestDetail[] = [
 ];
 
 /** Replaces the held emails of each kind by one, with a count, the first names and a link. */
-export function summariseNotices(
-  held: readonly Mail[],
-  detail: DigestDetail,
-  publicUrl: string,
-): readonly Mail[] {
+export function summariseNotices(held: readonly Mail[], detail: DigestDetail, publicUrl: string): readonly Mail[] {
   if (detail.quotes === "all") return held;
   return [...Map.groupBy(held, ({ kind }) => kind).values()].flatMap((mails) => {
     const [first] = mails;
@@ -52,9 +48,7 @@ export function summariseNotices(
 
 /** Leads to the emails' common page, or else to the list that holds their pages. */
 function buildButton(kind: MailKind, mails: readonly Mail[], publicUrl: string): MailBlock {
-  const urls = mails.map(({ text }) =>
-    text.split("\n").findLast((line) => line.startsWith(`${publicUrl}/`)),
-  );
+  const urls = mails.map(({ text }) => text.split("\n").findLast((line) => line.startsWith(`${publicUrl}/`)));
   const commonUrl = new Set(urls).size === 1 ? urls[0] : undefined;
   // A deputy has no account, and this page needs none.
   if (kind === "result-told")
@@ -64,8 +58,7 @@ function buildButton(kind: MailKind, mails: readonly Mail[], publicUrl: string):
       url: commonUrl ?? publicUrl + routes.receipts(),
     };
   const isAboutOwnDossiers =
-    NominationEnding.safeParse(kind).success &&
-    urls.some((url) => url?.startsWith(publicUrl + routes.nominations()));
+    NominationEnding.safeParse(kind).success && urls.some((url) => url?.startsWith(publicUrl + routes.nominations()));
   const otherList = kind === "session-announced" ? routes.sessions() : routes.home();
   const list = isAboutOwnDossiers ? routes.nominations() : otherList;
   return { kind: "button", label: "Xem đầy đủ", url: commonUrl ?? publicUrl + list };

@@ -1,15 +1,15 @@
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Person, Seat } from "../../../schemas/registry/registry.ts";
 import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
-import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { isWorkingHour } from "../../../schemas/values/working-days.ts";
-import type { Deps } from "../../ports/deps.ts";
-import { isUntold, type LastDigest, listRecentNews, selectDigest } from "./digest.rules.ts";
 import type { Party } from "../../../schemas/work/obligation.ts";
+import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
+import type { Deps } from "../../ports/deps.ts";
 import { listHolderIds } from "../list-holder-ids.ts";
 import { loadTasks } from "../records/load-tasks.ts";
 import type { WorkDeps } from "../records/work-deps.ts";
 import { dailyDigestId, buildDailyDigestMail } from "./digest.mails.ts";
+import { isUntold, type LastDigest, listRecentNews, selectDigest } from "./digest.rules.ts";
 
 export type DailyDigestDeps = WorkDeps & Pick<Deps, "mailer" | "mailRecords" | "publicUrl">;
 
@@ -37,10 +37,7 @@ export async function sendDigestToHolders(
   return sendDigestsOnce(deps, people, { newsTimes });
 }
 
-async function isSeatNotified(
-  { clock, mailRecords, registry }: DailyDigestDeps,
-  seat: Seat,
-): Promise<boolean> {
+async function isSeatNotified({ clock, mailRecords, registry }: DailyDigestDeps, seat: Seat): Promise<boolean> {
   const today = toLocalDate(clock.now());
   const ids = (await listHolderIds(registry, seat, today)).map((id) => dailyDigestId(id, today));
   return (await mailRecords.findMany(ids)).length === ids.length;
@@ -50,10 +47,7 @@ async function isSeatNotified(
  * Sends the daily digest to everyone who has informational emails held back for it, and returns the
  * number sent.
  */
-export async function sendDigestsForHeldMails(
-  deps: DailyDigestDeps,
-  isOutOfTime: () => boolean,
-): Promise<number> {
+export async function sendDigestsForHeldMails(deps: DailyDigestDeps, isOutOfTime: () => boolean): Promise<number> {
   const { clock, mailRecords, registry } = deps;
   if (!isWorkingHour(clock.now())) return 0;
   const recipientIds = await mailRecords.listDigestRecipients();
@@ -81,9 +75,7 @@ async function sendDigestsOnce(
 ): Promise<number> {
   const { clock, mailRecords } = deps;
   const today = toLocalDate(clock.now());
-  const todaysDigests = await mailRecords.findMany(
-    people.map(({ id }) => dailyDigestId(id, today)),
-  );
+  const todaysDigests = await mailRecords.findMany(people.map(({ id }) => dailyDigestId(id, today)));
   const notifiedIds = new Set(todaysDigests.map(({ personId }) => personId));
   const results = await mapInBatches(
     people.filter(({ id }) => !notifiedIds.has(id)),
@@ -102,20 +94,11 @@ async function sendDigestsOnce(
  * as that day's digest, so a new holder gets no duplicate; with one it is a separate email, as for
  * a new address.
  */
-export function sendDigestNow(
-  deps: DailyDigestDeps,
-  to: Person,
-  occasion?: string,
-): Promise<boolean> {
+export function sendDigestNow(deps: DailyDigestDeps, to: Person, occasion?: string): Promise<boolean> {
   return sendDigest(deps, to, { at: "" }, occasion);
 }
 
-const sendDigest = async (
-  deps: DailyDigestDeps,
-  to: Person,
-  last: LastDigest,
-  occasion?: string,
-): Promise<boolean> => {
+const sendDigest = async (deps: DailyDigestDeps, to: Person, last: LastDigest, occasion?: string): Promise<boolean> => {
   const { clock, mailer, mailRecords, publicUrl, registry } = deps;
   const now = clock.now();
   const seats = await registry.listSeatsByPerson(to.id, toLocalDate(now));
@@ -128,13 +111,8 @@ const sendDigest = async (
     await mailer.dropHeld(held);
     return false;
   }
-  const id =
-    dailyDigestId(to.id, toLocalDate(now)) + (occasion === undefined ? "" : `-${occasion}`);
-  const mail = buildDailyDigestMail(
-    { id, to, publicUrl, now },
-    selectDigest(rows, last, now),
-    held,
-  );
+  const id = dailyDigestId(to.id, toLocalDate(now)) + (occasion === undefined ? "" : `-${occasion}`);
+  const mail = buildDailyDigestMail({ id, to, publicUrl, now }, selectDigest(rows, last, now), held);
   if (mail) await mailer.sendDigest(held, { ...mail, recentNews: listRecentNews(rows, now) });
   return mail !== undefined;
 };
@@ -147,9 +125,7 @@ const findLastDigest = async (
   personId: string,
   now: Instant,
 ): Promise<LastDigest> => {
-  const days = Array.from({ length: lookBackDays }, (_, index) =>
-    toLocalDate(addSeconds(now, -(index + 1) * 86_400)),
-  );
+  const days = Array.from({ length: lookBackDays }, (_, index) => toLocalDate(addSeconds(now, -(index + 1) * 86_400)));
   const records = await mailRecords.findMany(days.map((day) => dailyDigestId(personId, day)));
   const [newest] = records.toSorted((a, b) => (a.at > b.at ? -1 : 1));
   return newest ?? { at: addSeconds(now, -lookBackDays * 86_400) };

@@ -57,10 +57,7 @@ const vi: Guides = {
         "Không tải được tệp lên?",
         `Mỗi tệp tối đa ${maxMegabytes} MB. Tệp Word cũ (.doc) cần lưu lại thành .docx hoặc PDF.`,
       ],
-      [
-        "Chưa có mã đăng nhập?",
-        "Xin xem mục Thư rác. Nếu đã đổi địa chỉ thư, xin báo Liên minh HTX tỉnh.",
-      ],
+      ["Chưa có mã đăng nhập?", "Xin xem mục Thư rác. Nếu đã đổi địa chỉ thư, xin báo Liên minh HTX tỉnh."],
     ],
   },
   reviewer: {
@@ -69,10 +66,7 @@ const vi: Guides = {
     steps: [
       ["Mở đường dẫn trong thư", "Một thư liệt kê mọi hồ sơ đang chờ ông/bà. Không cần đăng nhập."],
       ["Đọc hồ sơ", "Với hồ sơ nộp lại, đầu trang ghi những gì đơn vị đã sửa."],
-      [
-        "Cho ý kiến",
-        "Đồng ý, trả lại để sửa, hoặc không đồng ý. Đơn vị đọc được lý do ông/bà ghi.",
-      ],
+      ["Cho ý kiến", "Đồng ý, trả lại để sửa, hoặc không đồng ý. Đơn vị đọc được lý do ông/bà ghi."],
     ],
     questions: [
       [
@@ -88,11 +82,7 @@ const vi: Guides = {
         "Mỗi đợt xét, tỉnh gửi một tờ trình cho các hồ sơ đã đồng ý, ở trang",
         ["Tờ trình", routes.submissions(), audiences.provinceManagers],
       ],
-      [
-        "Không tìm thấy thư?",
-        "Ông/bà đăng nhập rồi mở hồ sơ từ trang",
-        ["Việc của tôi", routes.home()],
-      ],
+      ["Không tìm thấy thư?", "Ông/bà đăng nhập rồi mở hồ sơ từ trang", ["Việc của tôi", routes.home()]],
       [
         "Tôi sắp vắng mặt?",
         `Ông/bà cử được người làm thay trong tối đa ${maxStandInDays} ngày, ở trang`,
@@ -117,15 +107,8 @@ const vi: Guides = {
         "Hồ sơ thiếu giấy tờ?",
         "Ở Hội đồng, ông/bà gửi “Đề nghị đơn vị bổ sung” ngay trên lá phiếu, không ghi tên. Muốn chờ trả lời thì xin chưa bỏ phiếu.",
       ],
-      [
-        "Tôi không dự được?",
-        "Nếu quy chế của phiên cho phép, lá phiếu có đường dẫn để cử người bỏ phiếu thay.",
-      ],
-      [
-        "Không tìm thấy thư mời?",
-        "Ông/bà đăng nhập rồi mở lá phiếu từ trang",
-        ["Việc của tôi", routes.home()],
-      ],
+      ["Tôi không dự được?", "Nếu quy chế của phiên cho phép, lá phiếu có đường dẫn để cử người bỏ phiếu thay."],
+      ["Không tìm thấy thư mời?", "Ông/bà đăng nhập rồi mở lá phiếu từ trang", ["Việc của tôi", routes.home()]],
       [
         "Phiếu của tôi đã được tính chưa?",
         "Sau khi công bố kết quả, ông/bà nhập mã biên nhận ở trang",
@@ -142,14 +125,8 @@ const vi: Guides = {
       ["Ký, hoặc trả lại", "Ký xong, quyết định được cấp số, đóng dấu và công bố."],
     ],
     questions: [
-      [
-        "Tôi có bao nhiêu ngày?",
-        `Ông/bà có ${signingDays} ngày làm việc. Quá hạn, quyết định không tự được ban hành.`,
-      ],
-      [
-        "Dự thảo có chỗ chưa đúng?",
-        "Ông/bà trả lại và ghi lý do. Ban Tổ chức cán bộ lập dự thảo mới.",
-      ],
+      ["Tôi có bao nhiêu ngày?", `Ông/bà có ${signingDays} ngày làm việc. Quá hạn, quyết định không tự được ban hành.`],
+      ["Dự thảo có chỗ chưa đúng?", "Ông/bà trả lại và ghi lý do. Ban Tổ chức cán bộ lập dự thảo mới."],
       [
         "Không tìm thấy thư?",
         "Ông/bà đăng nhập rồi yêu cầu gửi lại đường dẫn ở trang",
@@ -165,11 +142,7 @@ const vi: Guides = {
     audience: "người quản trị",
     title: "Cách theo dõi và gỡ vướng",
     steps: [
-      [
-        "Xem việc đang chờ",
-        "Việc bị vướng và quá hạn ở đầu trang",
-        ["Việc của tôi", routes.home()],
-      ],
+      ["Xem việc đang chờ", "Việc bị vướng và quá hạn ở đầu trang", ["Việc của tôi", routes.home()]],
       [
         "Gỡ hồ sơ bị vướng",
         "Mỗi dòng ghi ai chưa làm gì, kèm nút để xử lý, ở trang",
@@ -194,14 +167,8 @@ const vi: Guides = {
         "Có người chuyển công tác?",
         "Ông/bà chuyển vai trò trong danh bạ; việc đang chờ theo sang người mới. Một số vai trò cần người quản trị thứ hai đồng ý.",
       ],
-      [
-        "Thư không tới nơi?",
-        "Trang hồ sơ ghi kết quả gửi từng thư. Ông/bà sửa địa chỉ trong danh bạ rồi nhắc lại.",
-      ],
-      [
-        "Đơn vị lỡ hạn nộp?",
-        "Bản nháp vẫn được giữ. Nếu đợt xét được gia hạn trong danh bạ, đơn vị nộp được ngay.",
-      ],
+      ["Thư không tới nơi?", "Trang hồ sơ ghi kết quả gửi từng thư. Ông/bà sửa địa chỉ trong danh bạ rồi nhắc lại."],
+      ["Đơn vị lỡ hạn nộp?", "Bản nháp vẫn được giữ. Nếu đợt xét được gia hạn trong danh bạ, đơn vị nộp được ngay."],
     ],
   },
 };
@@ -211,11 +178,7 @@ const en: Guides = {
     audience: "cooperatives",
     title: "How to submit a dossier",
     steps: [
-      [
-        "Choose the award",
-        "On the page",
-        ["New nomination", routes.newNomination(), audiences.officers],
-      ],
+      ["Choose the award", "On the page", ["New nomination", routes.newNomination(), audiences.officers]],
       [
         "Upload the documents that you have",
         "Word files (.docx), PDFs or photos. A missing report or submission letter can be generated.",
@@ -250,18 +213,9 @@ const en: Guides = {
     audience: "reviewers",
     title: "How to review a dossier",
     steps: [
-      [
-        "Open the link in the email",
-        "One email lists every dossier that waits for you. You do not have to sign in.",
-      ],
-      [
-        "Read the dossier",
-        "If it was submitted again, the page starts with what the unit changed.",
-      ],
-      [
-        "Answer",
-        "Approve it, return it for correction, or reject it. The unit can read your reason.",
-      ],
+      ["Open the link in the email", "One email lists every dossier that waits for you. You do not have to sign in."],
+      ["Read the dossier", "If it was submitted again, the page starts with what the unit changed."],
+      ["Answer", "Approve it, return it for correction, or reject it. The unit can read your reason."],
     ],
     questions: [
       [
@@ -277,11 +231,7 @@ const en: Guides = {
         "The province sends one submission per season for the approved dossiers, on the page",
         ["Submissions", routes.submissions(), audiences.provinceManagers],
       ],
-      [
-        "What if I cannot find the email?",
-        "Sign in and open the dossier from",
-        ["My tasks", routes.home()],
-      ],
+      ["What if I cannot find the email?", "Sign in and open the dossier from", ["My tasks", routes.home()]],
       [
         "What if I will be away?",
         `Someone can act for you for up to ${maxStandInDays} days. Use the page`,
@@ -306,15 +256,8 @@ const en: Guides = {
         "What if a document is missing?",
         "In the council, you can ask the unit from the ballot, without being named. If you want to wait for the answer, do not vote yet.",
       ],
-      [
-        "What if I cannot attend?",
-        "If the vote’s rules allow a deputy, the ballot has a link to name one.",
-      ],
-      [
-        "What if I cannot find the invitation?",
-        "Sign in and open your ballot from",
-        ["My tasks", routes.home()],
-      ],
+      ["What if I cannot attend?", "If the vote’s rules allow a deputy, the ballot has a link to name one."],
+      ["What if I cannot find the invitation?", "Sign in and open your ballot from", ["My tasks", routes.home()]],
       [
         "Was my ballot counted?",
         "Once the result is announced, enter your receipt code on the page",
@@ -327,21 +270,12 @@ const en: Guides = {
     title: "How to sign a decision",
     steps: [
       ["Open the link in the email", "A decision can be signed only through this link."],
-      [
-        "Read the draft",
-        "The page has the votes, the dossiers, the minutes and the whole decision.",
-      ],
+      ["Read the draft", "The page has the votes, the dossiers, the minutes and the whole decision."],
       ["Sign it, or send it back", "A signed decision is numbered, sealed and published."],
     ],
     questions: [
-      [
-        "How many days do I have?",
-        `You have ${signingDays} working days. A missed deadline issues nothing.`,
-      ],
-      [
-        "What if the draft is wrong?",
-        "Send it back with your reason. The desk prepares a new draft.",
-      ],
+      ["How many days do I have?", `You have ${signingDays} working days. A missed deadline issues nothing.`],
+      ["What if the draft is wrong?", "Send it back with your reason. The desk prepares a new draft."],
       [
         "What if I cannot find the email?",
         "Sign in and ask for a new link on the page",
@@ -410,8 +344,7 @@ export const helpMessages = defineMessages({
     questions: "Common questions",
     more: "Anything else",
     nationalOffice: "the Organisation and Personnel Board",
-    phoneLead: (office) =>
-      `Phone ${office}, and read out the reference at the top of the dossier, such as 26-0412.`,
+    phoneLead: (office) => `Phone ${office}, and read out the reference at the top of the dossier, such as 26-0412.`,
     phone: (line) => `Phone ${line}`,
   },
 });

@@ -41,9 +41,7 @@ export const HelpPage = ({ helpRole }: { readonly helpRole: HelpRole }) => {
       <section class="card" aria-labelledby="more">
         <h2 id="more">{messages.more}</h2>
         <p>{messages.phoneLead(ownAlliance?.name ?? messages.nationalOffice)}</p>
-        {helpLine !== undefined && (
-          <ButtonLink href={toTelUrl(helpLine)}>{messages.phone(helpLine)}</ButtonLink>
-        )}
+        {helpLine !== undefined && <ButtonLink href={toTelUrl(helpLine)}>{messages.phone(helpLine)}</ButtonLink>}
       </section>
       <p>
         {messages.helpFor}
@@ -66,8 +64,7 @@ const EntryText = ({ entry: [, text, link] }: { readonly entry: HelpEntry }) => 
   const { viewer } = usePageContext();
   if (!link) return <>{text}</>;
   const [label, href, audience] = link;
-  const mayOpen =
-    !viewer || !audience || viewer.seats.some(({ role }) => audience.roles.includes(role));
+  const mayOpen = !viewer || !audience || viewer.seats.some(({ role }) => audience.roles.includes(role));
   return (
     <>
       {text} {mayOpen ? <a href={href}>{label}</a> : `“${label}”`}.

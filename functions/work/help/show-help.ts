@@ -4,10 +4,7 @@ import { htmlReply, type Reply } from "../../platform/reply.ts";
 import { helpRoles } from "../../platform/site/navigation.rules.ts";
 import { HelpPage } from "./help.page.tsx";
 
-export async function showHelp({
-  params,
-  pageContext,
-}: PageRequest<{ role: string }>): Promise<Reply> {
+export async function showHelp({ params, pageContext }: PageRequest<{ role: string }>): Promise<Reply> {
   const helpRole = helpRoles.find((role) => role === params.role);
   if (!helpRole) throw new NotFound("There is no help page for this role");
   return await htmlReply(pageContext, HelpPage, { helpRole });

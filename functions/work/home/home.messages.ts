@@ -18,12 +18,10 @@ export const taskMessages = defineMessages({
     allReviews: "Các hồ sơ chờ ý kiến",
     said: {
       sent: "Đã gửi thư có đường dẫn mới đến địa chỉ của ông/bà",
-      sentFirst:
-        "Mới gửi đường dẫn của những việc gấp nhất. Làm xong, xin bấm lại để nhận các đường dẫn còn lại",
+      sentFirst: "Mới gửi đường dẫn của những việc gấp nhất. Làm xong, xin bấm lại để nhận các đường dẫn còn lại",
       queued: "Thư chưa đi được; hệ thống sẽ tự gửi lại",
       gone: "Việc này không còn chờ ông/bà",
-      tooOften:
-        "Ông/bà đã yêu cầu nhiều lần. Xin xem hộp thư, kể cả thư rác, hoặc thử lại sau một giờ",
+      tooOften: "Ông/bà đã yêu cầu nhiều lần. Xin xem hộp thư, kể cả thư rác, hoặc thử lại sau một giờ",
     },
     rowsCut: "Còn hồ sơ của đợt xét hoặc cụm khác đang chờ, chưa hiện ở đây.",
     sentCut: "Ở đây chỉ hiện những hồ sơ mới nhất.",
@@ -70,8 +68,7 @@ export const taskMessages = defineMessages({
     allReviews: "Dossiers waiting for your answer",
     said: {
       sent: "An email with a new link has been sent to your address",
-      sentFirst:
-        "Only the links of the most urgent items were sent. When those are done, ask again for the rest",
+      sentFirst: "Only the links of the most urgent items were sent. When those are done, ask again for the rest",
       queued: "The email could not be sent yet; it will be sent again automatically",
       gone: "This task is no longer waiting for you",
       tooOften: "You have asked several times. Check your inbox and spam, or try again in an hour",

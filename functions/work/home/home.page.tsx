@@ -1,20 +1,20 @@
 import type { Child } from "hono/jsx";
 import type { Instant } from "../../../schemas/primitives.ts";
-import { formatLongDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { formatLongDate } from "../../../schemas/values/dates.ts";
+import { RouteDots } from "../../nominations/dossier/view/route-dots.page.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import { findDeskSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
-import { TaskListItem } from "./task-row.page.tsx";
+import { listCoveredSeats } from "../../registry/seats/stand-in/stand-in.rules.ts";
 import { rowMessages } from "../kinds.messages.ts";
 import type { TaskRow } from "../task.rules.ts";
 import { taskMessages } from "./home.messages.ts";
 import type { ResendOutcome } from "./resend-outcome.rules.ts";
 import type { SentRow } from "./sent.rules.ts";
-import { RouteDots } from "../../nominations/dossier/view/route-dots.page.tsx";
-import { listCoveredSeats } from "../../registry/seats/stand-in/stand-in.rules.ts";
+import { TaskListItem } from "./task-row.page.tsx";
 
 /** What the home page shows, whether the person is signed in or came by an emailed link. */
 export type HomeView = {
@@ -45,17 +45,9 @@ export const TasksPage = (props: Props) => {
   return (
     <Layout title={title} width="board">
       {props.notice}
-      {said !== undefined && (
-        <Notice kind={said === "sent" ? "done" : "warning"} title={messages.said[said]} />
-      )}
-      <PageHead
-        title={title}
-        caption={props.caption}
-        lead={rows.length === 0 ? messages.idle : undefined}
-      />
-      {standsInUntil !== undefined && (
-        <p>{messages.standIn(formatLongDate(standsInUntil, language))}</p>
-      )}
+      {said !== undefined && <Notice kind={said === "sent" ? "done" : "warning"} title={messages.said[said]} />}
+      <PageHead title={title} caption={props.caption} lead={rows.length === 0 ? messages.idle : undefined} />
+      {standsInUntil !== undefined && <p>{messages.standIn(formatLongDate(standsInUntil, language))}</p>}
       {rows.length > 0 && (
         <ol class="home-tasks">
           {rows.map((task, index) => (
@@ -105,9 +97,7 @@ export const TasksPage = (props: Props) => {
 
 function fullListPath(viewer: Viewer, linkPath: string): string {
   if (findDeskSeat(viewer)) return routes.desk();
-  return findViewerSeat(viewer, ["officer"])
-    ? routes.nominations()
-    : `${linkPath}${routes.submissions()}`;
+  return findViewerSeat(viewer, ["officer"]) ? routes.nominations() : `${linkPath}${routes.submissions()}`;
 }
 
 const FurtherLinks = ({ viewer, linkPath = "" }: Props) => {

@@ -4,9 +4,9 @@ import { NotFound } from "../../platform/pure/errors.ts";
 import type { PageContext, Viewer } from "../../platform/pure/page-context.ts";
 import { findViewerSeat } from "../../platform/pure/permissions.ts";
 import type { Deps } from "../../ports/deps.ts";
-import type { HomeView } from "./home.page.tsx";
 import { loadTasks } from "../records/load-tasks.ts";
 import type { WorkDeps } from "../records/work-deps.ts";
+import type { HomeView } from "./home.page.tsx";
 import { resendOutcomes } from "./resend-outcome.rules.ts";
 import {
   describeJoinRequests,
@@ -30,9 +30,7 @@ export const loadHome = async (
     findViewerSeat(viewer, ["chairman"]) ? loadRecentDecisions(deps) : [],
     findViewerSeat(viewer, ["cluster-voter"]) ? deps.sessions.listUnfinished("national") : [],
   ]);
-  const opened = sessions.filter(
-    ({ openedBy, state }) => openedBy === viewer.person.id && state !== "cancelled",
-  );
+  const opened = sessions.filter(({ openedBy, state }) => openedBy === viewer.person.id && state !== "cancelled");
   return {
     viewer,
     caption: organisations.map(({ name }) => name).join(", "),
@@ -52,9 +50,7 @@ export const loadHome = async (
 
 const loadRecentDecisions = async ({ registry, decisions }: WorkDeps): Promise<Decision[]> => {
   const seasons = (await registry.listSeasons()).slice(0, maxRows.seasons);
-  const pages = await Promise.all(
-    seasons.map(({ id }) => decisions.listPageBySeason(id, maxRows.decisionsPerSeason)),
-  );
+  const pages = await Promise.all(seasons.map(({ id }) => decisions.listPageBySeason(id, maxRows.decisionsPerSeason)));
   return pages.flatMap(({ items }) => items);
 };
 

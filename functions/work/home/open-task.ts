@@ -1,28 +1,23 @@
 import { copyLink, maxOpenedLinksPerHour } from "../../../schemas/auth/link.ts";
+import { Id } from "../../../schemas/primitives.ts";
 import { linkRoutes } from "../../../schemas/routes/link-routes.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { Id } from "../../../schemas/primitives.ts";
 import * as providers from "../../adapters/providers.ts";
+import { aboutStage } from "../../nominations/dossier/dossier-work.rules.ts";
 import { chooseFirstPath } from "../../nominations/review/list/review-queue.rules.ts";
 import { isInReview } from "../../nominations/stages/desk-actions.rules.ts";
 import { buildReviewPath } from "../../nominations/stages/waiting.rules.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
+import type { Viewer } from "../../platform/pure/page-context.ts";
 import { type Reply, seeOther } from "../../platform/reply.ts";
 import { buildReviewerLink } from "../digest/digest.mails.ts";
 import { workDependencies } from "../records/work-deps.ts";
+import { type TaskRow, toTask } from "../task.rules.ts";
 import { findLinkedRow, loadOwnLinks } from "./own-links.ts";
 import { homeNoticeUrl } from "./resend-outcome.rules.ts";
-import { aboutStage } from "../../nominations/dossier/dossier-work.rules.ts";
-import type { Viewer } from "../../platform/pure/page-context.ts";
-import { type TaskRow, toTask } from "../task.rules.ts";
 
-const dependencies = [
-  ...workDependencies,
-  providers.issueLink,
-  providers.links,
-  providers.webSessions,
-];
+const dependencies = [...workDependencies, providers.issueLink, providers.links, providers.webSessions];
 
 /**
  * Takes a signed-in person to a task that needs a personal link, by issuing a new one. Their emailed
@@ -43,15 +38,11 @@ export async function openTask(
   if (row.kind === "review" && row.nomination) {
     const link = buildReviewerLink(person, row.tasks, deps.clock.now());
     const waiting = row.tasks.flatMap(({ nomination }) => nomination ?? []);
-    const path = isOneDossier
-      ? buildReviewPath(row.nomination)
-      : chooseFirstPath(row.nomination, waiting);
+    const path = isOneDossier ? buildReviewPath(row.nomination) : chooseFirstPath(row.nomination, waiting);
     if (link) {
       const token = await deps.issueLink(link);
       // A long queue opens at its provinces.
-      return seeOther(
-        row.hasMore ? routes.reviewList(token) : routes.reviewNomination(token, path),
-      );
+      return seeOther(row.hasMore ? routes.reviewList(token) : routes.reviewNomination(token, path));
     }
   }
   const [link] = await loadOwnLinks(deps, viewer, row);

@@ -1,6 +1,6 @@
 import { type Link, linkedTaskKinds } from "../../../schemas/auth/link.ts";
-import type { Viewer } from "../../platform/pure/page-context.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
+import type { Viewer } from "../../platform/pure/page-context.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { Work } from "../kinds.rules.ts";
 import { selectCurrentLinks } from "../records/current-links.rules.ts";
@@ -18,9 +18,7 @@ export async function findLinkedRow(
   const { rows } = await loadTasks(deps, viewer);
   return rows.find(
     ({ kind, href, group }) =>
-      href === undefined &&
-      kind === form.get("task") &&
-      (group === undefined || group.key === form.get("subject")),
+      href === undefined && kind === form.get("task") && (group === undefined || group.key === form.get("subject")),
   );
 }
 
@@ -33,8 +31,7 @@ export async function loadOwnLinks(
   const purpose = linkedTaskKinds.find((one) => one === kind);
   const signed = purpose === undefined ? [] : await deps.links.listUnrevoked(subject.id, purpose);
   const own = signed.filter(
-    ({ email, expires }) =>
-      email.toLowerCase() === person.email.toLowerCase() && expires > deps.clock.now(),
+    ({ email, expires }) => email.toLowerCase() === person.email.toLowerCase() && expires > deps.clock.now(),
   );
   // An office may have several links to one dossier, and have answered some.
   const open = await mapInBatches(selectCurrentLinks(own, seats), async (link) =>

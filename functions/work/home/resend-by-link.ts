@@ -1,11 +1,11 @@
 import { showDeadLink } from "../../auth/dead-link.ts";
+import { resolveReviewerLink } from "../../nominations/review/resolve-review-link.ts";
+import { pendingReviewsUrl } from "../../nominations/stages/waiting.rules.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { type Reply, seeOther } from "../../platform/reply.ts";
-import { resolveReviewerLink } from "../../nominations/review/resolve-review-link.ts";
 import { loadLinkRecipient } from "./load-home.ts";
 import { resendDependencies, resendLinks } from "./resend-task-links.ts";
-import { pendingReviewsUrl } from "../../nominations/stages/waiting.rules.ts";
 
 /** Handles a request for new links from the page behind the daily digest's link. */
 export async function resendByLink(

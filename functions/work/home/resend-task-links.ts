@@ -31,16 +31,11 @@ const maxMailsPerRequest = 5;
  * Emails a person new links for one of their own tasks, at their registered address. The email ids
  * include the minute, so a form that arrives twice sends once.
  */
-export const resendLinks = async (
-  deps: ResendDeps,
-  viewer: Viewer,
-  form: URLSearchParams,
-): Promise<ResendOutcome> => {
+export const resendLinks = async (deps: ResendDeps, viewer: Viewer, form: URLSearchParams): Promise<ResendOutcome> => {
   const { person } = viewer;
   const task = await findLinkedRow(deps, viewer, form);
   if (!task) return "gone";
-  if (!(await deps.webSessions.tryConsumeRateLimit(`resend ${person.id}`, maxRequestsPerHour)))
-    return "tooOften";
+  if (!(await deps.webSessions.tryConsumeRateLimit(`resend ${person.id}`, maxRequestsPerHour))) return "tooOften";
   const now = deps.clock.now();
   const minute = now.slice(0, 16).replaceAll(/\D/gu, "");
   if (task.kind === "review") {
@@ -55,28 +50,17 @@ export const resendLinks = async (
   return outcome === "sent" && task.tasks.length > maxMailsPerRequest ? "sentFirst" : outcome;
 };
 
-const checkDelivery = async (
-  { mailRecords }: ResendDeps,
-  ids: readonly string[],
-): Promise<ResendOutcome> =>
+const checkDelivery = async ({ mailRecords }: ResendDeps, ids: readonly string[]): Promise<ResendOutcome> =>
   (await mailRecords.findMany(ids)).every(({ state }) => state === "sent") ? "sent" : "queued";
 
-async function buildMails(
-  deps: ResendDeps,
-  viewer: Viewer,
-  { tasks }: TaskRow,
-  minute: string,
-): Promise<Mail[]> {
+async function buildMails(deps: ResendDeps, viewer: Viewer, { tasks }: TaskRow, minute: string): Promise<Mail[]> {
   const { hasher, publicUrl } = deps;
   const perTask = tasks.slice(0, maxMailsPerRequest).map(async (task) =>
     (await loadOwnLinks(deps, viewer, task)).map((link) => {
       const key = hasher(`${link.purpose} ${link.subjectId} ${link.personId} ${link.occasion}`);
       const id = `link-resent-${minute}-${key.slice(0, 32)}`;
       const title = rowTitle({ ...task, tasks: [task], hasMore: false }, "vi");
-      return resentLinkMail(
-        { id, publicUrl, name: viewer.person.name, title, due: task.deadline?.due },
-        link,
-      );
+      return resentLinkMail({ id, publicUrl, name: viewer.person.name, title, due: task.deadline?.due }, link);
     }),
   );
   return (await Promise.all(perTask)).flat();

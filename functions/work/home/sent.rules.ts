@@ -1,18 +1,18 @@
+import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
 import type { Decision } from "../../../schemas/decision.ts";
 import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant, Language } from "../../../schemas/primitives.ts";
 import type { Organisation } from "../../../schemas/registry/registry.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
 import { nominationDeadline } from "../../../schemas/rules/deadline.rules.ts";
 import { getStageTitles } from "../../../schemas/rules/provincial.rules.ts";
-import type { SessionSummary } from "../../../schemas/votes/session.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { formatDateTime, formatLongDate, toLocalDate } from "../../../schemas/values/dates.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
+import type { SessionSummary } from "../../../schemas/votes/session.ts";
 import { formatProposalOutcome } from "../../nominations/dossier/submission-facts.messages.ts";
 import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import { shorten } from "../row-text.rules.ts";
 import { taskMessages } from "./home.messages.ts";
-import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
-import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 
 /** Something that a person has sent on, and where it is now. */
 export type SentRow = {
@@ -33,9 +33,7 @@ export const describeSentDossiers = (
 ): SentRow[] =>
   [...new Map(nominations.map((nomination) => [nomination.id, nomination])).values()]
     .toSorted(
-      (a, b) =>
-        Number(a.state === "closed") - Number(b.state === "closed") ||
-        b.updatedAt.localeCompare(a.updatedAt),
+      (a, b) => Number(a.state === "closed") - Number(b.state === "closed") || b.updatedAt.localeCompare(a.updatedAt),
     )
     .slice(0, maxSentRows)
     .map((nomination) => ({
@@ -67,11 +65,7 @@ const describeDue = (due: Instant, now: Instant, language: Language): string => 
 };
 
 /** Describes the unanswered requests to join of a person's own units. */
-export const describeJoinRequests = (
-  units: readonly Organisation[],
-  now: Instant,
-  language: Language,
-): SentRow[] =>
+export const describeJoinRequests = (units: readonly Organisation[], now: Instant, language: Language): SentRow[] =>
   units.flatMap(({ name, province, joining }) => {
     if (!joining || joining.answer) return [];
     const messages = taskMessages[language];
@@ -98,11 +92,7 @@ export const describeSigned = (decisions: readonly Decision[], language: Languag
     });
 
 /** Describes the running sessions that a person has opened. */
-export const describeOpened = (
-  sessions: readonly SessionSummary[],
-  now: Instant,
-  language: Language,
-): SentRow[] =>
+export const describeOpened = (sessions: readonly SessionSummary[], now: Instant, language: Language): SentRow[] =>
   sessions.slice(0, maxSentRows).map(({ id, title, state, closesAt }) => ({
     title,
     href: routes.session(id),

@@ -4,22 +4,18 @@ import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
 import { HomePage } from "../../platform/site/home.page.tsx";
+import { workDependencies } from "../records/work-deps.ts";
 import { TasksPage } from "./home.page.tsx";
 import { loadHome } from "./load-home.ts";
-import { workDependencies } from "../records/work-deps.ts";
 
 const dependencies = [...workDependencies, providers.random];
 
 /** Shows a signed-in person their tasks. A visitor, or someone without any, gets the public page. */
-export async function showHome(
-  deps: DepsFrom<typeof dependencies>,
-  request: PageRequest,
-): Promise<Reply> {
+export async function showHome(deps: DepsFrom<typeof dependencies>, request: PageRequest): Promise<Reply> {
   const { pageContext, query } = request;
   const { viewer } = pageContext;
   const view = viewer && (await loadHome(deps, viewer, pageContext, query));
-  if (view && view.viewer.seats.length + view.rows.length > 0)
-    return htmlReply(pageContext, TasksPage, { ...view });
+  if (view && view.viewer.seats.length + view.rows.length > 0) return htmlReply(pageContext, TasksPage, { ...view });
   return withBrowserCookie(request, deps.random, await htmlReply(pageContext, HomePage, {}));
 }
 

@@ -1,23 +1,23 @@
+import { selectReviewCounts, toOpenCount } from "../../../schemas/rules/open-counts.rules.ts";
 import * as providers from "../../adapters/providers.ts";
-import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
-import { page, type PageRequest } from "../../platform/page.ts";
-import { pagePathname } from "../../platform/pure/page-context.ts";
-import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
-import type { Deps } from "../../ports/deps.ts";
+import { buildQueueRows } from "../../nominations/review/list/review-queue.rules.ts";
 import { resolveReviewerLink } from "../../nominations/review/resolve-review-link.ts";
+import { loadPendingWork, reviewingRoles } from "../../nominations/stages/pending-work.ts";
 import {
   isSingleDossierLink,
   nextReviewPath,
   buildReviewPath,
   reviewPathOfLink,
 } from "../../nominations/stages/waiting.rules.ts";
-import { selectReviewCounts, toOpenCount } from "../../../schemas/rules/open-counts.rules.ts";
-import { buildQueueRows } from "../../nominations/review/list/review-queue.rules.ts";
-import { PendingReviewsPage } from "./waiting.page.tsx";
-import { loadHome, loadLinkRecipient } from "./load-home.ts";
-import { loadPendingWork, reviewingRoles } from "../../nominations/stages/pending-work.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type PageRequest } from "../../platform/page.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
+import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import type { Deps } from "../../ports/deps.ts";
 import { workDependencies } from "../records/work-deps.ts";
+import { loadHome, loadLinkRecipient } from "./load-home.ts";
+import { PendingReviewsPage } from "./waiting.page.tsx";
 
 type LinkRequest = Pick<PageRequest, "pageContext" | "query"> & { readonly token: string };
 
@@ -36,9 +36,7 @@ export async function showPendingReviews(
   if (reviewPath !== undefined && isSingleDossierLink(resolved.link)) {
     const { subjectId, occasion } = resolved.link;
     // A link that can no longer act still shows the answer that was recorded for its review.
-    const hasPage =
-      resolved.outcome === "live" ||
-      (await deps.nominations.findStage(subjectId, occasion))?.answer;
+    const hasPage = resolved.outcome === "live" || (await deps.nominations.findStage(subjectId, occasion))?.answer;
     if (hasPage) return seeOther(`${pagePathname(pageContext)}/${reviewPath}`);
   }
   if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
@@ -82,9 +80,7 @@ const loadLinkedReviewPath = async (
   if (link?.purpose !== "review") return undefined;
   if (!isSingleDossierLink(link)) return reviewPathOfLink(link);
   const nomination = await nominations.find(link.subjectId);
-  return nomination && nomination.dossierHash === link.dossierHash
-    ? reviewPathOfLink(link)
-    : undefined;
+  return nomination && nomination.dossierHash === link.dossierHash ? reviewPathOfLink(link) : undefined;
 };
 
 export const handler = page({

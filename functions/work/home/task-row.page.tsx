@@ -1,23 +1,18 @@
 import type { Instant } from "../../../schemas/primitives.ts";
-import {
-  formatDateTime,
-  formatLongDate,
-  formatShortDate,
-  toLocalDate,
-} from "../../../schemas/values/dates.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { formatDateTime, formatLongDate, formatShortDate, toLocalDate } from "../../../schemas/values/dates.ts";
 import { workingDaysBetween } from "../../../schemas/values/working-days.ts";
+import { pendingReviewMessages } from "../../nominations/stages/waiting.messages.ts";
 import { Button, type ButtonKind, ButtonLink } from "../../platform/components/forms/button.tsx";
 import { CsrfField } from "../../platform/components/forms/field.tsx";
+import { PhoneLink } from "../../platform/components/phone-link.tsx";
 import { StateTag } from "../../platform/components/state-tag.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { uiMessages } from "../../platform/messages/ui.messages.ts";
-import { pendingReviewMessages } from "../../nominations/stages/waiting.messages.ts";
-import { routes } from "../../../schemas/routes/routes.ts";
 import { workLabels } from "../kinds.messages.ts";
 import { rowGroup, rowSubjects, rowTitle } from "../row-text.rules.ts";
 import type { TaskRow } from "../task.rules.ts";
 import { taskMessages } from "./home.messages.ts";
-import { PhoneLink } from "../../platform/components/phone-link.tsx";
 
 type Props = {
   readonly task: TaskRow;
@@ -49,12 +44,7 @@ export const TaskListItem = (props: Props) => {
         {notes.length > 0 && <p>{notes.join(" ")}</p>}
         {task.contacts?.map(({ name, phone, email }) => (
           <p>
-            {name}:{" "}
-            {phone === undefined ? (
-              <a href={`mailto:${email}`}>{email}</a>
-            ) : (
-              <PhoneLink phone={phone} />
-            )}
+            {name}: {phone === undefined ? <a href={`mailto:${email}`}>{email}</a> : <PhoneLink phone={phone} />}
           </p>
         ))}
       </div>
@@ -118,8 +108,7 @@ const TaskButton = ({ task, kind, linkPath, email }: Props) => {
   const { language } = usePageContext();
   const messages = taskMessages[language];
   const [, , label] = workLabels[language][task.kind];
-  const opens =
-    task.kind === "review" && task.tasks.length > 1 ? pendingReviewMessages[language].begin : label;
+  const opens = task.kind === "review" && task.tasks.length > 1 ? pendingReviewMessages[language].begin : label;
   if (task.isNoticeOnly) return null;
   if (task.href !== undefined)
     return (

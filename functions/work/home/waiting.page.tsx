@@ -1,17 +1,10 @@
 import { getAward } from "../../../schemas/catalogue/awards.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { CsrfField } from "../../platform/components/forms/field.tsx";
-import { TaskList, type Task } from "../../platform/components/task-list.tsx";
-import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
 import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
-import { pagePathname } from "../../platform/pure/page-context.ts";
-import {
-  LastAnswerNotice,
-  type QueueProps,
-  ReviewQueue,
-} from "../../nominations/review/list/review-queue.page.tsx";
+import { toLocalDate, formatShortDate } from "../../../schemas/values/dates.ts";
+import { LastAnswerNotice, type QueueProps, ReviewQueue } from "../../nominations/review/list/review-queue.page.tsx";
 import { chooseFirstPath } from "../../nominations/review/list/review-queue.rules.ts";
+import { pendingReviewMessages } from "../../nominations/stages/waiting.messages.ts";
 import {
   pendingDueDate,
   excludeFrozen,
@@ -22,9 +15,12 @@ import {
   type PendingStage,
   type PendingRow,
 } from "../../nominations/stages/waiting.rules.ts";
-import { pendingReviewMessages } from "../../nominations/stages/waiting.messages.ts";
-import { type HomeView, TasksPage } from "./home.page.tsx";
+import { CsrfField } from "../../platform/components/forms/field.tsx";
+import { TaskList, type Task } from "../../platform/components/task-list.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { pagePathname } from "../../platform/pure/page-context.ts";
 import { taskMessages } from "./home.messages.ts";
+import { type HomeView, TasksPage } from "./home.page.tsx";
 
 type Props = {
   readonly reviews: readonly PendingStage[];
@@ -48,23 +44,14 @@ export const PendingReviewsPage = (props: Props) => {
   const linkPath = pagePathname(pageContext);
   const open = excludeFrozen(reviews);
   const waiting = open.map(({ nomination }) => nomination);
-  const firstPath =
-    (more ? queue.rows[0]?.path : undefined) ??
-    (waiting[0] && chooseFirstPath(waiting[0], waiting));
+  const firstPath = (more ? queue.rows[0]?.path : undefined) ?? (waiting[0] && chooseFirstPath(waiting[0], waiting));
   const rows = groupPendingRows([...open, ...reviews.filter((review) => !open.includes(review))]);
   const tasks = view.rows.map((task) => {
     if (task.href?.startsWith(routes.submissions())) return { ...task, href: linkPath + task.href };
-    return task.kind === "review" && firstPath !== undefined
-      ? { ...task, href: `${linkPath}/${firstPath}` }
-      : task;
+    return task.kind === "review" && firstPath !== undefined ? { ...task, href: `${linkPath}/${firstPath}` } : task;
   });
   return (
-    <TasksPage
-      {...view}
-      rows={tasks}
-      linkPath={linkPath}
-      notice={<LastAnswerNotice query={props.query} />}
-    >
+    <TasksPage {...view} rows={tasks} linkPath={linkPath} notice={<LastAnswerNotice query={props.query} />}>
       {queue.rows.length > 0 && <ReviewQueue {...queue} />}
       {rows.length > 0 && (
         <details>
@@ -98,8 +85,7 @@ const toTask = (row: PendingRow, { view: { now }, more }: Props): Task => {
   const { nominee, award, province } = nomination;
   const urgency = classifyUrgency(row.first, now);
   return {
-    title:
-      row.people > 1 ? messages.listOf(nominee.name, row.people - 1, more) : labelNominee(nominee),
+    title: row.people > 1 ? messages.listOf(nominee.name, row.people - 1, more) : labelNominee(nominee),
     href: `${pagePathname(pageContext)}/${pendingRowPath(row)}`,
     hint: [
       getAward(award).name[language],

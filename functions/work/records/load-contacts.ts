@@ -11,19 +11,17 @@ export function addContacts(
   const perRow = rows.map(async (row) => {
     const seats = row.tasks.flatMap(({ seatToCall }) => seatToCall ?? []);
     if (seats.length === 0) return row;
-    const perSeat = [...new Map(seats.map((seat) => [seatKey(seat), seat])).values()].map(
-      async (seat) => {
-        const [holders, office] = await Promise.all([
-          registry.listSeatHolders(seat, toLocalDate(clock.now())),
-          registry.findOrganisation(seat.organisationId),
-        ]);
-        return holders.map(({ person: { name, email, phone } }) => ({
-          name: office ? `${name} (${office.province})` : name,
-          email,
-          phone: [phone, office?.phone].find(Boolean),
-        }));
-      },
-    );
+    const perSeat = [...new Map(seats.map((seat) => [seatKey(seat), seat])).values()].map(async (seat) => {
+      const [holders, office] = await Promise.all([
+        registry.listSeatHolders(seat, toLocalDate(clock.now())),
+        registry.findOrganisation(seat.organisationId),
+      ]);
+      return holders.map(({ person: { name, email, phone } }) => ({
+        name: office ? `${name} (${office.province})` : name,
+        email,
+        phone: [phone, office?.phone].find(Boolean),
+      }));
+    });
     return { ...row, contacts: (await Promise.all(perSeat)).flat() };
   });
   return Promise.all(perRow);

@@ -1,10 +1,10 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { Decision } from "../../../schemas/decision.ts";
 import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
+import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import type { PersonRole, Season } from "../../../schemas/registry/registry.ts";
 import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
 import type { SessionSummary } from "../../../schemas/votes/session.ts";
-import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import type { DossierRecord, VoteConditions } from "../../../schemas/work/work-records.ts";
 import { isInReview, votingScopes } from "../../nominations/stages/desk-actions.rules.ts";
 import { isCoveredBySession, type SessionScope } from "../../nominations/stages/waiting.rules.ts";
@@ -68,10 +68,8 @@ export async function loadDossiers<Item extends ListedNomination>(
 const waitsForAnswer = (nomination: ListedNomination): boolean =>
   nomination.state === "returned" || isInReview(nomination);
 
-const findById = <Item extends { readonly id: string }>(
-  items: readonly Item[] | undefined,
-  id: string,
-) => items?.find((item) => item.id === id);
+const findById = <Item extends { readonly id: string }>(items: readonly Item[] | undefined, id: string) =>
+  items?.find((item) => item.id === id);
 
 function loadOnce<Value>(loaded: Map<string, Value>, key: string, load: () => Value): Value {
   const value = loaded.get(key) ?? load();
@@ -100,14 +98,10 @@ async function loadVoteConditions(
       const cluster = await findCluster(season.year);
       if (season.allianceId !== undefined) return { cluster, seats: [] };
       const ids = cluster?.members ?? [nationalAllianceId];
-      const seats =
-        known.seats ?? (await Promise.all(ids.map(registry.listSeatsByOrganisation))).flat();
+      const seats = known.seats ?? (await Promise.all(ids.map(registry.listSeatsByOrganisation))).flat();
       return { cluster, seats };
     };
-    const [campaign, voters] = await Promise.all([
-      registry.findSeasonCampaign(season),
-      loadSeats(),
-    ]);
+    const [campaign, voters] = await Promise.all([registry.findSeasonCampaign(season), loadSeats()]);
     return { campaign, ...voters };
   };
   const [running, voters] = await Promise.all([

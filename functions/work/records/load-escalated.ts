@@ -1,11 +1,11 @@
 import type { Escalation } from "../../../schemas/work/escalation.ts";
+import { groupObjections } from "../../objections/answer/objection-work.rules.ts";
 import { listWork, type Work } from "../kinds.rules.ts";
 import type { ListedWork } from "../task.rules.ts";
 import { loadDossiers, type KnownRecords } from "./load-dossiers.ts";
 import { maxRows } from "./query-lists.ts";
-import type { WorkDeps } from "./work-deps.ts";
-import { groupObjections } from "../../objections/answer/objection-work.rules.ts";
 import { findAppointmentWork } from "./unassignable-work.ts";
+import type { WorkDeps } from "./work-deps.ts";
 
 /** How many escalations of one type a page loads. The sweep stores one more, to show the cut. */
 export const maxEscalationsPerType = 8;
@@ -23,9 +23,7 @@ export async function loadEscalatedWork(
       const work =
         escalation.unassignableAt === undefined
           ? loaded
-          : await Promise.all(
-              loaded.map(async (one) => (await findAppointmentWork(deps, one)) ?? one),
-            );
+          : await Promise.all(loaded.map(async (one) => (await findAppointmentWork(deps, one)) ?? one));
       const hasMore = list.length > maxEscalationsPerType;
       return work.map((one) => ({ ...one, hasMore, escalatedTo: escalation.to }));
     }),
@@ -58,9 +56,7 @@ async function loadWork(
     case "join": {
       const unit = await registry.findOrganisation(id);
       const requester =
-        unit?.joining && allianceId !== undefined
-          ? await registry.findPerson(unit.joining.personId)
-          : undefined;
+        unit?.joining && allianceId !== undefined ? await registry.findPerson(unit.joining.personId) : undefined;
       return unit ? listWork(type, { unit, allianceId, requester }, now) : [];
     }
     case "earlierAward": {

@@ -1,18 +1,18 @@
 import type { Link } from "../../../schemas/auth/link.ts";
+import type { NominationEvent } from "../../../schemas/nominations/event.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
+import type { WorkRecords } from "../../../schemas/work/work-records.ts";
+import { extractRequests } from "../../nominations/questions/council-requests.rules.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import { areIndependent } from "../../platform/pure/people/independence.ts";
 import { findViewerSeat } from "../../platform/pure/permissions.ts";
+import { hasOwnBallot } from "../../votes/ballot/own-ballot.rules.ts";
 import { listWork, type Work } from "../kinds.rules.ts";
 import { type ListedWork, markCut } from "../task.rules.ts";
 import { selectCurrentLinks } from "./current-links.rules.ts";
-import type { WorkDeps } from "./work-deps.ts";
-import type { WorkRecords } from "../../../schemas/work/work-records.ts";
 import { type KnownRecords, loadDossiers } from "./load-dossiers.ts";
 import { loadProposalFacts } from "./load-proposal.ts";
-import { hasOwnBallot } from "../../votes/ballot/own-ballot.rules.ts";
-import type { NominationEvent } from "../../../schemas/nominations/event.ts";
-import { extractRequests } from "../../nominations/questions/council-requests.rules.ts";
+import type { WorkDeps } from "./work-deps.ts";
 
 /** Each question and each session without a listed link costs a query of its own. */
 const maxRows = { questions: 3, sessions: 3 };
@@ -35,19 +35,13 @@ export async function loadLinkedWork(
     return markCut(work, index >= 0 && questions.length > maxRows.questions);
   });
   const linked = (
-    await Promise.all([
-      ...perLink,
-      loadUnlinkedQuestions(deps, viewer, questions.slice(0, maxRows.questions)),
-    ])
+    await Promise.all([...perLink, loadUnlinkedQuestions(deps, viewer, questions.slice(0, maxRows.questions))])
   ).flat();
   const linkedIds = linked.flatMap(({ kind, subject }) => (kind === "ballot" ? [subject.id] : []));
   // A vote stays listed if its link went to an earlier address or has not been issued yet.
   const unlinked = await loadOwnOpenVotes(deps, viewer, linkedIds);
   const voters = [{ personId: viewer.person.id }];
-  return [
-    ...linked,
-    ...unlinked.flatMap((session) => listWork("session", { session, voters }, deps.clock.now())),
-  ];
+  return [...linked, ...unlinked.flatMap((session) => listWork("session", { session, voters }, deps.clock.now()))];
 }
 
 /** Loads the record that a link is about, and lists the work that the link can still do. */
@@ -104,11 +98,7 @@ async function loadAskingSession({ taskSources }: WorkDeps, events: readonly Nom
   return request && (await taskSources.findSessionHead(request.sessionId));
 }
 
-async function loadUnlinkedQuestions(
-  deps: WorkDeps,
-  { seats }: Viewer,
-  links: readonly Link[],
-): Promise<ListedWork[]> {
+async function loadUnlinkedQuestions(deps: WorkDeps, { seats }: Viewer, links: readonly Link[]): Promise<ListedWork[]> {
   const { nominations, taskSources, clock } = deps;
   const perUnit = seats
     .filter(({ role }) => role === "officer")
@@ -136,13 +126,9 @@ async function loadOwnOpenVotes(
   const summaries = await sessions.listUnfinished("national");
   const ofOwnBody = await Promise.all(
     summaries
-      .filter(
-        ({ id, state, closesAt }) =>
-          state === "open" && closesAt > clock.now() && !exceptIds.includes(id),
-      )
+      .filter(({ id, state, closesAt }) => state === "open" && closesAt > clock.now() && !exceptIds.includes(id))
       .map(async ({ id, clusterId, seasonId }) => {
-        if (clusterId === undefined || !isInCluster)
-          return clusterId === undefined && isInCouncil ? [id] : [];
+        if (clusterId === undefined || !isInCluster) return clusterId === undefined && isInCouncil ? [id] : [];
         const season = await registry.findSeason(seasonId);
         const cluster = season && (await registry.findCluster(clusterId, season.year));
         const isOwn = (member: string) => findViewerSeat(viewer, ["cluster-voter"], member);
@@ -150,7 +136,5 @@ async function loadOwnOpenVotes(
       }),
   );
   const found = await Promise.all(ofOwnBody.flat().slice(0, maxRows.sessions).map(sessions.find));
-  return found
-    .filter((session) => session !== undefined)
-    .filter((session) => hasOwnBallot(viewer, session));
+  return found.filter((session) => session !== undefined).filter((session) => hasOwnBallot(viewer, session));
 }

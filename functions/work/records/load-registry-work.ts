@@ -23,9 +23,7 @@ export async function loadRequestWork(
     registry.findOrganisations(organisationsOf(viewer, "reviewer")),
     registry.findOrganisations(earlierAwards.items.map(({ organisationId }) => organisationId)),
   ]);
-  const provinces = findViewerSeat(viewer, ["desk"])
-    ? undefined
-    : alliances.map(({ province }) => province);
+  const provinces = findViewerSeat(viewer, ["desk"]) ? undefined : alliances.map(({ province }) => province);
   const [joins, ...merged] = await Promise.all([
     registry.listUnansweredJoinRequests(provinces),
     ...alliances.map((alliance) => loadMergedAlliances(deps, alliance)),
@@ -68,9 +66,7 @@ export async function loadUnitWork(
     registry.findCampaignsForSeasons(open),
     ...current.map((year) => registry.findPledges(year, ids)),
   ]);
-  const units = organisations.filter(
-    (unit) => ids.includes(unit.id) && unitObstacles(unit, today).length === 0,
-  );
+  const units = organisations.filter((unit) => ids.includes(unit.id) && unitObstacles(unit, today).length === 0);
   return units.flatMap((unit) => [
     ...listWork("join", { unit, allianceId: undefined }, now),
     ...current.flatMap((year, index) => {
@@ -80,9 +76,7 @@ export async function loadUnitWork(
     }),
     ...open.flatMap((season) => {
       const campaign = campaigns.find(({ id }) => id === season.campaignId);
-      const hasNominated = owned.some(
-        (one) => one.ownerId === unit.id && one.seasonId === season.id,
-      );
+      const hasNominated = owned.some((one) => one.ownerId === unit.id && one.seasonId === season.id);
       return listWork("season", { season, campaign, unit, hasNominated }, now);
     }),
   ]);
@@ -101,11 +95,7 @@ export async function loadRegistryWork(
       : findOwnAlliance(await registry.listAlliances(), ownProvince, toLocalDate(clock.now()));
   if (alliance) {
     const hasSeason = (await registry.listSeasons(alliance.id)).length > 0;
-    return listWork(
-      "registry",
-      { organisations: [alliance], seats, hasSeason, servesOneProvince: true },
-      clock.now(),
-    );
+    return listWork("registry", { organisations: [alliance], seats, hasSeason, servesOneProvince: true }, clock.now());
   }
   const ids = [nationalAllianceId, ...clusters.flatMap(({ members }) => members)];
   const organisations = await registry.findOrganisations(ids);
@@ -120,14 +110,8 @@ export async function loadInheritedSubmissionWork(deps: WorkDeps, viewer: Viewer
   const alliances = await deps.registry.findOrganisations(organisationsOf(viewer, "reviewer"));
   const perAlliance = alliances.map(async (alliance) => {
     const merged = await loadMergedAlliances(deps, alliance);
-    const lists = await Promise.all(
-      merged.map(({ id }) => deps.taskSources.listAwaitedAnswers(id)),
-    );
-    return lists
-      .flat()
-      .flatMap((one) =>
-        listWork("submission", { ...one, allianceId: alliance.id }, deps.clock.now()),
-      );
+    const lists = await Promise.all(merged.map(({ id }) => deps.taskSources.listAwaitedAnswers(id)));
+    return lists.flat().flatMap((one) => listWork("submission", { ...one, allianceId: alliance.id }, deps.clock.now()));
   });
   return (await Promise.all(perAlliance)).flat();
 }
@@ -136,10 +120,7 @@ export async function loadInheritedSubmissionWork(deps: WorkDeps, viewer: Viewer
 const inheritedDays = 365;
 
 /** Loads the dossiers that lack a province's submission, where its latest answers may miss some. */
-export async function loadUnsubmittedWork(
-  deps: WorkDeps,
-  { appraised }: PersonLists,
-): Promise<ListedWork[]> {
+export async function loadUnsubmittedWork(deps: WorkDeps, { appraised }: PersonLists): Promise<ListedWork[]> {
   const now = deps.clock.now();
   const mergedAfter = toLocalDate(addSeconds(now, -inheritedDays * 86_400));
   const queryInherited = async (allianceId: string) => {

@@ -1,25 +1,23 @@
 import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
+import type { MissedDrafts } from "../../../schemas/nominations/stage.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Organisation, Seat } from "../../../schemas/registry/registry.ts";
-import type { MissedDrafts } from "../../../schemas/nominations/stage.ts";
 import { addSeconds, endOfDay, isInForce, toLocalDate } from "../../../schemas/values/dates.ts";
+import { maxListed } from "../../../schemas/work/list-limits.ts";
 import { seatKey } from "../../../schemas/work/obligation.ts";
 import type { DossierRecord } from "../../../schemas/work/work-records.ts";
+import { isInReview } from "../../nominations/stages/desk-actions.rules.ts";
 import { missedDraftDays } from "../../nominations/submit/submit-work.rules.ts";
 import { groupObjections } from "../../objections/answer/objection-work.rules.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
+import { canReadNomination, findViewerSeat } from "../../platform/pure/permissions.ts";
 import { listWarnedSeats } from "../../votes/turnout/turnout-work.rules.ts";
 import { findStageWork, listWork, type Work } from "../kinds.rules.ts";
+import { findProvinceSilence, silentProvinceWork } from "../stalls/silent-province.rules.ts";
 import { stallWork } from "../stalls/stall-work.rules.ts";
 import { findCurrentStall } from "../stalls/stall.rules.ts";
-import {
-  findResponsibleSeat,
-  groupTasks,
-  type ListedWork,
-  markCut,
-  type TaskRow,
-  toTask,
-} from "../task.rules.ts";
+import { findResponsibleSeat, groupTasks, type ListedWork, markCut, type TaskRow, toTask } from "../task.rules.ts";
+import { addContacts } from "./load-contacts.ts";
 import { loadDossiers } from "./load-dossiers.ts";
 import { loadEscalatedWork } from "./load-escalated.ts";
 import { loadLinkedWork } from "./load-linked-work.ts";
@@ -31,13 +29,8 @@ import {
   loadUnsubmittedWork,
 } from "./load-registry-work.ts";
 import { maxRows, type PersonLists, queryLists } from "./query-lists.ts";
-import { maxListed } from "../../../schemas/work/list-limits.ts";
 import { withTotal } from "./totals.rules.ts";
-import { isInReview } from "../../nominations/stages/desk-actions.rules.ts";
 import type { WorkDeps } from "./work-deps.ts";
-import { canReadNomination, findViewerSeat } from "../../platform/pure/permissions.ts";
-import { findProvinceSilence, silentProvinceWork } from "../stalls/silent-province.rules.ts";
-import { addContacts } from "./load-contacts.ts";
 
 /** What waits for a person, and the open or recent dossiers that they have passed on. */
 export type TaskOverview = {
@@ -94,9 +87,7 @@ export async function loadTasks(deps: WorkDeps, viewer: Viewer): Promise<TaskOve
     ...work.flat(),
     ...listDossiers(owned),
     ...markCut(
-      groupObjections(lists.objections.items).flatMap((objections) =>
-        listWork("objection", { objections }, now),
-      ),
+      groupObjections(lists.objections.items).flatMap((objections) => listWork("objection", { objections }, now)),
       lists.objections.hasMore,
     ),
     ...listDossiers(appraised),
@@ -105,9 +96,7 @@ export async function loadTasks(deps: WorkDeps, viewer: Viewer): Promise<TaskOve
       lists.awaitedAnswers.length >= maxListed.awaitedAnswers,
     ),
   ].flatMap((one) => toTask(one, viewer, now) ?? []);
-  const held = new Set(
-    tasks.flatMap(({ isStage, nomination }) => (isStage ? [nomination?.id] : [])),
-  );
+  const held = new Set(tasks.flatMap(({ isStage, nomination }) => (isStage ? [nomination?.id] : [])));
   const loaded = lists.dossiers.flatMap(({ items }) => items);
   // A resubmitted dossier may wait for this reviewer again, in the unread part of a long queue.
   const mayWait = (one: ListedNomination) =>
@@ -117,9 +106,7 @@ export async function loadTasks(deps: WorkDeps, viewer: Viewer): Promise<TaskOve
   const sent = [
     ...owned.filter(({ state }) => state === "in-stage" || state === "closed"),
     // A review that the desk reassigned to another province gives no lasting right to the dossier.
-    ...appraised.filter(
-      (one) => !held.has(one.id) && !mayWait(one) && canReadNomination(viewer, one),
-    ),
+    ...appraised.filter((one) => !held.has(one.id) && !mayWait(one) && canReadNomination(viewer, one)),
     ...loaded.filter(({ id, decisionId }) => decisionId !== undefined && !held.has(id)),
   ];
   const known = { counts: lists.counts, seats: viewer.seats, loaded };
@@ -153,18 +140,12 @@ async function loadDossierWork(deps: WorkDeps, { dossiers, known }: PersonLists)
 /** A recorded stall may be out of date, so the nomination and the seats decide whether it applies. */
 async function loadStalledWork(deps: WorkDeps, { stalls, known }: PersonLists) {
   const now = deps.clock.now();
-  const found = await deps.nominations.findMany(
-    stalls.items.map(({ nominationId }) => nominationId),
-  );
-  const vacant = found.filter(
-    (nomination) => findCurrentStall(stalls.items, nomination)?.kind === "vacant",
-  );
+  const found = await deps.nominations.findMany(stalls.items.map(({ nominationId }) => nominationId));
+  const vacant = found.filter((nomination) => findCurrentStall(stalls.items, nomination)?.kind === "vacant");
   const [dossiers, terms] = await Promise.all([
     loadDossiers(deps, found, known),
     Promise.all(
-      vacant.flatMap(({ holder }) =>
-        holder ? [deps.registry.listSeatsByOrganisation(holder.organisationId)] : [],
-      ),
+      vacant.flatMap(({ holder }) => (holder ? [deps.registry.listSeatsByOrganisation(holder.organisationId)] : [])),
     ),
   ]);
   const heldSeats = new Set(
@@ -177,10 +158,7 @@ async function loadStalledWork(deps: WorkDeps, { stalls, known }: PersonLists) {
     const stall = findCurrentStall(stalls.items, dossier.nomination);
     const stage = stall?.kind === "vacant" ? findStageWork(dossier, now) : undefined;
     const seat = stage && findResponsibleSeat(stage);
-    return listWithStall(
-      { ...dossier, stall: seat && heldSeats.has(seatKey(seat)) ? undefined : stall },
-      now,
-    );
+    return listWithStall({ ...dossier, stall: seat && heldSeats.has(seatKey(seat)) ? undefined : stall }, now);
   });
   return markCut(work, stalls.hasMore);
 }
@@ -193,9 +171,7 @@ async function loadSilentReviewerWork(
 ): Promise<Work[]> {
   const now = deps.clock.now();
   const queues = (await pendingOrganisations)
-    .filter(
-      ({ id, kind }) => kind === "provincial-alliance" && !findViewerSeat(viewer, ["reviewer"], id),
-    )
+    .filter(({ id, kind }) => kind === "provincial-alliance" && !findViewerSeat(viewer, ["reviewer"], id))
     .flatMap(({ id: organisationId }) =>
       [false, true].map((votes) =>
         deps.taskSources.listQueue({ role: "reviewer", organisationId }, votes, maxRows.stalls),
@@ -209,20 +185,15 @@ async function loadSilentReviewerWork(
   );
 }
 
-async function loadOperationWork(
-  { clock, taskSources }: WorkDeps,
-  viewer: Viewer,
-): Promise<Work[]> {
+async function loadOperationWork({ clock, taskSources }: WorkDeps, viewer: Viewer): Promise<Work[]> {
   const holds = ({ role, organisationId }: Seat) => findViewerSeat(viewer, [role], organisationId);
-  const { silentVotes = [], certificateExpiresAt: expiresAt } =
-    (await taskSources.findOperationStatus()) ?? {};
+  const { silentVotes = [], certificateExpiresAt: expiresAt } = (await taskSources.findOperationStatus()) ?? {};
   const votes = silentVotes.filter((vote) => !vote.closed && listWarnedSeats(vote).some(holds));
   const perVote = votes.map(async (vote) => {
     const session = await taskSources.findSessionHead(vote.sessionId);
     return session ? listWork("turnout", { vote, session }, clock.now()) : [];
   });
-  const renewal =
-    expiresAt === undefined ? [] : listWork("certificate", { expiresAt }, clock.now());
+  const renewal = expiresAt === undefined ? [] : listWork("certificate", { expiresAt }, clock.now());
   return [...renewal, ...(await Promise.all(perVote)).flat()];
 }
 
@@ -236,9 +207,7 @@ async function loadMissedWork(
   if (!season || endOfDay(season.closes) !== due) return [];
   const drafts = await nominations.findMany(nominationIds.slice(0, maxRows.missed));
   return markCut(
-    drafts.flatMap((nomination) =>
-      listWork("dossier", { nomination, season, wasFinished: true }, clock.now()),
-    ),
+    drafts.flatMap((nomination) => listWork("dossier", { nomination, season, wasFinished: true }, clock.now())),
     nominationIds.length > maxRows.missed,
   );
 }

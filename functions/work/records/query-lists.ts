@@ -1,15 +1,15 @@
 import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import type { OpenCount } from "../../../schemas/nominations/stage.ts";
+import type { RoleName, Seat } from "../../../schemas/registry/registry.ts";
 import { toOpenCount } from "../../../schemas/rules/open-counts.rules.ts";
 import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
-import type { RoleName, Seat } from "../../../schemas/registry/registry.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { signingSeat } from "../../decisions/sign/signature-work.rules.ts";
 import { isEditable } from "../../nominations/dossier/editing.rules.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import type { Page } from "../../ports/paging.ts";
-import type { WorkDeps } from "./work-deps.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { KnownRecords } from "./load-dossiers.ts";
+import type { WorkDeps } from "./work-deps.ts";
 
 /** Rows read per list. Those of the desk's lists that need a second read fit one batch together. */
 export const maxRows = {
@@ -36,10 +36,7 @@ const fromPage = <Item>({ items, next }: Page<Item>): CutList<Item> => ({
   hasMore: next !== undefined,
 });
 
-async function firstOf<Item>(
-  limit: number,
-  list: (limit: number) => Promise<readonly Item[]>,
-): Promise<CutList<Item>> {
+async function firstOf<Item>(limit: number, list: (limit: number) => Promise<readonly Item[]>): Promise<CutList<Item>> {
   const items = await list(limit + 1);
   return { items: items.slice(0, limit), hasMore: items.length > limit };
 }
@@ -51,59 +48,49 @@ export type PersonLists = Awaited<ReturnType<typeof queryLists>>;
 /** Runs the bounded index queries that find the records in which a person may have work. */
 export async function queryLists(deps: WorkDeps, { person, seats }: Viewer) {
   const { decisions, nominations, registry, taskSources, clock } = deps;
-  const withRole = (...roles: readonly RoleName[]) =>
-    seats.filter(({ role }) => roles.includes(role));
+  const withRole = (...roles: readonly RoleName[]) => seats.filter(({ role }) => roles.includes(role));
   const has = (...roles: readonly RoleName[]) => withRole(...roles).length > 0;
   const oversees = has("desk", "administrator");
   const queue = (seat: Seat, votes: boolean) =>
     firstOf(maxRows.queue, (limit) => taskSources.listQueue(seat, votes, limit));
   const today = toLocalDate(clock.now());
-  const [links, offices, clusters, units, held, queues, appraised, written, ...others] =
-    await Promise.all([
-      taskSources.listLinksSentTo(person.email, clock.now()),
-      has("administrator") ? registry.listNonOfficerSeats(today) : undefined,
-      has("administrator") ? registry.listClusters(Number(today.slice(0, 4))) : [],
-      Promise.all(withRole("officer").map((seat) => queryUnit(deps, seat))),
-      Promise.all(withRole("reviewer", "desk").map((seat) => nominations.listQueueEnds(seat))),
-      Promise.all([
-        ...withRole("cluster-voter", "officer", "desk", "reviewer", "administrator").map((seat) =>
-          queue(seat, true),
-        ),
-        ...(has("desk")
-          ? [queue(signingSeat, false)]
-          : withRole("cluster-voter").map((seat) =>
-              firstOf(maxRows.queue, (limit) => taskSources.listPassedOnVotes(seat, limit)),
-            )),
-      ]),
-      Promise.all(withRole("reviewer").map((seat) => queryAppraisals(deps, seat.organisationId))),
-      has("reviewer", "desk") ? nominations.listDraftsByWriter(person.id).then(fromPage) : none,
-      has("officer") ? registry.listCampaignYears() : [],
-      has("officer", "administrator") ? registry.listSeasons() : undefined,
-      oversees || has("chairman", "council-chair")
-        ? decisions.listUnfinishedPage(maxRows.decisions).then(fromPage)
-        : none,
-      has("desk", "reviewer")
-        ? firstOf(maxRows.earlierAwards, (limit) => taskSources.listEarlierAwards("waiting", limit))
-        : none,
-      oversees ? taskSources.listStalls(maxRows.stalls).then(fromPage) : none,
-      // For the desk, these four share one query.
-      Promise.all(
-        withRole("reviewer", "desk").map((seat) =>
-          taskSources.listAwaitedAnswers(seat.organisationId),
-        ),
-      ),
-      oversees ? taskSources.listOpenObjections().then(fromPage) : none,
-      oversees ? taskSources.listEscalations() : [],
-      has("desk") ? taskSources.listMissedDrafts() : [],
-    ]);
+  const [links, offices, clusters, units, held, queues, appraised, written, ...others] = await Promise.all([
+    taskSources.listLinksSentTo(person.email, clock.now()),
+    has("administrator") ? registry.listNonOfficerSeats(today) : undefined,
+    has("administrator") ? registry.listClusters(Number(today.slice(0, 4))) : [],
+    Promise.all(withRole("officer").map((seat) => queryUnit(deps, seat))),
+    Promise.all(withRole("reviewer", "desk").map((seat) => nominations.listQueueEnds(seat))),
+    Promise.all([
+      ...withRole("cluster-voter", "officer", "desk", "reviewer", "administrator").map((seat) => queue(seat, true)),
+      ...(has("desk")
+        ? [queue(signingSeat, false)]
+        : withRole("cluster-voter").map((seat) =>
+            firstOf(maxRows.queue, (limit) => taskSources.listPassedOnVotes(seat, limit)),
+          )),
+    ]),
+    Promise.all(withRole("reviewer").map((seat) => queryAppraisals(deps, seat.organisationId))),
+    has("reviewer", "desk") ? nominations.listDraftsByWriter(person.id).then(fromPage) : none,
+    has("officer") ? registry.listCampaignYears() : [],
+    has("officer", "administrator") ? registry.listSeasons() : undefined,
+    oversees || has("chairman", "council-chair")
+      ? decisions.listUnfinishedPage(maxRows.decisions).then(fromPage)
+      : none,
+    has("desk", "reviewer")
+      ? firstOf(maxRows.earlierAwards, (limit) => taskSources.listEarlierAwards("waiting", limit))
+      : none,
+    oversees ? taskSources.listStalls(maxRows.stalls).then(fromPage) : none,
+    // For the desk, these four share one query.
+    Promise.all(withRole("reviewer", "desk").map((seat) => taskSources.listAwaitedAnswers(seat.organisationId))),
+    oversees ? taskSources.listOpenObjections().then(fromPage) : none,
+    oversees ? taskSources.listEscalations() : [],
+    has("desk") ? taskSources.listMissedDrafts() : [],
+  ]);
   const [years, seasons, unsigned, earlierAwards, stalls, awaited, ...alerts] = others;
   const [objections, escalations, missed] = alerts;
   const room = has("reviewer")
     ? maxRows.earlierAwards
     : Math.max(0, maxRows.reviewsAndAwards - held.flatMap(({ items }) => items).length);
-  const isCut = [...held, ...queues, ...appraised.map(({ unsubmitted }) => unsubmitted)].some(
-    (list) => list?.hasMore,
-  );
+  const isCut = [...held, ...queues, ...appraised.map(({ unsubmitted }) => unsubmitted)].some((list) => list?.hasMore);
   const counters = withRole("reviewer", "desk", "administrator");
   const needsCounts = isCut || (has("administrator") && !has("desk"));
   const counts = needsCounts ? await nominations.countOpen(counters) : [];
@@ -133,15 +120,12 @@ export async function queryLists(deps: WorkDeps, { person, seats }: Viewer) {
     stalls,
     awaitedAnswers: awaited.flat(),
     objections,
-    escalations: escalations.filter(
-      ({ to }) => to !== undefined && (to === "administrator" ? oversees : has(to)),
-    ),
+    escalations: escalations.filter(({ to }) => to !== undefined && (to === "administrator" ? oversees : has(to))),
     missed,
   };
 }
 
-const groupKey = ({ seasonId, awaited, clusterId }: OpenCount): string =>
-  `${seasonId} ${awaited} ${clusterId}`;
+const groupKey = ({ seasonId, awaited, clusterId }: OpenCount): string => `${seasonId} ${awaited} ${clusterId}`;
 
 /**
  * One season's hundreds can fill the desk's queues, and an administrator has none. This reads the
@@ -157,9 +141,7 @@ async function queryHiddenGroups(
     seats.some(({ role }) =>
       role === "desk"
         ? mark !== "held" &&
-          (awaited === "council-vote" ||
-            awaited === "decision" ||
-            (awaited === "cluster-vote" && holder === "desk"))
+          (awaited === "council-vote" || awaited === "decision" || (awaited === "cluster-vote" && holder === "desk"))
         : role === "administrator" && mark === "undecided",
     );
   const listed = queues.flatMap(({ items }) => items.flatMap((one) => toOpenCount(one) ?? []));
@@ -171,9 +153,7 @@ async function queryHiddenGroups(
   const items = await Promise.all(
     groups.slice(0, maxRows.hiddenGroups).map(async ({ seasonId, awaited, clusterId }) => {
       const paging = { clusterId, limit: maxRows.perHiddenGroup };
-      return awaited === "revision"
-        ? none
-        : fromPage(await nominations.listByStage(seasonId, awaited, paging));
+      return awaited === "revision" ? none : fromPage(await nominations.listByStage(seasonId, awaited, paging));
     }),
   );
   return { items, hasMore: groups.length > items.length };
@@ -205,9 +185,7 @@ async function queryUnit({ nominations, taskSources }: WorkDeps, officer: Seat) 
       ? []
       : await Promise.all([
           nominations.listByHolder(officer).then(fromPage),
-          firstOf(maxRows.drafts, (limit) =>
-            taskSources.listOwnDrafts(officer.organisationId, limit),
-          ),
+          firstOf(maxRows.drafts, (limit) => taskSources.listOwnDrafts(officer.organisationId, limit)),
         ]);
   return { owned, editable: [...older, { items: owned.filter(isEditable), hasMore: false }] };
 }

@@ -2,11 +2,11 @@ import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance
 import type { Awardee, Decision } from "../../../schemas/decision.ts";
 import type { Actor } from "../../../schemas/nominations/event.ts";
 import type { Person } from "../../../schemas/registry/registry.ts";
-import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { isNominee } from "../../nominations/stages/recusal.rules.ts";
-import type { Deps } from "../../ports/deps.ts";
+import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { areOnePerson } from "../../platform/pure/people/independence.ts";
+import type { Deps } from "../../ports/deps.ts";
 
 /**
  * Returns the awardees for whom a signer has a conflict of interest: the signer personally,
@@ -27,30 +27,20 @@ export async function findConflictingAwardees(
   ]);
   const organisationIds = new Set(
     seats
-      .filter(
-        ({ role, organisationId }) => role === "officer" || organisationId !== nationalAllianceId,
-      )
+      .filter(({ role, organisationId }) => role === "officer" || organisationId !== nationalAllianceId)
       .map(({ organisationId }) => organisationId),
   );
   const found =
-    organisationIds.size === 0
-      ? []
-      : await nominations.findMany(awardees.map(({ nominationId }) => nominationId));
-  const nominated = new Set(
-    found.filter(({ ownerId }) => organisationIds.has(ownerId)).map((entry) => entry.id),
-  );
+    organisationIds.size === 0 ? [] : await nominations.findMany(awardees.map(({ nominationId }) => nominationId));
+  const nominated = new Set(found.filter(({ ownerId }) => organisationIds.has(ownerId)).map((entry) => entry.id));
   // The signer may have appraised in a term that has ended, as a stand-in for example.
   const allSeats = [...ownTerms, ...nationalSeats];
   const appraiserSeats = allSeats.filter(({ role }) => role === "desk" || role === "reviewer");
   const appraisers = await registry.findPeople(appraiserSeats.map(({ personId }) => personId));
   // Match every account that may belong to the same person.
-  const accountIds = new Set(
-    appraisers.flatMap((entry) => (areOnePerson(entry, person) ? [entry.id] : [])),
-  );
+  const accountIds = new Set(appraisers.flatMap((entry) => (areOnePerson(entry, person) ? [entry.id] : [])));
   const events =
-    accountIds.size > 0
-      ? await mapInBatches(awardees, ({ nominationId }) => nominations.listEvents(nominationId))
-      : [];
+    accountIds.size > 0 ? await mapInBatches(awardees, ({ nominationId }) => nominations.listEvents(nominationId)) : [];
   const appraisedIds = new Set(
     events
       .flat()

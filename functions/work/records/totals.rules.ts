@@ -1,11 +1,7 @@
 import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import type { OpenCount } from "../../../schemas/nominations/stage.ts";
 import type { Seat } from "../../../schemas/registry/registry.ts";
-import {
-  selectReviewCounts,
-  sumCounts,
-  toOpenCount,
-} from "../../../schemas/rules/open-counts.rules.ts";
+import { selectReviewCounts, sumCounts, toOpenCount } from "../../../schemas/rules/open-counts.rules.ts";
 import type { TaskRow } from "../task.rules.ts";
 
 type Known = {
@@ -20,9 +16,7 @@ export function withTotal(row: TaskRow, { counts, seats, loaded }: Known): TaskR
   const counted = row.hasMore ? selectCounts(row, counts, seats) : [];
   if (counted.length === 0) return row;
   const all = [...loaded, ...row.tasks.flatMap(({ nomination }) => nomination ?? [])];
-  const seen = [...new Map(all.map((one) => [one.id, one])).values()].flatMap(
-    (one) => toOpenCount(one) ?? [],
-  );
+  const seen = [...new Map(all.map((one) => [one.id, one])).values()].flatMap((one) => toOpenCount(one) ?? []);
   const unseen = sumCounts(counted) - selectCounts(row, seen, seats).length;
   // The lists lag behind the counters, so the row keeps its "at least".
   if (unseen < 0) return row;
@@ -38,9 +32,7 @@ function selectCounts(
   const active = counts.filter(({ mark }) => mark !== "held");
   if (kind === "review") return selectReviewCounts(active, seats);
   if (kind === "councilSession")
-    return active.filter(
-      ({ awaited, seasonId }) => awaited === "council-vote" && seasonId === nomination?.seasonId,
-    );
+    return active.filter(({ awaited, seasonId }) => awaited === "council-vote" && seasonId === nomination?.seasonId);
   if (kind === "undecided")
     return active.filter(
       ({ mark, seasonId, awaited, clusterId }) =>

@@ -22,8 +22,7 @@ export async function findAppointmentWork(
     // A nomination's copies of a meeting's authors lack their later affiliations.
     deps.registry.findPeople(nomination?.blocMeeting?.authorIds ?? []),
   ]);
-  if (responsible.some(({ person }) => authors.every((one) => areIndependent(one, person, since))))
-    return undefined;
+  if (responsible.some(({ person }) => authors.every((one) => areIndependent(one, person, since)))) return undefined;
   const href = `${routes.registryOrganisationPeople(seat.organisationId)}?role=${seat.role}`;
   return {
     kind: "secondPerson",

@@ -33,10 +33,7 @@ export async function remindOfDraft(
   const notice = { id: `draft-reminder-${mailSubjectId(nomination)}-${number}`, due: dueOf(work) };
   const buildMails = (progress: DraftProgress) =>
     responsible.map(({ person: to }) =>
-      draftReminderMail(
-        { nomination, season, to, publicUrl: deps.publicUrl },
-        { ...notice, progress },
-      ),
+      draftReminderMail({ nomination, season, to, publicUrl: deps.publicUrl }, { ...notice, progress }),
     );
   // The ids do not depend on the progress, which takes many reads.
   const isDue = (await excludeStoredMails(deps, buildMails("incomplete"))).length > 0;
@@ -56,10 +53,7 @@ export async function reportMissedSeason(
     draftMissedMail(context, { id: `missed-${mailSubjectId(nomination)}-${day}`, due }),
   );
   const toDesk = responsible.map(({ person: to }) =>
-    seasonMissedMail(
-      { nomination, season, to, publicUrl: deps.publicUrl },
-      { id: `missed-${day}-${season.id}`, due },
-    ),
+    seasonMissedMail({ nomination, season, to, publicUrl: deps.publicUrl }, { id: `missed-${day}-${season.id}`, due }),
   );
   return [...toOfficers, ...toDesk];
 }
@@ -71,8 +65,7 @@ export async function remindHead(
 ): Promise<Mail[]> {
   const nomination = await deps.nominations.find(id);
   const due = dueOf(work);
-  if (!nomination?.head || due < deps.clock.now() || !(await awaitsHead(deps, nomination)))
-    return [];
+  if (!nomination?.head || due < deps.clock.now() || !(await awaitsHead(deps, nomination))) return [];
   const { head, seasonId, visit } = nomination;
   const links = await deps.links.listUnrevoked(id, "report");
   const link = links.find(({ email }) => email === head.email);
@@ -92,10 +85,7 @@ export async function remindHead(
   ];
 }
 
-export async function loadDraftProgress(
-  deps: ReminderDeps,
-  draft: Nomination,
-): Promise<DraftProgress> {
+export async function loadDraftProgress(deps: ReminderDeps, draft: Nomination): Promise<DraftProgress> {
   const { gaps, obstacles } = await loadSubmissionBlockers(deps, draft);
   if (gaps.length > 0) return (await awaitsHead(deps, draft)) ? "head" : "incomplete";
   return obstacles.every(({ kind }) => kind === "season-closed") ? "complete" : "incomplete";

@@ -1,8 +1,8 @@
 import { linkTokenPlaceholder, type Mail } from "../../../schemas/messaging/mail.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
-import { formatShortDate, toLocalDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
+import { formatShortDate, toLocalDate } from "../../../schemas/values/dates.ts";
 import {
   buildNominationMail,
   nominationFactsBlock,
@@ -71,38 +71,25 @@ export const draftMissedMail = (context: NominationMailContext, { id, due }: Dra
   );
 
 /** Builds the email that tells a season's organiser that nearly finished drafts have missed it. */
-export const seasonMissedMail = (
-  context: NominationMailContext,
-  { id, due }: DraftNotice,
-): Mail => ({
+export const seasonMissedMail = (context: NominationMailContext, { id, due }: DraftNotice): Mail => ({
   ...withId(
-    buildNominationMail(
-      context,
-      "escalated",
-      id,
-      `Có hồ sơ lỡ hạn nộp ${formatDay(due)}: ${context.season.name}`,
-      [
-        paragraph(
-          "Có hồ sơ đã đủ, hoặc đang chờ người đứng đầu xác nhận, mà chưa được nộp khi đợt xét hết hạn. Nếu muốn nhận các hồ sơ ấy, xin gia hạn đợt xét.",
-        ),
-        {
-          kind: "button",
-          label: "Xem hạn của đợt xét",
-          url: `${context.publicUrl}${(isProvincial(context.nomination) ? routes.provinceSeason : routes.registrySeason)(context.nomination.seasonId)}`,
-        },
-      ],
-    ),
+    buildNominationMail(context, "escalated", id, `Có hồ sơ lỡ hạn nộp ${formatDay(due)}: ${context.season.name}`, [
+      paragraph(
+        "Có hồ sơ đã đủ, hoặc đang chờ người đứng đầu xác nhận, mà chưa được nộp khi đợt xét hết hạn. Nếu muốn nhận các hồ sơ ấy, xin gia hạn đợt xét.",
+      ),
+      {
+        kind: "button",
+        label: "Xem hạn của đợt xét",
+        url: `${context.publicUrl}${(isProvincial(context.nomination) ? routes.provinceSeason : routes.registrySeason)(context.nomination.seasonId)}`,
+      },
+    ]),
     id,
   ),
   about: [],
 });
 
 /** Builds the email that reminds a unit's head to confirm its report and letter. */
-export const headReminderMail = (
-  context: NominationMailContext,
-  occasion: string,
-  due: Instant,
-): Mail =>
+export const headReminderMail = (context: NominationMailContext, occasion: string, due: Instant): Mail =>
   buildNominationMail(
     context,
     "report-asked",

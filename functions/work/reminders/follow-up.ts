@@ -1,16 +1,17 @@
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { RoleName } from "../../../schemas/registry/registry.ts";
 import { countDueReminders } from "../../../schemas/rules/deadline.rules.ts";
+import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
 import { isWorkingHour } from "../../../schemas/values/working-days.ts";
 import { Escalation } from "../../../schemas/work/escalation.ts";
 import { type Party, seatKey } from "../../../schemas/work/obligation.ts";
 import type { WorkRecords, WorkRecordType } from "../../../schemas/work/work-records.ts";
-import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { listWork, type Work } from "../kinds.rules.ts";
 import { loadAsked } from "../load-asked.ts";
 import { maxEscalationsPerType } from "../records/load-escalated.ts";
+import { findAppointmentWork } from "../records/unassignable-work.ts";
 import {
   findNewsTime,
   findPassOnTime,
@@ -23,7 +24,6 @@ import { ownEmails } from "./own-emails.ts";
 import { passOnIfSilent } from "./pass-on.ts";
 import type { ReminderDeps } from "./reminder-round.ts";
 import { sendNewMails } from "./send-new-mails.ts";
-import { findAppointmentWork } from "../records/unassignable-work.ts";
 
 /** What a sweep collects while it follows up work, to act on at its end. */
 export type Findings = {
@@ -85,10 +85,7 @@ async function findLastAskedRole(deps: ReminderDeps, work: Work): Promise<RoleNa
 
 function noteWork(
   { news, escalations }: Findings,
-  {
-    type,
-    ...ids
-  }: Omit<FollowedRecord<WorkRecordType>, "record"> & Pick<Escalation, "unassignableAt">,
+  { type, ...ids }: Omit<FollowedRecord<WorkRecordType>, "record"> & Pick<Escalation, "unassignableAt">,
   work: ListedWork,
   now: Instant,
 ): void {
@@ -105,10 +102,7 @@ function noteWork(
   const isListed = isLateApart(work, now) && !(work.nomination && isProvincial(work.nomination));
   const role = work.escalatedTo ?? findResponsibleSeat(work)?.role;
   // The desk's stages are in its own queues.
-  const to =
-    role === "administrator" || (role === "desk" && !work.isStage && !work.isOptional)
-      ? role
-      : undefined;
+  const to = role === "administrator" || (role === "desk" && !work.isStage && !work.isOptional) ? role : undefined;
   const { data: known } = Escalation.shape.type.safeParse(type);
   const key = `${work.kind} ${work.subject.id}`;
   if (known && (isListed || to) && !escalations.has(key))
@@ -126,13 +120,9 @@ export async function saveEscalations(
   const found = [...escalations.values()];
   const stored = await stalls.listEscalations();
   const unseen = stored.filter(
-    ({ id, seenAt }) =>
-      addSeconds(seenAt, keepUnseenSeconds) > clock.now() && !found.some((one) => one.id === id),
+    ({ id, seenAt }) => addSeconds(seenAt, keepUnseenSeconds) > clock.now() && !found.some((one) => one.id === id),
   );
-  const lists = Map.groupBy(
-    [...found, ...unseen],
-    (one) => `${one.type} ${one.to} ${one.isListed}`,
-  );
+  const lists = Map.groupBy([...found, ...unseen], (one) => `${one.type} ${one.to} ${one.isListed}`);
   const kept = [...lists.values()].flatMap((list) => list.slice(0, maxEscalationsPerType + 1));
   if (kept.length + stored.length > 0) await stalls.saveEscalations(kept);
 }

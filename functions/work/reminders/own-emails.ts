@@ -2,8 +2,10 @@ import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { WorkRecords, WorkRecordType } from "../../../schemas/work/work-records.ts";
 import { buildPledgeInvitation } from "../../campaigns/pledge-invitations.ts";
 import { buildSignatureRequestEmails } from "../../decisions/sign/ask-signer.ts";
+import { findEntrySeat } from "../../registry/earlier-awards/earlier-award.rules.ts";
 import { buildJoinApprovalEmails } from "../../registry/join/join-approval.ts";
 import type { WorkKind } from "../kinds.messages.ts";
+import { loadPeopleWho } from "../load-people-who.ts";
 import { dueOf } from "../task.rules.ts";
 import { remindHead, remindOfDraft, reportMissedSeason } from "./draft-emails.ts";
 import { earlierAwardReminderMail } from "./earlier-award-reminders.mails.ts";
@@ -11,8 +13,6 @@ import { appointSignerMail, joinPassedOnMail } from "./pass-on.mails.ts";
 import { buildPassOnNotices, compactDay } from "./pass-on.ts";
 import type { ReminderDeps, ReminderRound } from "./reminder-round.ts";
 import { remindVoters } from "./voter-emails.ts";
-import { findEntrySeat } from "../../registry/earlier-awards/earlier-award.rules.ts";
-import { loadPeopleWho } from "../load-people-who.ts";
 
 type BuildEmails<Type extends WorkRecordType> = (
   deps: ReminderDeps,
@@ -62,12 +62,7 @@ function remindOfJoinRequest(
   if (!requester) return Promise.resolve([]);
   const requestId = `${unit.id}-${unit.joining?.version}`;
   return Promise.resolve([
-    ...buildJoinApprovalEmails(
-      deps,
-      { unit, requester },
-      [...responsible, ...successors],
-      `r${number}`,
-    ),
+    ...buildJoinApprovalEmails(deps, { unit, requester }, [...responsible, ...successors], `r${number}`),
     ...(isPassedOn ? [joinPassedOnMail(requestId, unit.name, requester)] : []),
   ]);
 }
@@ -78,10 +73,7 @@ async function remindOfEarlierAward(
   { work, number, isPassedOn, responsible, successors }: ReminderRound,
 ): Promise<Mail[]> {
   const facts = { entry, due: dueOf(work), now: clock.now(), publicUrl };
-  if (!isPassedOn)
-    return responsible.map(({ person }) =>
-      earlierAwardReminderMail(facts, person, "reminder", number),
-    );
+  if (!isPassedOn) return responsible.map(({ person }) => earlierAwardReminderMail(facts, person, "reminder", number));
   if (successors.length === 0) return [];
   const [author] = await loadPeopleWho(
     { clock, registry },

@@ -3,9 +3,10 @@ import type { Decision } from "../../../schemas/decision.ts";
 import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Person } from "../../../schemas/registry/registry.ts";
-import { formatShortDate, toLocalDate } from "../../../schemas/values/dates.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
+import { formatShortDate, toLocalDate } from "../../../schemas/values/dates.ts";
+import { standInPath } from "../../../schemas/work/obligation.ts";
+import { signingSeat } from "../../decisions/sign/signature-work.rules.ts";
 import {
   buildNominationMail,
   nominationFactsBlock,
@@ -14,29 +15,22 @@ import {
   paragraph,
   withoutDueDate,
 } from "../../nominations/dossier/nomination.mails.ts";
+import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import { renderMailBody } from "../../platform/mails/mail-body.ts";
-import { standInPath } from "../../../schemas/work/obligation.ts";
-import { signingSeat } from "../../decisions/sign/signature-work.rules.ts";
 
 /** The parties from whom the sweep takes over a submitted nomination. */
-type SilentParty = Extract<
-  WaitParty,
-  "bloc-leader" | "chairman" | "cluster-leader" | "desk" | "reviewer"
->;
+type SilentParty = Extract<WaitParty, "bloc-leader" | "chairman" | "cluster-leader" | "desk" | "reviewer">;
 
 const formatDay = (due: Instant): string => formatShortDate(toLocalDate(due));
 
 const nominatorTexts: Readonly<Record<SilentParty, (due: string) => string>> = {
-  reviewer: (due) =>
-    `Nơi thẩm định chưa trả lời sau hạn ${due}, nên hồ sơ đã được chuyển cho Ban Tổ chức cán bộ.`,
+  reviewer: (due) => `Nơi thẩm định chưa trả lời sau hạn ${due}, nên hồ sơ đã được chuyển cho Ban Tổ chức cán bộ.`,
   "cluster-leader": (due) =>
     `Cụm trưởng chưa mở phiên bỏ phiếu sau hạn ${due}, nên Ban Tổ chức cán bộ được giao mở phiên thay.`,
   "bloc-leader": (due) =>
     `Khối trưởng chưa tổ chức bình xét sau hạn ${due}, nên Liên minh HTX tỉnh được giao tổ chức thay.`,
-  desk: (due) =>
-    `Hồ sơ chưa được xử lý sau hạn ${due}, nên việc này đã được chuyển cho quản trị viên.`,
-  chairman: (due) =>
-    `Quyết định chưa được ký sau hạn ${due}, nên quản trị viên đã được đề nghị cử người ký thay.`,
+  desk: (due) => `Hồ sơ chưa được xử lý sau hạn ${due}, nên việc này đã được chuyển cho quản trị viên.`,
+  chairman: (due) => `Quyết định chưa được ký sau hạn ${due}, nên quản trị viên đã được đề nghị cử người ký thay.`,
 };
 
 /** A people list shares one id, so that its nominator gets one email. */
@@ -57,10 +51,7 @@ const withSharedId = (mail: Mail, id: string): Mail => ({
 });
 
 /** Builds the email that tells the nominator who stayed silent and who acts instead. */
-export const passedOnMail = (
-  context: NominationMailContext,
-  { id, party, due }: PassOnNotice,
-): Mail =>
+export const passedOnMail = (context: NominationMailContext, { id, party, due }: PassOnNotice): Mail =>
   withSharedId(
     buildNominationMail(
       context,
@@ -100,11 +91,7 @@ export const takeOverMail = (context: NominationMailContext, { id, due }: PassOn
   );
 
 /** Builds the email that asks an administrator to appoint a signer in the chairman's place. */
-export const appointSignerMail = (
-  { id, due, openedAt }: Decision,
-  to: Person,
-  publicUrl: string,
-): Mail => ({
+export const appointSignerMail = ({ id, due, openedAt }: Decision, to: Person, publicUrl: string): Mail => ({
   id: `take-over-${id}-${to.id}`.slice(0, 120),
   kind: "escalated",
   to: { personId: to.id, name: to.name, email: to.email },

@@ -1,32 +1,26 @@
 import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import { extendDeadline, nominationDeadline } from "../../../schemas/rules/deadline.rules.ts";
-import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import { overseerSeat } from "../../../schemas/rules/registry/cluster.rules.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { isVoteObstacle } from "../../../schemas/values/wait.ts";
 import { extendedDueDate } from "../../../schemas/values/working-days.ts";
+import { administratorSeat, deskSeat } from "../../../schemas/work/obligation.ts";
+import { isSigningWork } from "../../decisions/external/signing-work.rules.ts";
+import { buildMailsForHolders, buildMailsForOfficers } from "../../nominations/dossier/recipients.ts";
 import { submittedListId } from "../../nominations/people-list/people-list.rules.ts";
-import {
-  buildMailsForHolders,
-  buildMailsForOfficers,
-} from "../../nominations/dossier/recipients.ts";
+import { applyReassignment } from "../../nominations/stages/reassignment.rules.ts";
 import { loadRecusalCheck, loadRecusedHolders } from "../../nominations/stages/recusals.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { NominationChange } from "../../ports/nominations/nominations.ts";
-import { passedOnMail, type PassOnNotice, takeOverMail } from "./pass-on.mails.ts";
-import { excludeStoredMails } from "./send-new-mails.ts";
-import { administratorSeat, deskSeat } from "../../../schemas/work/obligation.ts";
-import { applyReassignment } from "../../nominations/stages/reassignment.rules.ts";
 import type { Work } from "../kinds.rules.ts";
 import { isPaused } from "../task.rules.ts";
-import { isSigningWork } from "../../decisions/external/signing-work.rules.ts";
+import { passedOnMail, type PassOnNotice, takeOverMail } from "./pass-on.mails.ts";
+import { excludeStoredMails } from "./send-new-mails.ts";
 
-type PassOnDeps = Pick<
-  Deps,
-  "clock" | "mailer" | "mailRecords" | "nominations" | "publicUrl" | "registry"
->;
+type PassOnDeps = Pick<Deps, "clock" | "mailer" | "mailRecords" | "nominations" | "publicUrl" | "registry">;
 
 const actor = { kind: "system" } as const;
 const reason = "Quá hạn mà chưa trả lời";
@@ -42,8 +36,7 @@ export async function passOnIfSilent(deps: PassOnDeps, work: Work): Promise<void
   if (isSigningWork(work)) return;
   // A signature's dates are the decision's, but each of its nominations records the passing.
   const deadline = work.nomination && nominationDeadline(work.nomination, now);
-  if (!work.nomination || isPaused(work) || !deadline?.passesOn || now < deadline.passesOn.at)
-    return;
+  if (!work.nomination || isPaused(work) || !deadline?.passesOn || now < deadline.passesOn.at) return;
   // The holder is not silent, and the desk already has the stall.
   if (isVoteObstacle(work.blockedBy)) return;
   const { id: nominationId, visit, version } = work.nomination;
@@ -117,11 +110,7 @@ const moveReviewToDesk = async (
 };
 
 /** The bloc's leader can still open the vote. */
-const moveVoteToReviewer = (
-  nomination: Nomination,
-  stage: StageRecord,
-  at: Instant,
-): NominationChange => {
+const moveVoteToReviewer = (nomination: Nomination, stage: StageRecord, at: Instant): NominationChange => {
   const { event, ...change } = applyReassignment(
     nomination,
     stage,
@@ -140,8 +129,7 @@ const markPassedOn = (
   at: Instant,
 ): NominationChange => {
   const due = extendedDueDate(stage, at);
-  const moved =
-    to === "desk" ? extendDeadline(nomination, { to: due, at, reason: "passed-on" }) : nomination;
+  const moved = to === "desk" ? extendDeadline(nomination, { to: due, at, reason: "passed-on" }) : nomination;
   const facts = { stage: stage.stage, to, ...(to === "desk" && { due }) };
   return {
     after: { ...moved, wait: { ...moved.wait, passedOn: { at, to } }, updatedAt: at },

@@ -5,10 +5,9 @@ import { addSeconds, endOfDay, toLocalDate } from "../../../schemas/values/dates
 import { isWorkingHour, workingDaysBetween } from "../../../schemas/values/working-days.ts";
 import type { DossierRecord } from "../../../schemas/work/work-records.ts";
 import { findResponsibleAlliance } from "../../campaigns/home-alliance.ts";
-import {
-  buildMissingPledgeInvitations,
-  listPledgeInvitees,
-} from "../../campaigns/pledge-invitations.ts";
+import { buildMissingPledgeInvitations, listPledgeInvitees } from "../../campaigns/pledge-invitations.ts";
+import { followConfirmerSeats } from "../../decisions/external/signing-steps.ts";
+import { isUnsigned } from "../../decisions/external/signing.rules.ts";
 import { loadFrozenAwardees } from "../../decisions/record/listed-nominations.ts";
 import { alignSignatureDeadline } from "../../decisions/sign/align-signature-deadline.ts";
 import { confirmationWork } from "../../nominations/achievement-report/head-confirmation/confirmation-work.rules.ts";
@@ -21,8 +20,6 @@ import { loadDraftProgress } from "./draft-emails.ts";
 import { type Findings, followUp } from "./follow-up.ts";
 import type { ReminderDeps } from "./reminder-round.ts";
 import { sendNewMails } from "./send-new-mails.ts";
-import { followConfirmerSeats } from "../../decisions/external/signing-steps.ts";
-import { isUnsigned } from "../../decisions/external/signing.rules.ts";
 
 /** The sweep's steps that list records and follow up their work. Each returns the number of emails. */
 export const workSources = [
@@ -73,9 +70,7 @@ async function followUpPledges(deps: ReminderDeps, { findings, attemptEach }: So
       id: unit.id,
       record: { year, seat, pledge: undefined },
     }));
-    const reminded = await attemptEach("Remind of pledge", records, (one) =>
-      followUp(deps, findings, one),
-    );
+    const reminded = await attemptEach("Remind of pledge", records, (one) => followUp(deps, findings, one));
     // After the reminders, which carry a link too.
     const missing = await buildMissingPledgeInvitations(deps, year, invitees);
     return total(reminded) + (await sendNewMails(deps, missing));
@@ -156,10 +151,7 @@ const draftPageSize = 200;
 const maxMissedDrafts = 30;
 
 /** Drafts are read only around the end of their season. Those that were finished but missed it are stored. */
-async function followUpDrafts(
-  deps: ReminderDeps,
-  { findings, attemptEach, isOutOfTime }: SourceRun,
-) {
+async function followUpDrafts(deps: ReminderDeps, { findings, attemptEach, isOutOfTime }: SourceRun) {
   const now = deps.clock.now();
   if (!isWorkingHour(now)) return 0;
   let sent = 0;
@@ -181,8 +173,7 @@ async function followUpDrafts(
       const counts = await attemptEach("Remind of draft", drafts, async (nomination) => {
         if (nomination.state !== "draft") return 0;
         const owner = await deps.registry.findOrganisation(nomination.ownerId);
-        const wasFinished =
-          due < now && (await loadDraftProgress(deps, nomination)) !== "incomplete";
+        const wasFinished = due < now && (await loadDraftProgress(deps, nomination)) !== "incomplete";
         if (wasFinished) missedIds.push(nomination.id);
         return followUpDossier(deps, findings, { nomination, season, owner, wasFinished });
       });
@@ -207,11 +198,7 @@ function isEnding({ closes }: Season, now: Instant): boolean {
 }
 
 /** Only the history says since when a head has been asked. */
-export async function followUpDossier(
-  deps: ReminderDeps,
-  findings: Findings,
-  dossier: DossierRecord,
-): Promise<number> {
+export async function followUpDossier(deps: ReminderDeps, findings: Findings, dossier: DossierRecord): Promise<number> {
   const { id } = dossier.nomination;
   const now = deps.clock.now();
   const asksHead = isWorkingHour(now) && confirmationWork(dossier, now).length > 0;

@@ -1,17 +1,11 @@
 import { maxReminders } from "../../../schemas/catalogue/reminder-policy.ts";
 import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { Session, Voter } from "../../../schemas/votes/session.ts";
-import { ballotUrlTemplate, buildBallotLink } from "../../votes/ballot/ballot-link.ts";
-import {
-  buildBallotReminderMail,
-  buildSuccessorReminderMails,
-} from "../../votes/turnout/ballot-reminder.mails.ts";
-import {
-  automaticReminderOccasion,
-  countRoundReminders,
-} from "../../votes/turnout/count-reminders.ts";
-import { loadSeatedNoticeRecipients } from "../../votes/session/seated-members.ts";
 import type { WorkRecords } from "../../../schemas/work/work-records.ts";
+import { ballotUrlTemplate, buildBallotLink } from "../../votes/ballot/ballot-link.ts";
+import { loadSeatedNoticeRecipients } from "../../votes/session/seated-members.ts";
+import { buildBallotReminderMail, buildSuccessorReminderMails } from "../../votes/turnout/ballot-reminder.mails.ts";
+import { automaticReminderOccasion, countRoundReminders } from "../../votes/turnout/count-reminders.ts";
 import type { ReminderDeps, ReminderRound } from "./reminder-round.ts";
 
 /** Reminds every voter, unless the organiser's own reminders have used up the round's. */
@@ -39,16 +33,11 @@ const buildReminders = async (
   occasion: string,
 ): Promise<Mail[]> => {
   const { id, round } = session;
-  const [ballotLinks, records] = await Promise.all([
-    links.listUnrevoked(id, "ballot"),
-    mailRecords.listBySubject(id),
-  ]);
+  const [ballotLinks, records] = await Promise.all([links.listUnrevoked(id, "ballot"), mailRecords.listBySubject(id)]);
   const url = { ballot: ballotUrlTemplate(publicUrl) };
   return members.flatMap((member): Mail[] => {
     const link = buildBallotLink(session, member);
-    const deputyLink = ballotLinks.find(
-      (one) => one.deputyFor === member.personId && one.occasion === round,
-    );
+    const deputyLink = ballotLinks.find((one) => one.deputyFor === member.personId && one.occasion === round);
     const name = records.find(({ personId }) => personId === deputyLink?.personId)?.name;
     if (!deputyLink || name === undefined)
       return [{ ...buildBallotReminderMail(session, member, occasion, url, { as: "own" }), link }];

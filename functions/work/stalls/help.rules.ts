@@ -1,19 +1,19 @@
 import type { ListedNomination, Nomination } from "../../../schemas/nominations/nomination.ts";
-import type { Instant, Language } from "../../../schemas/primitives.ts";
-import { hasNoReminderLeft } from "../../../schemas/rules/deadline.rules.ts";
 import type { Stall } from "../../../schemas/nominations/stage.ts";
+import type { Instant, Language } from "../../../schemas/primitives.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { stallMessages } from "./stalls.messages.ts";
+import { hasNoReminderLeft } from "../../../schemas/rules/deadline.rules.ts";
+import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { isVoteObstacle } from "../../../schemas/values/wait.ts";
 import { type ReminderRefusal, standInPath } from "../../../schemas/work/obligation.ts";
+import { isSigningWork } from "../../decisions/external/signing-work.rules.ts";
 import { findSignerReminderRefusal } from "../../decisions/sign/signature-work.rules.ts";
 import { nominationFormId } from "../../nominations/stages/desk-actions.rules.ts";
 import type { Work } from "../kinds.rules.ts";
 import { findResponsibleSeat, isLate, listRequests } from "../task.rules.ts";
 import type { DossierWait } from "./stall.rules.ts";
-import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
-import { isVoteObstacle } from "../../../schemas/values/wait.ts";
-import { isSigningWork } from "../../decisions/external/signing-work.rules.ts";
+import { stallMessages } from "./stalls.messages.ts";
 
 /** Something that helps a waiting nomination: a link, a form to post, or a note on who can act. */
 export type HelpAction = {
@@ -66,39 +66,26 @@ export function listHelpActions(facts: HelpFacts): readonly HelpAction[] {
 function withoutOwnReminder({ wait, viewerId }: HelpFacts, steps: readonly HelpAction[]) {
   if (!wait.eligible.some(({ id }) => id === viewerId)) return steps;
   return steps.map((step): HelpAction =>
-    ["remind", "remindedToday", "phone"].includes(step.name)
-      ? { name: "own", href: routes.home() }
-      : step,
+    ["remind", "remindedToday", "phone"].includes(step.name) ? { name: "own", href: routes.home() } : step,
   );
 }
 
 /** Lists the actions that remove the cause of a stall. */
-function listRemedies({
-  wait: { nomination, seat },
-  stall,
-  isAdministrator,
-}: HelpFacts): HelpAction[] {
+function listRemedies({ wait: { nomination, seat }, stall, isAdministrator }: HelpFacts): HelpAction[] {
   if (stall?.kind === "adrift") {
     const fields = { n: `${nomination.id} ${nominationFormId(nomination)}`, act: "run" };
     return [{ name: "run", href: routes.deskBulkAction(), fields }];
   }
-  if (stall?.kind === "no-cluster")
-    return [{ name: "cluster", href: `${routes.registry()}#clusters` }];
+  if (stall?.kind === "no-cluster") return [{ name: "cluster", href: `${routes.registry()}#clusters` }];
   if (stall?.kind === "vacant" && seat) {
     const href = `${routes.registryOrganisationPeople(seat.organisationId)}?role=${seat.role}`;
-    return [
-      isAdministrator || seat.role === "officer"
-        ? { name: "appoint", href }
-        : { name: "appointBy" },
-    ];
+    return [isAdministrator || seat.role === "officer" ? { name: "appoint", href } : { name: "appointBy" }];
   }
   if (stall?.personId === undefined) return [];
   const { personId, sessionId } = stall;
   const canCorrect = isAdministrator || (seat?.role === "officer" && sessionId === undefined);
   return [
-    ...(sessionId === undefined
-      ? []
-      : [{ name: "session", href: routes.session(sessionId) } as const]),
+    ...(sessionId === undefined ? [] : [{ name: "session", href: routes.session(sessionId) } as const]),
     canCorrect ? { name: "address", href: routes.registryPerson(personId) } : { name: "addressBy" },
   ];
 }
@@ -116,21 +103,15 @@ function listNextSteps(facts: HelpFacts, work: Work): HelpAction[] {
     };
     const fields = { form: String(decision.version) };
     return [
-      ...offerReminder(
-        findSignerReminderRefusal(decision, signer, now),
-        routes.decisionRemind(decision.id),
-        fields,
-      ),
+      ...offerReminder(findSignerReminderRefusal(decision, signer, now), routes.decisionRemind(decision.id), fields),
       { name: "decision", href },
     ];
   }
   if (work.blockedBy === "places") return [{ name: "withdrawBy" }];
-  if (work.blockedBy === "recusals")
-    return [{ name: "addVoters" }, { name: "registry", href: routes.registry() }];
+  if (work.blockedBy === "recusals") return [{ name: "addVoters" }, { name: "registry", href: routes.registry() }];
   if (isVoteObstacle(work.blockedBy)) return [{ name: "registry", href: routes.registry() }];
   if (work.blockedBy || work.kind === "cluster") return [];
-  const { href } =
-    listRequests(work, now).find((task) => findResponsibleSeat(task)?.role === "desk") ?? {};
+  const { href } = listRequests(work, now).find((task) => findResponsibleSeat(task)?.role === "desk") ?? {};
   if (href !== undefined) {
     if (work.kind === "blocMeeting") return [{ name: "meeting", href }];
     const vote = stall?.kind === "undecided" ? "vote" : "openVote";
@@ -140,11 +121,7 @@ function listNextSteps(facts: HelpFacts, work: Work): HelpAction[] {
   const fields = { form: nominationFormId(nomination), to: returnTo };
   // Those who were consulted get a reminder of their own.
   const isOffered = refusal === "before" && stall?.kind === "asked";
-  return offerReminder(
-    isOffered ? undefined : refusal,
-    routes.deskNominationRemind(nomination.id),
-    fields,
-  );
+  return offerReminder(isOffered ? undefined : refusal, routes.deskNominationRemind(nomination.id), fields);
 }
 
 function offerReminder(
@@ -158,10 +135,7 @@ function offerReminder(
 }
 
 /** An administrator can name a stand-in for the desk or the chairman once they are late. */
-function listStandIn(
-  { wait: { seat, holders }, isAdministrator, now }: HelpFacts,
-  work: Work,
-): HelpAction[] {
+function listStandIn({ wait: { seat, holders }, isAdministrator, now }: HelpFacts, work: Work): HelpAction[] {
   if (!seat || holders.length === 0 || work.blockedBy || !isLate(work, now)) return [];
   if (isAdministrator && (seat.role === "desk" || seat.role === "chairman"))
     return [{ name: "standIn", href: standInPath(seat) }];
@@ -170,11 +144,7 @@ function listStandIn(
 
 /** Whether the desk's reminder applies to a kind of stage. A signature has one of its own. */
 export const isRemindable = (work: Work | undefined): work is Work =>
-  work !== undefined &&
-  !work.blockedBy &&
-  work.kind !== "sign" &&
-  !isSigningWork(work) &&
-  work.kind !== "decision";
+  work !== undefined && !work.blockedBy && work.kind !== "sign" && !isSigningWork(work) && work.kind !== "decision";
 
 /** Says why the desk cannot remind a stage's holders now. */
 export function findReminderRefusal(

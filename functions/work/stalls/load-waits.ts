@@ -3,6 +3,7 @@ import type { PersonRole } from "../../../schemas/registry/registry.ts";
 import { isInForce, toLocalDate } from "../../../schemas/values/dates.ts";
 import { deskSeat, seatKey, administratorSeat } from "../../../schemas/work/obligation.ts";
 import type { DossierRecord } from "../../../schemas/work/work-records.ts";
+import { leaderSeats } from "../../decisions/external/signing-work.rules.ts";
 import { signingSeat } from "../../decisions/sign/signature-work.rules.ts";
 import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import { votingScopes } from "../../nominations/stages/desk-actions.rules.ts";
@@ -16,7 +17,6 @@ import { type DossierDeps, type KnownRecords, loadDossiers } from "../records/lo
 import { findConflictingAwardees } from "../records/signer-conflicts.ts";
 import { findResponsibleSeat } from "../task.rules.ts";
 import type { DossierWait } from "./stall.rules.ts";
-import { leaderSeats } from "../../decisions/external/signing-work.rules.ts";
 
 export type WaitDeps = DossierDeps & Pick<Deps, "clock" | "mailRecords">;
 
@@ -59,11 +59,8 @@ export async function loadWaits<Item extends ListedNomination>(
       seat,
       holders: held.map(({ person }) => person),
       eligible: eligible.map(({ person }) => person),
-      unreached: findUnreachedRecipients(mails, now).filter(({ personId }) =>
-        ids.includes(personId),
-      ),
-      isRemindedToday:
-        eligible.length > 0 && eligible.every(({ person }) => remindedIds.has(person.id)),
+      unreached: findUnreachedRecipients(mails, now).filter(({ personId }) => ids.includes(personId)),
+      isRemindedToday: eligible.length > 0 && eligible.every(({ person }) => remindedIds.has(person.id)),
     };
   });
 }
@@ -74,9 +71,7 @@ async function loadSignerConflicts(
   dossiers: readonly DossierRecord[],
   signers: readonly SeatHolder[],
 ): Promise<ReadonlySet<string>> {
-  const unsigned = new Set(
-    dossiers.flatMap(({ decision }) => (decision?.state === "waiting" ? [decision] : [])),
-  );
+  const unsigned = new Set(dossiers.flatMap(({ decision }) => (decision?.state === "waiting" ? [decision] : [])));
   const pairs = [...unsigned].flatMap((decision) =>
     signers.map(async ({ person }) => {
       const awardees = await findConflictingAwardees(deps, decision, person);
@@ -96,9 +91,7 @@ async function loadHolders(
   const wanted = new Map(
     nominations
       .flatMap(({ holder }) =>
-        holder?.role === "chairman"
-          ? [...leaderSeats, deskSeat, administratorSeat]
-          : (holder ?? []),
+        holder?.role === "chairman" ? [...leaderSeats, deskSeat, administratorSeat] : (holder ?? []),
       )
       .map((seat) => [seatKey(seat), seat]),
   );
@@ -107,9 +100,7 @@ async function loadHolders(
     const ids = held.map(({ personId }) => personId);
     const [people, reminders] = await Promise.all([
       registry.findPeople(ids),
-      withReminders
-        ? mailRecords.findMany([...new Set(ids)].map((id) => manualReminderId(id, today)))
-        : [],
+      withReminders ? mailRecords.findMany([...new Set(ids)].map((id) => manualReminderId(id, today))) : [],
     ]);
     const holders = held.flatMap((role) => {
       const person = people.find(({ id }) => id === role.personId);
@@ -125,9 +116,7 @@ async function loadHolders(
       loadSeats(seats.flat().filter(({ role }) => !offices || role === "officer")),
     ),
   ]);
-  const delivered = parts
-    .flatMap(({ reminders }) => reminders)
-    .filter(({ state }) => state !== "bounced");
+  const delivered = parts.flatMap(({ reminders }) => reminders).filter(({ state }) => state !== "bounced");
   return {
     holders: Map.groupBy(
       parts.flatMap(({ holders }) => holders),

@@ -1,13 +1,13 @@
 import type { MailRecord } from "../../../schemas/messaging/mail.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
-import type { Seat } from "../../../schemas/registry/registry.ts";
-import { listHolderIds } from "../list-holder-ids.ts";
-import { lacksCluster } from "../../../schemas/rules/registry/cluster.rules.ts";
 import type { StageRecord } from "../../../schemas/nominations/stage.ts";
+import type { Seat } from "../../../schemas/registry/registry.ts";
+import { lacksCluster } from "../../../schemas/rules/registry/cluster.rules.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
 import type { DepsFrom } from "../../platform/inject.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
+import { listHolderIds } from "../list-holder-ids.ts";
 import { isLate } from "../task.rules.ts";
 import { loadWaits } from "./load-waits.ts";
 import { detectStall, findCurrentStall } from "./stall.rules.ts";
@@ -45,12 +45,8 @@ async function recordNewStalls(
   ]);
   const found = await mapInBatches(waits, async (wait) => {
     const { nomination, work } = wait;
-    const events =
-      work && isLate(work, now) ? await deps.nominations.listEvents(nomination.id) : undefined;
-    const stall = detectStall(
-      { ...wait, events, stall: findCurrentStall(recorded, nomination) },
-      now,
-    );
+    const events = work && isLate(work, now) ? await deps.nominations.listEvents(nomination.id) : undefined;
+    const stall = detectStall({ ...wait, events, stall: findCurrentStall(recorded, nomination) }, now);
     return stall ? [{ nominationId: nomination.id, stall }] : [];
   });
   await deps.stalls.saveMany(found.flat());
@@ -78,13 +74,9 @@ export async function recordStallsAtSeats(
   bounced?: MailRecord,
 ): Promise<void> {
   const pages = await Promise.all(
-    seats.flatMap((seat) =>
-      [false, true].map((votes) => deps.nominations.listByHolder(seat, undefined, votes)),
-    ),
+    seats.flatMap((seat) => [false, true].map((votes) => deps.nominations.listByHolder(seat, undefined, votes))),
   );
   // The index may lag, and a stall is valid only for the version that it was detected in.
-  const held = await deps.nominations.findMany(
-    pages.flatMap(({ items }) => items.map(({ id }) => id)),
-  );
+  const held = await deps.nominations.findMany(pages.flatMap(({ items }) => items.map(({ id }) => id)));
   await recordNewStalls(deps, held, bounced);
 }

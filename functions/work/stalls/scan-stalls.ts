@@ -1,8 +1,8 @@
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
-import type { SessionSummary } from "../../../schemas/votes/session.ts";
 import type { StageRecord, Stall } from "../../../schemas/nominations/stage.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
+import type { SessionSummary } from "../../../schemas/votes/session.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { listUnreachedBlockingQuorum } from "../../votes/turnout/unreached.rules.ts";
@@ -53,13 +53,8 @@ export async function createStallRecorder(
     if (!stage || !work) return undefined;
     const short = belowQuorum.get(id);
     const before = previous.get(id);
-    const isKept =
-      before && !["adrift", "short"].includes(before.kind) && isStallCurrent(before, nomination);
-    const stall = short
-      ? buildStall(nomination, "short", since, short)
-      : isKept
-        ? before
-        : undefined;
+    const isKept = before && !["adrift", "short"].includes(before.kind) && isStallCurrent(before, nomination);
+    const stall = short ? buildStall(nomination, "short", since, short) : isKept ? before : undefined;
     const events =
       isPaused(work) || updatedAt <= stage.openedAt || !mayHistoryShowStall(nomination, work)
         ? []
@@ -94,10 +89,7 @@ export async function createStallRecorder(
       )),
     ];
     await stalls.saveMany(
-      found.filter(
-        ({ nominationId, stall }) =>
-          canonicalJson(previous.get(nominationId)) !== canonicalJson(stall),
-      ),
+      found.filter(({ nominationId, stall }) => canonicalJson(previous.get(nominationId)) !== canonicalJson(stall)),
     );
   };
 }
@@ -108,10 +100,7 @@ async function loadSessionsBelowQuorum(
   open: readonly SessionSummary[],
 ): Promise<ReadonlyMap<string, Pick<Stall, "names" | "personId" | "sessionId">>> {
   const found = await mapInBatches(open, async ({ id }) => {
-    const [session, records] = await Promise.all([
-      sessions.find(id),
-      mailRecords.listBySubject(id),
-    ]);
+    const [session, records] = await Promise.all([sessions.find(id), mailRecords.listBySubject(id)]);
     const unreached = session ? listUnreachedBlockingQuorum(session, records) : [];
     const [first] = unreached;
     if (!session || !first) return [];

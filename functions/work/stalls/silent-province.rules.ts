@@ -10,16 +10,12 @@ import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import { findViewerSeat } from "../../platform/pure/permissions.ts";
 
 /** Returns the missed deadline of a provincial nomination whose reviewer has had the last reminder. */
-export function findProvinceSilence(
-  nomination: ListedNomination,
-  now: Instant,
-): Instant | undefined {
+export function findProvinceSilence(nomination: ListedNomination, now: Instant): Instant | undefined {
   if (!isProvincial(nomination) || nomination.holder?.role !== "reviewer") return undefined;
   const deadline = nominationDeadline(nomination, now);
   if (!deadline?.isOverdue || isFrozen(nomination)) return undefined;
   // A deadline that was set late has fewer than the full number of reminders.
-  const hasHadAll =
-    hasNoReminderLeft(nomination, now) || deadline.reminders.every((at) => at <= now);
+  const hasHadAll = hasNoReminderLeft(nomination, now) || deadline.reminders.every((at) => at <= now);
   return hasHadAll ? deadline.due : undefined;
 }
 
@@ -27,14 +23,10 @@ export function findProvinceSilence(
  * Nobody can take over from a province's reviewer in its own season. The alliance's other seats and
  * the administrators are told, so that they can phone.
  */
-export function silentProvinceWork(
-  dossier: DossierRecord,
-  now: Instant,
-): Obligation<"silentReviewer">[] {
+export function silentProvinceWork(dossier: DossierRecord, now: Instant): Obligation<"silentReviewer">[] {
   const { nomination, vote } = dossier;
   const stalledSince = findProvinceSilence(nomination, now);
-  if (stalledSince === undefined || currentStageName(dossier) === undefined || vote?.session)
-    return [];
+  if (stalledSince === undefined || currentStageName(dossier) === undefined || vote?.session) return [];
   const { id, holder, allianceId } = nomination;
   const organisationId = holder?.organisationId ?? allianceId;
   const work = {
@@ -43,8 +35,7 @@ export function silentProvinceWork(
     seatToCall: holder,
     stalledSince,
     // The digest reports it once, with the last reminder.
-    since:
-      nominationDeadline(nomination, now)?.reminders.findLast((at) => at <= now) ?? stalledSince,
+    since: nominationDeadline(nomination, now)?.reminders.findLast((at) => at <= now) ?? stalledSince,
   } as const;
   return [
     {

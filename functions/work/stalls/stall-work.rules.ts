@@ -1,10 +1,11 @@
+import type { StallKind } from "../../../schemas/nominations/stage.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import type { StallKind } from "../../../schemas/nominations/stage.ts";
-import { administratorSeat, deskSeat, type Obligation } from "../../../schemas/work/obligation.ts";
-import type { DossierRecord } from "../../../schemas/work/work-records.ts";
 import { toOpenCount } from "../../../schemas/rules/open-counts.rules.ts";
 import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
+import { isVoteObstacle } from "../../../schemas/values/wait.ts";
+import { administratorSeat, deskSeat, type Obligation } from "../../../schemas/work/obligation.ts";
+import type { DossierRecord } from "../../../schemas/work/work-records.ts";
 import { aboutNomination } from "../../nominations/dossier/dossier-work.rules.ts";
 import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
@@ -12,7 +13,6 @@ import { findViewerSeat } from "../../platform/pure/permissions.ts";
 import type { Work } from "../kinds.rules.ts";
 import { isLate, toTask } from "../task.rules.ts";
 import { isWithinGrace } from "./stall.rules.ts";
-import { isVoteObstacle } from "../../../schemas/values/wait.ts";
 
 /** The stalls that only the desk or an administrator can remove. */
 const obstacles: readonly StallKind[] = ["adrift", "vacant", "recused", "unreached", "short"];
@@ -46,8 +46,7 @@ export function stallWork(
     ];
   // For the desk, assigning the cluster or opening another session is the stage's own work.
   const isNotDesk = (viewer: Viewer) => !findViewerSeat(viewer, ["desk"]);
-  if (stall?.kind === "no-cluster")
-    return [{ ...administrators, stalledSince: stall.since, mayAct: isNotDesk }];
+  if (stall?.kind === "no-cluster") return [{ ...administrators, stalledSince: stall.since, mayAct: isNotDesk }];
   if (isProvincial(nomination)) return [];
   const count = toOpenCount(nomination);
   const work: Obligation<"overdue" | "undecided">[] = [];

@@ -1,25 +1,25 @@
-import type { EventKind } from "../../../schemas/nominations/event.ts";
-import { mayHaveEvent } from "../../../schemas/rules/history-summary.rules.ts";
-import type { ListedNomination, Nomination } from "../../../schemas/nominations/nomination.ts";
-import type { Instant } from "../../../schemas/primitives.ts";
-import { type Stall, UndecidedReason, type StallKind } from "../../../schemas/nominations/stage.ts";
-import type { UnreachedRecipient } from "../../platform/mails/unreached.rules.ts";
-import { addSeconds } from "../../../schemas/values/dates.ts";
-import { workingDaysBetween } from "../../../schemas/values/working-days.ts";
 import type { Decision } from "../../../schemas/decision.ts";
+import type { EventKind } from "../../../schemas/nominations/event.ts";
+import type { ListedNomination, Nomination } from "../../../schemas/nominations/nomination.ts";
+import { type Stall, UndecidedReason, type StallKind } from "../../../schemas/nominations/stage.ts";
+import type { Instant } from "../../../schemas/primitives.ts";
 import type { Person, Seat } from "../../../schemas/registry/registry.ts";
+import { mayHaveEvent } from "../../../schemas/rules/history-summary.rules.ts";
+import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
+import { addSeconds } from "../../../schemas/values/dates.ts";
+import { isVoteObstacle } from "../../../schemas/values/wait.ts";
+import { workingDaysBetween } from "../../../schemas/values/working-days.ts";
 import { deskSeat } from "../../../schemas/work/obligation.ts";
 import type { DossierRecord } from "../../../schemas/work/work-records.ts";
-import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
 import { findDrafter } from "../../decisions/draft/drafting-work.rules.ts";
-import { findUnansweredQuestions } from "../../nominations/questions/offices.rules.ts";
+import { listAwaitedSeats } from "../../decisions/external/signing-work.rules.ts";
 import { currentStageName } from "../../nominations/dossier/dossier-work.rules.ts";
+import { isCouncilRequest } from "../../nominations/questions/council-requests.rules.ts";
+import { findUnansweredQuestions } from "../../nominations/questions/offices.rules.ts";
+import type { UnreachedRecipient } from "../../platform/mails/unreached.rules.ts";
 import type { Work } from "../kinds.rules.ts";
 import { isLate, isPaused } from "../task.rules.ts";
-import { isCouncilRequest } from "../../nominations/questions/council-requests.rules.ts";
 import { findProvinceSilence } from "./silent-province.rules.ts";
-import { isVoteObstacle } from "../../../schemas/values/wait.ts";
-import { listAwaitedSeats } from "../../decisions/external/signing-work.rules.ts";
 
 /*
  * The trace and the board's first page detect stalls when they are opened. The home page and the
@@ -78,9 +78,7 @@ export const needsHistoryReload = (
   const isNew = (at: Instant) => cutoff < at && at <= now;
   const hour = Math.floor(Date.parse(now) / 3_600_000);
   const hasGraceEnded =
-    lastScanAt !== undefined &&
-    isWithinGrace(updatedAt, lastScanAt) &&
-    !isWithinGrace(updatedAt, now);
+    lastScanAt !== undefined && isWithinGrace(updatedAt, lastScanAt) && !isWithinGrace(updatedAt, now);
   return isNew(updatedAt) || isNew(due) || hasGraceEnded || hour % fullRefreshHours === 0;
 };
 
@@ -129,11 +127,9 @@ export function detectStall(wait: DossierWait, now: Instant): Stall | undefined 
   const { since } = nomination;
   if (recorded?.kind === "adrift") return recorded;
   if (!work || work.blockedBy === "hold") return undefined;
-  if (work.kind === "cluster" && !isProvincial(nomination))
-    return buildStall(nomination, "no-cluster", since);
+  if (work.kind === "cluster" && !isProvincial(nomination)) return buildStall(nomination, "no-cluster", since);
   // The person who wrote a dossier for a unit can act without the unit's officers.
-  if (holders.length === 0 && work.responsible.length === 1)
-    return buildStall(nomination, "vacant", since);
+  if (holders.length === 0 && work.responsible.length === 1) return buildStall(nomination, "vacant", since);
   if (isVoteObstacle(work.blockedBy)) return buildStall(nomination, work.blockedBy, since);
   if (areAllRecused(wait)) return buildStall(nomination, "recused", since);
   if (work.blockedBy === "session" && recorded?.kind === "short") return recorded;
@@ -158,33 +154,24 @@ function detectInactivity(
 ): Stall | undefined {
   const openedAt = stage?.openedAt ?? nomination.since;
   const lastEvent = (...kinds: readonly EventKind[]) =>
-    events?.findLast(
-      (event) => event.at >= openedAt && kinds.includes(event.kind) && !isCouncilRequest(event),
-    );
+    events?.findLast((event) => event.at >= openedAt && kinds.includes(event.kind) && !isCouncilRequest(event));
   const vote = lastEvent("undecided");
   if (vote) {
     const why = UndecidedReason.parse(vote.facts["why"]);
     return buildStall(nomination, "undecided", vote.at, { why });
   }
   if (!events && recorded?.kind === "undecided") return recorded;
-  if (work.stalledSince !== undefined)
-    return buildStall(nomination, "undecided", work.stalledSince);
-  if (work.deadline && isLate(work, now))
-    return buildStall(nomination, "overdue", work.deadline.due);
-  if (!events)
-    return recorded?.kind === "begun" || recorded?.kind === "asked" ? recorded : undefined;
+  if (work.stalledSince !== undefined) return buildStall(nomination, "undecided", work.stalledSince);
+  if (work.deadline && isLate(work, now)) return buildStall(nomination, "overdue", work.deadline.due);
+  if (!events) return recorded?.kind === "begun" || recorded?.kind === "asked" ? recorded : undefined;
   const { offices, questions } = findUnansweredQuestions(events, { openedAt }, now);
   const [unanswered] = [...offices, ...questions];
   if (unanswered) {
     const names = offices.map(({ office }) => office);
     return buildStall(nomination, "asked", unanswered.at, { names });
   }
-  const activity = lastEvent(
-    ...(work.kind === "revision" ? unitActivityKinds : reviewerActivityKinds),
-  );
-  return activity && !isWithinGrace(activity.at, now)
-    ? buildStall(nomination, "begun", activity.at)
-    : undefined;
+  const activity = lastEvent(...(work.kind === "revision" ? unitActivityKinds : reviewerActivityKinds));
+  return activity && !isWithinGrace(activity.at, now) ? buildStall(nomination, "begun", activity.at) : undefined;
 }
 
 /*
@@ -206,21 +193,12 @@ const unitActivityKinds: readonly EventKind[] = [
 
 /** False if the history has no event from which `detectStall` could conclude anything. */
 export const mayHistoryShowStall = (nomination: Nomination, { kind }: Work): boolean =>
-  mayHaveEvent(nomination, [
-    "undecided",
-    ...reviewerActivityKinds,
-    ...(kind === "revision" ? unitActivityKinds : []),
-  ]);
+  mayHaveEvent(nomination, ["undecided", ...reviewerActivityKinds, ...(kind === "revision" ? unitActivityKinds : [])]);
 
 /** Returns a nomination as its page shows it: until its decision is drafted, it is with the desk. */
-export function withAwaitedSeat(
-  nomination: Nomination,
-  decision: Decision | undefined,
-  now: Instant,
-): Nomination {
+export function withAwaitedSeat(nomination: Nomination, decision: Decision | undefined, now: Instant): Nomination {
   const isUndrafted =
-    currentStageName({ nomination }) === "decision" &&
-    findDrafter(nomination, decision, now) !== "drafted";
+    currentStageName({ nomination }) === "decision" && findDrafter(nomination, decision, now) !== "drafted";
   if (!isUndrafted && decision?.state === "signing" && nomination.holder)
     return { ...nomination, holder: listAwaitedSeats(decision)[0] };
   return isUndrafted ? { ...nomination, holder: deskSeat, decisionId: undefined } : nomination;

@@ -1,17 +1,16 @@
-import type { Language } from "../../../schemas/primitives.ts";
 import type { Stall, StallKind, UndecidedReason } from "../../../schemas/nominations/stage.ts";
-import { defineMessages } from "../../platform/messages/catalogue.ts";
+import type { Language } from "../../../schemas/primitives.ts";
 import type { WaitingNomination } from "../../../schemas/rules/deadline.rules.ts";
 import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
 import { awaitsSignedCopy } from "../../../schemas/values/wait.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
 
 /** Formats a stall reason, given the names of the people concerned. */
 type StallReasonMessage = (names: string) => string;
 
 export const stallMessages = defineMessages({
   vi: {
-    count: (count: number, hasMore: boolean) =>
-      `${hasMore ? "Ít nhất " : ""}${count} hồ sơ đang vướng`,
+    count: (count: number, hasMore: boolean) => `${hasMore ? "Ít nhất " : ""}${count} hồ sơ đang vướng`,
     unlisted: (count: number) =>
       `Trang này chưa nêu tên ${count} hồ sơ trong số đó. Xin xem các trang khác của danh sách, hoặc lọc theo bước.`,
     none: "Không có hồ sơ nào đang vướng",
@@ -30,8 +29,7 @@ export const stallMessages = defineMessages({
       short: (names) => `Phiên bỏ phiếu sẽ thiếu người: thư mời chưa tới ${names}`,
       undecided: () => "Phiên bỏ phiếu đã đóng mà chưa quyết định gì",
       begun: () => "Đang làm dở, chưa hoàn thành",
-      asked: (names) =>
-        names === "" ? "Đang chờ đơn vị trả lời câu hỏi" : `Đang chờ ý kiến của ${names}`,
+      asked: (names) => (names === "" ? "Đang chờ đơn vị trả lời câu hỏi" : `Đang chờ ý kiến của ${names}`),
     } satisfies Record<Exclude<StallKind, "overdue">, StallReasonMessage>,
     delays: {
       revision: "Đơn vị chưa nộp lại hồ sơ",
@@ -80,18 +78,15 @@ export const stallMessages = defineMessages({
       reassign: "Chuyển nơi khác thẩm định",
       objection: "Trả lời ý kiến",
     },
-    others: (count: number, isCut: boolean) =>
-      `và ${count} hồ sơ khác${isCut ? " ở trang này" : ""}`,
-    about: (name: string, others: number) =>
-      others === 0 ? name : `${name} và ${others} hồ sơ khác`,
+    others: (count: number, isCut: boolean) => `và ${count} hồ sơ khác${isCut ? " ở trang này" : ""}`,
+    about: (name: string, others: number) => (others === 0 ? name : `${name} và ${others} hồ sơ khác`),
     lateWork: "Việc khác đã quá hạn",
     allLateWork: "Xem tất cả",
     all: "Xử lý nhiều hồ sơ vướng cùng lúc",
   },
   en: {
     count: (count, hasMore) => `${hasMore ? "At least " : ""}${count} stalled`,
-    unlisted: (count) =>
-      `${count} of them are not named on this page. See the list’s other pages, or filter by stage.`,
+    unlisted: (count) => `${count} of them are not named on this page. See the list’s other pages, or filter by stage.`,
     none: "No nomination has stalled",
     more: "See more stalled nominations",
     since: (day) => `since ${day}`,
@@ -108,8 +103,7 @@ export const stallMessages = defineMessages({
       short: (names) => `Its vote will lack a quorum: no invitation has reached ${names}`,
       undecided: () => "Its vote decided nothing",
       begun: () => "Started but not finished",
-      asked: (names) =>
-        names === "" ? "Awaiting an answer from the unit" : `Awaiting the opinion of ${names}`,
+      asked: (names) => (names === "" ? "Awaiting an answer from the unit" : `Awaiting the opinion of ${names}`),
     },
     delays: {
       revision: "The unit has not resubmitted",
@@ -147,8 +141,7 @@ export const stallMessages = defineMessages({
       decision: "Open the decision",
       meeting: "See the meeting’s result and minutes",
       openVote: "Open the vote",
-      addVoters:
-        "Please add members to the cluster or the council. This is checked again every hour.",
+      addVoters: "Please add members to the cluster or the council. This is checked again every hour.",
       withdrawBy: "Please ask the unit to withdraw it.",
       registry: "Open the registry",
       draft: "Draw up the decision",

@@ -58,8 +58,7 @@ export class Alarms extends Construct {
           title: `${name}: ${description}`,
           left: parts,
           stacked: parts.length > 1,
-          leftAnnotations:
-            alarm && "above" in alarm ? [{ value: alarm.above, label: "Alarm above" }] : [],
+          leftAnnotations: alarm && "above" in alarm ? [{ value: alarm.above, label: "Alarm above" }] : [],
           width: 8,
         }),
     );

@@ -40,9 +40,7 @@ export class Buckets extends Construct {
     const accessLogs = new Bucket(this, "AccessLogs", {
       ...privateDefaults,
       encryption: BucketEncryption.S3_MANAGED, // S3 delivers access logs only to buckets with S3-managed encryption.
-      lifecycleRules: [
-        { expiration: Duration.days(365), noncurrentVersionExpiration: Duration.days(30) },
-      ],
+      lifecycleRules: [{ expiration: Duration.days(365), noncurrentVersionExpiration: Duration.days(30) }],
     });
     // @ts-expect-error -- CDK's own class misses its interface under exactOptionalPropertyTypes.
     const serverAccessLogsBucket: IBucket = accessLogs;
@@ -121,8 +119,7 @@ function protectWriteOnceObjects(bucket: Bucket): void {
  */
 const enableEventBridge = (bucket: Bucket) => {
   const { defaultChild } = bucket.node;
-  if (!(defaultChild instanceof CfnBucket))
-    throw new TypeError("The bucket's default child is not a CfnBucket");
+  if (!(defaultChild instanceof CfnBucket)) throw new TypeError("The bucket's default child is not a CfnBucket");
   defaultChild.addPropertyOverride("NotificationConfiguration.EventBridgeConfiguration", {
     EventBridgeEnabled: true,
   });

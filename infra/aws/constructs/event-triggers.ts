@@ -1,11 +1,5 @@
 import { Duration } from "aws-cdk-lib";
-import {
-  EventField,
-  Rule,
-  RuleTargetInput,
-  Schedule,
-  type EventPattern,
-} from "aws-cdk-lib/aws-events";
+import { EventField, Rule, RuleTargetInput, Schedule, type EventPattern } from "aws-cdk-lib/aws-events";
 import { LambdaFunction, SqsQueue } from "aws-cdk-lib/aws-events-targets";
 import { SqsDestination } from "aws-cdk-lib/aws-lambda-destinations";
 import { SqsEventSource } from "aws-cdk-lib/aws-lambda-event-sources";
@@ -58,9 +52,7 @@ export class EventTriggers extends Construct {
       const queue = this.#waiting(name);
       new Rule(this, name, {
         eventPattern: trigger.pattern,
-        targets: [
-          new SqsQueue(queue, { message: trigger.input, deadLetterQueue: this.deadLetterQueue }),
-        ],
+        targets: [new SqsQueue(queue, { message: trigger.input, deadLetterQueue: this.deadLetterQueue })],
       });
       queue.grantConsumeMessages(role);
       lambda.addEventSource(new SqsEventSource(queue, { batchSize: 1 }));

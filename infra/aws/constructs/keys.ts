@@ -14,11 +14,7 @@ export class Keys extends Construct {
   readonly checkpoints: Key;
   readonly decisions: Key;
 
-  constructor(
-    scope: Construct,
-    id: string,
-    removal: Pick<KeyProps, "removalPolicy" | "pendingWindow">,
-  ) {
+  constructor(scope: Construct, id: string, removal: Pick<KeyProps, "removalPolicy" | "pendingWindow">) {
     super(scope, id);
 
     this.records = new Key(this, "Records", {

@@ -19,9 +19,7 @@ export class Machines extends Construct {
       new Machine(this, name, {
         stateMachineName: deployedMachineName(Stack.of(this), name),
         source: stateMachines[name].source,
-        tasks: new Map(
-          stateMachines[name].tasks.map((task) => [task, functions.named(task).lambda.functionArn]),
-        ),
+        tasks: new Map(stateMachines[name].tasks.map((task) => [task, functions.named(task).lambda.functionArn])),
       }),
     ];
 
@@ -46,9 +44,7 @@ export class Machine extends Construct {
     this.stateMachine = new StateMachine(this, "Resource", {
       stateMachineName,
       definitionBody: DefinitionBody.fromString(source),
-      definitionSubstitutions: Object.fromEntries(
-        [...tasks].map(([task, arn]) => [`${task}Arn`, arn]),
-      ),
+      definitionSubstitutions: Object.fromEntries([...tasks].map(([task, arn]) => [`${task}Arn`, arn])),
       logs: {
         destination: new LogGroup(this, "Log", { retention: RetentionDays.THREE_MONTHS }),
         level: LogLevel.ALL,
@@ -66,8 +62,7 @@ export class Machine extends Construct {
     if (CfnResource.isCfnResource(definition))
       definition.addMetadata("cfn-lint", { config: { ignore_checks: ["E3601"] } });
     acknowledge(this.stateMachine, {
-      "AwsSolutions-IAM5[Resource::*]":
-        "X-Ray and the delivery of logs are granted under no other resource than *.",
+      "AwsSolutions-IAM5[Resource::*]": "X-Ray and the delivery of logs are granted under no other resource than *.",
     });
   }
 }

@@ -46,9 +46,7 @@ const findMetrics = (name: MetricName, sources: MetricSources): readonly Metric[
     BounceRate: [new Metric({ namespace: "AWS/SES", metricName: "Reputation.BounceRate" })],
   };
   const dimensionsMap = { service: serviceName };
-  return (
-    platform[name] ?? [new Metric({ namespace: metricNamespace, metricName: name, dimensionsMap })]
-  );
+  return platform[name] ?? [new Metric({ namespace: metricNamespace, metricName: name, dimensionsMap })];
 };
 
 const sum = (metrics: readonly IMetric[], period: Duration): IMetric => {

@@ -1,22 +1,15 @@
+import { join } from "node:path";
 import { Duration } from "aws-cdk-lib";
 import { PolicyDocument, PolicyStatement, Role, ServicePrincipal } from "aws-cdk-lib/aws-iam";
-import {
-  Architecture,
-  Code,
-  Function as LambdaFunction,
-  LayerVersion,
-  Runtime,
-  Tracing,
-} from "aws-cdk-lib/aws-lambda";
+import { Architecture, Code, Function as LambdaFunction, LayerVersion, Runtime, Tracing } from "aws-cdk-lib/aws-lambda";
 import { LogGroup, RetentionDays } from "aws-cdk-lib/aws-logs";
 import { Construct } from "constructs";
-import { join } from "node:path";
 import type { FunctionName, FunctionSpec, Grants } from "../../../functions/manifest.ts";
 import type { Env } from "../../../schemas/runtime/env.ts";
+import { fontsFolder } from "../../installation.ts";
 import { acknowledge, acknowledgeWildcards } from "../acknowledge.ts";
 import { keyStatementsFor, statementsFor } from "../grants.ts";
 import type { ResourceArns } from "../resource-arns.ts";
-import { fontsFolder } from "../../installation.ts";
 
 interface ProductFunctionsProps {
   readonly manifest: Readonly<Record<string, FunctionSpec>>;
@@ -62,9 +55,7 @@ export class ProductFunctions extends Construct {
 
   /** Returns the roles of the functions that have the given key grant in the manifest. */
   rolesWithGrant(grant: KeyGrant): Role[] {
-    return [...this.all.values()].flatMap(({ spec, role }) =>
-      spec.grants.keys?.includes(grant) ? [role] : [],
-    );
+    return [...this.all.values()].flatMap(({ spec, role }) => (spec.grants.keys?.includes(grant) ? [role] : []));
   }
 }
 

@@ -1,6 +1,6 @@
+import { readFileSync } from "node:fs";
 import type { IFunction } from "aws-cdk-lib/aws-lambda";
 import type { Construct } from "constructs";
-import { readFileSync } from "node:fs";
 import { registryLayoutVersion, RegistryFile } from "../../../schemas/registry/registry-file.ts";
 import { decodeUnicode, parseJsonFile } from "../../../schemas/values/decode-text.ts";
 import { DeploymentStep } from "./deployment-step.ts";

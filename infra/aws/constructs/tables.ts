@@ -23,11 +23,7 @@ export class Tables extends Construct {
   readonly work: Pick<Table, "tableArn" | "tableName">;
   readonly ballots: Table;
 
-  constructor(
-    scope: Construct,
-    id: string,
-    { key, isProtected, removalPolicy, restoredTable }: TablesProps,
-  ) {
+  constructor(scope: Construct, id: string, { key, isProtected, removalPolicy, restoredTable }: TablesProps) {
     super(scope, id);
 
     const defaults = {
@@ -46,8 +42,7 @@ export class Tables extends Construct {
     for (const { name, ...keys } of workTable.indexes) {
       own.addGlobalSecondaryIndex({ indexName: name, ...keySchema(keys) });
     }
-    this.work =
-      restoredTable === undefined ? own : Table.fromTableName(this, "Restored", restoredTable);
+    this.work = restoredTable === undefined ? own : Table.fromTableName(this, "Restored", restoredTable);
     this.ballots = new Table(this, "Ballots", { ...defaults, ...keySchema(ballotTable) });
     acknowledge(this.ballots, {
       "AwsSolutions-DDB3":

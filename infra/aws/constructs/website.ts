@@ -101,8 +101,7 @@ export class Website extends Construct {
             : { routeKey: HttpRouteKey.with(path, methods[method]), integration }),
         });
         acknowledge(route, {
-          "AwsSolutions-APIG4":
-            "The function authenticates the caller by session cookie or emailed link token.",
+          "AwsSolutions-APIG4": "The function authenticates the caller by session cookie or emailed link token.",
         });
       }
     }

@@ -1,13 +1,7 @@
 import { ACMClient, DescribeCertificateCommand } from "@aws-sdk/client-acm";
 import { clientOptions } from "../../../schemas/runtime/aws-clients.ts";
 import type { Settings } from "../settings.ts";
-import {
-  asError,
-  requirePermission,
-  stop,
-  type Deployer,
-  type PreflightIssue,
-} from "./preflight-issue.ts";
+import { asError, requirePermission, stop, type Deployer, type PreflightIssue } from "./preflight-issue.ts";
 
 /** Checks that API Gateway will accept the certificate for the host name. */
 export async function checkCertificate(
@@ -27,10 +21,7 @@ export async function checkCertificate(
   return requirePermission(deployer, "acm:DescribeCertificate", async () => {
     const certificate = await findCertificate(certificateArn);
     if (!certificate) {
-      return stop(
-        `ACM has no certificate ${certificateArn}.`,
-        `aws acm list-certificates --region ${region}`,
-      );
+      return stop(`ACM has no certificate ${certificateArn}.`, `aws acm list-certificates --region ${region}`);
     }
     const { Status, SubjectAlternativeNames: names = [] } = certificate;
     // A wildcard stands for exactly one label.

@@ -14,9 +14,7 @@ export function checkHostName(
   const [from, to] = [outputs?.["PublicUrl"], configuredUrl(settings)].map(ownHostName);
   const hadDomain = outputs?.["DnsRecord"] !== undefined;
   const warn = (description: string, howToChange: string): PreflightIssue => {
-    const howToKeep = hadDomain
-      ? `-c hostName=${from} -c certificateArn=…`
-      : `-c publicUrl=${outputs?.["PublicUrl"]}`;
+    const howToKeep = hadDomain ? `-c hostName=${from} -c certificateArn=…` : `-c publicUrl=${outputs?.["PublicUrl"]}`;
     const command = `To keep the name, ${from ? `add ${howToKeep}` : "omit hostName and publicUrl"}. ${howToChange} -c changeHostName=yes.`;
     return { description, ...(!isConfirmed && { command }), isBlocking: !isConfirmed };
   };
@@ -32,10 +30,7 @@ export function checkHostName(
     );
   } else if (hadDomain && settings.hostName === undefined) {
     issues.push(
-      warn(
-        `Without hostName, this deletes the API's custom domain ${from}.`,
-        "If a proxy now serves the name, add",
-      ),
+      warn(`Without hostName, this deletes the API's custom domain ${from}.`, "If a proxy now serves the name, add"),
     );
   }
   return issues;

@@ -32,10 +32,7 @@ export function reportIssues(issues: readonly PreflightIssue[]): void {
   if (advice.length > 0) printLines("Can be done now or later:", ...advice.flatMap(formatIssue));
   const blocking = issues.filter(({ isBlocking }) => isBlocking);
   if (blocking.length > 0)
-    exitWithError(
-      "Cannot deploy yet. Do this, then run it again:",
-      ...blocking.flatMap(formatIssue),
-    );
+    exitWithError("Cannot deploy yet. Do this, then run it again:", ...blocking.flatMap(formatIssue));
 }
 
 export type CdkArguments = readonly [command: "deploy" | "synth", stack: string, ...string[]];

@@ -25,12 +25,10 @@ export async function listStackResources(StackName: string): Promise<StackResour
 export async function readDeployedStack(): Promise<DeployedStack> {
   const client = new CloudFormationClient(clientOptions());
   const physicalIds = new Map(
-    (await listStackResources(productStackName)).map(
-      ({ LogicalResourceId = "", PhysicalResourceId = "" }) => [
-        LogicalResourceId,
-        PhysicalResourceId,
-      ],
-    ),
+    (await listStackResources(productStackName)).map(({ LogicalResourceId = "", PhysicalResourceId = "" }) => [
+      LogicalResourceId,
+      PhysicalResourceId,
+    ]),
   );
   const getTemplate = async (StackName: string | undefined) =>
     (await client.send(new GetTemplateCommand({ StackName }))).TemplateBody ?? "";

@@ -10,17 +10,14 @@ type SesIdentity = { readonly isVerified: boolean; readonly records: readonly st
 /** Looks up a domain identity in SES. Returns undefined if there is none. */
 export const findSesIdentity = async (domain: string): Promise<SesIdentity | undefined> => {
   try {
-    const { VerifiedForSendingStatus, DkimAttributes } = await new SESv2Client(
-      clientOptions(),
-    ).send(new GetEmailIdentityCommand({ EmailIdentity: domain }));
+    const { VerifiedForSendingStatus, DkimAttributes } = await new SESv2Client(clientOptions()).send(
+      new GetEmailIdentityCommand({ EmailIdentity: domain }),
+    );
     // The zone differs between regions, so it is never guessed.
     const { Tokens = [], SigningHostedZone: zone } = DkimAttributes ?? {};
     return {
       isVerified: VerifiedForSendingStatus === true,
-      records:
-        zone === undefined
-          ? []
-          : Tokens.map((token) => `${token}._domainkey.${domain} CNAME ${token}.${zone}`),
+      records: zone === undefined ? [] : Tokens.map((token) => `${token}._domainkey.${domain} CNAME ${token}.${zone}`),
     };
   } catch (error) {
     if (error instanceof Error && error.name === "NotFoundException") return undefined;

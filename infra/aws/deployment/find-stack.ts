@@ -1,8 +1,4 @@
-import {
-  CloudFormationClient,
-  DescribeStacksCommand,
-  type Stack,
-} from "@aws-sdk/client-cloudformation";
+import { CloudFormationClient, DescribeStacksCommand, type Stack } from "@aws-sdk/client-cloudformation";
 import { clientOptions } from "../../../schemas/runtime/aws-clients.ts";
 import { asError, isAccessDenied, type PreflightIssue } from "./preflight-issue.ts";
 
@@ -29,16 +25,15 @@ export const exists = (found: StackLookup | undefined): boolean => typeof found 
 
 export const outputsOf = (found: StackLookup | undefined): StackOutputs =>
   Object.fromEntries(
-    (typeof found === "object" ? (found.Outputs ?? []) : []).map(
-      ({ OutputKey = "", OutputValue }) => [OutputKey, OutputValue],
-    ),
+    (typeof found === "object" ? (found.Outputs ?? []) : []).map(({ OutputKey = "", OutputValue }) => [
+      OutputKey,
+      OutputValue,
+    ]),
   );
 
 export const isFailedCreation = (found: StackLookup | undefined): boolean =>
   typeof found === "object" &&
-  ["CREATE_FAILED", "REVIEW_IN_PROGRESS", "ROLLBACK_COMPLETE", "ROLLBACK_FAILED"].includes(
-    found.StackStatus ?? "",
-  );
+  ["CREATE_FAILED", "REVIEW_IN_PROGRESS", "ROLLBACK_COMPLETE", "ROLLBACK_FAILED"].includes(found.StackStatus ?? "");
 
 /**
  * Reports a stack whose status blocks deployment. The CDK deletes a stack whose creation failed,
@@ -63,23 +58,13 @@ export const checkStackStatus = (found: StackLookup | undefined): PreflightIssue
       : [];
   }
   if (status.endsWith("_IN_PROGRESS"))
-    return blockingIssue(
-      "is being changed; wait until it is done",
-      "aws cloudformation describe-stacks",
-    );
+    return blockingIssue("is being changed; wait until it is done", "aws cloudformation describe-stacks");
   if (status === "UPDATE_ROLLBACK_FAILED")
     return blockingIssue("is stuck half-way", "aws cloudformation continue-update-rollback");
   if (status === "UPDATE_FAILED")
-    return blockingIssue(
-      "failed to update and was not rolled back",
-      "aws cloudformation rollback-stack",
-    );
-  if (status === "DELETE_FAILED")
-    return blockingIssue("is half deleted", "aws cloudformation delete-stack");
+    return blockingIssue("failed to update and was not rolled back", "aws cloudformation rollback-stack");
+  if (status === "DELETE_FAILED") return blockingIssue("is half deleted", "aws cloudformation delete-stack");
   if (status.endsWith("_FAILED"))
-    return blockingIssue(
-      "cannot be updated; its events name the cause",
-      "aws cloudformation describe-stack-events",
-    );
+    return blockingIssue("cannot be updated; its events name the cause", "aws cloudformation describe-stack-events");
   return [];
 };

@@ -10,12 +10,7 @@ import type { Resource, StackResources } from "./stack-resources.ts";
  * properties that CloudFormation cannot change in place, from its resource reference.
  */
 const fixedProperties: Readonly<Record<string, readonly string[]>> = {
-  "AWS::DynamoDB::Table": [
-    "TableName",
-    "KeySchema",
-    "LocalSecondaryIndexes",
-    "ImportSourceSpecification",
-  ],
+  "AWS::DynamoDB::Table": ["TableName", "KeySchema", "LocalSecondaryIndexes", "ImportSourceSpecification"],
   "AWS::S3::Bucket": ["BucketName", "BucketNamePrefix", "BucketNamespace", "ObjectLockEnabled"],
   "AWS::KMS::Key": ["KeySpec", "KeyUsage", "MultiRegion", "Origin"],
   "AWS::ApiGatewayV2::Api": ["ProtocolType"],
@@ -48,9 +43,7 @@ export type UpgradePlan = {
 
 /** Compares the deployed stack with the one that would replace it. */
 export function planUpgrade(deployed: StackResources, next: StackResources): UpgradePlan {
-  const obstacles = [...deployed].flatMap(([id, resource]) =>
-    findLosses(id, resource, next.get(id)),
-  );
+  const obstacles = [...deployed].flatMap(([id, resource]) => findLosses(id, resource, next.get(id)));
   obstacles.push(...findDowngrade(deployed, next));
   const reasons = findRouteClashes(deployed, next);
 
@@ -63,8 +56,7 @@ export function planUpgrade(deployed: StackResources, next: StackResources): Upg
   const signsWithNewKey = newKeys.length > 0 && after && !isDeepStrictEqual(before, after);
   if (signsWithNewKey) {
     const risk = `The migration may sign with new keys (${newKeys.join(", ")}), which a rollback would take out of the stack.`;
-    if (before)
-      obstacles.push(`${risk} First deploy a release that adds the keys and migrates nothing.`);
+    if (before) obstacles.push(`${risk} First deploy a release that adds the keys and migrates nothing.`);
     else reasons.push(risk);
   }
   const preparation = signsWithNewKey ? "keys" : "routes";
@@ -136,9 +128,7 @@ function findRouteClashes(deployed: StackResources, next: StackResources): strin
   const [old, wanted] = [routeKeys(deployed), routeKeys(next)];
   const refused = [...wanted]
     .filter(([id, key]) => old.get(id) !== key)
-    .filter(([id, key]) =>
-      [...old].some(([oldId, oldKey]) => oldId !== id && routesConflict(key, oldKey)),
-    )
+    .filter(([id, key]) => [...old].some(([oldId, oldKey]) => oldId !== id && routesConflict(key, oldKey)))
     .map(([, key]) => key);
   const peak = new Set([...old.keys(), ...wanted.keys()]).size;
   return [
@@ -148,9 +138,7 @@ function findRouteClashes(deployed: StackResources, next: StackResources): strin
         ]
       : []),
     ...(peak > maxRoutesPerApi
-      ? [
-          `The API would hold ${peak} routes during the update; its default quota is ${maxRoutesPerApi}.`,
-        ]
+      ? [`The API would hold ${peak} routes during the update; its default quota is ${maxRoutesPerApi}.`]
       : []),
   ];
 }

@@ -64,11 +64,7 @@ export const runPreflightChecks = async (domain: string | undefined): Promise<Pr
 export async function checkAccount(): Promise<Omit<PreflightResult, "outputs">> {
   const deployer = await identifyDeployer();
   if (!("arn" in deployer)) return { issues: deployer };
-  const found = await Promise.all([
-    checkBootstrap(deployer),
-    checkLambdaConcurrency(),
-    checkGuardDuty(),
-  ]);
+  const found = await Promise.all([checkBootstrap(deployer), checkLambdaConcurrency(), checkGuardDuty()]);
   return { issues: found.flat(), deployer };
 }
 
@@ -124,9 +120,7 @@ const checkBootstrap = async (deployer: Deployer): Promise<PreflightIssue[]> => 
   const { account, region, arn } = deployer;
   const command = `npx cdk bootstrap aws://${account}/${region}`;
   if (Number(outputsOf(found)["BootstrapVersion"] ?? 0) < minBootstrapVersion) {
-    return [
-      { description: `The CDK is not set up in ${account}, ${region}.`, command, isBlocking: true },
-    ];
+    return [{ description: `The CDK is not set up in ${account}, ${region}.`, command, isBlocking: true }];
   }
   // A root user cannot assume a role and does not need to.
   if (arn.endsWith(":root")) return [];
@@ -146,9 +140,7 @@ const minConcurrency = 100;
 
 const checkLambdaConcurrency = async (): Promise<PreflightIssue[]> => {
   try {
-    const { AccountLimit } = await new LambdaClient(clientOptions()).send(
-      new GetAccountSettingsCommand({}),
-    );
+    const { AccountLimit } = await new LambdaClient(clientOptions()).send(new GetAccountSettingsCommand({}));
     const concurrency = AccountLimit?.ConcurrentExecutions ?? minConcurrency;
     if (concurrency >= minConcurrency) return [];
     return [
@@ -172,8 +164,7 @@ const checkSesProductionAccess = async (): Promise<PreflightIssue[]> => {
     if (ProductionAccessEnabled === true && SendingEnabled !== false) return [];
     return [
       {
-        description:
-          "SES is in the sandbox and sends only to verified addresses; production access takes about a day.",
+        description: "SES is in the sandbox and sends only to verified addresses; production access takes about a day.",
         command:
           'aws sesv2 put-account-details --production-access-enabled --mail-type TRANSACTIONAL --contact-language EN --website-url https://… --use-case-description "Mails to officers, reviewers and voters of an award procedure, each about their own case"',
         isBlocking: false,

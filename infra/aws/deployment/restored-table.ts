@@ -22,11 +22,7 @@ type TableChoice = {
 };
 
 /** Checks that the functions can work on the chosen table. Changes nothing. */
-export async function checkRestoredTable({
-  wanted,
-  attached,
-  stack,
-}: TableChoice): Promise<PreflightIssue[]> {
+export async function checkRestoredTable({ wanted, attached, stack }: TableChoice): Promise<PreflightIssue[]> {
   const physicalId = (prefix: string) =>
     [...(stack?.physicalIds ?? [])].find(([id]) => id.startsWith(prefix))?.[1] ?? "";
   if (wanted === undefined) {
@@ -44,8 +40,7 @@ export async function checkRestoredTable({
     );
   }
   const table = await findTable(wanted);
-  if (!table)
-    return stop(`This account and region have no table ${wanted}.`, "aws dynamodb list-tables");
+  if (!table) return stop(`This account and region have no table ${wanted}.`, "aws dynamodb list-tables");
   if (table.TableStatus !== "ACTIVE") {
     return stop(
       `${wanted} is not ready (${table.TableStatus}); wait until it is ACTIVE.`,
@@ -96,9 +91,7 @@ export async function protectRestoredTable(TableName: string): Promise<void> {
     await client.send(new UpdateTimeToLiveCommand({ TableName, TimeToLiveSpecification }));
   }
   const PointInTimeRecoverySpecification = { PointInTimeRecoveryEnabled: true };
-  await client.send(
-    new UpdateContinuousBackupsCommand({ TableName, PointInTimeRecoverySpecification }),
-  );
+  await client.send(new UpdateContinuousBackupsCommand({ TableName, PointInTimeRecoverySpecification }));
   if (!(await findTable(TableName))?.DeletionProtectionEnabled) {
     await client.send(new UpdateTableCommand({ TableName, DeletionProtectionEnabled: true }));
   }
@@ -106,8 +99,7 @@ export async function protectRestoredTable(TableName: string): Promise<void> {
 
 async function findTable(TableName: string): Promise<TableDescription | undefined> {
   try {
-    return (await new DynamoDBClient(clientOptions()).send(new DescribeTableCommand({ TableName })))
-      .Table;
+    return (await new DynamoDBClient(clientOptions()).send(new DescribeTableCommand({ TableName }))).Table;
   } catch (error) {
     if (asError(error).name === "ResourceNotFoundException") return undefined;
     throw error;

@@ -2,9 +2,9 @@ import { trialStackName } from "../../../schemas/runtime/trial.ts";
 import { commandLine } from "../../installation.ts";
 import { exitWithError, reportIssues, tryCdk } from "../deployment/command-line.ts";
 import { exitUnlessVerified, findSesIdentity } from "../deployment/find-identity.ts";
-import { checkAccount } from "../deployment/preflight.ts";
-import { stop } from "../deployment/preflight-issue.ts";
 import { checkStackStatus } from "../deployment/find-stack.ts";
+import { stop } from "../deployment/preflight-issue.ts";
+import { checkAccount } from "../deployment/preflight.ts";
 import { findTrialStack, trialMailStackName } from "./find-trial-stack.ts";
 
 const destroyCommand = `${commandLine("trial")} destroy`;

@@ -34,22 +34,17 @@ const invokeTimeoutMs = 120_000;
 export async function connectToTrial(): Promise<DeployedTrial> {
   const { PublicUrl, MailBucket, WorkTable } = outputsOf(await findTrialStack(trialStackName));
   if (PublicUrl === undefined || MailBucket === undefined)
-    throw new Error(
-      `no trial is deployed in this account and region: run "${commandLine("trial")}"`,
-    );
+    throw new Error(`no trial is deployed in this account and region: run "${commandLine("trial")}"`);
   const resources = await listStackResources(trialStackName);
   // The CDK ends each logical id with a hash of eight characters.
   const findPhysicalId = (path: string) =>
-    resources.find(({ LogicalResourceId }) => LogicalResourceId?.slice(0, -8) === path)
-      ?.PhysicalResourceId;
+    resources.find(({ LogicalResourceId }) => LogicalResourceId?.slice(0, -8) === path)?.PhysicalResourceId;
   const s3 = new S3Client(clientOptions());
   return {
     url: PublicUrl,
     findLogGroup: (name) => findPhysicalId(`Functions${name}Log`),
     loadRegistry: async (file) => {
-      const { FunctionError, Payload } = await new LambdaClient(
-        clientOptions(invokeTimeoutMs),
-      ).send(
+      const { FunctionError, Payload } = await new LambdaClient(clientOptions(invokeTimeoutMs)).send(
         new InvokeCommand({
           FunctionName: findPhysicalId("FunctionsLoadRegistryFunction"),
           Payload: JSON.stringify(file),

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import {
   CloudFormationClient,
   DeleteStackCommand,
@@ -6,7 +7,6 @@ import {
 } from "@aws-sdk/client-cloudformation";
 import { DeleteObjectCommand, S3Client } from "@aws-sdk/client-s3";
 import { paginateListExecutions, SFNClient, StopExecutionCommand } from "@aws-sdk/client-sfn";
-import { setTimeout as sleep } from "node:timers/promises";
 import { clientOptions } from "../../../schemas/runtime/aws-clients.ts";
 import { trialStackName } from "../../../schemas/runtime/trial.ts";
 import { listAllVersions } from "../../list-versions.ts";
@@ -25,8 +25,7 @@ export async function destroyTrial(): Promise<boolean> {
   const found = await Promise.all([trialStackName, trialMailStackName].map(findTrialStack));
   const stacks = found.filter((stack) => stack !== undefined);
   const locked = stacks.find((stack) => stack.EnableTerminationProtection === true);
-  if (locked)
-    throw new Error(`${locked.StackName} has termination protection. Nothing was changed`);
+  if (locked) throw new Error(`${locked.StackName} has termination protection. Nothing was changed`);
   for (const { StackName = "" } of stacks) await deleteStack(StackName);
   return stacks.length > 0;
 }
@@ -36,8 +35,7 @@ async function deleteStack(StackName: string): Promise<void> {
   for (let attempts = 0; ; attempts += 1) {
     const stack = await waitUntilSettled(StackName);
     if (!stack) return;
-    if (attempts === maxAttempts)
-      throw new Error(`${StackName} was not deleted: ${stack.StackStatusReason}`);
+    if (attempts === maxAttempts) throw new Error(`${StackName} was not deleted: ${stack.StackStatusReason}`);
     for (const resource of await listStackResources(StackName)) await releaseResource(resource);
     await new CloudFormationClient(clientOptions()).send(new DeleteStackCommand({ StackName }));
   }
@@ -57,8 +55,7 @@ async function releaseResource(resource: StackResourceSummary): Promise<void> {
   if (!id || ResourceStatus === "DELETE_COMPLETE") return;
   try {
     if (ResourceType === "AWS::StepFunctions::StateMachine") await stopExecutions(id);
-    if (ResourceType === "AWS::S3::Bucket")
-      await emptyBucket(id, LogicalResourceId.startsWith("BucketsDecisions"));
+    if (ResourceType === "AWS::S3::Bucket") await emptyBucket(id, LogicalResourceId.startsWith("BucketsDecisions"));
   } catch (error) {
     if (!["NoSuchBucket", "StateMachineDoesNotExist"].includes(asError(error).name)) throw error;
   }
@@ -67,9 +64,7 @@ async function releaseResource(resource: StackResourceSummary): Promise<void> {
 /** A state machine is deleted only once its executions end, and a nomination may wait for weeks. */
 async function stopExecutions(stateMachineArn: string): Promise<void> {
   const client = new SFNClient(clientOptions());
-  const pages = await Array.fromAsync(
-    paginateListExecutions({ client }, { stateMachineArn, statusFilter: "RUNNING" }),
-  );
+  const pages = await Array.fromAsync(paginateListExecutions({ client }, { stateMachineArn, statusFilter: "RUNNING" }));
   for (const { executionArn } of pages.flatMap(({ executions = [] }) => executions))
     await client.send(new StopExecutionCommand({ executionArn }));
 }

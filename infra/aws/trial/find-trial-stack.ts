@@ -12,8 +12,7 @@ export const trialTag = { key: "suy-ton-stage", value: "trial" } as const;
 export async function findTrialStack(name: string): Promise<Stack | undefined> {
   const stack = await findStack(name);
   if (stack === "absent") return undefined;
-  if (stack === "refused")
-    throw new Error(`the credentials lack cloudformation:DescribeStacks on ${name}`);
+  if (stack === "refused") throw new Error(`the credentials lack cloudformation:DescribeStacks on ${name}`);
   const { key, value } = trialTag;
   const isTagged = stack.Tags?.some(({ Key, Value }) => Key === key && Value === value) === true;
   // Until its first change set is executed, a stack has no resources.

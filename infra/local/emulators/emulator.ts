@@ -36,8 +36,7 @@ export const startLoopbackServer = async (respond: Respond, port = 0): Promise<E
     server.listen(port, "127.0.0.1", resolve);
   });
   const address = server.address();
-  if (address === null || typeof address === "string")
-    throw new Error("The server has no TCP port");
+  if (address === null || typeof address === "string") throw new Error("The server has no TCP port");
 
   return {
     url: `http://127.0.0.1:${address.port}`,
@@ -57,10 +56,7 @@ const credentialPattern = /^AWS4-HMAC-SHA256 Credential=([^/,\s]+)\//;
  * Identifies a request's caller by the access key in its Authorization header, without verifying
  * the signature. Throws AWS's error for a missing or unknown key.
  */
-export const identifyCaller = (
-  { headers }: Pick<IncomingMessage, "headers">,
-  access: Access,
-): Caller => {
+export const identifyCaller = ({ headers }: Pick<IncomingMessage, "headers">, access: Access): Caller => {
   const [, accessKeyId] = credentialPattern.exec(headers.authorization ?? "") ?? [];
   if (accessKeyId === undefined) {
     throw new Refusal("MissingAuthenticationTokenException", "The request is not signed.", 403);

@@ -44,8 +44,7 @@ const vi = {
     title: "Chọn người để đăng nhập thử",
     lead: "Không cần mã. Khi dùng thật, mỗi người nhận mã đăng nhập qua thư của mình.",
     other: "Người khác",
-    unknown: (email: string) =>
-      `Danh bạ không có ai dùng địa chỉ “${email}”. Chưa có ai đăng nhập.`,
+    unknown: (email: string) => `Danh bạ không có ai dùng địa chỉ “${email}”. Chưa có ai đăng nhập.`,
     email: "Địa chỉ thư điện tử",
     signIn: "Đăng nhập",
     count: (count: number) => `${count} người`,

@@ -13,12 +13,7 @@ type PlainPageProps = {
 };
 
 /** Renders a page of the local tools, with inline styles and no scripts or external resources. */
-export const renderPlainPage = ({
-  locale,
-  title,
-  body,
-  referrerPolicy = "same-origin",
-}: PlainPageProps): string =>
+export const renderPlainPage = ({ locale, title, body, referrerPolicy = "same-origin" }: PlainPageProps): string =>
   markup`<!doctype html>
 <html lang="${locale?.language ?? "vi"}">
 <head>
@@ -107,9 +102,7 @@ type Value = string | number | Markup | readonly Markup[] | undefined | false;
 
 /** A template tag that builds HTML and escapes every value that is not already `Markup`. */
 export const markup = (texts: TemplateStringsArray, ...values: readonly Value[]): Markup => ({
-  html: texts
-    .map((text, index) => (index === 0 ? text : renderValue(values[index - 1]) + text))
-    .join(""),
+  html: texts.map((text, index) => (index === 0 ? text : renderValue(values[index - 1]) + text)).join(""),
 });
 
 const renderValue = (value: Value): string => {
@@ -126,5 +119,4 @@ const entities = new Map([
   ["'", "&#39;"],
 ]);
 
-const escapeHtml = (text: string) =>
-  text.replace(/[&<>"']/g, (character) => entities.get(character) ?? character);
+const escapeHtml = (text: string) => text.replace(/[&<>"']/g, (character) => entities.get(character) ?? character);

@@ -1,6 +1,6 @@
 import { join } from "node:path";
-import { readTextFile, writeFileAtomically } from "./data-folder/state-files.ts";
 import { StartFailure } from "../errors.ts";
+import { readTextFile, writeFileAtomically } from "./data-folder/state-files.ts";
 type Timer = { readonly due: number; readonly order: number; readonly run: () => unknown };
 
 type AdvanceOptions = {
@@ -19,9 +19,7 @@ export type VirtualClock = {
   /** Milliseconds added to real time so far. Persist this to continue after a restart. */
   readonly offset: () => number;
   /** The advance in progress, in epoch milliseconds. */
-  readonly currentAdvance: () =>
-    | (AdvanceOptions & { readonly from: number; readonly to: number })
-    | undefined;
+  readonly currentAdvance: () => (AdvanceOptions & { readonly from: number; readonly to: number }) | undefined;
   /** Milliseconds skipped within the last real minute, perhaps while a request was in flight. */
   readonly recentlySkippedMs: () => number;
   readonly stop: () => void;
@@ -125,16 +123,10 @@ export const createVirtualClock = (startOffset = 0): VirtualClock => {
  * offset is saved before each due timer runs, so no record is ever dated in the future.
  * `beforeSave` runs whenever a changed offset is about to be saved.
  */
-export const createPersistentClock = (
-  folder: string,
-  startAt?: number,
-  beforeSave?: () => void,
-): VirtualClock => {
+export const createPersistentClock = (folder: string, startAt?: number, beforeSave?: () => void): VirtualClock => {
   const path = join(folder, "clock.txt");
   let savedOffset = readOffset(path);
-  const clock = createVirtualClock(
-    savedOffset ?? (startAt === undefined ? 0 : startAt - Date.now()),
-  );
+  const clock = createVirtualClock(savedOffset ?? (startAt === undefined ? 0 : startAt - Date.now()));
 
   const saveOffset = () => {
     const offset = clock.offset();

@@ -13,10 +13,7 @@ const periodMs = 48 * hourMs;
  * Runs `expire` an hour after the start, because a host may never run for a whole period, and then
  * periodically. Disposing waits for a run in progress.
  */
-export function scheduleExpiry(
-  clock: VirtualClock,
-  expire: (signal: AbortSignal) => Promise<void>,
-): AsyncDisposable {
+export function scheduleExpiry(clock: VirtualClock, expire: (signal: AbortSignal) => Promise<void>): AsyncDisposable {
   const stopped = new AbortController();
   let running = Promise.resolve();
   let cancel: () => void = () => undefined;
@@ -75,8 +72,7 @@ export async function deleteExpiredItems(
       try {
         await call("DeleteItem", { ...common, Key: key, ConditionExpression: "#ttl < :now" });
       } catch (error) {
-        const wasRenewed =
-          error instanceof ServiceError && error.name === "ConditionalCheckFailedException";
+        const wasRenewed = error instanceof ServiceError && error.name === "ConditionalCheckFailedException";
         if (!wasRenewed) throw error;
       }
     }

@@ -2,6 +2,7 @@
  * Does for an S3 at AWS_ENDPOINT_URL_S3 what the stack does on AWS: it creates the buckets and
  * raises an event for each upload.
  */
+
 import { setTimeout as sleep } from "node:timers/promises";
 import {
   CreateBucketCommand,
@@ -41,8 +42,7 @@ export async function attachExternalS3(
   }
   const stopped = new AbortController();
   const { name: Bucket, notifyPrefixes = [""] } = buckets.dossiers;
-  for (const Prefix of notifyPrefixes)
-    void deliverUploads(client, { Bucket, Prefix }, onCreated, stopped.signal);
+  for (const Prefix of notifyPrefixes) void deliverUploads(client, { Bucket, Prefix }, onCreated, stopped.signal);
   return {
     [Symbol.dispose]: () => {
       stopped.abort();
@@ -57,9 +57,7 @@ export async function createMissingBuckets(client: S3Client, buckets: Buckets): 
       await client.send(new HeadBucketCommand({ Bucket }));
     } catch (error) {
       if (!(error instanceof S3ServiceException && error.name === "NotFound")) throw error;
-      await client.send(
-        new CreateBucketCommand({ Bucket, ObjectLockEnabledForBucket: objectLock }),
-      );
+      await client.send(new CreateBucketCommand({ Bucket, ObjectLockEnabledForBucket: objectLock }));
     }
     // Object Lock brings versioning with it.
     if (objectLock) continue;
@@ -87,9 +85,7 @@ async function deliverUploads(
   const deliverAll = async () => {
     const { versions } = await listAllVersions(client, { Bucket, Prefix });
     // S3 lists a key's newest version first.
-    const oldestFirst = versions
-      .toReversed()
-      .toSorted((a, b) => Number(a.LastModified) - Number(b.LastModified));
+    const oldestFirst = versions.toReversed().toSorted((a, b) => Number(a.LastModified) - Number(b.LastModified));
     for (const { Key = "", VersionId = "", Size = 0 } of oldestFirst) {
       if (signal.aborted || (retryAt.get(VersionId) ?? 0) > Date.now()) continue;
       try {
@@ -102,6 +98,5 @@ async function deliverUploads(
     }
     return pollMs;
   };
-  while (!signal.aborted)
-    await sleep(await deliverAll().catch(reportFailure), undefined, { ref: false });
+  while (!signal.aborted) await sleep(await deliverAll().catch(reportFailure), undefined, { ref: false });
 }

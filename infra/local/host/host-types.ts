@@ -1,16 +1,16 @@
-import type { SendDynamodbRequest } from "../emulators/dynamodb/authorizer.ts";
 import type { FunctionSpec } from "../../../functions/manifest.ts";
 import type { Access } from "../access.ts";
-import type { VirtualClock } from "./clock.ts";
+import type { SendDynamodbRequest } from "../emulators/dynamodb/authorizer.ts";
 import type { Mailbox } from "../emulators/mail/mailbox.ts";
+import type { ExecutionInfo } from "../emulators/states/api/states-service.ts";
+import type { InvokeTask } from "../emulators/states/invoke.ts";
+import type { VirtualClock } from "./clock.ts";
 import type { ExternalCode } from "./functions/function-runner.ts";
-import type { HostPages } from "./gateway/host-paths.ts";
 import type { AroundRoute, GatewayLimits } from "./gateway/gateway.ts";
+import type { HostPages } from "./gateway/host-paths.ts";
 import type { Figure } from "./monitoring/figures.ts";
 import type { ServerMode } from "./server/server-mode.ts";
 import type { Endpoints } from "./settings.ts";
-import type { InvokeTask } from "../emulators/states/invoke.ts";
-import type { ExecutionInfo } from "../emulators/states/api/states-service.ts";
 
 type Functions = Readonly<Record<string, FunctionSpec>>;
 

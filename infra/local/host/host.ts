@@ -2,40 +2,33 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { manifest } from "../../../functions/manifest.ts";
 import { currentDataFormat } from "../../../schemas/runtime/data-format.ts";
-import { logFatalError } from "../errors.ts";
-import { createAccess } from "../access.ts";
-import { createTaskCaller, invokeOrThrow } from "./functions/call-task.ts";
-import { assertFolderUsable, lockDataFolder } from "./data-folder/data-folder.ts";
 import { listDemoUsers } from "../../scenarios/demo/people.ts";
+import { createAccess } from "../access.ts";
+import { logFatalError } from "../errors.ts";
+import { assertFolderUsable, lockDataFolder } from "./data-folder/data-folder.ts";
+import { assertSealUsable, openSealFolder, uploadSealFiles, readSealSettings } from "./data-folder/seal-folder.ts";
+import { assertNotServerFolder, markServerFolder } from "./data-folder/server-folder.ts";
+import { withSavedPorts, loadOrCreateSecret } from "./data-folder/state-files.ts";
+import { assertDatabaseNotEmpty, resolveDemoMode } from "./data-folder/used-folder.ts";
+import { createAsyncInvoker, createEventDispatchers } from "./functions/async-invocations.ts";
 import { prepareBundle } from "./functions/bundler.ts";
+import { createTaskCaller, invokeOrThrow } from "./functions/call-task.ts";
 import { createFunctionRunner, type FunctionRunner } from "./functions/function-runner.ts";
-import { openPublicServer } from "./gateway/public-server.ts";
 import { createGateway } from "./gateway/gateway.ts";
 import { warnOfOtherHostName } from "./gateway/host-name-warning.ts";
 import { createHostPathHandler, signInPath } from "./gateway/host-paths.ts";
+import { openPublicServer } from "./gateway/public-server.ts";
 import type { Host, HostExtension, HostOptions } from "./host-types.ts";
-import { withSavedPorts, loadOrCreateSecret } from "./data-folder/state-files.ts";
-import { createAsyncInvoker, createEventDispatchers } from "./functions/async-invocations.ts";
-import { openLogFile } from "./monitoring/log-file.ts";
 import { ensureMachines } from "./machines.ts";
 import { writeFolderMarker } from "./migrations/folder-marker.ts";
-import {
-  addReceipts,
-  migrateTable,
-  prepareFolder,
-  printMigration,
-} from "./migrations/migrate-folder.ts";
+import { addReceipts, migrateTable, prepareFolder, printMigration } from "./migrations/migrate-folder.ts";
 import { readTableFormat } from "./migrations/table-marker.ts";
+import { openClockWithDowntimeLog } from "./monitoring/downtime-log.ts";
 import { createHostMonitor } from "./monitoring/host-monitor.ts";
+import { openLogFile } from "./monitoring/log-file.ts";
+import { startOperationWatch } from "./monitoring/operation-watch.ts";
 import { readOwnAlliance } from "./own-alliance.ts";
 import { startSchedules } from "./schedules.ts";
-import {
-  assertSealUsable,
-  openSealFolder,
-  uploadSealFiles,
-  readSealSettings,
-} from "./data-folder/seal-folder.ts";
-import { assertNotServerFolder, markServerFolder } from "./data-folder/server-folder.ts";
 import { startServices } from "./services.ts";
 import {
   endpointVariables,
@@ -45,9 +38,6 @@ import {
   readTrustedProxies,
   createEnvBuilder,
 } from "./settings.ts";
-import { assertDatabaseNotEmpty, resolveDemoMode } from "./data-folder/used-folder.ts";
-import { openClockWithDowntimeLog } from "./monitoring/downtime-log.ts";
-import { startOperationWatch } from "./monitoring/operation-watch.ts";
 
 export type { Host, HostOptions };
 
@@ -88,8 +78,7 @@ export const startHost = async (options: HostOptions): Promise<Host> => {
   const logs = cleanup.use(new DisposableStack());
   const monitor = createHostMonitor(clock.now);
   if (folder.wasAbandoned) monitor.onCrashFound();
-  const listen = (on: number) =>
-    openPublicServer(on, monitor.onConnectionDropped, serverMode?.requestTimeoutMs);
+  const listen = (on: number) => openPublicServer(on, monitor.onConnectionDropped, serverMode?.requestTimeoutMs);
   const server = await (port === 0 ? withSavedPorts(folder.path)("gateway", listen) : listen(port));
   cleanup.defer(server.close);
   if (!serverMode) folder.announce(server.url);
@@ -103,13 +92,10 @@ export const startHost = async (options: HostOptions): Promise<Host> => {
 
   // The services resume pending work as soon as they start, so invocations wait for the runner.
   const runner = Promise.withResolvers<Pick<FunctionRunner, "invoke">>();
-  const invoke = monitor.watchInvocations(async (...call) =>
-    (await runner.promise).invoke(...call),
-  );
+  const invoke = monitor.watchInvocations(async (...call) => (await runner.promise).invoke(...call));
   const asyncInvoker = createAsyncInvoker(join(folder.path, "later"), clock, invoke);
   // With overridden or external endpoints, the functions must use the network.
-  const inProcessDatabase =
-    !options.code && !options.overrideEndpoints && !env[endpointVariables.dynamodb];
+  const inProcessDatabase = !options.code && !options.overrideEndpoints && !env[endpointVariables.dynamodb];
   const bundle = options.code ?? prepareBundle(root, functions, inProcessDatabase);
   cleanup.defer(bundle.close);
   const seal = openSealFolder(env["SEAL_DIR"]);
@@ -159,9 +145,7 @@ export const startHost = async (options: HostOptions): Promise<Host> => {
     database: database && ((caller) => wrapDatabase(database.clientFor(caller), caller.name)),
     log: log("functions.jsonl"),
   });
-  cleanup.defer(() =>
-    Promise.race([functionRunner.settled(), sleep(shutdownGraceMs, undefined, { ref: false })]),
-  );
+  cleanup.defer(() => Promise.race([functionRunner.settled(), sleep(shutdownGraceMs, undefined, { ref: false })]));
   // Workflows and requests wait until the data has the current format.
   const call = invokeOrThrow(functionRunner.invoke);
   if (tableFormat !== currentDataFormat && "MigrateData" in functions)
@@ -212,8 +196,7 @@ export const startHost = async (options: HostOptions): Promise<Host> => {
     clock,
     log: log("requests.jsonl"),
     handleHostPath: serverMode ? undefined : handleHostPath,
-    aroundRoute: (request, body, invokeRoute) =>
-      extension?.aroundRoute(request, body, invokeRoute) ?? invokeRoute(),
+    aroundRoute: (request, body, invokeRoute) => extension?.aroundRoute(request, body, invokeRoute) ?? invokeRoute(),
     limits: options.gatewayLimits,
     findTrouble: () => {
       const isHeld = watch?.isHeld() === true;

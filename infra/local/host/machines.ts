@@ -20,9 +20,7 @@ export const ensureMachines = async (url: string, access: Access): Promise<Machi
         definition,
         roleArn,
       });
-      return typeof created["stateMachineArn"] === "string"
-        ? created["stateMachineArn"]
-        : machineArn(machine);
+      return typeof created["stateMachineArn"] === "string" ? created["stateMachineArn"] : machineArn(machine);
     } catch (error) {
       const exists = error instanceof ServiceError && error.name === "StateMachineAlreadyExists";
       if (!exists) throw error;

@@ -14,11 +14,7 @@ export const startSchedules = (
 ): (() => void) => {
   const cancels = Object.entries(functions).flatMap(([name, { on }]) =>
     typeof on === "object" && "schedule" in on
-      ? [
-          repeatEvery(parseRateMinutes(on.schedule) * 60_000, clock, () =>
-            run(name, scheduledEvent(clock.now())),
-          ),
-        ]
+      ? [repeatEvery(parseRateMinutes(on.schedule) * 60_000, clock, () => run(name, scheduledEvent(clock.now())))]
       : [],
   );
   return () => {

@@ -3,19 +3,22 @@ import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { uploadLifecycle } from "../../upload-lifecycle.ts";
 import type { Access } from "../access.ts";
-import type { VirtualClock } from "./clock.ts";
 import { type DynamodbEmulator, startDynamodb } from "../emulators/dynamodb/start-dynamodb.ts";
 import type { Emulator } from "../emulators/emulator.ts";
 import { startKms } from "../emulators/kms/start-kms.ts";
 import type { Mailbox } from "../emulators/mail/mailbox.ts";
 import { startMail } from "../emulators/mail/start-mail.ts";
 import type { OnCreated } from "../emulators/s3/event-notifier.ts";
-import type { Buckets } from "../emulators/s3/storage/buckets.ts";
 import { startS3 } from "../emulators/s3/start-s3.ts";
+import type { Buckets } from "../emulators/s3/storage/buckets.ts";
+import type { Execution } from "../emulators/states/execution.ts";
+import type { InvokeTask } from "../emulators/states/invoke.ts";
+import { startStates, type StatesEmulator } from "../emulators/states/start-states.ts";
+import { describeError, StartFailure } from "../errors.ts";
+import type { VirtualClock } from "./clock.ts";
 import { withSavedPorts } from "./data-folder/state-files.ts";
 import { deleteExpiredItems, scheduleExpiry } from "./expiry.ts";
 import { localConfig } from "./local-config.ts";
-import { describeError, StartFailure } from "../errors.ts";
 import {
   endpointVariables,
   type Endpoints,
@@ -24,9 +27,6 @@ import {
   readScanLag,
   type ServiceName,
 } from "./settings.ts";
-import type { Execution } from "../emulators/states/execution.ts";
-import type { InvokeTask } from "../emulators/states/invoke.ts";
-import { startStates, type StatesEmulator } from "../emulators/states/start-states.ts";
 import { ensureTables, tableDefinitions } from "./tables.ts";
 
 type ServiceOptions = {
@@ -85,21 +85,15 @@ export const startServices = async (options: ServiceOptions): Promise<Services> 
     if (externalUrl(name) !== "") return undefined;
     const serviceFolder = join(folder, name);
     mkdirSync(serviceFolder, { recursive: true });
-    const service = await onSavedPort(name, (port) => start(port, serviceFolder)).catch(
-      (error: unknown) => {
-        throw new StartFailure(
-          `the service with data in ${serviceFolder} failed to start: ${describeError(error)}`,
-        );
-      },
-    );
+    const service = await onSavedPort(name, (port) => start(port, serviceFolder)).catch((error: unknown) => {
+      throw new StartFailure(`the service with data in ${serviceFolder} failed to start: ${describeError(error)}`);
+    });
     cleanup.defer(service.close);
     return service;
   };
-  const urlOf = (name: ServiceName, service: Emulator | undefined) =>
-    service?.url ?? externalUrl(name);
+  const urlOf = (name: ServiceName, service: Emulator | undefined) => service?.url ?? externalUrl(name);
 
-  const onCreated: OnCreated = (bucket, key, versionId, size) =>
-    fileReceived({ bucket, key, versionId, size });
+  const onCreated: OnCreated = (bucket, key, versionId, size) => fileReceived({ bucket, key, versionId, size });
 
   const [dynamodb, s3, ses, kms] = await allStarted([
     startUnlessExternal("dynamodb", (port, serviceFolder) =>
@@ -122,9 +116,7 @@ export const startServices = async (options: ServiceOptions): Promise<Services> 
         options.startMailRelay?.(port) ??
         startMail({ folder: serviceFolder, clock, access, onBounced: mailBounced, port }),
     ),
-    startUnlessExternal("kms", (port, serviceFolder) =>
-      startKms({ folder: serviceFolder, access, port, signingKey }),
-    ),
+    startUnlessExternal("kms", (port, serviceFolder) => startKms({ folder: serviceFolder, access, port, signingKey })),
   ]);
   // The emulator creates its own tables.
   if (!dynamodb) await ensureTables(urlOf("dynamodb", dynamodb), access);

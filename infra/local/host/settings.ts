@@ -1,19 +1,14 @@
 import type { FunctionSpec } from "../../../functions/manifest.ts";
-import {
-  type Env,
-  HelpLine,
-  OperatorSettings,
-  TrustedProxies,
-} from "../../../schemas/runtime/env.ts";
+import { type Env, HelpLine, OperatorSettings, TrustedProxies } from "../../../schemas/runtime/env.ts";
 import type { ExternalS3 } from "../../../schemas/runtime/external-s3.ts";
+import { fontsFolder } from "../../installation.ts";
 import { type Access, operator } from "../access.ts";
 import { type IndexLag, spreadDelays } from "../emulators/dynamodb/index-lag.ts";
-import type { MachineArns } from "./machines.ts";
-import { localConfig } from "./local-config.ts";
-import { StartFailure } from "../errors.ts";
-import { fontsFolder } from "../../installation.ts";
-import type { VirtualClock } from "./clock.ts";
 import type { DelayEvent } from "../emulators/s3/event-notifier.ts";
+import { StartFailure } from "../errors.ts";
+import type { VirtualClock } from "./clock.ts";
+import { localConfig } from "./local-config.ts";
+import type { MachineArns } from "./machines.ts";
 
 type EnvironmentSources = {
   readonly functions: Readonly<Record<string, FunctionSpec>>;
@@ -44,9 +39,7 @@ export const createEnvBuilder =
     const { accessKeyId, secretAccessKey } = access.credentialsFor(name);
     return {
       ...Object.fromEntries(env.map((key) => [key, all[key]])),
-      ...Object.fromEntries(
-        serviceNames.map((service) => [endpointVariables[service], sources.endpoints[service]]),
-      ),
+      ...Object.fromEntries(serviceNames.map((service) => [endpointVariables[service], sources.endpoints[service]])),
       ...(sources.externalS3 && { EXTERNAL_S3: JSON.stringify(sources.externalS3) }),
       AWS_REGION: localConfig.region,
       AWS_ACCESS_KEY_ID: accessKeyId,
@@ -94,30 +87,22 @@ const allVariables = ({
 });
 
 /** Reads and validates `HELP_LINE`, defaulting to a sample number. */
-export const readHelpLine = (
-  env: Readonly<Record<string, string | undefined>>,
-): Env["HELP_LINE"] => {
+export const readHelpLine = (env: Readonly<Record<string, string | undefined>>): Env["HELP_LINE"] => {
   const text = env["HELP_LINE"] ?? "";
   const parsed = HelpLine.safeParse(text === "" ? localConfig.helpLine : text);
   if (parsed.success) return parsed.data;
   throw new StartFailure(`HELP_LINE is "${text}": it ${parsed.error.issues[0]?.message ?? ""}`);
 };
 
-export function readOperatorSettings(
-  env: Readonly<Record<string, string | undefined>>,
-): OperatorSettings {
+export function readOperatorSettings(env: Readonly<Record<string, string | undefined>>): OperatorSettings {
   const { success, data, error } = OperatorSettings.safeParse(
     Object.fromEntries(OperatorSettings.keyof().options.map((name) => [name, env[name] ?? ""])),
   );
   if (success) return data;
-  throw new StartFailure(
-    error.issues.map(({ path, message }) => `${path.join(".")} ${message}`).join("; "),
-  );
+  throw new StartFailure(error.issues.map(({ path, message }) => `${path.join(".")} ${message}`).join("; "));
 }
 
-export const readTrustedProxies = (
-  env: Readonly<Record<string, string | undefined>>,
-): Env["TRUSTED_PROXIES"] => {
+export const readTrustedProxies = (env: Readonly<Record<string, string | undefined>>): Env["TRUSTED_PROXIES"] => {
   const text = env["TRUSTED_PROXIES"] ?? "";
   const { error } = TrustedProxies.safeParse(text);
   if (!error) return text;
@@ -127,9 +112,7 @@ export const readTrustedProxies = (
 const readLagMs = (env: Readonly<Record<string, string | undefined>>, name: string): number => {
   const text = env[name] ?? "";
   if (/^\d{0,9}$/u.test(text)) return Number(text);
-  throw new StartFailure(
-    `${name} is "${text}": it must be a whole number of milliseconds, of at most 9 digits`,
-  );
+  throw new StartFailure(`${name} is "${text}": it must be a whole number of milliseconds, of at most 9 digits`);
 };
 
 export const readIndexLag = (

@@ -16,10 +16,7 @@ export const tableDefinitions: {
 };
 
 function toTableDefinition(TableName: string, { indexes, ...keys }: TableSchema): TableDefinition {
-  const attributes = [keys, ...indexes].flatMap((keyNames) => [
-    keyNames.partitionKey,
-    keyNames.sortKey,
-  ]);
+  const attributes = [keys, ...indexes].flatMap((keyNames) => [keyNames.partitionKey, keyNames.sortKey]);
   return {
     TableName,
     BillingMode: "PAY_PER_REQUEST",
@@ -47,10 +44,7 @@ function toKeySchema({ partitionKey, sortKey }: Keys) {
 
 /** Creates the product's tables in an external DynamoDB if they are missing. */
 export const ensureTables = async (url: string, access: Access): Promise<void> => {
-  const operate = createAwsRequester(
-    { url, name: "dynamodb", target: "DynamoDB_20120810" },
-    access,
-  );
+  const operate = createAwsRequester({ url, name: "dynamodb", target: "DynamoDB_20120810" }, access);
   await ensureTable(operate, tableDefinitions.work);
   await ensureTable(operate, tableDefinitions.ballots);
 };

@@ -3,24 +3,24 @@ import { join } from "node:path";
 import { manifest } from "../../../functions/manifest.ts";
 import { pendingMigrations } from "../../../schemas/runtime/data-format.ts";
 import { createAccess } from "../access.ts";
-import { invokeOrThrow } from "./functions/call-task.ts";
-import { createPersistentClock } from "./clock.ts";
-import { isServerFolder } from "./data-folder/server-folder.ts";
-import { invokeOnServer } from "./server/operator-port.ts";
-import { assertFolderUsable, FolderInUse, lockDataFolder } from "./data-folder/data-folder.ts";
 import { startDynamodb } from "../emulators/dynamodb/start-dynamodb.ts";
 import type { Emulator } from "../emulators/emulator.ts";
 import { startKms } from "../emulators/kms/start-kms.ts";
 import { startS3 } from "../emulators/s3/start-s3.ts";
-import { prepareBundle } from "./functions/bundler.ts";
-import { createFunctionRunner } from "./functions/function-runner.ts";
+import { StartFailure } from "../errors.ts";
+import { createPersistentClock } from "./clock.ts";
+import { assertFolderUsable, FolderInUse, lockDataFolder } from "./data-folder/data-folder.ts";
+import { openSealFolder, readSealSettings } from "./data-folder/seal-folder.ts";
+import { isServerFolder } from "./data-folder/server-folder.ts";
 import { loadOrCreateSecret } from "./data-folder/state-files.ts";
-import { openLogFile } from "./monitoring/log-file.ts";
+import { prepareBundle } from "./functions/bundler.ts";
+import { invokeOrThrow } from "./functions/call-task.ts";
+import { createFunctionRunner } from "./functions/function-runner.ts";
+import { localConfig } from "./local-config.ts";
 import { migrateTable, prepareFolder } from "./migrations/migrate-folder.ts";
 import { readTableFormat } from "./migrations/table-marker.ts";
-import { localConfig } from "./local-config.ts";
-import { StartFailure } from "../errors.ts";
-import { openSealFolder, readSealSettings } from "./data-folder/seal-folder.ts";
+import { openLogFile } from "./monitoring/log-file.ts";
+import { invokeOnServer } from "./server/operator-port.ts";
 import {
   endpointVariables,
   type ServiceName,
@@ -79,10 +79,7 @@ export const startVerificationHost = async (
   const clock = createPersistentClock(folder.path);
   cleanup.defer(clock.stop);
 
-  const startUnlessExternal = async (
-    name: ServiceName,
-    start: (serviceFolder: string) => Promise<Emulator>,
-  ) => {
+  const startUnlessExternal = async (name: ServiceName, start: (serviceFolder: string) => Promise<Emulator>) => {
     const url = env[endpointVariables[name]] ?? "";
     if (url !== "") return url;
     const serviceFolder = join(folder.path, name);
@@ -95,9 +92,7 @@ export const startVerificationHost = async (
     dynamodb: await startUnlessExternal("dynamodb", (serviceFolder) =>
       startDynamodb({ folder: databaseCopy ?? serviceFolder, access, tables: tableDefinitions }),
     ),
-    s3: await startUnlessExternal("s3", (serviceFolder) =>
-      startS3({ folder: serviceFolder, clock, access, buckets }),
-    ),
+    s3: await startUnlessExternal("s3", (serviceFolder) => startS3({ folder: serviceFolder, clock, access, buckets })),
     kms: await startUnlessExternal("kms", (serviceFolder) =>
       startKms({ folder: serviceFolder, access, signingKey: seal?.key }),
     ),
@@ -155,11 +150,7 @@ const copyDatabase = (folder: string, cleanup: AsyncDisposableStack): string => 
 };
 
 /** Runs an audit function on a temporary host, or on the running one that has locked the folder. */
-export async function invokeOnFolder(
-  folder: string,
-  name: AuditFunction,
-  payload: unknown,
-): Promise<unknown> {
+export async function invokeOnFolder(folder: string, name: AuditFunction, payload: unknown): Promise<unknown> {
   try {
     await using cleanup = new AsyncDisposableStack();
     const host = await startVerificationHost(folder, process.env);

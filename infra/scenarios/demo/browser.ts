@@ -1,5 +1,5 @@
-import { parse, type HTMLElement } from "node-html-parser";
 import { createHash } from "node:crypto";
+import { parse, type HTMLElement } from "node-html-parser";
 import { createCookieJar, type CookieJar } from "../../local/host/gateway/cookie-jar.ts";
 import { fetchWithRetry } from "./fetch-with-retry.ts";
 
@@ -118,15 +118,8 @@ let sentForms = 0;
 export const countSentForms = (): number => sentForms;
 
 /** Creates a simulated browser, with its own cookies, for the host at `baseUrl`. */
-export const createBrowser = (
-  baseUrl: string,
-  jar: CookieJar = createCookieJar(),
-): SimulatedBrowser => {
-  const follow = async (
-    start: string,
-    init: RequestInit = {},
-    extraCookie?: string,
-  ): Promise<BrowserPage> => {
+export const createBrowser = (baseUrl: string, jar: CookieJar = createCookieJar()): SimulatedBrowser => {
+  const follow = async (start: string, init: RequestInit = {}, extraCookie?: string): Promise<BrowserPage> => {
     let url = new URL(start, baseUrl).href;
     let request: RequestInit = init;
     if (init.method === "POST") sentForms += 1;
@@ -159,8 +152,7 @@ export const createBrowser = (
     open: async (path, extraCookie) => {
       const page = await follow(path, {}, extraCookie);
       // An error page does not show what was done, so the caller must not act on it.
-      if (page.status >= 500)
-        throw new Error(`The page “${page.title}” returned status ${page.status}`);
+      if (page.status >= 500) throw new Error(`The page “${page.title}” returned status ${page.status}`);
       return page;
     },
     send: (page, matches, values = {}) => {
@@ -185,8 +177,7 @@ export const createBrowser = (
     },
     download: async (path) => {
       const response = await fetchWithRetry(new URL(path, baseUrl), { headers: jar.header() });
-      if (!response.ok)
-        throw new Error(`Downloading ${path} failed with status ${response.status}`);
+      if (!response.ok) throw new Error(`Downloading ${path} failed with status ${response.status}`);
       return new Uint8Array(await response.arrayBuffer());
     },
   };

@@ -1,7 +1,7 @@
 import * as z from "zod";
-import { fetchEmailsTo } from "./mailbox.ts";
 import { signedInBrowser, pollUntil } from "./browser.ts";
 import { fetchWithRetry } from "./fetch-with-retry.ts";
+import { fetchEmailsTo } from "./mailbox.ts";
 
 /** The records to collect, and the desk user who may view them. */
 type OutputQuery = {
@@ -33,19 +33,14 @@ const toBuffer = (bytes: Uint8Array) => Buffer.from(bytes);
 /**
  * Waits until a season's decision is published. Returns the path of its public page and its data.
  */
-export const waitForPublishedDecision = async (
-  baseUrl: string,
-  address: string,
-  season: string,
-) => {
+export const waitForPublishedDecision = async (baseUrl: string, address: string, season: string) => {
   const desk = await signedInBrowser(baseUrl, address);
   const { path, decisionPath } = await pollUntil("an issued decision", async () => {
     const { links } = await desk.open(`/decisions?season=${season}`);
     for (const { href } of links.filter((link) => /\/decisions\/d-\w+$/.test(link.href))) {
       const { links: decisionLinks } = await desk.open(new URL(href).pathname);
       const issued = decisionLinks.find((link) => /\/verify\/\d+\/\d{4}$/.test(link.href));
-      if (issued)
-        return { path: new URL(issued.href).pathname, decisionPath: new URL(href).pathname };
+      if (issued) return { path: new URL(issued.href).pathname, decisionPath: new URL(href).pathname };
     }
     return undefined;
   });
@@ -74,15 +69,8 @@ const waitForPublication = (baseUrl: string, path: string) =>
   });
 
 /** Downloads the issued decision, its certificates, the minutes, a submission and the timelines, signed in as the desk. */
-export const collectDemoOutput = async (
-  baseUrl: string,
-  query: OutputQuery,
-): Promise<DemoOutput> => {
-  const { path, decisionPath, published } = await waitForPublishedDecision(
-    baseUrl,
-    query.desk,
-    query.season,
-  );
+export const collectDemoOutput = async (baseUrl: string, query: OutputQuery): Promise<DemoOutput> => {
+  const { path, decisionPath, published } = await waitForPublishedDecision(baseUrl, query.desk, query.season);
   const desk = await signedInBrowser(baseUrl, query.desk);
   const files = [
     { name: "decision.pdf", bytes: toBuffer(await desk.download(`${path}/decision.pdf`)) },
@@ -108,8 +96,7 @@ export const collectDemoOutput = async (
   const submission = pages
     .flatMap(({ page }) => page.links)
     .find(({ href }) => href.endsWith("/files/submission-signed-1"));
-  if (submission)
-    files.push({ name: "submission.pdf", bytes: toBuffer(await desk.download(submission.href)) });
+  if (submission) files.push({ name: "submission.pdf", bytes: toBuffer(await desk.download(submission.href)) });
   const mails = await fetchEmailsTo(baseUrl, "");
   return {
     files,
@@ -118,9 +105,7 @@ export const collectDemoOutput = async (
     timeline: {
       decision: published,
       nominations,
-      mails: mails
-        .map(({ at: position, to, subject }) => ({ at: position, to, subject }))
-        .toReversed(),
+      mails: mails.map(({ at: position, to, subject }) => ({ at: position, to, subject })).toReversed(),
     },
   };
 };

@@ -3,10 +3,7 @@ export const demoUsers = {
   desk: "tccb@lmhtxvn.example",
   administrator: "quantri@lmhtxvn.example",
   chairman: "chutich@lmhtxvn.example",
-  council: Array.from(
-    { length: 11 },
-    (_, index) => `hoidong${String(index + 1).padStart(2, "0")}@lmhtxvn.example`,
-  ),
+  council: Array.from({ length: 11 }, (_, index) => `hoidong${String(index + 1).padStart(2, "0")}@lmhtxvn.example`),
   reviewerIn: {
     "Kon Tum": "tham-dinh@lmhtx-kon-tum.example",
     "Gia Lai": "tham-dinh@lmhtx-gia-lai.example",

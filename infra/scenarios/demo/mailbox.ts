@@ -38,10 +38,8 @@ const defaultLimit = 500;
  * Returns the path of the first link of a kind in an email. The origin is dropped because a
  * restarted host may have another port.
  */
-export const findLinkPath = (
-  { text }: Pick<ReceivedMail, "text">,
-  kind: LinkPurpose,
-): string | undefined => new RegExp(`https?://[^/\\s]+(/${kind}/[\\w-]{43})`).exec(text)?.[1];
+export const findLinkPath = ({ text }: Pick<ReceivedMail, "text">, kind: LinkPurpose): string | undefined =>
+  new RegExp(`https?://[^/\\s]+(/${kind}/[\\w-]{43})`).exec(text)?.[1];
 
 const pageSize = 100;
 

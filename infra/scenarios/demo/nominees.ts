@@ -3,8 +3,8 @@ import { join } from "node:path";
 import * as z from "zod";
 import { getAward, type AwardCode } from "../../../schemas/catalogue/awards.ts";
 import { isGeneratedSlot } from "../../../schemas/catalogue/documents/slots.ts";
-import type { NominationInput } from "./steps/nominate.ts";
 import type { DossierFile } from "./sample-documents.ts";
+import type { NominationInput } from "./steps/nominate.ts";
 
 const DemoNominee = z.object({
   id: z.string(),
@@ -25,9 +25,7 @@ const DemoNominee = z.object({
   /** A sample merit line. */
   merit: z.string().optional(),
   /** Sample decisions, in the form in which real ones are cited. */
-  earlierAwards: z.array(
-    z.object({ title: z.string(), number: z.string(), date: z.iso.date(), issuer: z.string() }),
-  ),
+  earlierAwards: z.array(z.object({ title: z.string(), number: z.string(), date: z.iso.date(), issuer: z.string() })),
   /** Sample answers from which the report is generated, instead of being uploaded. */
   report: z
     .object({
@@ -59,10 +57,7 @@ export const buildNominationInput = (
     officer: nominee.contact.email,
     season,
     award,
-    achievements: toBulletList([
-      ...nominee.sourced.map(({ text }) => text),
-      ...nominee.achievements,
-    ]),
+    achievements: toBulletList([...nominee.sourced.map(({ text }) => text), ...nominee.achievements]),
     earlierAwards: toBulletList(
       nominee.earlierAwards.map(
         ({ title, number, date, issuer }) =>

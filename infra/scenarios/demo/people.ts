@@ -7,9 +7,7 @@ import type { SignInUser } from "../../local/host/gateway/local-routes/people-pa
 const Registry = z.object({
   organisations: z.array(z.object({ id: z.string(), name: z.string() })).default([]),
   people: z.array(z.object({ id: z.string(), name: z.string(), email: z.string() })).default([]),
-  roles: z
-    .array(z.object({ personId: z.string(), organisationId: z.string(), role: z.string() }))
-    .default([]),
+  roles: z.array(z.object({ personId: z.string(), organisationId: z.string(), role: z.string() })).default([]),
 });
 
 const demoRegistryPaths = ["data/registry.json", "province/data/registry.json"].map((path) =>
@@ -30,15 +28,13 @@ const listUsersOf = (path: string): readonly SignInUser[] => {
   const registry = readRegistry(path);
   if (registry === undefined) return [];
   const organisations = new Map(
-    [...(readRegistry(baseRegistryPath)?.organisations ?? []), ...registry.organisations].map(
-      ({ id, name }) => [id, name],
-    ),
+    [...(readRegistry(baseRegistryPath)?.organisations ?? []), ...registry.organisations].map(({ id, name }) => [
+      id,
+      name,
+    ]),
   );
   const organisationByPerson = new Map(
-    registry.roles.map(({ personId, organisationId }) => [
-      personId,
-      organisations.get(organisationId),
-    ]),
+    registry.roles.map(({ personId, organisationId }) => [personId, organisations.get(organisationId)]),
   );
   const roleByPerson = new Map(registry.roles.map(({ personId, role }) => [personId, role]));
   return registry.people.map(({ id, name, email }) => ({

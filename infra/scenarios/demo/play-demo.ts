@@ -1,12 +1,12 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { workFolder } from "../../installation.ts";
-import { exitOnSignal } from "../../signals.js";
-import { startHost } from "../../local/host/host.ts";
 import { describeError } from "../../local/errors.ts";
 import { assertWritable } from "../../local/host/data-folder/writable-folder.ts";
-import { demoUsers } from "./demo-users.ts";
+import { startHost } from "../../local/host/host.ts";
+import { exitOnSignal } from "../../signals.js";
 import { collectDemoOutput } from "./collect-output.ts";
+import { demoUsers } from "./demo-users.ts";
 import { readDemoNominees } from "./nominees.ts";
 import { playMeritList } from "./play-merit-list.ts";
 import { playDemoYear, demoYearStartMs } from "./play-year.ts";
@@ -53,10 +53,7 @@ const playDemo = async (): Promise<number> => {
     mkdirSync(out, { recursive: true });
     for (const { name, bytes } of [...output.files, ...listFiles, ...provinceFiles])
       writeFileSync(join(out, name), bytes);
-    writeFileSync(
-      join(out, "timeline.json"),
-      `${JSON.stringify({ scenes, ...output.timeline }, null, 2)}\n`,
-    );
+    writeFileSync(join(out, "timeline.json"), `${JSON.stringify({ scenes, ...output.timeline }, null, 2)}\n`);
     return reportOutcome(output.awardeeNames, out, output.number);
   } finally {
     await host.close();
@@ -70,9 +67,7 @@ const reportOutcome = (awardeeNames: readonly string[], out: string, number: str
   console.log(`\nDecision ${number} honours:`);
   for (const name of awardeeNames) console.log(`  ${name}`);
   console.log(`\nDocuments and timeline: ${out}`);
-  const exact =
-    awardeeNames.length === expected.length &&
-    expected.every((name) => awardeeNames.includes(name));
+  const exact = awardeeNames.length === expected.length && expected.every((name) => awardeeNames.includes(name));
   if (!exact) console.error(`expected exactly: ${expected.join("; ")}`);
   return exact ? 0 : 1;
 };

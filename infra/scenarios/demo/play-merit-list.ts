@@ -2,11 +2,11 @@ import { getAward } from "../../../schemas/catalogue/awards.ts";
 import { pollUntil, signedInBrowser } from "./browser.ts";
 import { waitForPublishedDecision, type DemoOutput } from "./collect-output.ts";
 import { demoReviewerFor, demoUsers } from "./demo-users.ts";
-import { uploadAndWaitForChecks } from "./steps/nominate.ts";
 import { readDemoNominees } from "./nominees.ts";
-import { waitForReviewPath } from "./steps/reviews.ts";
 import { readSampleDossier } from "./sample-documents.ts";
 import type { ScenarioContext } from "./scenario.ts";
+import { uploadAndWaitForChecks } from "./steps/nominate.ts";
+import { waitForReviewPath } from "./steps/reviews.ts";
 import { draftDecision, signByMail } from "./steps/sign.ts";
 
 const season = "dot-xuat-2022";
@@ -27,10 +27,7 @@ Võ Thị Lan;Thành viên;Giúp 12 hộ dựng lại vườn;
  * Plays an ad-hoc award for one cooperative's list of people. Returns its decision, which has an
  * annex, and their certificates.
  */
-export async function playMeritList({
-  baseUrl,
-  scene,
-}: ScenarioContext): Promise<DemoOutput["files"]> {
+export async function playMeritList({ baseUrl, scene }: ScenarioContext): Promise<DemoOutput["files"]> {
   const cooperative = readDemoNominees().find(({ id }) => id === unit);
   if (!cooperative) throw new Error(`nominees.json has no nominee ${unit}`);
   await scene("2022-11-07T09:00", "a cooperative sends a list of seven people", () =>
@@ -55,8 +52,7 @@ export async function playMeritList({
   ];
 }
 
-const postsTo = (path: string) => (form: { readonly action: string }) =>
-  new URL(form.action).pathname === path;
+const postsTo = (path: string) => (form: { readonly action: string }) => new URL(form.action).pathname === path;
 
 async function sendList(baseUrl: string, address: string): Promise<void> {
   const officer = await signedInBrowser(baseUrl, address);

@@ -1,4 +1,8 @@
 import { demoUsers, demoReviewerFor } from "./demo-users.ts";
+import { buildNominationInput, readDemoNominees } from "./nominees.ts";
+import { readSampleDossier } from "./sample-documents.ts";
+import type { ScenarioContext } from "./scenario.ts";
+import { appraisalFieldsFor, crossCheckByMail, uploadScoringScale } from "./score.ts";
 import {
   completeDossier,
   draftNomination,
@@ -6,15 +10,11 @@ import {
   uploadAndWaitForChecks,
   submitNomination,
 } from "./steps/nominate.ts";
-import { buildNominationInput, readDemoNominees } from "./nominees.ts";
-import { readSampleDossier } from "./sample-documents.ts";
 import { answerObjection, fileObjection } from "./steps/objections.ts";
-import type { ScenarioContext } from "./scenario.ts";
-import { appraisalFieldsFor, crossCheckByMail, uploadScoringScale } from "./score.ts";
 import { reviewByMail } from "./steps/reviews.ts";
 import { signByMail } from "./steps/sign.ts";
-import { castByMail, openSession, demoSessionId } from "./steps/vote.ts";
 import { issueSubmissionByMail } from "./steps/submission.ts";
+import { castByMail, openSession, demoSessionId } from "./steps/vote.ts";
 
 const season = "co-thi-dua-2022";
 const award = "FLAG_VCA";
@@ -32,40 +32,25 @@ export type TayNguyenResult = {
  * dossiers, one returned and resubmitted, the cluster's vote with its last ballot in the final
  * hour, then the desk, the council and the chairman.
  */
-export const playTayNguyen = async ({
-  baseUrl,
-  scene,
-}: ScenarioContext): Promise<TayNguyenResult> => {
+export const playTayNguyen = async ({ baseUrl, scene }: ScenarioContext): Promise<TayNguyenResult> => {
   const nominees = readDemoNominees();
   const chosen = nominees.filter(({ standing }) => standing === "put-forward");
   const nominations = nominees.map(({ name }) => demoNominationId(season, award, name));
-  const sessions = [
-    demoSessionId(season, "cluster", clusterTitle),
-    demoSessionId(season, "council", councilTitle),
-  ];
+  const sessions = [demoSessionId(season, "cluster", clusterTitle), demoSessionId(season, "council", councilTitle)];
 
   await scene("2022-10-03T08:30", "six dossiers are written, scored and sent in", async () => {
     await uploadScoringScale(baseUrl, 2022);
     for (const nominee of nominees) {
-      const input = buildNominationInput(
-        nominee,
-        season,
-        award,
-        readSampleDossier(nominee.id, award),
-      );
+      const input = buildNominationInput(nominee, season, award, readSampleDossier(nominee.id, award));
       const id = await draftNomination(baseUrl, input);
       await completeDossier(baseUrl, id, input);
       await submitNomination(baseUrl, id, input.officer);
     }
   });
 
-  await scene(
-    "2022-10-04T10:00",
-    "other alliances of the cluster check the points, and doubt one",
-    async () => {
-      for (const nominee of nominees) await crossCheckByMail(baseUrl, nominee);
-    },
-  );
+  await scene("2022-10-04T10:00", "other alliances of the cluster check the points, and doubt one", async () => {
+    for (const nominee of nominees) await crossCheckByMail(baseUrl, nominee);
+  });
 
   const byProvince = nominees.filter(({ kind }) => kind === "cooperative");
   const returned = byProvince.find(({ id }) => id === "htx-dan-len-quy-anh");
@@ -88,12 +73,7 @@ export const playTayNguyen = async ({
 
   await scene("2022-10-06T10:00", "the returned dossier comes back complete", async () => {
     if (!returned) return;
-    const { officer, files } = buildNominationInput(
-      returned,
-      season,
-      award,
-      readSampleDossier(returned.id, award),
-    );
+    const { officer, files } = buildNominationInput(returned, season, award, readSampleDossier(returned.id, award));
     const id = demoNominationId(season, award, returned.name);
     const signedAgain = files
       .filter(({ slot }) => slot === "minutes")
@@ -166,18 +146,14 @@ export const playTayNguyen = async ({
     }),
   );
 
-  await scene(
-    "2022-10-19T09:00",
-    "the appraisal desk settles the doubt, and passes on the three chosen",
-    async () => {
-      for (const { id, name } of chosen) {
-        await reviewByMail(baseUrl, demoUsers.desk, name, {
-          answer: "approve",
-          extraFields: appraisalFieldsFor(id),
-        });
-      }
-    },
-  );
+  await scene("2022-10-19T09:00", "the appraisal desk settles the doubt, and passes on the three chosen", async () => {
+    for (const { id, name } of chosen) {
+      await reviewByMail(baseUrl, demoUsers.desk, name, {
+        answer: "approve",
+        extraFields: appraisalFieldsFor(id),
+      });
+    }
+  });
   await scene("2022-10-24T08:00", "the desk opens the council's vote", async () => {
     await openSession(baseUrl, {
       opener: demoUsers.desk,
@@ -196,8 +172,6 @@ export const playTayNguyen = async ({
       await castByMail(baseUrl, member, councilTitle, () => "agree");
     }
   });
-  await scene("2022-10-31T08:30", "the chairman signs", () =>
-    signByMail(baseUrl, demoUsers.chairman, "Cờ thi đua"),
-  );
+  await scene("2022-10-31T08:30", "the chairman signs", () => signByMail(baseUrl, demoUsers.chairman, "Cờ thi đua"));
   return { sessions, nominations };
 };

@@ -17,18 +17,12 @@ const targets = ["10", "20", "6", "100", "3", "2"];
  */
 export const playDemoYear = async (scenario: ScenarioContext): Promise<TayNguyenResult> => {
   const { baseUrl, scene } = scenario;
-  await scene("2022-01-10T08:30", "the desk opens the registration for the year", () =>
-    openRegistration(baseUrl),
-  );
-  await scene("2022-01-12T09:00", "the cluster says by what it scores", () =>
-    uploadScoringScale(baseUrl, 2022),
-  );
+  await scene("2022-01-10T08:30", "the desk opens the registration for the year", () => openRegistration(baseUrl));
+  await scene("2022-01-12T09:00", "the cluster says by what it scores", () => uploadScoringScale(baseUrl, 2022));
   await scene("2022-01-17T14:00", "alliances and cooperatives register and pledge", async () => {
-    for (const voter of Object.values(demoUsers.voters))
-      await pledgeByMail(baseUrl, voter, 2022, targets);
+    for (const voter of Object.values(demoUsers.voters)) await pledgeByMail(baseUrl, voter, 2022, targets);
     const cooperatives = readDemoNominees().filter(({ kind }) => kind === "cooperative");
-    for (const cooperative of cooperatives)
-      await signPledgeAsOfficer(baseUrl, cooperative, targets);
+    for (const cooperative of cooperatives) await signPledgeAsOfficer(baseUrl, cooperative, targets);
   });
   return playTayNguyen(scenario);
 };

@@ -21,9 +21,10 @@ export const readSampleDossier = (nominee: string, award: AwardCode): DossierFil
 
 /** Reads the sample documents that a folder's `files.json` lists. */
 const readSampleDocuments = (folder: string): DossierFile[] =>
-  FileList.parse(JSON.parse(readFileSync(join(folder, "files.json"), "utf8"))).map(
-    ({ file, ...metadata }) => ({ ...metadata, bytes: readFileSync(join(folder, file)) }),
-  );
+  FileList.parse(JSON.parse(readFileSync(join(folder, "files.json"), "utf8"))).map(({ file, ...metadata }) => ({
+    ...metadata,
+    bytes: readFileSync(join(folder, file)),
+  }));
 
 const FileList = z.array(
   z.object({
@@ -40,7 +41,7 @@ const FileList = z.array(
  */
 export const requiredSampleDocuments = (award: AwardCode): DossierFile[] => {
   const required: readonly string[] = getAward(award).required;
-  return readSampleDocuments(join(import.meta.dirname, "../season/data/papers")).filter(
-    ({ slot }) => required.includes(slot),
+  return readSampleDocuments(join(import.meta.dirname, "../season/data/papers")).filter(({ slot }) =>
+    required.includes(slot),
   );
 };

@@ -59,8 +59,7 @@ export const advanceClockTo = async (baseUrl: string, vietnamTime: string): Prom
     headers: { "content-type": "application/json" },
     body: JSON.stringify({ to }),
   });
-  if (!response.ok)
-    throw new Error(`Advancing the clock to ${to} failed: ${await response.text()}`);
+  if (!response.ok) throw new Error(`Advancing the clock to ${to} failed: ${await response.text()}`);
 };
 
 /** Runs `action` on each item in order, with at most `concurrency` in progress. */

@@ -1,15 +1,10 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
-import type { Host } from "../../local/host/host.ts";
 import { readTextFile, writeFileAtomically } from "../../local/host/data-folder/state-files.ts";
+import type { Host } from "../../local/host/host.ts";
 import { playDemoYear } from "./play-year.ts";
 import { seedBlocInProgress } from "./province/seed-bloc.ts";
-import {
-  createScenarioContext,
-  type ScenarioContext,
-  type CompletedScene,
-  type SceneProgress,
-} from "./scenario.ts";
+import { createScenarioContext, type ScenarioContext, type CompletedScene, type SceneProgress } from "./scenario.ts";
 import { seedSeasonInProgress } from "./seed.ts";
 
 /**

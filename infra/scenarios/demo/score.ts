@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as z from "zod";
+import { type Form, signedInBrowser, createBrowser } from "./browser.ts";
 import { demoUsers } from "./demo-users.ts";
 import { waitForEmailedLink } from "./mailbox.ts";
-import { type Form, signedInBrowser, createBrowser } from "./browser.ts";
 
 const folder = join(import.meta.dirname, "data/scores");
 const Points = z.array(z.int());
@@ -50,8 +50,7 @@ export const uploadScoringScale = async (baseUrl: string, year: number): Promise
     mediaType: "text/csv",
     bytes: readFileSync(join(folder, "scale.csv")),
   });
-  if (uploaded.status >= 400)
-    throw new Error(`Uploading the scoring scale failed: ${uploaded.text}`);
+  if (uploaded.status >= 400) throw new Error(`Uploading the scoring scale failed: ${uploaded.text}`);
 };
 
 /** Submits a unit's self-scores. Does nothing if its cluster has no scale. */
@@ -71,8 +70,7 @@ export const submitSelfScores = async (
     [`evidence-${criterion}`, evidence[index] ?? ""],
   ]);
   const scored = await unit.send(page, hasPointsFields, Object.fromEntries(entries));
-  if (scored.status >= 400)
-    throw new Error(`Saving the self-scores of ${id} failed: ${scored.text}`);
+  if (scored.status >= 400) throw new Error(`Saving the self-scores of ${id} failed: ${scored.text}`);
 };
 
 /**
@@ -92,10 +90,7 @@ type NomineeRef = { readonly id: string; readonly name: string; readonly provinc
  * Cross-checks a nominee's scores as another alliance, through the emailed link. Does nothing if
  * they are already checked.
  */
-export const crossCheckByMail = async (
-  baseUrl: string,
-  { id, name, province }: NomineeRef,
-): Promise<void> => {
+export const crossCheckByMail = async (baseUrl: string, { id, name, province }: NomineeRef): Promise<void> => {
   const checker = createBrowser(baseUrl);
   const link = await waitForEmailedLink(baseUrl, checkers[province] ?? "", "scores", name);
   const page = await checker.open(link);
@@ -107,8 +102,7 @@ export const crossCheckByMail = async (
     [`reason-${criterion}`, explained?.at === index ? explained.checked : ""],
   ]);
   const sent = await checker.send(page, hasPointsFields, Object.fromEntries(entries));
-  if (sent.status >= 400)
-    throw new Error(`Cross-checking the scores of ${id} failed: ${sent.text}`);
+  if (sent.status >= 400) throw new Error(`Cross-checking the scores of ${id} failed: ${sent.text}`);
 };
 
 /**

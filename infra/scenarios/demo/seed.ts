@@ -1,7 +1,11 @@
 import { getAward, type AwardCode } from "../../../schemas/catalogue/awards.ts";
-import { demoUsers, demoReviewerFor } from "./demo-users.ts";
 import { waitForAnnouncedDecision } from "./collect-output.ts";
+import { demoUsers, demoReviewerFor } from "./demo-users.ts";
 import { waitForEmailedLink } from "./mailbox.ts";
+import { type DemoNominee, buildNominationInput, readDemoNominees } from "./nominees.ts";
+import { readSampleDossier } from "./sample-documents.ts";
+import type { ScenarioContext } from "./scenario.ts";
+import { crossCheckByMail, uploadScoringScale } from "./score.ts";
 import {
   confirmByHead,
   draftNomination,
@@ -11,12 +15,8 @@ import {
   waitForFileChecks,
   submitNomination,
 } from "./steps/nominate.ts";
-import { type DemoNominee, buildNominationInput, readDemoNominees } from "./nominees.ts";
 import { fileObjection } from "./steps/objections.ts";
-import { readSampleDossier } from "./sample-documents.ts";
-import type { ScenarioContext } from "./scenario.ts";
 import { openRegistration, pledgeByMail, signPledgeAsOfficer } from "./steps/register.ts";
-import { crossCheckByMail, uploadScoringScale } from "./score.ts";
 import { reviewByMail } from "./steps/reviews.ts";
 import { draftDecision, signByMail } from "./steps/sign.ts";
 
@@ -125,8 +125,7 @@ export const seedSeasonInProgress = async ({ baseUrl, scene }: ScenarioContext):
   });
 
   await scene("2022-10-04T10:00", "some points are checked", async () => {
-    for (const id of ["htx-cong-bang-po-ko", "htx-dan-len-quy-anh"])
-      await crossCheckByMail(baseUrl, findNominee(id));
+    for (const id of ["htx-cong-bang-po-ko", "htx-dan-len-quy-anh"]) await crossCheckByMail(baseUrl, findNominee(id));
   });
 
   await scene("2022-10-05T09:00", "the provinces answer", async () => {
@@ -146,22 +145,16 @@ export const seedSeasonInProgress = async ({ baseUrl, scene }: ScenarioContext):
   });
 
   await scene("2022-10-06T19:30", "somebody objects to a nominee who is published", () =>
-    fileObjection(
-      baseUrl,
-      demoNominationId(thematicSeason, "MERIT_BCH", findNominee("htx-nam-yang").name),
-      {
-        name: "Trần Thị Lời",
-        email: "tran.thi.loi@dan.example",
-        what: "Năm 2021 đường vào khu sản xuất do xã làm, không phải hợp tác xã làm như báo cáo.",
-        evidence: "UBND xã có hồ sơ công trình.",
-      },
-    ),
+    fileObjection(baseUrl, demoNominationId(thematicSeason, "MERIT_BCH", findNominee("htx-nam-yang").name), {
+      name: "Trần Thị Lời",
+      email: "tran.thi.loi@dan.example",
+      what: "Năm 2021 đường vào khu sản xuất do xã làm, không phải hợp tác xã làm như báo cáo.",
+      evidence: "UBND xã có hồ sơ công trình.",
+    }),
   );
 
   await scene("2022-10-07T14:00", "the desk answers", async () => {
-    for (const entry of seedNominations.filter((candidate) =>
-      hasProgress(candidate, "past the desk"),
-    )) {
+    for (const entry of seedNominations.filter((candidate) => hasProgress(candidate, "past the desk"))) {
       await reviewByMail(
         baseUrl,
         demoUsers.desk,

@@ -1,12 +1,12 @@
 import { createHash } from "node:crypto";
 import { basename, dirname, join } from "node:path";
 import { registryLayoutVersion } from "../../../schemas/registry/registry-file.ts";
-import { parseJsonFile } from "../../../schemas/values/decode-text.ts";
-import type { Host } from "../../local/host/host.ts";
-import { readTextFile, writeFileAtomically } from "../../local/host/data-folder/state-files.ts";
-import { describeError, StartFailure } from "../../local/errors.ts";
-import { registryMarkerPath } from "../../local/host/data-folder/used-folder.ts";
 import { LoadedRegistryCounts } from "../../../schemas/runtime/steps.ts";
+import { parseJsonFile } from "../../../schemas/values/decode-text.ts";
+import { describeError, StartFailure } from "../../local/errors.ts";
+import { readTextFile, writeFileAtomically } from "../../local/host/data-folder/state-files.ts";
+import { registryMarkerPath } from "../../local/host/data-folder/used-folder.ts";
+import type { Host } from "../../local/host/host.ts";
 
 /** When the seeded demo starts, in epoch milliseconds: Monday 3 October 2022, 08:30 in Vietnam. */
 export const demoStartMs = Date.parse("2022-10-03T01:30:00Z");
@@ -33,14 +33,10 @@ export const appointAdministrator = async (host: Host, email = ""): Promise<void
   try {
     const result = await host.invoke("LoadRegistry", { firstAdministrator: email });
     if (LoadedRegistryCounts.parse(result).firstAdministratorEmail === "not-sent")
-      console.error(
-        "suy-ton: the email to ADMIN_EMAIL was not sent; the next start sends it again",
-      );
+      console.error("suy-ton: the email to ADMIN_EMAIL was not sent; the next start sends it again");
   } catch (error) {
     const isInvalidInput = error instanceof Error && error.name === "InvalidInput";
-    throw isInvalidInput
-      ? new StartFailure(`ADMIN_EMAIL is "${email}": it must be a mail address`)
-      : error;
+    throw isInvalidInput ? new StartFailure(`ADMIN_EMAIL is "${email}": it must be a mail address`) : error;
   }
 };
 
@@ -76,8 +72,7 @@ const loadRegistryFile = async (host: Host, path: string) => {
   try {
     await host.invoke("LoadRegistry", parseJsonFile(file));
   } catch (error) {
-    const isInvalidInput =
-      error instanceof Error && ["InvalidInput", "SyntaxError"].includes(error.name);
+    const isInvalidInput = error instanceof Error && ["InvalidInput", "SyntaxError"].includes(error.name);
     throw isInvalidInput ? new StartFailure(`${path} does not fit: ${error.message}`) : error;
   }
   writeFileAtomically(markerPath, digest);

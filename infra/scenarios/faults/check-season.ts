@@ -1,10 +1,10 @@
 import * as z from "zod";
 import { VerifyRecordOutput } from "../../../schemas/audit/verification.ts";
+import { scanPageRows } from "../../../schemas/runtime/tables.ts";
 import { createAwsCaller } from "../../local/aws-call.ts";
-import { readDemoNominees } from "../demo/nominees.ts";
 import type { Host } from "../../local/host/host.ts";
 import { localConfig } from "../../local/host/local-config.ts";
-import { scanPageRows } from "../../../schemas/runtime/tables.ts";
+import { readDemoNominees } from "../demo/nominees.ts";
 
 const Text = z.object({ S: z.string() });
 
@@ -31,8 +31,7 @@ type Item = z.infer<typeof Item>;
  */
 export const findSeasonViolations = async (host: Host): Promise<string[]> => {
   const items = await scanWorkTable(host);
-  const itemsOfKind = (kind: string) =>
-    items.filter(({ PK, SK }) => PK.S.startsWith(kind) && SK.S === kind);
+  const itemsOfKind = (kind: string) => items.filter(({ PK, SK }) => PK.S.startsWith(kind) && SK.S === kind);
   const nominations = itemsOfKind("NOMINATION");
   const awarded = nominations.filter(({ ending }) => ending?.S === "decided").map(nomineeName);
   const chosen = readDemoNominees()
@@ -40,28 +39,22 @@ export const findSeasonViolations = async (host: Host): Promise<string[]> => {
     .map(({ name }) => name);
   const running = host.executions().filter(({ status }) => status === "RUNNING");
   const verificationFailures = await Promise.all(
-    [
-      "1/2022",
-      "seats",
-      ...[...nominations, ...itemsOfKind("SESSION")].map(({ id }) => id?.S ?? ""),
-    ].map(async (recordId) => {
-      const proof = VerifyRecordOutput.parse(
-        await host.invoke("VerifyRecord", { asked: recordId }),
-      );
-      if (proof.outcome === "fits") return [];
-      const failedChecks = proof.outcome === "differs" ? proof.checks : [];
-      const details = failedChecks.flatMap(({ differences }) => differences).join("; ");
-      return [`verification of ${recordId} failed: ${details === "" ? proof.outcome : details}`];
-    }),
+    ["1/2022", "seats", ...[...nominations, ...itemsOfKind("SESSION")].map(({ id }) => id?.S ?? "")].map(
+      async (recordId) => {
+        const proof = VerifyRecordOutput.parse(await host.invoke("VerifyRecord", { asked: recordId }));
+        if (proof.outcome === "fits") return [];
+        const failedChecks = proof.outcome === "differs" ? proof.checks : [];
+        const details = failedChecks.flatMap(({ differences }) => differences).join("; ");
+        return [`verification of ${recordId} failed: ${details === "" ? proof.outcome : details}`];
+      },
+    ),
   );
   return [
     ...compare("nominations", nominations.length, readDemoNominees().length),
     ...compare("decisions", itemsOfKind("DECISION").length, 1),
     ...compare("numbers given", itemsOfKind("ISSUED").length, 1),
     ...compare("honoured", awarded.sort().join(", "), chosen.sort().join(", ")),
-    ...nominations.flatMap(({ PK }) =>
-      findDuplicateEvents(items.filter((item) => item.PK.S === PK.S)),
-    ),
+    ...nominations.flatMap(({ PK }) => findDuplicateEvents(items.filter((item) => item.PK.S === PK.S))),
     ...[...nominations, ...itemsOfKind("SESSION"), ...itemsOfKind("DECISION")]
       .filter(({ state }) => !["closed", "announced", "published"].includes(state?.S ?? ""))
       .map(({ PK, state }) => `${PK.S} is stuck in state: ${state?.S ?? ""}`),

@@ -1,6 +1,6 @@
 import { manifest, type FunctionSpec } from "../../../functions/manifest.ts";
-import { demoStartMs } from "../demo/start-demo.ts";
 import { startHost, type Host } from "../../local/host/host.ts";
+import { demoStartMs } from "../demo/start-demo.ts";
 import { createFaultProxies, type FaultProxies } from "./fault-proxies.ts";
 
 /** The timeout of a function invoked during a service fault, so that hung calls end quickly. */
@@ -51,9 +51,7 @@ export const startDisruptedHost = async (dataDir: string): Promise<DisruptedHost
       port: 0,
       clockStart: demoStartMs,
       env: {},
-      functions: Object.fromEntries(
-        Object.entries(functions).map(([name, spec]) => [name, adapt(spec)]),
-      ),
+      functions: Object.fromEntries(Object.entries(functions).map(([name, spec]) => [name, adapt(spec)])),
       gatewayLimits: { waitingPerFunction },
       overrideEndpoints: proxies.start,
       wrapTaskCaller: (callTask) => async (name, payload) =>

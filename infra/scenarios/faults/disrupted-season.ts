@@ -1,15 +1,15 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import * as z from "zod";
+import { describeError } from "../../local/errors.ts";
 import { closeBrowsers } from "../demo/browser.ts";
 import { playTayNguyen } from "../demo/play-tay-nguyen.ts";
 import { createScenarioContext } from "../demo/scenario.ts";
 import { openSceneProgress } from "../demo/scenarios.ts";
 import { loadBaseRegistry, loadDemoRegistry } from "../demo/start-demo.ts";
-import { describeError } from "../../local/errors.ts";
+import { startDisruptedHost } from "./disrupted-host.ts";
+import { PlannedDisruption, type SeasonMessage, type DisruptionKind } from "./disruption.ts";
 import { hostKilled } from "./disruptions/host-disruptions.ts";
 import { getKind } from "./plan-disruptions.ts";
-import { PlannedDisruption, type SeasonMessage, type DisruptionKind } from "./disruption.ts";
-import { startDisruptedHost } from "./disrupted-host.ts";
 
 /*
  * Runs the Tây Nguyên flag season with the planned disruptions, one at a time. Simulated users retry
@@ -31,10 +31,7 @@ const listDisruptions = (timing: DisruptionKind["timing"], at?: string) =>
       (at === undefined || disruption.scene === at),
   );
 
-const play = async (
-  { id, kind, seconds }: PlannedDisruption,
-  playScene = () => Promise.resolve(),
-) => {
+const play = async ({ id, kind, seconds }: PlannedDisruption, playScene = () => Promise.resolve()) => {
   try {
     const namedBy = await getKind(kind).play({ disrupted, seconds, playScene });
     tellParent({ event: "played", id, namedBy: [...namedBy] });

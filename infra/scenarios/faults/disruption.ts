@@ -26,8 +26,7 @@ export type DisruptionKind = {
 };
 
 /** Returns the name by which a kind is printed and selected, such as `dynamodb-paused`. */
-export const kindName = ({ service, what }: Pick<DisruptionKind, "service" | "what">): string =>
-  `${service}-${what}`;
+export const kindName = ({ service, what }: Pick<DisruptionKind, "service" | "what">): string => `${service}-${what}`;
 
 /** A disruption in a season's plan. A `during` disruption starts after that many service requests. */
 export const PlannedDisruption = z.object({

@@ -79,11 +79,7 @@ export const createFaultProxies = (): FaultProxies => {
   };
 };
 
-const sendError = (
-  name: FaultableService,
-  { status, error, details }: ErrorReply,
-  response: ServerResponse,
-): void => {
+const sendError = (name: FaultableService, { status, error, details }: ErrorReply, response: ServerResponse): void => {
   const message = "Injected fault";
   if (name === "s3") {
     response.writeHead(status, { "content-type": "application/xml" });

@@ -1,17 +1,12 @@
+import { kindName, type PlannedDisruption, type DisruptionKind } from "./disruption.ts";
 import { hostKilled, hostDisruptions } from "./disruptions/host-disruptions.ts";
 import { mailDisruptions } from "./disruptions/mail-disruptions.ts";
 import { restoreDisruptions } from "./disruptions/restore-disruptions.ts";
+import { serviceDisruptions } from "./disruptions/service-disruptions.ts";
 import { readScript } from "./scenes.ts";
 import { createSeededRandom } from "./seeded-random.ts";
-import { serviceDisruptions } from "./disruptions/service-disruptions.ts";
-import { kindName, type PlannedDisruption, type DisruptionKind } from "./disruption.ts";
 
-const disruptionKinds = [
-  ...serviceDisruptions,
-  ...mailDisruptions,
-  ...hostDisruptions,
-  ...restoreDisruptions,
-];
+const disruptionKinds = [...serviceDisruptions, ...mailDisruptions, ...hostDisruptions, ...restoreDisruptions];
 
 export const kindNames: readonly string[] = disruptionKinds.map(kindName);
 
@@ -54,8 +49,7 @@ export const planDisruptions = async (options: PlanOptions): Promise<PlannedDisr
       .toSorted((a, b) => a.order - b.order)
       .map(({ kind }) => kind)
       .slice(0, remaining);
-    while (shuffled.length > 0)
-      seasons.push(placeInScenes(shuffled.splice(0, seasonSize), sceneTimes, random));
+    while (shuffled.length > 0) seasons.push(placeInScenes(shuffled.splice(0, seasonSize), sceneTimes, random));
   }
   return seasons;
 };

@@ -3,10 +3,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { describeError } from "../../local/errors.ts";
+import { kindName } from "./disruption.ts";
 import { getKind } from "./plan-disruptions.ts";
 import { runFaults, type InjectedFault } from "./run-faults.ts";
 import { describeNaming, summariseDisruptions } from "./summarise-disruptions.ts";
-import { kindName } from "./disruption.ts";
 
 const usage = "usage: npm run faults -- [--times N] [--seed N] [--kinds A,B] [--json]";
 
@@ -31,9 +31,7 @@ const playFaults = async (): Promise<number> => {
   const folder = mkdtempSync(join(tmpdir(), "suy-ton-faults-"));
   // With --json, stdout holds only the result, so progress goes to stderr.
   const print = json ? console.error : console.log;
-  print(
-    `The flag season of Tây Nguyên, with ${times} injected faults (--seed ${seed}), in ${folder}\n`,
-  );
+  print(`The flag season of Tây Nguyên, with ${times} injected faults (--seed ${seed}), in ${folder}\n`);
   const disruptions: InjectedFault[] = [];
   const onFault = (injected: InjectedFault) => {
     disruptions.push(injected);

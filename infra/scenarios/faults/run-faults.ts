@@ -5,10 +5,10 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import { startHost } from "../../local/host/host.ts";
-import { findSeasonViolations } from "./check-season.ts";
-import { getKind, planDisruptions } from "./plan-disruptions.ts";
 import { hasProcessGroups } from "../../signals.js";
+import { findSeasonViolations } from "./check-season.ts";
 import { SeasonMessage, type PlannedDisruption } from "./disruption.ts";
+import { getKind, planDisruptions } from "./plan-disruptions.ts";
 
 /** A disruption that was played. `seconds` is its duration in virtual time, if it has a planned one. */
 export type InjectedFault = {
@@ -35,9 +35,7 @@ type Played = Extract<SeasonMessage, { event: "played" }>;
 /** Returns a violation if the product mishandled a disruption, or if nothing named it. */
 export const judgeDisruption = ({ kind, scene }: PlannedDisruption, played: Played): string[] => {
   if (played.problem !== undefined) return [`${kind} at ${scene}: ${played.problem}`];
-  return played.namedBy.length > 0
-    ? []
-    : [`${kind} at ${scene}: neither an alarm nor the desk's page named it`];
+  return played.namedBy.length > 0 ? [] : [`${kind} at ${scene}: neither an alarm nor the desk's page named it`];
 };
 
 /**

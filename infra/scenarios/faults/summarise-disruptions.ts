@@ -1,5 +1,5 @@
-import type { InjectedFault } from "./run-faults.ts";
 import { kindName } from "./disruption.ts";
+import type { InjectedFault } from "./run-faults.ts";
 
 export const describeNaming = (namedBy: readonly string[]): string =>
   namedBy.length > 0 ? namedBy.join(" + ") : "NOTHING";
@@ -10,9 +10,7 @@ export const summariseDisruptions = (disruptions: readonly InjectedFault[]): str
     .toSorted(([a], [b]) => a.localeCompare(b, "en"))
     .map(([kind, played]) => {
       const namings = Map.groupBy(played, ({ namedBy }) => describeNaming(namedBy));
-      const namedBy = [...namings].map(([naming, { length }]) =>
-        namings.size > 1 ? `${naming} (${length})` : naming,
-      );
+      const namedBy = [...namings].map(([naming, { length }]) => (namings.size > 1 ? `${naming} (${length})` : naming));
       return { kind, count: String(played.length), namedBy: namedBy.join(", ") };
     });
   const width = Math.max(...rows.map(({ kind }) => kind.length));

@@ -14,14 +14,10 @@ export type AwardComparison = {
  * Compares the granted counts with the source, per award. An award missing on one side counts as
  * zero.
  */
-export const compareAwards = (
-  source: readonly AwardFigure[],
-  granted: readonly AwardFigure[],
-): AwardComparison[] => {
+export const compareAwards = (source: readonly AwardFigure[], granted: readonly AwardFigure[]): AwardComparison[] => {
   const awards = [...new Set([...source, ...granted].map(({ award }) => award))];
   return awards.map((award) => {
-    const totalsIn = (rows: readonly AwardFigure[]) =>
-      sumTotals(rows.filter((row) => row.award === award));
+    const totalsIn = (rows: readonly AwardFigure[]) => sumTotals(rows.filter((row) => row.award === award));
     const [expected, actual] = [totalsIn(source), totalsIn(granted)];
     return { award, source: expected, granted: actual, difference: subtract(actual, expected) };
   });
@@ -37,25 +33,16 @@ const subtract = (a: Totals, b: Totals): Totals => ({
 });
 
 export const formatAwardTable = (rows: readonly AwardComparison[]): string => {
-  const sum = (side: "source" | "granted" | "difference") =>
-    sumTotals(rows.map((row) => row[side]));
+  const sum = (side: "source" | "granted" | "difference") => sumTotals(rows.map((row) => row[side]));
   const all = { source: sum("source"), granted: sum("granted"), difference: sum("difference") };
   const lines = [
     ["award", "", "source", "", "", "granted", "", "difference"],
     ["", "", "collect.", "individ.", "", "collect.", "individ.", ""],
     ...rows.map((row) => cells(row.award, getAward(row.award).name.vi, row)),
-    cells(
-      "all",
-      `${countAwardees(all.source)} in the source, ${countAwardees(all.granted)} granted`,
-      all,
-    ),
+    cells("all", `${countAwardees(all.source)} in the source, ${countAwardees(all.granted)} granted`, all),
   ];
-  const widths = (lines[0] ?? []).map((_, column) =>
-    Math.max(...lines.map((line) => (line[column] ?? "").length)),
-  );
-  const formatted = lines.map((line) =>
-    line.map((cell, column) => padCell(cell, column, widths)).join("  "),
-  );
+  const widths = (lines[0] ?? []).map((_, column) => Math.max(...lines.map((line) => (line[column] ?? "").length)));
+  const formatted = lines.map((line) => line.map((cell, column) => padCell(cell, column, widths)).join("  "));
   const rule = widths.map((width) => "─".repeat(width)).join("──");
   return [...formatted.slice(0, 2), rule, ...formatted.slice(2, -1), rule, ...formatted.slice(-1)]
     .map((line) => line.trimEnd())
@@ -76,9 +63,7 @@ const cells = (award: string, name: string, { source, granted, difference }: Sid
 ];
 
 const formatDifference = ({ collectives, individuals }: Totals): string =>
-  collectives === 0 && individuals === 0
-    ? "none"
-    : `${withSign(collectives)} / ${withSign(individuals)}`;
+  collectives === 0 && individuals === 0 ? "none" : `${withSign(collectives)} / ${withSign(individuals)}`;
 
 const withSign = (value: number): string => (value > 0 ? `+${value}` : String(value));
 
@@ -107,16 +92,12 @@ export const sumTotals = (rows: readonly Totals[]): Totals =>
   );
 
 /** Returns the number of collectives plus individuals. */
-export const countAwardees = ({ collectives, individuals }: Totals): number =>
-  collectives + individuals;
+export const countAwardees = ({ collectives, individuals }: Totals): number => collectives + individuals;
 
 /**
  * Returns a message for each of the source's stated totals that differs from the sum of its rows.
  */
-export const findTotalMismatches = ({
-  granted,
-  totals,
-}: Pick<PublishedAwardCounts, "granted" | "totals">) => {
+export const findTotalMismatches = ({ granted, totals }: Pick<PublishedAwardCounts, "granted" | "totals">) => {
   const sum = sumTotals(granted);
   return (["collectives", "individuals"] as const).flatMap((kind) =>
     sum[kind] === totals[kind]

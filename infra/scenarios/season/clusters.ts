@@ -22,9 +22,7 @@ export type EmulationGroups = {
 };
 
 const ClustersFile = z.object({
-  clusters: z.array(
-    z.object({ id: z.string(), name: z.string(), provinces: z.array(z.string()).min(1) }),
-  ),
+  clusters: z.array(z.object({ id: z.string(), name: z.string(), provinces: z.array(z.string()).min(1) })),
   blocks: z.int().positive(),
 });
 
@@ -41,14 +39,12 @@ const Registry = z.object({
   ),
 });
 
-const readJson = (path: string): unknown =>
-  JSON.parse(decodeUnicode(readFileSync(join(import.meta.dirname, path))));
+const readJson = (path: string): unknown => JSON.parse(decodeUnicode(readFileSync(join(import.meta.dirname, path))));
 
 /** Returns the provincial alliances that exist on a date, in registry order. */
 const alliancesOn = (day: string): Alliance[] =>
   Registry.parse(readJson("../../../schemas/data/registry.json")).organisations.filter(
-    ({ kind, from, until }) =>
-      kind === "provincial-alliance" && from <= day && (until === undefined || day <= until),
+    ({ kind, from, until }) => kind === "provincial-alliance" && from <= day && (until === undefined || day <= until),
   );
 
 /**
@@ -113,14 +109,10 @@ export const nationalUsers = {
   desk: "tccb@lmhtxvn.example",
   administrator: "quantri@lmhtxvn.example",
   chairman: "chutich@lmhtxvn.example",
-  council: Array.from(
-    { length: 11 },
-    (_, index) => `hoidong${String(index + 1).padStart(2, "0")}@lmhtxvn.example`,
-  ),
+  council: Array.from({ length: 11 }, (_, index) => `hoidong${String(index + 1).padStart(2, "0")}@lmhtxvn.example`),
 } as const;
 
-const emailDomainOf = ({ province }: Pick<Alliance, "province">) =>
-  `lmhtx-${slugify(province)}.example`;
+const emailDomainOf = ({ province }: Pick<Alliance, "province">) => `lmhtx-${slugify(province)}.example`;
 
 /** Returns the email addresses of an alliance's invented officer, reviewer and voter. */
 export const allianceUsers = (alliance: Pick<Alliance, "province">) => ({
@@ -129,16 +121,10 @@ export const allianceUsers = (alliance: Pick<Alliance, "province">) => ({
   voter: `lanh-dao@${emailDomainOf(alliance)}`,
 });
 
-const surnames =
-  "Nguyễn Trần Lê Phạm Hoàng Phan Vũ Đặng Bùi Đỗ Hồ Ngô Dương Lý Đinh Mai Trịnh Lương Hà".split(
-    " ",
-  );
-const middleNames =
-  "Thị Văn Hữu Thanh Ngọc Minh Quang Xuân Đức Kim Thúy Hồng Công Bá Gia Diệu Như".split(" ");
+const surnames = "Nguyễn Trần Lê Phạm Hoàng Phan Vũ Đặng Bùi Đỗ Hồ Ngô Dương Lý Đinh Mai Trịnh Lương Hà".split(" ");
+const middleNames = "Thị Văn Hữu Thanh Ngọc Minh Quang Xuân Đức Kim Thúy Hồng Công Bá Gia Diệu Như".split(" ");
 const givenNames =
-  "An Bình Cúc Dung Giang Hạnh Hòa Khánh Lan Liên Mơ Nga Oanh Phúc Quế Sen Tâm Uyên Vân Xoan Yến Thảo Trúc".split(
-    " ",
-  );
+  "An Bình Cúc Dung Giang Hạnh Hòa Khánh Lan Liên Mơ Nga Oanh Phúc Quế Sen Tâm Uyên Vân Xoan Yến Thảo Trúc".split(" ");
 
 /**
  * Every invented name ends in this word ("sample"), as in the demo, so that it is no real person's

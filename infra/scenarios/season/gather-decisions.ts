@@ -1,13 +1,13 @@
 import * as z from "zod";
+import { VerifyRecordOutput } from "../../../schemas/audit/verification.ts";
 import { listAwardNames } from "../../../schemas/catalogue/award-names.ts";
 import { awards, isAwardCode, type AwardCode } from "../../../schemas/catalogue/awards.ts";
-import { VerifyRecordOutput } from "../../../schemas/audit/verification.ts";
-import { signedInBrowser, pollUntil } from "../demo/browser.ts";
 import { verifyOnRunningHost } from "../../local/host/verification-host.ts";
+import { signedInBrowser, pollUntil } from "../demo/browser.ts";
+import { fetchWithRetry } from "../demo/fetch-with-retry.ts";
 import type { AwardFigure } from "./award-table.ts";
 import { nationalUsers } from "./clusters.ts";
 import { seasonRounds, type PlannedNomination } from "./plan-season.ts";
-import { fetchWithRetry } from "../demo/fetch-with-retry.ts";
 
 /** A published decision, with its PDF and its verification result. */
 type FoundDecision = {
@@ -28,10 +28,7 @@ const PublishedDecision = z.object({
 });
 
 /** Waits until `expected` decisions are published, then downloads and verifies each. */
-export const gatherDecisions = async (
-  baseUrl: string,
-  expected: number,
-): Promise<FoundDecision[]> => {
+export const gatherDecisions = async (baseUrl: string, expected: number): Promise<FoundDecision[]> => {
   const desk = await signedInBrowser(baseUrl, nationalUsers.desk);
   const listDecisionPaths = async () => {
     const pages: string[] = [];
@@ -51,8 +48,7 @@ export const gatherDecisions = async (
     for (const path of paths) {
       const { links } = await desk.open(path);
       const verify = links.map(({ href }) => new URL(href).pathname).find(isVerifyPath);
-      const decision =
-        verify === undefined ? undefined : await fetchPublishedDecision(baseUrl, verify);
+      const decision = verify === undefined ? undefined : await fetchPublishedDecision(baseUrl, verify);
       if (decision?.state === "published") issued.push(decision);
     }
     return issued.length >= expected ? issued : undefined;
@@ -101,9 +97,7 @@ export const findAwardInSubject = (subject: string): AwardCode => {
 };
 
 const verifyDecision = async (baseUrl: string, decisionNumber: string): Promise<string[]> => {
-  const output = VerifyRecordOutput.parse(
-    await verifyOnRunningHost(baseUrl, { asked: decisionNumber }),
-  );
+  const output = VerifyRecordOutput.parse(await verifyOnRunningHost(baseUrl, { asked: decisionNumber }));
   if (output.outcome !== "fits" && output.outcome !== "differs") return [output.outcome];
   return output.checks.flatMap(({ differences }) => differences);
 };
@@ -114,9 +108,7 @@ export const compareAwardeesWithPlan = (
   nominations: readonly PlannedNomination[],
 ): { readonly figures: AwardFigure[]; readonly unexpected: string[] } => {
   const keyOf = (award: string, name: string) => `${award} ${name}`;
-  const unmatched = new Map(
-    nominations.map((nomination) => [keyOf(nomination.award, nomination.name), nomination]),
-  );
+  const unmatched = new Map(nominations.map((nomination) => [keyOf(nomination.award, nomination.name), nomination]));
   const unexpected: string[] = [];
   const found: PlannedNomination[] = [];
   for (const { award, names } of decisions) {

@@ -68,17 +68,13 @@ export type SeasonPlan = {
 const unitAwards: readonly AwardCode[] = seasonRounds[0]?.awards ?? [];
 
 /** Plans one nomination for each award in the figures. Deterministic. */
-export const planSeason = (
-  figures: readonly AwardFigure[],
-  groups: EmulationGroups,
-): SeasonPlan => {
+export const planSeason = (figures: readonly AwardFigure[], groups: EmulationGroups): SeasonPlan => {
   const alliances = groups.clusters.flatMap(({ members }) => members);
   const units: Nominator[] = [];
   const cooperatives: Nominator[] = [];
   const newUnit = () => append(units, sampleUnit(units.length + 1));
   const newCooperative = (province?: string) => {
-    const homeProvince =
-      province ?? alliances[cooperatives.length % alliances.length]?.province ?? "";
+    const homeProvince = province ?? alliances[cooperatives.length % alliances.length]?.province ?? "";
     return append(cooperatives, sampleCooperative(cooperatives.length + 1, homeProvince));
   };
 
@@ -130,17 +126,10 @@ type NominatorFactory = {
  * Spreads the flags evenly over blocks and clusters. A cluster's first flag goes to its leading
  * alliance.
  */
-const chooseFlagNominees = (
-  count: number,
-  { clusters, blocks }: EmulationGroups,
-  factory: NominatorFactory,
-) => {
+const chooseFlagNominees = (count: number, { clusters, blocks }: EmulationGroups, factory: NominatorFactory) => {
   const bodies = blocks + clusters.length;
-  const shareOf = (body: number) =>
-    Math.floor((count * (body + 1)) / bodies) - Math.floor((count * body) / bodies);
-  const ofBlocks = Array.from({ length: blocks }, (_, body) =>
-    repeat(shareOf(body), () => factory.newUnit()),
-  );
+  const shareOf = (body: number) => Math.floor((count * (body + 1)) / bodies) - Math.floor((count * body) / bodies);
+  const ofBlocks = Array.from({ length: blocks }, (_, body) => repeat(shareOf(body), () => factory.newUnit()));
   const ofClusters = clusters.map(({ members }, index) =>
     repeat(shareOf(blocks + index), (position) => {
       const member = members[position % members.length] ?? members[0];

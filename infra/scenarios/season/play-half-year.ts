@@ -1,5 +1,7 @@
 import { countSentForms } from "../demo/browser.ts";
 import { waitForEmailedLinks } from "../demo/mailbox.ts";
+import { requiredSampleDocuments } from "../demo/sample-documents.ts";
+import { forEachConcurrently, type ScenarioContext } from "../demo/scenario.ts";
 import {
   draftNomination,
   waitForFileChecks,
@@ -7,18 +9,11 @@ import {
   type NominationInput,
   uploadFiles,
 } from "../demo/steps/nominate.ts";
-import { requiredSampleDocuments } from "../demo/sample-documents.ts";
-import { forEachConcurrently, type ScenarioContext } from "../demo/scenario.ts";
 import { reviewAll } from "../demo/steps/reviews.ts";
 import { signByLink } from "../demo/steps/sign.ts";
 import { castByLink, openSession } from "../demo/steps/vote.ts";
 import { allianceUsers, type EmulationGroups, nationalUsers } from "./clusters.ts";
-import {
-  seasonRounds,
-  type PlannedNomination,
-  type SeasonRound,
-  type SeasonPlan,
-} from "./plan-season.ts";
+import { seasonRounds, type PlannedNomination, type SeasonRound, type SeasonPlan } from "./plan-season.ts";
 import type { StopStage } from "./season-options.ts";
 
 type HalfYearCounts = {
@@ -65,18 +60,14 @@ export const playHalfYear = async (
 
   // Run the steps in phases, so that few functions are active and loaded at a time.
   await scene("officers", "2021-04-05T08:30", `${nominations.length} dossiers are written`, () =>
-    forEachConcurrently(concurrency, nominations, (planned) =>
-      draftNomination(baseUrl, toNominationInput(planned)),
-    ),
+    forEachConcurrently(concurrency, nominations, (planned) => draftNomination(baseUrl, toNominationInput(planned))),
   );
   await scene("officers", "2021-04-05T10:00", "their papers are sent", async () => {
     const uploadArgs = (planned: PlannedNomination) => {
       const { officer, files } = toNominationInput(planned);
       return [baseUrl, planned.id, officer, files] as const;
     };
-    await forEachConcurrently(concurrency, nominations, (planned) =>
-      uploadFiles(...uploadArgs(planned)),
-    );
+    await forEachConcurrently(concurrency, nominations, (planned) => uploadFiles(...uploadArgs(planned)));
     // Poll afterwards and one at a time: concurrent polling would slow the checks down.
     for (const planned of nominations) await waitForFileChecks(...uploadArgs(planned));
   });
@@ -96,46 +87,35 @@ export const playHalfYear = async (
       ).length,
     }))
     .filter(({ waiting }) => waiting > 0);
-  await scene(
-    "reviewers",
-    "2021-04-05T14:00",
-    `${appraised.length} provinces appraise`,
-    async () => {
-      await forEachConcurrently(concurrency, appraised, ({ address, waiting }) =>
-        reviewAll(baseUrl, address, waiting, { answer: "approve" }),
-      );
-    },
-  );
+  await scene("reviewers", "2021-04-05T14:00", `${appraised.length} provinces appraise`, async () => {
+    await forEachConcurrently(concurrency, appraised, ({ address, waiting }) =>
+      reviewAll(baseUrl, address, waiting, { answer: "approve" }),
+    );
+  });
 
   const votes = clusters.flatMap((cluster) => {
     const provinces = new Set(cluster.members.map(({ province }) => province));
     const flags = nominations.filter(
-      ({ award, nominator }) =>
-        award === "FLAG_VCA" && nominator.kind !== "unit" && provinces.has(nominator.province),
+      ({ award, nominator }) => award === "FLAG_VCA" && nominator.kind !== "unit" && provinces.has(nominator.province),
     );
     return flags.length === 0 ? [] : [{ cluster, flags }];
   });
-  await scene(
-    "clusters",
-    "2021-04-05T16:00",
-    `${votes.length} clusters open their votes`,
-    async () => {
-      await forEachConcurrently(concurrency, votes, async ({ cluster, flags }) => {
-        const [leader] = cluster.members;
-        if (!leader) return;
-        await openSession(baseUrl, {
-          opener: allianceUsers(leader).voter,
-          season: clusterRound,
-          body: "cluster",
-          title: clusterTitle(cluster.name),
-          candidates: flags.map(({ name }) => name),
-          date: "2021-04-09",
-          time: "17:00",
-          note: "",
-        });
+  await scene("clusters", "2021-04-05T16:00", `${votes.length} clusters open their votes`, async () => {
+    await forEachConcurrently(concurrency, votes, async ({ cluster, flags }) => {
+      const [leader] = cluster.members;
+      if (!leader) return;
+      await openSession(baseUrl, {
+        opener: allianceUsers(leader).voter,
+        season: clusterRound,
+        body: "cluster",
+        title: clusterTitle(cluster.name),
+        candidates: flags.map(({ name }) => name),
+        date: "2021-04-09",
+        time: "17:00",
+        note: "",
       });
-    },
-  );
+    });
+  });
   await scene("clusters", "2021-04-06T08:00", "the clusters vote", async () => {
     for (const { cluster, flags } of votes) {
       // A member whose province has every nominee on the list may not vote and gets no ballot.
@@ -156,69 +136,48 @@ export const playHalfYear = async (
   });
 
   const lists = seasonRounds.flatMap((round) => splitIntoCouncilLists(round, nominations));
-  await scene(
-    "desk (sessions)",
-    "2021-04-06T14:00",
-    `the desk opens ${lists.length} sessions`,
-    async () => {
-      const remaining = new Set(nominations);
-      for (const { round, title, size } of lists) {
-        const roundNominations = [...remaining]
-          .filter(({ roundId }) => roundId === round.id)
-          .sort(byAward(round));
-        let chosen: readonly PlannedNomination[] = [];
-        await openSession(baseUrl, {
-          opener: nationalUsers.desk,
-          season: round.id,
-          body: "council",
-          title,
-          candidates: [],
-          choose: (offered) => {
-            const offeredIds = new Set(offered);
-            const available = roundNominations.filter(({ id }) => offeredIds.has(id));
-            chosen = available.slice(0, size);
-            const isComplete =
-              available.length >= Math.min(roundNominations.length, maxNomineesPerSession);
-            return isComplete ? chosen.map(({ id }) => id) : undefined;
-          },
-          date: "2021-04-12",
-          time: "17:00",
-          note: "",
-        });
-        for (const nomination of chosen) remaining.delete(nomination);
-        decisions += new Set(chosen.map(({ award }) => award)).size;
-      }
-    },
-  );
+  await scene("desk (sessions)", "2021-04-06T14:00", `the desk opens ${lists.length} sessions`, async () => {
+    const remaining = new Set(nominations);
+    for (const { round, title, size } of lists) {
+      const roundNominations = [...remaining].filter(({ roundId }) => roundId === round.id).sort(byAward(round));
+      let chosen: readonly PlannedNomination[] = [];
+      await openSession(baseUrl, {
+        opener: nationalUsers.desk,
+        season: round.id,
+        body: "council",
+        title,
+        candidates: [],
+        choose: (offered) => {
+          const offeredIds = new Set(offered);
+          const available = roundNominations.filter(({ id }) => offeredIds.has(id));
+          chosen = available.slice(0, size);
+          const isComplete = available.length >= Math.min(roundNominations.length, maxNomineesPerSession);
+          return isComplete ? chosen.map(({ id }) => id) : undefined;
+        },
+        date: "2021-04-12",
+        time: "17:00",
+        note: "",
+      });
+      for (const nomination of chosen) remaining.delete(nomination);
+      decisions += new Set(chosen.map(({ award }) => award)).size;
+    }
+  });
   if (until === "council") return { ballots, decisions, forms };
 
-  await scene("council", "2021-04-06T16:00", "the council votes", () =>
-    vote(nationalUsers.council, lists.length),
-  );
+  await scene("council", "2021-04-06T16:00", "the council votes", () => vote(nationalUsers.council, lists.length));
   if (until === "signature") return { ballots, decisions, forms };
 
-  await scene(
-    "chairman",
-    "2021-04-07T08:30",
-    `the chairman signs ${decisions} decisions`,
-    async () => {
-      const links = await waitForEmailedLinks(baseUrl, nationalUsers.chairman, "sign", decisions);
-      // Sequential, like one chairman: each page loads a whole rendered decision.
-      for (const link of links) await signByLink(baseUrl, link);
-    },
-  );
+  await scene("chairman", "2021-04-07T08:30", `the chairman signs ${decisions} decisions`, async () => {
+    const links = await waitForEmailedLinks(baseUrl, nationalUsers.chairman, "sign", decisions);
+    // Sequential, like one chairman: each page loads a whole rendered decision.
+    for (const link of links) await signByLink(baseUrl, link);
+  });
   // A workflow that was throttled while closing a nomination retries after some virtual minutes.
   await playScene("2021-04-07T10:00", "the last workflows end", () => Promise.resolve());
   return { ballots, decisions, forms };
 };
 
-const toNominationInput = ({
-  roundId,
-  award,
-  nominator,
-  person,
-  name,
-}: PlannedNomination): NominationInput => ({
+const toNominationInput = ({ roundId, award, nominator, person, name }: PlannedNomination): NominationInput => ({
   name,
   officer: nominator.officer,
   season: roundId,
@@ -232,10 +191,7 @@ const toNominationInput = ({
 /** The nominees of one council session. Each award on the list leads to a decision. */
 type CouncilList = { readonly round: SeasonRound; readonly title: string; readonly size: number };
 
-const splitIntoCouncilLists = (
-  round: SeasonRound,
-  nominations: readonly PlannedNomination[],
-): CouncilList[] => {
+const splitIntoCouncilLists = (round: SeasonRound, nominations: readonly PlannedNomination[]): CouncilList[] => {
   const nominees = nominations.filter(({ roundId }) => roundId === round.id).length;
   const parts = Math.ceil(nominees / maxNomineesPerSession);
   return Array.from({ length: parts }, (_, index) => ({

@@ -3,22 +3,13 @@ import { publishedAwardCounts } from "../../../schemas/catalogue/reports/publish
 import { exitIfHelpAsked } from "../../command-help.ts";
 import { inDataFolder, startCommandLine, workFolder } from "../../installation.ts";
 import { describeError } from "../../local/errors.ts";
-import {
-  assertDataFolderWritable,
-  assertWritable,
-} from "../../local/host/data-folder/writable-folder.ts";
+import { assertDataFolderWritable, assertWritable } from "../../local/host/data-folder/writable-folder.ts";
 import type { CompletedScene } from "../demo/scenario.ts";
+import { formatAwardTable, scaleFigures, findTotalMismatches } from "./award-table.ts";
 import { formatComparisons } from "./provinces/figures.ts";
 import { provinceCases, runProvinces } from "./provinces/run-provinces.ts";
-import { formatAwardTable, scaleFigures, findTotalMismatches } from "./award-table.ts";
+import { type CountName, countNames, runSeason, runSeasonUntil, type SeasonResult } from "./run-season.ts";
 import { emptySeasonFolder, parseSeasonOptions, type StopStage } from "./season-options.ts";
-import {
-  type CountName,
-  countNames,
-  runSeason,
-  runSeasonUntil,
-  type SeasonResult,
-} from "./run-season.ts";
 
 /** The year under which the catalogue lists the half-year's published figures. */
 const publishedYear = 2021;
@@ -73,9 +64,7 @@ const playSeason = async (): Promise<number> => {
       print(`${at}  ${what} (${(milliseconds / 1000).toFixed(1)} s)`);
     },
   };
-  const { result, lines } = await (isNational
-    ? playNational(run, scale, until)
-    : playProvinces(run));
+  const { result, lines } = await (isNational ? playNational(run, scale, until) : playProvinces(run));
   console.log(json ? JSON.stringify({ season, scale, ...result }) : lines.join("\n"));
   for (const fault of result.faults) console.error(`suy-ton: ${fault}`);
   return result.exact === false ? 1 : 0;
@@ -92,11 +81,7 @@ const playNational = async (run: Run, scale: number, until?: StopStage): Promise
   return { result, lines: formatResult(result) };
 };
 
-const describeStop = (
-  run: Run,
-  until: StopStage,
-  users: Readonly<Record<string, string>>,
-): Outcome => {
+const describeStop = (run: Run, until: StopStage, users: Readonly<Record<string, string>>): Outcome => {
   const result = { until, users, command: inDataFolder(run.dataDir, startCommandLine), faults: [] };
   const lines = [
     "",
@@ -126,8 +111,7 @@ const countLabels: Readonly<Record<CountName, string>> = {
   peakMegabytes: "MB peak memory, host and database",
 };
 
-const formatCount = (count: number, label: string): string =>
-  `${String(count).padStart(8)}  ${label}`;
+const formatCount = (count: number, label: string): string => `${String(count).padStart(8)}  ${label}`;
 
 /** Formats a season's result for the terminal: the award table, the counts and the verdict. */
 const formatResult = (result: SeasonResult): string[] => [
@@ -136,18 +120,11 @@ const formatResult = (result: SeasonResult): string[] => [
   "",
   ...countNames.map((name) => formatCount(result.counted[name], countLabels[name])),
   "",
-  ...Object.entries(result.forms).map(([role, count]) =>
-    formatCount(count, `forms sent by the ${role}`),
-  ),
-  formatCount(
-    result.longestMail.words,
-    `words in the longest email, “${result.longestMail.subject}”`,
-  ),
+  ...Object.entries(result.forms).map(([role, count]) => formatCount(count, `forms sent by the ${role}`)),
+  formatCount(result.longestMail.words, `words in the longest email, “${result.longestMail.subject}”`),
   "",
   `Decisions, and the report on them: ${out}`,
-  result.exact
-    ? "Every award was granted exactly as often as the source says."
-    : "This is not what the source says.",
+  result.exact ? "Every award was granted exactly as often as the source says." : "This is not what the source says.",
 ];
 
 exitIfHelpAsked("season");

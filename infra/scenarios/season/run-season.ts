@@ -1,13 +1,8 @@
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { createScenarioContext, type CompletedScene } from "../demo/scenario.ts";
 import { signedInBrowser } from "../demo/browser.ts";
-import {
-  type AwardFigure,
-  compareAwards,
-  type AwardComparison,
-  matchesSource,
-} from "./award-table.ts";
+import { createScenarioContext, type CompletedScene } from "../demo/scenario.ts";
+import { type AwardFigure, compareAwards, type AwardComparison, matchesSource } from "./award-table.ts";
 import { allianceUsers, loadGroupsOf2021, nationalUsers } from "./clusters.ts";
 import { compareAwardeesWithPlan, gatherDecisions } from "./gather-decisions.ts";
 import { planSeason } from "./plan-season.ts";
@@ -74,8 +69,7 @@ const startSeason = async (run: Omit<SeasonRunOptions, "out">) => {
       run.onScene(scene);
     },
   });
-  const guard = <T>(work: Promise<T>): Promise<T> =>
-    Promise.race([work, host.failure, rejectOnAbort(run.signal)]);
+  const guard = <T>(work: Promise<T>): Promise<T> => Promise.race([work, host.failure, rejectOnAbort(run.signal)]);
   const play = async (until?: StopStage) => {
     run.onReady(host.url);
     await guard(loadRegistry(host.url, buildSeasonRegistry(plan, groups)));
@@ -114,16 +108,13 @@ export const runSeason = async (run: SeasonRunOptions): Promise<SeasonResult> =>
 
   rmSync(run.out, { recursive: true, force: true });
   mkdirSync(run.out, { recursive: true });
-  for (const { number, pdf } of decisions)
-    writeFileSync(join(run.out, decisionFileName(number)), pdf);
+  for (const { number, pdf } of decisions) writeFileSync(join(run.out, decisionFileName(number)), pdf);
   writeFileSync(join(run.out, "bao-cao-6-thang.docx"), report);
   const { figures: granted, unexpected } = compareAwardeesWithPlan(decisions, plan.nominations);
   const awards = compareAwards(run.figures, granted);
   const faults = [
     ...unexpected.map((name) => `${name}: granted and not nominated`),
-    ...decisions.flatMap(({ number, faults: found }) =>
-      found.map((fault) => `${number}: ${fault}`),
-    ),
+    ...decisions.flatMap(({ number, faults: found }) => found.map((fault) => `${number}: ${fault}`)),
     ...count.failed.map((execution) => `execution ${execution}`),
   ];
   return {

@@ -1,11 +1,11 @@
 import * as z from "zod";
 import { createAwsCaller } from "../../local/aws-call.ts";
-import { loadBaseRegistry } from "../demo/start-demo.ts";
 import { measurePeakMegabytes } from "../../local/emulators/dynamodb/processes.ts";
+import { describeError } from "../../local/errors.ts";
 import { routeUncaughtErrors } from "../../local/host/functions/guard-process.ts";
 import { type Host, startHost } from "../../local/host/host.ts";
 import { machineArn } from "../../local/host/local-config.ts";
-import { describeError } from "../../local/errors.ts";
+import { loadBaseRegistry } from "../demo/start-demo.ts";
 import { HostRequest, type HostCount, type HostMessage } from "./start-season-host.ts";
 
 /**
@@ -59,8 +59,7 @@ const count = async (host: Host): Promise<HostCount> => {
     failed: executions
       .filter(({ status }) => status !== "SUCCEEDED")
       .map(
-        ({ machine, name, status, currentState }) =>
-          `${name} of ${machine} is ${status} in state "${currentState}"`,
+        ({ machine, name, status, currentState }) => `${name} of ${machine} is ${status} in state "${currentState}"`,
       ),
   };
 };
@@ -116,5 +115,4 @@ const countTransitions = async (host: Host): Promise<number> => {
   return entered;
 };
 
-const executionArnPrefix = (machine: string) =>
-  machineArn("any").replace(/:stateMachine:.*$/, `:execution:${machine}`);
+const executionArnPrefix = (machine: string) => machineArn("any").replace(/:stateMachine:.*$/, `:execution:${machine}`);

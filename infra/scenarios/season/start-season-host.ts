@@ -2,8 +2,8 @@ import { fork, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import * as z from "zod";
 import { scriptPath } from "../../installation.ts";
-import { hasProcessGroups } from "../../signals.js";
 import { StartFailure } from "../../local/errors.ts";
+import { hasProcessGroups } from "../../signals.js";
 
 /** A handle on the child process that hosts a simulated season. */
 type SeasonHost = AsyncDisposable & {
@@ -16,20 +16,13 @@ type SeasonHost = AsyncDisposable & {
 type SeasonHostOptions = { readonly dataDir: string; readonly clockStart: string };
 
 /** The heap limits of `npm start`. */
-const heapOptions = [
-  "--max-old-space-size=640",
-  "--max-semi-space-size=32",
-  "--heap-growing-percent=200",
-];
+const heapOptions = ["--max-old-space-size=640", "--max-semi-space-size=32", "--heap-growing-percent=200"];
 
 /**
  * Starts a season's host in a child process and waits until it is ready. Disposing the result stops
  * it.
  */
-export const startSeasonHost = async ({
-  dataDir,
-  clockStart,
-}: SeasonHostOptions): Promise<SeasonHost> => {
+export const startSeasonHost = async ({ dataDir, clockStart }: SeasonHostOptions): Promise<SeasonHost> => {
   const child = fork(
     scriptPath("infra/scenarios/season/season-host"),
     [dataDir, clockStart],

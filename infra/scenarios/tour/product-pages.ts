@@ -41,18 +41,11 @@ export function finishesStep(
 }
 
 /** Adds the tour's bar to a product page, and selects the sample answer on the run's own forms. */
-export function addTourToPage(
-  request: IncomingMessage,
-  reply: Reply,
-  run: TourRun,
-  step: StepName | undefined,
-): Reply {
+export function addTourToPage(request: IncomingMessage, reply: Reply, run: TourRun, step: StepName | undefined): Reply {
   if (reply.headers["content-type"]?.startsWith("text/html") !== true) return reply;
   const html = reply.body.toString();
   const radio =
-    request.method === "GET" && run.mode === "on"
-      ? findSampleAnswer(pathOf(request), html, run)
-      : undefined;
+    request.method === "GET" && run.mode === "on" ? findSampleAnswer(pathOf(request), html, run) : undefined;
   const bar = renderTourBar(readLanguage(request), step);
   return {
     ...reply,

@@ -32,11 +32,7 @@ export async function findStepMail(
   if (step === undefined || !nomination || nomination.state === "draft") return undefined;
   const mails = await fetchEmailsTo(baseUrl, actors[step], { limit: 100 });
   const kind = step === "submit" ? undefined : linkKinds[step];
-  const isAbout = async ({
-    mailId = "",
-    at,
-    link,
-  }: StepMail & { readonly mailId?: string | undefined }) => {
+  const isAbout = async ({ mailId = "", at, link }: StepMail & { readonly mailId?: string | undefined }) => {
     if (kind === undefined) return mailId.includes(run.nominationId) && at >= nomination.since;
     if (link === undefined) return false;
     // A reviewer has one email for all their dossiers.

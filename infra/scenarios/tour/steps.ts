@@ -2,17 +2,17 @@ import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { Host } from "../../local/host/host-types.ts";
 import { createBrowser, pollUntil, signedInBrowser } from "../demo/browser.ts";
 import { demoUsers } from "../demo/demo-users.ts";
+import { crossCheckByMail } from "../demo/score.ts";
 import { submitNomination } from "../demo/steps/nominate.ts";
 import { reviewByLink } from "../demo/steps/reviews.ts";
-import { crossCheckByMail } from "../demo/score.ts";
 import { draftDecision, signByLink } from "../demo/steps/sign.ts";
+import { issueSubmissionByMail } from "../demo/steps/submission.ts";
 import { castByLink, castByMail, closeSession, openSession } from "../demo/steps/vote.ts";
 import { actors, type Progress, readProgress, type StepName, waitForNextStep } from "./progress.ts";
 import { findStepMail, tourSessionId } from "./step-mail.ts";
 import { correctTourDossier, draftTourDossier } from "./tour-dossier.ts";
 import { tourAward, tourNomineeId, tourPath, type TourRun } from "./tour-run.ts";
 import { closeTourSeason, findTourYear } from "./tour-season.ts";
-import { issueSubmissionByMail } from "../demo/steps/submission.ts";
 
 /* Everything here goes through the product's own pages and emailed links, as other people would. */
 
@@ -28,16 +28,11 @@ const votes = {
 const isVote = (step: StepName): step is keyof typeof votes => step in votes;
 
 /** Does what others do before the visitor's turn, and returns the page of the task. Idempotent. */
-export async function prepareStep(
-  host: Host,
-  run: TourRun,
-  progress: Progress,
-): Promise<string | undefined> {
+export async function prepareStep(host: Host, run: TourRun, progress: Progress): Promise<string | undefined> {
   const { step, nomination } = progress;
   if (step === undefined) return undefined;
   if (step === "submit" || !nomination) {
-    if (nomination?.state === "returned")
-      await correctTourDossier(host, run, nomination.returnReasons);
+    if (nomination?.state === "returned") await correctTourDossier(host, run, nomination.returnReasons);
     else await draftTourDossier(host, run);
     return `/nominations/${run.nominationId}/submit`;
   }
@@ -46,8 +41,7 @@ export async function prepareStep(
     const nominee = { id: tourNomineeId, name: run.nominationId, province: "Gia Lai" };
     await crossCheckByMail(host.url, nominee);
   }
-  if (step === "province-review" || step === "appraisal")
-    return findReviewPath(host, run, progress, actors[step]);
+  if (step === "province-review" || step === "appraisal") return findReviewPath(host, run, progress, actors[step]);
   if (step === "cluster-vote") {
     // Any number will do that no other run of this province has used.
     const number = String((Number.parseInt(run.seasonId.slice(-4), 16) % 9000) + 1000);

@@ -1,13 +1,9 @@
 import { PDFDocument } from "pdf-lib";
 import type { ReturnReason } from "../../../schemas/nominations/nomination.ts";
 import type { Host } from "../../local/host/host-types.ts";
-import {
-  draftNomination,
-  type NominationInput,
-  uploadAndWaitForChecks,
-} from "../demo/steps/nominate.ts";
 import { buildNominationInput, readDemoNominees } from "../demo/nominees.ts";
 import { type DossierFile, readSampleDossier } from "../demo/sample-documents.ts";
+import { draftNomination, type NominationInput, uploadAndWaitForChecks } from "../demo/steps/nominate.ts";
 import { tourAward, tourNomineeId, type TourRun } from "./tour-run.ts";
 import { openTourSeason } from "./tour-season.ts";
 
@@ -32,15 +28,10 @@ export async function draftTourDossier(host: Host, run: TourRun): Promise<void> 
 }
 
 /** Sends a new copy of each PDF that the reviewer asked about. Other requests stay open. */
-export async function correctTourDossier(
-  host: Host,
-  run: TourRun,
-  reasons: readonly ReturnReason[],
-): Promise<void> {
+export async function correctTourDossier(host: Host, run: TourRun, reasons: readonly ReturnReason[]): Promise<void> {
   const { officer, files } = buildTourDossier(run.seasonId);
   const asked = files.filter(
-    ({ slot, mediaType }) =>
-      mediaType === "application/pdf" && reasons.some((reason) => reason.slot === slot),
+    ({ slot, mediaType }) => mediaType === "application/pdf" && reasons.some((reason) => reason.slot === slot),
   );
   const copies = await Promise.all(asked.map(markAsCorrected));
   await uploadAndWaitForChecks(host.url, run.nominationId, officer, copies);

@@ -23,10 +23,7 @@ export type TourRun = {
   readonly nominationId: string;
 };
 
-export function createRun(
-  secret = randomBytes(16).toString("hex"),
-  mode: TourRun["mode"] = "on",
-): TourRun {
+export function createRun(secret = randomBytes(16).toString("hex"), mode: TourRun["mode"] = "on"): TourRun {
   const code = createHash("sha256").update(secret).digest("hex").slice(0, 6);
   const seasonId = tourSeasonPrefix + code;
   return {
@@ -38,11 +35,8 @@ export function createRun(
 }
 
 export function readRun(request: IncomingMessage): TourRun | undefined {
-  const [, secret, mode] =
-    /^([\da-f]{32})\.(on|aside|off)$/.exec(readCookie(request, "tour")) ?? [];
-  return secret === undefined
-    ? undefined
-    : createRun(secret, mode === "on" || mode === "aside" ? mode : "off");
+  const [, secret, mode] = /^([\da-f]{32})\.(on|aside|off)$/.exec(readCookie(request, "tour")) ?? [];
+  return secret === undefined ? undefined : createRun(secret, mode === "on" || mode === "aside" ? mode : "off");
 }
 
 export const runCookie = ({ secret, mode }: TourRun): string =>

@@ -2,10 +2,10 @@ import * as z from "zod";
 import { dayBefore, toLocalDate } from "../../../schemas/values/dates.ts";
 import type { Host } from "../../local/host/host-types.ts";
 import { signedInBrowser } from "../demo/browser.ts";
+import { demoUsers } from "../demo/demo-users.ts";
 import { uploadScoringScale } from "../demo/score.ts";
 import { actors } from "./progress.ts";
 import { tourAward, tourSeasonPrefix, type TourRun } from "./tour-run.ts";
-import { demoUsers } from "../demo/demo-users.ts";
 
 const flagsPerCluster = 3;
 
@@ -28,15 +28,12 @@ const Sessions = z.object({ items: z.array(z.object({ body: z.string() })) });
 /** Returns the year of the run's season, or for a new run one in which the cluster has a flag left. */
 export async function findTourYear({ url }: Host, run: TourRun): Promise<number> {
   const { html } = await (await signedInBrowser(url, actors.submit)).open("/api/v1/seasons");
-  const runs = Seasons.parse(JSON.parse(html)).items.filter(({ id }) =>
-    id.startsWith(tourSeasonPrefix),
-  );
+  const runs = Seasons.parse(JSON.parse(html)).items.filter(({ id }) => id.startsWith(tourSeasonPrefix));
   if (runs.length === 0 && !(await hasClusterVote(url))) return demoYear;
   const year =
     runs.find(({ id }) => id === run.seasonId)?.year ??
     earlierYears[runs.filter((one) => one.year !== demoYear).length];
-  if (year === undefined)
-    throw new Error(`All ${runs.length} tours of this demo are used: choose a new DATA_DIR`);
+  if (year === undefined) throw new Error(`All ${runs.length} tours of this demo are used: choose a new DATA_DIR`);
   return year;
 }
 
@@ -80,8 +77,6 @@ const buildCluster = (year: number) => ({
   id: "tay-nguyen",
   name: "Cụm thi đua Liên minh HTX 5 tỉnh Tây Nguyên",
   year,
-  members: ["kon-tum", "gia-lai", "dak-lak", "dak-nong", "lam-dong"].map(
-    (province) => `lien-minh-htx-${province}`,
-  ),
+  members: ["kon-tum", "gia-lai", "dak-lak", "dak-nong", "lam-dong"].map((province) => `lien-minh-htx-${province}`),
   leader: "lien-minh-htx-gia-lai",
 });

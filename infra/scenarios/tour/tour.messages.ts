@@ -92,10 +92,7 @@ const vi = {
     title: "Bước này chưa làm xong",
     lead: "Hồ sơ vẫn còn nguyên. Hãy thử lại, hoặc bắt đầu lại. Nguyên nhân:",
   },
-  stalled: [
-    "Tìm một hồ sơ đang vướng",
-    "Với vai người quản trị: ai đang giữ, vì sao phải chờ. Đồng hồ chạy tới 11/10",
-  ],
+  stalled: ["Tìm một hồ sơ đang vướng", "Với vai người quản trị: ai đang giữ, vì sao phải chờ. Đồng hồ chạy tới 11/10"],
   explore: ["Tự khám phá", "Đăng nhập với vai bất kỳ ai"],
   mailbox: ["Hộp thư", "Mọi thư đã gửi"],
   otherLanguage: "English",
@@ -197,10 +194,7 @@ const en: typeof vi = {
     title: "This step did not finish",
     lead: "Nothing is lost. Try again, or start again. The cause:",
   },
-  stalled: [
-    "Trace a stalled dossier",
-    "As administrator: who has it, and why. Moves the clock on to 11 October",
-  ],
+  stalled: ["Trace a stalled dossier", "As administrator: who has it, and why. Moves the clock on to 11 October"],
   explore: ["Explore freely", "Sign in as anyone"],
   mailbox: ["Mailbox", "Every email sent"],
   otherLanguage: "Tiếng Việt",

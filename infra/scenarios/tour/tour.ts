@@ -1,10 +1,10 @@
 import type { IncomingMessage } from "node:http";
 import { describeError } from "../../local/errors.ts";
-import type { Host, HostExtension } from "../../local/host/host-types.ts";
 import { readLimitedBody } from "../../local/host/gateway/limited-body.ts";
 import { problemReply } from "../../local/host/gateway/problem.ts";
 import { type Reply, seeOther } from "../../local/host/gateway/reply.ts";
 import { readCookie, readLanguage } from "../../local/host/gateway/request-language.ts";
+import type { Host, HostExtension } from "../../local/host/host-types.ts";
 import { closeBrowsers, createBrowser, signedInBrowser } from "../demo/browser.ts";
 import { demoUsers } from "../demo/demo-users.ts";
 import { advanceClockTo } from "../demo/scenario.ts";
@@ -61,11 +61,7 @@ export function createTour(host: Host): HostExtension {
     const form = new URLSearchParams((await readLimitedBody(request))?.toString());
     const action = form.get("action") ?? "";
     const run = createRun(action === "restart" ? undefined : readRun(request)?.secret);
-    const goTo = async (
-      path: string,
-      signInAs?: string,
-      mode: TourRun["mode"] = "on",
-    ): Promise<Reply> => ({
+    const goTo = async (path: string, signInAs?: string, mode: TourRun["mode"] = "on"): Promise<Reply> => ({
       ...seeOther(path),
       cookies: [
         runCookie({ ...run, mode }),

@@ -4,12 +4,7 @@ import type { DeployedTrial } from "../../aws/trial/deployed-trial.ts";
 import { createBrowser, pollUntil, signedInBrowser } from "../demo/browser.ts";
 import { waitForPublishedDecision } from "../demo/collect-output.ts";
 import { requiredSampleDocuments } from "../demo/sample-documents.ts";
-import {
-  draftNomination,
-  submitNomination,
-  uploadFiles,
-  waitForFileChecks,
-} from "../demo/steps/nominate.ts";
+import { draftNomination, submitNomination, uploadFiles, waitForFileChecks } from "../demo/steps/nominate.ts";
 import { signByLink } from "../demo/steps/sign.ts";
 import { drawSubmission, sendAsScan } from "../demo/steps/submission.ts";
 import { castByLink, closeSession, openSession, type SessionPlan } from "../demo/steps/vote.ts";
@@ -46,36 +41,20 @@ export async function playTrial(run: TrialRun): Promise<{ path: string; pdf: Uin
   await step("Start the workflow", ["EditNominations", "OpenStage"], () =>
     waitForReviewTask(trial.url, reviewer.email, workflowStartMs),
   );
-  await step("Province reviews", ["EditNominations"], () =>
-    approveFromHome(trial, reviewer.email, id),
-  );
+  await step("Province reviews", ["EditNominations"], () => approveFromHome(trial, reviewer.email, id));
   await step("Province sends its submission", ["ManageReports", "CheckFile"], async () => {
     const browser = await signedInBrowser(trial.url, reviewer.email);
     const path = `/submissions?alliance=${reviewer.organisationId}&season=${seasonId}`;
     const input = { number: "101", signer: leader.name, dossiers: 1 };
     await sendAsScan(browser, await drawSubmission(browser, path, input), scanWait);
   });
-  const voting = [
-    "OpenStage",
-    "RunDeskActions",
-    "InviteVoters",
-    "CastBallot",
-    "RunSessions",
-  ] as const;
+  const voting = ["OpenStage", "RunDeskActions", "InviteVoters", "CastBallot", "RunSessions"] as const;
   const counting = ["TallySession", "AnnounceResult", "OpenStage"] as const;
-  await step("Cluster votes", voting, () =>
-    vote(run, { body: "cluster", opener: leader.email }, plan.voters),
-  );
-  await step("Desk appraises", [...counting, "EditNominations"], () =>
-    approveFromHome(trial, desk.email, id),
-  );
-  await step("Council votes", voting, () =>
-    vote(run, { body: "council", opener: desk.email }, trialCouncil),
-  );
-  const link = await step(
-    "Draft the decision",
-    [...counting, "DraftDecisions", "RequestSignature"],
-    () => waitForLink(trial, chairman.email, "sign", unit.name),
+  await step("Cluster votes", voting, () => vote(run, { body: "cluster", opener: leader.email }, plan.voters));
+  await step("Desk appraises", [...counting, "EditNominations"], () => approveFromHome(trial, desk.email, id));
+  await step("Council votes", voting, () => vote(run, { body: "council", opener: desk.email }, trialCouncil));
+  const link = await step("Draft the decision", [...counting, "DraftDecisions", "RequestSignature"], () =>
+    waitForLink(trial, chairman.email, "sign", unit.name),
   );
   await step("Chairman signs", ["SignDecision"], () => signByLink(trial.url, link));
   const { path } = await step("Issue the decision", ["IssueDecision", "PublishDecision"], () =>
@@ -103,9 +82,7 @@ async function submitDossier({ trial: { url }, plan, step }: TrialRun): Promise<
     }),
   );
   await step("Upload the papers", ["ReceiveFiles"], () => uploadFiles(url, id, officer, files));
-  await step("Scan the papers", ["CheckFile"], () =>
-    waitForFileChecks(url, id, officer, files, scanWait),
-  );
+  await step("Scan the papers", ["CheckFile"], () => waitForFileChecks(url, id, officer, files, scanWait));
   await step("Submit the dossier", ["EditNominations"], () => submitNomination(url, id, officer));
   return id;
 }
@@ -125,11 +102,7 @@ async function vote(
     note: "",
   });
   for (const { email } of voters)
-    await castByLink(
-      trial.url,
-      await waitForLink(trial, email, "ballot", plan.unit.name),
-      () => "agree",
-    );
+    await castByLink(trial.url, await waitForLink(trial, email, "ballot", plan.unit.name), () => "agree");
   await closeSession(trial.url, session.opener, id);
 }
 
@@ -152,8 +125,7 @@ export async function checkSes({ trial, plan, step }: TrialRun): Promise<void> {
     await send("bounce");
     const check = async () => {
       const bounced = await trial.listBounced();
-      if (bounced.includes(addressOf("success")))
-        throw new Error("SES did not deliver the first email");
+      if (bounced.includes(addressOf("success"))) throw new Error("SES did not deliver the first email");
       return bounced.includes(addressOf("bounce")) || undefined;
     };
     await pollUntil("the bounce to be recorded", check, pollIntervalMs);

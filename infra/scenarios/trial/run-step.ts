@@ -46,8 +46,7 @@ export function createStepRunner(trial: DeployedTrial, print: (line: string) => 
       if (!request.origin.startsWith(trial.url)) return;
       const path = parsePathSegments(new URL(request.path, trial.url).pathname);
       const match = findRoute(request.method, path ?? []);
-      suspects =
-        response.statusCode >= 500 && match.found === "route" ? [match.route.name] : functions;
+      suspects = response.statusCode >= 500 && match.found === "route" ? [match.route.name] : functions;
     };
     subscribe(responseChannel, onResponse);
     try {

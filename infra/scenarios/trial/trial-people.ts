@@ -52,8 +52,7 @@ export function waitForLink(
 /** The page succeeds only once the mail transport has accepted the email. */
 export async function requestCode(browser: SimulatedBrowser, email: string): Promise<BrowserPage> {
   const page = await browser.send(await browser.open("/sign-in"), postsTo("/sign-in"), { email });
-  if (page.status !== 200)
-    throw new Error(`Asking for the code of ${email} returned ${page.status}: ${page.text}`);
+  if (page.status !== 200) throw new Error(`Asking for the code of ${email} returned ${page.status}: ${page.text}`);
   return page;
 }
 
@@ -63,19 +62,14 @@ export async function signInByCode(trial: DeployedTrial, email: string): Promise
   const page = await requestCode(browser, email);
   const code = await waitForMail(trial, email, ({ text }) => /code=(\d{4}-\d{4})/u.exec(text)?.[1]);
   const home = await browser.send(page, postsTo("/sign-in/code"), { code });
-  if (home.status !== 200)
-    throw new Error(`Entering the code of ${email} returned ${home.status}: ${home.text}`);
+  if (home.status !== 200) throw new Error(`Entering the code of ${email} returned ${home.status}: ${home.text}`);
   rememberBrowser(trial.url, email, browser);
 }
 
 const isReviewTask = ({ fields }: Form) => fields.get("task") === "review";
 
 /** Returns the home page once it has a review. */
-export async function waitForReviewTask(
-  url: string,
-  email: string,
-  timeoutMs?: number,
-): Promise<BrowserPage> {
+export async function waitForReviewTask(url: string, email: string, timeoutMs?: number): Promise<BrowserPage> {
   const browser = await signedInBrowser(url, email);
   const check = async () => {
     const home = await browser.open("/");
@@ -85,11 +79,7 @@ export async function waitForReviewTask(
 }
 
 /** Opens the review from the home page, because the emailed digest waits for working hours. */
-export async function approveFromHome(
-  { url }: DeployedTrial,
-  email: string,
-  id: string,
-): Promise<void> {
+export async function approveFromHome({ url }: DeployedTrial, email: string, id: string): Promise<void> {
   const browser = await signedInBrowser(url, email);
   const oldest = await browser.send(await waitForReviewTask(url, email), isReviewTask);
   // The task opens the oldest dossier, which may be that of a run that failed.
@@ -104,6 +94,5 @@ export async function approveFromHome(
     answer: "approve",
     extraFields: ({ fields }) => (fields.has("score") ? { score: "92" } : {}),
   });
-  if (!answered.text.includes("Đã ghi ý kiến"))
-    throw new Error(`The review was not recorded: ${answered.text}`);
+  if (!answered.text.includes("Đã ghi ý kiến")) throw new Error(`The review was not recorded: ${answered.text}`);
 }

@@ -6,12 +6,7 @@ import { addSeconds, dayBefore, toLocalDate } from "../../../schemas/values/date
 
 const from = "2021-01-01";
 
-const holder = (
-  id: string,
-  name: string,
-  role: RoleName,
-  organisationId: string = nationalAllianceId,
-) => ({
+const holder = (id: string, name: string, role: RoleName, organisationId: string = nationalAllianceId) => ({
   id: `p-${id}`,
   name,
   email: `${id}@trial.example`,
@@ -59,17 +54,8 @@ export function planTrial(code: string, now: Instant) {
   const officer = holder(`officer-${code}`, "Bùi Thị Mẫu", "officer", unit.id);
   const reviewer = holder(`reviewer-${code}`, "Đinh Thị Duyệt", "reviewer", own.id);
   const leader = holder(`leader-${code}`, "Nguyễn Thị Phiếu", "cluster-voter", own.id);
-  const voters = others.map((one) =>
-    holder(`voter-${one.id}`, "Phan Văn Phiếu", "cluster-voter", one.id),
-  );
-  const people = [
-    ...Object.values(trialStaff),
-    ...trialCouncil,
-    officer,
-    reviewer,
-    leader,
-    ...voters,
-  ];
+  const voters = others.map((one) => holder(`voter-${one.id}`, "Phan Văn Phiếu", "cluster-voter", one.id));
+  const people = [...Object.values(trialStaff), ...trialCouncil, officer, reviewer, leader, ...voters];
   const registry = RegistryFile.parse({
     organisations: [own, ...others, unit].map((one) => ({ ...one, from, sample: true })),
     people,

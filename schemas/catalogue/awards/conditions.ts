@@ -126,9 +126,7 @@ const conditions: Readonly<Record<AwardCode, Conditions>> = {
       en: "Good results in an emulation movement. No documents are needed.",
     },
   ],
-  MERIT_PROVINCE: withDifference({ vi: "Khen thưởng cấp tỉnh.", en: "A provincial award." }, [
-    excellent,
-  ]),
+  MERIT_PROVINCE: withDifference({ vi: "Khen thưởng cấp tỉnh.", en: "A provincial award." }, [excellent]),
   FLAG_PROVINCE: [{ vi: "Dẫn đầu khối thi đua.", en: "Leads its emulation bloc." }],
   FLAG_GOVERNMENT: [
     leading,
@@ -140,10 +138,7 @@ const conditions: Readonly<Record<AwardCode, Conditions>> = {
     },
   ],
   MERIT_PM: withDifference({ vi: "Khen thưởng cấp Nhà nước.", en: "A State award." }, [excellent]),
-  LABOUR_ORDER_3: withDifference(
-    { vi: "Hạng thấp nhất trong ba hạng.", en: "The lowest of three classes." },
-    [labour],
-  ),
+  LABOUR_ORDER_3: withDifference({ vi: "Hạng thấp nhất trong ba hạng.", en: "The lowest of three classes." }, [labour]),
   LABOUR_ORDER_2: withDifference({ vi: "Trên hạng Ba.", en: "Above the third class." }, [labour]),
   LABOUR_ORDER_1: withDifference({ vi: "Hạng cao nhất.", en: "The highest class." }, [labour]),
 };

@@ -51,11 +51,7 @@ const collectiveSlots: readonly Slot[] = [
   "score-sheet",
   "tax-confirmation",
 ];
-export const individualSlots: readonly Slot[] = [
-  "submission-letter",
-  "achievement-report",
-  "minutes",
-];
+export const individualSlots: readonly Slot[] = ["submission-letter", "achievement-report", "minutes"];
 
 export const clusterRoute: readonly StageName[] = [
   "province-review",
@@ -64,12 +60,7 @@ export const clusterRoute: readonly StageName[] = [
   "council-vote",
   "decision",
 ];
-const councilRoute: readonly StageName[] = [
-  "province-review",
-  "appraisal",
-  "council-vote",
-  "decision",
-];
+const councilRoute: readonly StageName[] = ["province-review", "appraisal", "council-vote", "decision"];
 const directRoute: readonly StageName[] = ["province-review", "appraisal", "decision"];
 
 export const excellentMerits = "đã có thành tích xuất sắc trong phong trào thi đua";

@@ -34,9 +34,7 @@ type NoticeTemplate = {
  * Votes are secret, so their notices name an office and no voter. The signature stage never returns
  * a dossier; its entry repeats the desk's. A return at `dispatch` uses its holder's review stage.
  */
-export const returnNoticeTemplates: Readonly<
-  Record<Exclude<StageName, "dispatch">, NoticeTemplate>
-> = {
+export const returnNoticeTemplates: Readonly<Record<Exclude<StageName, "dispatch">, NoticeTemplate>> = {
   "province-review": { code: "TB-LMHTX", instead: "TL. CHỦ TỊCH", title: "NGƯỜI THẨM ĐỊNH" },
   "cluster-vote": { code: "TB-CTĐ", title: "CỤM TRƯỞNG" },
   appraisal: {

@@ -2,24 +2,13 @@ import type { Bilingual } from "../../primitives.ts";
 import type { OrganisationKind } from "../../registry/registry.ts";
 import { type AwardCode, type NomineeKind, needsOnlyMerit } from "../awards.ts";
 import { womenFirst } from "../votes/vote-rules.ts";
-import {
-  type OutlineFigure,
-  type OutlineQuestion,
-  type ReportOutline,
-  methods,
-} from "./outline-parts.ts";
 import { individualOutlines, workerOutline } from "./individual-outlines.ts";
+import { type OutlineFigure, type OutlineQuestion, type ReportOutline, methods } from "./outline-parts.ts";
 
 const people: Bilingual = { vi: "người", en: "people" };
 const millions: Bilingual = { vi: "triệu đồng", en: "million đồng" };
 
-const countFigure = (
-  key: string,
-  vi: string,
-  en: string,
-  unit = people,
-  required = false,
-): OutlineFigure => ({
+const countFigure = (key: string, vi: string, en: string, unit = people, required = false): OutlineFigure => ({
   key,
   label: { vi, en },
   unit,
@@ -27,13 +16,7 @@ const countFigure = (
   money: false,
   maxValue: 1_000_000,
 });
-const money = (
-  key: string,
-  vi: string,
-  en: string,
-  maxValue: number,
-  required = false,
-): OutlineFigure => ({
+const money = (key: string, vi: string, en: string, maxValue: number, required = false): OutlineFigure => ({
   key,
   label: { vi, en },
   unit: millions,
@@ -158,21 +141,13 @@ const officeOutline: ReportOutline = {
   ],
 };
 
-const officeKinds: readonly OrganisationKind[] = [
-  "unit",
-  "provincial-alliance",
-  "national-alliance",
-];
+const officeKinds: readonly OrganisationKind[] = ["unit", "provincial-alliance", "national-alliance"];
 
 /**
  * Returns the achievement report outline for an award, kind of nominee and kind of nominating
  * organisation.
  */
-export const getReportOutline = (
-  award: AwardCode,
-  nominee: NomineeKind,
-  owner: OrganisationKind,
-): ReportOutline => {
+export const getReportOutline = (award: AwardCode, nominee: NomineeKind, owner: OrganisationKind): ReportOutline => {
   if (needsOnlyMerit(award)) return { questions: [], figures: [] };
   if (nominee === "individual") return individualOutlines[award] ?? workerOutline;
   return officeKinds.includes(owner) ? officeOutline : businessOutline;

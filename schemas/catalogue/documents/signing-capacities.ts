@@ -35,11 +35,7 @@ export type SigningCapacity = keyof typeof signingCapacities;
  * The capacities that may sign award decisions. The others are assumed to be for lesser documents
  * only.
  */
-export const decisionSigningCapacities = [
-  "own",
-  "deputy",
-  "acting",
-] as const satisfies readonly SigningCapacity[];
+export const decisionSigningCapacities = ["own", "deputy", "acting"] as const satisfies readonly SigningCapacity[];
 
 /**
  * The bodies in whose name awards are decided, with the wording above the text, after `của` and

@@ -121,13 +121,11 @@ export const statisticalColumns: readonly StatisticalColumn[] = [
   { title: "Bằng khen", awards: ["MERIT_BCH", "MERIT_CHAIR"] },
   { title: "Chiến sĩ thi đua cấp bộ, cấp tỉnh", awards: ["FIGHTER_SECTOR"] },
   {
-    title:
-      "Cờ thi đua của bộ, ban, ngành, đoàn thể Trung ương, tỉnh, thành phố trực thuộc Trung ương",
+    title: "Cờ thi đua của bộ, ban, ngành, đoàn thể Trung ương, tỉnh, thành phố trực thuộc Trung ương",
     awards: ["FLAG_VCA"],
   },
   {
-    title:
-      "Huy hiệu (kỷ niệm chương) của bộ, ban, ngành, đoàn thể Trung ương, tỉnh, thành phố trực thuộc Trung ương",
+    title: "Huy hiệu (kỷ niệm chương) của bộ, ban, ngành, đoàn thể Trung ương, tỉnh, thành phố trực thuộc Trung ương",
     awards: ["MEDAL_COOP"],
   },
 ];

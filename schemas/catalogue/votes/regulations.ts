@@ -2,14 +2,7 @@
  * How documents cite a text, in the order of citation. Any number of `amending-law` and `guidance`
  * texts may be in force together; of the others, one.
  */
-export const citationRoles = [
-  "charter",
-  "law",
-  "amending-law",
-  "decree",
-  "guidance",
-  "statute",
-] as const;
+export const citationRoles = ["charter", "law", "amending-law", "decree", "guidance", "statute"] as const;
 
 /** A legal text and its period of validity. */
 export type Regulation = {

@@ -20,10 +20,7 @@ const fieldsExcludedFromDigest = [
  * Returns a digest of the content of a published or cancelled decision; undefined in any other
  * state.
  */
-export const endedDecisionDigest = (
-  decision: Decision,
-  sha256: (text: string) => string,
-): string | undefined =>
+export const endedDecisionDigest = (decision: Decision, sha256: (text: string) => string): string | undefined =>
   decision.state === "published" || decision.state === "cancelled"
     ? digestWithout(Decision.parse(decision), fieldsExcludedFromDigest, sha256)
     : undefined;

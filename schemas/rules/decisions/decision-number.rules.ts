@@ -5,8 +5,7 @@ import { routes } from "../../routes/routes.ts";
 export const decisionCode = "QĐ-LMHTXVN";
 
 /** Formats a decision number for citation, padded to two digits: `05/QĐ-LMHTXVN`. */
-export const formatDecisionNumber = (number: number): string =>
-  `${String(number).padStart(2, "0")}/${decisionCode}`;
+export const formatDecisionNumber = (number: number): string => `${String(number).padStart(2, "0")}/${decisionCode}`;
 
 /** Returns the year of a date. Decisions are numbered per year. */
 export const yearOf = (day: LocalDate): number => Number(day.slice(0, 4));

@@ -1,7 +1,7 @@
 import type { Awardee, Decision } from "../../decision.ts";
 import type { PastAward } from "../../registry/registry.ts";
-import { formatDecisionNumber } from "./decision-number.rules.ts";
 import { formatShortCitation } from "./decision-citation.rules.ts";
+import { formatDecisionNumber } from "./decision-number.rules.ts";
 
 /** A decision that has been assigned its number and date. */
 export type NumberedDecision = Decision & { readonly number: number; readonly date: string };

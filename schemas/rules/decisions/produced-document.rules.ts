@@ -34,10 +34,8 @@ export const describeDocumentData = (content: unknown): ProducedDocument | undef
   if (data.paragraphs) return { kind: "submission" };
   // Its number would otherwise be looked up among the national decisions.
   if (data.code === provincialDecisionCode) return { kind: "letter" };
-  if (!articles && !holders)
-    return { kind: letterKinds.find(([title]) => kind?.startsWith(title))?.[1] ?? "letter" };
+  if (!articles && !holders) return { kind: letterKinds.find(([title]) => kind?.startsWith(title))?.[1] ?? "letter" };
   if (articles && number === null) return { kind: "draft" };
   const numbered = { number, year: Number(date?.slice(0, 4)), award, holders };
-  return ProducedDocument.safeParse({ ...numbered, kind: holders ? "certificates" : "decision" })
-    .data;
+  return ProducedDocument.safeParse({ ...numbered, kind: holders ? "certificates" : "decision" }).data;
 };

@@ -6,9 +6,7 @@ import { isGuardedSeat } from "./seat-log.rules.ts";
 
 const coolingOff = (personId: string, from: LocalDate): Affiliation => ({
   personId,
-  until: new Date(Date.parse(from) + (seatRules.coolingOffDays - 1) * 86_400_000)
-    .toISOString()
-    .slice(0, 10),
+  until: new Date(Date.parse(from) + (seatRules.coolingOffDays - 1) * 86_400_000).toISOString().slice(0, 10),
 });
 
 /** Whether an appointment can affiliate its holder. Appointing officers is a reviewer's daily work. */
@@ -19,10 +17,7 @@ export const mayAffiliate = ({ givenBy = [], isStandIn, role }: PersonRole): boo
  * Returns the affiliations that an appointment gives its holder. `terms` are those at its organisation and
  * at the national alliance.
  */
-export function affiliationsOfAppointment(
-  term: PersonRole,
-  terms: readonly PersonRole[],
-): Affiliation[] {
+export function affiliationsOfAppointment(term: PersonRole, terms: readonly PersonRole[]): Affiliation[] {
   const { role, organisationId, from, givenBy = [], isStandIn } = term;
   const isHolder = (id: string) =>
     terms.some(
@@ -37,14 +32,11 @@ export function affiliationsOfAppointment(
   const hasOtherOverseer = (id: string) =>
     terms.some(
       (other) =>
-        other.personId !== id &&
-        (other.role === "desk" || other.role === "administrator") &&
-        isInForce(other, from),
+        other.personId !== id && (other.role === "desk" || other.role === "administrator") && isInForce(other, from),
     );
   // The first chose the holder. Any other approved the choice.
   return givenBy.flatMap((id, index): Affiliation[] => {
-    if (isStandIn && index === 0 && (!isGuardedSeat(term) || isHolder(id)))
-      return [{ personId: id }];
+    if (isStandIn && index === 0 && (!isGuardedSeat(term) || isHolder(id))) return [{ personId: id }];
     const isAffiliated = isGuardedSeat(term) || (role === "reviewer" && hasOtherOverseer(id));
     return isAffiliated ? [coolingOff(id, from)] : [];
   });
@@ -64,14 +56,7 @@ type Correction = {
  * The author of an address change may read the new mailbox. A person who approved the change under an
  * unchanged name has vouched for it.
  */
-export function affiliationsOfCorrection({
-  personId,
-  was,
-  now,
-  by,
-  approvedBy,
-  day,
-}: Correction): Affiliation[] {
+export function affiliationsOfCorrection({ personId, was, now, by, approvedBy, day }: Correction): Affiliation[] {
   const isVouchedFor = approvedBy === personId && was.name === now.name;
   return was.email === now.email || isVouchedFor ? [] : [coolingOff(by, day)];
 }
@@ -81,8 +66,6 @@ export function withAffiliations(person: Person, added: readonly Affiliation[]):
   const shortestFirst = [...(person.ties ?? []), ...added]
     .filter(({ personId }) => personId !== person.id)
     .toSorted((a, b) => (a.until ?? "9999").localeCompare(b.until ?? "9999"));
-  const affiliations = [
-    ...new Map(shortestFirst.map((affiliation) => [affiliation.personId, affiliation])).values(),
-  ];
+  const affiliations = [...new Map(shortestFirst.map((affiliation) => [affiliation.personId, affiliation])).values()];
   return affiliations.length > 0 ? { ...person, ties: affiliations } : person;
 }

@@ -14,10 +14,7 @@ export const competesIn = (cluster: Cluster, nomination: Placed): boolean =>
   cluster.members.includes(competitorIn(cluster, nomination));
 
 /** Returns the seat that votes for a member. Units hold no voting seat, so their officers vote. */
-export const memberSeat = (
-  { allianceId }: Pick<Cluster, "allianceId">,
-  organisationId: string,
-): Seat => ({
+export const memberSeat = ({ allianceId }: Pick<Cluster, "allianceId">, organisationId: string): Seat => ({
   role: allianceId === undefined ? "cluster-voter" : "officer",
   organisationId,
 });
@@ -30,9 +27,7 @@ export const overseerSeat = ({ allianceId }: Pick<Cluster, "allianceId">): Seat 
 
 /** Returns the seat that is asked to open a cluster's vote. An alliance leads through its reviewer. */
 export const leaderSeat = (cluster: Cluster): Seat =>
-  cluster.leader === cluster.allianceId
-    ? overseerSeat(cluster)
-    : memberSeat(cluster, cluster.leader);
+  cluster.leader === cluster.allianceId ? overseerSeat(cluster) : memberSeat(cluster, cluster.leader);
 
 /**
  * Returns the seat that opens a nomination's cluster vote. If it competes in none of its season's
@@ -44,20 +39,14 @@ export const clusterSeat = (
   season: Pick<Season, "allianceId"> = {},
 ): { readonly holder: Seat; readonly clusterId?: string } => {
   const cluster = clusters.find((one) => competesIn(one, nomination));
-  return cluster
-    ? { holder: leaderSeat(cluster), clusterId: cluster.id }
-    : { holder: overseerSeat(season) };
+  return cluster ? { holder: leaderSeat(cluster), clusterId: cluster.id } : { holder: overseerSeat(season) };
 };
 
 /**
  * Returns whether a nomination is at a voting stage, either waiting for a session or being voted
  * on.
  */
-export const awaitsVote = ({
-  state,
-  route,
-  current,
-}: Pick<Nomination, "current" | "route" | "state">): boolean => {
+export const awaitsVote = ({ state, route, current }: Pick<Nomination, "current" | "route" | "state">): boolean => {
   const stage = route[current]?.name;
   return state === "in-stage" && stage !== undefined && getStageRule(stage).kind === "vote";
 };
@@ -73,13 +62,8 @@ export const lacksCluster = ({
   holder,
   blocMeeting,
 }: Pick<Nomination, "blocMeeting" | "current" | "holder" | "route" | "state">): boolean =>
-  !blocMeeting &&
-  state === "in-stage" &&
-  route[current]?.name === "cluster-vote" &&
-  holder?.role === "desk";
+  !blocMeeting && state === "in-stage" && route[current]?.name === "cluster-vote" && holder?.role === "desk";
 
 /** Returns the award to ask the grantor for. A bloc proposes its lower ranks for a lesser one. */
-export const proposedAward = ({
-  award,
-  blocResult,
-}: Pick<Nomination, "award" | "blocResult">): AwardCode => blocResult?.award ?? award;
+export const proposedAward = ({ award, blocResult }: Pick<Nomination, "award" | "blocResult">): AwardCode =>
+  blocResult?.award ?? award;

@@ -13,8 +13,7 @@ export const withoutContactData = ({ formerly, ...person }: Person): Person => (
 
 /** Whether a unit's phone number is this person's own. */
 const isRepresentedBy = ({ phone, representative }: Organisation, person: Person): boolean =>
-  phone !== undefined &&
-  (representative === person.name || phone.replaceAll(" ", "") === person.phone);
+  phone !== undefined && (representative === person.name || phone.replaceAll(" ", "") === person.phone);
 
 /** Returns the same object if the unit has no phone number of this person. */
 export function withoutPhonesOf(unit: Organisation, person: Person): Organisation {
@@ -22,7 +21,5 @@ export function withoutPhonesOf(unit: Organisation, person: Person): Organisatio
   const next = isRepresentedBy(unit, person) ? unlisted : unit;
   if (unit.joining?.personId !== person.id) return next;
   const { phone, ...joining } = unit.joining;
-  return phone === undefined
-    ? next
-    : { ...next, joining: { ...joining, version: joining.version + 1 } };
+  return phone === undefined ? next : { ...next, joining: { ...joining, version: joining.version + 1 } };
 }

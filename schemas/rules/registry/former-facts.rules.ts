@@ -34,8 +34,6 @@ export function withFormerFacts<Named extends NamedRecord>(
   if (!stored) return next;
   const { name, place, formerly = [] } = stored;
   const isReplaced = name !== next.name || place !== next.place;
-  const all = isReplaced
-    ? [...formerly, { replacedAt, name, ...(place !== undefined && { place }) }]
-    : formerly;
+  const all = isReplaced ? [...formerly, { replacedAt, name, ...(place !== undefined && { place }) }] : formerly;
   return all.length > 0 ? { ...next, formerly: all } : next;
 }

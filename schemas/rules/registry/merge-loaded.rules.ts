@@ -27,15 +27,9 @@ export const mergeLoadedRole = (
  * Applies the seat log's corrections and erasures to a person from a data file, so that loading an outdated file
  * does not undo them.
  */
-export const mergeLoadedPerson = (
-  row: Person,
-  log: readonly Pick<SeatEvent, "kind" | "facts">[],
-): Person =>
+export const mergeLoadedPerson = (row: Person, log: readonly Pick<SeatEvent, "kind" | "facts">[]): Person =>
   log
-    .filter(
-      ({ kind, facts }) =>
-        (kind === "corrected" || kind === "erased") && facts["person"] === row.id,
-    )
+    .filter(({ kind, facts }) => (kind === "corrected" || kind === "erased") && facts["person"] === row.id)
     .reduce<Person>((person, { kind, facts }) => {
       if (kind === "erased") return withoutContactData(person);
       return person.name === facts["fromName"] && person.email === facts["fromEmail"]
@@ -48,13 +42,9 @@ export const mergeLoadedPerson = (
  * that was corrected before the person held such a seat was never approved for one, so the file's
  * address applies.
  */
-export const mergeLoadedDecisionMaker = (
-  row: Person,
-  log: readonly Pick<SeatEvent, "kind" | "facts">[],
-): Person => {
+export const mergeLoadedDecisionMaker = (row: Person, log: readonly Pick<SeatEvent, "kind" | "facts">[]): Person => {
   const corrected = mergeLoadedPerson(row, log);
-  if (log.some(({ kind, facts }) => kind === "erased" && facts["person"] === row.id))
-    return corrected;
+  if (log.some(({ kind, facts }) => kind === "erased" && facts["person"] === row.id)) return corrected;
   const heldSeatAtAddress = seatsInLog(log).some(
     ({ personId, email }) => personId === row.id && email === corrected.email,
   );
@@ -68,11 +58,7 @@ export const mergeLoadedDecisionMaker = (
 export const mergeLoadedAward = (row: PastAward, before: PastAward | undefined): PastAward =>
   before?.decidedHere ? before : { ...before, ...row };
 
-const isAboutRole = (
-  { role, organisationId, personId }: PersonRole,
-  facts: Readonly<Record<string, string>>,
-) =>
+const isAboutRole = ({ role, organisationId, personId }: PersonRole, facts: Readonly<Record<string, string>>) =>
   facts["role"] === role && facts["organisation"] === organisationId && facts["from"] === personId;
 
-const earlier = (a: LocalDate | undefined, b: LocalDate): LocalDate =>
-  a !== undefined && a < b ? a : b;
+const earlier = (a: LocalDate | undefined, b: LocalDate): LocalDate => (a !== undefined && a < b ? a : b);

@@ -15,10 +15,7 @@ export type Merger = NonNullable<SeatProposal["merges"]>;
 export const formatMerger = ({ heir: successor, before: predecessorNames }: Merger): string =>
   `${predecessorNames.join("; ")} → ${successor.name}, ${formatShortDate(successor.from)}`;
 
-export const mergerLogFacts = (
-  merger: Merger,
-  reason: string,
-): Readonly<Record<string, string>> => ({
+export const mergerLogFacts = (merger: Merger, reason: string): Readonly<Record<string, string>> => ({
   organisation: merger.heir.id,
   merges: formatMerger(merger),
   reason,

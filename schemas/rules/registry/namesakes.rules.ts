@@ -1,10 +1,6 @@
 import type { Nominee } from "../../nominations/nomination.ts";
+import { isSameName, normalisePersonName, normaliseUnitForMatch } from "../../values/normalise-text.ts";
 import type { Candidate } from "../../votes/session.ts";
-import {
-  isSameName,
-  normalisePersonName,
-  normaliseUnitForMatch,
-} from "../../values/normalise-text.ts";
 
 type Identity = Pick<Nominee, "name" | "namesake">;
 type Positioned = Identity & Pick<Nominee, "position">;
@@ -29,8 +25,7 @@ export function inferNamesake(
   rivals: readonly Positioned[],
 ): { readonly namesake: string | undefined; readonly isCertain: boolean } {
   const same = [...rivals, ...known].find(
-    (other) =>
-      isSamePosition(other.position ?? other.namesake, position) && isSameName(other.name, name),
+    (other) => isSamePosition(other.position ?? other.namesake, position) && isSameName(other.name, name),
   );
   if (same) return { namesake: same.namesake, isCertain: true };
   const isTaken = rivals.some((other) => isSameNominee(other, { name }));
@@ -42,9 +37,7 @@ export function inferNamesake(
  * `distinguishNamesakes` has added it already.
  */
 export function labelNominee({ name, position }: Pick<Nominee, "name" | "position">): string {
-  return position === undefined || position === "" || name.includes(`(${position}`)
-    ? name
-    : `${name} (${position})`;
+  return position === undefined || position === "" || name.includes(`(${position}`) ? name : `${name} (${position})`;
 }
 
 type Listed = Pick<Candidate, "name" | "organisationName" | "position" | "province">;
@@ -60,8 +53,7 @@ export function distinguishNamesakes<Item extends Listed>(items: readonly Item[]
       new Set(group.map((item) => describe(item, keys))).size;
     for (const fact of ["position", "province", "organisationName"] as const)
       if (countDistinct([...facts, fact]) > countDistinct(facts)) facts.push(fact);
-    for (const item of group)
-      labels.set(item, labelNominee({ name: item.name, position: describe(item, facts) }));
+    for (const item of group) labels.set(item, labelNominee({ name: item.name, position: describe(item, facts) }));
   }
   return items.map((item) => ({ ...item, name: labels.get(item) ?? item.name }));
 }

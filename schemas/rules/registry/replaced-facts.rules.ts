@@ -31,11 +31,7 @@ const fingerprint = (unitId: string, fact: UnitFact, value: string, hasher: Hash
   `${fact} ${hasher(`${unitId} ${normalisers[fact](value)}`).slice(0, 4)}`;
 
 /** Returns the unit to store over `stored`, with fingerprints of what the write replaces or clears. */
-export function withReplacedFacts(
-  next: Organisation,
-  stored: Organisation | undefined,
-  hasher: Hasher,
-): Organisation {
+export function withReplacedFacts(next: Organisation, stored: Organisation | undefined, hasher: Hasher): Organisation {
   const added = fingerprintedFacts.flatMap((fact) => {
     const value = stored?.[fact];
     return value === undefined || isSameFact(fact, value, next[fact])
@@ -52,20 +48,12 @@ export const listFormerNames = ({ calledBefore = [], formerly = [] }: Organisati
 ];
 
 /** Whether a unit once had this value, and somebody has replaced or cleared it. */
-export function isReplacedFact(
-  unit: Organisation,
-  fact: UnitFact,
-  value: string,
-  hasher: Hasher,
-): boolean {
+export function isReplacedFact(unit: Organisation, fact: UnitFact, value: string, hasher: Hasher): boolean {
   if (value === unit[fact]) return false;
   const isCurrent = isSameFact(fact, value, unit[fact]);
   if (fact !== "name" && fact !== "place")
-    return (
-      !isCurrent && unit.replaced?.includes(fingerprint(unit.id, fact, value, hasher)) === true
-    );
-  const former =
-    fact === "name" ? listFormerNames(unit) : (unit.formerly ?? []).map(({ place }) => place);
+    return !isCurrent && unit.replaced?.includes(fingerprint(unit.id, fact, value, hasher)) === true;
+  const former = fact === "name" ? listFormerNames(unit) : (unit.formerly ?? []).map(({ place }) => place);
   // A corrected accent or capital is a replacement too.
   return former.some((one) => one === value || (!isCurrent && isSameFact(fact, value, one)));
 }
@@ -77,15 +65,10 @@ const listParts = ({ members, leader, deputy }: Cluster): string[] => [
 ];
 
 /** Returns the cluster or bloc to store over `stored`. A copy for another year starts without a past. */
-export function withReplacedParts(
-  { replaced: _copied, ...next }: Cluster,
-  stored: Cluster | undefined,
-): Cluster {
+export function withReplacedParts({ replaced: _copied, ...next }: Cluster, stored: Cluster | undefined): Cluster {
   if (!stored || stored.dissolved) return next;
   const current = new Set(listParts(next));
-  const replaced = [...(stored.replaced ?? []), ...listParts(stored)].filter(
-    (part) => !current.has(part),
-  );
+  const replaced = [...(stored.replaced ?? []), ...listParts(stored)].filter((part) => !current.has(part));
   return replaced.length > 0 ? { ...next, replaced } : next;
 }
 

@@ -7,8 +7,7 @@ import { isVotingRole } from "../votes/voting-seats.rules.ts";
  * Returns whether a role's holder makes decisions alone. Assigning such a role needs a second
  * approval.
  */
-export const isDecidingRole = (role: string): boolean =>
-  seatRules.deciding.some((deciding) => deciding === role);
+export const isDecidingRole = (role: string): boolean => seatRules.deciding.some((deciding) => deciding === role);
 
 /**
  * Returns whether a seat is decision-making or voting. Once the system is set up, assigning or

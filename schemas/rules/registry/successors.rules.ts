@@ -6,14 +6,9 @@ import { isInForce } from "../../values/dates.ts";
  * Maps the id of each alliance that was merged away by `day` to its successor in force on that day,
  * following chains of mergers.
  */
-export const successorsOn = (
-  alliances: readonly Organisation[],
-  day: LocalDate,
-): ReadonlyMap<string, Organisation> => {
+export const successorsOn = (alliances: readonly Organisation[], day: LocalDate): ReadonlyMap<string, Organisation> => {
   const directSuccessors = new Map(
-    alliances.flatMap((successor) =>
-      successor.predecessors.map((predecessor) => [predecessor, successor] as const),
-    ),
+    alliances.flatMap((successor) => successor.predecessors.map((predecessor) => [predecessor, successor] as const)),
   );
   return new Map(
     alliances.flatMap((predecessor) => {
@@ -23,9 +18,7 @@ export const successorsOn = (
         seen.add(current.id);
         current = directSuccessors.get(current.id);
       }
-      return current && current !== predecessor && isInForce(current, day)
-        ? [[predecessor.id, current]]
-        : [];
+      return current && current !== predecessor && isInForce(current, day) ? [[predecessor.id, current]] : [];
     }),
   );
 };

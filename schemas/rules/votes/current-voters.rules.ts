@@ -1,7 +1,7 @@
 import { nationalAllianceId } from "../../catalogue/national-alliance.ts";
 import type { Organisation } from "../../registry/registry.ts";
-import type { Candidate, Session, Voter } from "../../votes/session.ts";
 import { mayBeSameSpelling, stripTitles } from "../../values/normalise-text.ts";
+import type { Candidate, Session, Voter } from "../../votes/session.ts";
 
 /** The fields of a voter that belong to the person rather than the seat. */
 export type VoterIdentity = Pick<Voter, "personId" | "name" | "email" | "recusedFrom">;
@@ -9,10 +9,7 @@ export type VoterIdentity = Pick<Voter, "personId" | "name" | "email" | "recused
 /**
  * Returns a seat's voter entry with a new holder, whose own recusals replace the previous holder's.
  */
-export const withSeatHolder = (
-  voter: Voter,
-  { personId, name, email, recusedFrom }: VoterIdentity,
-): Voter => ({
+export const withSeatHolder = (voter: Voter, { personId, name, email, recusedFrom }: VoterIdentity): Voter => ({
   ...voter,
   personId,
   name,
@@ -40,8 +37,7 @@ export const isRecusedByName = (
   { recusedPeople = [] }: Pick<Candidate, "recusedPeople">,
 ): boolean =>
   recusedPeople.some(
-    (other) =>
-      other.personId === personId || mayBeSameSpelling(stripTitles(other.name), stripTitles(name)),
+    (other) => other.personId === personId || mayBeSameSpelling(stripTitles(other.name), stripTitles(name)),
   );
 
 /**
@@ -59,10 +55,7 @@ export const findRecusals = (
   const own = ownOrganisations.filter(({ id }) => id !== nationalAllianceId);
   const belongsTo = ({ organisationId, province }: Candidate) =>
     organisationId !== nationalAllianceId &&
-    own.some(
-      (unit) =>
-        unit.id === organisationId || (allianceId === undefined && unit.province === province),
-    );
+    own.some((unit) => unit.id === organisationId || (allianceId === undefined && unit.province === province));
   return nominees
     .filter((nominee) => belongsTo(nominee) || isRecusedByName(person, nominee))
     .map(({ nominationId }) => nominationId);

@@ -1,5 +1,5 @@
-import type { VoteRegulation } from "../../votes/vote-regulation.ts";
 import { canonicalJson } from "../../values/audit-chain.ts";
+import type { VoteRegulation } from "../../votes/vote-regulation.ts";
 import { regulationAppliesTo } from "./regulation-scope.rules.ts";
 
 /**
@@ -24,9 +24,7 @@ const contradicts = (regulation: VoteRegulation, other: VoteRegulation): boolean
     regulation.awards.some((award) => other.awards.includes(award)) &&
     settingsOf(regulation).some(
       (ours, index) =>
-        ours !== undefined &&
-        theirs[index] !== undefined &&
-        canonicalJson(ours) !== canonicalJson(theirs[index]),
+        ours !== undefined && theirs[index] !== undefined && canonicalJson(ours) !== canonicalJson(theirs[index]),
     )
   );
 };

@@ -3,8 +3,7 @@ import type { Instant } from "../../primitives.ts";
 import type { Candidate, Session, SessionSummary, Voter } from "../../votes/session.ts";
 
 /** Whether an award has a limited number of places per cluster, as emulation flags do. */
-export const hasLimitedPlaces = ({ award }: Pick<Candidate, "award">): boolean =>
-  getAward(award).perCluster;
+export const hasLimitedPlaces = ({ award }: Pick<Candidate, "award">): boolean => getAward(award).perCluster;
 
 /**
  * Returns the nominees of a round: the whole list in round 1, and afterwards only those tied for
@@ -18,16 +17,11 @@ export const roundCandidates = (
   const tied = results
     .find((result) => result.round === round - 1)
     ?.candidates.filter(({ outcome }) => outcome === "second-round");
-  return candidates.filter((candidate) =>
-    tied?.some(({ nominationId }) => nominationId === candidate.nominationId),
-  );
+  return candidates.filter((candidate) => tied?.some(({ nominationId }) => nominationId === candidate.nominationId));
 };
 
 /** Returns the ids of the nominees that had withdrawn by a round or, without one, at all. */
-export const withdrawnIds = (
-  { withdrawn = [] }: Pick<Session, "withdrawn">,
-  round = Infinity,
-): ReadonlySet<string> =>
+export const withdrawnIds = ({ withdrawn = [] }: Pick<Session, "withdrawn">, round = Infinity): ReadonlySet<string> =>
   new Set(withdrawn.filter((item) => item.round <= round).map(({ nominationId }) => nominationId));
 
 /** Returns the nominees of a round that have not withdrawn. */
@@ -100,10 +94,7 @@ export const freePlacesInRound = (session: SessionPlaces, round: number): number
  * Sets `placeKind` on each flag nominee: `alliance` if it is one of the given alliances, otherwise
  * `cooperative`.
  */
-export const withPlaceKinds = (
-  candidates: readonly Candidate[],
-  allianceIds: readonly string[],
-): Candidate[] =>
+export const withPlaceKinds = (candidates: readonly Candidate[], allianceIds: readonly string[]): Candidate[] =>
   candidates.map((candidate) =>
     hasLimitedPlaces(candidate)
       ? {

@@ -1,14 +1,11 @@
-import { Session } from "../../votes/session.ts";
 import { canonicalJson, digestWithout } from "../../values/audit-chain.ts";
+import { Session } from "../../votes/session.ts";
 
 /**
  * Hashes the settings that a session was opened with. Checkpointed immediately, so that changes
  * before the count are detectable.
  */
-export const sessionOpeningDigest = (
-  session: Session,
-  sha256: (text: string) => string,
-): string => {
+export const sessionOpeningDigest = (session: Session, sha256: (text: string) => string): string => {
   const {
     electorate,
     candidates,
@@ -59,10 +56,7 @@ export const sessionOpeningDigest = (
  * Hashes the whole record of an announced or cancelled session, except its workflow bookkeeping.
  * Returns undefined in any other state.
  */
-export const endedSessionDigest = (
-  session: Session,
-  sha256: (text: string) => string,
-): string | undefined =>
+export const endedSessionDigest = (session: Session, sha256: (text: string) => string): string | undefined =>
   session.state === "announced" || session.state === "cancelled"
     ? digestWithout(Session.parse(session), ["version", "taskToken", "runs", "done"], sha256)
     : undefined;

@@ -27,13 +27,10 @@ export const compareVotesWithScores = (session: Session): RankComparison[] => {
   const awards = [...new Set(session.candidates.map(({ award }) => award))];
   return awards.flatMap((award) => {
     const entries = session.candidates.flatMap((candidate) => {
-      const result = firstRound.candidates.find(
-        (entryResult) => entryResult.nominationId === candidate.nominationId,
-      );
+      const result = firstRound.candidates.find((entryResult) => entryResult.nominationId === candidate.nominationId);
       const entry = candidate.award === award && result && toEntry(candidate, result);
       const { nominationId: id } = candidate;
-      const chosen =
-        finalOutcomes.get(id) === "chosen" && held?.nominationIds.includes(id) !== true;
+      const chosen = finalOutcomes.get(id) === "chosen" && held?.nominationIds.includes(id) !== true;
       return entry ? [{ ...entry, chosen }] : [];
     });
     if (entries.length < 2) return [];
@@ -86,14 +83,11 @@ const rankEntries = (entries: readonly Entry[]): RankedNominee[] =>
     .map(({ agree, basis, ...entry }) => ({
       ...entry,
       byScore: 1 + entries.filter((other) => other.score > entry.score).length,
-      byVotes:
-        1 +
-        entries.filter((other) => compareVoteShares(other, { ...entry, agree, basis }) > 0).length,
+      byVotes: 1 + entries.filter((other) => compareVoteShares(other, { ...entry, agree, basis }) > 0).length,
     }))
     .toSorted((a, b) => rankGap(b) - rankGap(a) || a.byScore - b.byScore || compareIds(a, b));
 
-const rankGap = ({ byScore, byVotes }: Pick<RankedNominee, "byScore" | "byVotes">) =>
-  Math.abs(byScore - byVotes);
+const rankGap = ({ byScore, byVotes }: Pick<RankedNominee, "byScore" | "byVotes">) => Math.abs(byScore - byVotes);
 
 const compareIds = (a: { readonly nominationId: Id }, b: { readonly nominationId: Id }) =>
   a.nominationId < b.nominationId ? -1 : 1;

@@ -3,6 +3,7 @@
  *
  * Records the requests that a demo sends, and writes them to NAME.jsonl beside this file.
  */
+
 import { writeFileSync } from "node:fs";
 import * as z from "zod";
 import { readDemoNominees } from "../../../infra/scenarios/demo/nominees.ts";

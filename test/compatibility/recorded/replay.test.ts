@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { readdirSync } from "node:fs";
 import { parse } from "node-html-parser";
 import { expect, it } from "vitest";
@@ -53,9 +54,7 @@ async function replayRequest(step: RequestStep, replayer: Replayer): Promise<voi
   expect(headers.get("location") ?? "", step.path).not.toContain("/sign-in");
 }
 
-const releases = readdirSync(import.meta.dirname).flatMap(
-  (file) => /^.+(?=\.jsonl$)/u.exec(file)?.[0] ?? [],
-);
+const releases = readdirSync(import.meta.dirname).flatMap((file) => /^.+(?=\.jsonl$)/u.exec(file)?.[0] ?? []);
 
 it.each(releases)(
   "the requests of the demo of %s still lead to its decision",

@@ -30,9 +30,7 @@ export function createReplayer(host: SeasonHost) {
       if (index % 2 === 0) return start + part;
       const before = start.split("/").slice(-2).join("/");
       const pattern = new RegExp(`(?<=${before})(?:[0-9a-f]{64}|[flt]-\\w{16})`, "u");
-      const source = values.has(part)
-        ? undefined
-        : answers.findLast(({ text }) => pattern.test(text));
+      const source = values.has(part) ? undefined : answers.findLast(({ text }) => pattern.test(text));
       const value = values.get(part) ?? pattern.exec(source?.text ?? "")?.[0];
       if (value === undefined) throw new Error(`No response names {${part}} of ${path}`);
       values.set(part, value);

@@ -34,9 +34,7 @@ const readJson = <T>(schema: z.ZodType<T>, text = "") => schema.parse(JSON.parse
 export function toSteps(all: readonly Exchange[], nominees: readonly string[]): Step[] {
   const site = new URL(all.find((one) => pathOf(one) === "/_local/clock")?.url ?? "").origin;
   // The host runs in the demo's process, and calls its own services and sign-in pages.
-  const exchanges = all.filter(
-    (one) => one.file ?? (one.url.startsWith(site) && !pathOf(one).startsWith("/sign-in")),
-  );
+  const exchanges = all.filter((one) => one.file ?? (one.url.startsWith(site) && !pathOf(one).startsWith("/sign-in")));
   const sources = findSources(exchanges);
   const people = new Map<string, string>();
   const names = new Map<string, string>();
@@ -74,9 +72,7 @@ export function toSteps(all: readonly Exchange[], nominees: readonly string[]): 
     const route = `${status} ${sent.replaceAll(/=[^&]*|[\w-]{43,}|\b\w-\w{16}\b/gu, "")}`;
     if (method === "GET" && routes.has(route) && !sources.has(exchange)) continue;
     if (method === "GET" && !listPage.test(sent)) routes.add(route);
-    const path = sent
-      .replace(emailedLink, nameLink)
-      .replaceAll(unstableValue, (value) => nameOf(value, "id"));
+    const path = sent.replace(emailedLink, nameLink).replaceAll(unstableValue, (value) => nameOf(value, "id"));
     const cookies = headers["cookie"]?.split("; ") ?? [];
     steps.push({
       as: cookies.map((cookie) => people.get(cookie)).find(Boolean),

@@ -15,8 +15,7 @@ export type Filling = {
   readonly isDutiful: boolean;
 };
 
-const syllables =
-  "An Bình Châu Dũng Giang Hải Khánh Lâm Minh Nga Phúc Quân Sơn Thảo Vinh Yến".split(" ");
+const syllables = "An Bình Châu Dũng Giang Hải Khánh Lâm Minh Nga Phúc Quân Sơn Thảo Vinh Yến".split(" ");
 
 export const inventName = (chooser: Chooser, label = "name"): string =>
   [1, 2, 3].map((part) => chooser.pick(`${label} ${part}`, syllables)).join(" ");
@@ -41,8 +40,7 @@ const prose = "Đã xem xét kỹ hồ sơ (mẫu).";
 export function listAnswers(control: Control, filling: Filling): string[] {
   const { world, form, chooser, isDutiful } = filling;
   const { name, type, notes } = control;
-  const day = (days: number) =>
-    type === "date" ? world.today(days) : formatShortDate(world.today(days));
+  const day = (days: number) => (type === "date" ? world.today(days) : formatShortDate(world.today(days)));
   const number = (min: number, max: number) => String(chooser.integer(name, min, max));
   const isOn = (pattern: RegExp) => pattern.test(form.route);
   if (isOn(/^\/decisions\/.*confirm$/) && (name === "number" || name === "date")) {
@@ -97,9 +95,7 @@ export function listAnswers(control: Control, filling: Filling): string[] {
 const commendationLines = (filling: Filling) =>
   ownUnits(filling)
     .slice(0, 3)
-    .map(({ name }, index) =>
-      index === 2 ? `${inventName(filling.chooser)}; ${name}; Giám đốc` : `${name}; Làm tốt`,
-    )
+    .map(({ name }, index) => (index === 2 ? `${inventName(filling.chooser)}; ${name}; Giám đốc` : `${name}; Làm tốt`))
     .join("\n");
 
 function latestCode({ emails }: World, isReceipt: boolean): string {

@@ -5,8 +5,7 @@ import { makeRegistryRows } from "./registry-sheets.ts";
 
 export const scanNamePattern = /^tep-\d+\./;
 
-const table = (rows: readonly string[]) =>
-  new File([rows.join("\n")], "bang.csv", { type: "text/csv" });
+const table = (rows: readonly string[]) => new File([rows.join("\n")], "bang.csv", { type: "text/csv" });
 
 /** Makes a file that the form is likely to accept. Undefined where typing does as well. */
 export async function makeFile(filling: Filling): Promise<File | undefined> {
@@ -18,9 +17,7 @@ export async function makeFile(filling: Filling): Promise<File | undefined> {
     const target = chooser.integer("target", 1, 999);
     return table([
       "Tiêu chí;Đơn vị tính;Chỉ tiêu;Nguồn số liệu;Điểm tối đa",
-      ...maxima
-        .split(" ")
-        .map((most, index) => `Tiêu chí ${index + 1};%;${target};Báo cáo năm;${most}`),
+      ...maxima.split(" ").map((most, index) => `Tiêu chí ${index + 1};%;${target};Báo cáo năm;${most}`),
     ]);
   }
   if (form.route.startsWith("/nominations/lists"))

@@ -14,8 +14,7 @@ export type Attempt = {
   readonly fields: Fields;
 };
 
-export const isRefused = ({ ids }: Control, wrong: readonly string[]): boolean =>
-  ids.some((id) => wrong.includes(id));
+export const isRefused = ({ ids }: Control, wrong: readonly string[]): boolean => ids.some((id) => wrong.includes(id));
 
 const buttonWeights = { primary: 20, danger: 5, secondary: 2, plain: 1 };
 
@@ -73,8 +72,7 @@ function vote(
   agreed: Set<string>,
 ) {
   // In a group, few nominees get an answer of their own.
-  if (options.includes("group") && !fields["choices"] && !chooser.chance(`${name} own`, 0.1))
-    return [];
+  if (options.includes("group") && !fields["choices"] && !chooser.chance(`${name} own`, 0.1)) return [];
   // A scene gives its votes by position, because the fields are named after ids that it cannot know.
   const choices = form.controls.filter((control) => control.name.startsWith("choice-"));
   const wanted = fields["choices"]?.[choices.findIndex((control) => control.name === name)];
@@ -83,8 +81,7 @@ function vote(
   const limit = number === 0 ? Infinity : 4 - number;
   const agrees = agreed.size < limit && chooser.chance(name, isLiked ? 0.95 : 0.3);
   if (agrees) agreed.add(name);
-  const other =
-    number === 0 && chooser.chance(`${name} other`, 0.1) ? chooser.pick(name, options) : options[1];
+  const other = number === 0 && chooser.chance(`${name} other`, 0.1) ? chooser.pick(name, options) : options[1];
   return [(agrees ? options[0] : other) ?? options[0]!];
 }
 
@@ -115,13 +112,7 @@ function choose(control: Control, filling: Filling, isWrong: boolean, taken: Set
     taken.add(rank);
     return [rank];
   }
-  if (
-    isWrong &&
-    type === "select" &&
-    values.some(Boolean) &&
-    chooser.chance(`${name} cleared`, 0.3)
-  )
-    return [""];
+  if (isWrong && type === "select" && values.some(Boolean) && chooser.chance(`${name} cleared`, 0.3)) return [""];
   if (isWrong || (!isDutiful && chooser.chance(name, 0.2))) return [chooser.pick(name, options)!];
   if (values.some(Boolean) || isOptional) return values;
   // The first answer of a question is the one that lets the work go on.

@@ -63,9 +63,7 @@ export function parsePage(url: URL, status: number, html: string, wasRedirected:
 
 /** What the page says went wrong, or else its heading. */
 export const summarise = ({ main }: Page): string =>
-  (textOf(main.querySelector("#errors ul, .notice.problem")) || textOf(main.querySelector("h1")))
-    .slice(0, 200)
-    .trim();
+  (textOf(main.querySelector("#errors ul, .notice.problem")) || textOf(main.querySelector("h1"))).slice(0, 200).trim();
 
 /** The ids of the fields that the page's error summary points to. */
 export const listWrongFields = ({ main }: Page): string[] =>
@@ -99,9 +97,7 @@ export const readForms = (page: Page, scope = page.main): Form[] =>
       : [
           withoutTokens(url.pathname),
           ...controls.map(({ name, type, values }) =>
-            type === "hidden" &&
-            /^[\w-]{1,24}$/.test(values[0] ?? "") &&
-            !/nonce|seen|shown|Version/.test(name)
+            type === "hidden" && /^[\w-]{1,24}$/.test(values[0] ?? "") && !/nonce|seen|shown|Version/.test(name)
               ? `${name}=${values[0]}`
               : name,
           ),
@@ -134,11 +130,7 @@ function readControls(form: HTMLElement): Control[] {
     const name = element.getAttribute("name")!;
     const tag = element.rawTagName;
     const isNumber = /numeric|decimal/.test(element.getAttribute("inputmode") ?? "");
-    const type = isNumber
-      ? "number"
-      : tag === "input"
-        ? (element.getAttribute("type") ?? "text")
-        : tag;
+    const type = isNumber ? "number" : tag === "input" ? (element.getAttribute("type") ?? "text") : tag;
     const field = type === "hidden" ? null : element.closest(".field, fieldset");
     const control = controls.get(`${name} ${type}`) ?? {
       name,
@@ -156,9 +148,7 @@ function readControls(form: HTMLElement): Control[] {
       const options = element.querySelectorAll("option");
       const valueOf = (option?: HTMLElement) => option?.getAttribute("value") ?? "";
       control.options.push(...options.map(valueOf).filter(Boolean));
-      control.values.push(
-        valueOf(options.find((one) => one.hasAttribute("selected")) ?? options[0]),
-      );
+      control.values.push(valueOf(options.find((one) => one.hasAttribute("selected")) ?? options[0]));
     } else if (type === "radio" || type === "checkbox") {
       control.options.push(value);
       if (element.hasAttribute("checked")) control.values.push(value);

@@ -8,17 +8,11 @@ export function makeRegistryRows(filling: Filling): string[] | undefined {
   const isAdministrator = currentRoles(world).some(
     ({ role, personId }) => role === "administrator" && personId === browser.person?.id,
   );
-  return chooser.chance("staff", isAdministrator ? 0.9 : 0.05)
-    ? makeStaffRows(filling)
-    : makeUnitRows(filling);
+  return chooser.chance("staff", isAdministrator ? 0.9 : 0.05) ? makeStaffRows(filling) : makeUnitRows(filling);
 }
 
 /** An old list names somebody who has held the seat, and may have left it since. */
-function pickHolder(
-  { world: { records }, chooser }: Filling,
-  role: string,
-  organisationId: string,
-) {
+function pickHolder({ world: { records }, chooser }: Filling, role: string, organisationId: string) {
   const people = records
     .all("role")
     .filter((term) => term.role === role && term.organisationId === organisationId)
@@ -28,9 +22,7 @@ function pickHolder(
 
 function makeStaffRows(filling: Filling): string[] {
   const { world, chooser } = filling;
-  const alliances = currentOrganisations(world).filter(
-    ({ kind }) => kind === "provincial-alliance",
-  );
+  const alliances = currentOrganisations(world).filter(({ kind }) => kind === "provincial-alliance");
   const { id, name } = chooser.pick("alliance", alliances, byId)!;
   const person = (label: string, known = pickHolder(filling, label, id)) =>
     `${known?.name ?? inventName(chooser, label)};${known?.email ?? inventAddress(chooser, label)}`;
@@ -56,9 +48,7 @@ function makeUnitRows(filling: Filling): string[] | undefined {
       .all("role")
       .find(({ organisationId, until }) => organisationId === one.id && until !== undefined);
     const former = records.find("person", ended?.personId);
-    return former
-      ? `${one.id};Hợp tác xã;${one.name};${one.province};${former.name};${former.email};`
-      : [];
+    return former ? `${one.id};Hợp tác xã;${one.name};${one.province};${former.name};${former.email};` : [];
   });
   const officer = pickHolder(filling, "officer", unit.id);
   return [

@@ -15,23 +15,16 @@ import type { World } from "../world/world.ts";
 /** Runs after every action, before a sweep could correct a counter. */
 export function checkCounters(world: World) {
   const recount: Record<string, Counters> = {};
-  for (const nomination of world.records.all("nomination"))
-    addToCounters(recount, locateCounter(nomination));
+  for (const nomination of world.records.all("nomination")) addToCounters(recount, locateCounter(nomination));
   const stored: Record<string, Counters> = {};
   for (const row of world.records.all("counters"))
     for (const [name, count] of Object.entries(row))
-      if (name.includes(" ") && count !== 0)
-        addToCounters(stored, { rowId: row.SK, name }, Number(count));
+      if (name.includes(" ") && count !== 0) addToCounters(stored, { rowId: row.SK, name }, Number(count));
   if (!isDeepStrictEqual(stored, recount))
-    world.fail(
-      "counts are true",
-      "counters",
-      `Stored ${JSON.stringify(stored)}, recounted ${JSON.stringify(recount)}`,
-    );
+    world.fail("counts are true", "counters", `Stored ${JSON.stringify(stored)}, recounted ${JSON.stringify(recount)}`);
 }
 
-const stageOf = ({ state, route, current }: Nomination) =>
-  state === "in-stage" ? route[current]?.name : state;
+const stageOf = ({ state, route, current }: Nomination) => (state === "in-stage" ? route[current]?.name : state);
 
 const leadsTo = ({ main }: Page, { id, listId = id }: Nomination) =>
   main.querySelector(`a[href*="${id}"], a[href*="${listId}"]`) !== null;
@@ -49,11 +42,7 @@ export async function checkLists(world: World, browser: Browser, tasks: readonly
       const stage = figure.parentNode.getAttribute("href")?.split("=")[1];
       const { length } = all.filter((one) => !isProvincial(one) && stageOf(one) === stage);
       if (Number(textOf(figure)) !== length)
-        world.fail(
-          "counts are true",
-          "board",
-          `The board shows ${textOf(figure)} at ${stage}, where ${length} wait`,
-        );
+        world.fail("counts are true", "board", `The board shows ${textOf(figure)} at ${stage}, where ${length} wait`);
     }
   }
   const editable = all.filter(
@@ -63,8 +52,7 @@ export async function checkLists(world: World, browser: Browser, tasks: readonly
   );
   if (editable.length > 0) checkListed(world, await browser.open("/nominations"), editable);
   const button = tasks.find(({ kind }) => kind === "review")?.button;
-  const link =
-    button && /^\/review\/[\w-]+/u.exec((await pressButton(browser, button)).url.pathname)?.[0];
+  const link = button && /^\/review\/[\w-]+/u.exec((await pressButton(browser, button)).url.pathname)?.[0];
   if (link) await checkQueue(world, browser, await browser.open(link));
 }
 
@@ -85,16 +73,10 @@ async function checkQueue(world: World, browser: Browser, queue: Page) {
           ["province-review", "appraisal"].includes(stageOf(one) ?? "") &&
           path.endsWith(`/${one.holder?.role}_${one.holder?.organisationId}_${one.allianceId}`),
       );
-    const recused = Number(
-      /(\d+) hồ sơ khác do người khác/u.exec(table.main.structuredText)?.[1] ?? 0,
-    );
+    const recused = Number(/(\d+) hồ sơ khác do người khác/u.exec(table.main.structuredText)?.[1] ?? 0);
     if (!table.main.querySelector("a[rel=next]")) checkListed(world, table, waiting, recused);
     const shown = Number(textOf(row.querySelector("strong")));
     if (shown !== waiting.length && shown !== waiting.length - recused)
-      world.fail(
-        "counts are true",
-        "queue",
-        `The queue shows ${shown} for ${path}, where ${waiting.length} wait`,
-      );
+      world.fail("counts are true", "queue", `The queue shows ${shown} for ${path}, where ${waiting.length} wait`);
   }
 }

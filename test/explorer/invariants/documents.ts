@@ -26,14 +26,9 @@ export function watchDocuments(world: World) {
   const { records } = world;
   const first = new Map<string, string>();
   const compare = (kind: string, name: string, content: string | Uint8Array | undefined) => {
-    const hash =
-      content === undefined ? "nothing" : createHash("sha256").update(content).digest("hex");
+    const hash = content === undefined ? "nothing" : createHash("sha256").update(content).digest("hex");
     if ((first.get(name) ?? hash) !== hash)
-      world.fail(
-        "issued documents stay",
-        kind,
-        `${name} was ${first.get(name)}, and is now ${hash}`,
-      );
+      world.fail("issued documents stay", kind, `${name} was ${first.get(name)}, and is now ${hash}`);
     if (content !== undefined) first.set(name, hash);
   };
 
@@ -42,8 +37,7 @@ export function watchDocuments(world: World) {
     const visitor = world.browsers.anonymous();
     for (const { state, number, date } of records.all("decision")) {
       const path = `/verify/${number}/${date?.slice(0, 4)}/decision.pdf`;
-      if (state === "published" && isDue(path))
-        compare("decision", path, await visitor.download(path));
+      if (state === "published" && isDue(path)) compare("decision", path, await visitor.download(path));
     }
     for (const { id, state, drawn, issue, entries, number, date } of records.all("submission")) {
       const files = [drawn, ...(issue?.signed ?? [])].map(({ sha256 }) => sha256);
@@ -55,8 +49,7 @@ export function watchDocuments(world: World) {
       const path = `/sessions/${id}/minutes.pdf`;
       // The organiser may correct the facts of the meeting, and the minutes then say so.
       const name = `${path} after ${meetingCorrections.length} corrections`;
-      const desk =
-        state === "announced" && isDue(name) && person && (await world.browsers.signIn(person));
+      const desk = state === "announced" && isDue(name) && person && (await world.browsers.signIn(person));
       if (desk) compare("minutes", name, await desk.download(path));
     }
   };

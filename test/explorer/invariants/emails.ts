@@ -37,8 +37,7 @@ export function watchEmails(world: World) {
 
   return async (changes: readonly Change[]): Promise<Email[]> => {
     for (const { kind, before, after } of changes)
-      if (kind === "person" && before && before.email !== after.email)
-        formerAddresses.add(before.email);
+      if (kind === "person" && before && before.email !== after.email) formerAddresses.add(before.email);
     const emails = await readNew();
     world.emails.push(...emails);
     for (const email of emails) {
@@ -53,8 +52,7 @@ export function watchEmails(world: World) {
       // Reminders also go to a successor whose seat has voted, or they would reveal that it has.
       if (email.text.includes("/ballot/")) successorsWithoutVote.delete(to);
       else if (kind === "seat-passed") successorsWithoutVote.add(to);
-      if (kind !== "ballot-reminder" || !successorsWithoutVote.has(to))
-        await checkReminder(world, email, kind);
+      if (kind !== "ballot-reminder" || !successorsWithoutVote.has(to)) await checkReminder(world, email, kind);
     }
     return emails;
   };

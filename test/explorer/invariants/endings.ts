@@ -14,11 +14,7 @@ export function checkEndings({ fail, records }: World, changes: readonly Change[
       const hasLeft = ending !== undefined && !["decided", "proposed"].includes(ending);
       const obstacle = frozen ? "frozen" : objected ? "objected to" : hasLeft && ending;
       if (obstacle)
-        fail(
-          "ends are final",
-          `${kind} ${obstacle}`,
-          `A ${kind} honours ${nominationId}, which is ${obstacle}`,
-        );
+        fail("ends are final", `${kind} ${obstacle}`, `A ${kind} honours ${nominationId}, which is ${obstacle}`);
     }
   }
 }

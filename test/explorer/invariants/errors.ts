@@ -22,11 +22,7 @@ export function watchErrors(world: World) {
     for (const { name, status } of world.host.executions()) {
       if (["RUNNING", "SUCCEEDED"].includes(status) || failed.has(name)) continue;
       failed.add(name);
-      world.fail(
-        "no failed workflow",
-        `${name.split("-")[0]} ${status}`,
-        `${name} ended ${status}`,
-      );
+      world.fail("no failed workflow", `${name.split("-")[0]} ${status}`, `${name} ended ${status}`);
     }
     for (const line of readNewLines().split("\n")) {
       if (!line.includes("ERROR")) continue;

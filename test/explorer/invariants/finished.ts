@@ -20,17 +20,13 @@ const excusingStalls = new Set([
   "places",
 ]);
 
-export const listUnfinished = (world: World) =>
-  listWaiting(world).filter(({ kind }) => kind !== "draft");
+export const listUnfinished = (world: World) => listWaiting(world).filter(({ kind }) => kind !== "draft");
 
 export const listWithoutBloc = (world: World) =>
   world.records
     .all("nomination")
     .filter(({ award, state }) => award === "FLAG_PROVINCE" && state === "in-stage")
-    .filter(
-      ({ route, current, ownerId }) =>
-        route[current]?.name === "cluster-vote" && !groupOf(world, ownerId),
-    );
+    .filter(({ route, current, ownerId }) => route[current]?.name === "cluster-vote" && !groupOf(world, ownerId));
 
 /** A record counts as stalled if the board shows a real obstacle for each of its open nominations. */
 export async function listStuck(world: World): Promise<Waiting[]> {
@@ -40,9 +36,7 @@ export async function listStuck(world: World): Promise<Waiting[]> {
   const isStalled = (id: string) =>
     unplaced.includes(id) ||
     (board.includes(id) &&
-      records
-        .all("stall")
-        .some(({ stall }) => stall?.nominationId === id && excusingStalls.has(stall.kind)));
+      records.all("stall").some(({ stall }) => stall?.nominationId === id && excusingStalls.has(stall.kind)));
   return listUnfinished(world).filter(({ nominationIds }) => {
     const open = nominationIds.filter((id) => records.find("nomination", id)?.state !== "closed");
     return open.length === 0 || !open.every(isStalled);

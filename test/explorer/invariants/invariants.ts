@@ -4,16 +4,16 @@ import type { Change } from "../world/records.ts";
 import type { World } from "../world/world.ts";
 import { checkCounters } from "./counts.ts";
 import { verifyRecords, watchDocuments } from "./documents.ts";
+import { checkDuplicates } from "./duplicates.ts";
 import { watchEmails } from "./emails.ts";
 import { checkEndings } from "./endings.ts";
 import { watchErrors } from "./errors.ts";
 import { watchPlaces } from "./places.ts";
-import { watchScores } from "./scores.ts";
-import { watchConfirmations } from "./second-person.ts";
-import { checkEndedSeats } from "./seats.ts";
-import { checkDuplicates } from "./duplicates.ts";
-import { checkUploads } from "./uploads.ts";
 import { checkOpenQuestions } from "./requests.ts";
+import { watchScores } from "./scores.ts";
+import { checkEndedSeats } from "./seats.ts";
+import { watchConfirmations } from "./second-person.ts";
+import { checkUploads } from "./uploads.ts";
 
 /** The host writes its log a quarter of a second late. */
 const logDelayMs = 300;
@@ -58,8 +58,7 @@ export function watchInvariants(world: World) {
         const { kind, after } = change;
         if (kind === "mail" || kind === "stall") continue;
         touched.push(...listNames(change));
-        if (kind === "nomination" || kind === "session" || kind === "decision")
-          changedInStep.add(after.id);
+        if (kind === "nomination" || kind === "session" || kind === "decision") changedInStep.add(after.id);
       }
       checkCounters(world);
       checkEndings(world, changes);

@@ -7,8 +7,7 @@ import type { World } from "../world/world.ts";
 
 const maxLinksPerPage = 8;
 
-const nameOf = (world: World, { person }: Browser) =>
-  person ? describePerson(world, person) : "a visitor";
+const nameOf = (world: World, { person }: Browser) => (person ? describePerson(world, person) : "a visitor");
 
 /** Each task of a home page opens for its person, and so does what that page offers next. */
 export async function checkHome(
@@ -46,9 +45,7 @@ export function checkTaskPage(world: World, browser: Browser, { kind, title }: T
 export async function checkOfferedLinks(world: World, browser: Browser, page: Page) {
   const offered = readLinks(page).filter(
     ({ emphasis, route, path }) =>
-      (emphasis !== "plain" || page.route === "/" || isAction(route)) &&
-      !isLeftOut(route) &&
-      !isDownload(path),
+      (emphasis !== "plain" || page.route === "/" || isAction(route)) && !isLeftOut(route) && !isDownload(path),
   );
   const distinct = new Map(offered.map((link) => [link.route, link]));
   for (const { path, route, text } of [...distinct.values()].slice(0, maxLinksPerPage)) {

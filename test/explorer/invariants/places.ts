@@ -14,11 +14,7 @@ export function watchPlaces(world: World) {
   const give = (nomination: Nomination, groupId: string, isRunnerUp: boolean) => {
     const { id, seasonId, award } = nomination;
     if (withdrawn.has(id))
-      world.fail(
-        "places are kept",
-        "withdrawn",
-        `${id} had withdrawn, and got a place in ${groupId}`,
-      );
+      world.fail("places are kept", "withdrawn", `${id} had withdrawn, and got a place in ${groupId}`);
     const { year } = records.find("season", seasonId)!;
     const key = `${isRunnerUp ? "certificates" : "flags"} of ${groupId} in ${year}`;
     const holders = (given.get(key) ?? new Set()).add(id);
@@ -31,10 +27,7 @@ export function watchPlaces(world: World) {
     const limits = records
       .all("season")
       .filter((season) => season.year === year && season.awards.includes(award))
-      .filter(
-        (season) =>
-          season.allianceId === ownerId || counted.some((one) => one.seasonId === season.id),
-      )
+      .filter((season) => season.allianceId === ownerId || counted.some((one) => one.seasonId === season.id))
       .map((season) => (isRunnerUp ? (season.meritsPerCluster ?? 0) : season.flagsPerCluster));
     if (counted.length > Math.max(...limits))
       world.fail(
@@ -52,9 +45,7 @@ export function watchPlaces(world: World) {
         give(after, after.clusterId ?? "", false);
       if (kind === "session" && after.state === "announced" && before?.state !== "announced") {
         const last = new Map(
-          after.results
-            .flatMap(({ candidates }) => candidates)
-            .map((one) => [one.nominationId, one]),
+          after.results.flatMap(({ candidates }) => candidates).map((one) => [one.nominationId, one]),
         );
         for (const { nominationId, award, outcome } of last.values())
           if (after.body === "cluster" && award === "FLAG_VCA" && outcome === "chosen")

@@ -19,14 +19,9 @@ export function watchScores(world: World) {
         used.add(checkScale(world, after));
         await checkPage(world, after);
       }
-      const isReplaced =
-        kind === "scale" && before && describe(before.criteria) !== describe(after.criteria);
+      const isReplaced = kind === "scale" && before && describe(before.criteria) !== describe(after.criteria);
       if (isReplaced && used.has(`${after.clusterId} ${after.year}`))
-        world.fail(
-          "scores fit their scale",
-          "replaced",
-          `The scale of ${after.clusterId} was replaced after its use`,
-        );
+        world.fail("scores fit their scale", "replaced", `The scale of ${after.clusterId} was replaced after its use`);
     }
   };
 }
@@ -50,12 +45,7 @@ function checkScale(world: World, { id, seasonId, ownerId, allianceId, scoreShee
   const clusterId = group?.id;
   const scale = world.records
     .all("scale")
-    .find(
-      (one) =>
-        one.clusterId === clusterId &&
-        one.allianceId === group?.allianceId &&
-        one.year === season?.year,
-    );
+    .find((one) => one.clusterId === clusterId && one.allianceId === group?.allianceId && one.year === season?.year);
   if (!scoreSheet || !scale) return undefined;
   const scored = describe(scoreSheet.lines.map(({ criterion }) => criterion));
   if (scored !== describe(scale.criteria))
@@ -74,9 +64,5 @@ async function checkPage(world: World, { id, ownerId, scoreSheet }: Nomination) 
   const text = textOf((await browser.open(`/nominations/${id}/scores`)).main);
   const missing = scoreSheet?.lines.find(({ criterion }) => !text.includes(criterion.name));
   if (missing)
-    world.fail(
-      "scores fit their scale",
-      "page",
-      `The scores page of ${id} lacks “${missing.criterion.name}”`,
-    );
+    world.fail("scores fit their scale", "page", `The scores page of ${id} lacks “${missing.criterion.name}”`);
 }

@@ -5,8 +5,7 @@ import type { World } from "../world/world.ts";
 /** The forms on which somebody names one person for a seat, or approves that. */
 const appointing = /^\/(registry\/(roles|requests|mergers|organisations)|seat|stand-in|join)\b/;
 
-const keyOf = ({ role, organisationId, personId }: PersonRole) =>
-  `${personId} as ${role}@${organisationId}`;
+const keyOf = ({ role, organisationId, personId }: PersonRole) => `${personId} as ${role}@${organisationId}`;
 
 /** Only a deliberate appointment gives somebody a seat that they have lost. */
 export function checkEndedSeats(world: World, changes: readonly Change[]) {
@@ -16,9 +15,7 @@ export function checkEndedSeats(world: World, changes: readonly Change[]) {
     const earlier = before
       ? [before]
       : world.records.all("role").filter((one) => keyOf(one) === keyOf(after) && !one.isStandIn);
-    const ended = earlier.find(
-      ({ until }) => until !== undefined && until < (after.until ?? "9999"),
-    );
+    const ended = earlier.find(({ until }) => until !== undefined && until < (after.until ?? "9999"));
     if (ended)
       world.fail(
         "ended seats stay ended",

@@ -74,8 +74,7 @@ export function watchConfirmations(world: World) {
             personId === namerId && role === after.role && organisationId === after.organisationId,
         );
         const hasOwnSeat = currentRoles(world).some(
-          ({ personId, role, isStandIn }) =>
-            personId === after.personId && role !== "officer" && !isStandIn,
+          ({ personId, role, isStandIn }) => personId === after.personId && role !== "officer" && !isStandIn,
         );
         if (holdsSeat && !hasOwnSeat)
           namings.push({ namerId, standInId: after.personId, atMs: world.host.clock.now() });
@@ -83,15 +82,9 @@ export function watchConfirmations(world: World) {
       if (kind === "person" && before && before.email !== after.email && agreed.length === 0)
         checkVoterChange(world, after.id);
       const { what, authors, by, writtenAt } = readConfirmation(change) ?? {};
-      const author = authors?.find(
-        (id) => id === by || hasNamed(id, by) || hasNamed(by, id, writtenAt),
-      );
+      const author = authors?.find((id) => id === by || hasNamed(id, by) || hasNamed(by, id, writtenAt));
       if (author !== undefined)
-        world.fail(
-          "a second person confirms",
-          kind,
-          `${by} confirmed ${what}, entered by ${author}`,
-        );
+        world.fail("a second person confirms", kind, `${by} confirmed ${what}, entered by ${author}`);
     }
   };
 }
@@ -99,15 +92,12 @@ export function watchConfirmations(world: World) {
 /** A person who can change a voter's address alone can cast that voter's ballot. */
 function checkVoterChange(world: World, personId: string) {
   const holds = (organisationId: string) =>
-    currentRoles(world).some(
-      (role) => role.personId === personId && role.organisationId === organisationId,
-    );
+    currentRoles(world).some((role) => role.personId === personId && role.organisationId === organisationId);
   const session = world.records
     .all("session")
     .find(
       ({ state, electorate }) =>
-        state === "open" &&
-        electorate.some((voter) => voter.personId === personId && holds(voter.organisationId)),
+        state === "open" && electorate.some((voter) => voter.personId === personId && holds(voter.organisationId)),
     );
   if (!session) return;
   const detail = `One person changed the address of ${personId}, who votes in ${session.id}`;

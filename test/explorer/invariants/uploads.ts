@@ -7,10 +7,6 @@ export async function checkUploads({ uploads, records, emails, fail }: World) {
     if (records.mentionsFile(name) || emails.some(({ text }) => text.includes(name))) continue;
     const page = await browser.open(path);
     if (!textOf(page.main).includes(name))
-      fail(
-        "uploads are kept",
-        page.route,
-        `${name} was uploaded at ${path}, and vanished unannounced`,
-      );
+      fail("uploads are kept", page.route, `${name} was uploaded at ${path}, and vanished unannounced`);
   }
 }

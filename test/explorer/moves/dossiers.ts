@@ -1,15 +1,11 @@
-import {
-  draftNomination,
-  submitNomination,
-  uploadFiles,
-} from "../../../infra/scenarios/demo/steps/nominate.ts";
+import { draftNomination, submitNomination, uploadFiles } from "../../../infra/scenarios/demo/steps/nominate.ts";
 import { createSampleScan } from "../../../infra/scenarios/demo/steps/submission.ts";
 import { type AwardCode, getAward } from "../../../schemas/catalogue/awards.ts";
 import { describePerson, findPerson } from "../world/directory.ts";
 import type { Play } from "./play.ts";
 import type { Move } from "./step.ts";
-import { walk } from "./walk.ts";
 import { uploadInHaste } from "./uploads.ts";
+import { walk } from "./walk.ts";
 
 /** A driver throws a plain error when the product refuses it, which a disturbance may rightly cause. */
 async function drive<Result>(play: Play, action: () => Promise<Result>) {
@@ -30,9 +26,7 @@ export async function nominate(play: Play, move: Extract<Move, { move: "nominate
   const award = move.award as AwardCode;
   const officer = findPerson(world, `officer@${unit}`);
   if (!officer) return;
-  world.tell(
-    `As ${describePerson(world, officer)}, draft ${award} in ${season} for ${person ?? "the unit"}`,
-  );
+  world.tell(`As ${describePerson(world, officer)}, draft ${award} in ${season} for ${person ?? "the unit"}`);
   const id = await drive(play, () =>
     draftNomination(world.host.url, {
       name: `${unit} ${play.chooser.seed}`,
@@ -68,9 +62,7 @@ export async function completeDossier(play: Play, id: string, isSubmitted: boole
   // Saved points are looked at again only if the product refuses the dossier.
   if (award.startsWith("FLAG") && !scoreSheet) await fillIn("scores");
   // A draft that has no letter yet can have the product write one, which the unit's head confirms.
-  const slots = getAward(award).required.filter(
-    (slot) => isSubmitted || slot !== "submission-letter",
-  );
+  const slots = getAward(award).required.filter((slot) => isSubmitted || slot !== "submission-letter");
   const files = await Promise.all(
     slots.map(async (slot) => {
       const isReturned = returnReasons.some((reason) => reason.slot === slot);
@@ -81,10 +73,8 @@ export async function completeDossier(play: Play, id: string, isSubmitted: boole
   await world.finishScans();
   if (!isSubmitted) return;
   const which = state === "returned" ? "again" : "first";
-  const submit = () =>
-    drive(play, () => submitNomination(world.host.url, id, officer.email, which));
-  const filesPage =
-    world.traits.includes("scan-lag") && (await browser.open(`/nominations/${id}/files`));
+  const submit = () => drive(play, () => submitNomination(world.host.url, id, officer.email, which));
+  const filesPage = world.traits.includes("scan-lag") && (await browser.open(`/nominations/${id}/files`));
   if (filesPage && (await uploadInHaste(play, browser, filesPage))) {
     await submit();
     await world.finishScans();

@@ -37,8 +37,6 @@ export const sendsEmail = ({ button }: Task): boolean =>
 
 export function pressButton(browser: Browser, button: Form | Link): Promise<Page> {
   if (!("controls" in button)) return browser.open(button.path);
-  const fields = button.controls.flatMap(({ name, values }) =>
-    values.map((value): [string, string] => [name, value]),
-  );
+  const fields = button.controls.flatMap(({ name, values }) => values.map((value): [string, string] => [name, value]));
   return browser.post(button.url, new URLSearchParams(fields));
 }

@@ -1,7 +1,7 @@
 import { closeBrowsers } from "../../../infra/scenarios/demo/browser.ts";
+import { summarise } from "../forms/page.ts";
 import { checkLists } from "../invariants/counts.ts";
 import { checkHome, checkTaskPage } from "../invariants/offers.ts";
-import { summarise } from "../forms/page.ts";
 import { describePerson, findByAddress, findPerson, seatHolders } from "../world/directory.ts";
 import { needsLink } from "../world/routes.ts";
 import { completeDossier, nominate } from "./dossiers.ts";
@@ -43,9 +43,7 @@ async function doTask(play: Play, { who, kind, title: wanted, ...intent }: MoveO
   const browser = person && (await world.browsers.signIn(person));
   if (!browser) return;
   const home = await openHome(world, browser);
-  const ofKind = home.tasks.filter(
-    (one) => one.kind === kind && one.title === (wanted ?? one.title),
-  );
+  const ofKind = home.tasks.filter((one) => one.kind === kind && one.title === (wanted ?? one.title));
   const task = chooser.pick("task", ofKind, ({ title }) => title);
   if (!task?.button) return;
   world.tell(`As ${describePerson(world, person)}, open the task “${task.title}”`);
@@ -59,8 +57,7 @@ async function doTask(play: Play, { who, kind, title: wanted, ...intent }: MoveO
   if (isLinkList) await walk(play, browser, page, { goal: "/sign", sending: "once" });
   if (isLinkList || sendsEmail(task)) {
     const [link] = world.emails.slice(known).flatMap(({ links }) => links);
-    if (link)
-      await followEmail(play, { ...intent, move: "email", to: person.email, link: link.route });
+    if (link) await followEmail(play, { ...intent, move: "email", to: person.email, link: link.route });
     return;
   }
   const id = /^\/nominations\/(n-\w+)/.exec(page.path)?.[1];
@@ -85,9 +82,7 @@ async function followEmail(play: Play, move: MoveOf<"email"> & Intent) {
   const { world } = play;
   const email = world.emails.findLast(
     ({ to, subject, links }) =>
-      to === (move.to ?? to) &&
-      subject === (move.subject ?? subject) &&
-      links.some(({ route }) => route === move.link),
+      to === (move.to ?? to) && subject === (move.subject ?? subject) && links.some(({ route }) => route === move.link),
   );
   const link = email?.links.find(({ route }) => route === move.link);
   if (!email || !link) return;
@@ -122,8 +117,7 @@ async function callRoll({ world, chooser }: Play) {
     const home = await openHome(world, browser);
     await checkLists(world, browser, home.tasks);
     // Most officers have the same few offers and nothing else, so a sample of them will do.
-    const isCommon =
-      home.tasks.length > 0 && home.tasks.every(({ kind }) => standingKinds.has(kind));
+    const isCommon = home.tasks.length > 0 && home.tasks.every(({ kind }) => standingKinds.has(kind));
     if (!isCommon || chooser.chance(person.id, 0.3)) await checkHome(world, browser, home);
   }
 }

@@ -6,15 +6,9 @@ import type { Browser } from "../world/browser.ts";
 import type { World } from "../world/world.ts";
 import type { Play } from "./play.ts";
 
-export function noteUpload(
-  world: World,
-  browser: Browser,
-  path: string,
-  body: FormData | URLSearchParams,
-) {
+export function noteUpload(world: World, browser: Browser, path: string, body: FormData | URLSearchParams) {
   const file = body.get("file");
-  if (file instanceof File && scanNamePattern.test(file.name))
-    world.uploads.push({ name: file.name, browser, path });
+  if (file instanceof File && scanNamePattern.test(file.name)) world.uploads.push({ name: file.name, browser, path });
 }
 
 /** Where scans lag, may upload one more page and leave it unchecked. Returns whether it did. */

@@ -1,14 +1,6 @@
 import { subChooser } from "../chooser.ts";
 import { type Fields, fillForm, isRefused } from "../forms/fill.ts";
-import {
-  type Form,
-  type Link,
-  listWrongFields,
-  type Page,
-  readForms,
-  readLinks,
-  summarise,
-} from "../forms/page.ts";
+import { type Form, type Link, listWrongFields, type Page, readForms, readLinks, summarise } from "../forms/page.ts";
 import { checkOfferedForm, checkOfferedLinks, checkRepeat } from "../invariants/offers.ts";
 import type { Browser } from "../world/browser.ts";
 import { isDownload, isLeftOut, needsLink, withoutTokens } from "../world/routes.ts";
@@ -39,8 +31,7 @@ export async function walk(play: Play, browser: Browser, start: Page, intent: In
   let hasSent = false;
   for (let count = 0; count < maxPages && page.status < 400; count += 1) {
     const links = readLinks(page).filter(({ route }) => !isLeftOut(route));
-    for (const { route, path } of links)
-      world.coverage.noteSighting(route, { who: browser.person?.id, path });
+    for (const { route, path } of links) world.coverage.noteSighting(route, { who: browser.person?.id, path });
     if (count === 0 || page.wasRedirected) await checkOfferedLinks(world, browser, page);
     const forms = readForms(page, goal === undefined ? page.main : page.root).filter(
       (form) => !isLeftOut(form.route) && !takesUrl(form),
@@ -53,9 +44,7 @@ export async function walk(play: Play, browser: Browser, start: Page, intent: In
       (option) => !used.has(keyOf(option)),
     );
     const weigh =
-      goal === undefined
-        ? weighFreely(page, options, intent, hasSent)
-        : weighForGoal(page, options, goal, intent);
+      goal === undefined ? weighFreely(page, options, intent, hasSent) : weighForGoal(page, options, goal, intent);
     const option = chooser.pick(`page ${count}`, options, keyOf, weigh);
     if (!option) return;
     used.add(keyOf(option));
@@ -91,8 +80,7 @@ function weighFreely(page: Page, options: (Form | Link)[], intent: Intent, hasSe
   const confirmation = options.find(
     (option) => isForm(option) && option.controls.some(({ name }) => name === intent.confirmedBy),
   );
-  if (intent.confirmedBy !== undefined)
-    return (option: Form | Link) => Number(option === confirmation);
+  if (intent.confirmedBy !== undefined) return (option: Form | Link) => Number(option === confirmation);
   return (option: Form | Link): number => {
     if (page.route === "/" || (hasSent && page.route === "/review/{link}")) return 0;
     if (page.route.startsWith("/sign-in") && !hasSent) return 0;
@@ -129,9 +117,7 @@ function weighForGoal(page: Page, options: (Form | Link)[], goal: string, { fiel
       isForm(option) && option.isUpload ? weighUpload(page) / 10 : Number(isGoal(option));
   return (option: Form | Link) => {
     if (isForm(option)) return option.isUpload ? 0.01 : 0;
-    return option.route !== "/" && `${goal}/`.startsWith(`${option.route}/`)
-      ? 10 ** option.route.split("/").length
-      : 0;
+    return option.route !== "/" && `${goal}/`.startsWith(`${option.route}/`) ? 10 ** option.route.split("/").length : 0;
   };
 }
 
@@ -143,13 +129,7 @@ function canCorrect({ controls }: Form, wrong: readonly string[], fields: Fields
 }
 
 /** A form that is refused while a file is being checked is sent again afterwards. */
-async function sendBesideUpload(
-  play: Play,
-  browser: Browser,
-  page: Page,
-  form: Form,
-  intent: Intent,
-) {
+async function sendBesideUpload(play: Play, browser: Browser, page: Page, form: Form, intent: Intent) {
   const isHasty = !form.isUpload && (await uploadInHaste(play, browser, page));
   const next = await send(play, browser, form, intent);
   if (!isHasty) return next;
@@ -174,8 +154,7 @@ async function send(play: Play, browser: Browser, first: Form, intent: Intent) {
       world.tell(
         `${verb} ${description} → ${page.status} ${page.url.pathname.replace(/-\w{64}$/, "…")} “${summarise(page)}”`,
       );
-      if (["/language", "/sign-out", "/sign-in/code"].includes(route))
-        world.browsers.forgetSessions();
+      if (["/language", "/sign-out", "/sign-in/code"].includes(route)) world.browsers.forgetSessions();
       await play.settle();
       if (!page.wasRedirected || isUpload) return page;
       // The page raced with the workflow that the form resumed, and no choice may depend on that.
@@ -199,8 +178,7 @@ async function send(play: Play, browser: Browser, first: Form, intent: Intent) {
     }
     if (wrong.length === 0) checkOfferedForm(world, browser, form, page);
     const names: string[] = form.controls.map(({ name }) => name);
-    const overlap = ({ controls }: Form) =>
-      controls.filter(({ name }) => names.includes(name)).length;
+    const overlap = ({ controls }: Form) => controls.filter(({ name }) => names.includes(name)).length;
     [form] = readForms(page)
       .filter((again) => again.route === route && !isUpload && canCorrect(again, wrong, fields))
       .sort((one, other) => overlap(other) - overlap(one));

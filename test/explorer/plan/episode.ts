@@ -29,25 +29,15 @@ const chooseManner = (chooser: Chooser): Intent => ({
 
 /** A ballot stays on the home page after it is cast. Only the receipt tells. */
 function hasVoted({ records }: World, personId: string): boolean {
-  const receipts = records
-    .all("mail")
-    .filter((mail) => mail.kind === "ballot-receipt" && mail.personId === personId);
+  const receipts = records.all("mail").filter((mail) => mail.kind === "ballot-receipt" && mail.personId === personId);
   const own = records
     .all("session")
-    .filter(
-      ({ state, electorate }) =>
-        state === "open" && electorate.some((voter) => voter.personId === personId),
-    );
-  return (
-    own.length > 0 &&
-    own.every(({ id, round }) => receipts.some((mail) => mail.id.includes(`${id}-${round}`)))
-  );
+    .filter(({ state, electorate }) => state === "open" && electorate.some((voter) => voter.personId === personId));
+  return own.length > 0 && own.every(({ id, round }) => receipts.some((mail) => mail.id.includes(`${id}-${round}`)));
 }
 
 const planTask: Planner = async (world, chooser) => {
-  const busy = new Set(
-    listWaiting(world).flatMap(({ holders }) => holders.map((who) => findPerson(world, who)?.id)),
-  );
+  const busy = new Set(listWaiting(world).flatMap(({ holders }) => holders.map((who) => findPerson(world, who)?.id)));
   const mailed = new Set(world.emails.slice(-recentEmails).map(({ to }) => to));
   const keepers = new Set(
     world.records
@@ -59,8 +49,7 @@ const planTask: Planner = async (world, chooser) => {
     "person",
     seatHolders(world),
     byId,
-    ({ id, email }) =>
-      1 + (busy.has(id) ? 5 : 0) + (mailed.has(email) ? 2 : 0) + (keepers.has(id) ? 5 : 0),
+    ({ id, email }) => 1 + (busy.has(id) ? 5 : 0) + (mailed.has(email) ? 2 : 0) + (keepers.has(id) ? 5 : 0),
   );
   const takesStanding = chooser.chance("standing", 0.1);
   for (const person of people.slice(0, maxHomesTried)) {
@@ -69,22 +58,17 @@ const planTask: Planner = async (world, chooser) => {
     const kinds = tasks
       .map(({ kind }) => kind)
       .filter(
-        (kind) =>
-          takesStanding ||
-          !(standingKinds.has(kind) || (kind === "ballot" && hasVoted(world, person.id))),
+        (kind) => takesStanding || !(standingKinds.has(kind) || (kind === "ballot" && hasVoted(world, person.id))),
       );
     const kind = chooser.pick("kind", kinds);
-    if (kind !== undefined)
-      return [{ move: "task", who: person.id, kind, ...chooseManner(chooser) }];
+    if (kind !== undefined) return [{ move: "task", who: person.id, kind, ...chooseManner(chooser) }];
   }
   return planScene(world, chooser, chooser.pick("scene", sceneNames)!);
 };
 
 const planEmail: Planner = ({ emails }, chooser) => {
   const from = chooser.chance("old", 0.15) ? emails : emails.slice(-recentEmails);
-  const links = from.flatMap(({ to, subject, links: own }) =>
-    own.map(({ route }) => ({ to, subject, link: route })),
-  );
+  const links = from.flatMap(({ to, subject, links: own }) => own.map(({ route }) => ({ to, subject, link: route })));
   const chosen = chooser.pick("email", links, undefined, ({ link }) => (needsLink(link) ? 5 : 1));
   return chosen ? [{ move: "email", ...chosen, ...chooseManner(chooser) }] : [];
 };
@@ -102,11 +86,7 @@ const planners: [name: string, share: number, plan: Planner][] = [
   ["first disturbance", 200, planFirstDisturbance],
   ["tab", 4, planTab],
   ["scene", 6, (world, chooser) => planScene(world, chooser, chooser.pick("scene", sceneNames)!)],
-  [
-    "wait",
-    3,
-    (_, chooser) => [{ move: "wait", hours: chooser.pick("hours", [2, 24, 48, 96, 170])! }],
-  ],
+  ["wait", 3, (_, chooser) => [{ move: "wait", hours: chooser.pick("hours", [2, 24, 48, 96, 170])! }]],
 ];
 
 /** The first episodes bring each kind of work to some later state. */

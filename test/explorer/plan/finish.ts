@@ -1,4 +1,5 @@
 import { listStuck, listUnfinished, listWithoutBloc } from "../invariants/finished.ts";
+import { checkOpenQuestions } from "../invariants/requests.ts";
 import { openHome, standingKinds } from "../moves/home.ts";
 import type { Move } from "../moves/step.ts";
 import { currentRoles, findPerson, groupOf, seatHolders, successorOf } from "../world/directory.ts";
@@ -8,7 +9,6 @@ import { joinAnyBloc } from "./disturbances/of-registry.ts";
 import { approval } from "./disturbances/target.ts";
 import { administrator, desk, send, visit } from "./scenes.ts";
 import { listWaiting } from "./waiting.ts";
-import { checkOpenQuestions } from "../invariants/requests.ts";
 
 /** Far fewer than the 200 working days after which an unanswered stage lapses. */
 const maxDays = 75;
@@ -47,8 +47,7 @@ export async function* planFinish(world: World): AsyncGenerator<Move> {
     const accounts = new Set(seatHolders(world).map(({ email }) => email));
     for (const { to, subject, links } of world.emails.slice(readCount)) {
       const link = links.find(({ route }) => needsLink(route))?.route;
-      if (link !== undefined && !accounts.has(to))
-        yield { move: "email", to, subject, link, isDutiful: true };
+      if (link !== undefined && !accounts.has(to)) yield { move: "email", to, subject, link, isDutiful: true };
     }
     readCount = world.emails.length;
     idleRounds = describe() === before ? idleRounds + 1 : 0;
@@ -98,10 +97,7 @@ async function* doTasks(
         const mayBeVoter = electorate.some(
           ({ personId, role, organisationId }) =>
             personId === person.id ||
-            seats.some(
-              (seat) =>
-                seat.role === role && seat.organisationId === successorOf(world, organisationId),
-            ),
+            seats.some((seat) => seat.role === role && seat.organisationId === successorOf(world, organisationId)),
         );
         if (state !== "open" || !mayBeVoter || ballots.has(ballot)) continue;
         ballots.add(ballot);
@@ -123,6 +119,5 @@ function* fillVacancies(world: World): Generator<Move> {
 
 function* assignBlocs(world: World): Generator<Move> {
   for (const { ownerId, allianceId } of listWithoutBloc(world))
-    for (const move of joinAnyBloc(world, ownerId, allianceId))
-      if (!groupOf(world, ownerId)) yield move;
+    for (const move of joinAnyBloc(world, ownerId, allianceId)) if (!groupOf(world, ownerId)) yield move;
 }

@@ -39,8 +39,7 @@ export async function planLeastReached(world: World, chooser: Chooser): Promise<
       if (!page) continue;
       const hasForm = readForms(page, page.root).some((form) => form.route === route);
       const fits = page.status < 400 && (method === "GET" ? page.route === route : hasForm);
-      if (fits || page.status >= 500)
-        return [{ move: "visit", ...(person && { who: person.id }), path, ...intent }];
+      if (fits || page.status >= 500) return [{ move: "visit", ...(person && { who: person.id }), path, ...intent }];
     }
   }
   return [];
@@ -50,18 +49,13 @@ export async function planLeastReached(world: World, chooser: Chooser): Promise<
 function listEntries(world: World, chooser: Chooser, route: string): Sighting[] {
   const { records, coverage, year } = world;
   const hasPage = allRoutes.some(({ key }) => key === `GET ${route}`);
-  const pattern = hasPage
-    ? route
-    : route.replace(/^\/desk(?=\/nom)/, "").replace(/\/[^/]*$/, "") || "/";
-  const latest = <Item extends { id: string }>(items: Item[]) =>
-    chooser.pick("record", items, byId);
+  const pattern = hasPage ? route : route.replace(/^\/desk(?=\/nom)/, "").replace(/\/[^/]*$/, "") || "/";
+  const latest = <Item extends { id: string }>(items: Item[]) => chooser.pick("record", items, byId);
   const nomination = chooser.pick("nomination", records.all("nomination"), byId, ({ state }) =>
     state === (/^\/nominations\/\{id\}\/(?!.*\.pdf)/.test(route) ? "draft" : "in-stage") ? 10 : 1,
   );
   const unit = nomination?.ownerId ?? unitsOf(world, dakLak)[0]?.id;
-  const session = chooser.pick("session", records.all("session"), byId, ({ state }) =>
-    state === "open" ? 10 : 1,
-  );
+  const session = chooser.pick("session", records.all("session"), byId, ({ state }) => (state === "open" ? 10 : 1));
   const decision = latest(records.all("decision"));
   const idsBySection: Record<string, string | undefined> = {
     sessions: session?.id,
@@ -83,14 +77,11 @@ function listEntries(world: World, chooser: Chooser, route: string): Sighting[] 
     bloc: group,
     year,
     campaign: records.all("season").find(({ campaignId }) => campaignId)?.campaignId,
-    alliance: records.all("organisation").findLast(({ predecessors }) => predecessors.length > 0)
-      ?.id,
+    alliance: records.all("organisation").findLast(({ predecessors }) => predecessors.length > 0)?.id,
     number: decision?.number,
     act: chooser.pick("act", ["correct", "change", "revoke"]),
   };
-  const path = pattern.replaceAll(/\{(\w+)\}/g, (whole, name: string) =>
-    String(values[name] ?? whole),
-  );
+  const path = pattern.replaceAll(/\{(\w+)\}/g, (whole, name: string) => String(values[name] ?? whole));
   const people = [
     `officer@${unit}`,
     `reviewer@${allianceOf(world, unit ?? "")?.id}`,
@@ -101,8 +92,6 @@ function listEntries(world: World, chooser: Chooser, route: string): Sighting[] 
   ];
   return [
     ...chooser.order("seen", coverage.sightings(pattern)).slice(0, 3),
-    ...(path.includes("{")
-      ? []
-      : chooser.order("who", people, String).map((who) => ({ who, path }))),
+    ...(path.includes("{") ? [] : chooser.order("who", people, String).map((who) => ({ who, path }))),
   ];
 }

@@ -3,14 +3,7 @@ import type { Season } from "../../../schemas/registry/registry.ts";
 import { byId, type Chooser, subChooser } from "../chooser.ts";
 import { chooseName, inventName } from "../forms/answers.ts";
 import type { Intent, Move } from "../moves/step.ts";
-import {
-  currentOrganisations,
-  findPerson,
-  groupOf,
-  successorOf,
-  unitsOf,
-  currentRoles,
-} from "../world/directory.ts";
+import { currentOrganisations, findPerson, groupOf, successorOf, unitsOf, currentRoles } from "../world/directory.ts";
 import { dakLak, national } from "../world/registry.ts";
 import { routeOf } from "../world/routes.ts";
 import type { World } from "../world/world.ts";
@@ -38,18 +31,13 @@ export const visit = (who: string | undefined, path: string, intent: Intent = {}
 });
 
 /** Opens a page and sends the form that posts to it. */
-export const send = (
-  who: string | undefined,
-  path: string,
-  fields: Record<string, string[]> = {},
-) => visit(who, path, { goal: routeOf(path, "POST"), fields });
+export const send = (who: string | undefined, path: string, fields: Record<string, string[]> = {}) =>
+  visit(who, path, { goal: routeOf(path, "POST"), fields });
 
 function pickProvince(world: World, chooser: Chooser, award: AwardCode) {
   const season = chooser.pick(
     "season",
-    world.records
-      .all("season")
-      .filter(({ allianceId, awards }) => allianceId !== undefined && awards.includes(award)),
+    world.records.all("season").filter(({ allianceId, awards }) => allianceId !== undefined && awards.includes(award)),
     byId,
   );
   const allianceId = season?.allianceId ?? "";
@@ -77,9 +65,7 @@ export const uploadScale = ({ year }: World, who: string, groupId: string): Move
   });
 
 const hasNomination = ({ records }: World, unitId: string, seasonId: string, award: string) =>
-  records
-    .all("nomination")
-    .some((one) => one.ownerId === unitId && one.seasonId === seasonId && one.award === award);
+  records.all("nomination").some((one) => one.ownerId === unitId && one.seasonId === seasonId && one.award === award);
 
 const blocScene =
   (by: "ballot" | "meeting"): Scene =>
@@ -139,12 +125,8 @@ const preparationScene: Scene = (world, chooser) => {
   const blocIds = [...new Set(units.flatMap(({ id }) => groupOf(world, id)?.id ?? []))];
   return [
     [
-      ...blocIds
-        .filter((id) => chooser.chance(id, 0.75))
-        .map((id) => uploadScale(world, reviewer, id)),
-      ...units
-        .slice(0, 2)
-        .map(({ id }) => ({ ...nominate(chooser, id, season, "FLAG_PROVINCE"), isDraft: true })),
+      ...blocIds.filter((id) => chooser.chance(id, 0.75)).map((id) => uploadScale(world, reviewer, id)),
+      ...units.slice(0, 2).map(({ id }) => ({ ...nominate(chooser, id, season, "FLAG_PROVINCE"), isDraft: true })),
     ],
   ];
 };
@@ -163,10 +145,7 @@ const proposalScene: Scene = (world, chooser) => {
 const commendationScene: Scene = (world, chooser) => {
   const { season, reviewer } = pickProvince(world, chooser, "COMMENDATION");
   const intent = { goal: "/submissions", sending: "once" } as const;
-  return [
-    [visit(reviewer, `/submissions?commend=${season}`, intent)],
-    [task(reviewer, "unsignedList")],
-  ];
+  return [[visit(reviewer, `/submissions?commend=${season}`, intent)], [task(reviewer, "unsignedList")]];
 };
 
 const earlierAwardScene: Scene = (world, chooser) => {
@@ -179,10 +158,7 @@ const earlierAwardScene: Scene = (world, chooser) => {
 const peopleListScene: Scene = (world, chooser) => {
   const { season, units, reviewer } = pickProvince(world, chooser, "COMMENDATION");
   const [officer, goal] = [`officer@${units[0]?.id}`, "/nominations/lists/new"];
-  const query = chooser.pick("award", [
-    `${season}&award=COMMENDATION`,
-    `dot-xuat-${world.year}&award=MERIT_CHAIR`,
-  ]);
+  const query = chooser.pick("award", [`${season}&award=COMMENDATION`, `dot-xuat-${world.year}&award=MERIT_CHAIR`]);
   return [[visit(officer, `${goal}?season=${query}`, { goal })], [task(reviewer, "review")]];
 };
 
@@ -190,9 +166,7 @@ const peopleListScene: Scene = (world, chooser) => {
 const assistedScene: Scene = (world, chooser) => {
   const { season, units, reviewer } = pickProvince(world, chooser, "COMMENDATION");
   const goal = "/nominations/new";
-  return [
-    [visit(reviewer, `${goal}?season=${season}&award=COMMENDATION&unit=${units[0]?.id}`, { goal })],
-  ];
+  return [[visit(reviewer, `${goal}?season=${season}&award=COMMENDATION&unit=${units[0]?.id}`, { goal })]];
 };
 
 const newcomerScene: Scene = () => [[visit(undefined, "/join", { goal: "/join" })]];
@@ -212,9 +186,7 @@ const aftermathScene: Scene = (world, chooser) => {
   const act = chooser.pick("act", ["correct", "change", "revoke"]);
   return [
     [
-      ...pick("session", "announced").map(({ id, openedBy }) =>
-        visit(openedBy, `/sessions/${id}/minutes`),
-      ),
+      ...pick("session", "announced").map(({ id, openedBy }) => visit(openedBy, `/sessions/${id}/minutes`)),
       ...pick("submission", "issued").map(({ id, allianceId }) =>
         visit(`reviewer@${successorOf(world, allianceId)}`, `/submissions/${id}`, {
           goal: "/submissions/{id}/bundle",
@@ -225,8 +197,7 @@ const aftermathScene: Scene = (world, chooser) => {
   ];
 };
 
-const alliances = (world: World) =>
-  currentOrganisations(world).filter(({ kind }) => kind === "provincial-alliance");
+const alliances = (world: World) => currentOrganisations(world).filter(({ kind }) => kind === "provincial-alliance");
 
 const nationalScene =
   (
@@ -254,16 +225,10 @@ const nationalScene =
     const council = world.records.all("role").filter(({ role }) => role.startsWith("council"));
     const clusterStages: Move[][] =
       by === "meeting"
-        ? [
-            [visit(leader, `/meetings/new?season=${season}&cluster=${cluster?.id}`)],
-            [task(desk, "blocMeeting")],
-          ]
+        ? [[visit(leader, `/meetings/new?season=${season}&cluster=${cluster?.id}`)], [task(desk, "blocMeeting")]]
         : [
             [task(leader, "clusterSession")],
-            [
-              ...alliances(world).map(({ id }) => task(`cluster-voter@${id}`, "ballot")),
-              { move: "wait", hours: 120 },
-            ],
+            [...alliances(world).map(({ id }) => task(`cluster-voter@${id}`, "ballot")), { move: "wait", hours: 120 }],
           ];
     return [
       [
@@ -315,8 +280,7 @@ const scenes: Record<string, Scene> = {
       .slice(0, 3)
       .flat(),
   ],
-  unreviewed: (world, chooser) =>
-    nationalScene(["MERIT_BCH", "MEDAL_COOP"])(world, chooser).slice(0, 1),
+  unreviewed: (world, chooser) => nationalScene(["MERIT_BCH", "MEDAL_COOP"])(world, chooser).slice(0, 1),
   aftermath: aftermathScene,
 };
 export const sceneNames = Object.keys(scenes);
@@ -325,9 +289,7 @@ export const sceneNames = Object.keys(scenes);
 export function planScene(world: World, chooser: Chooser, name: string): Move[] {
   const stages = scenes[name]!(world, subChooser(chooser, name));
   const depths = stages.map((_, index) => index + 1);
-  const depth = chooser.pick("depth", depths, String, (one) =>
-    one === 2 ? 4 : one === 1 ? 1.5 : 1,
-  );
+  const depth = chooser.pick("depth", depths, String, (one) => (one === 2 ? 4 : one === 1 ? 1.5 : 1));
   return stages.slice(0, depth).flat();
 }
 

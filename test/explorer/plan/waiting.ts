@@ -25,8 +25,7 @@ export type Waiting = {
 /** Reads from the stored states alone what is unfinished, without the product's model of work. */
 export function listWaiting(world: World): Waiting[] {
   const { records } = world;
-  const ownersOf = (ids: readonly string[]) =>
-    ids.flatMap((id) => records.find("nomination", id)?.ownerId ?? []);
+  const ownersOf = (ids: readonly string[]) => ids.flatMap((id) => records.find("nomination", id)?.ownerId ?? []);
   const about = (nominationIds: readonly string[]) => ({
     nominationIds,
     unitIds: ownersOf(nominationIds),
@@ -65,8 +64,7 @@ export function listWaiting(world: World): Waiting[] {
       const { id, kind, state, seasonId, entries, answeredEntries = 0, allianceId } = submission;
       // A drawn paper about dossiers is a draft: the dossiers are what waits.
       const isUnsignedList = state === "drawn" && entries.every((entry) => !entry.nominationId);
-      const isUnanswered =
-        kind === "proposal" && state === "issued" && answeredEntries < entries.length;
+      const isUnanswered = kind === "proposal" && state === "issued" && answeredEntries < entries.length;
       if (!isUnsignedList && !isUnanswered && state !== "issuing") return [];
       return [
         {
@@ -96,9 +94,7 @@ export function listWaiting(world: World): Waiting[] {
     ...records.all("earlierAward").flatMap(({ id, state, organisationId, entered }): Waiting[] => {
       if (state !== "waiting") return [];
       const holders = [reviewerOf(organisationId), entered.by.id];
-      return [
-        { id, kind: "earlier award", state, holders, nominationIds: [], unitIds: [organisationId] },
-      ];
+      return [{ id, kind: "earlier award", state, holders, nominationIds: [], unitIds: [organisationId] }];
     }),
   ];
 }

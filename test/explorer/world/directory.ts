@@ -17,9 +17,7 @@ export const seatHolders = (world: Directory): Person[] => {
 
 /** `who` is a person's id or address, or a seat such as `reviewer@lien-minh-htx-gia-lai`. */
 export function findPerson(world: Directory, who = ""): Person | undefined {
-  const holders = currentRoles(world).filter(
-    ({ role, organisationId }) => `${role}@${organisationId}` === who,
-  );
+  const holders = currentRoles(world).filter(({ role, organisationId }) => `${role}@${organisationId}` === who);
   const holder = holders.find(({ isStandIn }) => !isStandIn) ?? holders[0];
   return world.records.find("person", holder?.personId ?? who) ?? findByAddress(world, who);
 }
@@ -55,13 +53,9 @@ export function allianceOf(world: Directory, organisationId: string): Organisati
 
 export function unitsOf(world: Directory, organisationId: string): Organisation[] {
   const province = allianceOf(world, organisationId)?.province;
-  return currentOrganisations(world).filter(
-    (unit) => unit.province === province && !unit.kind.endsWith("alliance"),
-  );
+  return currentOrganisations(world).filter((unit) => unit.province === province && !unit.kind.endsWith("alliance"));
 }
 
 /** The bloc of a unit, or the cluster of an alliance. */
 export const groupOf = ({ records, year }: Directory, memberId: string): Cluster | undefined =>
-  records
-    .all("cluster")
-    .find((group) => group.year === year && !group.dissolved && group.members.includes(memberId));
+  records.all("cluster").find((group) => group.year === year && !group.dissolved && group.members.includes(memberId));

@@ -1,9 +1,8 @@
-import { unmarshall } from "@aws-sdk/util-dynamodb";
 import type { AttributeValue } from "@aws-sdk/client-dynamodb";
+import { unmarshall } from "@aws-sdk/util-dynamodb";
 import { createAwsCaller } from "../../../infra/local/aws-call.ts";
 import type { SendDynamodbRequest } from "../../../infra/local/emulators/dynamodb/authorizer.ts";
 import type { Host } from "../../../infra/local/host/host.ts";
-
 import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
 import type { Decision } from "../../../schemas/decision.ts";
 import type { EarlierAward } from "../../../schemas/earlier-awards/earlier-award.ts";
@@ -90,9 +89,7 @@ export function createRecords() {
   };
   /** In key order, which does not depend on the order of concurrent writes. */
   const all = <K extends Kind>(kind: K) =>
-    [...tables.get(kind)!]
-      .sort(([one], [other]) => (one < other ? -1 : 1))
-      .map(([, record]) => record as Stored[K]);
+    [...tables.get(kind)!].sort(([one], [other]) => (one < other ? -1 : 1)).map(([, record]) => record as Stored[K]);
 
   const joinParts = (session: Session): Session => {
     const listOf = (name: string, round?: number) =>
@@ -117,9 +114,7 @@ export function createRecords() {
     /** Whether any write has contained the name of this file from `makeFile`. */
     mentionsFile: (name: string) => fileNames.has(name),
     find: <K extends Kind>(kind: K, id: string | undefined) =>
-      ([...tables.get(kind)!.values()] as Stored[K][]).find(
-        (record) => "id" in record && record.id === id,
-      ),
+      ([...tables.get(kind)!.values()] as Stored[K][]).find((record) => "id" in record && record.id === id),
     watch:
       (send: SendDynamodbRequest): SendDynamodbRequest =>
       async (operation, input) => {
@@ -134,9 +129,7 @@ export function createRecords() {
       const call = createAwsCaller(service, access);
       const pending = [...written].sort(([one], [other]) => (one < other ? -1 : 1));
       // A session is joined with its parts, so they come first.
-      pending.sort(
-        ([, one], [, other]) => Number(other.kind === "part") - Number(one.kind === "part"),
-      );
+      pending.sort(([, one], [, other]) => Number(other.kind === "part") - Number(one.kind === "part"));
       written.clear();
       const changes: Change[] = [];
       while (pending.length > 0) {

@@ -30,19 +30,12 @@ const provinces = [
 ];
 
 const toSlug = (name: string) =>
-  name
-    .toLowerCase()
-    .normalize("NFD")
-    .replaceAll("đ", "d")
-    .replaceAll(/\p{M}/gu, "")
-    .replaceAll(" ", "-");
+  name.toLowerCase().normalize("NFD").replaceAll("đ", "d").replaceAll(/\p{M}/gu, "").replaceAll(" ", "-");
 const unitId = (name: string) => `htx-${toSlug(name)}`;
 
-export const yearOf = (traits: readonly Trait[]): number =>
-  traits.includes("new-year") ? 2026 : demoYear;
+export const yearOf = (traits: readonly Trait[]): number => (traits.includes("new-year") ? 2026 : demoYear);
 
-const readText = (path: string) =>
-  readFileSync(join(import.meta.dirname, "../../..", path), "utf8");
+const readText = (path: string) => readFileSync(join(import.meta.dirname, "../../..", path), "utf8");
 
 /**
  * The registry files of a run: one cluster of five provinces with the demo's people, of which two
@@ -56,10 +49,7 @@ export function buildRegistryFiles(chooser: Chooser, traits: readonly Trait[]): 
     campaigns: { until: string }[];
   };
   const clusters = base.clusters
-    .filter(
-      (cluster) =>
-        cluster.members.includes(dakLak) && [demoYear, demoYear + 1].includes(cluster.year),
-    )
+    .filter((cluster) => cluster.members.includes(dakLak) && [demoYear, demoYear + 1].includes(cluster.year))
     .map((cluster) => ({ ...cluster, year: cluster.year - demoYear + year }));
   const kept = new Set([national, ...clusters.flatMap(({ members }) => members)]);
   const organisations = base.organisations
@@ -86,9 +76,7 @@ export function buildRegistryFiles(chooser: Chooser, traits: readonly Trait[]): 
     seatsOf([
       ["officer", national, "Văn Phòng"],
       ...(chooser.chance("second reviewer", 0.5) ? [["reviewer", dakLak, "Soát Lại"]] : []),
-      ...(chooser.chance("second administrator", 0.5)
-        ? [["administrator", national, "Quản Lý"]]
-        : []),
+      ...(chooser.chance("second administrator", 0.5) ? [["administrator", national, "Quản Lý"]] : []),
     ]),
     ...provinces.map((province) => buildProvince(province, year)),
   ];
@@ -111,10 +99,7 @@ const seatsOf = (seats: readonly (readonly string[])[]) => ({
   })),
 });
 
-const buildProvince = (
-  { allianceId, name: province, blocs }: (typeof provinces)[number],
-  year: number,
-) => ({
+const buildProvince = ({ allianceId, name: province, blocs }: (typeof provinces)[number], year: number) => ({
   organisations: blocs.flat().map((name) => ({
     id: unitId(name),
     kind: "cooperative",

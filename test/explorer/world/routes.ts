@@ -16,8 +16,7 @@ export const isLeftOut = (route: string): boolean => route.startsWith("/registry
 
 export const needsLink = (route: string): boolean => route.includes("{link}");
 
-export const isDownload = (path: string): boolean =>
-  /\.(pdf|xlsx|docx|zip)\b|\/files\/|\/scan$|[?&]file=/.test(path);
+export const isDownload = (path: string): boolean => /\.(pdf|xlsx|docx|zip)\b|\/files\/|\/scan$|[?&]file=/.test(path);
 
 /** Tokens differ between runs, so no choice and no printed step may contain one. */
 export const withoutTokens = (text: string): string =>

@@ -26,7 +26,5 @@ export const chooseTraits = (seed: number): Trait[] => [
 export function parseTraits(text: string): Trait[] {
   const { data } = Trait.array().safeParse(text === "plain" ? [] : text.split(","));
   if (data) return data;
-  throw new Error(
-    `--world is "${text}": it must be plain, or a list of ${Trait.options.join(",")}`,
-  );
+  throw new Error(`--world is "${text}": it must be plain, or a list of ${Trait.options.join(",")}`);
 }

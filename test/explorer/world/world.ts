@@ -6,8 +6,8 @@ import { demoStartMs } from "../../../infra/scenarios/demo/start-demo.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { createChooser } from "../chooser.ts";
 import { createCoverage } from "../coverage.ts";
-import { findFlaw } from "../invariants/texts.ts";
 import type { Link } from "../forms/page.ts";
+import { findFlaw } from "../invariants/texts.ts";
 import { type Browser, createBrowsers } from "./browser.ts";
 import { createRecords } from "./records.ts";
 import { yearOf, buildRegistryFiles } from "./registry.ts";
@@ -111,8 +111,7 @@ export async function startWorld({ seed, indexLagMs, traits }: Setting) {
       const route = `${method} ${routeOf(url, method)}`;
       if (method === "POST") postedRoutes.add(routeOf(url, method));
       coverage.countAnswer(route, reply);
-      if (reply.status >= 500)
-        fail("no server error", route, `${method} ${url} answered ${reply.status}`);
+      if (reply.status >= 500) fail("no server error", route, `${method} ${url} answered ${reply.status}`);
       const isPage = reply.headers["content-type"]?.includes("html") ?? false;
       const flaw = isPage ? findFlaw(reply.body.toString()) : undefined;
       if (flaw !== undefined) fail("texts are whole", route, `${url} shows “${flaw}”`);

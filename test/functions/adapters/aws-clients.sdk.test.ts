@@ -1,13 +1,13 @@
-import { PutObjectCommand } from "@aws-sdk/client-s3";
 import { once } from "node:events";
 import { globSync, readFileSync } from "node:fs";
 import { createServer, type ServerResponse } from "node:http";
+import { syncBuiltinESMExports } from "node:module";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
-import { syncBuiltinESMExports } from "node:module";
 import { text } from "node:stream/consumers";
-import { describe, expect, it, onTestFinished, vi } from "vitest";
 import timers from "node:timers/promises";
+import { PutObjectCommand } from "@aws-sdk/client-s3";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { callAws } from "../../../functions/adapters/aws-errors.ts";
 import { createBatchReader } from "../../../functions/adapters/dynamodb/batch-reader.ts";
 import { createTableClient } from "../../../functions/adapters/dynamodb/table-client.ts";
@@ -15,8 +15,8 @@ import { createS3Client } from "../../../functions/adapters/s3/s3-client.ts";
 import { s3DecisionArchive } from "../../../functions/adapters/s3/s3-decision-archive.ts";
 import { sesSender } from "../../../functions/adapters/ses/ses-sender.ts";
 import { sfnWorkflowClient } from "../../../functions/adapters/sfn/sfn-executions.ts";
-import { notRegisteredMail } from "../../../functions/auth/sign-in/sign-in.mails.ts";
 import { kmsSigner } from "../../../functions/adapters/signature/kms-signer.ts";
+import { notRegisteredMail } from "../../../functions/auth/sign-in/sign-in.mails.ts";
 import { Unavailable } from "../../../functions/platform/pure/errors.ts";
 
 /** Points the SDK at a loopback service, and returns the bodies of the requests that it gets. */
@@ -74,15 +74,12 @@ it.each([
     helpLine: "024 0000 0000",
     privacyUrl: url,
   });
-  expect(await send({ mail: notRegisteredMail("m", address, url), alliance: undefined })).toBe(
-    "accepted",
-  );
+  expect(await send({ mail: notRegisteredMail("m", address, url), alliance: undefined })).toBe("accepted");
   expect(paths).toEqual([expect.stringContaining(path)]);
 });
 
 describe("an S3 error", () => {
-  const put = () =>
-    callAws(createS3Client().send(new PutObjectCommand({ Bucket: "b-1", Key: "k", Body: "x" })));
+  const put = () => callAws(createS3Client().send(new PutObjectCommand({ Bucket: "b-1", Key: "k", Body: "x" })));
   const refuse = (response: ServerResponse, status: number, code: string) =>
     response.writeHead(status).end(`<Error><Code>${code}</Code><Message>No</Message></Error>`);
 
@@ -125,9 +122,7 @@ describe("an S3 error", () => {
 it.each(["DependencyTimeoutException", "KeyUnavailableException", "KMSInternalException"])(
   "signing retries KMS's %s, and then leaves it to the state machine",
   async (type) => {
-    const requests = await serve((response) =>
-      response.writeHead(500).end(JSON.stringify({ __type: type })),
-    );
+    const requests = await serve((response) => response.writeHead(500).end(JSON.stringify({ __type: type })));
     await expect(kmsSigner("key").sign(new Uint8Array(32))).rejects.toBeInstanceOf(Unavailable);
     expect(requests).toHaveLength(3);
   },
@@ -139,8 +134,7 @@ describe("a table read", () => {
     return Promise.all(Array.from({ length: count }, (_, n) => read({ PK: `${n}`, SK: "row" })));
   };
   const processOnly = (count: number) => (response: ServerResponse, body: string) => {
-    const { Keys } = (JSON.parse(body) as { RequestItems: { work: { Keys: object[] } } })
-      .RequestItems.work;
+    const { Keys } = (JSON.parse(body) as { RequestItems: { work: { Keys: object[] } } }).RequestItems.work;
     const rest = Keys.slice(count);
     const UnprocessedKeys = rest.length > 0 ? { work: { Keys: rest } } : {};
     response.end(JSON.stringify({ Responses: { work: Keys.slice(0, count) }, UnprocessedKeys }));
@@ -162,8 +156,7 @@ describe("a table read", () => {
     expect((await readAll(5)).map((item) => item?.["PK"])).toEqual(["0", "1", "2", "3", "4"]);
     const pauses = sleep.mock.calls.map(([milliseconds = 0]) => milliseconds);
     expect(pauses).toHaveLength(4);
-    for (const [index, pause] of pauses.entries())
-      expect(pause).toBeGreaterThan(pauses[index - 1] ?? 0);
+    for (const [index, pause] of pauses.entries()) expect(pause).toBeGreaterThan(pauses[index - 1] ?? 0);
   });
 
   it("fails as unavailable when no key is ever processed", async () => {
@@ -175,9 +168,7 @@ describe("a table read", () => {
 it("every SDK client has timeouts", () => {
   const root = join(import.meta.dirname, "../../..");
   const clients = globSync("{functions,infra}/**/*.ts", { cwd: root }).flatMap((file) =>
-    [...readFileSync(join(root, file), "utf8").matchAll(/new \w+Client\([^;]*/gu)].map(
-      ([code]) => `${file}: ${code}`,
-    ),
+    [...readFileSync(join(root, file), "utf8").matchAll(/new \w+Client\([^;]*/gu)].map(([code]) => `${file}: ${code}`),
   );
   expect(clients.length).toBeGreaterThan(5);
   expect(clients.filter((code) => !/clientOptions\(|requestTimeout/u.test(code))).toEqual([]);

@@ -6,10 +6,7 @@ import {
   createInspectionBudget,
   defaultInspectionLimits,
 } from "../../../functions/adapters/inspection/inspection-budget.ts";
-import {
-  readZipEntries,
-  readZipEntry,
-} from "../../../functions/adapters/inspection/zip-entries.ts";
+import { readZipEntries, readZipEntry } from "../../../functions/adapters/inspection/zip-entries.ts";
 import { peopleTable } from "../../../functions/nominations/people-list/people-sheet.rules.ts";
 import { FileInspection } from "../../../schemas/files/inspection.ts";
 import { aSheet, uploadTable, writeSheets } from "../platform/tables/upload-table.ts";
@@ -21,11 +18,7 @@ import { makeZip, wordParts } from "./inspection/make-zip.ts";
 const seconds = Number(process.env["FUZZ_SECONDS"] ?? 0);
 
 /** Checks a property, whose `run` asserts and returns the outcome to count. */
-const property = <Input>(
-  name: string,
-  input: fc.Arbitrary<Input>,
-  run: (input: Input) => Promise<string> | string,
-) => {
+const property = <Input>(name: string, input: fc.Arbitrary<Input>, run: (input: Input) => Promise<string> | string) => {
   it(name, { timeout: 60_000 + seconds * 1_000 }, async () => {
     const counts: Record<string, number> = {};
     const counted = fc.asyncProperty(input, async (value) => {
@@ -38,30 +31,12 @@ const property = <Input>(
   });
 };
 
-const tokens = [
-  "<",
-  ">",
-  '"',
-  "&",
-  "\n",
-  ";",
-  "-1",
-  "999999999",
-  "1e999",
-  "[",
-  "<<",
-  "(",
-  " 0 R",
-  "\0",
-];
+const tokens = ["<", ">", '"', "&", "\n", ";", "-1", "999999999", "1e999", "[", "<<", "(", " 0 R", "\0"];
 const edits = fc.array(
   fc.record({
     at: fc.noBias(fc.nat()),
     removed: fc.nat(6),
-    added: fc.oneof(
-      fc.uint8Array({ maxLength: 4 }),
-      fc.constantFrom(...tokens.map((token) => Buffer.from(token))),
-    ),
+    added: fc.oneof(fc.uint8Array({ maxLength: 4 }), fc.constantFrom(...tokens.map((token) => Buffer.from(token)))),
     overwrite: fc.boolean(),
   }),
   { minLength: 1, maxLength: 3 },
@@ -78,9 +53,7 @@ const mutated = (bytes: Uint8Array): fc.Arbitrary<Uint8Array> =>
 
 /** Damages the archive itself, or one part inside a valid archive. */
 const mutatedArchive = (bytes: Uint8Array, read: RegExp): fc.Arbitrary<Uint8Array> => {
-  const parts = Object.fromEntries(
-    Object.entries(unzipSync(bytes)).filter(([name]) => read.test(name)),
-  );
+  const parts = Object.fromEntries(Object.entries(unzipSync(bytes)).filter(([name]) => read.test(name)));
   return fc.oneof(
     mutated(bytes),
     ...Object.entries(parts).map(([name, part]) =>
@@ -95,27 +68,16 @@ const cell = fc
   .map((text) => `Lê ${text}a`);
 const records = fc.array(fc.tuple(cell, cell, cell), { minLength: 1, maxLength: 5 });
 const toCsv = (rows: readonly (readonly string[])[], separator: string): string =>
-  rows
-    .map((row) => row.map((text) => `"${text.replaceAll('"', '""')}"`).join(separator))
-    .join("\n");
+  rows.map((row) => row.map((text) => `"${text.replaceAll('"', '""')}"`).join(separator)).join("\n");
 
 property(
   "a table is read unchanged in any format, separator and encoding",
-  fc.tuple(
-    records,
-    fc.constantFrom(",", ";", "\t", "|", "xlsx"),
-    fc.constantFrom("utf8", "utf16le"),
-  ),
+  fc.tuple(records, fc.constantFrom(",", ";", "\t", "|", "xlsx"), fc.constantFrom("utf8", "utf16le")),
   async ([rows, format, encoding]) => {
     const all = [["Danh sách; đợt 1, 2022"], heads, ...rows];
-    const file =
-      format === "xlsx"
-        ? writeSheets({ A: aSheet(all) })
-        : Buffer.from(toCsv(all, format), encoding);
+    const file = format === "xlsx" ? writeSheets({ A: aSheet(all) }) : Buffer.from(toCsv(all, format), encoding);
     const table = await uploadTable(file, peopleTable);
-    expect(
-      table.outcome === "read" && table.rows.map(({ text }) => peopleTable.needed.map(text)),
-    ).toEqual(rows);
+    expect(table.outcome === "read" && table.rows.map(({ text }) => peopleTable.needed.map(text))).toEqual(rows);
     return table.outcome;
   },
 );

@@ -3,9 +3,7 @@ import { decodeUploadedFileName } from "../../../functions/adapters/s3/s3-dossie
 
 const name = "Biên bản họp 100%.pdf";
 const base64 = Buffer.from(name).toString("base64");
-const quoted = [...Buffer.from(name)]
-  .map((byte) => `=${byte.toString(16).toUpperCase().padStart(2, "0")}`)
-  .join("");
+const quoted = [...Buffer.from(name)].map((byte) => `=${byte.toString(16).toUpperCase().padStart(2, "0")}`).join("");
 
 it.each([
   ["the page’s script encoded it", encodeURIComponent(name), name],

@@ -66,17 +66,10 @@ beforeEach(async () => {
 afterAll(() => deps.close());
 
 const post = async (fields: Record<string, string>) =>
-  manageHooks(
-    deps,
-    aSignedInRequest(administrator, { method: "POST", form: new URLSearchParams(fields) }),
-  );
+  manageHooks(deps, aSignedInRequest(administrator, { method: "POST", form: new URLSearchParams(fields) }));
 
 /** Saves a nomination with events of the given kinds at time `at`. */
-const saveEvents = async (
-  id: string,
-  at: string,
-  kinds: readonly ("closed" | "file-accepted" | "submitted")[],
-) => {
+const saveEvents = async (id: string, at: string, kinds: readonly ("closed" | "file-accepted" | "submitted")[]) => {
   const after = { ...aDraft({ id }), updatedAt: at };
   const actor = { kind: "system" } as const;
   await deps.nominations.save({
@@ -96,10 +89,7 @@ describe("webhooks", () => {
     expect((await post({ url: receiver.url })).headers).toEqual({
       location: "/registry/hooks?said=added",
     });
-    await saveEvents("n-00000000000000bb", "2022-10-31T23:00:00.000Z", [
-      "file-accepted",
-      "submitted",
-    ]);
+    await saveEvents("n-00000000000000bb", "2022-10-31T23:00:00.000Z", ["file-accepted", "submitted"]);
     await saveEvents("n-00000000000000cc", "2022-11-01T01:00:00.000Z", ["closed"]);
     deps.setNow("2022-11-01T01:04:00.000Z");
     expect(await deliverWebhooks(deps)).toEqual({ taken: 1, failing: 0 });
@@ -135,10 +125,7 @@ describe("webhooks", () => {
     ]);
     receiver.respondWith(204);
     expect(await deliverWebhooks(deps)).toEqual({ taken: 2, failing: 0 });
-    expect(receiver.received.map(({ id }) => id)).toEqual([
-      "n-00000000000000aa-1",
-      "n-00000000000000bb-1",
-    ]);
+    expect(receiver.received.map(({ id }) => id)).toEqual(["n-00000000000000aa-1", "n-00000000000000bb-1"]);
     expect((await deps.hooks.listActive())[0]?.failing).toBeUndefined();
   });
 
@@ -157,9 +144,7 @@ describe("webhooks", () => {
 
   it("are removed with a button that first warns what will be lost", async () => {
     await post({ url: receiver.url });
-    const page = parse(
-      String((await manageHooks(deps, aSignedInRequest(aViewer("administrator")))).body),
-    );
+    const page = parse(String((await manageHooks(deps, aSignedInRequest(aViewer("administrator")))).body));
     const end = page.querySelector('button[value="end"]')?.closest("details");
     expect(end?.querySelector("p")?.textContent).toContain("khóa mới");
   });
@@ -199,9 +184,7 @@ describe("webhooks", () => {
     ["<b>", "không kết nối được"],
   ])("explain a delivery failure to the administrator: %s", async (why, expectedText) => {
     const query = new URLSearchParams(`said=not-taken&why=${why}`);
-    const page = String(
-      (await manageHooks(deps, aSignedInRequest(aViewer("administrator"), { query }))).body,
-    );
+    const page = String((await manageHooks(deps, aSignedInRequest(aViewer("administrator"), { query }))).body);
     expect(page).toContain(expectedText);
     expect(page).not.toContain("<b>");
   });

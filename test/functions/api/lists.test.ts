@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { AwardsResponse, listAwards } from "../../../functions/api/list-awards.ts";
 import { listSeasons, SeasonsResponse } from "../../../functions/api/list-seasons.ts";
 import type { Operation } from "../../../functions/api/operation.ts";
-import { signedInAs } from "../../support/sample-registry.ts";
 import { officerFixture } from "../../support/officer-fixture.ts";
+import { signedInAs } from "../../support/sample-registry.ts";
 
 const callOperation = async (operation: Operation, params = {}) => {
   const viewer = () => Promise.resolve(signedInAs("hoa"));
@@ -60,9 +60,7 @@ describe("the seasons API", () => {
   it("reports whether each season accepts nominations today", async () => {
     const deps = officerFixture();
     const loadOpenFlags = async () =>
-      SeasonsResponse.parse(await callOperation(listSeasons(deps))).items.map(
-        (season) => season.open,
-      );
+      SeasonsResponse.parse(await callOperation(listSeasons(deps))).items.map((season) => season.open);
     expect(await loadOpenFlags()).toEqual([true]);
     deps.setNow("2022-12-15T16:59:59.000Z");
     expect(await loadOpenFlags()).toEqual([true]);

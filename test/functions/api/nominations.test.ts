@@ -1,15 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { listNominations } from "../../../functions/api/list-nominations.ts";
-import {
-  NominationResponse,
-  NominationsResponse,
-} from "../../../functions/api/nomination-response.ts";
+import { NominationResponse, NominationsResponse } from "../../../functions/api/nomination-response.ts";
 import { showNomination } from "../../../functions/api/show-nomination.ts";
 import type { Viewer } from "../../../functions/platform/pure/page-context.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { requiredFlagSlots } from "../../support/a-nomination.ts";
-import { signedInAs } from "../../support/sample-registry.ts";
 import { draftId as id, officerRoutes } from "../../support/officer-routes.ts";
+import { signedInAs } from "../../support/sample-registry.ts";
 
 const returned: Partial<Nomination> = {
   state: "returned",
@@ -24,11 +21,7 @@ const returned: Partial<Nomination> = {
 
 const setUp = async (...args: Parameters<typeof officerRoutes>) => {
   const routes = await officerRoutes(...args);
-  const callOperation = async (
-    operation: ReturnType<typeof showNomination>,
-    params: object,
-    by: Viewer,
-  ) => {
+  const callOperation = async (operation: ReturnType<typeof showNomination>, params: object, by: Viewer) => {
     const input = { params: { ...params }, viewer: () => Promise.resolve(by) };
     const answer = await operation.serve(input);
     if (answer.outcome !== "answered") throw new Error(answer.outcome);
@@ -61,10 +54,7 @@ describe("the nomination API", () => {
       },
       files: [{ slot: "minutes", name: "minutes.pdf" }],
     });
-    expect(nomination.track.map(({ state }) => state)).toEqual([
-      "current",
-      ...Array<string>(5).fill("todo"),
-    ]);
+    expect(nomination.track.map(({ state }) => state)).toEqual(["current", ...Array<string>(5).fill("todo")]);
     expect(nomination.holder).toBeUndefined();
   });
 
@@ -103,11 +93,7 @@ describe("the nomination API", () => {
     });
     const nomination = await show();
     expect(nomination.decision).toEqual({ number: "178/QĐ-LMHTXVN", path: "/verify/178/2022" });
-    expect([nomination.next, nomination.missing, nomination.holder]).toEqual([
-      undefined,
-      undefined,
-      undefined,
-    ]);
+    expect([nomination.next, nomination.missing, nomination.holder]).toEqual([undefined, undefined, undefined]);
   });
 
   it("returns the timeline in the requested language", async () => {
@@ -115,13 +101,8 @@ describe("the nomination API", () => {
     await fill(id, ...requiredFlagSlots);
     await ask("submit", { form: { seen: (await ask("submit")).hidden("seen") } });
     const findTimelineEntry = async (language: "vi" | "en") =>
-      (await show(signedInAs("hoa"), language)).timeline.find(
-        ({ by }) => by === "Y Hoa, HTX Pô Kô",
-      );
-    const [inVietnamese, inEnglish] = [
-      await findTimelineEntry("vi"),
-      await findTimelineEntry("en"),
-    ];
+      (await show(signedInAs("hoa"), language)).timeline.find(({ by }) => by === "Y Hoa, HTX Pô Kô");
+    const [inVietnamese, inEnglish] = [await findTimelineEntry("vi"), await findTimelineEntry("en")];
     expect(inVietnamese?.title).toMatch(/\S/u);
     expect(inEnglish?.title).not.toBe(inVietnamese?.title);
   });
@@ -153,9 +134,7 @@ describe("the nomination list API", () => {
     const countMatches = async (params: object, by: Viewer = signedInAs("desk")) =>
       (await list(by, params)).items.length;
     expect(await countMatches({})).toBe(1);
-    expect(await countMatches({ stage: "returned", province: "kon tum", season: "nam-2022" })).toBe(
-      1,
-    );
+    expect(await countMatches({ stage: "returned", province: "kon tum", season: "nam-2022" })).toBe(1);
     expect(await countMatches({ stage: "province-review" })).toBe(0);
     expect(await countMatches({ overdue: "yes" })).toBe(0);
     expect(await countMatches({ province: "gia lai" }, signedInAs("hoa"))).toBe(0);

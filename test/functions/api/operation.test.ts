@@ -98,12 +98,9 @@ describe("an API operation", () => {
     await expect(callApi("lie")).rejects.toThrow(z.ZodError);
   });
 
-  it.each(["thing", "things", "things/", "things/a/b", "things/a/", ""])(
-    "is not found at %j",
-    async (address) => {
-      await expect(callApi(address)).rejects.toMatchObject({ name: "NotFound" });
-    },
-  );
+  it.each(["thing", "things", "things/", "things/a/b", "things/a/", ""])("is not found at %j", async (address) => {
+    await expect(callApi(address)).rejects.toMatchObject({ name: "NotFound" });
+  });
 
   it("returns 405 with the allowed methods", async () => {
     const { status, headers } = await callApi("me", aViewer(), "POST");

@@ -1,19 +1,17 @@
 // @module-tag full
+
 import { PutObjectCommand, S3Client } from "@aws-sdk/client-s3";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { sha256Hex, keys } from "../../../functions/adapters/dynamodb/keys.ts";
-import {
-  startAmendment,
-  type AmendmentInput,
-} from "../../../functions/decisions/amend/start-amendment.ts";
+import { startAmendment, type AmendmentInput } from "../../../functions/decisions/amend/start-amendment.ts";
 import { composeDecision } from "../../../functions/decisions/document/compose-decision.ts";
 import { issueDecision } from "../../../functions/decisions/issue/issue-decision.ts";
 import { publishDecision } from "../../../functions/decisions/issue/publish-decision.ts";
 import { approveDecision } from "../../../functions/decisions/sign/approve-decision.ts";
 import { fingerprintDraft } from "../../../functions/decisions/sign/draft-fingerprint.rules.ts";
 import { verifyDecision } from "../../../functions/decisions/verify/verify-decision.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { localConfig } from "../../../infra/local/host/local-config.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { aPageRequest } from "../../support/a-request.ts";
 import { anId } from "../../support/a-session.ts";
 import { startDecidedSeason } from "./decided-season-fixture.ts";
@@ -23,9 +21,7 @@ const correcting = anId("d", 51);
 const revoking = anId("d", 52);
 
 /** Drafts, approves, issues and publishes an amendment. */
-const issueAmendment = async (
-  amendment: Omit<AmendmentInput, "original" | "basis" | "askedBy">,
-) => {
+const issueAmendment = async (amendment: Omit<AmendmentInput, "original" | "basis" | "askedBy">) => {
   const { deps, decisionId } = season;
   const { id } = amendment;
   await startAmendment(deps, {
@@ -67,27 +63,17 @@ afterAll(async () => {
   await season.remove();
 });
 
-const tamperDecision = (
-  id: string,
-  alter: (item: Record<string, unknown>) => Record<string, unknown>,
-) => season.tamper("work", keys.decision(id), alter);
-const listField = (item: Record<string, unknown>, name: string) =>
-  item[name] as Record<string, unknown>[];
+const tamperDecision = (id: string, alter: (item: Record<string, unknown>) => Record<string, unknown>) =>
+  season.tamper("work", keys.decision(id), alter);
+const listField = (item: Record<string, unknown>, name: string) => item[name] as Record<string, unknown>[];
 
 describe("verification of a decision amended twice", () => {
-  it.each(["01/2022", "02/2022", "03/2022", anId("n", 1), anId("n", 2)])(
-    "passes for %s",
-    async (subject) => {
-      expect(await season.findDifferences(subject)).toEqual([]);
-    },
-  );
+  it.each(["01/2022", "02/2022", "03/2022", anId("n", 1), anId("n", 2)])("passes for %s", async (subject) => {
+    expect(await season.findDifferences(subject)).toEqual([]);
+  });
 
   it("detects a nomination that omits its amendment", async () => {
-    await season.tamper(
-      "work",
-      keys.nomination(anId("n", 1)),
-      ({ amended: _amended, ...item }) => item,
-    );
+    await season.tamper("work", keys.nomination(anId("n", 1)), ({ amended: _amended, ...item }) => item);
     expect(await season.findDifferences("01/2022")).toEqual([
       `HTX số 1 (${anId("n", 1)}): amendment was changed after it was recorded`,
     ]);
@@ -185,10 +171,7 @@ describe("verification of a decision amended twice", () => {
     await season.tamper("work", keys.issuedNumber(3, 2022), () => undefined);
     await season.tamper("work", keys.decision(revoking), () => undefined);
     const params = { number: "1", year: "2022" };
-    const { body } = await verifyDecision(
-      season.deps,
-      aPageRequest({ path: "/verify/1/2022", params }),
-    );
+    const { body } = await verifyDecision(season.deps, aPageRequest({ path: "/verify/1/2022", params }));
     expect(String(body)).toContain("đã bị thu hồi theo Quyết định số 03/QĐ-LMHTXVN");
     expect(await season.findDifferences("01/2022")).toEqual([
       "the signed file of 03/QĐ-LMHTXVN amends this decision, but the record does not list it",

@@ -1,11 +1,9 @@
 // @module-tag full
+
 import { parse } from "node-html-parser";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { keys } from "../../../functions/adapters/dynamodb/keys.ts";
-import {
-  buildAwardKey,
-  buildPastAwardWrite,
-} from "../../../functions/adapters/dynamodb/registry/registry-writes.ts";
+import { buildAwardKey, buildPastAwardWrite } from "../../../functions/adapters/dynamodb/registry/registry-writes.ts";
 import { buildQrCode } from "../../../functions/adapters/pdf/drawing/qr-code.ts";
 import { showAwards } from "../../../functions/decisions/unit-awards/show-awards.ts";
 import { loadDecisionVerification } from "../../../functions/decisions/verify/verification.ts";
@@ -34,9 +32,7 @@ beforeAll(async () => {
   const unit = { kind: "cooperative", province: "Kon Tum", from: "2010-01-01", name: nominee.name };
   const organisations = [nominee.organisationId, other].map((id) => ({ ...unit, id }));
   await deps.importRegistryFile(RegistryFile.parse({ organisations }));
-  row = (await deps.registry.listPastAwards(nominee.organisationId)).find(
-    (one) => one.nominee === nominee.name,
-  )!;
+  row = (await deps.registry.listPastAwards(nominee.organisationId)).find((one) => one.nominee === nominee.name)!;
   genuine = await readAwards(row.organisationId);
 });
 afterEach(() => season.restore());
@@ -63,15 +59,9 @@ describe("an award's row", () => {
   it.each<[string, () => Promise<void>]>([
     ["moved to a unit of the same name", () => moveRow({ organisationId: other })],
     ["moved to a person", () => moveRow({ nominee: "Y Mẫu" })],
-    [
-      "moved and passed off as an earlier award",
-      () => moveRow({ organisationId: other, decidedHere: false }),
-    ],
+    ["moved and passed off as an earlier award", () => moveRow({ organisationId: other, decidedHere: false })],
     ["copied", () => putRow({ organisationId: other })],
-    [
-      "added with an invented decision",
-      () => putRow({ organisationId: other, citation: "09/QĐ-LMHTXVN, 2022-10-20" }),
-    ],
+    ["added with an invented decision", () => putRow({ organisationId: other, citation: "09/QĐ-LMHTXVN, 2022-10-20" })],
     ["deleted", deleteRow],
     ["given another award", () => moveRow({ award: "MERIT_BCH" })],
     ["given another date", () => putRow({ citation: "01/QĐ-LMHTXVN, 2022-01-01" })],

@@ -23,9 +23,7 @@ const differences = (overrides: Partial<Parameters<typeof checkNumberSeries>[0]>
 describe("a year's decision number series", () => {
   it("passes without gaps or duplicates, ignoring other years", () => {
     expect(differences()).toEqual([]);
-    expect(
-      differences({ all: [...issued, { ...decision(2, "2021-11-10"), id: anId("d", 8) }] }),
-    ).toEqual([]);
+    expect(differences({ all: [...issued, { ...decision(2, "2021-11-10"), id: anId("d", 8) }] })).toEqual([]);
   });
 
   it("reports a gap", () => {

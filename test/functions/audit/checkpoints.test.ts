@@ -1,4 +1,6 @@
 // @module-tag full
+
+import { generateKeyPairSync, sign } from "node:crypto";
 import {
   DeleteObjectCommand,
   GetObjectCommand,
@@ -6,16 +8,15 @@ import {
   PutObjectCommand,
   S3Client,
 } from "@aws-sdk/client-s3";
-import { generateKeyPairSync, sign } from "node:crypto";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { boxKeys } from "../../../functions/adapters/dynamodb/ballots/ballot-table.ts";
 import { sha256Hex, keys } from "../../../functions/adapters/dynamodb/keys.ts";
 import { checkpointRecords } from "../../../functions/audit/seal-records.ts";
 import { writeAuditCheckpoint } from "../../../functions/platform/audit-checkpoint.ts";
-import { canonicalJson, chainEntries, genesisHash } from "../../../schemas/values/audit-chain.ts";
 import { tallySession } from "../../../functions/votes/results/tally-session.ts";
 import { localConfig } from "../../../infra/local/host/local-config.ts";
 import { SignedCheckpoint } from "../../../schemas/audit/checkpoint.ts";
+import { canonicalJson, chainEntries, genesisHash } from "../../../schemas/values/audit-chain.ts";
 import { createVotedSession } from "../../bench/voted-session.ts";
 import { anId } from "../../support/a-session.ts";
 import { startDecidedSeason } from "./decided-season-fixture.ts";
@@ -39,12 +40,7 @@ const rewriteChain = async (
 ) => {
   const original = await season.deps.nominations.listEvents(id);
   const bodies = change(original).map((event) => {
-    const {
-      number: _number,
-      previous: _previous,
-      hash: _hash,
-      ...body
-    } = event as (typeof original)[0];
+    const { number: _number, previous: _previous, hash: _hash, ...body } = event as (typeof original)[0];
     return body;
   });
   const forged = chainEntries({ eventCount: 0, chainHead: genesisHash }, bodies, sha256Hex);
@@ -102,17 +98,13 @@ describe("verification of a checkpointed chain", () => {
   ])("detects that %s was deleted", async (_what, key, subject) => {
     await season.tamper("work", key(), () => undefined);
     expect(await season.findDifferences(subject)).toEqual([
-      expect.stringMatching(
-        /^the record was removed: it is missing, but checkpoint \d of .* recorded it/,
-      ),
+      expect.stringMatching(/^the record was removed: it is missing, but checkpoint \d of .* recorded it/),
     ]);
   });
 
   it("detects a rewritten role log", async () => {
     const log = await season.deps.seatChanges.listEvents();
-    const bodies = log.map(
-      ({ number: _number, previous: _previous, hash: _hash, ...body }) => body,
-    );
+    const bodies = log.map(({ number: _number, previous: _previous, hash: _hash, ...body }) => body);
     const forged = chainEntries(
       { eventCount: 0, chainHead: genesisHash },
       bodies.map((body) => ({ ...body, at: "2022-01-01T00:00:00.000Z" })),
@@ -135,17 +127,14 @@ describe("checkpoints", () => {
   const Bucket = localConfig.buckets.decisions;
   const client = () => new S3Client({});
   const versions = async () => {
-    const listed = await client().send(
-      new ListObjectVersionsCommand({ Bucket, Prefix: "checkpoints/" }),
-    );
+    const listed = await client().send(new ListObjectVersionsCommand({ Bucket, Prefix: "checkpoints/" }));
     return listed.Versions!.map(({ Key, VersionId }) => ({ Key: Key!, VersionId: VersionId! }));
   };
   const read = async (file: { Key: string; VersionId: string }) => {
     const { Body } = await client().send(new GetObjectCommand({ Bucket, ...file }));
     return Body!.transformToString();
   };
-  const put = (Key: string, Body: string) =>
-    client().send(new PutObjectCommand({ Bucket, Key, Body }));
+  const put = (Key: string, Body: string) => client().send(new PutObjectCommand({ Bucket, Key, Body }));
   /**
    * Permanently deletes an object version, which needs a permission that no Lambda function has.
    */
@@ -168,9 +157,7 @@ describe("checkpoints", () => {
     const { privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
     const signature = sign("sha256", Buffer.from(canonicalJson(checkpoint)), privateKey);
     await put(file!.Key, JSON.stringify({ checkpoint, signature: signature.toString("base64") }));
-    expect(await season.findDifferences(id)).toContain(
-      "checkpoint 2 does not bear the system's signature",
-    );
+    expect(await season.findDifferences(id)).toContain("checkpoint 2 does not bear the system's signature");
     const forged = (await versions()).find(({ Key }) => Key === file!.Key)!;
     await destroy(forged);
     await put(file!.Key, text);
@@ -243,8 +230,7 @@ describe("a checkpointed open ballot box", () => {
     const at = "2022-10-12T03:00:00.000Z";
     const deps = { ...season.deps, clock: { now: () => at } };
     const { id: sessionId } = await createVotedSession(deps, { number: 7, voters: 4, nominees: 2 });
-    for (const number of [1, 2, 3, 4])
-      await participationLog.add(sessionId, 1, `voter-${number}`, at);
+    for (const number of [1, 2, 3, 4]) await participationLog.add(sessionId, 1, `voter-${number}`, at);
     const box = boxKeys(sessionId, 1);
     const [first] = await ballotBoxes.listBallots(sessionId, 1);
     await season.tamper("ballots", box.ballot(first!.id), () => undefined);

@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
@@ -8,8 +9,8 @@ import { text } from "node:stream/consumers";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { keys } from "../../../functions/adapters/dynamodb/keys.ts";
 import { anId } from "../../support/a-session.ts";
-import { startDecidedSeason } from "./decided-season-fixture.ts";
 import { minimalEnv } from "../../support/child-env.ts";
+import { startDecidedSeason } from "./decided-season-fixture.ts";
 
 const program = join(import.meta.dirname, "../../../infra/cli/verify.ts");
 
@@ -28,17 +29,12 @@ const verify = async (args: readonly string[], dataDir = season.folder) => {
   const child = spawn(process.execPath, [program, ...args], {
     env: { ...minimalEnv, DATA_DIR: dataDir },
   });
-  const [stdout, stderr] = await Promise.all([
-    text(child.stdout),
-    text(child.stderr),
-    once(child, "close"),
-  ]);
+  const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "close")]);
   return { status: child.exitCode, stdout, stderr };
 };
 
 /** Tampers with an event directly in the table. */
-const tamperWithEvent = () =>
-  season.tamper("work", keys.event(anId("n", 1), 2), (item) => ({ ...item, facts: {} }));
+const tamperWithEvent = () => season.tamper("work", keys.event(anId("n", 1), 2), (item) => ({ ...item, facts: {} }));
 
 describe("the verify command", () => {
   it("uses the running host and prints what was checked", async () => {

@@ -1,64 +1,53 @@
-import { DynamoDBClient } from "@aws-sdk/client-dynamodb";
-import {
-  DeleteCommand,
-  DynamoDBDocumentClient,
-  GetCommand,
-  PutCommand,
-} from "@aws-sdk/lib-dynamodb";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { dynamoNominations } from "../../../functions/adapters/dynamodb/nominations/dynamo-nominations.ts";
+import { DynamoDBClient } from "@aws-sdk/client-dynamodb";
+import { DeleteCommand, DynamoDBDocumentClient, GetCommand, PutCommand } from "@aws-sdk/lib-dynamodb";
 import { sha256Hex, type ItemKey } from "../../../functions/adapters/dynamodb/keys.ts";
+import type { dynamoNominations } from "../../../functions/adapters/dynamodb/nominations/dynamo-nominations.ts";
+import { kmsRecordVerifierLoader, kmsRecordSigner } from "../../../functions/adapters/kms/kms-record-signing.ts";
 import { drawDecision } from "../../../functions/adapters/pdf/draw-decision.ts";
-import {
-  kmsRecordVerifierLoader,
-  kmsRecordSigner,
-} from "../../../functions/adapters/kms/kms-record-signing.ts";
-import { s3ParticipationLog } from "../../../functions/adapters/s3/s3-participation-log.ts";
+import { lockedReceipts } from "../../../functions/adapters/s3/locked-receipts.ts";
+import { lockedIssuedIndex, lockedNumberRegister } from "../../../functions/adapters/s3/locked-registers.ts";
 import { s3Checkpoints } from "../../../functions/adapters/s3/s3-checkpoints.ts";
 import { s3DecisionArchive } from "../../../functions/adapters/s3/s3-decision-archive.ts";
-import {
-  lockedIssuedIndex,
-  lockedNumberRegister,
-} from "../../../functions/adapters/s3/locked-registers.ts";
-import { s3LockedTexts } from "../../../functions/adapters/s3/s3-locked-texts.ts";
 import { s3DossierFiles } from "../../../functions/adapters/s3/s3-dossier-files.ts";
-import { systemRandom } from "../../../functions/adapters/system.ts";
+import { s3LockedTexts } from "../../../functions/adapters/s3/s3-locked-texts.ts";
+import { s3ParticipationLog } from "../../../functions/adapters/s3/s3-participation-log.ts";
 import { kmsDecisionSigner } from "../../../functions/adapters/signature/kms-decision-signer.ts";
+import { kmsKeyFingerprintLoader } from "../../../functions/adapters/signature/kms-signer.ts";
+import { readDecisionData } from "../../../functions/adapters/signature/read-decision-data.ts";
+import { createSignatureReader } from "../../../functions/adapters/signature/read-signature.ts";
+import { systemRandom } from "../../../functions/adapters/system.ts";
 import { composeDecision } from "../../../functions/decisions/document/compose-decision.ts";
 import { draftDecisions } from "../../../functions/decisions/draft/draft-decisions.ts";
 import { issueDecision } from "../../../functions/decisions/issue/issue-decision.ts";
 import { publishDecision } from "../../../functions/decisions/issue/publish-decision.ts";
 import { approveDecision } from "../../../functions/decisions/sign/approve-decision.ts";
 import { fingerprintDraft } from "../../../functions/decisions/sign/draft-fingerprint.rules.ts";
-import { writeAuditCheckpoint } from "../../../functions/platform/audit-checkpoint.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { closeNomination } from "../../../functions/nominations/stages/close-nomination.ts";
+import { signingSeat } from "../../../functions/decisions/sign/signature-work.rules.ts";
 import { manifest } from "../../../functions/manifest.ts";
-import { kmsKeyFingerprintLoader } from "../../../functions/adapters/signature/kms-signer.ts";
-import { readDecisionData } from "../../../functions/adapters/signature/read-decision-data.ts";
-import { createSignatureReader } from "../../../functions/adapters/signature/read-signature.ts";
-import { announceResult } from "../../../functions/votes/results/announce-result.ts";
+import { closeNomination } from "../../../functions/nominations/stages/close-nomination.ts";
+import { writeAuditCheckpoint } from "../../../functions/platform/audit-checkpoint.ts";
 import { buildBallotReceiptMail } from "../../../functions/votes/ballot/ballot.mails.ts";
-import { tallySession } from "../../../functions/votes/results/tally-session.ts";
 import { submitBallot } from "../../../functions/votes/ballot/submit-ballot.ts";
+import { announceResult } from "../../../functions/votes/results/announce-result.ts";
+import { tallySession } from "../../../functions/votes/results/tally-session.ts";
 import { inviteVoters } from "../../../functions/votes/session/open/invite-voters.ts";
 import { operator } from "../../../infra/local/access.ts";
 import { createAwsRequester } from "../../../infra/local/aws-call.ts";
 import { databaseGlobalKey } from "../../../infra/local/emulators/dynamodb/in-process-client.ts";
 import { startHost } from "../../../infra/local/host/host.ts";
 import { localConfig } from "../../../infra/local/host/local-config.ts";
-import { RegistryFile } from "../../../schemas/registry/registry-file.ts";
-import type { BallotAnswer, VoteChoice } from "../../../schemas/votes/ballot-answer.ts";
 import { VerifyRecordOutput } from "../../../schemas/audit/verification.ts";
+import { RegistryFile } from "../../../schemas/registry/registry-file.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import type { BallotAnswer, VoteChoice } from "../../../schemas/votes/ballot-answer.ts";
 import { aCandidate, anId, aSession, aVoter } from "../../support/a-session.ts";
-import { stubDeps } from "../../support/stub-deps.ts";
 import { fakeOutbox } from "../../support/outbox.ts";
 import { realStores } from "../../support/stored-fixture.ts";
+import { stubDeps } from "../../support/stub-deps.ts";
 import { seedNominationAtCouncil } from "./new-nomination.ts";
-import { signingSeat } from "../../../functions/decisions/sign/signature-work.rules.ts";
-import { lockedReceipts } from "../../../functions/adapters/s3/locked-receipts.ts";
 
 const registryFile = RegistryFile.parse({
   people: [{ id: "chu-tich", name: "Nguyễn Văn Ký", email: "chu-tich@vca.example" }],
@@ -166,9 +155,7 @@ export const startDecidedSeason = async () => {
     const text = `Báo cáo ${number}`;
     const fileKey = [anId("n", number), anId("f", number)] as const;
     const storedFile = await deps.files.save(...fileKey, Buffer.from(text), "application/pdf");
-    nominees.push(
-      await seedNominationAtCouncil(deps, number, { ...storedFile, sha256: sha256Hex(text) }),
-    );
+    nominees.push(await seedNominationAtCouncil(deps, number, { ...storedFile, sha256: sha256Hex(text) }));
   }
   const sessionId = anId("s", 1);
   const saved = await deps.sessions.save(
@@ -202,9 +189,7 @@ export const startDecidedSeason = async () => {
       const choice = choices[letter];
       const nominationId = anId("n", nominee + 1);
       if (choice === undefined) return [];
-      return [
-        choice === "return" ? { nominationId, choice, reason: "Thiếu" } : { nominationId, choice },
-      ];
+      return [choice === "return" ? { nominationId, choice, reason: "Thiếu" } : { nominationId, choice }];
     });
     const voter = saved.electorate[index]!;
     const receipt = deps.random.receipt();
@@ -217,8 +202,7 @@ export const startDecidedSeason = async () => {
   const { decisionIds } = await draftDecisions(deps, { sessionId });
   const decisionId = decisionIds[0]!;
   const drafted = (await deps.decisions.find(decisionId))!;
-  for (const { nominationId } of drafted.awardees)
-    await advanceToDecisionStage(deps, nominationId, now);
+  for (const { nominationId } of drafted.awardees) await advanceToDecisionStage(deps, nominationId, now);
   now = "2022-10-20T03:00:00.000Z";
   const approval = {
     personId: "chu-tich",

@@ -1,7 +1,8 @@
 // @module-tag full
+
+import { createHash } from "node:crypto";
 import { PutObjectCommand, S3Client } from "@aws-sdk/client-s3";
 import { parse } from "node-html-parser";
-import { createHash } from "node:crypto";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { keys } from "../../../functions/adapters/dynamodb/keys.ts";
 import { drawDecision } from "../../../functions/adapters/pdf/draw-decision.ts";
@@ -102,16 +103,8 @@ const signedWithAnotherKey = async () => {
 describe("a forged decision is rejected by the verification page, the signature check and the audit", () => {
   it.each([
     ["one byte changed", oneByteChanged, "the signature does not match the signed bytes"],
-    [
-      "an update after the signature",
-      withAppendedUpdate,
-      "the signature does not cover the whole file",
-    ],
-    [
-      "the QR code on another document",
-      forgedWithSameQrCode,
-      "the signature does not match the signed bytes",
-    ],
+    ["an update after the signature", withAppendedUpdate, "the signature does not cover the whole file"],
+    ["the QR code on another document", forgedWithSameQrCode, "the signature does not match the signed bytes"],
     [
       "the QR code on another document signed with another key",
       signedWithAnotherKey,
@@ -119,9 +112,7 @@ describe("a forged decision is rejected by the verification page, the signature 
     ],
   ])("%s", async (_what, forge, difference) => {
     const bytes = await forge();
-    expect(await pageVerdict(bytes)).toMatch(
-      /^(Không phải tệp đã ban hành|Tệp này khác tệp của quyết định)/u,
-    );
+    expect(await pageVerdict(bytes)).toMatch(/^(Không phải tệp đã ban hành|Tệp này khác tệp của quyết định)/u);
     expect(await hasSystemSignature(bytes)).toBe(false);
     expect(await auditWithFile(bytes)).toContain(difference);
   });

@@ -1,14 +1,15 @@
 // @module-tag full
+
 import { parse } from "node-html-parser";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { sha256Hex, keys } from "../../../functions/adapters/dynamodb/keys.ts";
 import { composeDecision } from "../../../functions/decisions/document/compose-decision.ts";
 import { fingerprintDraft } from "../../../functions/decisions/sign/draft-fingerprint.rules.ts";
 import { verifyDecision } from "../../../functions/decisions/verify/verify-decision.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { Decision } from "../../../schemas/decision.ts";
-import { anId } from "../../support/a-session.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { aPageRequest } from "../../support/a-request.ts";
+import { anId } from "../../support/a-session.ts";
 import { startDecidedSeason } from "./decided-season-fixture.ts";
 
 let season: Awaited<ReturnType<typeof startDecidedSeason>>;
@@ -104,9 +105,7 @@ describe("a decision record forged with recomputed digests", () => {
     ],
   ])("is detected with %s", async (_what, change, difference) => {
     await forge(change);
-    expect((await season.findDifferences()).some((entry) => entry.startsWith(difference))).toBe(
-      true,
-    );
+    expect((await season.findDifferences()).some((entry) => entry.startsWith(difference))).toBe(true);
     expect((await loadPage()).title).toBe(mismatchTitle);
   });
 

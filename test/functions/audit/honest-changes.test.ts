@@ -5,12 +5,12 @@ import { inspectFile } from "../../../functions/adapters/inspection/inspect-file
 import { verifyNominations } from "../../../functions/audit/verify/verify-nominations.ts";
 import { transferAlliances } from "../../../functions/jobs/mergers/transfer-merged.ts";
 import { checkFile } from "../../../functions/nominations/documents/check-file.ts";
-import { collectFiles } from "../../../functions/tracking/draft/collect-files.ts";
 import { currentFiles } from "../../../functions/nominations/documents/file-order.rules.ts";
-import { addSharedDocuments } from "../../../functions/nominations/people-list/people-list.rules.ts";
 import { buildSlotEntries } from "../../../functions/nominations/dossier/checklist.rules.ts";
+import { addSharedDocuments } from "../../../functions/nominations/people-list/people-list.rules.ts";
 import { saveObjectionAnswer } from "../../../functions/objections/answer/save-answer.ts";
 import { raiseObjection } from "../../../functions/objections/object/raise-objection.ts";
+import { collectFiles } from "../../../functions/tracking/draft/collect-files.ts";
 import { localConfig } from "../../../infra/local/host/local-config.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { aDraft } from "../../support/a-nomination.ts";
@@ -45,13 +45,10 @@ const saveWithEvent = async (changes: Partial<Nomination> = {}) => {
     events: [{ kind: before ? "closed" : "drafted", at, actor, facts: {} }],
   });
 };
-const differences = async () =>
-  (await verifyNominations(deps, [id])).checks.flatMap((check) => check.differences);
-const changed = (name: string): unknown =>
-  expect.stringContaining(`${name} was changed after it was recorded`);
+const differences = async () => (await verifyNominations(deps, [id])).checks.flatMap((check) => check.differences);
+const changed = (name: string): unknown => expect.stringContaining(`${name} was changed after it was recorded`);
 const table = () => dynamoWorkTable(localConfig.tables.work);
-const alterNomination = (set: Partial<Nomination>) =>
-  table().write([{ at: keys.nomination(id), set }]);
+const alterNomination = (set: Partial<Nomination>) => table().write([{ at: keys.nomination(id), set }]);
 
 describe("the pages of a document", () => {
   const upload = async (number: number, replaces = "") => {
@@ -64,14 +61,10 @@ describe("the pages of a document", () => {
   const post = async (fields: Record<string, string>) => {
     const form = new URLSearchParams(fields);
     const { version } = (await deps.nominations.find(id))!;
-    await collectFiles(
-      deps,
-      aSignedInRequest(signedInAs("hoa"), { method: "POST", params: { id }, form }),
-    );
+    await collectFiles(deps, aSignedInRequest(signedInAs("hoa"), { method: "POST", params: { id }, form }));
     expect(await deps.nominations.find(id)).toMatchObject({ version: version + 1 });
   };
-  const alter = (fileId: string, set: Record<string, unknown>) =>
-    table().write([{ at: keys.file(id, fileId), set }]);
+  const alter = (fileId: string, set: Record<string, unknown>) => table().write([{ at: keys.file(id, fileId), set }]);
   const listPages = async () => currentFiles(await deps.nominations.listFiles(id));
 
   let [first, second, third] = ["", "", ""];
@@ -185,13 +178,12 @@ describe.each(["draft", "closed"] as const)("an alliance's own %s nomination", (
     expect(await differences()).toEqual([]);
   });
 
-  it.each([
-    { allianceId: "lm-gia-lai", province: "Gia Lai" },
-    { ownerId: "lm-gia-lai" },
-    { province: "Gia Lai" },
-  ])("does not verify with %o in storage, which no merger explains", async (set) => {
-    await merge("lm-moi", "2022-08-01", "lm-kon-tum");
-    await alterNomination(set);
-    expect(await differences()).toHaveLength(1);
-  });
+  it.each([{ allianceId: "lm-gia-lai", province: "Gia Lai" }, { ownerId: "lm-gia-lai" }, { province: "Gia Lai" }])(
+    "does not verify with %o in storage, which no merger explains",
+    async (set) => {
+      await merge("lm-moi", "2022-08-01", "lm-kon-tum");
+      await alterNomination(set);
+      expect(await differences()).toHaveLength(1);
+    },
+  );
 });

@@ -1,12 +1,10 @@
 // @module-tag full
+
 import { parse } from "node-html-parser";
 import { afterAll, afterEach, beforeAll, expect, it } from "vitest";
-import type { ItemKey } from "../../../functions/adapters/dynamodb/keys.ts";
 import { AwardRow } from "../../../functions/adapters/dynamodb/awards/dynamo-imported-awards.ts";
-import {
-  buildAwardKey,
-  buildPastAwardWrite,
-} from "../../../functions/adapters/dynamodb/registry/registry-writes.ts";
+import type { ItemKey } from "../../../functions/adapters/dynamodb/keys.ts";
+import { buildAwardKey, buildPastAwardWrite } from "../../../functions/adapters/dynamodb/registry/registry-writes.ts";
 import { dynamoWorkTable } from "../../../functions/adapters/dynamodb/work-table.ts";
 import { buildQrCode } from "../../../functions/adapters/pdf/drawing/qr-code.ts";
 import { showAwards } from "../../../functions/decisions/unit-awards/show-awards.ts";
@@ -37,8 +35,7 @@ let signature: string | undefined;
 
 const load = (loaded: PastAward) =>
   season.deps.importRegistryFile(RegistryFile.parse({ organisations, pastAwards: [loaded] }));
-const readSignature = async () =>
-  (await dynamoWorkTable(localConfig.tables.work).get(AwardRow, key))?.signature;
+const readSignature = async () => (await dynamoWorkTable(localConfig.tables.work).get(AwardRow, key))?.signature;
 const readPage = async (id: string): Promise<string[]> => {
   const request = aPageRequest({ path: `/units/${id}/awards`, params: { unit: id } });
   const { body } = await showAwards({ ...season.deps, drawCode: buildQrCode }, request);
@@ -75,11 +72,7 @@ it("shows a genuine row for its unit and the unit's successor, and finds no diff
 
 it.each<[string, () => Promise<void>, number]>([
   ["moved to another unit", () => deleteRow().then(() => putRow(elsewhere)), 0],
-  [
-    "moved by its key alone",
-    () => deleteRow().then(() => putRow(award, {}, buildAwardKey(elsewhere))),
-    0,
-  ],
+  ["moved by its key alone", () => deleteRow().then(() => putRow(award, {}, buildAwardKey(elsewhere))), 0],
   ["copied within its unit", () => putRow(award, {}, { ...key, SK: `${key.SK}0` }), 1],
   [
     "invented",

@@ -2,10 +2,10 @@ import { describe, expect, it } from "vitest";
 import { sha256Hex } from "../../../functions/adapters/dynamodb/keys.ts";
 import { checkRecordDigests } from "../../../functions/audit/checks/check-record-digests.rules.ts";
 import { verifyCheckpoints } from "../../../functions/audit/verify/verify-checkpoints.ts";
-import { genesisHash, chainEvents } from "../../../schemas/values/audit-chain.ts";
-import { hashNominationRecords } from "../../../schemas/rules/record-hashes.rules.ts";
 import { legacyOpeningDigest } from "../../../functions/votes/results/check-ballots.rules.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import { hashNominationRecords } from "../../../schemas/rules/record-hashes.rules.ts";
+import { genesisHash, chainEvents } from "../../../schemas/values/audit-chain.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
 import { aDraft } from "../../support/a-nomination.ts";
 import { anId, aSession } from "../../support/a-session.ts";
@@ -14,14 +14,12 @@ import { stubDeps } from "../../support/stub-deps.ts";
 const at = "2022-10-01T01:00:00.000Z";
 const ended = aDraft({ id: anId("n", 1), state: "closed", ending: "decided" });
 const others = { stages: [], files: [], dossiers: [] };
-const recordDigests = (nomination: Nomination) =>
-  hashNominationRecords({ nomination, ...others }, sha256Hex);
+const recordDigests = (nomination: Nomination) => hashNominationRecords({ nomination, ...others }, sha256Hex);
 
 describe("a closed nomination", () => {
   const check = (nomination: Nomination, left: readonly ReturnType<typeof recordDigests>[]) => {
     const event = { kind: "closed", at, actor: { kind: "system" }, facts: {} } as const;
-    const newEvents =
-      left.length === 0 ? [event] : left.map((digests) => ({ ...event, left: digests }));
+    const newEvents = left.length === 0 ? [event] : left.map((digests) => ({ ...event, left: digests }));
     const chain = { id: nomination.id, eventCount: 0, chainHead: genesisHash };
     const events = chainEvents(chain, newEvents, sha256Hex);
     return checkRecordDigests([{ nomination, events, ...others }], [], sha256Hex);
@@ -36,9 +34,7 @@ describe("a closed nomination", () => {
   it("still fails when a later event carries the digest of the forged record", () => {
     const forged = { ...ended, achievements: "Khác" };
     expect(check(ended, [recordDigests(ended), recordDigests(ended)]).differences).toEqual([]);
-    expect(check(forged, [recordDigests(ended), recordDigests(forged)]).differences).toHaveLength(
-      1,
-    );
+    expect(check(forged, [recordDigests(ended), recordDigests(forged)]).differences).toHaveLength(1);
   });
 });
 

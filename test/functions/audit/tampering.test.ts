@@ -1,16 +1,17 @@
 // @module-tag full
-import { PutObjectCommand, S3Client } from "@aws-sdk/client-s3";
+
 import { createHash } from "node:crypto";
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { PutObjectCommand, S3Client } from "@aws-sdk/client-s3";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+import { encryptBallot } from "../../../functions/adapters/crypto/encrypt-ballot.ts";
 import { boxKeys } from "../../../functions/adapters/dynamodb/ballots/ballot-table.ts";
 import { sha256Hex, keys } from "../../../functions/adapters/dynamodb/keys.ts";
-import { encryptBallot } from "../../../functions/adapters/crypto/encrypt-ballot.ts";
 import { signPdf } from "../../../functions/adapters/signature/kms-decision-signer.ts";
-import { canonicalJson, genesisHash, chainEvents } from "../../../schemas/values/audit-chain.ts";
 import { localConfig } from "../../../infra/local/host/local-config.ts";
 import type { Ballot } from "../../../schemas/ballots/ballot.ts";
+import { canonicalJson, genesisHash, chainEvents } from "../../../schemas/values/audit-chain.ts";
 import { anId } from "../../support/a-session.ts";
 import { createInMemorySigner } from "../adapters/pdf/in-memory-signer.ts";
 import { startDecidedSeason } from "./decided-season-fixture.ts";
@@ -100,9 +101,7 @@ describe("ballot tampering", () => {
     }));
     const differences = await season.findDifferences(sessionId);
     expect(differences).toContain("HTX số 2: 1 published votes are on no ballot");
-    expect(
-      differences.some((entry) => entry.startsWith("HTX số 2, agree: the record says 5")),
-    ).toBe(true);
+    expect(differences.some((entry) => entry.startsWith("HTX số 2, agree: the record says 5"))).toBe(true);
   });
 
   it("detects a ballot moved to another id, where its voter cannot find it", async () => {
@@ -150,9 +149,7 @@ describe("voter marker tampering", () => {
     await season.tamper("ballots", box.marker("voter-2"), () => undefined);
     const marker = { sessionId, round: 1, personId: "voter-2" };
     await season.tamper("ballots", box.marker("voter-6"), () => marker);
-    expect(await season.findDifferences()).toContain(
-      "1 voter markers are stored under another person's key",
-    );
+    expect(await season.findDifferences()).toContain("1 voter markers are stored under another person's key");
   });
 
   it("detects a marker for a non-member", async () => {
@@ -204,8 +201,7 @@ describe("result tampering", () => {
       return { ...item, things: [{ ...first, agree: Number(first!["agree"]) + 1 }, ...rest] };
     };
     await season.tamper("work", part, addVote);
-    const { digest: _digest, ...result } = (await season.deps.sessions.find(sessionId))!
-      .results[0]!;
+    const { digest: _digest, ...result } = (await season.deps.sessions.find(sessionId))!.results[0]!;
     const forged = sha256Hex(canonicalJson(result));
     await season.tamper("work", keys.session(sessionId), (item) => ({
       ...item,
@@ -223,9 +219,7 @@ describe("result tampering", () => {
 
   it("reports an unparsable result as a difference", async () => {
     await season.tamper("work", part, (item) => ({ ...item, things: "none" }));
-    expect(await season.findDifferences()).toContain(
-      "the session is corrupt or unreadable (ZodError)",
-    );
+    expect(await season.findDifferences()).toContain("the session is corrupt or unreadable (ZodError)");
   });
 });
 
@@ -237,9 +231,7 @@ describe("event tampering", () => {
       ...item,
       at: "2022-10-02T01:00:00.000Z",
     }));
-    expect(await season.findDifferences()).toContain(
-      `HTX số 2 (${id}): the chain breaks at event 2`,
-    );
+    expect(await season.findDifferences()).toContain(`HTX số 2 (${id}): the chain breaks at event 2`);
   });
 
   it("detects removal of the last event", async () => {
@@ -269,9 +261,7 @@ describe("event tampering", () => {
     const chainHead = forged.at(-1)!.hash;
     await season.tamper("work", keys.nomination(id), (item) => ({ ...item, chainHead }));
     // Only the checkpoints reveal the change on the nomination itself.
-    expect(await season.findDifferences(id)).toEqual([
-      expect.stringContaining("changed since checkpoint"),
-    ]);
+    expect(await season.findDifferences(id)).toEqual([expect.stringContaining("changed since checkpoint")]);
     const found = await season.findDifferences();
     expect(found).toHaveLength(2);
     expect(found[0]).toMatch(/^audit digest: /);
@@ -304,9 +294,7 @@ describe("dossier file tampering", () => {
       expect.stringMatching(/^the file a\.pdf .*the record says .*, but it is /),
     );
     await season.tamper("work", own, (item) => ({ ...item, key, versionId, sha256 }));
-    expect(await season.findDifferences()).toContainEqual(
-      expect.stringMatching(/dossier 1: hash: /),
-    );
+    expect(await season.findDifferences()).toContainEqual(expect.stringMatching(/dossier 1: hash: /));
   });
 });
 
@@ -329,9 +317,7 @@ describe("decision tampering", () => {
         index === 0 ? { ...entry, nominationId: anId("n", 3) } : entry,
       ),
     }));
-    expect((await season.findDifferences()).some((entry) => entry.endsWith("was not chosen"))).toBe(
-      true,
-    );
+    expect((await season.findDifferences()).some((entry) => entry.endsWith("was not chosen"))).toBe(true);
   });
 
   it("still finds a decision missing from the number index, and reports the gap", async () => {
@@ -374,9 +360,7 @@ describe("archived PDF tampering", () => {
   /** The genuine file remains as the first version of its key. */
   const replacedFileDifferences = [
     expect.stringMatching(/^SHA-256 of the file: the record says /) as string,
-    expect.stringMatching(
-      /^01.QĐ-LMHTXVN: the file differs from the one recorded by checkpoint 2 of /,
-    ) as string,
+    expect.stringMatching(/^01.QĐ-LMHTXVN: the file differs from the one recorded by checkpoint 2 of /) as string,
     recordChanged,
   ];
   const withFlippedBit = async (index: number) => {
@@ -394,9 +378,7 @@ describe("archived PDF tampering", () => {
 
   it("detects a changed byte through the signature when the recorded digest is updated", async () => {
     await replacePdf(await withFlippedBit(2000), true);
-    expect(await season.findDifferences()).toContain(
-      "the signature does not match the signed bytes",
-    );
+    expect(await season.findDifferences()).toContain("the signature does not match the signed bytes");
   });
 
   it("detects data appended after the signature", async () => {

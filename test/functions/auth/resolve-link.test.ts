@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { NotFound } from "../../../functions/platform/pure/errors.ts";
 import { resolveLink } from "../../../functions/auth/resolve-link.ts";
+import { NotFound } from "../../../functions/platform/pure/errors.ts";
 import type { Link } from "../../../schemas/auth/link.ts";
 import type { PersonRole } from "../../../schemas/registry/registry.ts";
 import { isInForce } from "../../../schemas/values/dates.ts";
@@ -22,10 +22,7 @@ const link: Link = {
   stamp: "of the key",
 };
 
-const resolverFor = (
-  storedLink: Link | undefined,
-  holders: { id: string; email: string }[] = [lan],
-) =>
+const resolverFor = (storedLink: Link | undefined, holders: { id: string; email: string }[] = [lan]) =>
   resolveLink.bind(
     undefined,
     stubDeps({
@@ -50,9 +47,7 @@ const resolverFor = (
             { ...seat, personId: "minh", role: "officer" },
             { ...seat, personId: "minh", organisationId: "lm-gia-lai" },
           ];
-          return Promise.resolve(
-            seats.filter((one) => one.personId === personId && isInForce(one, day)),
-          );
+          return Promise.resolve(seats.filter((one) => one.personId === personId && isInForce(one, day)));
         },
       },
       clock: { now: () => now },
@@ -76,12 +71,7 @@ describe("an emailed link", () => {
     ["has expired", { ...link, expires: now }, [lan], "expired"],
     ["belongs to a former holder", { ...link, personId: "minh" }, [lan], "role-passed"],
     ["went to a former address", link, [{ ...lan, email: "new@example.com" }], "address-changed"],
-    [
-      "was voided and has expired",
-      { ...link, void: "withdrawn" as const, expires: now },
-      [],
-      "withdrawn",
-    ],
+    ["was voided and has expired", { ...link, void: "withdrawn" as const, expires: now }, [], "withdrawn"],
   ])("is dead, with the reason, when it %s", async (_when, storedLink, holders, why) => {
     expect(await resolverFor(storedLink, holders)("good", "review")).toEqual({
       outcome: "dead",

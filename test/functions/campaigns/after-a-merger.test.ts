@@ -61,10 +61,7 @@ it("closes it if a predecessor has signed, as the preview says", async () => {
 
 it("invites a voter again at a corrected address", async () => {
   const people = [{ id: voter, name: "An lam-dong", email: "moi@lamdong.example" }];
-  await deps.registry.saveEdit(
-    { people },
-    { kind: "corrected", actor: { kind: "system" }, facts: {} },
-  );
+  await deps.registry.saveEdit({ people }, { kind: "corrected", actor: { kind: "system" }, facts: {} });
   await sweepDeadlines(deps);
   expect(await deps.rows(voter)).toContainEqual(task);
 });

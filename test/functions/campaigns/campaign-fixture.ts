@@ -2,8 +2,8 @@ import { launchCampaign } from "../../../functions/campaigns/launch/launch-campa
 import { registerByLink } from "../../../functions/campaigns/register/register-by-link.ts";
 import { registerUnit } from "../../../functions/campaigns/register/register-unit.ts";
 import { aSignedInRequest, linkRequestBuilder } from "../../support/a-request.ts";
-import { signedInAs } from "../../support/sample-registry.ts";
 import { parsePage } from "../../support/page-reader.ts";
+import { signedInAs } from "../../support/sample-registry.ts";
 import type { StoredFixture } from "../../support/stored-fixture.ts";
 
 type Fields = Readonly<Record<string, string>>;
@@ -24,10 +24,7 @@ export const registrationForm = {
 export const setUpCampaign = async (deps: StoredFixture) => {
   deps.setNow("2022-01-10T02:00:00.000Z");
   const form = { campaign: "phong-trao", year: "2022", until: "2022-02-28", pledge: "Cam kết." };
-  await launchCampaign(
-    deps,
-    aSignedInRequest(signedInAs("desk"), { method: "POST", form: new URLSearchParams(form) }),
-  );
+  await launchCampaign(deps, aSignedInRequest(signedInAs("desk"), { method: "POST", form: new URLSearchParams(form) }));
   const [year] = await deps.registry.listCampaignYears();
   const buildRequest = (who: string, unit: string, fields?: Fields, query = "") =>
     aSignedInRequest(signedInAs(who), {
@@ -44,10 +41,7 @@ export const setUpCampaign = async (deps: StoredFixture) => {
      */
     byLink: async (who: string, fields?: Fields) =>
       parsePage(
-        await registerByLink(
-          deps,
-          linkRequestBuilder("pledge")(deps.mailedTokens("pledge", who).at(-1) ?? "", fields),
-        ),
+        await registerByLink(deps, linkRequestBuilder("pledge")(deps.mailedTokens("pledge", who).at(-1) ?? "", fields)),
       ),
     /**
      * Opens a unit's registration form as the signed-in user `who`, or submits it when `fields` is

@@ -1,9 +1,6 @@
 import { expect, it } from "vitest";
 import { legalTermsOn } from "../../../functions/decisions/document/legal-terms.rules.ts";
-import {
-  formatGrantPhrase,
-  printedAwardName,
-} from "../../../functions/nominations/letters/grant.rules.ts";
+import { formatGrantPhrase, printedAwardName } from "../../../functions/nominations/letters/grant.rules.ts";
 import { anApproval } from "./decision-fixture.ts";
 
 const award = "FIGHTER_SECTOR";
@@ -21,9 +18,7 @@ it.each([
 
 it("keeps the former name in a decision that was signed with it", () => {
   const approval = anApproval("2025-03-01T03:00:00.000Z");
-  expect(
-    printedAwardName({ award, year: 2024, approval, legalTerms: { bases: [], prizeDong: {} } }),
-  ).toBe(former);
+  expect(printedAwardName({ award, year: 2024, approval, legalTerms: { bases: [], prizeDong: {} } })).toBe(former);
 });
 
 it.each([

@@ -1,11 +1,11 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { draftDecisionForGroup } from "../../../functions/decisions/draft/draft-decision.ts";
 import { loadNominationsAwaitingDraft } from "../../../functions/decisions/draft/awaiting-draft.ts";
-import { cancelUnsignedDecision } from "../../../functions/decisions/record/end-decision.ts";
-import { showDecision } from "../../../functions/decisions/record/show-decision.ts";
+import { draftDecisionForGroup } from "../../../functions/decisions/draft/draft-decision.ts";
 import { issueDecision } from "../../../functions/decisions/issue/issue-decision.ts";
 import { publishDecision } from "../../../functions/decisions/issue/publish-decision.ts";
+import { cancelUnsignedDecision } from "../../../functions/decisions/record/end-decision.ts";
+import { showDecision } from "../../../functions/decisions/record/show-decision.ts";
 import { escalateSignature } from "../../../functions/decisions/sign/escalate-signature.ts";
 import { requestSignature } from "../../../functions/decisions/sign/request-signature.ts";
 import { signDecision } from "../../../functions/decisions/sign/sign-decision.ts";
@@ -30,8 +30,7 @@ const sign = async (fields?: Record<string, string>) => {
   const page = parse(typeof reply.body === "string" ? reply.body : "");
   return { ...reply, page, text: page.textContent };
 };
-const loadShownDigest = async () =>
-  (await sign()).page.querySelector("input[name=shown]")?.getAttribute("value") ?? "";
+const loadShownDigest = async () => (await sign()).page.querySelector("input[name=shown]")?.getAttribute("value") ?? "";
 const draftAndRequestSignature = async () => {
   const { id } = await deps.draft(nominations);
   await requestSignature(deps, { decisionId: id, taskToken: `parked for ${id}` });
@@ -118,15 +117,11 @@ describe("a decision with a frozen awardee", () => {
         actor: { kind: "system" },
       });
     expect(await gather(anId("d", 711))).toBe("drafted");
-    const awardeeIds = (await deps.getDecision(anId("d", 711))).awardees.map(
-      (one) => one.nominationId,
-    );
+    const awardeeIds = (await deps.getDecision(anId("d", 711))).awardees.map((one) => one.nominationId);
     expect([awardeeIds.includes(frozen.id), awardeeIds.includes(other.id)]).toEqual([false, true]);
     await unfreezeAsDesk(deps, frozen.id);
     expect(await gather(anId("d", 712))).toBe("drafted");
-    expect((await deps.getDecision(anId("d", 712))).awardees).toMatchObject([
-      { nominationId: frozen.id },
-    ]);
+    expect((await deps.getDecision(anId("d", 712))).awardees).toMatchObject([{ nominationId: frozen.id }]);
   });
 
   it("releases all nominations when the desk cancels it", async () => {

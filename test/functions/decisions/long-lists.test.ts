@@ -1,14 +1,15 @@
 // @module-tag full
+
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { draftDecisionForGroup } from "../../../functions/decisions/draft/draft-decision.ts";
 import { issueDecision } from "../../../functions/decisions/issue/issue-decision.ts";
 import { publishDecision } from "../../../functions/decisions/issue/publish-decision.ts";
-import { forwardPendingWork } from "../../../functions/registry/people/forward-pending-work.ts";
+import { signingSeat } from "../../../functions/decisions/sign/signature-work.rules.ts";
 import { withRequestCache } from "../../../functions/platform/request-cache.ts";
+import { forwardPendingWork } from "../../../functions/registry/people/forward-pending-work.ts";
 import { anId } from "../../support/a-session.ts";
 import { inProcessReadMeter } from "../../support/read-meter.ts";
 import { decisionFixture } from "./decision-fixture.ts";
-import { signingSeat } from "../../../functions/decisions/sign/signature-work.rules.ts";
 
 const meter = inProcessReadMeter();
 const awardees = 48;
@@ -31,9 +32,7 @@ it("drafts a decision with a long list using about one database request per nomi
   for (let index = 0; index < awardees; index += 1) await deps.nominate();
   const id = anId("d", 900);
   const gathering = { id, seasonId: "dot-xuat", award: "FLAG_VCA" } as const;
-  await expectWithinRequestBudget(() =>
-    draftDecisionForGroup(deps, { ...gathering, actor: { kind: "system" } }),
-  );
+  await expectWithinRequestBudget(() => draftDecisionForGroup(deps, { ...gathering, actor: { kind: "system" } }));
   expect((await deps.getDecision(id)).awardees).toHaveLength(awardees);
 });
 

@@ -6,6 +6,7 @@ import { showDesk } from "../../../functions/desk/board/show-desk.ts";
 import { sweepDeadlines } from "../../../functions/jobs/sweep-deadlines.ts";
 import { showDossier } from "../../../functions/tracking/show-dossier.ts";
 import { showHome } from "../../../functions/work/home/show-home.ts";
+import { addSeconds } from "../../../schemas/values/dates.ts";
 import { deskSeat } from "../../../schemas/work/obligation.ts";
 import { aProvincialSeason, provincialRegistry } from "../../support/a-provincial-season.ts";
 import { aSignedInRequest } from "../../support/a-request.ts";
@@ -13,7 +14,6 @@ import { anId } from "../../support/a-session.ts";
 import { deskFixture } from "../../support/desk-fixture.ts";
 import { parsePage } from "../../support/page-reader.ts";
 import { signedInAs } from "../../support/sample-registry.ts";
-import { addSeconds } from "../../../schemas/values/dates.ts";
 
 let deps: Awaited<ReturnType<typeof deskFixture>>;
 beforeEach(async () => {
@@ -34,9 +34,7 @@ async function readRows(who: string) {
     .map((row) => ({
       heading: row.querySelector("h3")!.textContent,
       text: row.textContent,
-      buttons: row
-        .querySelectorAll(".help :is(a, button)")
-        .map(({ firstChild }) => firstChild!.text),
+      buttons: row.querySelectorAll(".help :is(a, button)").map(({ firstChild }) => firstChild!.text),
     }));
 }
 
@@ -67,9 +65,7 @@ describe("a stalled row", () => {
     expect(await readRows("admin")).toMatchObject([{ heading, buttons: ["Nhắc lại"] }]);
     expect(await readRows("desk")).toMatchObject([{ heading, buttons: ["Mở việc của tôi"] }]);
     const request = aSignedInRequest(signedInAs("desk"), { query: new URLSearchParams({ n: id }) });
-    expect(parsePage(await showDossier(deps, { ...request, params: { id } })).buttons).toEqual([
-      "Thẩm định hồ sơ này",
-    ]);
+    expect(parsePage(await showDossier(deps, { ...request, params: { id } })).buttons).toEqual(["Thẩm định hồ sơ này"]);
     expect(parsePage(await handleBulkAction(deps, request)).html).not.toContain('value="remind"');
   });
 });
@@ -85,9 +81,7 @@ describe("a province's own dossier whose reviewer stays silent", () => {
     const everyone = ["admin", "an-kon-tum", "an-gia-lai", "desk", "hoa", "lan"];
     const listTold = async () => {
       const homes = await Promise.all(
-        everyone.map(async (who) =>
-          parsePage(await showHome(deps, aSignedInRequest(signedInAs(who)))),
-        ),
+        everyone.map(async (who) => parsePage(await showHome(deps, aSignedInRequest(signedInAs(who))))),
       );
       return everyone.filter((_, index) => homes[index]!.text.includes("Gọi nhắc người thẩm định"));
     };
@@ -100,8 +94,7 @@ describe("a province's own dossier whose reviewer stays silent", () => {
     const emailed = deps.mails.filter(({ text }) => text.includes("Gọi nhắc người thẩm định"));
     const home = parsePage(await showHome(deps, aSignedInRequest(signedInAs("an-kon-tum"))));
     expect(home.html).toContain('Y Lan (Kon Tum): <a class="date" href="tel:0912345678">');
-    for (const { text } of emailed)
-      expect(text.replaceAll(/\s+/gu, " ")).toContain("Y Lan (Kon Tum): 0912345678");
+    for (const { text } of emailed) expect(text.replaceAll(/\s+/gu, " ")).toContain("Y Lan (Kon Tum): 0912345678");
     expect(emailed.map(({ to }) => to.personId).toSorted()).toEqual(["admin", "an-kon-tum"]);
     expect(await readRows("admin")).toMatchObject([
       { heading: expect.stringContaining("Tỉnh chưa thẩm định"), buttons: ["Gọi điện"] },

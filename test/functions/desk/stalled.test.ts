@@ -2,20 +2,20 @@ import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { writeWorkbook } from "../../../functions/adapters/spreadsheets/write-workbook.ts";
 import { draftDecisionForGroup } from "../../../functions/decisions/draft/draft-decision.ts";
-import { downloadDesk } from "../../../functions/desk/board/download-desk.ts";
-import { showDesk } from "../../../functions/desk/board/show-desk.ts";
 import { handleBulkAction } from "../../../functions/desk/actions/handle-bulk-action.ts";
 import { sendReminders } from "../../../functions/desk/actions/remind.ts";
+import { downloadDesk } from "../../../functions/desk/board/download-desk.ts";
+import { showDesk } from "../../../functions/desk/board/show-desk.ts";
 import { recordBounce } from "../../../functions/jobs/email/record-bounce.ts";
 import { sweepDeadlines } from "../../../functions/jobs/sweep-deadlines.ts";
-import { addSeconds } from "../../../schemas/values/dates.ts";
-import { escalateStage } from "../../../functions/nominations/stages/escalate-stage.ts";
-import { normaliseForSearch } from "../../../schemas/values/normalise-text.ts";
 import { reviewDossier } from "../../../functions/nominations/review/serve-review.ts";
+import { escalateStage } from "../../../functions/nominations/stages/escalate-stage.ts";
+import { needsHistoryReload } from "../../../functions/work/stalls/stall.rules.ts";
+import { addSeconds } from "../../../schemas/values/dates.ts";
+import { normaliseForSearch } from "../../../schemas/values/normalise-text.ts";
 import { aViewer, aReviewRequest, aSignedInRequest } from "../../support/a-request.ts";
 import { anId } from "../../support/a-session.ts";
 import { deskFixture } from "../../support/desk-fixture.ts";
-import { needsHistoryReload } from "../../../functions/work/stalls/stall.rules.ts";
 
 let deps: Awaited<ReturnType<typeof deskFixture>>;
 
@@ -35,10 +35,7 @@ const sweepAt = async (now: string) => {
 };
 const stallKinds = async () => (await deps.stalls.listBySeverity(10)).items.map(({ kind }) => kind);
 const renderBoard = async (query = "") =>
-  String(
-    (await showDesk(deps, aSignedInRequest(await viewer(), { query: new URLSearchParams(query) })))
-      .body,
-  );
+  String((await showDesk(deps, aSignedInRequest(await viewer(), { query: new URLSearchParams(query) }))).body);
 
 describe("the sweep records why a nomination is stalled", () => {
   it("records an overdue stage and clears it once answered", async () => {
@@ -66,9 +63,7 @@ describe("the sweep records why a nomination is stalled", () => {
     await recordBounce(deps, { mailId: bouncedId });
     await recordBounce(deps, { mailId: await remindAt("2022-10-13T03:00:00.000Z") });
     await sweepAt("2022-10-13T05:00:00.000Z");
-    expect(await deps.stalls.listAll()).toMatchObject([
-      { kind: "unreached", since: "2022-10-12T03:00:00.000Z" },
-    ]);
+    expect(await deps.stalls.listAll()).toMatchObject([{ kind: "unreached", since: "2022-10-12T03:00:00.000Z" }]);
   });
 
   it("finds the nomination by whole words of its holder's name", async () => {
@@ -86,18 +81,14 @@ describe("the sweep records why a nomination is stalled", () => {
     const query = new URLSearchParams("province=kon tum&as=csv");
     const download = downloadDesk.bind(undefined, { ...deps, makeWorkbook: writeWorkbook });
     const asFile = async () =>
-      new TextDecoder().decode(
-        (await download(aSignedInRequest(await viewer(), { query }))).body as Uint8Array,
-      );
+      new TextDecoder().decode((await download(aSignedInRequest(await viewer(), { query }))).body as Uint8Array);
     expect(await asFile()).toContain(`,${why}\r\n`);
     deps.setNow("2022-10-14T03:00:00.000Z");
     const [stall] = await deps.stalls.listAll();
     const { nominationId } = stall!;
     await deps.stalls.saveMany([{ nominationId, stall: { ...stall!, kind: "begun" } }]);
     const begun = "Đang làm dở, chưa hoàn thành từ 17/10/2022";
-    expect(await renderBoard("province=kon tum")).toMatch(
-      /Đang làm dở, chưa hoàn thành.*từ 17\/10\/2022/,
-    );
+    expect(await renderBoard("province=kon tum")).toMatch(/Đang làm dở, chưa hoàn thành.*từ 17\/10\/2022/);
     expect(await asFile()).toContain(begun);
     await reviewDossier(deps, aReviewRequest(deps.tokens("lan").at(-1)!, { answer: "approve" }));
     expect(await asFile()).not.toContain(begun);
@@ -145,9 +136,7 @@ describe("a decision that has not been drafted", () => {
       actor: { kind: "system" },
     });
     const { due } = await deps.nomination(3);
-    expect([due, (await deps.stage(3)).due]).toEqual(
-      Array(2).fill((await deps.decisions.find(id))!.due),
-    );
+    expect([due, (await deps.stage(3)).due]).toEqual(Array(2).fill((await deps.decisions.find(id))!.due));
     await sweepAt("2022-10-28T03:00:00.000Z");
     // The overdue review of the first nomination has passed to the desk, with a new deadline.
     expect((await deps.nomination(1)).holder?.role).toBe("desk");
@@ -157,13 +146,8 @@ describe("a decision that has not been drafted", () => {
 });
 
 describe("bulk actions on nominations", () => {
-  const bulkRequest = async (
-    method: "GET" | "POST",
-    fields: readonly (readonly [string, string])[],
-  ) => {
-    const query = new URLSearchParams(
-      fields.map(([name, value]): [string, string] => [name, value]),
-    );
+  const bulkRequest = async (method: "GET" | "POST", fields: readonly (readonly [string, string])[]) => {
+    const query = new URLSearchParams(fields.map(([name, value]): [string, string] => [name, value]));
     const request = aSignedInRequest(await viewer(), { path: "/desk/several" });
     const given = method === "GET" ? { query } : { form: query };
     return handleBulkAction(deps, { ...request, method, ...given });
@@ -209,19 +193,12 @@ describe("bulk actions on nominations", () => {
   it("reassigns them to one other seat, with a required reason", async () => {
     const chosen = [...(await loadPreviewFields()), ["act", "reassign"] as const];
     const formPage = await bulkRequest("POST", chosen);
-    expect([formPage.status, String(formPage.body)]).toEqual([
-      200,
-      expect.stringContaining('name="to"'),
-    ]);
+    expect([formPage.status, String(formPage.body)]).toEqual([200, expect.stringContaining('name="to"')]);
     const refused = await bulkRequest("POST", [...chosen, ["to", ""]]);
-    expect([refused.status, String(refused.body)]).toEqual([
-      422,
-      expect.stringContaining("Ghi lý do chuyển"),
-    ]);
+    expect([refused.status, String(refused.body)]).toEqual([422, expect.stringContaining("Ghi lý do chuyển")]);
     const to = ["to", "desk@lien-minh-htx-viet-nam"] as const;
     await bulkRequest("POST", [...chosen, to, ["reason", "Đi công tác."]]);
-    for (const number of [1, 2])
-      expect((await deps.nomination(number)).holder).toMatchObject({ role: "desk" });
+    for (const number of [1, 2]) expect((await deps.nomination(number)).holder).toMatchObject({ role: "desk" });
   });
 
   it("reports that none was selected", async () => {

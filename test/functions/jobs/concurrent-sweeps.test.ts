@@ -1,12 +1,13 @@
 // @module-tag full
+
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { sweepDeadlines } from "../../../functions/jobs/sweep-deadlines.ts";
 import { withdrawNomination } from "../../../functions/desk/actions/withdraw-nomination.ts";
+import { sweepDeadlines } from "../../../functions/jobs/sweep-deadlines.ts";
 import { reviewDossier } from "../../../functions/nominations/review/serve-review.ts";
 import { aReviewRequest, aSignedInRequest } from "../../support/a-request.ts";
 import { anId } from "../../support/a-session.ts";
-import { runInterleavings } from "../../support/interleavings.ts";
 import { deskFixture } from "../../support/desk-fixture.ts";
+import { runInterleavings } from "../../support/interleavings.ts";
 import { signedInAs } from "../../support/sample-registry.ts";
 
 let deps: Awaited<ReturnType<typeof deskFixture>>;
@@ -43,33 +44,21 @@ const withdraw = (deps: Fixture) =>
 
 it("overlapping sweeps remind once, even while a reviewer answers", async () => {
   const actions = [sweep, sweep, answer({ answer: "approve" })];
-  const found = await runInterleavings(
-    deps,
-    interleavings,
-    createDueNominations,
-    actions,
-    async () => ({
-      kinds: await deps.kinds(1),
-      // One digest on the day of arrival and one today.
-      mails: deps.mails.filter(({ kind, to }) => kind === "daily" && to.personId === "lan").length,
-    }),
-  );
+  const found = await runInterleavings(deps, interleavings, createDueNominations, actions, async () => ({
+    kinds: await deps.kinds(1),
+    // One digest on the day of arrival and one today.
+    mails: deps.mails.filter(({ kind, to }) => kind === "daily" && to.personId === "lan").length,
+  }));
   expect(found).toEqual(forEveryRun({ kinds: ["stage-opened", "stage-approved"], mails: 2 }));
 });
 
 it("records one of two concurrent answers and a withdrawal, and resumes the workflow with only that one", async () => {
   const sentBack = answer({ answer: "return", "why-minutes": "Thiếu chữ ký." });
   const actions = [answer({ answer: "approve" }), sentBack, withdraw];
-  const found = await runInterleavings(
-    deps,
-    interleavings,
-    createDueNominations,
-    actions,
-    async () => ({
-      events: (await deps.kinds(1)).filter((kind) => kind !== "closed").length,
-      told: deps.resumed.map(({ result }) => result),
-      stands: (await deps.stage(1)).answer,
-    }),
-  );
+  const found = await runInterleavings(deps, interleavings, createDueNominations, actions, async () => ({
+    events: (await deps.kinds(1)).filter((kind) => kind !== "closed").length,
+    told: deps.resumed.map(({ result }) => result),
+    stands: (await deps.stage(1)).answer,
+  }));
   for (const { events, told, stands } of found) expect([events, told]).toEqual([2, [stands]]);
 });

@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { readFile } from "node:fs/promises";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { sweepDeadlines } from "../../../functions/jobs/sweep-deadlines.ts";
@@ -10,9 +11,7 @@ import { deskFixture } from "../../support/desk-fixture.ts";
 import { sampleRegistry } from "../../support/sample-registry.ts";
 
 const shipped = RegistryFile.parse(
-  JSON.parse(
-    await readFile(new URL("../../../schemas/data/registry.json", import.meta.url), "utf8"),
-  ),
+  JSON.parse(await readFile(new URL("../../../schemas/data/registry.json", import.meta.url), "utf8")),
 );
 const alliances = shipped.organisations.filter(({ kind }) => kind === "provincial-alliance");
 const alliancesBefore = alliances.filter(({ from }) => from < "2025-07-01");
@@ -55,9 +54,7 @@ const country = RegistryFile.parse({
     ),
   ],
   roles: [
-    ...sampleRegistry.roles.filter(
-      ({ organisationId }) => organisationId === "lien-minh-htx-viet-nam",
-    ),
+    ...sampleRegistry.roles.filter(({ organisationId }) => organisationId === "lien-minh-htx-viet-nam"),
     ...alliancesBefore.flatMap(({ id }) => [
       {
         role: "reviewer",
@@ -101,9 +98,7 @@ const country = RegistryFile.parse({
 });
 
 /** Alliances with a dossier under review: the Central Highlands and every ninth alliance. */
-const nominatingAlliances = alliancesBefore.filter(
-  (one, index) => isHighland(one) || index % 9 === 0,
-);
+const nominatingAlliances = alliancesBefore.filter((one, index) => isHighland(one) || index % 9 === 0);
 
 let deps: Awaited<ReturnType<typeof deskFixture>>;
 beforeEach(async () => {
@@ -139,13 +134,8 @@ const sweepAt = (moment: string) => {
   deps.setNow(moment);
   return sweepDeadlines(deps);
 };
-const numberOf = (name: string) =>
-  nominatingAlliances.findIndex(({ id }) => shortId(id) === name) + 1;
-const loadHolderIds = async (
-  role: "cluster-voter" | "reviewer",
-  name: string,
-  day = "2025-07-01",
-) => {
+const numberOf = (name: string) => nominatingAlliances.findIndex(({ id }) => shortId(id) === name) + 1;
+const loadHolderIds = async (role: "cluster-voter" | "reviewer", name: string, day = "2025-07-01") => {
   const seat = { role, organisationId: `lien-minh-htx-${name}` };
   return (await deps.registry.listSeatHolders(seat, day)).map(({ person }) => person.id).toSorted();
 };
@@ -193,10 +183,7 @@ it("moves everything to the successors exactly once when 63 provinces merge into
   // Only the first-named predecessor's voter keeps a cluster vote. Both reviewers stay, and get new
   // links that morning.
   expect(await loadHolderIds("cluster-voter", "bac-ninh-2025")).toEqual(["phieu-bac-ninh"]);
-  expect(await loadHolderIds("reviewer", "quang-ngai-2025")).toEqual([
-    "duyet-kon-tum",
-    "duyet-quang-ngai",
-  ]);
+  expect(await loadHolderIds("reviewer", "quang-ngai-2025")).toEqual(["duyet-kon-tum", "duyet-quang-ngai"]);
   expect((await reviewDossier(deps, aReviewRequest(oldLink))).status).toBe(410);
   await sweepAt("2025-07-01T01:00:00.000Z");
   const fresh = deps.tokens("duyet-quang-ngai", numberOf("kon-tum")).at(-1)!;
@@ -205,9 +192,7 @@ it("moves everything to the successors exactly once when 63 provinces merge into
 
   // The highlands cluster is voting, so its members, leader and voters stay until the session ends.
   expect(await loadHolderIds("cluster-voter", "gia-lai")).toEqual(["phieu-gia-lai"]);
-  expect((await deps.registry.findCluster("tay-nguyen", 2025))?.members).toContain(
-    "lien-minh-htx-kon-tum",
-  );
+  expect((await deps.registry.findCluster("tay-nguyen", 2025))?.members).toContain("lien-minh-htx-kon-tum");
   const nationwide = await deps.registry.findCluster("ca-nuoc", 2025);
   expect(nationwide?.members.every((id) => alliancesAfter.some((one) => one.id === id))).toBe(true);
 
@@ -220,9 +205,7 @@ it("moves everything to the successors exactly once when 63 provinces merge into
   await deps.sessions.save({ ...session, state: "announced", done: true });
   await sweepAt("2025-07-07T03:00:00.000Z");
   expect(await loadHolderIds("cluster-voter", "gia-lai", "2025-07-07")).toEqual([]);
-  expect(await loadHolderIds("cluster-voter", "lam-dong-2025", "2025-07-07")).toEqual([
-    "phieu-lam-dong",
-  ]);
+  expect(await loadHolderIds("cluster-voter", "lam-dong-2025", "2025-07-07")).toEqual(["phieu-lam-dong"]);
   expect((await deps.registry.findCluster("tay-nguyen", 2025))?.members).toHaveLength(4);
   const left = (await deps.registry.listAlliances()).filter(
     ({ until, followed }) => until !== undefined && followed !== true,

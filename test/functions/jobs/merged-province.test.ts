@@ -1,19 +1,17 @@
 // @module-tag full
+
 import { afterEach, beforeEach, expect, it } from "vitest";
+import { resolveLink } from "../../../functions/auth/resolve-link.ts";
 import { applyAllianceMergers } from "../../../functions/jobs/mergers/apply-mergers.ts";
 import { createSweepSteps } from "../../../functions/jobs/sweep-steps.ts";
 import { loadOwnPeopleList } from "../../../functions/nominations/people-list/find-people-list.ts";
-import { resolveLink } from "../../../functions/auth/resolve-link.ts";
 import { loadTasks } from "../../../functions/work/records/load-tasks.ts";
 import { RegistryFile } from "../../../schemas/registry/registry-file.ts";
 import { aProvincialSeason } from "../../support/a-provincial-season.ts";
 import { anId } from "../../support/a-session.ts";
 import { parsePage } from "../../support/page-reader.ts";
+import { type SubmissionFixture, submissionFixture } from "../nominations/province-submission/submission-fixture.ts";
 import { sampleCriteria } from "../nominations/scores/scale-fixture.ts";
-import {
-  type SubmissionFixture,
-  submissionFixture,
-} from "../nominations/province-submission/submission-fixture.ts";
 
 let deps: SubmissionFixture;
 beforeEach(async () => {
@@ -75,9 +73,7 @@ it("lets the successor finish a list that was out for signature", async () => {
 it("lets the successor draw that list again in its own name", async () => {
   const old = await drawList("lan", "1");
   await mergeTwice();
-  expect(parsePage(await deps.request(await viewer(), `?commend=${season}`)).html).toContain(
-    "HTX Pô Kô</textarea>",
-  );
+  expect(parsePage(await deps.request(await viewer(), `?commend=${season}`)).html).toContain("HTX Pô Kô</textarea>");
   const id = await drawList(await viewer(), "1");
   expect((await deps.submissions.find(old))?.state).toBe("replaced");
   expect(await listTasks("unsignedList")).toEqual([id]);
@@ -97,12 +93,8 @@ it("lets the successor send a drawn proposal, and asks it for the answer", async
 });
 
 it("asks the successor to confirm an award of a unit that ended before the merger", async () => {
-  const unit = (await deps.registry.findOrganisation(
-    (await viewer("hoa")).seats[0]!.organisationId,
-  ))!;
-  await deps.importRegistryFile(
-    RegistryFile.parse({ organisations: [{ ...unit, until: "2022-10-10" }] }),
-  );
+  const unit = (await deps.registry.findOrganisation((await viewer("hoa")).seats[0]!.organisationId))!;
+  await deps.importRegistryFile(RegistryFile.parse({ organisations: [{ ...unit, until: "2022-10-10" }] }));
   const id = anId("e", 1);
   await deps.earlierAwards.save({
     id,
@@ -132,17 +124,13 @@ it("gives an alliance's list of people to the successor's officer", async () => 
     person,
     seats: [{ ...seats[0]!, role: "officer" as const, organisationId }],
   });
-  expect((await loadOwnPeopleList(withList, officerOf("lm-moi-hon"), list.id)).list.ownerId).toBe(
-    "lm-moi-hon",
-  );
+  expect((await loadOwnPeopleList(withList, officerOf("lm-moi-hon"), list.id)).list.ownerId).toBe("lm-moi-hon");
   await expect(loadOwnPeopleList(withList, officerOf("lm-gia-lai"), list.id)).rejects.toThrow();
 });
 
 it("sends a cross-checker whose alliance has merged a link that works", async () => {
   const due = "2022-10-20T10:00:00.000Z";
-  const lines = [
-    { criterion: sampleCriteria[0]!, self: { points: 55, reached: "72", evidence: "Sổ" } },
-  ];
+  const lines = [{ criterion: sampleCriteria[0]!, self: { points: 55, reached: "72", evidence: "Sổ" } }];
   const scoreSheet = { at: deps.clock.now(), lines, check: { allianceId: "lm-kon-tum", due } };
   const { id, dossierVersion } = await deps.saveAtDispatch({ id: anId("n", 2), scoreSheet });
   await deps.tokenOf({

@@ -21,9 +21,7 @@ const setClusterMembers = (members: readonly string[]) =>
     { kind: "corrected", actor: { kind: "system" }, facts: { name: "Tây Nguyên" } },
   );
 const dailyDigests = () =>
-  deps.mails
-    .filter(({ kind }) => kind === "daily")
-    .map(({ to, subject }) => [to.personId, subject.split(":")[0]]);
+  deps.mails.filter(({ kind }) => kind === "daily").map(({ to, subject }) => [to.personId, subject.split(":")[0]]);
 
 it("holds a nomination without a cluster at the desk, and forwards it once the cluster includes its alliance", async () => {
   const [season] = sampleRegistry.seasons;
@@ -37,14 +35,7 @@ it("holds a nomination without a cluster at the desk, and forwards it once the c
   expect(dailyDigests()).toEqual([["desk", "Xếp cụm thi đua năm 2022"]]);
   const pages = async () => [
     String((await showDesk(deps, aSignedInRequest(signedInAs("desk"), { path: "/desk" }))).body),
-    String(
-      (
-        await showDossier(
-          deps,
-          aSignedInRequest(signedInAs("desk"), { params: { id: anId("n", 1) } }),
-        )
-      ).body,
-    ),
+    String((await showDossier(deps, aSignedInRequest(signedInAs("desk"), { params: { id: anId("n", 1) } }))).body),
   ];
   const [board, page] = await pages();
   expect(board).toContain("Đơn vị chưa thuộc cụm thi đua nào");

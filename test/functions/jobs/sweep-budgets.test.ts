@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { buildOutboxWrites } from "../../../functions/adapters/dynamodb/messaging/mail-outbox.ts";
 import { dynamoWorkTable } from "../../../functions/adapters/dynamodb/work-table.ts";
@@ -85,9 +86,7 @@ it("stops a slow step at its budget, and gives the next step all of its own", as
   };
   captureLog();
   for (const name of ["Remind of votes", "Reconcile sessions"] as const) {
-    const done = await runStep(name, ({ attemptEach }) =>
-      attemptEach(name, records, takeOneSecond),
-    );
+    const done = await runStep(name, ({ attemptEach }) => attemptEach(name, records, takeOneSecond));
     expect(done).toHaveLength(stepBudgetSeconds[name]);
   }
 });

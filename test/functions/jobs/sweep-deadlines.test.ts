@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { addSeconds } from "../../../schemas/values/dates.ts";
 import { sweepDeadlines } from "../../../functions/jobs/sweep-deadlines.ts";
-import type { ExecutionRef } from "../../../functions/ports/workflows.ts";
 import { reviewDossier } from "../../../functions/nominations/review/serve-review.ts";
+import type { ExecutionRef } from "../../../functions/ports/workflows.ts";
+import { addSeconds } from "../../../schemas/values/dates.ts";
 import { aReviewRequest } from "../../support/a-request.ts";
 import { anId } from "../../support/a-session.ts";
 import { deskFixture } from "../../support/desk-fixture.ts";
@@ -61,9 +61,7 @@ describe("the sweep reconciles records and workflows", () => {
     deps.engine.acceptsResume = true;
     expect(await sweepAt("2022-10-10T04:00:00.000Z")).toMatchObject({ resumed: 1 });
     expect(await sweepAt("2022-10-10T04:15:00.000Z")).toMatchObject({ resumed: 0 });
-    expect(deps.resumed).toEqual([
-      { token: `token of ${anId("n", 1)}`, result: { outcome: "advanced" } },
-    ]);
+    expect(deps.resumed).toEqual([{ token: `token of ${anId("n", 1)}`, result: { outcome: "advanced" } }]);
   });
 
   it("starts a workflow for a nomination that has none, and only then", async () => {
@@ -112,9 +110,7 @@ describe("the sweep reconciles records and workflows", () => {
         ...deps.executions,
         loadFailureCheck: () => Promise.resolve(() => true),
         getStatus: (...asked: Parameters<typeof getStatus>) =>
-          asked[1].id === anId("n", 1)
-            ? Promise.reject(new Error("throttled"))
-            : getStatus(...asked),
+          asked[1].id === anId("n", 1) ? Promise.reject(new Error("throttled")) : getStatus(...asked),
       },
     };
     deps.setNow("2022-10-17T03:00:00.000Z");

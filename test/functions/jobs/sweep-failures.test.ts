@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { sweepDeadlines } from "../../../functions/jobs/sweep-deadlines.ts";
-import { StaleWrite, Unavailable } from "../../../functions/platform/pure/errors.ts";
 import { reviewDossier } from "../../../functions/nominations/review/serve-review.ts";
+import { StaleWrite, Unavailable } from "../../../functions/platform/pure/errors.ts";
 import { aReviewRequest } from "../../support/a-request.ts";
 import { anId } from "../../support/a-session.ts";
 import { captureLog, type LogLine } from "../../support/captured-log.ts";
@@ -40,9 +40,7 @@ describe("a failed step of the sweep", () => {
   ] as const)("is logged and counted, and the rest runs: %s.%s", async (port, method, step) => {
     const result = await sweepWithFailing(port, method, new Unavailable("table"));
     expect(result).toMatchObject({ looked: 1, failed: 1 });
-    expect(errors()).toMatchObject([
-      { message: `${step} failed`, error: { name: "Unavailable", message: "table" } },
-    ]);
+    expect(errors()).toMatchObject([{ message: `${step} failed`, error: { name: "Unavailable", message: "table" } }]);
     expect(countMetric("SweepFailures")).toBe(1);
   });
 

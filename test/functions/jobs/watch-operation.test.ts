@@ -1,13 +1,14 @@
 // @module-tag full
+
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { dynamoOperation } from "../../../functions/adapters/dynamodb/dynamo-operation.ts";
 import { dynamoWorkTable } from "../../../functions/adapters/dynamodb/work-table.ts";
 import { deliverWebhooks } from "../../../functions/api/hooks/call-hooks.ts";
 import { showDesk } from "../../../functions/desk/board/show-desk.ts";
 import { watchOperation } from "../../../functions/jobs/watch-operation.ts";
+import { printMinutes } from "../../../functions/votes/minutes/print-minutes.ts";
 import { listSessions } from "../../../functions/votes/session/view/list-sessions.ts";
 import { showSession } from "../../../functions/votes/session/view/show-session.ts";
-import { printMinutes } from "../../../functions/votes/minutes/print-minutes.ts";
 import { localConfig } from "../../../infra/local/host/local-config.ts";
 import type { MinutesDocument } from "../../../schemas/documents/minutes-document.ts";
 import { aBallotRequest, aSignedInRequest } from "../../support/a-request.ts";
@@ -38,8 +39,7 @@ const requestAs = async (personId: string) => {
   return aSignedInRequest({ person, seats }, { params: { id: anId("s", 1) } });
 };
 const deskPage = async () => String((await showDesk(deps, await requestAs("desk"))).body);
-const sessionPage = async (id: string) =>
-  String((await showSession(deps, await requestAs(id))).body);
+const sessionPage = async (id: string) => String((await showSession(deps, await requestAs(id))).body);
 /** A check as on AWS, where a gap since the last one is an outage. */
 const checkAt = (now: string, probeVotingKeys = deps.probeVotingKeys) => {
   deps.setNow(now);
@@ -146,15 +146,13 @@ describe("a vote that nobody answers", () => {
     await run.advanceTo(closing);
     expect(await quietCheckAt(closing)).toMatchObject({ silentVotes: 1 });
     expect(warned()).toHaveLength(4);
-    for (const page of [await deskPage(), await sessionPage(chair)])
-      expect(page).toContain("không có phiếu nào");
+    for (const page of [await deskPage(), await sessionPage(chair)]) expect(page).toContain("không có phiếu nào");
   });
 
   it("is at risk, without an alarm, until a quorum has voted", async () => {
     const atRisk = "Số phiếu đã bỏ chưa đủ";
     await quietCheckAt("2022-10-14T01:00:00.000Z");
-    for (const voter of ["an-dak-lak", "an-dak-nong", "an-lam-dong"])
-      await deps.cast(voter, agreeTo(1, 2));
+    for (const voter of ["an-dak-lak", "an-dak-nong", "an-lam-dong"]) await deps.cast(voter, agreeTo(1, 2));
     for (const minute of ["05", "10"])
       expect(await quietCheckAt(`2022-10-14T01:${minute}:00.000Z`)).toMatchObject({
         silentVotes: 0,

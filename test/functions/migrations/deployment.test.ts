@@ -1,20 +1,15 @@
 // @module-tag full
+
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { signedFields } from "../../../functions/adapters/dynamodb/messaging/dynamo-links.ts";
 import { dynamoDataFormat } from "../../../functions/adapters/dynamodb/migrations/dynamo-data-format.ts";
 import { tableScanner } from "../../../functions/adapters/dynamodb/migrations/scan-table.ts";
 import { dynamoWorkTable } from "../../../functions/adapters/dynamodb/work-table.ts";
-import {
-  kmsRecordSigner,
-  kmsRecordVerifierLoader,
-} from "../../../functions/adapters/kms/kms-record-signing.ts";
+import { kmsRecordSigner, kmsRecordVerifierLoader } from "../../../functions/adapters/kms/kms-record-signing.ts";
 import { migrateData } from "../../../functions/migrations/migrate-data.ts";
 import { planDeployment } from "../../../functions/migrations/plan-deployment.ts";
 import { deploymentStep } from "../../../functions/platform/deployment-step.ts";
-import {
-  buildMigrationInputs,
-  type MigrationSource,
-} from "../../../infra/aws/constructs/data-migration.ts";
+import { buildMigrationInputs, type MigrationSource } from "../../../infra/aws/constructs/data-migration.ts";
 import { localConfig } from "../../../infra/local/host/local-config.ts";
 import { Link } from "../../../schemas/auth/link.ts";
 import {
@@ -63,14 +58,11 @@ async function putRows(rows: readonly Row[]): Promise<void> {
   for (let start = 0; start < rows.length; start += 100)
     await table().write(rows.slice(start, start + 100).map((put) => ({ put })));
 }
-const loadFormat = (format: number) =>
-  stores.fill(`format ${format}`, () => putRows(oldRows.get(format) ?? []));
+const loadFormat = (format: number) => stores.fill(`format ${format}`, () => putRows(oldRows.get(format) ?? []));
 
 /** What an older release writes: the rows of its own fixture, without later keys or signatures. */
 const writeAsRelease = (format: number) =>
-  putRows(
-    (oldRows.get(format) ?? []).filter(({ PK }) => /^(LINK|NOMINATION|ORG|PERSON|SEAT)#/u.test(PK)),
-  );
+  putRows((oldRows.get(format) ?? []).filter(({ PK }) => /^(LINK|NOMINATION|ORG|PERSON|SEAT)#/u.test(PK)));
 
 /** The table without what differs between runs: signatures, the seat log's times, the marker. */
 const comparableRows = () =>
@@ -91,10 +83,10 @@ function thisRelease(source: MigrationSource = {}, key: string = localConfig.key
     clock: { now: () => "2022-10-10T03:00:00.000Z" },
     access: { stamp: kmsRecordSigner(key), check: kmsRecordVerifierLoader(key) },
   });
-  const handler = deploymentStep<undefined>(
-    (event) => migrateData({ dataFormat }, MigrateDataInput.parse(event)),
-    { plan: planDeployment, send: () => Promise.resolve(new Response()) },
-  );
+  const handler = deploymentStep<undefined>((event) => migrateData({ dataFormat }, MigrateDataInput.parse(event)), {
+    plan: planDeployment,
+    send: () => Promise.resolve(new Response()),
+  });
   const envelope = {
     ResponseURL: "https://responses.s3.amazonaws.com/presigned",
     StackId: "stack",
@@ -106,8 +98,7 @@ function thisRelease(source: MigrationSource = {}, key: string = localConfig.key
       InputOnCreate: JSON.stringify(inputOnCreate),
       Revision: revision,
     },
-    answer: async (request: Request) =>
-      Answer.parse(await handler({ ...envelope, ...request }, undefined)),
+    answer: async (request: Request) => Answer.parse(await handler({ ...envelope, ...request }, undefined)),
   };
 }
 
@@ -139,9 +130,7 @@ describe.each([1, 2, 4])("an upgrade from format %i", (format) => {
       restore();
       const stack = stackOfFormat(format);
       scans.pagesLeft = pagesLeft;
-      expect(await stack.update(thisRelease(), { failsLater: true })).toBe(
-        "UPDATE_ROLLBACK_COMPLETE",
-      );
+      expect(await stack.update(thisRelease(), { failsLater: true })).toBe("UPDATE_ROLLBACK_COMPLETE");
       scans.pagesLeft = Infinity;
       await writeAsRelease(format);
       expect(await stack.update(thisRelease())).toBe("UPDATE_COMPLETE");
@@ -190,8 +179,7 @@ it("signs the links again when a rollback took the key out of the stack", async 
 
 describe("rows without a signature", () => {
   const countSigned = (prefix: string) =>
-    rowsNow().filter((row) => row.SK.startsWith(prefix) && (row["stamp"] ?? row["signature"]))
-      .length;
+    rowsNow().filter((row) => row.SK.startsWith(prefix) && (row["stamp"] ?? row["signature"])).length;
 
   it.each([
     ["an update from format 4", () => releaseOfFormat(4), {}, 0],

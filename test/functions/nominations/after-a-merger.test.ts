@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
+import { loadReadableNomination } from "../../../functions/nominations/dossier/find-nomination.ts";
 import { NotFound } from "../../../functions/platform/pure/errors.ts";
 import type { Viewer } from "../../../functions/platform/pure/page-context.ts";
-import { loadReadableNomination } from "../../../functions/nominations/dossier/find-nomination.ts";
 import { anId } from "../../support/a-session.ts";
 import { deskFixture } from "../../support/desk-fixture.ts";
 import { signedInAs } from "../../support/sample-registry.ts";
@@ -39,8 +39,7 @@ it("a closed nomination stays with its alliance and is readable by the successor
   });
   await mergeInto("lm-moi", "2022-08-01", "lm-gia-lai", "lm-kon-tum");
   await mergeInto("lm-moi-hon", "2022-09-01", "lm-moi", "lm-dak-lak");
-  const read = async (viewer: Viewer) =>
-    (await loadReadableNomination(deps, viewer, anId("n", 1))).state;
+  const read = async (viewer: Viewer) => (await loadReadableNomination(deps, viewer, anId("n", 1))).state;
   expect(await read(reviewerOf("lm-moi"))).toBe("closed");
   expect(await read(reviewerOf("lm-moi-hon"))).toBe("closed");
   await expect(read(reviewerOf("lm-lam-dong"))).rejects.toThrow(NotFound);

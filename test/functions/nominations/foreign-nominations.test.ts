@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { NotFound } from "../../../functions/platform/pure/errors.ts";
 import { requiredFlagSlots } from "../../support/a-nomination.ts";
-import { signedInAs } from "../../support/sample-registry.ts";
 import { draftId as id, officerRoutes } from "../../support/officer-routes.ts";
+import { signedInAs } from "../../support/sample-registry.ts";
 
 describe("another unit’s nomination", () => {
   it.each(["show", "details", "files", "file", "submit", "withdraw"] as const)(
@@ -11,9 +11,7 @@ describe("another unit’s nomination", () => {
       const { ask, read } = await officerRoutes();
       await expect(ask(route, { by: signedInAs("khac") })).rejects.toThrow(NotFound);
       if (route === "show" || route === "file") return;
-      await expect(ask(route, { by: signedInAs("khac"), form: { seen: "1" } })).rejects.toThrow(
-        NotFound,
-      );
+      await expect(ask(route, { by: signedInAs("khac"), form: { seen: "1" } })).rejects.toThrow(NotFound);
       expect((await read()).version).toBe(1);
     },
   );

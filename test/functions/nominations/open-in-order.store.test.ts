@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { afterAll, beforeAll, expect, it } from "vitest";
 import type { OpenNominationFilter } from "../../../functions/ports/nominations/nominations.ts";
 import { aNominationInStage } from "../../support/a-nomination.ts";
@@ -43,9 +44,7 @@ it("filters open nominations and stops paging after the last possible match", as
   const matches = ({ due = "" }: { readonly due?: string | undefined }) => due < "2022-10-15";
   const [only = [], ...more] = await loadPages({ matches, dueBefore: "2022-10-15" });
   expect([only.length, more]).toEqual([
-    Array.from({ length: total }, (_, index) => dueDateFor(index + 1)).filter((due) =>
-      matches({ due }),
-    ).length,
+    Array.from({ length: total }, (_, index) => dueDateFor(index + 1)).filter((due) => matches({ due })).length,
     [],
   ]);
 });

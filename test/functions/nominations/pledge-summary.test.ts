@@ -1,10 +1,10 @@
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { pledgeMessages } from "../../../functions/campaigns/pledge.messages.ts";
-import { showDossier } from "../../../functions/tracking/show-dossier.ts";
+import { matchTargetsToResults } from "../../../functions/campaigns/targets.rules.ts";
 import { scoreSelf } from "../../../functions/nominations/scores/score-self.ts";
 import { startNomination } from "../../../functions/nominations/start/start-nomination.ts";
-import { matchTargetsToResults } from "../../../functions/campaigns/targets.rules.ts";
+import { showDossier } from "../../../functions/tracking/show-dossier.ts";
 import { aSignedInRequest } from "../../support/a-request.ts";
 import { anId } from "../../support/a-session.ts";
 import { signedInAs } from "../../support/sample-registry.ts";
@@ -23,9 +23,7 @@ it("a nomination shows its unit's pledged targets next to the reported results",
   const { register } = await setUpCampaign(deps);
   const form = parse((await register("hoa", "htx-po-ko")).html);
   const nameFields = [0, 1].map((index) => form.querySelector(`input[name=name-${index}]`));
-  expect(nameFields.map((field) => field?.getAttribute("value"))).toEqual(
-    sampleCriteria.map(({ name }) => name),
-  );
+  expect(nameFields.map((field) => field?.getAttribute("value"))).toEqual(sampleCriteria.map(({ name }) => name));
   const [{ name, unit }] = sampleCriteria as [(typeof sampleCriteria)[0]];
   const target = { "name-0": name, "unit-0": unit, "figure-0": "8" };
   await register("hoa", "htx-po-ko", { titles: "FLAG_VCA", position: "Giám đốc", ...target });

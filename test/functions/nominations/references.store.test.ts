@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { keys } from "../../../functions/adapters/dynamodb/keys.ts";
+import { indexNames } from "../../../functions/adapters/dynamodb/migrations/index-names.ts";
 import { numberNominations } from "../../../functions/adapters/dynamodb/migrations/number-nominations.ts";
 import { tableScanner } from "../../../functions/adapters/dynamodb/migrations/scan-table.ts";
 import { dynamoWorkTable } from "../../../functions/adapters/dynamodb/work-table.ts";
@@ -11,7 +12,6 @@ import { aDraft } from "../../support/a-nomination.ts";
 import { aNominationAtDispatch } from "../../support/a-provincial-season.ts";
 import { anId } from "../../support/a-session.ts";
 import { storedFixture, type StoredFixture } from "../../support/stored-fixture.ts";
-import { indexNames } from "../../../functions/adapters/dynamodb/migrations/index-names.ts";
 
 let deps: StoredFixture;
 beforeEach(async () => {
@@ -40,8 +40,7 @@ describe("a nomination's reference", () => {
   });
 
   it("grows past four digits, and is never given twice even if the counter is set back", async () => {
-    const setCounter = () =>
-      table().write([{ put: { ...keys.referenceCounter("22"), last: 9999 } }]);
+    const setCounter = () => table().write([{ put: { ...keys.referenceCounter("22"), last: 9999 } }]);
     await setCounter();
     expect((await create(1)).reference).toBe("22-10000");
     await setCounter();
@@ -53,9 +52,7 @@ describe("a nomination's reference", () => {
     const [first, second] = [await create(1), await create(2)];
     await Promise.all([first, second].map(saveAsEarlierRelease));
     const before = (await deps.nominations.find(first.id))!;
-    expect((await deps.nominations.save({ before, after: before, events: [] })).reference).toBe(
-      "22-0001",
-    );
+    expect((await deps.nominations.save({ before, after: before, events: [] })).reference).toBe("22-0001");
     await migrate();
     expect(await deps.nominations.find(second.id)).toEqual(second);
   });

@@ -21,13 +21,11 @@ const aMail = (id: string): Mail => ({
   about: [],
   to: { personId: "lan", name: "Lan", email: "lan@kontum.example" },
 });
-const findMailRecord = (id: string) =>
-  dynamoWorkTable(localConfig.tables.work).get(MailRecord, keys.mail(id));
+const findMailRecord = (id: string) => dynamoWorkTable(localConfig.tables.work).get(MailRecord, keys.mail(id));
 
 it("writes a change and its emails in one transaction, or neither", async () => {
   const before = await deps.nomination(1);
-  const change = (id: string) =>
-    deps.nominations.save({ before, after: before, events: [], mails: [aMail(id)] });
+  const change = (id: string) => deps.nominations.save({ before, after: before, events: [], mails: [aMail(id)] });
   await change("told-in-time");
   await expect(change("told-too-late")).rejects.toMatchObject({ name: "StaleWrite" });
   expect(await findMailRecord("told-in-time")).toMatchObject({

@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { expect, it, onTestFinished } from "vitest";
 import { encodeCursor } from "../../../functions/adapters/dynamodb/list-cursor.ts";
 import { showNominees } from "../../../functions/objections/nominees/show-nominees.ts";
@@ -23,8 +24,7 @@ async function publishAndRead(names: readonly string[]) {
     const request = { path: `/nominees${search}`, query: new URLSearchParams(search) };
     return parsePage(await showNominees(deps, aPageRequest(request))).html;
   };
-  const namesOn = (html: string) =>
-    [...html.matchAll(/<th scope="row"><div>([^<]+)/gu)].map(([, name]) => name);
+  const namesOn = (html: string) => [...html.matchAll(/<th scope="row"><div>([^<]+)/gu)].map(([, name]) => name);
   const shown = [];
   for (let search: string | undefined = ""; search !== undefined;) {
     const html = await open(search);

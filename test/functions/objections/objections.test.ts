@@ -1,20 +1,20 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { showDesk } from "../../../functions/desk/board/show-desk.ts";
 import { sweepDeadlines } from "../../../functions/jobs/sweep-deadlines.ts";
-import type { Reply } from "../../../functions/platform/reply.ts";
 import { isFrozen } from "../../../functions/nominations/eligibility/freeze.rules.ts";
-import { showDossier } from "../../../functions/tracking/show-dossier.ts";
 import { reviewDossier } from "../../../functions/nominations/review/serve-review.ts";
 import { answerObjections } from "../../../functions/objections/answer/answer-objections.ts";
 import { showNominees } from "../../../functions/objections/nominees/show-nominees.ts";
 import { objectToNominee } from "../../../functions/objections/object/object-to-nominee.ts";
+import type { Reply } from "../../../functions/platform/reply.ts";
+import { showDossier } from "../../../functions/tracking/show-dossier.ts";
 import type { StageName } from "../../../schemas/catalogue/stages.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { aPageRequest, aReviewRequest, aSignedInRequest } from "../../support/a-request.ts";
 import { anId } from "../../support/a-session.ts";
 import { deskFixture } from "../../support/desk-fixture.ts";
-import { sampleRegistry, signedInAs } from "../../support/sample-registry.ts";
 import { parsePage } from "../../support/page-reader.ts";
+import { sampleRegistry, signedInAs } from "../../support/sample-registry.ts";
 
 const seasons = sampleRegistry.seasons.map((one) => ({ ...one, daysPublished: 5 }));
 const atAppraisal = (...stages: StageName[]): Partial<Nomination> => ({
@@ -57,19 +57,15 @@ const aBrowser = (number = 1) => {
     return parsePage(reply);
   };
 };
-const lastCode = () =>
-  deps.mails.flatMap(({ text }) => /\d{4}-\d{4}/.exec(text)?.[0] ?? []).at(-1) ?? "";
+const lastCode = () => deps.mails.flatMap(({ text }) => /\d{4}-\d{4}/.exec(text)?.[0] ?? []).at(-1) ?? "";
 const submitObjection = async (fields: Fields = {}, number = 1) => {
   const browser = aBrowser(number);
   await browser({ ...objector, what: objectionText, ...fields });
   return (await browser({ code: lastCode() })).location?.split("said=")[1];
 };
-const publicListText = async () =>
-  parsePage(await showNominees(deps, aPageRequest({ path: "/nominees" }))).text;
+const publicListText = async () => parsePage(await showNominees(deps, aPageRequest({ path: "/nominees" }))).text;
 const nominationText = async (who: string) =>
-  parsePage(
-    await showDossier(deps, aSignedInRequest(signedInAs(who), { params: { id: anId("n", 1) } })),
-  ).text;
+  parsePage(await showDossier(deps, aSignedInRequest(signedInAs(who), { params: { id: anId("n", 1) } }))).text;
 const answer = async (fields?: Fields) =>
   parsePage(
     await answerObjections(
@@ -84,12 +80,7 @@ const answer = async (fields?: Fields) =>
   );
 const mailsOfKind = (kind: string) => deps.mails.filter((mail) => mail.kind === kind);
 const approve = async () =>
-  (
-    await reviewDossier(
-      deps,
-      aReviewRequest(deps.tokens("desk")[0]!, { answer: "approve", score: "90" }),
-    )
-  ).status;
+  (await reviewDossier(deps, aReviewRequest(deps.tokens("desk")[0]!, { answer: "approve", score: "90" }))).status;
 
 describe("a nominee on whom the council will vote", () => {
   it("is published only for the number of working days that its season sets", async () => {
@@ -103,10 +94,7 @@ describe("a nominee on whom the council will vote", () => {
     deps.setNow("2022-10-18T01:00:00.000Z");
     expect(await publicListText()).toContain("Hiện không có đề nghị nào");
     const late = await aBrowser()({ ...objector, what: objectionText });
-    expect([late.status, late.headings]).toEqual([
-      410,
-      ["Đề nghị này không nhận ý kiến", "Nội dung ông/bà đã ghi"],
-    ]);
+    expect([late.status, late.headings]).toEqual([410, ["Đề nghị này không nhận ý kiến", "Nội dung ông/bà đã ghi"]]);
     expect(late.text).toContain(objectionText);
   });
 });
@@ -128,9 +116,7 @@ describe("an objection", () => {
     expect(second.status).toBe(409);
     expect(second.text).toContain("Còn một việc khác nữa.");
 
-    const board = parsePage(
-      await showDesk(deps, aSignedInRequest(signedInAs("desk"), { path: "/desk" })),
-    );
+    const board = parsePage(await showDesk(deps, aSignedInRequest(signedInAs("desk"), { path: "/desk" })));
     expect(board.links).toContainEqual({
       text: "Trả lời ý kiến – HTX Pô Kô",
       href: `/desk/nominations/${anId("n", 1)}/objections`,
@@ -160,8 +146,7 @@ describe("an objection", () => {
 
   it("can be dismissed as vague, singly or in bulk, which hides its text from other readers", async () => {
     const people = ["a", "b", "c"].map((name) => `${name}@dan.example`);
-    for (const email of people)
-      expect(await submitObjection({ email, what: `Đồ ${email}` })).toBe("sent");
+    for (const email of people) expect(await submitObjection({ email, what: `Đồ ${email}` })).toBe("sent");
     await answer({ shown: "2", finding: "vague" });
     expect(isFrozen(await deps.nomination(1))).toBe(true);
     await answer({ shown: "1", finding: "vague", all: "yes" });
@@ -196,13 +181,9 @@ describe("an objection", () => {
     const remind = async (day: number) => {
       deps.setNow(`2022-10-${day}T02:00:00.000Z`);
       await sweepDeadlines(deps);
-      return mailsOfKind("daily").filter(({ text }) =>
-        text.includes("Trả lời ý kiến phản đối: 1 hồ sơ"),
-      ).length;
+      return mailsOfKind("daily").filter(({ text }) => text.includes("Trả lời ý kiến phản đối: 1 hồ sơ")).length;
     };
-    expect([await remind(11), await remind(12), await remind(13), await remind(14)]).toEqual([
-      1, 2, 2, 3,
-    ]);
+    expect([await remind(11), await remind(12), await remind(13), await remind(14)]).toEqual([1, 2, 2, 3]);
     await answer({ shown: "1", finding: "vague" });
     expect(await remind(18)).toBe(3);
   });

@@ -25,15 +25,11 @@ afterEach(() => deps.close());
 const at = "2022-10-03T02:00:00.000Z";
 const table = () => dynamoWorkTable(localConfig.tables.work);
 const post = (fields: Record<string, string>) =>
-  answerDataRequest(
-    deps,
-    aSignedInRequest(signedInAs("admin"), { method: "POST", form: new URLSearchParams(fields) }),
-  );
+  answerDataRequest(deps, aSignedInRequest(signedInAs("admin"), { method: "POST", form: new URLSearchParams(fields) }));
 const erase = (key: Record<string, string>) => post({ ...key, step: "erase", consent: "yes" });
 const download = async (key: Record<string, string>, step: string) =>
   new TextDecoder().decode((await post({ ...key, step })).body as Uint8Array);
-const erasures = async () =>
-  (await deps.seatChanges.listEvents()).filter(({ kind }) => kind === "erased");
+const erasures = async () => (await deps.seatChanges.listEvents()).filter(({ kind }) => kind === "erased");
 
 async function readTable(): Promise<string> {
   const rows = [];
@@ -106,9 +102,7 @@ describe("export", () => {
       "Y Thúy": "7/QĐ-HTX",
     };
     for (const [nominee, fact] of Object.entries(facts)) {
-      expect(parsePage(await post({ who: nominee, unit: "po ko" })).buttons).toContain(
-        "Xem dữ liệu",
-      );
+      expect(parsePage(await post({ who: nominee, unit: "po ko" })).buttons).toContain("Xem dữ liệu");
       const text = await download({ organisation: unit.id, nominee, namesake: "" }, "text");
       expect([...Object.values(facts), "hoa@"].filter((one) => text.includes(one))).toEqual([fact]);
     }
@@ -147,10 +141,7 @@ describe("export", () => {
     for (const after of drafts) await deps.nominations.save({ after, events: [] });
     const found = parsePage(await post({ who: "dung", unit: "po ko" }));
     expect(found.buttons.filter((label) => label === "Xem dữ liệu")).toHaveLength(2);
-    const text = await download(
-      { organisation: "htx-po-ko", nominee: "A Dũng", namesake: "" },
-      "text",
-    );
+    const text = await download({ organisation: "htx-po-ko", nominee: "A Dũng", namesake: "" }, "text");
     expect(text).toContain("Trồng sâm.");
     expect(text).toContain("Giữ rừng");
     expect(text).not.toMatch(/Giữ sổ/u);
@@ -197,10 +188,7 @@ describe("erasure", () => {
     const replies = await Promise.all([erase({ person: "lan" }), erase({ person: "lan" })]);
     expect(replies.map(({ status }) => status)).toEqual([303, 303]);
     expect(await readTable()).not.toMatch(/lan@kontum|0912345678/u);
-    expect([await deps.webSessions.find(cookie), await deps.links.find(token)]).toEqual([
-      undefined,
-      undefined,
-    ]);
+    expect([await deps.webSessions.find(cookie), await deps.links.find(token)]).toEqual([undefined, undefined]);
     expect(await deps.passkeys.listByPerson("lan")).toEqual([]);
     expect((await erasures()).map(({ facts }) => facts)).toEqual([{ person: "lan" }]);
   });
@@ -210,10 +198,7 @@ describe("erasure", () => {
     await endSeatsOf(id);
     await erase({ person: id });
     const next = await findOrBuildPerson(deps, { name: "Người Mới", email });
-    await deps.registry.saveEdit(
-      { people: [next] },
-      { kind: "added", actor: { kind: "system" }, facts: {} },
-    );
+    await deps.registry.saveEdit({ people: [next] }, { kind: "added", actor: { kind: "system" }, facts: {} });
     await deps.importRegistryFile(sampleRegistry);
     expect((await deps.registry.findPerson(id))?.email).toBe(`${id}@erased.invalid`);
     expect((await deps.registry.findPersonByEmail(email))?.name).toBe("Người Mới");
@@ -236,31 +221,25 @@ describe("erasure", () => {
       expires: "2023-01-01T00:00:00.000Z",
     });
     const reply = await erase({ person: "lan" });
-    expect([reply.status, parsePage(reply).text]).toEqual([
-      409,
-      expect.stringContaining("còn việc đang chờ"),
-    ]);
+    expect([reply.status, parsePage(reply).text]).toEqual([409, expect.stringContaining("còn việc đang chờ")]);
   });
 
   it.each([
     ["Y Hoa", undefined],
     ["A Khác", "0911222333"],
-  ])(
-    "leaves a unit that %s represents the phone %s, also after an old file",
-    async (representative, left) => {
-      const unit = {
-        ...(await deps.registry.findOrganisation("htx-po-ko")),
-        representative,
-        phone: "0911222333",
-      };
-      const file = RegistryFile.parse({ organisations: [unit] });
-      await deps.importRegistryFile(file);
-      await endSeatsOf("hoa");
-      await erase({ person: "hoa" });
-      await deps.importRegistryFile(file);
-      expect((await deps.registry.findOrganisation("htx-po-ko"))?.phone).toBe(left);
-    },
-  );
+  ])("leaves a unit that %s represents the phone %s, also after an old file", async (representative, left) => {
+    const unit = {
+      ...(await deps.registry.findOrganisation("htx-po-ko")),
+      representative,
+      phone: "0911222333",
+    };
+    const file = RegistryFile.parse({ organisations: [unit] });
+    await deps.importRegistryFile(file);
+    await endSeatsOf("hoa");
+    await erase({ person: "hoa" });
+    await deps.importRegistryFile(file);
+    expect((await deps.registry.findOrganisation("htx-po-ko"))?.phone).toBe(left);
+  });
 
   it("removes a unit's phone that is the person's own, although a sheet wrote it with spaces", async () => {
     const unit = { ...(await deps.registry.findOrganisation("htx-po-ko")), phone: "0911 222 333" };
@@ -292,9 +271,7 @@ describe("erasure", () => {
       sample: false,
       joining,
     };
-    const roles = [
-      { role: "officer" as const, organisationId: "o-mo", personId: "mo", from: "2022-10-03" },
-    ];
+    const roles = [{ role: "officer" as const, organisationId: "o-mo", personId: "mo", from: "2022-10-03" }];
     await deps.registry.saveJoinRequest(unit, { people: [person], roles });
     expect((await erase({ person: "mo" })).status).toBe(409);
     const answer = {

@@ -22,9 +22,7 @@ it("lists the kind of every shared key builder", () => {
 
 it("lists every partition that a store spells itself", () => {
   const spelled = globSync(["functions/adapters/**/*.ts", "schemas/**/*.ts"], { cwd: root })
-    .flatMap((file) => [
-      ...readFileSync(join(root, file), "utf8").matchAll(/\bPK(?::| =) ["`]([A-Z][A-Z-]*)/gu),
-    ])
+    .flatMap((file) => [...readFileSync(join(root, file), "utf8").matchAll(/\bPK(?::| =) ["`]([A-Z][A-Z-]*)/gu)])
     .map(([, partition]) => partition);
   const listed = new Set(inventory.map(({ kind }) => kind.split(/[#/]/u)[0]));
   expect(spelled).toContain("CLAIM");

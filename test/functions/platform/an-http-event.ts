@@ -1,15 +1,9 @@
 import type { APIGatewayProxyEventV2, Context } from "aws-lambda";
 
-type EventOverrides = Partial<
-  Pick<APIGatewayProxyEventV2, "headers" | "cookies" | "body" | "pathParameters">
->;
+type EventOverrides = Partial<Pick<APIGatewayProxyEventV2, "headers" | "cookies" | "body" | "pathParameters">>;
 
 /** Builds an HTTP API event (payload format 2.0) for a request without a query string. */
-export const anHttpEvent = (
-  method: string,
-  path: string,
-  overrides: EventOverrides = {},
-): APIGatewayProxyEventV2 => ({
+export const anHttpEvent = (method: string, path: string, overrides: EventOverrides = {}): APIGatewayProxyEventV2 => ({
   version: "2.0",
   routeKey: `${method} ${path}`,
   rawPath: path,

@@ -10,9 +10,7 @@ const bytesAt = (path: string) => Buffer.from(assetContents[path] ?? "", "base64
 describe("the assets", () => {
   it("are up to date with their sources (`npm run assets`)", async () => {
     for (const { path, text } of await generateAssetModules()) {
-      expect(readFileSync(path, "utf8") === text, `${path} is stale: run npm run assets`).toBe(
-        true,
-      );
+      expect(readFileSync(path, "utf8") === text, `${path} is stale: run npm run assets`).toBe(true);
     }
   });
 

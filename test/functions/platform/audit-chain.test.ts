@@ -1,12 +1,7 @@
 import { createHash } from "node:crypto";
 import { describe, expect, it } from "vitest";
-import {
-  findChainBreak,
-  canonicalJson,
-  genesisHash,
-  chainEvents,
-} from "../../../schemas/values/audit-chain.ts";
 import type { NewEvent } from "../../../schemas/nominations/event.ts";
+import { findChainBreak, canonicalJson, genesisHash, chainEvents } from "../../../schemas/values/audit-chain.ts";
 
 const sha256 = (text: string) => createHash("sha256").update(text).digest("hex");
 const nomination = { id: "n-0000000000000001", eventCount: 0, chainHead: genesisHash };
@@ -31,18 +26,12 @@ describe("the audit chain", () => {
   });
 
   it.each([
-    [
-      "a fact is changed",
-      events.map((entry) => (entry.number === 2 ? { ...entry, facts: {} } : entry)),
-      2,
-    ],
+    ["a fact is changed", events.map((entry) => (entry.number === 2 ? { ...entry, facts: {} } : entry)), 2],
     ["an event is left out", events.filter(({ number }) => number !== 2), 2],
     ["two events are swapped", [events[1]!, events[0]!, events[2]!], 1],
     [
       "an event and its own hash are forged",
-      events.map((entry) =>
-        entry.number === 2 ? { ...entry, kind: "withdrawn" as const, hash: sha256("x") } : entry,
-      ),
+      events.map((entry) => (entry.number === 2 ? { ...entry, kind: "withdrawn" as const, hash: sha256("x") } : entry)),
       2,
     ],
   ])("reports the first invalid event when %s", (_, forged, brokenNumber) => {
@@ -50,8 +39,6 @@ describe("the audit chain", () => {
   });
 
   it("serialises equal values identically, regardless of key order", () => {
-    expect(canonicalJson({ b: [1, { d: null, c: "x" }], a: undefined })).toBe(
-      '{"b":[1,{"c":"x","d":null}]}',
-    );
+    expect(canonicalJson({ b: [1, { d: null, c: "x" }], a: undefined })).toBe('{"b":[1,{"c":"x","d":null}]}');
   });
 });

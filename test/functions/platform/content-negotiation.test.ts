@@ -2,8 +2,8 @@ import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { page } from "../../../functions/platform/page.ts";
 import { Forbidden, NotFound } from "../../../functions/platform/pure/errors.ts";
 import type { Reply } from "../../../functions/platform/reply.ts";
-import { lambdaContext, anHttpEvent } from "./an-http-event.ts";
 import { anHtmlReply } from "../../support/a-request.ts";
+import { lambdaContext, anHttpEvent } from "./an-http-event.ts";
 import { usePageTable } from "./page-table.ts";
 
 usePageTable();
@@ -49,11 +49,7 @@ const send = async (
 ): Promise<{ status: number; type: string; body: string }> => {
   const headers = { ...overrides?.headers, accept };
   const event = anHttpEvent(method, path, { ...overrides, headers });
-  const {
-    statusCode = 0,
-    headers: responseHeaders,
-    body = "",
-  } = await handler(event, lambdaContext);
+  const { statusCode = 0, headers: responseHeaders, body = "" } = await handler(event, lambdaContext);
   return { status: statusCode, type: String(responseHeaders?.["content-type"]), body };
 };
 

@@ -11,18 +11,14 @@ afterEach(() => {
   vi.unstubAllEnvs();
 });
 
-const readCookies = (...cookies: string[]) =>
-  parseHttpEvent(anHttpEvent("GET", "/", { cookies })).cookies;
+const readCookies = (...cookies: string[]) => parseHttpEvent(anHttpEvent("GET", "/", { cookies })).cookies;
 const session = { name: "session", value: "v", maxAge: 60 } as const;
-const serialisedCookies = () =>
-  toHttpResponse({ status: 200, body: "", cookies: [session] }, { headers: {} }).cookies;
+const serialisedCookies = () => toHttpResponse({ status: 200, body: "", cookies: [session] }, { headers: {} }).cookies;
 
 describe("cookies over HTTPS", () => {
   it("use the __Host- prefix and Secure", () => {
     setPublicUrl(publicUrls.https);
-    expect(serialisedCookies()).toEqual([
-      "__Host-session=v; Path=/; Max-Age=60; HttpOnly; SameSite=Lax; Secure",
-    ]);
+    expect(serialisedCookies()).toEqual(["__Host-session=v; Path=/; Max-Age=60; HttpOnly; SameSite=Lax; Secure"]);
     expect(readCookies("__Host-session=v")).toEqual({ session: "v" });
   });
 
@@ -30,16 +26,11 @@ describe("cookies over HTTPS", () => {
     ["alone", ["session=tossed"]],
     ["before ours", ["session=tossed", "__Host-session=v"]],
     ["after ours", ["__Host-session=v", "session=tossed"]],
-    [
-      "with a similar prefix",
-      ["__Host-session=v", "__host-session=tossed", "x__Host-session=tossed"],
-    ],
+    ["with a similar prefix", ["__Host-session=v", "__host-session=tossed", "x__Host-session=tossed"]],
   ])("ignore a cookie that a sibling domain set: %s", (_how, cookies) => {
     setPublicUrl(publicUrls.https);
     expect(Object.values(readCookies(...cookies))).not.toContain("tossed");
-    expect(readCookies(...cookies)["session"]).toBe(
-      cookies.includes("__Host-session=v") ? "v" : undefined,
-    );
+    expect(readCookies(...cookies)["session"]).toBe(cookies.includes("__Host-session=v") ? "v" : undefined);
   });
 });
 

@@ -11,12 +11,8 @@ const [before, after] = ["2022-10-13T16:00:00.000Z", "2022-12-29T02:00:00.000Z"]
 describe("a deadline on a page", () => {
   it("is called missed only once it has passed", () => {
     expect(formatDeadline(due, { language: "vi", now: before })).toBe("thứ Năm, 13/10/2022");
-    expect(formatDeadline(due, { language: "vi", now: after }, "short")).toBe(
-      "13/10/2022 (đã quá hạn)",
-    );
-    expect(formatDeadline(due, { language: "en", now: after }, "short")).toBe(
-      "13/10/2022 (missed)",
-    );
+    expect(formatDeadline(due, { language: "vi", now: after }, "short")).toBe("13/10/2022 (đã quá hạn)");
+    expect(formatDeadline(due, { language: "en", now: after }, "short")).toBe("13/10/2022 (missed)");
   });
 
   it("is no longer promised to a new cooperative after it has passed", () => {

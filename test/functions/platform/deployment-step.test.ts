@@ -55,10 +55,7 @@ it("fails the deployment when the step throws, and runs nothing on Delete", asyn
   const { invoke, responses } = aHandler(fail);
   await invoke(event("Update"));
   await invoke(event("Delete"));
-  expect(responses).toMatchObject([
-    { Status: "FAILED", Reason: "Error: the table is newer" },
-    { Status: "SUCCESS" },
-  ]);
+  expect(responses).toMatchObject([{ Status: "FAILED", Reason: "Error: the table is newer" }, { Status: "SUCCESS" }]);
 });
 
 it("throws when the response is not accepted, so that Lambda retries", async () => {

@@ -11,11 +11,7 @@ describe("a logged error", () => {
     ["an address", new Error("No mailbox mai@coop.example here"), "coop.example"],
     ["a token", new Error(`No link /review/${token}`), token],
     ["a quoted value", new Error('Cannot encode "Lê Thị Mai"'), "Mai"],
-    [
-      "a message that resembles a stack",
-      errorNamed("SyntaxError", "Bad\n    at Mai's house"),
-      "Mai",
-    ],
+    ["a message that resembles a stack", errorNamed("SyntaxError", "Bad\n    at Mai's house"), "Mai"],
     ["a thrown string", "Lê Thị Mai", "Mai"],
   ])("omits %s, also from a cause", (_what, error, secret) => {
     const wrapped = new Unavailable("mail service", { cause: error });

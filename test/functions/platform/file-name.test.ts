@@ -1,9 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import {
-  sanitiseFileName,
-  fileNameForType,
-} from "../../../functions/platform/pure/files/file-name.ts";
+import { sanitiseFileName, fileNameForType } from "../../../functions/platform/pure/files/file-name.ts";
 
 describe("sanitiseFileName", () => {
   it.each([
@@ -32,20 +29,8 @@ describe("sanitiseFileName", () => {
   });
 
   it("makes any name safe and is idempotent", () => {
-    const specialCharacters = fc.constantFrom(
-      "/",
-      "\\",
-      "..",
-      ".",
-      " ",
-      "\u202E",
-      "\0",
-      "ệ",
-      "e\u0323\u0302",
-    );
-    const name = fc
-      .array(fc.oneof(specialCharacters, fc.string({ unit: "binary" })))
-      .map((all) => all.join(""));
+    const specialCharacters = fc.constantFrom("/", "\\", "..", ".", " ", "\u202E", "\0", "ệ", "e\u0323\u0302");
+    const name = fc.array(fc.oneof(specialCharacters, fc.string({ unit: "binary" }))).map((all) => all.join(""));
     fc.assert(
       fc.property(name, (input) => {
         const clean = sanitiseFileName(input);

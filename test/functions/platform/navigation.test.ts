@@ -36,10 +36,7 @@ describe("the main navigation", () => {
     ],
     [["desk"], desk],
   ])("in a system for one province, for roles %j is the home page and %j", (roles, hrefs) => {
-    expect(navigationItemsFor(aViewer(...roles), true).map(({ href }) => href)).toEqual([
-      "/",
-      ...hrefs,
-    ]);
+    expect(navigationItemsFor(aViewer(...roles), true).map(({ href }) => href)).toEqual(["/", ...hrefs]);
   });
 
   it("is empty when signed out", () => {

@@ -95,16 +95,13 @@ describe("a number field", () => {
     ["1,500 tỷ", [1_500_000, 1_500]],
     ["7.500.000", [7_500_000, 7.5]],
     ["1.200.000.000", [1_200_000_000, 1_200]],
-  ])(
-    "reports “%s” as ambiguous and offers a clear spelling of each meaning",
-    (formInput, values) => {
-      const parsed = parseNumber(formInput, millions);
-      const spellings = parsed.kind === "ambiguous" ? parsed.spellings : [];
-      expect(spellings.map((text) => parseNumber(text, millions))).toEqual(
-        values.map((value) => ({ kind: "number", value })),
-      );
-    },
-  );
+  ])("reports “%s” as ambiguous and offers a clear spelling of each meaning", (formInput, values) => {
+    const parsed = parseNumber(formInput, millions);
+    const spellings = parsed.kind === "ambiguous" ? parsed.spellings : [];
+    expect(spellings.map((text) => parseNumber(text, millions))).toEqual(
+      values.map((value) => ({ kind: "number", value })),
+    );
+  });
 
   it.each(["2 vạn", "3 chục người", "45%", "2 nghìn hai"])("rejects the count %j", (formInput) => {
     expect(parseNumber(formInput, { kind: "count" })).toEqual({ kind: "invalid" });
@@ -119,9 +116,7 @@ describe("a number field", () => {
   });
 
   it("round-trips every figure that it prefills", () => {
-    const figures = fc
-      .tuple(fc.nat(), fc.nat(6))
-      .map(([digits, places]) => Number(`${digits}e-${places}`));
+    const figures = fc.tuple(fc.nat(), fc.nat(6)).map(([digits, places]) => Number(`${digits}e-${places}`));
     fc.assert(
       fc.property(figures, fc.constantFrom(millions, hectares), (value, field) => {
         expect(parseNumber(formatFigureForInput(value, field), field)).toEqual({
@@ -139,9 +134,7 @@ describe("a number field", () => {
       fc.property(integers, fc.constantFrom("vi", "en", "fr"), (value, locale) => {
         const parsed = parseNumber(value.toLocaleString(locale), millions);
         const meanings =
-          parsed.kind === "ambiguous"
-            ? parsed.spellings.map((text) => parseNumber(text, millions))
-            : [parsed];
+          parsed.kind === "ambiguous" ? parsed.spellings.map((text) => parseNumber(text, millions)) : [parsed];
         expect(meanings).toContainEqual({ kind: "number", value });
       }),
       seeded,

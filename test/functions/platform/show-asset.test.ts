@@ -4,8 +4,7 @@ import { assetPaths } from "../../../functions/platform/assets/paths.ts";
 import { showAsset } from "../../../functions/platform/site/show-asset.ts";
 import { aRequest } from "../../support/a-request.ts";
 
-const getAsset = (path: string) =>
-  showAsset(aRequest({ params: { name: path.replace("/assets/", "") } }));
+const getAsset = (path: string) => showAsset(aRequest({ params: { name: path.replace("/assets/", "") } }));
 
 describe("an asset", () => {
   it.each([
@@ -23,10 +22,7 @@ describe("an asset", () => {
     expect(Buffer.from(body).toString("base64")).toBe(assetContents[path]);
   });
 
-  it.each(["nothing.css", "../paths.ts", "toString", "__proto__", ""])(
-    "%j is not found",
-    (name) => {
-      expect(() => getAsset(name)).toThrow(expect.objectContaining({ name: "NotFound" }));
-    },
-  );
+  it.each(["nothing.css", "../paths.ts", "toString", "__proto__", ""])("%j is not found", (name) => {
+    expect(() => getAsset(name)).toThrow(expect.objectContaining({ name: "NotFound" }));
+  });
 });

@@ -1,5 +1,5 @@
-import type { Context } from "aws-lambda";
 import { setTimeout as pause } from "node:timers/promises";
+import type { Context } from "aws-lambda";
 import { expect, it } from "vitest";
 import * as z from "zod";
 import { step } from "../../../functions/platform/step.ts";

@@ -7,16 +7,8 @@ describe("single-line input", () => {
     ["in NFC", "Nguye\u0302\u0303n", "Nguyễn"],
     ["on one line", "Nguyễn\r\nBcc: x@y.example\t\u0000 An", "Nguyễn Bcc: x@y.example An"],
     ["without bidirectional overrides", "\u202egnp.An\u2066", "gnp.An"],
-    [
-      "without invisible characters",
-      "Ng\u200buye\u00ad\u0302\u0303n\ufeff \u2060An\u3164",
-      "Nguyễn An",
-    ],
-    [
-      "with emoji joiners",
-      "HTX \u{1f468}\u200d\u{1f33e}\ufe0f",
-      "HTX \u{1f468}\u200d\u{1f33e}\ufe0f",
-    ],
+    ["without invisible characters", "Ng\u200buye\u00ad\u0302\u0303n\ufeff \u2060An\u3164", "Nguyễn An"],
+    ["with emoji joiners", "HTX \u{1f468}\u200d\u{1f33e}\ufe0f", "HTX \u{1f468}\u200d\u{1f33e}\ufe0f"],
     ["as empty if no character is visible", "\u200b \u0000\u200d\ufe0f\u2060\u115f", ""],
   ])("is stored %s", (_how, formInput, expected) => {
     expect(Line.parse(formInput)).toBe(expected);
@@ -55,11 +47,7 @@ describe("pasted text", () => {
     ["a row of grouped figures", "2021\t1 200\t350", "2021 | 1 200 | 350"],
     ["Word's second-level bullet", "\uf0b7\tmột\no\thai\no ép", "• một\n• hai\no ép"],
     ["every kind of line break", "a\vb\fc\u0085d\u2028e\u2029f", "a\nb\nc\nd\ne\nf"],
-    [
-      "Word's bullets",
-      "\uf0b7\tmột\n\uf0a7\thai\n\uf0d8 ba\n\uf046 bốn",
-      "• một\n• hai\n• ba\n• bốn",
-    ],
+    ["Word's bullets", "\uf0b7\tmột\n\uf0a7\thai\n\uf0d8 ba\n\uf046 bốn", "• một\n• hai\n• ba\n• bốn"],
     ["other list markers", "➢ một\n▪\thai\n\uf02d\tba", "• một\n• hai\n- ba"],
     ["Symbol's signs", "\uf0b3 95\uf025", "≥ 95%"],
   ])("preserves %s", (_what, formInput, expected) => {

@@ -1,5 +1,6 @@
 import Holidays from "date-holidays";
 import { describe, expect, it } from "vitest";
+import { holidays } from "../../../schemas/catalogue/holidays.ts";
 import {
   nextWorkingTime,
   dueAfterWorkingDays,
@@ -7,7 +8,6 @@ import {
   workingDaysToTimeoutSeconds,
   workingDaysBetween,
 } from "../../../schemas/values/working-days.ts";
-import { holidays } from "../../../schemas/catalogue/holidays.ts";
 
 describe("working days in Vietnam", () => {
   it.each([
@@ -20,14 +20,7 @@ describe("working days in Vietnam", () => {
   });
 
   it("gives a day in lieu of a holiday on a weekend", () => {
-    const off = [
-      "2023-01-02",
-      "2023-01-20",
-      "2023-01-26",
-      "2023-05-02",
-      "2023-05-03",
-      "2023-09-04",
-    ];
+    const off = ["2023-01-02", "2023-01-20", "2023-01-26", "2023-05-02", "2023-05-03", "2023-09-04"];
     expect(off.filter(isWorkingDay)).toEqual([]);
     expect(["2023-01-03", "2023-01-27", "2023-05-04", "2023-09-05"].every(isWorkingDay)).toBe(true);
   });

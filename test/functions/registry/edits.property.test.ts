@@ -1,11 +1,12 @@
 // @module-tag full
+
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { sweepDeadlines } from "../../../functions/jobs/sweep-deadlines.ts";
 import { loadPastAwards } from "../../../functions/nominations/eligibility/past-awards.ts";
-import { endRole } from "../../../functions/registry/seats/end-role/end-role.ts";
 import { mergeAlliances } from "../../../functions/registry/merge/merge-alliances.ts";
 import { editOrganisation } from "../../../functions/registry/organisations/edit-organisation.ts";
+import { endRole } from "../../../functions/registry/seats/end-role/end-role.ts";
 import { loadTasks } from "../../../functions/work/records/load-tasks.ts";
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import { RegistryFile } from "../../../schemas/registry/registry-file.ts";
@@ -13,13 +14,7 @@ import { addSeconds, dayBefore, isInForce, toLocalDate } from "../../../schemas/
 import { aSignedInRequest } from "../../support/a-request.ts";
 import { signedInAs } from "../../support/sample-registry.ts";
 import { voteFixture } from "../votes/vote-fixture.ts";
-import {
-  hashIssuedDocuments,
-  nominees,
-  type SeasonDeps,
-  seasonSteps,
-  unansweredId,
-} from "./edited-season-fixture.ts";
+import { hashIssuedDocuments, nominees, type SeasonDeps, seasonSteps, unansweredId } from "./edited-season-fixture.ts";
 import { registryFormDriver } from "./registry-forms.ts";
 
 let deps: SeasonDeps;
@@ -80,8 +75,7 @@ async function correctUnit(organisation: string, change: Fields): Promise<void> 
 async function propose(send: (shown: string) => Promise<unknown>): Promise<void> {
   const asked = deps.mailedTokens("seat", "chu-tich").length;
   await send(String((await deps.seatChanges.getLogHead()).version));
-  if (deps.mailedTokens("seat", "chu-tich").length > asked)
-    await registryFormDriver(deps).answer("chu-tich", "agreed");
+  if (deps.mailedTokens("seat", "chu-tich").length > asked) await registryFormDriver(deps).answer("chu-tich", "agreed");
 }
 
 async function mergeHighlands(shown: string): Promise<void> {
@@ -128,9 +122,7 @@ async function apply(next: Edit, added: Map<string, string>): Promise<void> {
       return;
     case "end role": {
       const { from, ...params } = next.seat;
-      return propose((shown) =>
-        endRole(deps, post({ from, until: dayBefore(today()), shown }, params)),
-      );
+      return propose((shown) => endRole(deps, post({ from, until: dayBefore(today()), shown }, params)));
     }
   }
 }

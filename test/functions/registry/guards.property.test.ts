@@ -1,14 +1,15 @@
 // @module-tag full
+
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { addSeconds, toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
 import { admitViewer } from "../../../functions/platform/middleware/audience.ts";
 import { audiences } from "../../../functions/platform/pure/audiences.ts";
 import { Forbidden } from "../../../functions/platform/pure/errors.ts";
 import { answerProposal } from "../../../functions/registry/second-approval/answer-proposal.ts";
-import { isDecidingRole } from "../../../schemas/rules/registry/seat-log.rules.ts";
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { RoleName } from "../../../schemas/registry/registry.ts";
+import { isDecidingRole } from "../../../schemas/rules/registry/seat-log.rules.ts";
+import { addSeconds, toLocalDate, isInForce } from "../../../schemas/values/dates.ts";
 import { aSeatRequest } from "../../support/a-request.ts";
 import { type StoredFixture, storedFixture } from "../../support/stored-fixture.ts";
 import { registryFormDriver } from "./registry-forms.ts";
@@ -56,15 +57,9 @@ const perform = async (next: Step): Promise<unknown> => {
   }
   if (next.act === "end") {
     const from = (await forms.holders("administrator")).at(-next.holder) ?? "";
-    return forms.end(
-      "admin",
-      "administrator",
-      from,
-      toLocalDate(addSeconds(now, next.days * secondsPerDay)),
-    );
+    return forms.end("admin", "administrator", from, toLocalDate(addSeconds(now, next.days * secondsPerDay)));
   }
-  if (next.act === "readdress")
-    return forms.correct(next.by, next.person, { email: next.person + next.domain });
+  if (next.act === "readdress") return forms.correct(next.by, next.person, { email: next.person + next.domain });
   const recipient = (await deps.registry.findPerson(next.person))!;
   if (next.act === "appoint") return forms.appoint("admin", next.role, recipient);
   admitViewer(audiences.administrators, await forms.viewer("admin"));
@@ -83,8 +78,8 @@ const answerLinks = async (answered: Set<string>): Promise<void> => {
 };
 
 const expectGuardsToHold = async (): Promise<void> => {
-  const seats = (await deps.registry.listSeatsByOrganisation(nationalAllianceId)).filter(
-    ({ role }) => isDecidingRole(role),
+  const seats = (await deps.registry.listSeatsByOrganisation(nationalAllianceId)).filter(({ role }) =>
+    isDecidingRole(role),
   );
   const today = toLocalDate(deps.clock.now());
   const holders = await deps.registry.findPeople(

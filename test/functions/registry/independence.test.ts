@@ -1,13 +1,15 @@
 import { afterEach, expect, it } from "vitest";
-import { tableScanner } from "../../../functions/adapters/dynamodb/migrations/scan-table.ts";
 import { affiliateAccounts } from "../../../functions/adapters/dynamodb/migrations/affiliate-accounts.ts";
+import { tableScanner } from "../../../functions/adapters/dynamodb/migrations/scan-table.ts";
 import { buildPersonWrites } from "../../../functions/adapters/dynamodb/registry/registry-writes.ts";
 import { dynamoWorkTable } from "../../../functions/adapters/dynamodb/work-table.ts";
+import { transferAlliances } from "../../../functions/jobs/mergers/transfer-merged.ts";
 import { addToEarlierAward } from "../../../functions/nominations/documents/earlier-award-scan.ts";
 import { Forbidden } from "../../../functions/platform/pure/errors.ts";
 import { answerEntry } from "../../../functions/registry/earlier-awards/answer-entry.ts";
 import { enterAward } from "../../../functions/registry/earlier-awards/enter-award.ts";
 import { nameStandIn } from "../../../functions/registry/seats/stand-in/name-stand-in.ts";
+import { findConflictingAwardees } from "../../../functions/work/records/signer-conflicts.ts";
 import { localConfig } from "../../../infra/local/host/local-config.ts";
 import { anAcceptedFile } from "../../support/a-nomination.ts";
 import { aSignedInRequest } from "../../support/a-request.ts";
@@ -15,8 +17,6 @@ import { anId } from "../../support/a-session.ts";
 import { sampleRegistry } from "../../support/sample-registry.ts";
 import { type StoredFixture, storedFixture } from "../../support/stored-fixture.ts";
 import { registryFormDriver } from "./registry-forms.ts";
-import { findConflictingAwardees } from "../../../functions/work/records/signer-conflicts.ts";
-import { transferAlliances } from "../../../functions/jobs/mergers/transfer-merged.ts";
 
 let deps: StoredFixture;
 let forms: ReturnType<typeof registryFormDriver>;
@@ -62,8 +62,7 @@ const send = async (number: number, author: string) => {
   return deps.mails.slice(before).map(({ to }) => to.personId);
 };
 const confirm = async (number: number, who: string) =>
-  (await answerEntry(deps, await post(who, { id: anId("e", number) }, { action: "confirm" })))
-    .status;
+  (await answerEntry(deps, await post(who, { id: anId("e", number) }, { action: "confirm" }))).status;
 
 const migrate = () =>
   affiliateAccounts({
@@ -108,11 +107,7 @@ it("does not ask the desk's stand-in to approve the desk's proposal after 30 day
   await standIn(person.name, person.email, "desk", "desk@lien-minh-htx-viet-nam");
   await forms.answer("admin", "agreed");
   deps.setNow("2023-06-01T03:00:00.000Z");
-  await forms.loadSeat(
-    "administrator",
-    { ...person, id: await idOf(person.email) },
-    { from: "2023-01-01" },
-  );
+  await forms.loadSeat("administrator", { ...person, id: await idOf(person.email) }, { from: "2023-01-01" });
   await forms.loadSeat("administrator", (await forms.viewer("desk")).person, {
     from: "2023-01-01",
   });
@@ -174,8 +169,7 @@ it("restores the affiliations of data from before format 6", async () => {
   await forms.correct("admin", "chu-tich", { email: "khac@vca.example" });
   await forms.answer("council-1", "agreed");
   const ids = [await idOf("thay@kontum.example"), "hoa", "chu-tich"];
-  const loadAffiliations = async () =>
-    Promise.all(ids.map(async (id) => (await deps.registry.findPerson(id))?.ties));
+  const loadAffiliations = async () => Promise.all(ids.map(async (id) => (await deps.registry.findPerson(id))?.ties));
   const table = dynamoWorkTable(localConfig.tables.work);
   for (const { ties: _ties, ...person } of await deps.registry.findPeople(ids))
     await table.write(buildPersonWrites(person));
@@ -208,9 +202,7 @@ it("lets the chairman sign what a fellow stand-in appraised, but not what he app
   const awardees = ["desk", "lan", "chu-tich"].map((nominationId) => ({ nominationId, nominee }));
   // Each nomination is named after its appraiser.
   const listEvents = (id: string) =>
-    Promise.resolve([
-      { nominationId: id, kind: "stage-approved", actor: { kind: "person", personId: id } },
-    ]);
+    Promise.resolve([{ nominationId: id, kind: "stage-approved", actor: { kind: "person", personId: id } }]);
   const conflicts = await findConflictingAwardees(
     { ...deps, nominations: { ...deps.nominations, listEvents } },
     { awardees },

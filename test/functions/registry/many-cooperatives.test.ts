@@ -1,28 +1,29 @@
 // @module-tag full
+
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { admitLate } from "../../../functions/campaigns/late/admit-late.ts";
-import { withRequestCache } from "../../../functions/platform/request-cache.ts";
 import type { Reply } from "../../../functions/platform/reply.ts";
-import { answerJoinRequestAsManager } from "../../../functions/registry/join/answer-as-manager.ts";
-import { appointPerson } from "../../../functions/registry/seats/appoint/appoint-person.ts";
+import { withRequestCache } from "../../../functions/platform/request-cache.ts";
 import { editCluster } from "../../../functions/registry/clusters/edit-cluster.ts";
-import { correctPerson } from "../../../functions/registry/people/correct-person.ts";
-import { handOverRole } from "../../../functions/registry/seats/hand-over/hand-over-role.ts";
+import { answerJoinRequestAsManager } from "../../../functions/registry/join/answer-as-manager.ts";
 import { requestToJoin } from "../../../functions/registry/join/request-to-join.ts";
-import { showSeatLog } from "../../../functions/registry/seats/log/show-seat-log.ts";
 import { mergeAlliances } from "../../../functions/registry/merge/merge-alliances.ts";
 import { editOrganisation } from "../../../functions/registry/organisations/edit-organisation.ts";
 import { listOrganisations } from "../../../functions/registry/organisations/list-organisations.ts";
-import { enterRegulation } from "../../../functions/registry/vote-regulations/enter-regulation.ts";
+import { correctPerson } from "../../../functions/registry/people/correct-person.ts";
 import { openSeason } from "../../../functions/registry/season/open-season.ts";
-import { showSubject } from "../../../functions/registry/show/show-subject.ts";
+import { appointPerson } from "../../../functions/registry/seats/appoint/appoint-person.ts";
+import { handOverRole } from "../../../functions/registry/seats/hand-over/hand-over-role.ts";
+import { showSeatLog } from "../../../functions/registry/seats/log/show-seat-log.ts";
 import { showRegistry } from "../../../functions/registry/show/show-registry.ts";
+import { showSubject } from "../../../functions/registry/show/show-subject.ts";
+import { enterRegulation } from "../../../functions/registry/vote-regulations/enter-regulation.ts";
 import { RegistryFile } from "../../../schemas/registry/registry-file.ts";
 import { aPageRequest, aSignedInRequest } from "../../support/a-request.ts";
-import { signedInAs } from "../../support/sample-registry.ts";
-import { inProcessReadMeter, type ReadMetrics } from "../../support/read-meter.ts";
 import { pageReadBudget } from "../../support/read-budget.ts";
+import { inProcessReadMeter, type ReadMetrics } from "../../support/read-meter.ts";
+import { signedInAs } from "../../support/sample-registry.ts";
 import { storedFixture } from "../../support/stored-fixture.ts";
 import { registrySheetDriver } from "./import/registry-sheet-fixture.ts";
 
@@ -115,11 +116,9 @@ const pageLoaders = (
   "a unit's people": () => appointPerson(deps, adminRequest({ params: { organisation } })),
   officer: () => correctPerson(deps, adminRequest({ params: { person: "y-0007" } })),
   "who decides": () => correctPerson(deps, adminRequest({ params: { person: "chu-tich" } })),
-  "hand over": () =>
-    handOverRole(deps, adminRequest({ params: { role: "officer", organisation } })),
+  "hand over": () => handOverRole(deps, adminRequest({ params: { role: "officer", organisation } })),
   log: () => showSeatLog(deps, adminRequest({})),
-  cluster: () =>
-    editCluster(deps, adminRequest({ params: { year: "2022", cluster: "tay-nguyen" } })),
+  cluster: () => editCluster(deps, adminRequest({ params: { year: "2022", cluster: "tay-nguyen" } })),
   season: () => openSeason(deps, adminRequest({ query: new URLSearchParams("like=") })),
   merger: () => mergeAlliances(deps, adminRequest({})),
   "rule of votes": () => enterRegulation(deps, adminRequest({})),
@@ -179,13 +178,9 @@ describe("the registry's pages with many cooperatives", () => {
       reason: "Bổ sung danh sách",
     });
     const pages = {
-      "a unit's request": () =>
-        answerJoinRequestAsManager(deps, adminRequest({ params: { organisation: "htx-moi" } })),
+      "a unit's request": () => answerJoinRequestAsManager(deps, adminRequest({ params: { organisation: "htx-moi" } })),
       "entering a unit": () =>
-        editOrganisation(
-          deps,
-          adminRequest({ method: "POST", params: { organisation: "new" }, form }),
-        ),
+        editOrganisation(deps, adminRequest({ method: "POST", params: { organisation: "new" }, form })),
     };
     for (const page of Object.values(pages)) {
       let reply: Reply | undefined;
@@ -236,14 +231,10 @@ describe("the registry's pages with many cooperatives", () => {
     for (let query: string | undefined = ""; query !== undefined;) {
       const page: ReturnType<typeof parse> = await pages.list(query);
       seen.push(...page.querySelectorAll("tbody th").map((name) => name.textContent));
-      const next = page
-        .querySelectorAll("main a")
-        .find((link) => link.textContent === "Các đơn vị tiếp theo");
+      const next = page.querySelectorAll("main a").find((link) => link.textContent === "Các đơn vị tiếp theo");
       query = next?.getAttribute("href")?.split("?")[1]?.replaceAll("&amp;", "&");
     }
     const generated = seen.filter((name) => name.includes("Măng Đen"));
-    expect(generated).toEqual(
-      Array.from({ length: total }, (_, index) => `HTX Măng Đen ${pad4(index)}`),
-    );
+    expect(generated).toEqual(Array.from({ length: total }, (_, index) => `HTX Măng Đen ${pad4(index)}`));
   });
 });

@@ -3,6 +3,7 @@ import { editOrganisation } from "../../../functions/registry/organisations/edit
 import { listOrganisations } from "../../../functions/registry/organisations/list-organisations.ts";
 import { showRegistry } from "../../../functions/registry/show/show-registry.ts";
 import { showHome } from "../../../functions/work/home/show-home.ts";
+import { loadTasks } from "../../../functions/work/records/load-tasks.ts";
 import { RegistryFile } from "../../../schemas/registry/registry-file.ts";
 import { aProvincialSeason } from "../../support/a-provincial-season.ts";
 import { aSignedInRequest } from "../../support/a-request.ts";
@@ -10,7 +11,6 @@ import { parsePage } from "../../support/page-reader.ts";
 import { inProcessReadMeter } from "../../support/read-meter.ts";
 import { sampleRegistry, signedInAs } from "../../support/sample-registry.ts";
 import { storedFixture } from "../../support/stored-fixture.ts";
-import { loadTasks } from "../../../functions/work/records/load-tasks.ts";
 
 const ownAlliance = { name: "Liên minh HTX tỉnh Kon Tum", province: "Kon Tum" };
 const meter = inProcessReadMeter();
@@ -48,7 +48,5 @@ it("reports no national vacancy, season or cluster in the registry", async () =>
 it("starts the list of units and a new unit in that province", async () => {
   const request = { ...aProvinceRequest(), params: { organisation: "new" } };
   for (const show of [listOrganisations, editOrganisation])
-    expect(String((await show(deps, request)).body).match(/(?<= selected[^>]*>)[^<]+/gu)).toEqual([
-      "Kon Tum",
-    ]);
+    expect(String((await show(deps, request)).body).match(/(?<= selected[^>]*>)[^<]+/gu)).toEqual(["Kon Tum"]);
 });

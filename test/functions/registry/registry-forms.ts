@@ -1,6 +1,6 @@
 import { verifySeats } from "../../../functions/audit/verify/verify-seats.ts";
-import { appointPerson } from "../../../functions/registry/seats/appoint/appoint-person.ts";
 import { correctPerson } from "../../../functions/registry/people/correct-person.ts";
+import { appointPerson } from "../../../functions/registry/seats/appoint/appoint-person.ts";
 import { endRole } from "../../../functions/registry/seats/end-role/end-role.ts";
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import { RegistryFile } from "../../../schemas/registry/registry-file.ts";
@@ -30,21 +30,14 @@ export const registryFormDriver = (deps: StoredFixture) => {
     ...seats,
     handOver: async (by: string, role: RoleName, from: string, { name, email }: Details) =>
       seats.propose(await seats.viewer(by), role, { from, name, email, signsAs: "own" }),
-    appoint: async (
-      by: string,
-      role: RoleName,
-      { name, email }: Details,
-      organisation: string = nationalAllianceId,
-    ) => appointPerson(deps, await buildPost(by, { organisation }, { role, name, email })),
+    appoint: async (by: string, role: RoleName, { name, email }: Details, organisation: string = nationalAllianceId) =>
+      appointPerson(deps, await buildPost(by, { organisation }, { role, name, email })),
     correct: async (by: string, person: string, change: Partial<Details & { phone: string }>) => {
       const { name, email } = { ...(await deps.registry.findPerson(person))!, ...change };
       return correctPerson(deps, await buildPost(by, { person }, { ...change, name, email }));
     },
     end: async (by: string, role: RoleName, from: string, until: string) =>
-      endRole(
-        deps,
-        await buildPost(by, { organisation: nationalAllianceId, role }, { from, until }),
-      ),
+      endRole(deps, await buildPost(by, { organisation: nationalAllianceId, role }, { from, until })),
     /** Grants a seat at the national alliance through a registry file. */
     loadSeat: (role: RoleName, person: Person, term: Pick<PersonRole, "from" | "until">) =>
       deps.importRegistryFile(

@@ -1,6 +1,6 @@
-import { answerProposal } from "../../../functions/registry/second-approval/answer-proposal.ts";
-import { handOverRole } from "../../../functions/registry/seats/hand-over/hand-over-role.ts";
 import type { Viewer } from "../../../functions/platform/pure/page-context.ts";
+import { handOverRole } from "../../../functions/registry/seats/hand-over/hand-over-role.ts";
+import { answerProposal } from "../../../functions/registry/second-approval/answer-proposal.ts";
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { RoleName } from "../../../schemas/registry/registry.ts";
 import { aSeatRequest, aSignedInRequest } from "../../support/a-request.ts";
@@ -28,19 +28,11 @@ export const seatChangeDriver = (deps: Awaited<ReturnType<typeof storedFixture>>
       return (await deps.registry.listSeatHolders(seat, today())).map(({ person }) => person.id);
     },
     /** Returns the ids of the people who were emailed an approval link, in order. */
-    approversAsked: () =>
-      deps.mails.filter(({ kind }) => kind === "seat-proposed").map(({ to }) => to.personId),
+    approversAsked: () => deps.mails.filter(({ kind }) => kind === "seat-proposed").map(({ to }) => to.personId),
     openProposal: (personId: string) =>
       answerProposal(deps, aSeatRequest(deps.mailedTokens("seat", personId).at(-1) ?? "")),
-    answer: (
-      personId: string,
-      answer: string,
-      extraFields: Readonly<Record<string, string>> = {},
-    ) =>
-      answerProposal(
-        deps,
-        aSeatRequest(deps.mailedTokens("seat", personId).at(-1) ?? "", { answer, ...extraFields }),
-      ),
+    answer: (personId: string, answer: string, extraFields: Readonly<Record<string, string>> = {}) =>
+      answerProposal(deps, aSeatRequest(deps.mailedTokens("seat", personId).at(-1) ?? "", { answer, ...extraFields })),
     /** Returns a signed-in viewer with the seats that the person holds today. */
     viewer: async (personId: string): Promise<Viewer> => ({
       person: (await deps.registry.findPerson(personId))!,

@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { keys } from "../../../functions/adapters/dynamodb/keys.ts";
 import { dynamoWorkTable } from "../../../functions/adapters/dynamodb/work-table.ts";
-import { findChainBreak } from "../../../schemas/values/audit-chain.ts";
 import { showSeatLog } from "../../../functions/registry/seats/log/show-seat-log.ts";
-import { seatsInLog } from "../../../schemas/rules/registry/seat-log.rules.ts";
 import { localConfig } from "../../../infra/local/host/local-config.ts";
 import { RegistryFile } from "../../../schemas/registry/registry-file.ts";
+import { seatsInLog } from "../../../schemas/rules/registry/seat-log.rules.ts";
+import { findChainBreak } from "../../../schemas/values/audit-chain.ts";
 import { aSignedInRequest } from "../../support/a-request.ts";
 import { sampleRegistry, signedInAs } from "../../support/sample-registry.ts";
 import { storedFixture } from "../../support/stored-fixture.ts";
@@ -40,9 +40,7 @@ describe("the seat log", () => {
       version: 4,
       chainHead: log.at(-1)?.hash,
     });
-    const [now] = seatsInLog(log).filter(
-      ({ role, until }) => role === "chairman" && until === undefined,
-    );
+    const [now] = seatsInLog(log).filter(({ role, until }) => role === "chairman" && until === undefined);
     expect(now).toMatchObject({ email: successorForm.email, from: "2022-10-10" });
     const forged = log.map((event) =>
       event.kind === "passed" ? { ...event, facts: { ...event.facts, toName: "Ai khác" } } : event,
@@ -68,9 +66,7 @@ describe("the seat log", () => {
   it("keeps a handover when a file naming the former holder is reloaded", async () => {
     await seats.propose(admin, "chairman", successorForm);
     await seats.answer("chu-tich", "agreed");
-    await deps.importRegistryFile(
-      RegistryFile.parse({ ...sampleRegistry, people: [], seasons: [] }),
-    );
+    await deps.importRegistryFile(RegistryFile.parse({ ...sampleRegistry, people: [], seasons: [] }));
     expect(await seats.holders("chairman")).toHaveLength(1);
     expect(await seats.holders("chairman")).not.toContain("chu-tich");
   });
@@ -78,9 +74,7 @@ describe("the seat log", () => {
   it("starts from the current seats in a system that had no log", async () => {
     const { registry } = deps;
     const table = dynamoWorkTable(localConfig.tables.work);
-    await table.write(
-      [keys.seatLogHead(), keys.seatEvent(1), keys.seatEvent(2)].map((remove) => ({ remove })),
-    );
+    await table.write([keys.seatLogHead(), keys.seatEvent(1), keys.seatEvent(2)].map((remove) => ({ remove })));
     const [own] = await registry.listSeatsByPerson("lan", "2022-10-10");
     await registry.handOverSeat(
       { ...own!, until: "2022-10-09" },

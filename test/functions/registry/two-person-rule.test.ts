@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it } from "vitest";
-import { appointPerson } from "../../../functions/registry/seats/appoint/appoint-person.ts";
 import { editCluster } from "../../../functions/registry/clusters/edit-cluster.ts";
+import { appointPerson } from "../../../functions/registry/seats/appoint/appoint-person.ts";
 import { handOverRole } from "../../../functions/registry/seats/hand-over/hand-over-role.ts";
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import { RegistryFile } from "../../../schemas/registry/registry-file.ts";
@@ -63,11 +63,7 @@ describe("one person acting alone", () => {
       const forms = ["a", "b", "c"].map((prefix) =>
         appoint(nationalAllianceId, "council-member", { email: `${prefix}-${day}@kin.example` }),
       );
-      expect(await Promise.all(forms)).toEqual([
-        proposalRedirect,
-        proposalRedirect,
-        proposalRedirect,
-      ]);
+      expect(await Promise.all(forms)).toEqual([proposalRedirect, proposalRedirect, proposalRedirect]);
     }
     expect(await deps.registry.listHoldersByRole("council-member", "2023-01-05")).toHaveLength(4);
   });
@@ -104,19 +100,13 @@ describe("one person acting alone", () => {
       const form = new URLSearchParams({ name: "Cụm Tây Nguyên", leader });
       for (const member of cluster!.members) form.append("members", member);
       const params = { year: "2022", cluster: cluster!.id };
-      return editCluster(
-        deps,
-        aSignedInRequest(signedInAs("desk"), { method: "POST", params, form }),
-      );
+      return editCluster(deps, aSignedInRequest(signedInAs("desk"), { method: "POST", params, form }));
     };
     expect((await setLeader("lm-dak-lak")).status).toBe(303);
     await votes.nominate(1, "kon-tum");
     expect(await votes.open(1)).toMatchObject({ outcome: "opened" });
     const refused = await setLeader("lm-lam-dong");
-    expect([refused.status, String(refused.body).includes("giữ nguyên đến hết năm")]).toEqual([
-      422,
-      true,
-    ]);
+    expect([refused.status, String(refused.body).includes("giữ nguyên đến hết năm")]).toEqual([422, true]);
     expect((await setLeader("lm-dak-lak")).status).toBe(303);
   });
 });

@@ -1,26 +1,23 @@
 import { parse } from "node-html-parser";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
-import { showDesk } from "../../../functions/desk/board/show-desk.ts";
 import { reassignStage } from "../../../functions/desk/actions/reassign-stage.ts";
 import { remindHolder } from "../../../functions/desk/actions/remind-holder.ts";
+import { showDesk } from "../../../functions/desk/board/show-desk.ts";
 import { recordBounce } from "../../../functions/jobs/email/record-bounce.ts";
-import { showDossier } from "../../../functions/tracking/show-dossier.ts";
 import { reviewDossier } from "../../../functions/nominations/review/serve-review.ts";
+import { nominationFormId } from "../../../functions/nominations/stages/desk-actions.rules.ts";
+import { showDossier } from "../../../functions/tracking/show-dossier.ts";
 import { aReviewRequest, aSignedInRequest } from "../../support/a-request.ts";
 import { anId } from "../../support/a-session.ts";
 import { deskFixture } from "../../support/desk-fixture.ts";
 import { signedInAs } from "../../support/sample-registry.ts";
-import { nominationFormId } from "../../../functions/nominations/stages/desk-actions.rules.ts";
 
 let deps: Awaited<ReturnType<typeof deskFixture>>;
 let number = 0;
 
 const desk = signedInAs("desk");
 const showBoard = (query = "") =>
-  showDesk(
-    deps,
-    aSignedInRequest(desk, { path: `/desk?${query}`, query: new URLSearchParams(query) }),
-  );
+  showDesk(deps, aSignedInRequest(desk, { path: `/desk?${query}`, query: new URLSearchParams(query) }));
 const postOptions = (fields: Record<string, string>) => ({
   method: "POST" as const,
   params: { id: anId("n", number) },
@@ -34,8 +31,7 @@ const findLink = (address: string) => deps.links.find(address.split("/")[0] ?? "
 const reminders = () =>
   deps.mails.filter(({ kind, about }) => kind === "reminder" && about.includes(anId("n", number)));
 const currentFormId = async () => nominationFormId(await deps.nomination(number));
-const redirectTarget = (reply: { headers?: Readonly<Record<string, string>> }) =>
-  reply.headers?.["location"];
+const redirectTarget = (reply: { headers?: Readonly<Record<string, string>> }) => reply.headers?.["location"];
 
 beforeEach(async () => {
   number += 1;
@@ -81,10 +77,7 @@ describe("reminding from the desk", () => {
   it("sends one reminder when submitted twice concurrently", async () => {
     const form = await currentFormId();
     const replies = await Promise.all([remind({ form }), remind({ form })]);
-    expect(replies.map(redirectTarget).toSorted()).toEqual([
-      "/desk?said=changed",
-      "/desk?said=reminded",
-    ]);
+    expect(replies.map(redirectTarget).toSorted()).toEqual(["/desk?said=changed", "/desk?said=reminded"]);
     expect(reminders()).toHaveLength(1);
     const last = deps.tokens("lan", number).at(-1)!;
     expect((await findLink(last))?.void).toBeUndefined();
@@ -94,9 +87,7 @@ describe("reminding from the desk", () => {
     const old = await currentFormId();
     await remind({ form: old });
     deps.setNow("2022-10-10T03:20:00.000Z");
-    const again = redirectTarget(
-      await remind({ form: await currentFormId(), to: "/desk?stage=appraisal" }),
-    );
+    const again = redirectTarget(await remind({ form: await currentFormId(), to: "/desk?stage=appraisal" }));
     const nominationPath = `/nominations/${anId("n", number)}`;
     const stale = redirectTarget(await remind({ form: old, to: nominationPath }));
     const notice = /Hôm nay đã nhắc rồi.*Y Lan: đã có thư nhắc lúc 10:00, thứ Hai, 10\/10\/2022/s;
@@ -109,13 +100,10 @@ describe("reminding from the desk", () => {
     await deps.nominate(number);
     expect(redirectTarget(await remind({ form: await currentFormId() }))).toContain("said=before");
     expect(await deps.kinds(number)).toEqual(["stage-opened"]);
-    const toLan = () =>
-      deps.mails.filter(({ kind, to }) => kind === "reminder" && to.personId === "lan");
+    const toLan = () => deps.mails.filter(({ kind, to }) => kind === "reminder" && to.personId === "lan");
     const count = toLan().length;
     deps.setNow("2022-10-11T03:00:00.000Z");
-    expect(redirectTarget(await remind({ form: await currentFormId() }))).toBe(
-      "/desk?said=reminded",
-    );
+    expect(redirectTarget(await remind({ form: await currentFormId() }))).toBe("/desk?said=reminded");
     expect(toLan()).toHaveLength(count + 1);
   });
 
@@ -128,33 +116,23 @@ describe("reminding from the desk", () => {
   it("reminds again after a bounce", async () => {
     await remind({ form: await currentFormId() });
     await recordBounce(deps, { mailId: reminders()[0]!.id });
-    expect(redirectTarget(await remind({ form: await currentFormId() }))).toBe(
-      "/desk?said=reminded",
-    );
+    expect(redirectTarget(await remind({ form: await currentFormId() }))).toBe("/desk?said=reminded");
     expect(reminders()).toHaveLength(2);
   });
 
   it("sends no reminder for an answered stage", async () => {
     const token = deps.tokens("lan", number).at(-1) ?? "";
     await reviewDossier(deps, aReviewRequest(token, { answer: "approve" }));
-    expect(redirectTarget(await remind({ form: await currentFormId() }))).toBe(
-      "/desk?said=changed",
-    );
+    expect(redirectTarget(await remind({ form: await currentFormId() }))).toBe("/desk?said=changed");
     expect(reminders()).toEqual([]);
   });
 
   it("redirects only to the desk or to the nomination", async () => {
     const form = await currentFormId();
-    expect(redirectTarget(await remind({ form, to: "//evil.example/desk" }))).toBe(
-      "/desk?said=reminded",
-    );
+    expect(redirectTarget(await remind({ form, to: "//evil.example/desk" }))).toBe("/desk?said=reminded");
     const page = `/nominations/${anId("n", number)}`;
-    expect(redirectTarget(await remind({ form, to: `${page}/withdraw` }))).toMatch(
-      /^\/desk\?said=before/,
-    );
-    expect(redirectTarget(await remind({ form, to: page }))).toMatch(
-      new RegExp(`^${page}\\?said=before`),
-    );
+    expect(redirectTarget(await remind({ form, to: `${page}/withdraw` }))).toMatch(/^\/desk\?said=before/);
+    expect(redirectTarget(await remind({ form, to: page }))).toMatch(new RegExp(`^${page}\\?said=before`));
   });
 
   it("accepts the form on the nomination's own page", async () => {
@@ -178,9 +156,7 @@ describe("reassigning a review to another seat", () => {
 
   it("moves the review, voids the old link and notifies the new holder", async () => {
     const old = deps.tokens("lan", number).at(-1) ?? "";
-    expect(redirectTarget(await reassign({ form: await currentFormId(), to, reason }))).toBe(
-      "/desk?said=reassigned",
-    );
+    expect(redirectTarget(await reassign({ form: await currentFormId(), to, reason }))).toBe("/desk?said=reassigned");
     const holder = { role: "reviewer", organisationId: "lm-gia-lai" };
     expect(await deps.nomination(number)).toMatchObject({ holder });
     expect(await deps.stage(number)).toMatchObject({ holder });
@@ -230,9 +206,7 @@ describe("a bounced email", () => {
     expect(await bounce()).toEqual({ noted: 0 });
     expect(await deps.kinds(number)).toEqual(["stage-opened", "reminded", "mail-bounced"]);
     const page = parse(String((await showBoard()).body));
-    const row = page
-      .querySelectorAll(".stalls > li")
-      .find((one) => one.toString().includes(anId("n", number)))!;
+    const row = page.querySelectorAll(".stalls > li").find((one) => one.toString().includes(anId("n", number)))!;
     expect(row.textContent).toContain("Thư gửi Y Lan bị trả lại");
   });
 
@@ -252,9 +226,7 @@ describe("the desk’s list", () => {
     return parse(String(reply.body));
   };
   const nomineeNames = (page: ReturnType<typeof parse>) =>
-    page
-      .querySelectorAll(".stalls a[href^=/nominations/], tbody th a")
-      .map(({ textContent }) => textContent);
+    page.querySelectorAll(".stalls a[href^=/nominations/], tbody th a").map(({ textContent }) => textContent);
 
   beforeAll(async () => {
     listFixture = await deskFixture();
@@ -271,11 +243,7 @@ describe("the desk’s list", () => {
 
   it("lists overdue nominations first, with holder and dates", async () => {
     const page = await list();
-    expect(nomineeNames(page)).toEqual([
-      "HTX Quá hạn",
-      `HTX <img src=x onerror=alert(1)> & "mới"`,
-      "HTX Thẩm định",
-    ]);
+    expect(nomineeNames(page)).toEqual(["HTX Quá hạn", `HTX <img src=x onerror=alert(1)> & "mới"`, "HTX Thẩm định"]);
     const [first] = page.querySelectorAll(".stalls > li");
     for (const expected of ["Liên minh HTX tỉnh Kon Tum", "Y Lan", "17/10/2022", "Quá hạn"]) {
       expect(first?.textContent).toContain(expected);
@@ -292,10 +260,7 @@ describe("the desk’s list", () => {
     ["province=dak+lak", ["HTX Thẩm định"]],
     ["stage=appraisal", ["HTX Thẩm định"]],
     ["season=nam-2021", []],
-    [
-      "stage=' or 1=1",
-      ["HTX Quá hạn", `HTX <img src=x onerror=alert(1)> & "mới"`, "HTX Thẩm định"],
-    ],
+    ["stage=' or 1=1", ["HTX Quá hạn", `HTX <img src=x onerror=alert(1)> & "mới"`, "HTX Thẩm định"]],
   ])("is filtered by %s", async (query, names) => {
     expect(nomineeNames(await list(query))).toEqual(names);
   });

@@ -6,18 +6,13 @@ import { Organisation } from "../../../schemas/registry/registry.ts";
 import { aDraft } from "../../support/a-nomination.ts";
 import { aSignedInRequest } from "../../support/a-request.ts";
 import { anId } from "../../support/a-session.ts";
-import { decisionFixture } from "../decisions/decision-fixture.ts";
 import { deskFixture } from "../../support/desk-fixture.ts";
 import { parsePage } from "../../support/page-reader.ts";
 import { signedInAs } from "../../support/sample-registry.ts";
+import { decisionFixture } from "../decisions/decision-fixture.ts";
 
 const searchIn = async (stores: Parameters<typeof searchDossiers>[0], q: string, who: string) =>
-  parsePage(
-    await searchDossiers(
-      stores,
-      aSignedInRequest(signedInAs(who), { query: new URLSearchParams({ q }) }),
-    ),
-  );
+  parsePage(await searchDossiers(stores, aSignedInRequest(signedInAs(who), { query: new URLSearchParams({ q }) })));
 
 describe("a search for what a caller says", () => {
   let deps: Awaited<ReturnType<typeof deskFixture>>;
@@ -38,8 +33,7 @@ describe("a search for what a caller says", () => {
       },
       { kind: "corrected", actor: { kind: "system" }, facts: {} },
     );
-  const aPerson = (name: string) =>
-    ({ kind: "individual", name, organisationId: "htx-po-ko" }) as const;
+  const aPerson = (name: string) => ({ kind: "individual", name, organisationId: "htx-po-ko" }) as const;
 
   beforeAll(async () => {
     deps = await deskFixture();
@@ -50,8 +44,7 @@ describe("a search for what a caller says", () => {
       events: [],
     });
     await saveUnit("mgar", "HTX cà phê Cư M’gar");
-    for (let number = 1; number <= 12; number += 1)
-      await saveUnit(`other-${number}`, `HTX số ${number} Thành Công`);
+    for (let number = 1; number <= 12; number += 1) await saveUnit(`other-${number}`, `HTX số ${number} Thành Công`);
     await saveUnit("transport", "HTX vận tải hành khách Thành Công");
     await saveUnit("renamed", "HTX Bình Minh", { calledBefore: ["HTX chè Rạng Đông"] });
     await saveUnit("merged", "HTX mây tre Suối Đá", { until: "2021-12-31", mergedInto: "renamed" });
@@ -77,20 +70,16 @@ describe("a search for what a caller says", () => {
     ["0600123456", "đan len Hoa Mai"],
     ["MST: 600 123 456", "đan len Hoa Mai"],
   ])("finds “%s”, but not for another province", async (q, found) => {
-    for (const who of ["desk", "admin", "lan"])
-      expect((await search(q, who)).text, who).toContain(found);
+    for (const who of ["desk", "admin", "lan"]) expect((await search(q, who)).text, who).toContain(found);
     expect((await search(q, "binh")).text).not.toContain(found);
   });
 
-  it.each([
-    "Mã hồ sơ: 22-0001.",
-    "#22-0001",
-    "(2022-0001)",
-    "HS 220001",
-    "22\u200b-0001 · Bằng khen",
-  ])("reads the reference in “%s”", async (q) => {
-    expect((await search(q)).location).toBe(`/nominations/${anId("n", 1)}`);
-  });
+  it.each(["Mã hồ sơ: 22-0001.", "#22-0001", "(2022-0001)", "HS 220001", "22\u200b-0001 · Bằng khen"])(
+    "reads the reference in “%s”",
+    async (q) => {
+      expect((await search(q)).location).toBe(`/nominations/${anId("n", 1)}`);
+    },
+  );
 
   it("leaves out other provinces than the one that is named", async () => {
     for (const who of ["desk", "lan"])
@@ -98,12 +87,9 @@ describe("a search for what a caller says", () => {
         expect((await search(q, who)).text).toContain("Không thấy đơn vị");
   });
 
-  it.each(["03/QĐ-LMHTX", "99/2021", "QĐ 99"])(
-    "says that no decision has the number %s",
-    async (q) => {
-      expect((await search(q, "lan")).text).toContain("Không thấy quyết định nào");
-    },
-  );
+  it.each(["03/QĐ-LMHTX", "99/2021", "QĐ 99"])("says that no decision has the number %s", async (q) => {
+    expect((await search(q, "lan")).text).toContain("Không thấy quyết định nào");
+  });
 
   it("reads a former province as its successor", async () => {
     await saveUnit("former", "Liên minh HTX tỉnh Sa Thầy", {
@@ -158,8 +144,7 @@ describe("a search for what a caller says", () => {
   });
 
   it("forgets a nominee's name when it is corrected, and when the nomination ends", async () => {
-    const count = async (name: string) =>
-      (await deps.nominations.searchOpenByNominee(name)).items.length;
+    const count = async (name: string) => (await deps.nominations.searchOpenByNominee(name)).items.length;
     const before = await deps.nomination(1);
     const renamed = await deps.nominations.save({
       before,

@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { it, onTestFinished } from "vitest";
 import { searchDossiers } from "../../../functions/tracking/search/search-dossiers.ts";
 import { deskSeat } from "../../../schemas/work/obligation.ts";

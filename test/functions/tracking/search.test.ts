@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { searchDossiers } from "../../../functions/tracking/search/search-dossiers.ts";
+import { buildSubmissionReceipts } from "../../../functions/nominations/dossier/recipients.ts";
 import { editOrganisation } from "../../../functions/registry/organisations/edit-organisation.ts";
+import { searchDossiers } from "../../../functions/tracking/search/search-dossiers.ts";
 import { showDossier } from "../../../functions/tracking/show-dossier.ts";
 import { aDraft } from "../../support/a-nomination.ts";
 import { aProvincialSeason, provincialRegistry } from "../../support/a-provincial-season.ts";
@@ -9,11 +10,9 @@ import { anId } from "../../support/a-session.ts";
 import { deskFixture } from "../../support/desk-fixture.ts";
 import { parsePage } from "../../support/page-reader.ts";
 import { signedInAs } from "../../support/sample-registry.ts";
-import { buildSubmissionReceipts } from "../../../functions/nominations/dossier/recipients.ts";
 
 let deps: Awaited<ReturnType<typeof deskFixture>>;
-const aPerson = (name: string) =>
-  ({ kind: "individual", name, organisationId: "htx-po-ko" }) as const;
+const aPerson = (name: string) => ({ kind: "individual", name, organisationId: "htx-po-ko" }) as const;
 
 beforeAll(async () => {
   deps = await deskFixture(provincialRegistry);
@@ -36,34 +35,25 @@ async function search(q: string, who = "admin") {
   const request = aSignedInRequest(signedInAs(who), { query, path: `/search?${query.toString()}` });
   return parsePage(await searchDossiers(deps, request));
 }
-const referencesIn = ({ text }: { text: string }) =>
-  (text.match(/22-\d{4}(?= ·)/g) ?? []).toSorted();
+const referencesIn = ({ text }: { text: string }) => (text.match(/22-\d{4}(?= ·)/g) ?? []).toSorted();
 const all = ["22-0001", "22-0002", "22-0003", "22-0004"];
 
 describe("the search", () => {
-  it.each(["22-0001", " 22 1 ", "220001", "22–0001"])(
-    "opens the dossier with reference “%s”",
-    async (q) => {
-      expect((await search(q)).location).toBe(`/nominations/${anId("n", 1)}`);
-    },
-  );
+  it.each(["22-0001", " 22 1 ", "220001", "22–0001"])("opens the dossier with reference “%s”", async (q) => {
+    expect((await search(q)).location).toBe(`/nominations/${anId("n", 1)}`);
+  });
 
   it("says whom to phone about a draft", async () => {
     const page = await search("22-0003");
     expect(page.text).toMatch(/Y Hoa.*0987.654.321.*22-0003.*Đơn vị chưa nộp/);
   });
 
-  it.each(["HTX Pô Kô", "hop tac xa po ko", "y hoa"])(
-    "lists every dossier of the unit for “%s”",
-    async (q) => {
-      const page = await search(q);
-      expect(referencesIn(page)).toEqual(all);
-      expect(page.text).toMatch(
-        /Tỉnh thẩm định, từ 10\/10\/2022 Y Lan, Liên minh HTX tỉnh Kon Tum · 0912/,
-      );
-      expect(page.text).toContain("Quyết định 03/QĐ-LMHTXVN");
-    },
-  );
+  it.each(["HTX Pô Kô", "hop tac xa po ko", "y hoa"])("lists every dossier of the unit for “%s”", async (q) => {
+    const page = await search(q);
+    expect(referencesIn(page)).toEqual(all);
+    expect(page.text).toMatch(/Tỉnh thẩm định, từ 10\/10\/2022 Y Lan, Liên minh HTX tỉnh Kon Tum · 0912/);
+    expect(page.text).toContain("Quyết định 03/QĐ-LMHTXVN");
+  });
 
   it("finds a unit whose name the caller shortens", async () => {
     expect((await search("HTX Quý Anh")).headings).toContain("HTX đan len Quý Anh, Lâm Đồng");
@@ -71,8 +61,7 @@ describe("the search", () => {
 
   it("finds what a person holds, and the nominee of a province's own dossier", async () => {
     expect(referencesIn(await search("y lan"))).toEqual(["22-0001", "22-0002"]);
-    for (const who of ["admin", "lan"])
-      expect(referencesIn(await search("van ong", who))).toEqual(["22-0002"]);
+    for (const who of ["admin", "lan"]) expect(referencesIn(await search("van ong", who))).toEqual(["22-0002"]);
   });
 
   it("shows a reviewer only the own province", async () => {

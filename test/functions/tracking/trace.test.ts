@@ -1,16 +1,16 @@
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { showDesk } from "../../../functions/desk/board/show-desk.ts";
 import { reassignStage } from "../../../functions/desk/actions/reassign-stage.ts";
 import { remindHolder } from "../../../functions/desk/actions/remind-holder.ts";
-import { showDossier } from "../../../functions/tracking/show-dossier.ts";
+import { showDesk } from "../../../functions/desk/board/show-desk.ts";
+import { nominationFormId } from "../../../functions/nominations/stages/desk-actions.rules.ts";
 import { escalateStage } from "../../../functions/nominations/stages/escalate-stage.ts";
+import { showDossier } from "../../../functions/tracking/show-dossier.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { aSignedInRequest } from "../../support/a-request.ts";
 import { anId } from "../../support/a-session.ts";
 import { deskFixture } from "../../support/desk-fixture.ts";
 import { signedInAs } from "../../support/sample-registry.ts";
-import { nominationFormId } from "../../../functions/nominations/stages/desk-actions.rules.ts";
 
 let deps: Awaited<ReturnType<typeof deskFixture>>;
 const desk = signedInAs("desk");
@@ -101,18 +101,14 @@ describe("a review", () => {
     deps.setNow("2022-10-19T03:00:00.000Z");
     await reassignStage(deps, await post({ to: "reviewer@lm-gia-lai", reason: "Đi công tác." }));
     const { rows } = await readTrace();
-    expect(rows["Hạn ban đầu"]).toBe(
-      "17/10/2022\nDời đến 26/10/2022 (chuyển nơi khác, 19/10/2022)",
-    );
+    expect(rows["Hạn ban đầu"]).toBe("17/10/2022\nDời đến 26/10/2022 (chuyển nơi khác, 19/10/2022)");
     expect(rows["Hạn"]).toContain("26/10/2022");
   });
 
   it("shares one row of the board with those stalled for the same reason and holder", async () => {
     await deps.nominate(2, { nominee: { ...(await deps.nomination(1)).nominee, name: "HTX Hai" } });
     deps.setNow("2022-10-18T03:00:00.000Z");
-    expect(await readStalls()).toEqual([
-      expect.stringMatching(/HTX Pô Kô.*HTX Hai.*Nhắc cả 2 hồ sơ/s),
-    ]);
+    expect(await readStalls()).toEqual([expect.stringMatching(/HTX Pô Kô.*HTX Hai.*Nhắc cả 2 hồ sơ/s)]);
   });
 
   it("reports that nobody was reminded when nobody holds the role", async () => {

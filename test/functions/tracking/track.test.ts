@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { buildProgressTrack } from "../../../functions/tracking/status.rules.ts";
 import { groupNominations } from "../../../functions/nominations/list/nomination-groups.rules.ts";
+import { buildProgressTrack } from "../../../functions/tracking/status.rules.ts";
 import { aDraft } from "../../support/a-nomination.ts";
 import { anId } from "../../support/a-session.ts";
 
@@ -10,16 +10,8 @@ const atStage = (current: number) => ({ dossierVersion: 1, current });
 it.each([
   ["a draft is with its cooperative", {}, ["current", "todo", "todo", "todo"]],
   ["a discarded draft stopped there", { state: "closed" }, ["stopped", "todo", "todo", "todo"]],
-  [
-    "a submitted one is at its stage",
-    { state: "in-stage", ...atStage(1) },
-    ["done", "done", "current", "todo"],
-  ],
-  [
-    "a returned one is with its cooperative",
-    { state: "returned", ...atStage(1) },
-    ["current", "done", "todo", "todo"],
-  ],
+  ["a submitted one is at its stage", { state: "in-stage", ...atStage(1) }, ["done", "done", "current", "todo"]],
+  ["a returned one is with its cooperative", { state: "returned", ...atStage(1) }, ["current", "done", "todo", "todo"]],
   [
     "a rejected one stopped at its stage",
     { state: "closed", ending: "rejected", ...atStage(1) },
@@ -44,7 +36,6 @@ it("orders the cooperative's work first: returned dossiers by due date, then dra
     aDraft({ id: anId("n", 6), updatedAt: "2022-10-02T00:00:00.000Z" }),
   ];
   const { toDo, underWay, ended } = groupNominations(nominations);
-  const numbers = (list: readonly { readonly id: string }[]) =>
-    list.map(({ id }) => Number(id.at(-1)));
+  const numbers = (list: readonly { readonly id: string }[]) => list.map(({ id }) => Number(id.at(-1)));
   expect([numbers(toDo), numbers(underWay), numbers(ended)]).toEqual([[5, 3, 6, 2], [4], [1]]);
 });

@@ -1,10 +1,10 @@
-import { sha256Hex } from "../../../functions/adapters/dynamodb/keys.ts";
 import { deriveEntryCode } from "../../../functions/adapters/crypto/encrypt-ballot.ts";
-import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
-import { countRound } from "../../../functions/votes/results/count-round.ts";
+import { sha256Hex } from "../../../functions/adapters/dynamodb/keys.ts";
 import { buildMinutes } from "../../../functions/votes/minutes/minutes.rules.ts";
-import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import { countRound } from "../../../functions/votes/results/count-round.ts";
 import type { Ballot } from "../../../schemas/ballots/ballot.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
 import { aCountedSession } from "../../support/a-counted-session.ts";
 import { stubDeps } from "../../support/stub-deps.ts";
@@ -36,9 +36,7 @@ export const announceInOrder = async (cast: readonly Ballot[], markers: readonly
       ballotBoxes: {
         close: () => Promise.resolve(found.box),
         listMarkers: () =>
-          Promise.resolve(
-            [...markers].sort().map((personId) => ({ sessionId: session.id, round: 1, personId })),
-          ),
+          Promise.resolve([...markers].sort().map((personId) => ({ sessionId: session.id, round: 1, personId }))),
         listBallots: () =>
           Promise.resolve(
             cast.map(({ sessionId, round }, index) => ({

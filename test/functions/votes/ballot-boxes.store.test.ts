@@ -1,5 +1,5 @@
-import { DynamoDBClient, ScanCommand } from "@aws-sdk/client-dynamodb";
 import { randomUUID } from "node:crypto";
+import { DynamoDBClient, ScanCommand } from "@aws-sdk/client-dynamodb";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openBallotTable } from "../../../functions/adapters/dynamodb/ballots/ballot-table.ts";
 import { dynamoBallotBoxes } from "../../../functions/adapters/dynamodb/ballots/dynamo-ballot-boxes.ts";
@@ -25,11 +25,7 @@ const openBox = async (members = 30) => {
   const sessionId = anId("s", ++sessionCount);
   await boxes.open({ sessionId, round: 1, state: "open", closesAt, members, cast: 0 });
   const cast = (personId: string, at = now) =>
-    boxes.cast(
-      { sessionId, round: 1, id: randomUUID(), envelope: `sealed by ${personId}`, stamp: "" },
-      personId,
-      at,
-    );
+    boxes.cast({ sessionId, round: 1, id: randomUUID(), envelope: `sealed by ${personId}`, stamp: "" }, personId, at);
   return { sessionId, cast };
 };
 
@@ -49,9 +45,7 @@ describe("a ballot box", () => {
   it("accepts one of a hundred concurrent ballots from the same voter", async () => {
     const { sessionId, cast } = await openBox();
     const outcomes = await Promise.all(Array.from({ length: 100 }, () => cast("lan")));
-    expect(outcomes.filter(({ outcome }) => outcome === "cast")).toEqual([
-      { outcome: "cast", cast: 1, members: 30 },
-    ]);
+    expect(outcomes.filter(({ outcome }) => outcome === "cast")).toEqual([{ outcome: "cast", cast: 1, members: 30 }]);
     expect(outcomes.filter(({ outcome }) => outcome === "already-cast")).toHaveLength(99);
     expect(await boxes.listBallots(sessionId, 1)).toHaveLength(1);
     expect(await boxes.find(sessionId, 1)).toMatchObject({ cast: 1 });
@@ -119,10 +113,7 @@ describe("a ballot box", () => {
   it("ends in one state when closed and cancelled concurrently, and cannot then be extended", async () => {
     for (let times = 1; times <= 5; times += 1) {
       const { sessionId } = await openBox();
-      const [closed, cancelled] = await Promise.all([
-        boxes.close(sessionId, 1, now),
-        boxes.cancel(sessionId, 1),
-      ]);
+      const [closed, cancelled] = await Promise.all([boxes.close(sessionId, 1, now), boxes.cancel(sessionId, 1)]);
       expect(closed.state).toBe(cancelled.state);
       expect(await boxes.setClosingTime(sessionId, 1, "2022-10-18T10:00:00.000Z", now)).toBe(false);
     }
@@ -158,9 +149,7 @@ describe("a ballot box", () => {
   it("stores no time, order or voter with a ballot", async () => {
     const { sessionId, cast } = await openBox();
     for (const voter of ["an", "binh", "chi", "dung", "em"]) await cast(voter);
-    const { Items = [] } = await new DynamoDBClient({}).send(
-      new ScanCommand({ TableName: stores.ballotTableName }),
-    );
+    const { Items = [] } = await new DynamoDBClient({}).send(new ScanCommand({ TableName: stores.ballotTableName }));
     const boxItems = Items.filter((item) => item["PK"]?.S === `BOX#${sessionId}#1`);
     const shapes = new Set(boxItems.map((item) => Object.keys(item).sort().join()));
     expect([...shapes].sort()).toEqual([

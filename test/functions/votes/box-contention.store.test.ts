@@ -29,9 +29,7 @@ const injectConflicts: DatabaseInterceptor = (send) => {
     cancelled += 1;
     const { TransactItems } = input as { TransactItems: unknown[] };
     const CancellationReasons = TransactItems.map((_, index) =>
-      index === boxItemIndex
-        ? { Code: "TransactionConflict", Message: "ongoing" }
-        : { Code: "None" },
+      index === boxItemIndex ? { Code: "TransactionConflict", Message: "ongoing" } : { Code: "None" },
     );
     const __type = "com.amazonaws.dynamodb.v20120810#TransactionCanceledException";
     return { status: 400, body: { __type, message: "cancelled", CancellationReasons } };
@@ -48,11 +46,7 @@ const castAll = async (sessionId: string, voters: readonly string[]) => {
   await boxes.open({ sessionId, round: 1, state: "open", closesAt, members: 30, cast: 0 });
   return Promise.all(
     voters.map((voter) =>
-      boxes.cast(
-        { sessionId, round: 1, id: `of ${voter}`, envelope: "sealed", stamp: "" },
-        voter,
-        now,
-      ),
+      boxes.cast({ sessionId, round: 1, id: `of ${voter}`, envelope: "sealed", stamp: "" }, voter, now),
     ),
   );
 };

@@ -2,11 +2,11 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import { verifyMeeting } from "../../../functions/audit/verify/verify-meeting.ts";
 import { loadUploadDestination } from "../../../functions/nominations/documents/upload-destination.ts";
 import { Forbidden, NotFound } from "../../../functions/platform/pure/errors.ts";
+import { showDossier } from "../../../functions/tracking/show-dossier.ts";
 import { answerMeeting } from "../../../functions/votes/bloc-meeting/answer-meeting.ts";
 import { recordMeeting } from "../../../functions/votes/bloc-meeting/record-meeting.ts";
 import { cancelSessionRoute } from "../../../functions/votes/session/manage/cancel-session.ts";
 import { listSessions } from "../../../functions/votes/session/view/list-sessions.ts";
-import { showDossier } from "../../../functions/tracking/show-dossier.ts";
 import { loadTasks } from "../../../functions/work/records/load-tasks.ts";
 import { anAcceptedFile } from "../../support/a-nomination.ts";
 import { aSignedInRequest } from "../../support/a-request.ts";
@@ -16,9 +16,7 @@ import { signedInAs } from "../../support/sample-registry.ts";
 import { agreeTo, voteFixture } from "./vote-fixture.ts";
 
 const leader = "an-lam-dong";
-const alliances = ["lam-dong", "dak-lak", "dak-nong", "gia-lai", "kon-tum"].map(
-  (name) => `lm-${name}`,
-);
+const alliances = ["lam-dong", "dak-lak", "dak-nong", "gia-lai", "kon-tum"].map((name) => `lm-${name}`);
 const files = {
   createUploadForm: () => Promise.resolve({ url: "/store", fields: {}, maxBytes: 1 }),
   computeHash: ({ sha256 }: { sha256: string }) => Promise.resolve(sha256),
@@ -42,10 +40,7 @@ const request = (who: string, form?: URLSearchParams, subject = id) => ({
 });
 
 /** Each result is a rank and the votes, such as "1:4". */
-async function record(
-  results: readonly string[],
-  { present = 5, who = leader, date = "08/10/2022" } = {},
-) {
+async function record(results: readonly string[], { present = 5, who = leader, date = "08/10/2022" } = {}) {
   const form = new URLSearchParams({ date });
   for (const alliance of alliances.slice(0, present)) form.append("attendees", alliance);
   for (const [index, result] of results.entries()) {
@@ -74,8 +69,7 @@ async function send() {
   )?.addFile(anAcceptedFile(id, "minutes"));
   return act(leader, "send");
 }
-const tasksOf = async (who: string) =>
-  (await loadTasks(deps, signedInAs(who))).rows.map(({ kind }) => kind);
+const tasksOf = async (who: string) => (await loadTasks(deps, signedInAs(who))).rows.map(({ kind }) => kind);
 function regulate(changes: object) {
   const regulation = {
     number: "5/QĐ-LMHTXVN",
@@ -122,8 +116,7 @@ it("counts a conference once the desk confirms it, and `verify` notices a later 
 });
 
 it("leads to a sent record instead of asking for a ballot, and to its minutes afterwards", async () => {
-  const openDossier = async () =>
-    parsePage(await showDossier(deps, request("desk", undefined, anId("n", 1))));
+  const openDossier = async () => parsePage(await showDossier(deps, request("desk", undefined, anId("n", 1))));
   const openSessions = async () => parsePage(await listSessions(deps, request(leader))).html;
   await record(["1:4", "none:2"]);
   expect(await openSessions()).toContain("/sessions/new");
@@ -183,10 +176,7 @@ it.each([
   await deps.open(1);
   await deps.steps.invite({ sessionId: anId("s", 1), round: 1, taskToken: "token" });
   if (votes > 0) await deps.cast("an-dak-lak", agreeTo(1, 2));
-  await cancelSessionRoute(
-    deps,
-    request("desk", new URLSearchParams({ reason: "Cụm sẽ họp" }), anId("s", 1)),
-  );
+  await cancelSessionRoute(deps, request("desk", new URLSearchParams({ reason: "Cụm sẽ họp" }), anId("s", 1)));
   expect((await record(["1:4", "none:2"])).status).toBe(recorded);
   expect((await send()).status).toBe(sent);
 });

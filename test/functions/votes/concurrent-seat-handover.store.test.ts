@@ -26,11 +26,7 @@ beforeAll(async () => {
 afterAll(() => stores.close());
 
 const cast = (personId: string) =>
-  boxes.cast(
-    { ...roundKey, id: systemRandom.token(), envelope: "sealed", stamp: "" },
-    personId,
-    now,
-  );
+  boxes.cast({ ...roundKey, id: systemRandom.token(), envelope: "sealed", stamp: "" }, personId, now);
 const person = (id: string) => ({ name: id, email: `${id}@vca.example`, recusedFrom: [] });
 const seatingVersion = async () => (await boxes.find(sessionId, 1))?.seating ?? 0;
 
@@ -88,9 +84,7 @@ it("returns the vote when a seat is handed back, and removes its deputy", async 
   expect(await seating.transferSeat(handBack, now, (await seatingVersion()) - 1)).toBe("changed");
   expect(await seating.transferSeat(handBack, now, await seatingVersion())).toBe("done");
   expect(await seating.findMandate(sessionId, 1, "minh")).toBeUndefined();
-  expect(
-    await seating.appointDeputy({ ...mandate, memberId: "hoa" }, now, await seatingVersion()),
-  ).toBe("done");
+  expect(await seating.appointDeputy({ ...mandate, memberId: "hoa" }, now, await seatingVersion())).toBe("done");
   expect((await cast("minh")).outcome).toBe("seat-passed");
   expect((await cast("lan")).outcome).toBe("cast");
 });

@@ -1,14 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { planDowntimeExtension } from "../../../functions/votes/session/manage/downtime.rules.ts";
-import { findSilence } from "../../../functions/votes/turnout/silence.rules.ts";
 import { nextChairStepAt, tieBreakDue } from "../../../functions/votes/tie/chair.rules.ts";
+import { findSilence } from "../../../functions/votes/turnout/silence.rules.ts";
 import { chairPolicy } from "../../../schemas/catalogue/reminder-policy.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
-import {
-  addWorkingSeconds,
-  isWorkingHour,
-  workingSecondsBetween,
-} from "../../../schemas/values/working-days.ts";
+import { addWorkingSeconds, isWorkingHour, workingSecondsBetween } from "../../../schemas/values/working-days.ts";
 import { aSession } from "../../support/a-session.ts";
 
 /** A time in Vietnam in October 2022. The 10th is a Monday. */
@@ -19,14 +15,11 @@ describe("downtime", () => {
   it.each([
     { day: 12, to: at(13, "09:00") },
     { day: 14, to: at(17, "09:00") },
-  ])(
-    "from 15:00 to 23:00 on the closing day $day is given back the next working morning",
-    ({ day, to }) => {
-      const round = { opensAt, closesAt: at(day, "17:00"), results: [] };
-      const outage = { from: at(day, "15:00"), to: at(day, "23:00") };
-      expect(planDowntimeExtension(round, [outage], outage.to)).toEqual({ to, lostSeconds: 7200 });
-    },
-  );
+  ])("from 15:00 to 23:00 on the closing day $day is given back the next working morning", ({ day, to }) => {
+    const round = { opensAt, closesAt: at(day, "17:00"), results: [] };
+    const outage = { from: at(day, "15:00"), to: at(day, "23:00") };
+    expect(planDowntimeExtension(round, [outage], outage.to)).toEqual({ to, lostSeconds: 7200 });
+  });
 
   it("extends a vote only once on a host that is switched off every night", () => {
     const round = { opensAt, closesAt: at(13, "17:00"), results: [] };
@@ -60,9 +53,9 @@ it("warns of low turnout on Friday afternoon if half time falls on the weekend",
   const times = { opensAt: at(14, "09:00"), closesAt: at(16, "17:00"), secondsToAnswer: 56 * 3600 };
   const session = aSession({}, times);
   const box = { cast: 2, members: session.electorate.length };
-  expect(
-    [at(14, "11:00"), at(14, "14:00"), at(16, "17:00")].map((now) =>
-      findSilence(session, box, now),
-    ),
-  ).toEqual([undefined, "at-risk", undefined]);
+  expect([at(14, "11:00"), at(14, "14:00"), at(16, "17:00")].map((now) => findSilence(session, box, now))).toEqual([
+    undefined,
+    "at-risk",
+    undefined,
+  ]);
 });

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { tallyRound } from "../../../functions/votes/results/tally.rules.ts";
-import { sessionMessages } from "../../../functions/votes/session/sessions.messages.ts";
-import { openingMessages } from "../../../functions/votes/session/open/opening.messages.ts";
-import { findIneligibilityReason } from "../../../functions/votes/session/open/eligibility.rules.ts";
 import { describeResult } from "../../../functions/votes/results/results.rules.ts";
+import { tallyRound } from "../../../functions/votes/results/tally.rules.ts";
 import { sessionRule } from "../../../functions/votes/session/applicable-rule.rules.ts";
+import { findIneligibilityReason } from "../../../functions/votes/session/open/eligibility.rules.ts";
+import { openingMessages } from "../../../functions/votes/session/open/opening.messages.ts";
+import { sessionMessages } from "../../../functions/votes/session/sessions.messages.ts";
 import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts";
 import type { BallotAnswer } from "../../../schemas/votes/ballot-answer.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
@@ -17,11 +17,7 @@ type Choice = BallotAnswer["choice"];
  * Tallies the ballots and returns the outcomes with their result and quorum sentences in both
  * languages.
  */
-const describeOutcome = (
-  session: Session,
-  ballots: readonly (readonly Choice[])[],
-  round = session.round,
-) => {
+const describeOutcome = (session: Session, ballots: readonly (readonly Choice[])[], round = session.round) => {
   const { candidates, present, mayVote, quorum, quorate } = tallyRound({
     session,
     round,
@@ -42,15 +38,11 @@ const describeOutcome = (
     }),
   };
 };
-const repeatBallot = (count: number, ...choices: Choice[]) =>
-  Array.from({ length: count }, () => choices);
+const repeatBallot = (count: number, ...choices: Choice[]) => Array.from({ length: count }, () => choices);
 
 describe("edge-case outcomes", () => {
   it("all abstain: no nominee is chosen, and the sentence says that every ballot abstained", () => {
-    const { outcomes, vi, en } = describeOutcome(
-      aSession({ nominees: 1 }),
-      repeatBallot(5, "abstain"),
-    );
+    const { outcomes, vi, en } = describeOutcome(aSession({ nominees: 1 }), repeatBallot(5, "abstain"));
     expect([outcomes, vi, en]).toEqual([
       ["not-chosen"],
       ["Không đạt: mọi phiếu đều chọn “Không có ý kiến”, tức 0/5 phiếu đồng ý, cần ít nhất 4."],
@@ -85,22 +77,15 @@ describe("edge-case outcomes", () => {
 
   it("all members recused: the nominee waits and no zero counts are shown", () => {
     const electorate = [1, 2, 3].map((number) => aVoter(number, [1]));
-    const { outcomes, vi, en, quorum } = describeOutcome(
-      aSession({ nominees: 1 }, { electorate }),
-      [],
-    );
+    const { outcomes, vi, en, quorum } = describeOutcome(aSession({ nominees: 1 }, { electorate }), []);
     expect([outcomes, vi, en]).toEqual([
       ["waiting"],
       [
         "Mọi thành viên đều có liên quan đến đối tượng này, không ai được bỏ phiếu, nên hồ sơ được giữ lại cho phiên sau.",
       ],
-      [
-        "Every member is connected with this nominee, so no one may vote. The nomination is kept for a later session.",
-      ],
+      ["Every member is connected with this nominee, so no one may vote. The nomination is kept for a later session."],
     ]);
-    expect(quorum.join(" ")).toMatch(
-      /^Không thành viên nào được bỏ phiếu, .*No member may vote, /u,
-    );
+    expect(quorum.join(" ")).toMatch(/^Không thành viên nào được bỏ phiếu, .*No member may vote, /u);
     expect(quorum.join(" ")).not.toMatch(/\b0\b/u);
   });
 
@@ -122,10 +107,7 @@ describe("edge-case outcomes", () => {
       "Excluding those connected with the nominee, only one member may vote. A secret vote needs at least 3.",
     ]);
     // An older session with one member is still counted, and described in the singular.
-    const { outcomes, quorum } = describeOutcome(
-      aSession({ nominees: 1 }, { electorate }),
-      repeatBallot(1, "agree"),
-    );
+    const { outcomes, quorum } = describeOutcome(aSession({ nominees: 1 }, { electorate }), repeatBallot(1, "agree"));
     expect(outcomes).toEqual(["chosen"]);
     expect(quorum[1]).toContain("1 of 1 eligible member voted; at least 1 was needed.");
   });

@@ -41,10 +41,7 @@ it("does not invite them to a later round, nor wait for that invitation", async 
   await start();
   deps.mails.length = 0;
   await inviteVoters(deps, { sessionId: deps.sessionId, round: 1, taskToken: "again" });
-  expect([sentTo("can-bo-2", "ballot-asked"), sentTo("can-bo-3", "ballot-asked").length]).toEqual([
-    [],
-    1,
-  ]);
+  expect([sentTo("can-bo-2", "ballot-asked"), sentTo("can-bo-3", "ballot-asked").length]).toEqual([[], 1]);
   for (const unit of range(3, 5)) await deps.cast(unit, [1], () => true);
   await deps.count();
   expect((await deps.sessions.find(deps.sessionId))?.extensions).toBeUndefined();
@@ -55,16 +52,14 @@ it("tells them the result without pointing to their dead link", async () => {
   for (const unit of range(3, 6)) await deps.cast(unit, [1], () => true);
   await deps.count();
   await deps.announce();
-  const mentionsLink = (id: string) =>
-    sentTo(id, "result-told")[0]?.text.includes("Đường dẫn bỏ phiếu");
+  const mentionsLink = (id: string) => sentTo(id, "result-told")[0]?.text.includes("Đường dẫn bỏ phiếu");
   expect([mentionsLink("can-bo-2"), mentionsLink("can-bo-3")]).toEqual([false, true]);
 });
 
 it("sends them no link to a cancelled session, whose page they may not open", async () => {
   await start();
   await notifyCancellation(deps, (await deps.sessions.find(deps.sessionId))!);
-  const hasLink = (id: string) =>
-    sentTo(id, "session-cancelled").some(({ text }) => text.includes("/sessions/"));
+  const hasLink = (id: string) => sentTo(id, "session-cancelled").some(({ text }) => text.includes("/sessions/"));
   expect([hasLink("can-bo-2"), hasLink("can-bo-3")]).toEqual([false, true]);
 });
 

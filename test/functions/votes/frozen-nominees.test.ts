@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { draftDecisionForGroup } from "../../../functions/decisions/draft/draft-decision.ts";
 import { loadNominationsAwaitingDraft } from "../../../functions/decisions/draft/awaiting-draft.ts";
+import { draftDecisionForGroup } from "../../../functions/decisions/draft/draft-decision.ts";
 import { announceResult } from "../../../functions/votes/results/announce-result.ts";
 import { anId } from "../../support/a-session.ts";
 import { freezeAsDesk, unfreezeAsDesk } from "../../support/freezing.ts";

@@ -1,13 +1,14 @@
 // @module-tag full
+
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { SessionResponse, showSession as sessionApi } from "../../../functions/api/show-session.ts";
 import { checkAnnouncedResults } from "../../../functions/audit/checks/check-announced.rules.ts";
 import { buildNominationTimeline } from "../../../functions/tracking/timeline/timeline.rules.ts";
-import { buildAnnouncement } from "../../../functions/votes/results/announcement.rules.ts";
-import { showSession } from "../../../functions/votes/session/view/show-session.ts";
-import { printMinutes } from "../../../functions/votes/minutes/print-minutes.ts";
 import { checkReceipt } from "../../../functions/votes/ballot/receipts/check-receipt.ts";
+import { printMinutes } from "../../../functions/votes/minutes/print-minutes.ts";
+import { buildAnnouncement } from "../../../functions/votes/results/announcement.rules.ts";
 import { finalResults, unredactedResults } from "../../../functions/votes/results/results.rules.ts";
+import { showSession } from "../../../functions/votes/session/view/show-session.ts";
 import type { MinutesDocument } from "../../../schemas/documents/minutes-document.ts";
 import { aBallotRequest } from "../../support/a-request.ts";
 import { anId } from "../../support/a-session.ts";
@@ -61,15 +62,12 @@ const vote = async (
     legacy
       ? {
           ...opened,
-          regulations: [
-            { ...regulation, bodies: ["cluster"], awards: ["FLAG_VCA"], changes: { quorum } },
-          ],
+          regulations: [{ ...regulation, bodies: ["cluster"], awards: ["FLAG_VCA"], changes: { quorum } }],
         }
       : { ...opened, rules: { FLAG_VCA: { ...rules!.FLAG_VCA!, ...(quorum && { quorum }) } } },
   );
   await deps.steps.invite({ sessionId, round: 1, taskToken: "token" });
-  for (const [voter, answers] of ballots)
-    expect((await deps.cast(voter, answers)).status).toBe(303);
+  for (const [voter, answers] of ballots) expect((await deps.cast(voter, answers)).status).toBe(303);
   deps.setNow("2022-10-16T10:00:01.000Z");
   await deps.steps.tally({ sessionId, round: 1 });
   await deps.steps.announce({ sessionId });
@@ -94,9 +92,7 @@ const outputs = async () => {
   await printMinutes({ ...deps, drawMinutes }, request);
   return {
     page: String((await showSession(deps, request)).body),
-    ballotLink: String(
-      (await deps.ballotRoute(aBallotRequest(deps.ballotToken("an-lam-dong")))).body,
-    ),
+    ballotLink: String((await deps.ballotRoute(aBallotRequest(deps.ballotToken("an-lam-dong")))).body),
     api: SessionResponse.parse(result.answer).result!.nominees,
     minutes: printed[0]!,
     mails: deps.mails.map(({ text }) => text).join("\n"),
@@ -111,9 +107,7 @@ describe("a cluster of five", () => {
     expect(api.map(({ outcome, agree, needed, basis }) => [outcome, agree, needed, basis])).toEqual(
       Array.from({ length: 3 }, () => ["chosen", 3, 3, 4]),
     );
-    expect(minutes.threshold[0]).toMatch(
-      /Việt Nam: xét trên 04 thành viên: cần 03 phiếu đồng ý\.$/u,
-    );
+    expect(minutes.threshold[0]).toMatch(/Việt Nam: xét trên 04 thành viên: cần 03 phiếu đồng ý\.$/u);
     expect(JSON.stringify(minutes)).not.toMatch(/đối chiếu|mặc định|đặt sẵn/u);
   });
 
@@ -143,20 +137,8 @@ describe("secret ballots", () => {
   it.each([
     ["one ballot", twoBallots.slice(0, 1), {}, [1, 2, 3], "waiting"],
     ["three ballots and no quorum", threeBallots, {}, [1, 2, 3], "waiting"],
-    [
-      "a quorum, and two ballots after recusal",
-      threeBallots,
-      { quorum: lowQuorum },
-      [2, 3],
-      "waiting",
-    ],
-    [
-      "the same under the old rule",
-      threeBallots,
-      { quorum: lowQuorum, legacy: true },
-      [2, 3],
-      "returned",
-    ],
+    ["a quorum, and two ballots after recusal", threeBallots, { quorum: lowQuorum }, [2, 3], "waiting"],
+    ["the same under the old rule", threeBallots, { quorum: lowQuorum, legacy: true }, [2, 3], "returned"],
   ] as const)("stay secret with %s", async (_name, ballots, options, secret, outcome) => {
     const session = await vote(ballots, options);
     const { api, minutes, ...rest } = await outputs();
@@ -179,9 +161,7 @@ describe("secret ballots", () => {
 
   it("show a receipt's own answers and no others", async () => {
     const session = await vote(threeBallots);
-    const mail = deps.mails.find(
-      ({ to, text }) => to.personId === "an-kon-tum" && receiptPattern.test(text),
-    );
+    const mail = deps.mails.find(({ to, text }) => to.personId === "an-kon-tum" && receiptPattern.test(text));
     const [receipt = ""] = receiptPattern.exec(mail?.text ?? "") ?? [];
     const { body } = await checkReceipt(deps, {
       pageContext,
@@ -189,8 +169,8 @@ describe("secret ballots", () => {
       query: new URLSearchParams(),
       form: new URLSearchParams({ session: sessionId, receipt }),
     });
-    const shown = session.results[0]!.candidates.flatMap(({ entries }) => entries).filter(
-      ({ code }) => String(body).includes(code),
+    const shown = session.results[0]!.candidates.flatMap(({ entries }) => entries).filter(({ code }) =>
+      String(body).includes(code),
     );
     expect(shown.map(({ choice }) => choice)).toEqual(["agree", "return"]);
     expect(String(body)).toContain("<strong>Trả lại hồ sơ</strong>");
@@ -212,12 +192,7 @@ describe("secret ballots", () => {
     expect(aboutResult(event!)).toEqual([]);
     expect(aboutResult(older)).toEqual([]);
     expect(aboutResult({ ...older, facts: { ...older.facts, agree: "1" } })).not.toEqual([]);
-    const [timelineEntry] = buildNominationTimeline(
-      [older],
-      [],
-      { people: [], organisations: [] },
-      "vi",
-    );
+    const [timelineEntry] = buildNominationTimeline([older], [], { people: [], organisations: [] }, "vi");
     expect(timelineEntry?.lines.join(" ")).not.toContain("0/4");
   });
 });

@@ -16,26 +16,21 @@ type Scenario = {
   readonly gone: ReadonlySet<string>;
 };
 
-const canCloseEarly = (scenario: Scenario) =>
-  arePendingBallotsIrrelevant({ ...scenario, round: 1, day });
+const canCloseEarly = (scenario: Scenario) => arePendingBallotsIrrelevant({ ...scenario, round: 1, day });
 
 /** Returns every ballot that a voter could cast. */
 const possibleBallots = ({ candidates }: Session, { recusedFrom }: Voter) =>
   candidates
     .filter(({ nominationId }) => !recusedFrom.includes(nominationId))
     .reduce<{ nominationId: string; choice: VoteChoice }[][]>(
-      (all, { nominationId }) =>
-        all.flatMap((some) => choices.map((choice) => [...some, { nominationId, choice }])),
+      (all, { nominationId }) => all.flatMap((some) => choices.map((choice) => [...some, { nominationId, choice }])),
       [[]],
     )
     .map((answers) => ({ answers }));
 
 /** Returns the Cartesian product of the lists. */
 const cartesianProduct = <T>(lists: readonly (readonly T[])[]): T[][] =>
-  lists.reduce<T[][]>(
-    (all, list) => all.flatMap((combination) => list.map((item) => [...combination, item])),
-    [[]],
-  );
+  lists.reduce<T[][]>((all, list) => all.flatMap((combination) => list.map((item) => [...combination, item])), [[]]);
 
 /**
  * Checks by brute force whether any contents of the box would let a missing ballot change the
@@ -47,18 +42,16 @@ const missingBallotMatters = ({ session, voted, gone }: Scenario): boolean => {
   const missing = voters.filter(({ personId }) => !voted.has(personId));
   const resultOf = (ballots: { answers: { nominationId: string; choice: VoteChoice }[] }[]) =>
     JSON.stringify(
-      tallyRound({ session, round: 1, day, ballots, gone }).candidates.map(
-        ({ outcome, why, rank }) => [outcome, why, rank],
-      ),
+      tallyRound({ session, round: 1, day, ballots, gone }).candidates.map(({ outcome, why, rank }) => [
+        outcome,
+        why,
+        rank,
+      ]),
     );
-  const lateBallots = cartesianProduct(
-    missing.map((voter) => [undefined, ...possibleBallots(session, voter)]),
-  );
+  const lateBallots = cartesianProduct(missing.map((voter) => [undefined, ...possibleBallots(session, voter)]));
   return cartesianProduct(inBox.map((voter) => possibleBallots(session, voter))).some((box) => {
     const currentResult = resultOf(box);
-    return lateBallots.some(
-      (late) => resultOf([...box, ...late.filter((item) => !!item)]) !== currentResult,
-    );
+    return lateBallots.some((late) => resultOf([...box, ...late.filter((item) => !!item)]) !== currentResult);
   });
 };
 
@@ -94,13 +87,8 @@ const scenarios = fc
     const listed = (number: number) => number <= awards.length;
     const electorate = recusals.map((own, index) => aVoter(index + 1, own.filter(listed)));
     return {
-      session: aSession(
-        {},
-        { candidates, electorate, ...(places !== undefined && { flagPlaces: places }) },
-      ),
-      voted: new Set(
-        electorate.filter((_one, index) => voted[index]).map(({ personId }) => personId),
-      ),
+      session: aSession({}, { candidates, electorate, ...(places !== undefined && { flagPlaces: places }) }),
+      voted: new Set(electorate.filter((_one, index) => voted[index]).map(({ personId }) => personId)),
       gone: new Set(gone.filter(listed).map((number) => anId("n", number))),
     };
   });
@@ -141,8 +129,6 @@ describe("closing early", () => {
     const others = new Set(electorate.slice(1).map(({ personId }) => personId));
     expect(canCloseEarly({ session, voted: firstFour, gone })).toBe(false);
     expect(canCloseEarly({ session, voted: others, gone })).toBe(false);
-    expect(
-      canCloseEarly({ session, voted: new Set(), gone: new Set([...gone, anId("n", 1)]) }),
-    ).toBe(true);
+    expect(canCloseEarly({ session, voted: new Set(), gone: new Set([...gone, anId("n", 1)]) })).toBe(true);
   });
 });

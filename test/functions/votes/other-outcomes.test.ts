@@ -33,9 +33,7 @@ describe("other vote outcomes", () => {
     });
     expect(deps.resumed).toEqual([]);
     await deps.steps.announce({ sessionId: anId("s", 1) });
-    const undecidedEvents = (await deps.nominations.listEvents(id(1))).filter(
-      ({ kind }) => kind === "undecided",
-    );
+    const undecidedEvents = (await deps.nominations.listEvents(id(1))).filter(({ kind }) => kind === "undecided");
     expect(undecidedEvents.map(({ facts }) => facts)).toMatchObject([{ why: "no-quorum" }]);
     expect(await deps.open(2)).toMatchObject({ outcome: "opened" });
   });
@@ -65,9 +63,7 @@ describe("other vote outcomes", () => {
     const provinces = ["kon-tum", "gia-lai", "dak-lak", "dak-nong", "lam-dong"];
     for (const [index, province] of provinces.entries()) await deps.nominate(index + 1, province);
     const othersOf = (own: number) => agreeTo(...[1, 2, 3, 4, 5].filter((item) => item !== own));
-    const ballots = Object.fromEntries(
-      provinces.map((province, index) => [`an-${province}`, othersOf(index + 1)]),
-    );
+    const ballots = Object.fromEntries(provinces.map((province, index) => [`an-${province}`, othersOf(index + 1)]));
     const firstLink = () => deps.ballotToken("an-kon-tum");
     const again = await runVote(1, ballots);
     // As long as the first round would end on a Sunday, so it closes on Monday at 17:00.
@@ -77,9 +73,7 @@ describe("other vote outcomes", () => {
     const sessionId = anId("s", 1);
     await deps.steps.invite({ sessionId, round: 2, taskToken: "round 2" });
     expect((await deps.ballotRoute(aBallotRequest(oldLink))).status).toBe(410);
-    expect(new Set((await deps.loadSession(1)).keys.map(({ publicKey }) => publicKey)).size).toBe(
-      2,
-    );
+    expect(new Set((await deps.loadSession(1)).keys.map(({ publicKey }) => publicKey)).size).toBe(2);
     for (const [voter, answers] of Object.entries(ballots)) {
       expect((await deps.cast(voter, answers)).status).toBe(303);
     }
@@ -89,9 +83,7 @@ describe("other vote outcomes", () => {
     expect(await deps.steps.tally({ sessionId, round: 2 })).toEqual(tied);
     expect((await deps.loadSession(1)).state).toBe("tied");
     const { results } = await deps.loadSession(1);
-    const outcomes = results.map(({ candidates }) =>
-      candidates.map(({ outcome, why }) => `${outcome}: ${why}`),
-    );
+    const outcomes = results.map(({ candidates }) => candidates.map(({ outcome, why }) => `${outcome}: ${why}`));
     expect(outcomes).toEqual([
       Array(5).fill("second-round: tie-at-last-place"),
       Array(5).fill("not-chosen: tie-at-last-place"),
@@ -120,9 +112,7 @@ describe("other vote outcomes", () => {
       ["MERIT_BCH", 2],
     ]);
     const { results } = await deps.loadSession(1);
-    expect(decisions.map(({ tallyDigest }) => tallyDigest)).toEqual(
-      Array(2).fill(results[0]?.digest),
-    );
+    expect(decisions.map(({ tallyDigest }) => tallyDigest)).toEqual(Array(2).fill(results[0]?.digest));
     expect(deps.started.filter(({ id: item }) => item.startsWith("d-"))).toHaveLength(2);
   });
 

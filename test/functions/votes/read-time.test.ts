@@ -2,10 +2,7 @@ import { expect, it } from "vitest";
 import { readTime } from "../../../functions/votes/session/schedule-fields.rules.ts";
 
 it.each([
-  [
-    "17:00",
-    ["17:00", "17h", "17H00", "1700", "17.00", "17 giờ", "5 giờ chiều", "5pm", "１７：００"],
-  ],
+  ["17:00", ["17:00", "17h", "17H00", "1700", "17.00", "17 giờ", "5 giờ chiều", "5pm", "１７：００"]],
   ["08:30", ["8:30", "830", "8g30", "8 giờ 30 phút sáng"]],
   ["12:00", ["12h trưa", "12 pm"]],
   ["13:00", ["1 giờ trưa"]],

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { findRecusals } from "../../../schemas/rules/votes/current-voters.rules.ts";
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
+import { findRecusals } from "../../../schemas/rules/votes/current-voters.rules.ts";
 import { aCandidate, anId } from "../../support/a-session.ts";
 
 const poKo = aCandidate(1, { organisationId: "htx-po-ko", province: "Kon Tum" });
@@ -13,16 +13,8 @@ describe("a member is recused from", () => {
   it.each([
     ["nominees of their own province", [{ id: "lm-kon-tum", province: "Kon Tum" }], [1]],
     ["their own organisation", [{ id: "htx-quy-anh", province: "Đắk Lắk" }], [2]],
-    [
-      "nobody for a seat at the national alliance",
-      [{ id: nationalAllianceId, province: "Hà Nội" }],
-      [],
-    ],
-    [
-      "nominees of Hà Nội's alliance, but not the national one",
-      [{ id: "lm-ha-noi", province: "Hà Nội" }],
-      [4],
-    ],
+    ["nobody for a seat at the national alliance", [{ id: nationalAllianceId, province: "Hà Nội" }], []],
+    ["nominees of Hà Nội's alliance, but not the national one", [{ id: "lm-ha-noi", province: "Hà Nội" }], [4]],
     [
       "the province of a second seat",
       [

@@ -52,15 +52,11 @@ it("lets the seat's new holder vote in the second round", async () => {
   }
   await run.resume();
   expect((await deps.loadSession(1)).round).toBe(2);
-  expect(
-    deps.mails.filter(({ kind, to }) => kind === "ballot-asked" && to.name === "Bình"),
-  ).toHaveLength(1);
+  expect(deps.mails.filter(({ kind, to }) => kind === "ballot-asked" && to.name === "Bình")).toHaveLength(1);
   await vote({ "kon-tum": successor.id });
 
   const session = await deps.loadSession(1);
-  expect(
-    session.results.map(({ successions = [] }) => successions.map(({ name }) => name)),
-  ).toEqual([[], ["Bình"]]);
+  expect(session.results.map(({ successions = [] }) => successions.map(({ name }) => name))).toEqual([[], ["Bình"]]);
   expect(session.results.map(({ mayVote, present }) => [mayVote, present])).toEqual([
     [5, 5],
     [5, 5],
@@ -79,7 +75,5 @@ it("lets the seat's new holder vote in the second round", async () => {
   expect(minutes.members.find(({ name }) => name === "An kon-tum")).toMatchObject({
     presence: "link",
   });
-  expect(minutes.opening).toContainEqual(
-    expect.stringContaining("bỏ phiếu của vị trí này từ vòng 2"),
-  );
+  expect(minutes.opening).toContainEqual(expect.stringContaining("bỏ phiếu của vị trí này từ vòng 2"));
 });

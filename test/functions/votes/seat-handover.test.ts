@@ -1,18 +1,15 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { recountSession } from "../../../functions/audit/verify/verify-nominations.ts";
-import { answerProposal } from "../../../functions/registry/second-approval/answer-proposal.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
-import {
-  followUpOnHandOver,
-  handOverSeat,
-} from "../../../functions/registry/seats/hand-over/hand-over-seat.ts";
 import { handOverRole } from "../../../functions/registry/seats/hand-over/hand-over-role.ts";
+import { followUpOnHandOver, handOverSeat } from "../../../functions/registry/seats/hand-over/hand-over-seat.ts";
+import { answerProposal } from "../../../functions/registry/second-approval/answer-proposal.ts";
 import { nameDeputyRoute } from "../../../functions/votes/ballot/deputy/name-deputy.ts";
 import { submitBallot } from "../../../functions/votes/ballot/submit-ballot.ts";
-import { handOverSeatInSessions } from "../../../functions/votes/seats/hand-over-seats.ts";
-import { showSession } from "../../../functions/votes/session/view/show-session.ts";
 import { buildMinutes } from "../../../functions/votes/minutes/minutes.rules.ts";
 import { listOpinions } from "../../../functions/votes/opinion/list-opinions.ts";
+import { handOverSeatInSessions } from "../../../functions/votes/seats/hand-over-seats.ts";
+import { showSession } from "../../../functions/votes/session/view/show-session.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { BallotAnswer } from "../../../schemas/votes/ballot-answer.ts";
 import { aBallotRequest, aSeatRequest, aSignedInRequest } from "../../support/a-request.ts";
 import { anId } from "../../support/a-session.ts";
@@ -62,12 +59,9 @@ const handOverDirectly = async (province: string, email: string, from = `an-${pr
 };
 /** Returns the emails to an address, except notices about the role itself. */
 const mailsTo = (address: string) =>
-  deps.mails.filter(
-    ({ to, kind }) => to.email === address && !["seat-changed", "seat-proposed"].includes(kind),
-  );
+  deps.mails.filter(({ to, kind }) => to.email === address && !["seat-changed", "seat-proposed"].includes(kind));
 const idOf = async (email: string) => (await deps.registry.findPersonByEmail(email))!.id;
-const castAs = async (email: string, answers: Record<string, string>) =>
-  deps.cast(await idOf(email), answers);
+const castAs = async (email: string, answers: Record<string, string>) => deps.cast(await idOf(email), answers);
 const sessionPage = async () => {
   const request = aSignedInRequest(desk, {
     params: { id: sessionId },
@@ -108,10 +102,7 @@ describe("a seat handed over during an open session", () => {
     expect([alone.status, (await deps.loadSession(1)).passed]).toEqual([422, undefined]);
     await handOver("kon-tum", "Bình", binh);
     const old = await deps.ballotRoute(aBallotRequest(first, { step: "cast", ...agreeTo(2) }));
-    expect([old.status, String(old.body)]).toEqual([
-      410,
-      expect.stringContaining("Ông/bà không còn giữ vai trò này"),
-    ]);
+    expect([old.status, String(old.body)]).toEqual([410, expect.stringContaining("Ông/bà không còn giữ vai trò này")]);
     expect((await castAs(binh, agreeTo(1, 2))).status).toBe(400);
     expect((await castAs(binh, agreeTo(2))).status).toBe(303);
     expect((await castAs(binh, agreeTo(2))).status).toBe(409);
@@ -162,19 +153,13 @@ describe("a seat handed over during an open session", () => {
     expect(await sessionPage()).toContain("Thay");
     await handOver("dak-lak", "Dung", dung);
     expect(mailsTo(deputy).map(({ kind }) => kind)).toEqual(["deputy-asked", "mandate-ended"]);
-    const [link = ""] = mailsTo(deputy).flatMap(
-      ({ text }) => /\/ballot\/([\w-]{43})/.exec(text)?.[1] ?? [],
-    );
-    expect(
-      (await deps.ballotRoute(aBallotRequest(link, { step: "cast", ...agreeTo(1, 2) }))).status,
-    ).toBe(410);
+    const [link = ""] = mailsTo(deputy).flatMap(({ text }) => /\/ballot\/([\w-]{43})/.exec(text)?.[1] ?? []);
+    expect((await deps.ballotRoute(aBallotRequest(link, { step: "cast", ...agreeTo(1, 2) }))).status).toBe(410);
     const page = await sessionPage();
     expect(page).not.toContain("Thay, Phó");
     expect(page).toContain("Dung thay An dak-lak");
     expect(page).toContain("Chi thay An gia-lai");
-    const list = String(
-      (await listOpinions(deps, aSignedInRequest(leader, { params: { id: sessionId } }))).body,
-    );
+    const list = String((await listOpinions(deps, aSignedInRequest(leader, { params: { id: sessionId } }))).body);
     for (const name of ["Bình", "Chi", "Dung", "An dak-nong"]) expect(list).toContain(name);
     expect(list).not.toContain("An gia-lai");
   });
@@ -205,23 +190,19 @@ describe("a seat handed over during an open session", () => {
       place: "Đà Lạt",
     };
     const minutes = buildMinutes({ ...facts, publicUrl: "https://suyton.example" });
-    expect(minutes.members.map(({ name, instead, presence }) => [name, instead, presence])).toEqual(
-      [
-        ["Bình", "thay An kon-tum, từ ngày 10/10/2022", "link"],
-        ["An dak-nong", undefined, "link"],
-        ["Dung", "thay An dak-lak, từ ngày 10/10/2022", "link"],
-        ["An gia-lai", undefined, "link"],
-        ["An lam-dong", undefined, "link"],
-      ],
-    );
+    expect(minutes.members.map(({ name, instead, presence }) => [name, instead, presence])).toEqual([
+      ["Bình", "thay An kon-tum, từ ngày 10/10/2022", "link"],
+      ["An dak-nong", undefined, "link"],
+      ["Dung", "thay An dak-lak, từ ngày 10/10/2022", "link"],
+      ["An gia-lai", undefined, "link"],
+      ["An lam-dong", undefined, "link"],
+    ]);
     expect(minutes.opening.filter((line) => line.startsWith("Chuyển vai trò"))).toEqual([
       expect.stringContaining("Bình là thành viên thay An kon-tum và bỏ phiếu"),
       expect.stringContaining("vẫn ghi theo An gia-lai"),
       expect.stringContaining("Dung là thành viên thay An dak-lak và bỏ phiếu"),
     ]);
-    const readers = deps.mails
-      .filter(({ kind }) => kind === "result-told")
-      .map(({ to }) => to.name);
+    const readers = deps.mails.filter(({ kind }) => kind === "result-told").map(({ to }) => to.name);
     expect(readers).toEqual(expect.arrayContaining(["Bình", "Chi", "An gia-lai", "Dung"]));
   });
 
@@ -241,38 +222,30 @@ describe("a seat whose successor is not eligible to vote", () => {
 
   it.each([
     ["is a member already", "an@gia-lai.example", "dak-lak", "đã là thành viên của phiên này"],
-    [
-      "is recused from every nominee",
-      "ca@hai.example",
-      "dak-nong",
-      "đến mọi đối tượng của vòng này",
-    ],
-  ])(
-    "does not transfer the vote, and explains why, when the successor %s",
-    async (_when, email, province, why) => {
-      const seats = ["lm-kon-tum", "lm-gia-lai"];
-      await deps.importRegistryFile({
-        organisations: [],
-        clusters: [],
-        campaigns: [],
-        seasons: [],
-        pastAwards: [],
-        people: [{ id: "ca-hai", name: "Cả", email: "ca@hai.example" }],
-        roles: seats.map((organisationId) => ({
-          role: "reviewer",
-          organisationId,
-          personId: "ca-hai",
-          from: "2020-01-01",
-        })),
-      });
-      const token = deps.ballotToken(`an-${province}`);
-      await handOverDirectly(province, email);
-      expect(mailsTo(email).at(-1)?.text.replaceAll(/\s+/gu, " ")).toContain(why);
-      expect((await deps.ballotRoute(aBallotRequest(token))).status).toBe(410);
-      expect(await deps.ballotBoxes.find(sessionId, 1)).toMatchObject({ members: 5, cast: 0 });
-      expect((await deps.seating.listAll(sessionId, 1)).successions).toEqual([]);
-    },
-  );
+    ["is recused from every nominee", "ca@hai.example", "dak-nong", "đến mọi đối tượng của vòng này"],
+  ])("does not transfer the vote, and explains why, when the successor %s", async (_when, email, province, why) => {
+    const seats = ["lm-kon-tum", "lm-gia-lai"];
+    await deps.importRegistryFile({
+      organisations: [],
+      clusters: [],
+      campaigns: [],
+      seasons: [],
+      pastAwards: [],
+      people: [{ id: "ca-hai", name: "Cả", email: "ca@hai.example" }],
+      roles: seats.map((organisationId) => ({
+        role: "reviewer",
+        organisationId,
+        personId: "ca-hai",
+        from: "2020-01-01",
+      })),
+    });
+    const token = deps.ballotToken(`an-${province}`);
+    await handOverDirectly(province, email);
+    expect(mailsTo(email).at(-1)?.text.replaceAll(/\s+/gu, " ")).toContain(why);
+    expect((await deps.ballotRoute(aBallotRequest(token))).status).toBe(410);
+    expect(await deps.ballotBoxes.find(sessionId, 1)).toMatchObject({ members: 5, cast: 0 });
+    expect((await deps.seating.listAll(sessionId, 1)).successions).toEqual([]);
+  });
 
   it("does not transfer the vote when a nominee would have too few voters", async () => {
     for (const [province, email, why] of [
@@ -295,11 +268,7 @@ describe("a seat whose successor is not eligible to vote", () => {
           },
         ],
       });
-      await handOverDirectly(
-        province,
-        email,
-        province === "dak-lak" ? "an-gia-lai" : "an-lam-dong",
-      );
+      await handOverDirectly(province, email, province === "dak-lak" ? "an-gia-lai" : "an-lam-dong");
       const text = mailsTo(email).at(-1)?.text.replaceAll(/\s+/gu, " ");
       expect(text).toContain(why ?? "/ballot/");
     }

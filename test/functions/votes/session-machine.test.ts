@@ -25,9 +25,7 @@ describe("the session workflow with its real steps", () => {
     expect(run.ending()).toEqual({ status: "SUCCEEDED", output: { decisionIds: [] } });
     const { state, results } = await deps.loadSession(1);
     expect(state).toBe("announced");
-    expect(results[0]?.candidates).toMatchObject([
-      { agree: 3, absent: 1, basis: 4, needed: 3, why: "passed" },
-    ]);
+    expect(results[0]?.candidates).toMatchObject([{ agree: 3, absent: 1, basis: 4, needed: 3, why: "passed" }]);
   });
 
   it("proceeds as soon as all members have voted, including in a second round", async () => {
@@ -36,8 +34,7 @@ describe("the session workflow with its real steps", () => {
     for (const [index, province] of provinces.entries()) await deps.nominate(index + 1, province);
     await deps.open(1);
     run = await startSessionWorkflow(deps, 1);
-    const othersOf = (own: number) =>
-      agreeTo(...[1, 2, 3, 4, 5].filter((nominee) => nominee !== own));
+    const othersOf = (own: number) => agreeTo(...[1, 2, 3, 4, 5].filter((nominee) => nominee !== own));
     for (const [index, province] of provinces.entries()) {
       await deps.cast(`an-${province}`, othersOf(index + 1));
     }
@@ -46,10 +43,7 @@ describe("the session workflow with its real steps", () => {
     // In the second round every member disagrees with the fifth nominee, who therefore fails.
     const rejectingFifth = (own: number) =>
       Object.fromEntries(
-        Object.entries(othersOf(own)).map(([name, choice]) => [
-          name,
-          name.endsWith(id(5)) ? "disagree" : choice,
-        ]),
+        Object.entries(othersOf(own)).map(([name, choice]) => [name, name.endsWith(id(5)) ? "disagree" : choice]),
       );
     for (const [index, province] of provinces.entries()) {
       const cast = await deps.cast(`an-${province}`, rejectingFifth(index + 1));

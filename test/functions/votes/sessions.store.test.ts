@@ -88,17 +88,11 @@ describe("sessions in the work table", () => {
 
   it("are listed by season, and as unfinished while their workflow runs", async () => {
     const season = { seasonId: "nam-2021" };
-    const early = aSession(
-      {},
-      { ...season, id: anId("s", 3), opensAt: "2021-01-01T01:00:00.000Z" },
-    );
+    const early = aSession({}, { ...season, id: anId("s", 3), opensAt: "2021-01-01T01:00:00.000Z" });
     const late = aSession({}, { ...season, id: anId("s", 4), state: "announced", done: true });
     await sessions.save(early);
     await sessions.save(late);
-    expect((await sessions.listBySeason("nam-2021")).map(({ id }) => id)).toEqual([
-      late.id,
-      early.id,
-    ]);
+    expect((await sessions.listBySeason("nam-2021")).map(({ id }) => id)).toEqual([late.id, early.id]);
     const unfinished = (await sessions.listUnfinished()).map(({ id }) => id);
     expect(unfinished).toContain(early.id);
     expect(unfinished).not.toContain(late.id);

@@ -24,10 +24,7 @@ describe("a member counts as unreached", () => {
   it.each([
     ["when their invitation bounced", { state: "bounced" }],
     ["when their invitation is still pending", { state: "pending" }],
-    [
-      "when their invitation was delayed until the last day",
-      { sentAt: "2022-10-16T08:00:00.000Z" },
-    ],
+    ["when their invitation was delayed until the last day", { sentAt: "2022-10-16T08:00:00.000Z" }],
     [
       "when they were invited only by a workflow restart after closing",
       { at: "2022-10-17T08:00:00.000Z", sentAt: "2022-10-17T08:00:00.000Z" },
@@ -44,10 +41,7 @@ describe("a member counts as unreached", () => {
 describe("a member counts as reached", () => {
   it.each([
     ["when they were invited at once", { sentAt: opened }],
-    [
-      "when their invitation was delayed three days but left enough time",
-      { sentAt: "2022-10-13T01:00:00.000Z" },
-    ],
+    ["when their invitation was delayed three days but left enough time", { sentAt: "2022-10-13T01:00:00.000Z" }],
     [
       "when they took over the seat on the last day",
       { kind: "seat-passed", at: "2022-10-16T08:00:00.000Z", sentAt: "2022-10-16T08:00:00.000Z" },

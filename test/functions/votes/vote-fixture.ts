@@ -1,6 +1,6 @@
 import { draftDecisions } from "../../../functions/decisions/draft/draft-decisions.ts";
-import { announceResult } from "../../../functions/votes/results/announce-result.ts";
 import { castBallot } from "../../../functions/votes/ballot/cast-ballot.ts";
+import { announceResult } from "../../../functions/votes/results/announce-result.ts";
 import { tallySession } from "../../../functions/votes/results/tally-session.ts";
 import { inviteVoters } from "../../../functions/votes/session/open/invite-voters.ts";
 import type { SessionForm } from "../../../functions/votes/session/open/session-form.rules.ts";
@@ -48,11 +48,7 @@ export const voteFixture = async (season: Partial<Season> = {}, through?: Databa
       ballotRoute(aBallotRequest(ballotToken(personId), { step: "cast", ...answers })),
     loadSession: async (number: number) => (await deps.sessions.find(anId("s", number)))!,
     /** Opens a session with all nominations that await the cluster or the council. */
-    open: async (
-      number: number,
-      form: Partial<SessionForm> = {},
-      body: "cluster" | "council" = "cluster",
-    ) => {
+    open: async (number: number, form: Partial<SessionForm> = {}, body: "cluster" | "council" = "cluster") => {
       const season = (await deps.registry.findSeason("nam-2022"))!;
       const sessionBody: SessionBody = body === "council" ? { kind: "council" } : await cluster();
       const waiting = await loadWaitingListWithHistory(deps, season, sessionBody);

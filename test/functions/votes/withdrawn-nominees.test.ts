@@ -1,12 +1,13 @@
 // @module-tag full
+
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { recountSession } from "../../../functions/audit/verify/verify-nominations.ts";
 import { withdrawDossier } from "../../../functions/desk/actions/withdraw-nomination.ts";
 import { recordWithdrawals } from "../../../functions/votes/results/record-withdrawals.ts";
 import { finalResults } from "../../../functions/votes/results/results.rules.ts";
-import { recountSession } from "../../../functions/audit/verify/verify-nominations.ts";
 import { decideTie } from "../../../functions/votes/tie/decide-tie.ts";
-import { anId } from "../../support/a-session.ts";
 import { aBallotRequest } from "../../support/a-request.ts";
+import { anId } from "../../support/a-session.ts";
 import { createOpinionFixture } from "./opinion/opinion-fixture.ts";
 import { agreeTo, voteFixture } from "./vote-fixture.ts";
 
@@ -41,13 +42,10 @@ const withdraw = (number: number) =>
   });
 const disagreeTo = (...numbers: number[]) =>
   Object.fromEntries(numbers.map((number) => [`choice-${id(number)}`, "disagree"]));
-const outcomes = async () =>
-  finalResults(await deps.loadSession(1)).map(({ outcome, why }) => `${outcome} ${why}`);
+const outcomes = async () => finalResults(await deps.loadSession(1)).map(({ outcome, why }) => `${outcome} ${why}`);
 /** Leaves out the check of the checkpoints, which this fixture does not write. */
 const recount = async () =>
-  (await recountSession(deps, sessionId, [])).checks
-    .slice(0, -1)
-    .flatMap(({ differences }) => differences);
+  (await recountSession(deps, sessionId, [])).checks.slice(0, -1).flatMap(({ differences }) => differences);
 const notices = () => deps.mails.filter(({ kind }) => kind === "ballot-changed");
 
 describe("a nominee that withdraws during a vote", () => {
@@ -65,17 +63,13 @@ describe("a nominee that withdraws during a vote", () => {
     }
     await deps.steps.tally({ sessionId, round: 1 });
 
-    expect(await outcomes()).toEqual([
-      "not-chosen withdrawn",
-      ...Array<string>(3).fill("chosen passed"),
-    ]);
+    expect(await outcomes()).toEqual(["not-chosen withdrawn", ...Array<string>(3).fill("chosen passed")]);
     expect((await deps.loadSession(1)).results[0]?.candidates[0]?.agree).toBe(0);
   });
 
   it("leaves cast ballots valid and secret, and every member gets the same notice once", async () => {
     await openWith([1, 2]);
-    for (const voter of voters.slice(0, 3))
-      await deps.cast(voter, { ...disagreeTo(1), ...agreeTo(2) });
+    for (const voter of voters.slice(0, 3)) await deps.cast(voter, { ...disagreeTo(1), ...agreeTo(2) });
     await withdraw(1);
     await recordWithdrawals(deps, await deps.loadSession(1));
 
@@ -129,10 +123,7 @@ describe("a nominee that withdraws during a vote", () => {
     await withdraw(1);
     for (const voter of voters) expect((await deps.cast(voter, agreeTo(3, 4))).status).toBe(303);
     await deps.steps.tally({ sessionId, round: 2 });
-    expect(await outcomes()).toEqual([
-      "not-chosen withdrawn",
-      ...Array<string>(3).fill("chosen passed"),
-    ]);
+    expect(await outcomes()).toEqual(["not-chosen withdrawn", ...Array<string>(3).fill("chosen passed")]);
     expect(await recount()).toEqual([]);
   });
 
@@ -145,9 +136,7 @@ describe("a nominee that withdraws during a vote", () => {
     // Four voters with one choice each cannot tie above the threshold, so the result is stored.
     const counted = await deps.loadSession(1);
     const [first] = counted.results;
-    const candidates = first!.candidates
-      .slice(2)
-      .map((item) => ({ ...item, outcome: "not-chosen" as const }));
+    const candidates = first!.candidates.slice(2).map((item) => ({ ...item, outcome: "not-chosen" as const }));
     const results = [first!, { ...first!, round: 2, candidates }];
     await deps.sessions.save({ ...counted, results, state: "tied" });
     await deps.steps.askChair({ sessionId, taskToken: "chair" });

@@ -14,9 +14,8 @@ const reportOf = (workers: string, women: string): AchievementReportInput => ({
   figures: { workers: { now: workers, before: "" }, women: { now: women, before: "" } },
 });
 
-const inNominationOrder = <Item extends { readonly nominationId: string }>(
-  items: readonly Item[],
-) => items.toSorted((a, b) => a.nominationId.localeCompare(b.nominationId));
+const inNominationOrder = <Item extends { readonly nominationId: string }>(items: readonly Item[]) =>
+  items.toSorted((a, b) => a.nominationId.localeCompare(b.nominationId));
 
 /** Runs a vote in which five nominees tie for four flags and the second has 70% women. */
 const runTiedVote = async (now: string, date: string) => {
@@ -43,16 +42,14 @@ const secondRound = "second-round: tie-at-last-place";
 it("awards a tied place to a collective that reports mostly women, and sends the rest to a second round", async () => {
   const { next, outcomes } = await runTiedVote("2025-07-01T01:00:00.000Z", "2025-07-07");
   expect(next).toMatchObject({ outcome: "second-round", round: 2 });
-  expect(outcomes).toEqual([
-    secondRound,
-    "chosen: women-first",
-    secondRound,
-    secondRound,
-    secondRound,
+  expect(outcomes).toEqual([secondRound, "chosen: women-first", secondRound, secondRound, secondRound]);
+  expect(inNominationOrder((await deps.loadSession(1)).candidates).map(({ workers }) => workers)).toEqual([
+    undefined,
+    { all: 30, women: 21 },
+    { all: 30, women: 20 },
+    undefined,
+    undefined,
   ]);
-  expect(
-    inNominationOrder((await deps.loadSession(1)).candidates).map(({ workers }) => workers),
-  ).toEqual([undefined, { all: 30, women: 21 }, { all: 30, women: 20 }, undefined, undefined]);
 });
 
 it("does not apply to a session opened the day before the law took effect", async () => {

@@ -3,9 +3,9 @@ import { showDecision } from "../../../functions/decisions/record/show-decision.
 import { showDesk } from "../../../functions/desk/board/show-desk.ts";
 import { sweepDeadlines } from "../../../functions/jobs/sweep-deadlines.ts";
 import { resolveReviewerLink } from "../../../functions/nominations/review/resolve-review-link.ts";
-import { showDossier } from "../../../functions/tracking/show-dossier.ts";
 import { endRole } from "../../../functions/registry/seats/end-role/end-role.ts";
 import { nameStandIn } from "../../../functions/registry/seats/stand-in/name-stand-in.ts";
+import { showDossier } from "../../../functions/tracking/show-dossier.ts";
 import { openTask } from "../../../functions/work/home/open-task.ts";
 import { aSignedInRequest } from "../../support/a-request.ts";
 import { anId } from "../../support/a-session.ts";
@@ -42,9 +42,7 @@ describe("an alliance's own earlier award", () => {
     await happen(wait(7), wait(4));
     expect(recipientsOf("Cần xác nhận thay")).toEqual(["admin"]);
     expect(await deps.rows("admin")).toContain(row);
-    expect(parsePage(await showDesk(deps, asDesk(""))).text).toContain(
-      `Việc khác đã quá hạn ${row}`,
-    );
+    expect(parsePage(await showDesk(deps, asDesk(""))).text).toContain(`Việc khác đã quá hạn ${row}`);
   });
 });
 
@@ -69,13 +67,9 @@ describe("an overdue signature", () => {
     expect(await offered()).toEqual([true, true]);
     await happen(wait(7));
     expect(await offered()).toEqual([false, false]);
-    const { href } = (await deps.home("admin")).links.find(
-      ({ text }) => text === "Cử người ký thay",
-    )!;
+    const { href } = (await deps.home("admin")).links.find(({ text }) => text === "Cử người ký thay")!;
     const query = new URL(href, "https://suyton.example").searchParams;
-    const form = parsePage(
-      await nameStandIn(deps, aSignedInRequest(signedInAs("admin"), { query })),
-    );
+    const form = parsePage(await nameStandIn(deps, aSignedInRequest(signedInAs("admin"), { query })));
     expect(form.html).toMatch(/value="chairman@lien-minh-htx-viet-nam"[^>]* (checked|selected)/u);
   });
 });
@@ -108,10 +102,7 @@ describe("when its owner is gone", () => {
       { act: "leave", personId: "hoa" },
       wait(1),
     );
-    expect(await deps.rows("desk")).toEqual([
-      "Gỡ vướng mắc: HTX Số 2.",
-      "Xác nhận hợp tác xã mới: HTX Số 1.",
-    ]);
+    expect(await deps.rows("desk")).toEqual(["Gỡ vướng mắc: HTX Số 2.", "Xác nhận hợp tác xã mới: HTX Số 1."]);
   });
 
   it("a proposal to replace someone who has left is no longer a task", async () => {
@@ -124,9 +115,7 @@ describe("when its owner is gone", () => {
   it("warns of the waiting work before the last reviewer's role is ended", async () => {
     await happen({ act: "arrive", stage: "province-review" });
     const params = { organisation: "lm-kon-tum", role: "reviewer" };
-    const { text } = parsePage(
-      await endRole(deps, aSignedInRequest(signedInAs("admin"), { params })),
-    );
+    const { text } = parsePage(await endRole(deps, aSignedInRequest(signedInAs("admin"), { params })));
     expect(text).toContain("1 hồ sơ đang chờ vai trò này: HTX Số 1.");
   });
 });
@@ -135,9 +124,7 @@ it("a signed-in reviewer's button opens the first review without an email", asyn
   await happen({ act: "arrive", stage: "province-review" });
   const press = async (personId: string) => {
     const form = new URLSearchParams({ task: "review" });
-    return (
-      (await openTask(deps, { viewer: signedInAs(personId), form })).headers?.["location"] ?? ""
-    );
+    return (await openTask(deps, { viewer: signedInAs(personId), form })).headers?.["location"] ?? "";
   };
   const [, page, token = "", nominationId] = (await press("lan")).split("/");
   expect([page, nominationId, deps.mails]).toEqual(["review", anId("n", 1), []]);

@@ -108,9 +108,7 @@ export async function play(deps: Fixture, event: SeasonEvent, number: number): P
       return;
     case "merge": {
       if (await deps.registry.findOrganisation("lm-moi")) return;
-      const merged = sampleRegistry.organisations.filter(
-        ({ id }) => id === "lm-kon-tum" || id === "lm-gia-lai",
-      );
+      const merged = sampleRegistry.organisations.filter(({ id }) => id === "lm-kon-tum" || id === "lm-gia-lai");
       const successor = {
         id: "lm-moi",
         kind: "provincial-alliance",

@@ -23,8 +23,7 @@ afterEach(() => deps.close());
 const task = "Cử thêm người để xác nhận";
 const entryId = anId("e", 1);
 const newcomer = { name: "A Mới", email: "moi@kontum.example" };
-const openHome = async (who: string) =>
-  parsePage(await showHome(deps, aSignedInRequest(await forms.viewer(who)))).html;
+const openHome = async (who: string) => parsePage(await showHome(deps, aSignedInRequest(await forms.viewer(who)))).html;
 
 async function enterAwardAndSweep() {
   const entered = { by: (await forms.viewer("lan")).person, at: deps.clock.now() };
@@ -48,9 +47,9 @@ async function enterAwardAndSweep() {
 
 it("warns before a new address leaves a reviewer without a second person", async () => {
   const warns = async (person: string) =>
-    parsePage(
-      await correctPerson(deps, aSignedInRequest(signedInAs("admin"), { params: { person } })),
-    ).text.includes("không còn người thứ hai");
+    parsePage(await correctPerson(deps, aSignedInRequest(signedInAs("admin"), { params: { person } }))).text.includes(
+      "không còn người thứ hai",
+    );
   expect([await warns("lan"), await warns("hoa")]).toEqual([true, false]);
   await forms.appoint("admin", "reviewer", newcomer, "lm-kon-tum");
   expect(await warns("lan")).toBe(false);
@@ -61,15 +60,11 @@ it("asks the administrator to appoint someone, who then gets the confirmation", 
   await enterAwardAndSweep();
   expect(await openHome("admin")).toContain(`${task}: Y Thúy`);
   expect(await openHome("admin")).toContain("/lm-kon-tum/people?role=reviewer");
-  expect(deps.mails.filter(({ text }) => text.includes(task)).map(({ to }) => to.personId)).toEqual(
-    ["admin"],
-  );
+  expect(deps.mails.filter(({ text }) => text.includes(task)).map(({ to }) => to.personId)).toEqual(["admin"]);
 
   await forms.appoint("admin", "reviewer", newcomer, "lm-kon-tum");
   expect(await openHome("admin")).not.toContain(task);
-  expect(await openHome((await deps.registry.findPersonByEmail(newcomer.email))!.id)).toContain(
-    entryId,
-  );
+  expect(await openHome((await deps.registry.findPersonByEmail(newcomer.email))!.id)).toContain(entryId);
 });
 
 it("asks for no appointment while the administrator may confirm", async () => {

@@ -1,32 +1,22 @@
 // @module-tag full
+
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { type Host, startHost } from "../../../infra/local/host/host.ts";
-import {
-  closeBrowsers,
-  createBrowser,
-  signedInBrowser,
-} from "../../../infra/scenarios/demo/browser.ts";
+import { closeBrowsers, createBrowser, signedInBrowser } from "../../../infra/scenarios/demo/browser.ts";
 import { demoUsers } from "../../../infra/scenarios/demo/demo-users.ts";
 import { fetchEmailsTo } from "../../../infra/scenarios/demo/mailbox.ts";
 import { signByMail } from "../../../infra/scenarios/demo/steps/sign.ts";
 import { readRows, runCommand, unpackOldFolder } from "../../local/migrations/old-folder.ts";
-import {
-  aCertificate,
-  anRsaKey,
-  certificatesToPem,
-  privateKeyToPem,
-} from "../../support/a-certificate.ts";
+import { aCertificate, anRsaKey, certificatesToPem, privateKeyToPem } from "../../support/a-certificate.ts";
 import { aSealPicture } from "../../support/a-picture.ts";
 import { draftCorrection } from "./draft-correction.ts";
 
 /** Opens data of 31 October 2022, whose decision 01 is a sample. */
 async function openSystem() {
   const folder = await unpackOldFolder("format-1-played");
-  const first = readRows(folder.data).find(
-    (row) => row.PK.startsWith("DECISION#") && row["number"] === 1,
-  )!;
+  const first = readRows(folder.data).find((row) => row.PK.startsWith("DECISION#") && row["number"] === 1)!;
   let host: Host | undefined;
   onTestFinished(async () => {
     await host?.close();
@@ -72,8 +62,7 @@ it("decisions outlast a new key and root, and an expired certificate holds only 
     (await fetchEmailsTo(host.url, demoUsers.administrator))
       .map(({ subject }) => subject)
       .filter((subject) => subject.includes("Chứng thư"));
-  const home = async () =>
-    (await (await signedInBrowser(host.url, demoUsers.administrator)).open("/")).text;
+  const home = async () => (await (await signedInBrowser(host.url, demoUsers.administrator)).open("/")).text;
 
   const second = Number(/số (\d+)/u.exec((await correct("HTX Tên Thứ Hai")).title)?.[1]);
   await host.invoke("WatchOperation", { outages: [] });

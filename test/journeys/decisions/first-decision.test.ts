@@ -1,25 +1,15 @@
 // @module-tag full
+
 import { join } from "node:path";
 import { parse } from "node-html-parser";
 import { expect, it, onTestFinished } from "vitest";
 import { restoreBackup } from "../../../infra/local/host/backup/restore-backup.ts";
 import { writeSendingState } from "../../../infra/local/host/backup/sending-state.ts";
 import { type Host, startHost } from "../../../infra/local/host/host.ts";
-import {
-  closeBrowsers,
-  createBrowser,
-  signedInBrowser,
-} from "../../../infra/scenarios/demo/browser.ts";
+import { closeBrowsers, createBrowser, signedInBrowser } from "../../../infra/scenarios/demo/browser.ts";
 import { readSampleDossier } from "../../../infra/scenarios/demo/sample-documents.ts";
-import {
-  appointAdministrator,
-  loadBaseRegistry,
-} from "../../../infra/scenarios/demo/start-demo.ts";
-import {
-  completeDossier,
-  draftNomination,
-  submitNomination,
-} from "../../../infra/scenarios/demo/steps/nominate.ts";
+import { appointAdministrator, loadBaseRegistry } from "../../../infra/scenarios/demo/start-demo.ts";
+import { completeDossier, draftNomination, submitNomination } from "../../../infra/scenarios/demo/steps/nominate.ts";
 import { reviewByMail } from "../../../infra/scenarios/demo/steps/reviews.ts";
 import { draftDecision, signByMail } from "../../../infra/scenarios/demo/steps/sign.ts";
 import { castByMail, openSession } from "../../../infra/scenarios/demo/steps/vote.ts";
@@ -100,12 +90,7 @@ async function carryFlagToChairman(host: Host) {
   const { url } = host;
   const season = "thi-dua-thuong-xuyen-nam-2026";
   await nominate(host, season, "FLAG_VCA");
-  const vote = async (
-    body: "cluster" | "council",
-    opener: string,
-    members: string[],
-    date: string,
-  ) => {
+  const vote = async (body: "cluster" | "council", opener: string, members: string[], date: string) => {
     const title = `Phiên bình xét ${date}`;
     await openSession(url, {
       opener,

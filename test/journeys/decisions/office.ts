@@ -1,10 +1,5 @@
 import type { Host } from "../../../infra/local/host/host.ts";
-import {
-  type Form,
-  hasPendingUploads,
-  pollUntil,
-  signedInBrowser,
-} from "../../../infra/scenarios/demo/browser.ts";
+import { type Form, hasPendingUploads, pollUntil, signedInBrowser } from "../../../infra/scenarios/demo/browser.ts";
 import { demoUsers } from "../../../infra/scenarios/demo/demo-users.ts";
 import { fetchEmailsTo } from "../../../infra/scenarios/demo/mailbox.ts";
 import { reviewByMail } from "../../../infra/scenarios/demo/steps/reviews.ts";
@@ -18,19 +13,14 @@ type Fields = Readonly<Record<string, string>>;
 
 export const externalEnv = { SEAL_MODE: "external" };
 export const todayOn = ({ clock }: Host) => toLocalDate(new Date(clock.now()).toISOString());
-export const hasNumberField = ({ method, fields }: Form) =>
-  method === "POST" && fields.has("number");
+export const hasNumberField = ({ method, fields }: Form) => method === "POST" && fields.has("number");
 
 /** The office's steps for the decision at `path`. */
 export function officeFor(host: Host, path: string, deskAddress: string = demoUsers.desk) {
   const desk = () => signedInBrowser(host.url, deskAddress);
   const post = async (address: string, page: string, fields: Fields) => {
     const browser = await signedInBrowser(host.url, address);
-    const answer = await browser.send(
-      await browser.open(`${path}/${page}`),
-      hasNumberField,
-      fields,
-    );
+    const answer = await browser.send(await browser.open(`${path}/${page}`), hasNumberField, fields);
     await host.settled();
     return answer;
   };
@@ -52,8 +42,7 @@ export function officeFor(host: Host, path: string, deskAddress: string = demoUs
       });
     },
     send: (entry: Fields) => post(deskAddress, "issue", { ...entry, action: "send" }),
-    confirm: (address: string, fields: Fields) =>
-      post(address, "confirm", { answer: "approve", ...fields }),
+    confirm: (address: string, fields: Fields) => post(address, "confirm", { answer: "approve", ...fields }),
   };
 }
 

@@ -1,10 +1,7 @@
 // @module-tag full
+
 import { afterAll, beforeAll, expect, it } from "vitest";
-import {
-  type BrowserPage,
-  createBrowser,
-  signedInBrowser,
-} from "../../../infra/scenarios/demo/browser.ts";
+import { type BrowserPage, createBrowser, signedInBrowser } from "../../../infra/scenarios/demo/browser.ts";
 import { demoUsers } from "../../../infra/scenarios/demo/demo-users.ts";
 import { fetchEmailsTo } from "../../../infra/scenarios/demo/mailbox.ts";
 import { createSampleScan } from "../../../infra/scenarios/demo/steps/submission.ts";
@@ -12,14 +9,7 @@ import { accepted, submit } from "../../rehearsal/cases.ts";
 import { signAsProvince } from "../../support/a-submission.ts";
 import { indexLagEnv, type SeasonHost, startSeasonHost } from "../season-host.ts";
 import { draftCorrection } from "./draft-correction.ts";
-import {
-  approve,
-  approveNominee,
-  externalEnv,
-  hasNumberField,
-  officeFor,
-  todayOn,
-} from "./office.ts";
+import { approve, approveNominee, externalEnv, hasNumberField, officeFor, todayOn } from "./office.ts";
 
 const { administrator, chairman, desk } = demoUsers;
 const colleague = "tccb2@lmhtxvn.example";
@@ -39,8 +29,7 @@ beforeAll(async () => {
 }, 300_000);
 afterAll(() => host[Symbol.asyncDispose]());
 
-const open = async (address: string, path: string) =>
-  (await signedInBrowser(host.url, address)).open(path);
+const open = async (address: string, path: string) => (await signedInBrowser(host.url, address)).open(path);
 
 function expectRefusal(page: BrowserPage, sentence: string, number = entry.number) {
   expect.soft(page.text).toContain(sentence);
@@ -91,9 +80,7 @@ it("asks an independent person, who reads the number and can send the copy back"
   expectRefusal(await office.confirm(administrator, { ...entry, sha256: "0" }), "vừa được thay");
   accepted(await office.confirm(administrator, { answer: "return", reason: "Thiếu con dấu" }));
   expect((await fetchEmailsTo(host.url, desk))[0]?.text).toContain("Thiếu con dấu");
-  expect((await open(desk, `/nominations/${office.nominationId}`)).text).toContain(
-    "chờ ký và đóng dấu",
-  );
+  expect((await open(desk, `/nominations/${office.nominationId}`)).text).toContain("chờ ký và đóng dấu");
   expect((await fetch(`${host.url}/verify/1244/2022`)).status).toBe(404);
 });
 

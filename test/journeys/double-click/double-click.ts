@@ -22,16 +22,14 @@ export function doubleClickEveryForm(url: string, log: DoubleClickLog): Disposab
   const spy = vi.spyOn(globalThis, "fetch").mockImplementation(async (input, init) => {
     // The host runs in this process, and its own requests accept no pages.
     const isOfBrowser = new Headers(init?.headers).get("accept") === "text/html";
-    const isForm =
-      isOfBrowser && init?.method === "POST" && typeof input === "string" && input.startsWith(url);
+    const isForm = isOfBrowser && init?.method === "POST" && typeof input === "string" && input.startsWith(url);
     const route = isForm ? routeOf("POST", new URL(input).pathname)?.routeKey : undefined;
     if (route === undefined) return send(input, init);
     const [one, two] = await Promise.all([send(input, init), send(input, init)]);
     const [better, worse] = one.status <= two.status ? [one, two] : [two, one];
     await worse.body?.cancel();
     if (better.status < 400) log.accepted.add(route);
-    const isMisleading =
-      better.status < 400 && worse.status >= 400 && worse.status !== 409 && route !== passkeyRoute;
+    const isMisleading = better.status < 400 && worse.status >= 400 && worse.status !== 409 && route !== passkeyRoute;
     if (worse.status >= 500 || isMisleading)
       log.faults.add(`${route} responded with ${better.status} and ${worse.status}`);
     return better;
@@ -41,20 +39,16 @@ export function doubleClickEveryForm(url: string, log: DoubleClickLog): Disposab
 
 const instantPattern = /\d{4}-\d\d-\d\dT[\d:.]+Z/gu;
 /** Keys, and attributes that differ between two copies of one record. */
-const identityAttribute =
-  /^(?:\w*[PS]K|id|number|hash|previous|left|chainHead|stamp|ttl|version)$/u;
+const identityAttribute = /^(?:\w*[PS]K|id|number|hash|previous|left|chainHead|stamp|ttl|version)$/u;
 const maxGapMs = 1_000;
 
 /** Sign-in sessions, codes and links are new for each request. */
-const isCredential = ({ PK, SK }: TableItem) =>
-  /^(?:COOKIE|LINK|MAIL)/u.test(PK) || SK.startsWith("LINK");
+const isCredential = ({ PK, SK }: TableItem) => /^(?:COOKIE|LINK|MAIL)/u.test(PK) || SK.startsWith("LINK");
 
 type Trace = { readonly label: string; readonly content: string; readonly atMs: number };
 
 /** Lists the records and emails that were made twice, with the same content at the same moment. */
-export async function findDuplicates(
-  host: Pick<SeasonHost, "items" | "settled" | "url">,
-): Promise<string[]> {
+export async function findDuplicates(host: Pick<SeasonHost, "items" | "settled" | "url">): Promise<string[]> {
   await host.settled();
   const rows = (await host.items("work")).filter((item) => !isCredential(item)).map(traceRow);
   const mails = (await fetchEmailsTo(host.url, "", { limit: 100_000 }))

@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
@@ -29,10 +30,7 @@ const accepted = new Set<string>();
 type Attempt = (name: string, play: () => Promise<unknown>) => Promise<unknown>;
 
 /** Plays on a new host with every form doubled, and returns what went wrong. */
-async function playDoubled(
-  play: (host: SeasonHost, attempt: Attempt) => Promise<void>,
-  env = {},
-): Promise<string[]> {
+async function playDoubled(play: (host: SeasonHost, attempt: Attempt) => Promise<void>, env = {}): Promise<string[]> {
   closeBrowsers();
   await using host = await startSeasonHost({ env: { ...indexLagEnv, ...env } });
   const log: DoubleClickLog = { accepted, faults: new Set() };
@@ -57,9 +55,7 @@ async function assertFindsCopies(host: SeasonHost): Promise<void> {
     { ...event, SK: "EVENT#999", number: 999 },
   ];
   const withCopies = { ...host, items: () => Promise.resolve([nomination, event, ...copies]) };
-  expect(
-    (await findDuplicates(withCopies)).filter((label) => label.startsWith("NOMINATION")),
-  ).toHaveLength(2);
+  expect((await findDuplicates(withCopies)).filter((label) => label.startsWith("NOMINATION"))).toHaveLength(2);
 }
 
 it("acts once on the forms of a season and of the registry", async () => {
@@ -68,8 +64,7 @@ it("acts once on the forms of a season and of the registry", async () => {
     cleanup.use(await registerWebhook(host.url));
     const season = await seedBrowserSeason(host);
     for (const [name, play] of Object.entries(cases)) await attempt(name, () => play(season));
-    for (const form of listOtherForms(season))
-      await attempt(String(form[1]), () => sendForms(host.url, form));
+    for (const form of listOtherForms(season)) await attempt(String(form[1]), () => sendForms(host.url, form));
     await attempt("commit a sheet", () => commitSheet(host.url));
     await attempt("remove a list's file", () => removeListFile(host.url));
     await attempt("recognise a file", () => recogniseFile(season));
@@ -81,8 +76,7 @@ it("acts once on the forms of a season and of the registry", async () => {
 it("acts once on ties, deputies, written opinions and paperwork", async () => {
   const faults = await playDoubled(async (host, attempt) => {
     await attempt("answer at a review's link", () => answerAtReviewLink(host));
-    for (const [name, play] of Object.entries(paperworkCases))
-      await attempt(name, () => play(host));
+    for (const [name, play] of Object.entries(paperworkCases)) await attempt(name, () => play(host));
     const registry = join(import.meta.dirname, "../votes/council-of-fifteen.json");
     await host.invoke("LoadRegistry", JSON.parse(readFileSync(registry, "utf8")));
     const tie = await playTie(host);

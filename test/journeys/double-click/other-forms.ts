@@ -1,17 +1,13 @@
 import { parse } from "node-html-parser";
-import {
-  type BrowserPage,
-  createBrowser,
-  signedInBrowser,
-} from "../../../infra/scenarios/demo/browser.ts";
+import { type BrowserPage, createBrowser, signedInBrowser } from "../../../infra/scenarios/demo/browser.ts";
 import { demoUsers } from "../../../infra/scenarios/demo/demo-users.ts";
 import { fetchEmailsTo, waitForEmailedLink } from "../../../infra/scenarios/demo/mailbox.ts";
-import { officerOf } from "../../browser/cooperatives.ts";
-import type { BrowserSeason } from "../../browser/seed-browser-season.ts";
-import { accepted, administrator, submit } from "../../rehearsal/cases.ts";
 import { readSampleDossier } from "../../../infra/scenarios/demo/sample-documents.ts";
 import { waitForReviewPath } from "../../../infra/scenarios/demo/steps/reviews.ts";
+import { officerOf } from "../../browser/cooperatives.ts";
+import type { BrowserSeason } from "../../browser/seed-browser-season.ts";
 import { draftNomineeList } from "../../browser/send-list.ts";
+import { accepted, administrator, submit } from "../../rehearsal/cases.ts";
 import { createSubmittedNomination } from "../create-nomination.ts";
 import type { SeasonHost } from "../season-host.ts";
 
@@ -35,13 +31,7 @@ const applicant = "mo@iamonong.example";
 const waitingDecisions = "/decisions?season=bang-khen-2022";
 
 /** The forms that neither the seeded season nor the rehearsal's cases send. In this order. */
-export function listOtherForms({
-  url,
-  links,
-  nominations,
-  sessions,
-  campaign,
-}: BrowserSeason): FormCase[] {
+export function listOtherForms({ url, links, nominations, sessions, campaign }: BrowserSeason): FormCase[] {
   const readCode = (email: string) => async () => ({
     code: /\d{4}-\d{4}/u.exec((await fetchEmailsTo(url, email))[0]?.text ?? "")?.[0] ?? "",
   });
@@ -60,11 +50,7 @@ export function listOtherForms({
       { what: "Hợp tác xã còn nợ lương.", name: "Lê Dân", email: objector },
       readCode(objector),
     ],
-    [
-      desk,
-      `/desk/nominations/${nominations.objected}/objections`,
-      { answer: reason, note: reason },
-    ],
+    [desk, `/desk/nominations/${nominations.objected}/objections`, { answer: reason, note: reason }],
     [desk, [`/nominations/${nominations.inStage}`, "/remind"], {}],
     [desk, `/desk/several?n=${nominations.returned}&act=remind`, { act: "remind" }],
     [desk, `/desk/nominations/${nominations.inStage}/reassign`, { reason }],
@@ -75,11 +61,7 @@ export function listOtherForms({
     [undefined, links.reviewList, { consent: "yes" }],
     [desk, [waitingDecisions, "/decisions/d-", "/remind"], {}],
     [demoUsers.chairman, "/sign", {}],
-    [
-      desk,
-      [waitingDecisions, "/decisions/d-", "/amend/merit", "/amend/merit"],
-      { merit: "Tạo việc làm" },
-    ],
+    [desk, [waitingDecisions, "/decisions/d-", "/amend/merit", "/amend/merit"], { merit: "Tạo việc làm" }],
     [desk, [waitingDecisions, "/decisions/d-", "/cancel", "/cancel"], { reason }],
     [
       undefined,
@@ -93,19 +75,11 @@ export function listOtherForms({
       },
       readCode(applicant),
     ],
-    [
-      reviewerIn["Gia Lai"],
-      ["/registry/organisations", "/registry/requests/", ""],
-      { answer: "confirmed" },
-    ],
+    [reviewerIn["Gia Lai"], ["/registry/organisations", "/registry/requests/", ""], { answer: "confirmed" }],
     [administrator, ["/registry/proposals", "/registry/regulations/h-", ""], { reason }],
     [undefined, ["/", "/language"], { language: "en" }],
     [demoUsers.reviewerIn["Gia Lai"], "/province/seasons", { name: "Đợt bấm hai lần" }],
-    [
-      demoUsers.reviewerIn["Gia Lai"],
-      "/province/seasons/lien-minh-htx-gia-lai-dot-bam-hai-lan",
-      { flags: "2" },
-    ],
+    [demoUsers.reviewerIn["Gia Lai"], "/province/seasons/lien-minh-htx-gia-lai-dot-bam-hai-lan", { flags: "2" }],
     [desk, "/registry/seasons/co-thi-dua-2022", { closes: "2022-12-20", reason }],
     [
       desk,
@@ -120,17 +94,9 @@ export function listOtherForms({
     [desk, "/registry/clusters/2024/tay-nguyen", { leader: "lien-minh-htx-kon-tum" }],
     [desk, "/registry/organisations/new", { name: "HTX Măng Bút", province: "Kon Tum" }],
     [desk, unit, { place: "xã Nam Yang, huyện Đắk Đoa", reason }],
-    [
-      administrator,
-      `${unit}/people`,
-      { role: "officer", name: "Siu Mới", email: "moi@namyang.example" },
-    ],
+    [administrator, `${unit}/people`, { role: "officer", name: "Siu Mới", email: "moi@namyang.example" }],
     [administrator, "/registry/people/p-htx-nam-yang", { name: "Nguyễn Thị Sửa", reason }],
-    [
-      administrator,
-      "/registry/roles/lien-minh-htx-viet-nam/desk/end",
-      { until: "2022-12-31", reason },
-    ],
+    [administrator, "/registry/roles/lien-minh-htx-viet-nam/desk/end", { until: "2022-12-31", reason }],
     [
       administrator,
       "/registry/mergers/new",
@@ -170,8 +136,7 @@ export async function sendForms(url: string, [as, path, ...steps]: FormCase): Pr
       await browser.send(
         page,
         ({ method, action }) =>
-          method === "POST" &&
-          [target, `${target}/code`].some((end) => new URL(action).pathname.endsWith(end)),
+          method === "POST" && [target, `${target}/code`].some((end) => new URL(action).pathname.endsWith(end)),
         fields,
       ),
     );
@@ -185,16 +150,12 @@ export async function commitSheet(url: string): Promise<void> {
   const rows = "Mã;Loại;Tên đơn vị;Tỉnh, thành phố\n;Hợp tác xã;HTX Đắk Ring;Kon Tum";
   const file = { fileName: "danh-sach.csv", mediaType: "text/csv", bytes: Buffer.from(rows) };
   const preview = accepted(await browser.upload(form, file));
-  accepted(
-    await browser.send(preview, ({ action }) => action.includes("/registry/sheet/"), { reason }),
-  );
+  accepted(await browser.send(preview, ({ action }) => action.includes("/registry/sheet/"), { reason }));
 }
 
 export async function removeListFile(url: string): Promise<void> {
   const officer = officerOf("htx-nam-yang");
-  const letter = readSampleDossier("htx-nam-yang", "FLAG_VCA").filter(
-    ({ slot }) => slot === "submission-letter",
-  );
+  const letter = readSampleDossier("htx-nam-yang", "FLAG_VCA").filter(({ slot }) => slot === "submission-letter");
   const rows = "Họ và tên;Chức vụ;Thành tích\nKsor Bỏ;Thủ kho;Giữ kho 20 năm";
   const path = `${await draftNomineeList(url, officer, letter, rows)}/files`;
   const { html } = await (await signedInBrowser(url, officer)).open(path);

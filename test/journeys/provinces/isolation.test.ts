@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type FunctionSpec, manifest } from "../../../functions/manifest.ts";
 import { createCsrfToken } from "../../../functions/platform/http/authentication.ts";
@@ -92,8 +93,7 @@ async function findRevealingRoutes(email: string | undefined, methods = ["GET", 
         // A Word file is compressed, so its text cannot be searched.
         const namesProvince = pattern.startsWith("/province/") && "alliance" in fields;
         const namesRecord = namesProvince || records.ids.some((id) => path.includes(id));
-        if (text.includes(secret) || (namesRecord && isServed))
-          revealing.add(`${method} ${pattern}`);
+        if (text.includes(secret) || (namesRecord && isServed)) revealing.add(`${method} ${pattern}`);
       }
     }
   }
@@ -104,9 +104,7 @@ async function findRevealingRoutes(email: string | undefined, methods = ["GET", 
 const loadProvincialItems = async () => {
   await host.settled();
   const marks = [secret, giaLai.seasonId, ...records.ids];
-  return (await host.items("work")).filter((item) =>
-    marks.some((mark) => JSON.stringify(item).includes(mark)),
-  );
+  return (await host.items("work")).filter((item) => marks.some((mark) => JSON.stringify(item).includes(mark)));
 };
 
 it("reaches the records as the province's own reviewer", async () => {

@@ -2,17 +2,12 @@ import { type BrowserPage, signedInBrowser } from "../../../infra/scenarios/demo
 import { demoUsers } from "../../../infra/scenarios/demo/demo-users.ts";
 import { readDemoNominees } from "../../../infra/scenarios/demo/nominees.ts";
 import { readSampleDossier } from "../../../infra/scenarios/demo/sample-documents.ts";
-import {
-  completeDossier,
-  draftNomination,
-  submitNomination,
-} from "../../../infra/scenarios/demo/steps/nominate.ts";
+import { completeDossier, draftNomination, submitNomination } from "../../../infra/scenarios/demo/steps/nominate.ts";
 import { reviewByMail } from "../../../infra/scenarios/demo/steps/reviews.ts";
 import { type AwardCode, getAward } from "../../../schemas/catalogue/awards.ts";
 import type { SeasonHost } from "../season-host.ts";
 
-export const officerOf = (unitId: string): string =>
-  readDemoNominees().find(({ id }) => id === unitId)!.contact.email;
+export const officerOf = (unitId: string): string => readDemoNominees().find(({ id }) => id === unitId)!.contact.email;
 
 /** The province whose own season the journeys play. */
 export const giaLai = {
@@ -60,9 +55,7 @@ export async function nominate(
     achievements: "Mở rộng vùng trồng tiêu hữu cơ.",
     merit: "Có sáng kiến tưới tiết kiệm",
     earlierAwards: "",
-    files: readSampleDossier("htx-nam-yang", "FLAG_VCA").filter(({ slot }) =>
-      getAward(award).required.includes(slot),
-    ),
+    files: readSampleDossier("htx-nam-yang", "FLAG_VCA").filter(({ slot }) => getAward(award).required.includes(slot)),
   };
   const id = await draftNomination(host.url, input);
   await completeDossier(host.url, id, input);

@@ -1,10 +1,7 @@
 // @module-tag full
+
 import { expect, it } from "vitest";
-import {
-  compareFigures,
-  formatComparisons,
-  published,
-} from "../../../infra/scenarios/season/provinces/figures.ts";
+import { compareFigures, formatComparisons, published } from "../../../infra/scenarios/season/provinces/figures.ts";
 import { lamDong } from "../../../infra/scenarios/season/provinces/lam-dong.ts";
 import { runProvinces } from "../../../infra/scenarios/season/provinces/run-provinces.ts";
 import { createTempFolder } from "../../local/host/test-host.ts";
@@ -27,7 +24,5 @@ it("replays Lâm Đồng's giấy khen, and fails for a figure that the product 
     { product: 25, assumed: true },
   ]);
   expect(result).toMatchObject({ exact: false, faults: ["One short, giấy khen: 39, not 40"] });
-  expect(formatComparisons(result).join("\n")).toMatch(
-    /40 +39 +tay-nguyen-2019 +DIFFERS\n.* 15 +15 +assumed\n/u,
-  );
+  expect(formatComparisons(result).join("\n")).toMatch(/40 +39 +tay-nguyen-2019 +DIFFERS\n.* 15 +15 +assumed\n/u);
 }, 180_000);

@@ -1,5 +1,5 @@
 // @module-tag full
-import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
+
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { signedInBrowser } from "../../../infra/scenarios/demo/browser.ts";
 import { demoUsers } from "../../../infra/scenarios/demo/demo-users.ts";
@@ -7,6 +7,7 @@ import { fetchEmailsTo } from "../../../infra/scenarios/demo/mailbox.ts";
 import { submitNomination } from "../../../infra/scenarios/demo/steps/nominate.ts";
 import { reviewByMail } from "../../../infra/scenarios/demo/steps/reviews.ts";
 import { castByMail, openSession } from "../../../infra/scenarios/demo/steps/vote.ts";
+import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import { renderPages } from "../../functions/adapters/pdf/render-pages.ts";
 import { type SeasonHost, startSeasonHost } from "../season-host.ts";
 import { giaLai, nominate, openAs, submitAs } from "./province-steps.ts";
@@ -52,8 +53,7 @@ it("takes a giấy khen with one line of merit, and asks for that line", async (
   const details = await browser.send(await browser.open(start), ({ fields }) => fields.has("id"), {
     who: "unit",
   });
-  const save = (merit: string) =>
-    browser.send(details, ({ fields }) => fields.has("merit"), { merit });
+  const save = (merit: string) => browser.send(details, ({ fields }) => fields.has("merit"), { merit });
   expect((await save("")).text).toContain("Chưa nộp được");
   const check = await save("Dẫn đầu về liên kết tiêu thụ");
   const sent = await browser.send(check, ({ action }) => action.endsWith("/submit"));
@@ -108,11 +108,7 @@ it("takes a national unit's State award through the council to the desk, without
   const start = `/nominations/new?season=${season}&award=LABOUR_ORDER_3`;
   expect((await openAs(host, officer, start)).status, "a cooperative").toBe(404);
   const name = "Đỗ Huân Chương";
-  const id = await nominate(
-    host,
-    { name, award: "LABOUR_ORDER_3", season, officer: email },
-    "submitted",
-  );
+  const id = await nominate(host, { name, award: "LABOUR_ORDER_3", season, officer: email }, "submitted");
   await reviewByMail(host.url, demoUsers.desk, name, { answer: "approve", score: "95" });
   const title = "Xét Huân chương";
   const plan = { season, title, candidates: [name], date: "2022-10-16", time: "17:00", note: "" };

@@ -44,16 +44,11 @@ export async function seedBlocs(host: SeasonHost, name: string) {
   });
   const officer = officerOf("htx-van-tai-dien-hong");
   const ranked = await nominate(host, { name: "Diên Hồng", award, officer }, "appraised");
-  const recorded = await submitAs(
-    host,
-    officer,
-    `${routes.newMeeting()}?season=${season}&cluster=${meeting}`,
-    {
-      date: "03/10/2022",
-      present: "4",
-      [`rank-${ranked}`]: "1",
-    },
-  );
+  const recorded = await submitAs(host, officer, `${routes.newMeeting()}?season=${season}&cluster=${meeting}`, {
+    date: "03/10/2022",
+    present: "4",
+    [`rank-${ranked}`]: "1",
+  });
   const meetingId = new URL(recorded.url).pathname.split("/").at(-1)!;
   return { blocIds: [voting, meeting], candidate, sessionId, meetingId };
 }

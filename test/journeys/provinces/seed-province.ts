@@ -2,17 +2,17 @@ import { signedInBrowser } from "../../../infra/scenarios/demo/browser.ts";
 import { demoUsers } from "../../../infra/scenarios/demo/demo-users.ts";
 import { reviewByMail } from "../../../infra/scenarios/demo/steps/reviews.ts";
 import { draftDecision } from "../../../infra/scenarios/demo/steps/sign.ts";
-import { openSession } from "../../../infra/scenarios/demo/steps/vote.ts";
-import { createSubmittedNomination } from "../create-nomination.ts";
-import type { SeasonHost } from "../season-host.ts";
-import { giaLai, nominate, submitAs } from "./province-steps.ts";
-import { seedBlocs } from "./seed-blocs.ts";
 import {
   drawSubmission,
   packBundle,
   recordAnswer,
   sendAsScan,
 } from "../../../infra/scenarios/demo/steps/submission.ts";
+import { openSession } from "../../../infra/scenarios/demo/steps/vote.ts";
+import { createSubmittedNomination } from "../create-nomination.ts";
+import type { SeasonHost } from "../season-host.ts";
+import { giaLai, nominate, submitAs } from "./province-steps.ts";
+import { seedBlocs } from "./seed-blocs.ts";
 
 /** Part of the name of every provincial record, and of nothing else. */
 export const secret = "Zơrâm";
@@ -123,9 +123,7 @@ async function proposeAndRecordAnswer(host: SeasonHost, nominationId: string): P
 
 async function uploadPeopleList({ url }: SeasonHost): Promise<string> {
   const browser = await signedInBrowser(url, giaLai.officer);
-  const page = await browser.open(
-    `/nominations/lists/new?season=${giaLai.seasonId}&award=MERIT_PROVINCE`,
-  );
+  const page = await browser.open(`/nominations/lists/new?season=${giaLai.seasonId}&award=MERIT_PROVINCE`);
   const sheet = `Họ và tên;Chức vụ, đơn vị công tác;Tóm tắt thành tích\nSiu ${secret} Bảng;Kế toán;Giữ sổ 20 năm`;
   const checked = await browser.upload(
     page.forms.find(({ multipart }) => multipart)!,

@@ -1,16 +1,10 @@
 // @module-tag full
+
 import { expect, it } from "vitest";
-import {
-  closeBrowsers,
-  signedInBrowser,
-  type SimulatedBrowser,
-} from "../../../infra/scenarios/demo/browser.ts";
-import { allianceUsers } from "../../../infra/scenarios/season/clusters.ts";
+import { startHost } from "../../../infra/local/host/host.ts";
+import { closeBrowsers, signedInBrowser, type SimulatedBrowser } from "../../../infra/scenarios/demo/browser.ts";
 import { fetchEmailsTo, findLinkPath } from "../../../infra/scenarios/demo/mailbox.ts";
-import {
-  appointAdministrator,
-  loadBaseRegistry,
-} from "../../../infra/scenarios/demo/start-demo.ts";
+import { appointAdministrator, loadBaseRegistry } from "../../../infra/scenarios/demo/start-demo.ts";
 import {
   commendByList,
   expectAccepted,
@@ -19,11 +13,8 @@ import {
   sendProposal,
 } from "../../../infra/scenarios/demo/steps/province.ts";
 import { castByMail, openSession } from "../../../infra/scenarios/demo/steps/vote.ts";
-import {
-  readBlocs,
-  readConfirmedAwards,
-  readUnits,
-} from "../../../infra/scenarios/season/provinces/read-pages.ts";
+import { allianceUsers } from "../../../infra/scenarios/season/clusters.ts";
+import { readBlocs, readConfirmedAwards, readUnits } from "../../../infra/scenarios/season/provinces/read-pages.ts";
 import {
   allianceIdOf,
   answerProposal,
@@ -34,7 +25,6 @@ import {
   sampleSigner as signer,
   sampleUnits,
 } from "../../../infra/scenarios/season/provinces/reviewer-steps.ts";
-import { startHost } from "../../../infra/local/host/host.ts";
 import { createTempFolder } from "../../local/host/test-host.ts";
 
 const province = "Bắc Giang";
@@ -98,9 +88,7 @@ it("finishes a province's year with one administrator, one new reviewer and no d
       reason: "Đổi hộp thư",
     });
     expect(proposed.text).toContain("Đã gửi đề nghị");
-    const request = (await fetchEmailsTo(url, adminEmail)).find(({ subject }) =>
-      subject.startsWith("Gấp"),
-    );
+    const request = (await fetchEmailsTo(url, adminEmail)).find(({ subject }) => subject.startsWith("Gấp"));
     await answerAs(admin, findLinkPath(request!, "seat")!, { answer: "agreed" });
     const sentBefore = (await fetchEmailsTo(url, moved.from)).length;
     for (const voter of [moved.to, ...units.slice(2, 5).map(({ officer }) => officer)])

@@ -1,12 +1,7 @@
 import { deriveBallotId } from "../../../functions/adapters/crypto/encrypt-ballot.ts";
+import { type Form, signedInBrowser, pollUntil, createBrowser } from "../../../infra/scenarios/demo/browser.ts";
 import { waitForEmailedLink } from "../../../infra/scenarios/demo/mailbox.ts";
 import { readSampleDossier } from "../../../infra/scenarios/demo/sample-documents.ts";
-import {
-  type Form,
-  signedInBrowser,
-  pollUntil,
-  createBrowser,
-} from "../../../infra/scenarios/demo/browser.ts";
 import { pickAnswers, toBallotFields, type KnownBallot, type ChoicePicker } from "./ballots.ts";
 
 type SessionRef = { readonly id: string; readonly title: string };
@@ -43,9 +38,7 @@ export const enterWrittenOpinion = async (
   const path = `/sessions/${id}/opinions/${member.id}`;
   const clerk = await signedInBrowser(home, desk);
   const upload = (await clerk.open(path)).forms.find(({ multipart }) => multipart);
-  const [paper] = readSampleDossier("htx-nam-yang", "MERIT_CHAIR").filter(
-    ({ slot }) => slot === "minutes",
-  );
+  const [paper] = readSampleDossier("htx-nam-yang", "MERIT_CHAIR").filter(({ slot }) => slot === "minutes");
   if (!upload || !paper) throw new Error("nowhere to send a scan, or no scan");
   upload.fields.set("x-amz-meta-name", encodeURIComponent("Ý kiến đã ký.pdf"));
   upload.fields.set("success_action_redirect", "");

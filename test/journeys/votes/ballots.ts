@@ -1,14 +1,11 @@
-import {
-  deriveBallotId,
-  deriveEntryCode,
-} from "../../../functions/adapters/crypto/encrypt-ballot.ts";
-import { fetchEmailsTo, waitForEmailedLink } from "../../../infra/scenarios/demo/mailbox.ts";
+import { deriveBallotId, deriveEntryCode } from "../../../functions/adapters/crypto/encrypt-ballot.ts";
 import {
   createBrowser,
   type Form,
   type BrowserPage,
   type SimulatedBrowser,
 } from "../../../infra/scenarios/demo/browser.ts";
+import { fetchEmailsTo, waitForEmailedLink } from "../../../infra/scenarios/demo/mailbox.ts";
 import type { VoteChoice } from "../../../schemas/votes/ballot-answer.ts";
 
 /** Picks a voter's choice for a nominee, given the nominee's name. */
@@ -42,8 +39,7 @@ export const toBallotFields = (answers: ReturnType<typeof pickAnswers>): Record<
 /** Fills in, reviews and casts the ballot on a page. Returns the choices by nomination id. */
 const castOnPage = async (who: SimulatedBrowser, page: BrowserPage, choose: ChoicePicker) => {
   const answers = pickAnswers(page, choose);
-  const isBallotForm = ({ action, method, multipart }: Form) =>
-    action === page.url && method === "POST" && !multipart;
+  const isBallotForm = ({ action, method, multipart }: Form) => action === page.url && method === "POST" && !multipart;
   const review = await who.send(page, isBallotForm, { step: "review", ...toBallotFields(answers) });
   if (review.status !== 200) throw new Error(`not reviewed: ${review.text}`);
   const done = await who.send(review, isBallotForm, { step: "cast" });
@@ -63,9 +59,7 @@ export const voteByMail = async (
   const voter = createBrowser(home);
   const link = await waitForEmailedLink(home, address, "ballot", title);
   const choices = await castOnPage(voter, await voter.open(link), choose);
-  const [receipt = ""] = (await findEmailedReceipts(home, address, title)).filter(
-    (one) => !before.includes(one),
-  );
+  const [receipt = ""] = (await findEmailedReceipts(home, address, title)).filter((one) => !before.includes(one));
   return { voter: address, receipt, id: deriveBallotId(id, round, receipt), choices };
 };
 

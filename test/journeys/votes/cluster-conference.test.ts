@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { expect, it } from "vitest";
 import { createBrowser, signedInBrowser } from "../../../infra/scenarios/demo/browser.ts";
 import { demoUsers } from "../../../infra/scenarios/demo/demo-users.ts";
@@ -11,9 +12,7 @@ import { type SeasonHost, startSeasonHost } from "../season-host.ts";
 
 const season = "co-thi-dua-2022";
 const nominees = readDemoNominees();
-const chosen = nominees
-  .filter(({ standing }) => standing === "put-forward")
-  .map(({ name }) => name);
+const chosen = nominees.filter(({ standing }) => standing === "put-forward").map(({ name }) => name);
 const scan = await createSampleScan("bien-ban-hoi-nghi");
 
 async function recordConference(host: SeasonHost) {
@@ -29,9 +28,7 @@ async function recordConference(host: SeasonHost) {
   });
   const draft = await leader.send(form, ({ fields }) => fields.has("date"), {
     date: "10/10/2022",
-    attendees: ["kon-tum", "gia-lai", "dak-lak", "dak-nong", "lam-dong"].map(
-      (name) => `lien-minh-htx-${name}`,
-    ),
+    attendees: ["kon-tum", "gia-lai", "dak-lak", "dak-nong", "lam-dong"].map((name) => `lien-minh-htx-${name}`),
     ...Object.fromEntries(results),
   });
   await leader.upload(
@@ -45,19 +42,15 @@ async function recordConference(host: SeasonHost) {
 async function confirmConference({ url }: SeasonHost) {
   const desk = await signedInBrowser(url, demoUsers.desk);
   const task = (await desk.open("/")).links.find(({ href }) => href.includes("/meetings/"))!;
-  const page = await desk.send(
-    await desk.open(task.href),
-    ({ fields }) => fields.get("act") === "confirm",
-    { checked: "yes" },
-  );
+  const page = await desk.send(await desk.open(task.href), ({ fields }) => fields.get("act") === "confirm", {
+    checked: "yes",
+  });
   expect(page.text).toContain("Đã xác nhận");
 }
 
 async function readMinutesFromBallot({ url }: SeasonHost) {
   const member = createBrowser(url);
-  const ballot = await member.open(
-    await waitForEmailedLink(url, demoUsers.council[1]!, "ballot", "Hội đồng"),
-  );
+  const ballot = await member.open(await waitForEmailedLink(url, demoUsers.council[1]!, "ballot", "Hội đồng"));
   const dossier = await member.open(ballot.links.find(({ href }) => /\/n-\w+$/u.test(href))!.href);
   for (const { text } of [ballot, dossier]) expect(text).toContain("Cụm bình xét tại hội nghị");
   const minutes = dossier.links.find(({ text }) => text.startsWith("Mở biên bản"))!;

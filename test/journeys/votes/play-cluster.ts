@@ -1,12 +1,12 @@
+import { createBrowser } from "../../../infra/scenarios/demo/browser.ts";
 import { demoUsers, demoReviewerFor } from "../../../infra/scenarios/demo/demo-users.ts";
 import { waitForEmailedLink } from "../../../infra/scenarios/demo/mailbox.ts";
 import { readDemoNominees } from "../../../infra/scenarios/demo/nominees.ts";
 import { createScenarioContext } from "../../../infra/scenarios/demo/scenario.ts";
 import { reviewByMail } from "../../../infra/scenarios/demo/steps/reviews.ts";
-import { createBrowser } from "../../../infra/scenarios/demo/browser.ts";
 import { openSession } from "../../../infra/scenarios/demo/steps/vote.ts";
-import type { SeasonHost } from "../season-host.ts";
 import { createSubmittedNomination } from "../create-nomination.ts";
+import type { SeasonHost } from "../season-host.ts";
 import { voteByMail, type KnownBallot, type ChoicePicker } from "./ballots.ts";
 
 const voters = Object.values(demoUsers.voters);
@@ -30,11 +30,7 @@ export type PlayedSession = {
   readonly ballots: KnownBallot[];
 };
 
-const submitNominees = async (
-  season: SeasonHost,
-  nominees: readonly string[],
-  seasonId: string,
-) => {
+const submitNominees = async (season: SeasonHost, nominees: readonly string[], seasonId: string) => {
   const made = new Map<string, string>();
   for (const nominee of nominees) {
     const { id, name } = await createSubmittedNomination(season, {
@@ -114,9 +110,7 @@ export const playCluster = async (season: SeasonHost): Promise<PlayedSession> =>
  * Plays a vote of three nominees for two places that ties in both rounds. The result includes the
  * chair's link.
  */
-export const playTie = async (
-  season: SeasonHost,
-): Promise<PlayedSession & { readonly chair: string }> => {
+export const playTie = async (season: SeasonHost): Promise<PlayedSession & { readonly chair: string }> => {
   const title = "Bình xét bổ sung hai Cờ thi đua của Cụm";
   const voted = await openClusterSession(season, "co-bo-sung-2022", title, tiedNominees);
   await createScenarioContext(season.url).scene("2022-10-17T09:00", "equal", () =>
@@ -131,12 +125,7 @@ export const playTie = async (
 };
 
 /** Settles a tie through the chair's emailed link. */
-export const settleTie = async (
-  home: string,
-  link: string,
-  chosen: readonly string[],
-  reason: string,
-) => {
+export const settleTie = async (home: string, link: string, chosen: readonly string[], reason: string) => {
   const chair = createBrowser(home);
   const page = await chair.open(link);
   return chair.send(page, ({ action }) => action === home + link, { chosen, reason });

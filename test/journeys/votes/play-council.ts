@@ -1,22 +1,18 @@
+import { signedInBrowser, type BrowserPage, createBrowser } from "../../../infra/scenarios/demo/browser.ts";
 import { demoUsers, demoReviewerFor } from "../../../infra/scenarios/demo/demo-users.ts";
+import { waitForEmailedLink } from "../../../infra/scenarios/demo/mailbox.ts";
 import { readDemoNominees } from "../../../infra/scenarios/demo/nominees.ts";
+import { readSampleDossier } from "../../../infra/scenarios/demo/sample-documents.ts";
 import { createScenarioContext } from "../../../infra/scenarios/demo/scenario.ts";
 import { reviewByMail } from "../../../infra/scenarios/demo/steps/reviews.ts";
-import {
-  signedInBrowser,
-  type BrowserPage,
-  createBrowser,
-} from "../../../infra/scenarios/demo/browser.ts";
 import { openSession } from "../../../infra/scenarios/demo/steps/vote.ts";
 import type { VoteChoice } from "../../../schemas/votes/ballot-answer.ts";
-import type { SeasonHost } from "../season-host.ts";
+import { officerOf } from "../../browser/cooperatives.ts";
 import { createSubmittedNomination } from "../create-nomination.ts";
+import type { SeasonHost } from "../season-host.ts";
 import { nameDeputy, loadOpinionBallot, enterWrittenOpinion } from "./absent-members.ts";
 import { voteByMail, type ChoicePicker } from "./ballots.ts";
 import type { PlayedSession } from "./play-cluster.ts";
-import { waitForEmailedLink } from "../../../infra/scenarios/demo/mailbox.ts";
-import { readSampleDossier } from "../../../infra/scenarios/demo/sample-documents.ts";
-import { officerOf } from "../../browser/cooperatives.ts";
 
 const seasonId = "bang-khen-2022";
 /** Returns the id and email address of the numbered council member. */
@@ -143,17 +139,9 @@ export const playCouncil = async (season: SeasonHost) => {
     }
   });
   voted.ballots.push(await voteByMail(url, deputy.email, voted, choicePickers[12]!));
-  const thirteenth = await enterWrittenOpinion(
-    url,
-    readers,
-    councilMember(13),
-    voted,
-    choicePickers[13]!,
-  );
+  const thirteenth = await enterWrittenOpinion(url, readers, councilMember(13), voted, choicePickers[13]!);
   await answerCouncil(season);
-  await createScenarioContext(url).scene("2022-10-24T17:05", "the time is over", () =>
-    season.settled(),
-  );
+  await createScenarioContext(url).scene("2022-10-24T17:05", "the time is over", () => season.settled());
   voted.ballots.push(await loadOpinionBallot(url, councilMember(12), voted, twelfth));
   voted.ballots.push(await loadOpinionBallot(url, councilMember(13), voted, thirteenth));
   return { ...voted, afterNaming: after };

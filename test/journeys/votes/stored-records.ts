@@ -1,3 +1,5 @@
+import { readFile, readdir } from "node:fs/promises";
+import { join } from "node:path";
 import { ListObjectVersionsCommand, S3Client } from "@aws-sdk/client-s3";
 import {
   GetExecutionHistoryCommand,
@@ -5,8 +7,6 @@ import {
   ListStateMachinesCommand,
   SFNClient,
 } from "@aws-sdk/client-sfn";
-import { readFile, readdir } from "node:fs/promises";
-import { join } from "node:path";
 import { localConfig } from "../../../infra/local/host/local-config.ts";
 import { operatorClientConfig, type SeasonHost } from "../season-host.ts";
 
@@ -29,18 +29,14 @@ const fromTables = async (season: SeasonHost) => {
   const tables = await Promise.all(
     (["work", "ballots"] as const).map(async (name) => ({ name, items: await season.items(name) })),
   );
-  return tables.flatMap(({ name, items }) =>
-    items.map((value) => ({ where: `table ${name}`, value })),
-  );
+  return tables.flatMap(({ name, items }) => items.map((value) => ({ where: `table ${name}`, value })));
 };
 
 const fromStore = async (season: SeasonHost) => {
   const client = new S3Client({ ...operatorClientConfig(season, "s3"), forcePathStyle: true });
   const records: StoredRecord[] = [];
   for (const Bucket of Object.values(localConfig.buckets)) {
-    const { Versions = [], IsTruncated } = await client.send(
-      new ListObjectVersionsCommand({ Bucket }),
-    );
+    const { Versions = [], IsTruncated } = await client.send(new ListObjectVersionsCommand({ Bucket }));
     if (IsTruncated === true) throw new Error(`more than a page of objects in ${Bucket}`);
     records.push(...Versions.map((value) => ({ where: `bucket ${Bucket}`, value })));
   }
@@ -70,9 +66,7 @@ const fromLogs = async ({ folder }: SeasonHost) => {
   const logs = join(folder, "logs");
   const names = await readdir(logs);
   const texts = await Promise.all(names.map((name) => readFile(join(logs, name), "utf8")));
-  return texts.flatMap((text, at) =>
-    text.split("\n").map((value) => ({ where: `log ${names[at] ?? ""}`, value })),
-  );
+  return texts.flatMap((text, at) => text.split("\n").map((value) => ({ where: `log ${names[at] ?? ""}`, value })));
 };
 
 const fromMails = async ({ mailbox }: SeasonHost) => {

@@ -65,8 +65,7 @@ const partsOf = (value: unknown): string[] => {
 const textOf = (value: unknown): string => (value === undefined ? "" : JSON.stringify(value));
 
 const isPart = (value: unknown) =>
-  (typeof value === "object" && value !== null) ||
-  (typeof value === "string" && /^[[{]/.test(value));
+  (typeof value === "object" && value !== null) || (typeof value === "string" && /^[[{]/.test(value));
 
 const tryParseJson = (text: string): unknown => {
   try {

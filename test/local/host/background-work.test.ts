@@ -1,5 +1,5 @@
-import { createServer } from "node:http";
 import { once } from "node:events";
+import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
 import { expect, it } from "vitest";
@@ -10,18 +10,10 @@ import { createTempFolder, startTestHost } from "./test-host.ts";
 const hour = 3_600_000;
 
 const statesOf = (host: Host) =>
-  createAwsCaller(
-    { url: host.endpoints.states, name: "states", target: "AWSStepFunctions" },
-    host.access,
-  );
+  createAwsCaller({ url: host.endpoints.states, name: "states", target: "AWSStepFunctions" }, host.access);
 
 /** Creates a state machine with one task that invokes a function. Returns its ARN. */
-const createMachine = async (
-  host: Host,
-  name: string,
-  functionName: string,
-  overrides: object = {},
-) => {
+const createMachine = async (host: Host, name: string, functionName: string, overrides: object = {}) => {
   const definition = {
     QueryLanguage: "JSONata",
     StartAt: "Only",
@@ -55,9 +47,9 @@ it("registers the product's state machines", async () => {
   await using host = await startTestHost();
   const states = statesOf(host);
   const arn = "arn:aws:states:ap-southeast-1:000000000000:stateMachine:suy-ton-session";
-  await expect(
-    states("StartExecution", { stateMachineArn: arn, name: "one", input: "{}" }),
-  ).resolves.toHaveProperty("executionArn");
+  await expect(states("StartExecution", { stateMachineArn: arn, name: "one", input: "{}" })).resolves.toHaveProperty(
+    "executionArn",
+  );
   expect(host.executions()).toMatchObject([{ machine: "suy-ton-session", name: "one" }]);
 });
 

@@ -9,9 +9,7 @@ beforeAll(async () => {
 afterAll(() => host[Symbol.asyncDispose]());
 
 const expectRecordedEvent = () =>
-  expect.poll(
-    async () => JSON.parse(String(await host.invoke("ReadOne", { act: "read" }))) as unknown,
-  );
+  expect.poll(async () => JSON.parse(String(await host.invoke("ReadOne", { act: "read" }))) as unknown);
 const get = (path: string, accept: string) => fetch(host.url + path, { headers: { accept } });
 
 it("invokes the upload handler for files under incoming/ only", async () => {

@@ -4,9 +4,9 @@ import { ListObjectVersionsCommand, PutObjectCommand, S3Client } from "@aws-sdk/
 import { vi, afterAll, beforeAll, expect, it } from "vitest";
 import { operator } from "../../../infra/local/access.ts";
 import { createAwsCaller } from "../../../infra/local/aws-call.ts";
+import { deleteExpiredItems } from "../../../infra/local/host/expiry.ts";
 import { localConfig } from "../../../infra/local/host/local-config.ts";
 import { startTestHost } from "./test-host.ts";
-import { deleteExpiredItems } from "../../../infra/local/host/expiry.ts";
 
 let host: Awaited<ReturnType<typeof startTestHost>>;
 beforeAll(async () => {
@@ -16,8 +16,7 @@ beforeAll(async () => {
 afterAll(() => host[Symbol.asyncDispose]());
 
 const daySeconds = 86_400;
-const advanceDays = (days: number) =>
-  host.clock.advance(days * daySeconds * 1000, { isIdle: true });
+const advanceDays = (days: number) => host.clock.advance(days * daySeconds * 1000, { isIdle: true });
 
 it("deletes a row within two days of its TTL, and no other", async () => {
   const service = { url: host.endpoints.dynamodb, name: "dynamodb", target: "DynamoDB_20120810" };
@@ -55,8 +54,7 @@ it("deletes an upload after its lifecycle, but keeps a dossier's copy of the sam
       credentials: host.access.credentialsFor(operator),
       systemClockOffset: host.clock.offset(),
     });
-  const put = (Key: string, Body: string) =>
-    client().send(new PutObjectCommand({ Bucket, Key, Body }));
+  const put = (Key: string, Body: string) => client().send(new PutObjectCommand({ Bucket, Key, Body }));
   const list = async () => {
     const { Versions = [] } = await client().send(new ListObjectVersionsCommand({ Bucket }));
     return Versions.map(({ Key }) => Key);

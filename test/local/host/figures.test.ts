@@ -7,8 +7,7 @@ import { monitors } from "../../../infra/monitors.ts";
 import { captureLog } from "../../support/captured-log.ts";
 import { startTestHost } from "./test-host.ts";
 
-const named = (figures: readonly Figure[], name: string) =>
-  figures.find((figure) => figure.name === name);
+const named = (figures: readonly Figure[], name: string) => figures.find((figure) => figure.name === name);
 const minute = 60_000;
 
 it("shows a 5xx response as an alarm on /_local until its period has passed", async () => {
@@ -84,9 +83,7 @@ it("raises an alarm when the sweep misses two runs", async () => {
   expect(state()).toBe("OK");
   now = 121 * minute;
   expect(state()).toBe("ALARM");
-  const invoke = monitor.watchInvocations(() =>
-    Promise.resolve({ outcome: "answered", payload: "" }),
-  );
+  const invoke = monitor.watchInvocations(() => Promise.resolve({ outcome: "answered", payload: "" }));
   await invoke("SweepDeadlines", "{}");
   expect(state()).toBe("OK");
 });

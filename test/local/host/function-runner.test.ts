@@ -109,14 +109,10 @@ describe("an invocation ends", () => {
 it("logs a function's output as JSON lines with the request id", async () => {
   await misbehave("print");
   await expect
-    .poll(async () =>
-      (await readFile(join(host.folder, "logs/functions.jsonl"), "utf8")).split("\n"),
-    )
+    .poll(async () => (await readFile(join(host.folder, "logs/functions.jsonl"), "utf8")).split("\n"))
     .toEqual(
       expect.arrayContaining([
-        expect.stringMatching(
-          /"name":"Misbehave","requestId":".{36}","level":"INFO","text":"seen 7"/,
-        ),
+        expect.stringMatching(/"name":"Misbehave","requestId":".{36}","level":"INFO","text":"seen 7"/),
         expect.stringMatching(/"text":"written"/),
       ]),
     );

@@ -12,15 +12,13 @@ beforeAll(async () => {
 });
 afterAll(() => host[Symbol.asyncDispose]());
 
-const get = (path: string, init: RequestInit = {}) =>
-  fetch(host.url + path, { redirect: "manual", ...init });
+const get = (path: string, init: RequestInit = {}) => fetch(host.url + path, { redirect: "manual", ...init });
 
 type Event = Record<string, unknown> & {
   readonly headers: Record<string, string>;
   readonly requestContext: { readonly http: Record<string, string> };
 };
-const eventOf = async (path: string, init?: RequestInit) =>
-  (await (await get(path, init)).json()) as Event;
+const eventOf = async (path: string, init?: RequestInit) => (await (await get(path, init)).json()) as Event;
 
 describe("the event passed to a function", () => {
   it("follows HTTP API payload format 2.0", async () => {
@@ -85,16 +83,13 @@ it("dispatches each route of a function to that route's file", async () => {
 });
 
 describe("a greedy route", () => {
-  it.each(["GET", "POST", "DELETE"])(
-    "receives the method %s and the rest of the path",
-    async (method) => {
-      expect(await eventOf("/echo/below/a%20b/c", { method })).toMatchObject({
-        routeKey: "ANY /echo/below/{path+}",
-        pathParameters: { path: "a b/c" },
-        requestContext: { http: { method } },
-      });
-    },
-  );
+  it.each(["GET", "POST", "DELETE"])("receives the method %s and the rest of the path", async (method) => {
+    expect(await eventOf("/echo/below/a%20b/c", { method })).toMatchObject({
+      routeKey: "ANY /echo/below/{path+}",
+      pathParameters: { path: "a b/c" },
+      requestContext: { http: { method } },
+    });
+  });
 
   it("does not match an empty rest", async () => {
     expect((await get("/echo/below/")).status).toBe(404);
@@ -133,10 +128,7 @@ describe("the response to the client", () => {
 
   it("is an error page for browsers and problem details for API clients", async () => {
     const page = await get("/nowhere/at/all");
-    expect([page.status, page.headers.get("content-type")]).toEqual([
-      404,
-      "text/html; charset=utf-8",
-    ]);
+    expect([page.status, page.headers.get("content-type")]).toEqual([404, "text/html; charset=utf-8"]);
     const problem = await get("/nowhere/at/all", { headers: { accept: "application/json" } });
     expect(problem.headers.get("content-type")).toBe("application/problem+json");
     expect(await problem.json()).toMatchObject({ status: 404 });
@@ -179,23 +171,19 @@ describe("bad requests", () => {
   it("a body just below the limit is accepted", async () => {
     const body = "x".repeat(999_999);
     const headers = { "content-type": "text/plain" };
-    expect((await eventOf("/echo/1", { method: "POST", body, headers }))["body"]).toHaveLength(
-      999_999,
-    );
+    expect((await eventOf("/echo/1", { method: "POST", body, headers }))["body"]).toHaveLength(999_999);
   });
 
-  it.each([
-    "",
-    "GET",
-    "no http at all\r\n\r\n",
-    "GET / HTTP/1.1\r\nHost: a\r\nContent-Length: x\r\n\r\n",
-  ])("the malformed request %j does not affect later ones", async (sent) => {
-    const socket = connect(Number(new URL(host.url).port), "127.0.0.1");
-    socket.end(sent);
-    const answer = await text(socket);
-    expect(answer).toMatch(/^($|HTTP\/1\.1 400)/);
-    expect((await get("/echo/1")).status).toBe(200);
-  });
+  it.each(["", "GET", "no http at all\r\n\r\n", "GET / HTTP/1.1\r\nHost: a\r\nContent-Length: x\r\n\r\n"])(
+    "the malformed request %j does not affect later ones",
+    async (sent) => {
+      const socket = connect(Number(new URL(host.url).port), "127.0.0.1");
+      socket.end(sent);
+      const answer = await text(socket);
+      expect(answer).toMatch(/^($|HTTP\/1\.1 400)/);
+      expect((await get("/echo/1")).status).toBe(200);
+    },
+  );
 
   it("a client that disconnects mid-body does not affect later requests", async () => {
     const socket = connect(Number(new URL(host.url).port), "127.0.0.1");

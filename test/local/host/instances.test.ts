@@ -1,5 +1,5 @@
-import { createServer } from "node:http";
 import { once } from "node:events";
+import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { promisify } from "node:util";
 import { expect, it } from "vitest";
@@ -26,10 +26,7 @@ it("closes the connections of a discarded function and keeps the others", async 
   const { port } = server.address() as AddressInfo;
   const connections = promisify(server.getConnections.bind(server));
 
-  const loadFunction = createFunctionLoader(
-    compileBundle(bundleSource, folder.path),
-    createVirtualClock(),
-  );
+  const loadFunction = createFunctionLoader(compileBundle(bundleSource, folder.path), createVirtualClock());
   const load = (name: string) =>
     Promise.resolve(
       loadFunction({
@@ -40,8 +37,7 @@ it("closes the connections of a discarded function and keeps the others", async 
       }),
     );
   const pool = createInstancePool(load);
-  const call = (name: string) =>
-    pool.use(name, (handler) => Promise.resolve(handler(`http://127.0.0.1:${port}`, {})));
+  const call = (name: string) => pool.use(name, (handler) => Promise.resolve(handler(`http://127.0.0.1:${port}`, {})));
   await call("One");
   await call("One");
   expect(await connections()).toBe(1);

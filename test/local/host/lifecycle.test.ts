@@ -1,25 +1,24 @@
 // @module-tag full
+
+import { once } from "node:events";
 import { statSync } from "node:fs";
 import { mkdir, readdir, readFile, rm, symlink, writeFile } from "node:fs/promises";
 import { createServer } from "node:http";
-import { once } from "node:events";
 import type { AddressInfo } from "node:net";
 import { dirname, join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { demoUsers } from "../../../infra/scenarios/demo/demo-users.ts";
-import { demoProvince } from "../../../infra/scenarios/demo/province/seed-bloc.ts";
-import { fetchEmailsTo } from "../../../infra/scenarios/demo/mailbox.ts";
-import { signedInBrowser } from "../../../infra/scenarios/demo/browser.ts";
 import { startVerificationHost } from "../../../infra/local/host/verification-host.ts";
-import { createTempFolder, startTestHost } from "./test-host.ts";
+import { signedInBrowser } from "../../../infra/scenarios/demo/browser.ts";
+import { demoUsers } from "../../../infra/scenarios/demo/demo-users.ts";
+import { fetchEmailsTo } from "../../../infra/scenarios/demo/mailbox.ts";
+import { demoProvince } from "../../../infra/scenarios/demo/province/seed-bloc.ts";
 import { spawnHostProcess, hostCommands } from "./spawn-host-process.ts";
+import { createTempFolder, startTestHost } from "./test-host.ts";
 
-const post = (url: string, body: unknown) =>
-  fetch(url, { method: "POST", body: JSON.stringify(body) });
+const post = (url: string, body: unknown) => fetch(url, { method: "POST", body: JSON.stringify(body) });
 const call = async (url: string, name: string, payload: unknown) =>
   (await post(`${url}/2015-03-31/functions/${name}/invocations`, payload)).json();
-const now = async (url: string) =>
-  ((await (await fetch(`${url}/_local/clock`)).json()) as { now: string }).now;
+const now = async (url: string) => ((await (await fetch(`${url}/_local/clock`)).json()) as { now: string }).now;
 /** Lists the files under a folder that grant any access to group or others. */
 const readableByOthers = async (folder: string) => {
   const names = await readdir(folder, { recursive: true });
@@ -28,18 +27,15 @@ const readableByOthers = async (folder: string) => {
 };
 
 describe("stopping", () => {
-  it.each(["SIGTERM", "SIGINT"] as const)(
-    "exits with 0 on %s and ends its child processes",
-    async (signal) => {
-      await using folder = await createTempFolder();
-      await using host = spawnHostProcess(hostCommands.main, { DATA_DIR: folder.path });
-      const url = await host.ready();
-      expect(host.stdout()).toBe(`ready ${url}\nmail  ${url}/_local/mail\n`);
-      expect(await host.kill(signal)).toBe(0);
-      expect(host.isAlive()).toBe(false);
-      expect(await readableByOthers(folder.path)).toEqual([]);
-    },
-  );
+  it.each(["SIGTERM", "SIGINT"] as const)("exits with 0 on %s and ends its child processes", async (signal) => {
+    await using folder = await createTempFolder();
+    await using host = spawnHostProcess(hostCommands.main, { DATA_DIR: folder.path });
+    const url = await host.ready();
+    expect(host.stdout()).toBe(`ready ${url}\nmail  ${url}/_local/mail\n`);
+    expect(await host.kill(signal)).toBe(0);
+    expect(host.isAlive()).toBe(false);
+    expect(await readableByOthers(folder.path)).toEqual([]);
+  });
 
   it("also exits cleanly when started through npm", async () => {
     await using folder = await createTempFolder();
@@ -52,9 +48,7 @@ describe("stopping", () => {
   it("ends its child processes when stopped during startup", async () => {
     await using folder = await createTempFolder();
     await using host = spawnHostProcess(hostCommands.main, { DATA_DIR: folder.path });
-    await expect
-      .poll(() => readFile(join(folder.path, "host.txt"), "utf8"), { interval: 1 })
-      .toContain("process");
+    await expect.poll(() => readFile(join(folder.path, "host.txt"), "utf8"), { interval: 1 }).toContain("process");
     expect(await host.kill("SIGTERM")).toBe(0);
     expect(host.isAlive()).toBe(false);
   });
@@ -267,8 +261,7 @@ describe("refuses to start with", () => {
     await using folder = await createTempFolder();
     await (await startTestHost({ dataDir: folder.path })).close();
     await writeFile(join(folder.path, "loaded-schemas.txt"), "a digest");
-    for (const key of ["stamps", "access", "checkpoints"])
-      await rm(join(folder.path, `kms/${key}.key.json`));
+    for (const key of ["stamps", "access", "checkpoints"]) await rm(join(folder.path, `kms/${key}.key.json`));
     const [code, message] = await startAndFail({ DATA_DIR: folder.path });
     expect([code, message]).toEqual([1, expect.stringContaining("has lost the keys")]);
     expect(await readdir(join(folder.path, "kms"))).toEqual(["ballots.key.json"]);

@@ -3,8 +3,8 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { manifest } from "../../../functions/manifest.ts";
 import { createAwsCaller } from "../../../infra/local/aws-call.ts";
 import { machineArn } from "../../../infra/local/host/local-config.ts";
-import { startTestHost } from "./test-host.ts";
 import { fixtureFunctions } from "./fixtures/functions.ts";
+import { startTestHost } from "./test-host.ts";
 
 let host: Awaited<ReturnType<typeof startTestHost>>;
 beforeAll(async () => {
@@ -16,8 +16,7 @@ beforeAll(async () => {
 });
 afterAll(() => host[Symbol.asyncDispose]());
 
-const get = (path: string, headers: Record<string, string> = {}) =>
-  fetch(host.url + path, { headers });
+const get = (path: string, headers: Record<string, string> = {}) => fetch(host.url + path, { headers });
 const post = (path: string, body: unknown, headers: Record<string, string> = {}) =>
   fetch(host.url + path, { method: "POST", body: JSON.stringify(body), headers });
 
@@ -152,14 +151,13 @@ describe("Lambda's Invoke path", () => {
   const invoke = (name: string, payload: unknown, headers = {}) =>
     post(`/2015-03-31/functions/${name}/invocations`, payload, headers);
 
-  it.each([
-    "Misbehave",
-    "arn:aws:lambda:ap-southeast-1:000000000000:function:Misbehave",
-    "Misbehave:1",
-  ])("invokes a function named %s", async (name) => {
-    const response = await invoke(encodeURIComponent(name), { way: "print" });
-    expect([response.status, await response.text()]).toEqual([200, '"printed"']);
-  });
+  it.each(["Misbehave", "arn:aws:lambda:ap-southeast-1:000000000000:function:Misbehave", "Misbehave:1"])(
+    "invokes a function named %s",
+    async (name) => {
+      const response = await invoke(encodeURIComponent(name), { way: "print" });
+      expect([response.status, await response.text()]).toEqual([200, '"printed"']);
+    },
+  );
 
   it("reports a function's error", async () => {
     const response = await invoke("Misbehave", { way: "throw" });
@@ -173,20 +171,13 @@ describe("Lambda's Invoke path", () => {
 
   it("refuses an unknown function and a payload that is not JSON", async () => {
     const unknown = await invoke("NeverHeardOf", {});
-    expect([unknown.status, unknown.headers.get("x-amzn-errortype")]).toEqual([
-      404,
-      "ResourceNotFoundException",
-    ]);
+    expect([unknown.status, unknown.headers.get("x-amzn-errortype")]).toEqual([404, "ResourceNotFoundException"]);
     const url = `${host.url}/2015-03-31/functions/Misbehave/invocations`;
     expect((await fetch(url, { method: "POST", body: "{" })).status).toBe(400);
   });
 
   it("accepts an asynchronous invocation", async () => {
-    const response = await invoke(
-      "KeepOne",
-      { act: "write" },
-      { "x-amz-invocation-type": "Event" },
-    );
+    const response = await invoke("KeepOne", { act: "write" }, { "x-amz-invocation-type": "Event" });
     expect(response.status).toBe(202);
     await expect.poll(() => host.invoke("ReadOne", { act: "read" })).toBe("yes");
   });
@@ -204,14 +195,9 @@ it("serves executions as a page to browsers and as JSON otherwise", async () => 
 });
 
 it("rejects cross-site requests", async () => {
-  const crossSiteHeaders = [
-    { origin: "https://elsewhere.example" },
-    { "sec-fetch-site": "cross-site" },
-  ];
+  const crossSiteHeaders = [{ origin: "https://elsewhere.example" }, { "sec-fetch-site": "cross-site" }];
   for (const headers of crossSiteHeaders) {
     expect((await post("/_local/sign-in", { email: "hoa@kontum.vn" }, headers)).status).toBe(403);
-    expect((await post("/2015-03-31/functions/Misbehave/invocations", {}, headers)).status).toBe(
-      403,
-    );
+    expect((await post("/2015-03-31/functions/Misbehave/invocations", {}, headers)).status).toBe(403);
   }
 });

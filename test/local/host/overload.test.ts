@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { once } from "node:events";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { connect } from "node:net";

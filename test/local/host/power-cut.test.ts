@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { cpSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
@@ -6,17 +7,13 @@ import { openStatesDatabase } from "../../../infra/local/emulators/states/stores
 import { type Host, startHost } from "../../../infra/local/host/host.ts";
 import { closeBrowsers } from "../../../infra/scenarios/demo/browser.ts";
 import { demoUsers } from "../../../infra/scenarios/demo/demo-users.ts";
-import {
-  demoStartMs,
-  loadBaseRegistry,
-  loadDemoRegistry,
-} from "../../../infra/scenarios/demo/start-demo.ts";
-import { readRows } from "../migrations/old-folder.ts";
-import { createTempFolder } from "./test-host.ts";
+import { demoStartMs, loadBaseRegistry, loadDemoRegistry } from "../../../infra/scenarios/demo/start-demo.ts";
 import { submitNomination } from "../../../infra/scenarios/demo/steps/nominate.ts";
 import { reviewByMail } from "../../../infra/scenarios/demo/steps/reviews.ts";
 import { issueSubmissionByMail } from "../../../infra/scenarios/demo/steps/submission.ts";
 import { createDraftNomination } from "../../journeys/create-nomination.ts";
+import { readRows } from "../migrations/old-folder.ts";
+import { createTempFolder } from "./test-host.ts";
 
 const season = "dot-xuat-2022";
 const reviewer = demoUsers.reviewerIn["Gia Lai"];
@@ -60,8 +57,7 @@ it("repairs a workflow that lost the commits of an answer", async () => {
   rmSync(states, { recursive: true });
   cpSync(earlier, states, { recursive: true });
 
-  const readVisit = () =>
-    readRows(dataDir).find((row) => row.SK === "NOMINATION" && row["id"] === id)?.["visit"];
+  const readVisit = () => readRows(dataDir).find((row) => row.SK === "NOMINATION" && row["id"] === id)?.["visit"];
   await withHost(async (host) => {
     await reviewByMail(host.url, demoUsers.desk, name, { answer: "approve", score: "92" });
     await host.settled();

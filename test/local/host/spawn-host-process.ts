@@ -14,10 +14,7 @@ export const hostCommands = {
 };
 
 /** Spawns a host in its own process group. Disposing kills the group. */
-export const spawnHostProcess = (
-  [program = "", ...args]: readonly string[],
-  env: Record<string, string>,
-) => {
+export const spawnHostProcess = ([program = "", ...args]: readonly string[], env: Record<string, string>) => {
   const child = spawn(program, args, {
     cwd: root,
     env: { ...minimalEnv, DEMO: "0", PORT: "0", ...env },

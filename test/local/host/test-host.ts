@@ -17,9 +17,7 @@ export const createTempFolder = async () => {
  * Starts a host with the fixture functions in a temporary folder. Disposing stops it and removes
  * the folder.
  */
-export const startTestHost = async (
-  options: Partial<HostOptions> = {},
-): Promise<Host & AsyncDisposable> => {
+export const startTestHost = async (options: Partial<HostOptions> = {}): Promise<Host & AsyncDisposable> => {
   const folder = await createTempFolder();
   const host = await startHost({
     dataDir: folder.path,

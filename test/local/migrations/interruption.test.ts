@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { copyFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, expect, it } from "vitest";
@@ -6,11 +7,7 @@ import { manifest } from "../../../functions/manifest.ts";
 import { createAwsCaller } from "../../../infra/local/aws-call.ts";
 import { type Host, startHost } from "../../../infra/local/host/host.ts";
 import { localConfig } from "../../../infra/local/host/local-config.ts";
-import {
-  currentDataFormat,
-  formatMarkerKey,
-  migrations,
-} from "../../../schemas/runtime/data-format.ts";
+import { currentDataFormat, formatMarkerKey, migrations } from "../../../schemas/runtime/data-format.ts";
 import { spawnHostProcess, hostCommands } from "../host/spawn-host-process.ts";
 import { readFormatMarker, unpackOldFolder, readRows } from "./old-folder.ts";
 
@@ -35,18 +32,18 @@ const comparableRows = (data: string) =>
     );
 
 const setTableMarker = (host: Host, format: number) =>
-  createAwsCaller(
-    { url: host.endpoints.dynamodb, name: "dynamodb", target: "DynamoDB_20120810" },
-    host.access,
-  )("PutItem", {
-    TableName: localConfig.tables.work,
-    Item: {
-      PK: { S: formatMarkerKey.PK },
-      SK: { S: formatMarkerKey.SK },
-      format: { N: String(format) },
-      writtenBy: { S: "9.1.0" },
+  createAwsCaller({ url: host.endpoints.dynamodb, name: "dynamodb", target: "DynamoDB_20120810" }, host.access)(
+    "PutItem",
+    {
+      TableName: localConfig.tables.work,
+      Item: {
+        PK: { S: formatMarkerKey.PK },
+        SK: { S: formatMarkerKey.SK },
+        format: { N: String(format) },
+        writtenBy: { S: "9.1.0" },
+      },
     },
-  });
+  );
 
 let uninterrupted: ReturnType<typeof comparableRows>;
 beforeAll(async () => {
@@ -123,19 +120,11 @@ it.each(["format-2-open-vote", "format-1-open-vote"] as const)(
   async (name) => {
     await using folder = await unpackOldFolder(name);
     if (name === "format-1-open-vote") await (await start(folder.data)).close();
-    for (const file of [
-      "kms/access.key.json",
-      "kms/stamps.key.json",
-      "kms/checkpoints.key.json",
-      "format.json",
-    ]) {
+    for (const file of ["kms/access.key.json", "kms/stamps.key.json", "kms/checkpoints.key.json", "format.json"]) {
       rmSync(join(folder.data, file), { force: true });
     }
     await expect(start(folder.data)).rejects.toThrow("has lost the keys");
-    expect(readdirSync(join(folder.data, "kms")).sort()).toEqual([
-      "ballots.key.json",
-      "decisions.key.json",
-    ]);
+    expect(readdirSync(join(folder.data, "kms")).sort()).toEqual(["ballots.key.json", "decisions.key.json"]);
     expect(readFormatMarker(folder.data)).toBeUndefined();
   },
 );
@@ -152,7 +141,5 @@ it("refuses a newer table, both in a deployment and at startup", async () => {
   } finally {
     await host.close();
   }
-  await expect(start(folder.data)).rejects.toThrow(
-    "the table suy-ton was written by a newer version",
-  );
+  await expect(start(folder.data)).rejects.toThrow("the table suy-ton was written by a newer version");
 });

@@ -4,13 +4,10 @@ import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { unmarshall } from "@aws-sdk/util-dynamodb";
-import {
-  readSendingState,
-  writeSendingState,
-} from "../../../infra/local/host/backup/sending-state.ts";
+import { readSendingState, writeSendingState } from "../../../infra/local/host/backup/sending-state.ts";
 import { localConfig } from "../../../infra/local/host/local-config.ts";
-import { createTempFolder } from "../host/test-host.ts";
 import { spawnHostProcess } from "../host/spawn-host-process.ts";
+import { createTempFolder } from "../host/test-host.ts";
 
 /**
  * Archive times of the data folders that earlier releases wrote (24cf0d7: format 1, 4440dd9a:
@@ -55,8 +52,7 @@ export const unpackOldFolder = async (name: FixtureName) => {
   return {
     ...folder,
     data,
-    facts: () =>
-      JSON.parse(readFileSync(join(folder.path, "facts.json"), "utf8")) as RecordedResponses,
+    facts: () => JSON.parse(readFileSync(join(folder.path, "facts.json"), "utf8")) as RecordedResponses,
   };
 };
 
@@ -68,10 +64,7 @@ export const readRows = (data: string, table: keyof typeof localConfig.tables = 
   return database
     .prepare(`SELECT item_json FROM "${localConfig.tables[table]}"`)
     .all()
-    .map(
-      (row) =>
-        unmarshall(JSON.parse(String(row["item_json"])) as Parameters<typeof unmarshall>[0]) as Row,
-    )
+    .map((row) => unmarshall(JSON.parse(String(row["item_json"])) as Parameters<typeof unmarshall>[0]) as Row)
     .toSorted((one, other) => `${one.PK} ${one.SK}`.localeCompare(`${other.PK} ${other.SK}`));
 };
 

@@ -1,26 +1,18 @@
 // @module-tag full
+
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { readSendingState, writeSendingState } from "../../../infra/local/host/backup/sending-state.ts";
+import { type Host, startHost } from "../../../infra/local/host/host.ts";
+import { signedInBrowser, createBrowser } from "../../../infra/scenarios/demo/browser.ts";
 import { demoUsers } from "../../../infra/scenarios/demo/demo-users.ts";
+import { loadBaseRegistry } from "../../../infra/scenarios/demo/start-demo.ts";
 import { reviewByLink } from "../../../infra/scenarios/demo/steps/reviews.ts";
 import { signByLink } from "../../../infra/scenarios/demo/steps/sign.ts";
-import { loadBaseRegistry } from "../../../infra/scenarios/demo/start-demo.ts";
-import { signedInBrowser, createBrowser } from "../../../infra/scenarios/demo/browser.ts";
 import { castByLink } from "../../../infra/scenarios/demo/steps/vote.ts";
-import {
-  readSendingState,
-  writeSendingState,
-} from "../../../infra/local/host/backup/sending-state.ts";
-import { type Host, startHost } from "../../../infra/local/host/host.ts";
-import { currentDataFormat, formatMarkerKey } from "../../../schemas/runtime/data-format.ts";
 import { VerifyRecordOutput } from "../../../schemas/audit/verification.ts";
+import { currentDataFormat, formatMarkerKey } from "../../../schemas/runtime/data-format.ts";
 import { isErasedAddress } from "../../../schemas/values/erased.ts";
-import {
-  type FixtureName,
-  readFormatMarker,
-  unpackOldFolder,
-  type Row,
-  readRows,
-} from "./old-folder.ts";
+import { type FixtureName, readFormatMarker, unpackOldFolder, type Row, readRows } from "./old-folder.ts";
 
 /**
  * Declares a fixture live and starts a host on it as in production, without the demo registry, which
@@ -65,8 +57,7 @@ const verifyAll = async (host: Host) => {
   const differences: string[] = [];
   for (const asked of ["seats", "decisions", ...records.map(({ id }) => String(id))]) {
     const output = VerifyRecordOutput.parse(await host.invoke("VerifyRecord", { asked }));
-    const found =
-      "checks" in output ? output.checks.flatMap((one) => one.differences) : [output.outcome];
+    const found = "checks" in output ? output.checks.flatMap((one) => one.differences) : [output.outcome];
     differences.push(...found.map((one) => `${asked}: ${one}`));
   }
   return differences;
@@ -128,9 +119,7 @@ describe.each<FixtureName>([
 
   it("keeps every row and every ballot", () => {
     const { before, after, ballotsBefore, folder } = upgraded;
-    for (const row of before.filter(
-      ({ PK, ttl }) => ttl === undefined && PK !== formatMarkerKey.PK,
-    )) {
+    for (const row of before.filter(({ PK, ttl }) => ttl === undefined && PK !== formatMarkerKey.PK)) {
       const migrated = after.find(({ PK, SK }) => PK === row.PK && SK === row.SK);
       // An issued decision gains the mode of its signed file, and the status row notes the go-live.
       const isResaved = migrated?.["signedMode"] !== undefined || row.PK === "OPERATION";
@@ -176,8 +165,7 @@ describe.each<FixtureName>([
       const get = await createApiClient(upgraded.host, demoUsers.desk);
       const submitted = Object.entries(nominations).filter(([, { state }]) => state !== "draft");
       expect(submitted.length).toBeGreaterThan(7);
-      for (const [id, facts] of submitted)
-        expect(await get(`nominations/${id}`)).toMatchObject(facts);
+      for (const [id, facts] of submitted) expect(await get(`nominations/${id}`)).toMatchObject(facts);
       for (const [id, facts] of Object.entries(sessions)) {
         expect(await get(`sessions/${id}`)).toMatchObject(facts);
       }
@@ -200,9 +188,7 @@ describe.each<FixtureName>([
     const before =
       name === "format-1-played"
         ? await openEmailedLinks(host)
-        : Object.fromEntries(
-            Object.entries(folder.facts().links).map(([path, { status }]) => [path, status]),
-          );
+        : Object.fromEntries(Object.entries(folder.facts().links).map(([path, { status }]) => [path, status]));
     expect(Object.values(before)).toContain(200);
     const invitations = () => readRows(folder.data).filter(({ kind }) => kind === "pledge-asked");
     const invitedBefore = invitations();
@@ -228,9 +214,7 @@ describe.each<FixtureName>([
         .flatMap((sum) => [sum["advanced"], sum["returned"], sum["rejected"], sum["not-chosen"]])
         .reduce<number>((total, count) => total + Number(count ?? 0), 0);
       expect(counted).toBe(answered.length);
-      const submissions = after.filter(
-        ({ SK, kind }) => SK.startsWith("EVENT#") && kind === "submitted",
-      );
+      const submissions = after.filter(({ SK, kind }) => SK.startsWith("EVENT#") && kind === "submitted");
       expect(new Set(submissions.map(({ placePK }) => String(placePK).slice(0, 12)))).toEqual(
         new Set(["CHANGES#2022"]),
       );
@@ -244,12 +228,8 @@ describe.each<FixtureName>([
     expect(new Set(opened.flatMap(({ sessionIds }) => sessionIds))).toEqual(
       new Set([...Object.keys(folder.facts().sessions), ...(hasBlocVote ? [blocSessionId] : [])]),
     );
-    const waiting = after.filter(({ queuePK }) =>
-      String(queuePK).startsWith("QUEUE#co-thi-dua-2022#cluster-vote"),
-    );
-    expect(waiting).toHaveLength(
-      (Object.values(folder.facts().sessions)[0]?.["nominees"] as unknown[]).length,
-    );
+    const waiting = after.filter(({ queuePK }) => String(queuePK).startsWith("QUEUE#co-thi-dua-2022#cluster-vote"));
+    expect(waiting).toHaveLength((Object.values(folder.facts().sessions)[0]?.["nominees"] as unknown[]).length);
     for (const { queuePK, holderPK, clusterId } of waiting) {
       expect(queuePK).toBe(`QUEUE#co-thi-dua-2022#cluster-vote#${String(clusterId)}`);
       expect(holderPK).toMatch(/#VOTES$/u);
@@ -283,9 +263,9 @@ describe.each<FixtureName>([
       const answer = { answer: "return", slot: "score-sheet", reason: "Thiếu chữ ký." } as const;
       expect((await reviewByLink(host.url, link, answer)).title).toContain("Đã ghi ý kiến");
       const state = () =>
-        readRows(folder.data).find(
-          ({ PK, SK }) => PK === "NOMINATION#n-et1uq5efsokzwl3g" && SK === "NOMINATION",
-        )?.["state"];
+        readRows(folder.data).find(({ PK, SK }) => PK === "NOMINATION#n-et1uq5efsokzwl3g" && SK === "NOMINATION")?.[
+          "state"
+        ];
       await expect.poll(state).toBe("returned");
     });
   }
@@ -297,27 +277,20 @@ describe.each<FixtureName>([
     // A council member has a second link, from the email about a unit's answer.
     const onePerVoter = [...new Map(unused.map((path) => [links[path]?.to, path])).values()];
     expect(onePerVoter).toHaveLength((hasBlocVote ? 6 : 3) + (hasCouncilVote ? 11 : 0));
-    for (const link of onePerVoter)
-      expect(await castByLink(host.url, link, () => "agree")).toBe(true);
+    for (const link of onePerVoter) expect(await castByLink(host.url, link, () => "agree")).toBe(true);
     for (const link of unused) expect(await castByLink(host.url, link, () => "agree")).toBe(false);
     for (const link of linksOf("sign")) await signByLink(host.url, link);
 
     const get = await createApiClient(host, demoUsers.desk);
     const [sessionId] = Object.keys(folder.facts().sessions);
-    await expect
-      .poll(() => get(`sessions/${sessionId}`))
-      .toMatchObject({ state: "announced", turnout: { cast: 5 } });
-    await expect
-      .poll(() => get("decisions/2/2022"))
-      .toMatchObject({ state: "published", proof: "confirmed" });
+    await expect.poll(() => get(`sessions/${sessionId}`)).toMatchObject({ state: "announced", turnout: { cast: 5 } });
+    await expect.poll(() => get("decisions/2/2022")).toMatchObject({ state: "published", proof: "confirmed" });
     await host.settled();
     if (hasBlocVote)
       expect(readRows(folder.data)).toContainEqual(
         expect.objectContaining({ SK: "SESSION", id: blocSessionId, state: "announced" }),
       );
-    const winners = readRows(folder.data).filter(
-      ({ queuePK }) => queuePK === "QUEUE#co-thi-dua-2022#appraisal",
-    );
+    const winners = readRows(folder.data).filter(({ queuePK }) => queuePK === "QUEUE#co-thi-dua-2022#appraisal");
     expect(winners.length).toBeGreaterThan(0);
 
     // Checkpoints cover the old records once those change.

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { readS3Response } from "./upload-form.ts";
 import { startTestStore } from "./test-store.ts";
+import { readS3Response } from "./upload-form.ts";
 
 const Bucket = "the-dossiers";
 

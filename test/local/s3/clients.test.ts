@@ -1,24 +1,21 @@
 // @module-tag full
+
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { GetObjectCommand, ListObjectVersionsCommand, PutObjectCommand } from "@aws-sdk/client-s3";
 import { describe, expect, it } from "vitest";
-import { createUploadForm, submitForm } from "./upload-form.ts";
 import { openRawConnection } from "./raw-connection.ts";
 import { spawnStore } from "./spawn-store.ts";
 import { createS3Client, createTestFolder, presignPutUrl, startTestStore } from "./test-store.ts";
+import { createUploadForm, submitForm } from "./upload-form.ts";
 
 const Bucket = "the-dossiers";
 const boundary = "XX";
 
 /** Builds a raw multipart POST up to the first byte of the file, with the given Content-Length. */
-const formStart = (
-  { url, fields }: Awaited<ReturnType<typeof createUploadForm>>,
-  length: number,
-) => {
+const formStart = ({ url, fields }: Awaited<ReturnType<typeof createUploadForm>>, length: number) => {
   const { host, pathname } = new URL(url);
-  const part = (name: string, rest: string) =>
-    `--${boundary}\r\nContent-Disposition: form-data; name="${name}"${rest}`;
+  const part = (name: string, rest: string) => `--${boundary}\r\nContent-Disposition: form-data; name="${name}"${rest}`;
   const head = [
     `POST ${pathname} HTTP/1.1`,
     `Host: ${host}`,
@@ -83,10 +80,7 @@ describe("a client", () => {
 
   it("that never finishes its headers is cut off", async () => {
     const { url } = await startTestStore({ idleTimeoutMs: 150 });
-    const { received, closed } = await openRawConnection(
-      url,
-      "GET / HTTP/1.1\r\nHost: x\r\nX-Slow:",
-    );
+    const { received, closed } = await openRawConnection(url, "GET / HTTP/1.1\r\nHost: x\r\nX-Slow:");
     await closed;
     expect(received()).toMatch(/^HTTP\/1\.1 408 /);
   });

@@ -15,16 +15,12 @@ const createArchive = async () => {
 it("keeps the first file of a decision despite concurrent or later writes", async () => {
   const { store, archive } = await createArchive();
   const drawn = ["one", "two", "three"];
-  const results = await Promise.all(
-    drawn.map((text) => archive.saveIfAbsent("2022/d.pdf", bytes(text), until)),
-  );
+  const results = await Promise.all(drawn.map((text) => archive.saveIfAbsent("2022/d.pdf", bytes(text), until)));
   const [first] = results;
   expect(results).toEqual([first, first, first]);
   expect(await archive.saveIfAbsent("2022/d.pdf", bytes("four"), until)).toEqual(first);
 
-  const { Versions = [] } = await store
-    .client()
-    .send(new ListObjectVersionsCommand({ Bucket, Prefix: "decisions/" }));
+  const { Versions = [] } = await store.client().send(new ListObjectVersionsCommand({ Bucket, Prefix: "decisions/" }));
   expect(Versions.map(({ VersionId }) => VersionId)).toEqual([first?.versionId]);
   const text = Buffer.from(await archive.read(first!)).toString();
   expect(drawn).toContain(text);
@@ -34,9 +30,7 @@ it("keeps the first file of a decision despite concurrent or later writes", asyn
 it("puts Object Lock on stored files", async () => {
   const { store, archive } = await createArchive();
   const { key, versionId } = await archive.saveIfAbsent("2022/e.pdf", bytes("decision"), until);
-  const head = await store
-    .client()
-    .send(new HeadObjectCommand({ Bucket, Key: key, VersionId: versionId }));
+  const head = await store.client().send(new HeadObjectCommand({ Bucket, Key: key, VersionId: versionId }));
   expect(head).toMatchObject({
     ObjectLockMode: "GOVERNANCE",
     ObjectLockRetainUntilDate: new Date(until),

@@ -7,8 +7,8 @@ import { Altered } from "../../../functions/platform/pure/errors.ts";
 import type { UploadForm } from "../../../functions/ports/files.ts";
 import { type AcceptedFile, maxDossierFileBytes } from "../../../schemas/files/dossier.ts";
 import { anId } from "../../support/a-session.ts";
-import { submitForm } from "./upload-form.ts";
 import { isOnMinio, startAdapterStore } from "./adapter-store.ts";
+import { submitForm } from "./upload-form.ts";
 
 const Bucket = "the-dossiers";
 const home = "http://localhost:3000/nominations/n-1/files";
@@ -25,10 +25,8 @@ const setUpDossier = async () => {
   const signed = await files.createUploadForm(anId("n", 1), "minutes", home);
   // The page adds the file name that the browser reports.
   const form = withField(signed, "x-amz-meta-name", "bien-ban.pdf");
-  const put = (Key: string, Body: string) =>
-    store.client().send(new PutObjectCommand({ Bucket, Key, Body }));
-  const stored = async () =>
-    (await store.client().send(new ListObjectVersionsCommand({ Bucket }))).Versions ?? [];
+  const put = (Key: string, Body: string) => store.client().send(new PutObjectCommand({ Bucket, Key, Body }));
+  const stored = async () => (await store.client().send(new ListObjectVersionsCommand({ Bucket }))).Versions ?? [];
   return { store, files, form, put, stored };
 };
 

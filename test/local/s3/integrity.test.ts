@@ -22,9 +22,9 @@ it.each<[string, Partial<PutObjectCommandInput>, string]>([
   ["a checksum that the store cannot verify", { ChecksumCRC32C: "AAAAAA==" }, "NotImplemented"],
 ])("rejects an upload with %s and stores nothing", async (_, claim, name) => {
   const { client, folder } = await startTestStore();
-  await expect(
-    client().send(new PutObjectCommand({ ...location, Body: "hello", ...claim })),
-  ).rejects.toMatchObject({ name });
+  await expect(client().send(new PutObjectCommand({ ...location, Body: "hello", ...claim }))).rejects.toMatchObject({
+    name,
+  });
   expect(await readdir(join(folder, "staging"))).toEqual([]);
   expect(await readdir(join(folder, "objects"))).toEqual([]);
 });
@@ -54,9 +54,9 @@ it.each([
     { step: "finalizeRequest", priority: "low" },
   );
   const Body = what.startsWith("text") ? "hello" : Readable.from([Buffer.from("hello")]);
-  await expect(
-    sender.send(new PutObjectCommand({ ...location, Body, ContentLength: 5 })),
-  ).rejects.toMatchObject({ name });
+  await expect(sender.send(new PutObjectCommand({ ...location, Body, ContentLength: 5 }))).rejects.toMatchObject({
+    name,
+  });
   expect(await readdir(join(folder, "staging"))).toEqual([]);
   expect(await readdir(join(folder, "objects"))).toEqual([]);
 });
@@ -64,9 +64,9 @@ it.each([
 it.each([4, 6])("rejects five bytes in a stream that declared %i", async (ContentLength) => {
   const { client, folder } = await startTestStore();
   const Body = Readable.from([Buffer.from("hello")]);
-  await expect(
-    client().send(new PutObjectCommand({ ...location, Body, ContentLength })),
-  ).rejects.toMatchObject({ name: "IncompleteBody" });
+  await expect(client().send(new PutObjectCommand({ ...location, Body, ContentLength }))).rejects.toMatchObject({
+    name: "IncompleteBody",
+  });
   expect(await readdir(join(folder, "objects"))).toEqual([]);
 });
 
@@ -103,8 +103,7 @@ it("lets exactly one concurrent If-None-Match write succeed", async () => {
 it("honours If-Match on writes", async () => {
   const client = (await startTestStore()).client();
   const { ETag } = await client.send(new PutObjectCommand({ ...location, Body: "1" }));
-  const replace = () =>
-    client.send(new PutObjectCommand({ ...location, Body: "2", IfMatch: ETag }));
+  const replace = () => client.send(new PutObjectCommand({ ...location, Body: "2", IfMatch: ETag }));
   await replace();
   await expect(replace()).rejects.toMatchObject({ name: "PreconditionFailed" });
 });

@@ -1,12 +1,13 @@
 // @module-tag full
+
 import { createHash } from "node:crypto";
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import { request } from "node:http";
 import { join } from "node:path";
 import { GetObjectCommand, ListObjectVersionsCommand, PutObjectCommand } from "@aws-sdk/client-s3";
 import { expect, it } from "vitest";
-import { createS3Client, createTestFolder, presignPutUrl, startTestStore } from "./test-store.ts";
 import { spawnStore } from "./spawn-store.ts";
+import { createS3Client, createTestFolder, presignPutUrl, startTestStore } from "./test-store.ts";
 
 const Bucket = "the-dossiers";
 const bodyOf = (key: string) => Buffer.alloc(150_000, `${key} `);

@@ -10,8 +10,7 @@ const Bucket = dossiers.name;
 const setUp = async (options: Parameters<typeof startTestStore>[0] = {}) => {
   const store = await startTestStore({ buckets: { ...testBuckets, dossiers }, ...options });
   return {
-    put: (Body: string) =>
-      store.client().send(new PutObjectCommand({ Bucket, Key: "incoming/a", Body })),
+    put: (Body: string) => store.client().send(new PutObjectCommand({ Bucket, Key: "incoming/a", Body })),
     listSizesAfter: async (days: number) => {
       store.advance(days * 86_400_000);
       store.applyLifecycle();

@@ -6,8 +6,8 @@ import {
   PutObjectCommand,
 } from "@aws-sdk/client-s3";
 import { expect, it } from "vitest";
-import { startTestStore } from "./test-store.ts";
 import { testBuckets } from "./test-buckets.ts";
+import { startTestStore } from "./test-store.ts";
 
 const location = { Bucket: "the-decisions", Key: "decisions/1.pdf" };
 const day = 86_400_000;
@@ -25,9 +25,7 @@ it("deletes a retained version only after its retention date", async () => {
     }),
   );
   const erase = () =>
-    client().send(
-      new DeleteObjectCommand({ ...location, VersionId, BypassGovernanceRetention: true }),
-    );
+    client().send(new DeleteObjectCommand({ ...location, VersionId, BypassGovernanceRetention: true }));
 
   expect(await client().send(new HeadObjectCommand(location))).toMatchObject({
     ObjectLockMode: "COMPLIANCE",
@@ -40,9 +38,7 @@ it("deletes a retained version only after its retention date", async () => {
 
   advance(31 * day);
   await erase();
-  await expect(
-    client().send(new GetObjectCommand({ ...location, VersionId })),
-  ).rejects.toMatchObject({
+  await expect(client().send(new GetObjectCommand({ ...location, VersionId }))).rejects.toMatchObject({
     name: "NoSuchVersion",
   });
 });
@@ -50,9 +46,7 @@ it("deletes a retained version only after its retention date", async () => {
 it("lets the operator bypass governance retention but not a legal hold", async () => {
   const client = (await startTestStore()).client();
   const erase = (VersionId: string | undefined, bypass?: true) =>
-    client.send(
-      new DeleteObjectCommand({ ...location, VersionId, BypassGovernanceRetention: bypass }),
-    );
+    client.send(new DeleteObjectCommand({ ...location, VersionId, BypassGovernanceRetention: bypass }));
   const governed = await client.send(
     new PutObjectCommand({
       ...location,
@@ -61,9 +55,7 @@ it("lets the operator bypass governance retention but not a legal hold", async (
       ObjectLockRetainUntilDate: inDays(1),
     }),
   );
-  const held = await client.send(
-    new PutObjectCommand({ ...location, Body: "y", ObjectLockLegalHoldStatus: "ON" }),
-  );
+  const held = await client.send(new PutObjectCommand({ ...location, Body: "y", ObjectLockLegalHoldStatus: "ON" }));
   await expect(erase(governed.VersionId)).rejects.toMatchObject({ name: "AccessDenied" });
   await erase(governed.VersionId, true);
   await expect(erase(held.VersionId, true)).rejects.toMatchObject({ name: "AccessDenied" });
@@ -86,9 +78,7 @@ it("applies the bucket's default retention, also to copies", async () => {
     }),
   );
   await expect(
-    send.send(
-      new DeleteObjectCommand({ ...location, Key: "decisions/2.pdf", VersionId: copy.VersionId }),
-    ),
+    send.send(new DeleteObjectCommand({ ...location, Key: "decisions/2.pdf", VersionId: copy.VersionId })),
   ).rejects.toMatchObject({ name: "AccessDenied" });
 });
 

@@ -10,9 +10,7 @@ const Bucket = "the-decisions";
 it("gives a number to one of several decisions that claim it at once", async () => {
   await startAdapterStore();
   const register = lockedNumberRegister(s3LockedTexts(Bucket, systemClock));
-  const claims = await Promise.all(
-    ["d-1", "d-2", "d-3"].map((id) => register.claim({ number: 7, year: 2022 }, id)),
-  );
+  const claims = await Promise.all(["d-1", "d-2", "d-3"].map((id) => register.claim({ number: 7, year: 2022 }, id)));
   expect(claims.filter(Boolean)).toHaveLength(1);
   expect((await register.list(2022)).at(-1)).toBe(7);
 });

@@ -1,8 +1,8 @@
 import { CopyObjectCommand, PutObjectCommand } from "@aws-sdk/client-s3";
 import { expect, it, vi } from "vitest";
-import { createUploadForm, submitForm } from "./upload-form.ts";
-import { createS3Client, createTestFolder, startTestStore } from "./test-store.ts";
 import { spawnStore } from "./spawn-store.ts";
+import { createS3Client, createTestFolder, startTestStore } from "./test-store.ts";
+import { createUploadForm, submitForm } from "./upload-form.ts";
 
 const Bucket = "the-dossiers";
 const Key = "incoming/report.pdf";
@@ -14,9 +14,7 @@ it("notifies of posted, put and copied objects under the configured prefixes onl
   await submitForm(await createUploadForm(send), "posted");
   const put = await send.send(new PutObjectCommand({ Bucket, Key, Body: "put" }));
   await send.send(new PutObjectCommand({ Bucket, Key: "dossiers/x", Body: "silent" }));
-  const copy = await send.send(
-    new CopyObjectCommand({ Bucket, Key: "incoming/copy", CopySource: `${Bucket}/${Key}` }),
-  );
+  const copy = await send.send(new CopyObjectCommand({ Bucket, Key: "incoming/copy", CopySource: `${Bucket}/${Key}` }));
   await expect
     .poll(() => onCreated.mock.calls)
     .toEqual([
@@ -49,9 +47,7 @@ it("retries a notification until it succeeds, then never repeats it", async () =
 it("delivers pending notifications after a kill", async () => {
   const folder = await createTestFolder();
   const store = await spawnStore(folder);
-  const { VersionId } = await createS3Client(store.url).send(
-    new PutObjectCommand({ Bucket, Key, Body: "12345" }),
-  );
+  const { VersionId } = await createS3Client(store.url).send(new PutObjectCommand({ Bucket, Key, Body: "12345" }));
   await store.kill();
 
   const onCreated = vi.fn(() => Promise.resolve());

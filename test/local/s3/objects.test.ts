@@ -47,9 +47,7 @@ describe("an object", () => {
     const client = (await startTestStore()).client();
     const parts = [Buffer.alloc(100_000, 1), Buffer.from("tail")];
     const Body = Readable.from(parts);
-    await client.send(
-      new PutObjectCommand({ ...location, Body, ContentLength: 100_004, ChecksumAlgorithm: name }),
-    );
+    await client.send(new PutObjectCommand({ ...location, Body, ContentLength: 100_004, ChecksumAlgorithm: name }));
     const got = await client.send(new GetObjectCommand(location));
     expect(Buffer.from(await got.Body!.transformToByteArray())).toEqual(Buffer.concat(parts));
     expect(got[`Checksum${name}`]).toBeDefined();
@@ -89,12 +87,12 @@ describe("an object", () => {
   it("supports conditional GETs", async () => {
     const client = (await startTestStore()).client();
     const { ETag } = await client.send(new PutObjectCommand({ ...location, Body: "x" }));
-    await expect(
-      client.send(new GetObjectCommand({ ...location, IfNoneMatch: ETag })),
-    ).rejects.toMatchObject({ $metadata: { httpStatusCode: 304 } });
-    await expect(
-      client.send(new GetObjectCommand({ ...location, IfMatch: '"other"' })),
-    ).rejects.toMatchObject({ name: "PreconditionFailed" });
+    await expect(client.send(new GetObjectCommand({ ...location, IfNoneMatch: ETag }))).rejects.toMatchObject({
+      $metadata: { httpStatusCode: 304 },
+    });
+    await expect(client.send(new GetObjectCommand({ ...location, IfMatch: '"other"' }))).rejects.toMatchObject({
+      name: "PreconditionFailed",
+    });
   });
 
   it("has a key of up to 1,024 bytes that never reaches the file system", async () => {
@@ -115,9 +113,7 @@ describe("an object", () => {
     await expect(
       send.send(new PutObjectCommand({ Bucket, Key: `incoming/${"ố".repeat(339)}`, Body: "" })),
     ).rejects.toMatchObject({ name: "KeyTooLongError" });
-    expect((await readdir(folder)).every((name) => /^(index|objects|staging)/.test(name))).toBe(
-      true,
-    );
+    expect((await readdir(folder)).every((name) => /^(index|objects|staging)/.test(name))).toBe(true);
     for (const name of await readdir(join(folder, "objects"))) {
       expect(name).toMatch(/^[0-9a-f]{64}$/);
     }
@@ -143,12 +139,12 @@ describe("an object", () => {
     await expect(client.send(new HeadObjectCommand(location))).rejects.toMatchObject({
       name: "NotFound",
     });
-    await expect(
-      client.send(new GetObjectCommand({ ...location, VersionId: "none" })),
-    ).rejects.toMatchObject({ name: "NoSuchVersion" });
-    await expect(
-      client.send(new GetObjectCommand({ Bucket: "nowhere", Key })),
-    ).rejects.toMatchObject({ name: "NoSuchBucket" });
+    await expect(client.send(new GetObjectCommand({ ...location, VersionId: "none" }))).rejects.toMatchObject({
+      name: "NoSuchVersion",
+    });
+    await expect(client.send(new GetObjectCommand({ Bucket: "nowhere", Key }))).rejects.toMatchObject({
+      name: "NoSuchBucket",
+    });
     await expect(client.send(new HeadBucketCommand({ Bucket: "nowhere" }))).rejects.toMatchObject({
       $metadata: { httpStatusCode: 404 },
     });

@@ -2,8 +2,8 @@ import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { ListObjectVersionsCommand } from "@aws-sdk/client-s3";
 import { describe, expect, it } from "vitest";
-import { createUploadForm, readS3Response, submitForm } from "./upload-form.ts";
 import { startTestStore } from "./test-store.ts";
+import { createUploadForm, readS3Response, submitForm } from "./upload-form.ts";
 
 type Form = Awaited<ReturnType<typeof createUploadForm>>;
 type Policy = { readonly conditions: readonly unknown[] };
@@ -141,12 +141,7 @@ describe("a presigned POST is rejected and stores nothing when", () => {
     },
     {
       when: "the key of the signer is unknown",
-      form: (form) =>
-        withField(
-          form,
-          "X-Amz-Credential",
-          form.fields["X-Amz-Credential"]!.replace(/^[^/]+/, "NOBODY"),
-        ),
+      form: (form) => withField(form, "X-Amz-Credential", form.fields["X-Amz-Credential"]!.replace(/^[^/]+/, "NOBODY")),
       code: "InvalidAccessKeyId",
     },
     {
@@ -166,8 +161,7 @@ describe("a presigned POST is rejected and stores nothing when", () => {
     },
     {
       when: "its checksum is not that of the file",
-      form: (_, { client }) =>
-        createUploadForm(client(), { Fields: { "x-amz-checksum-crc32": "AAAAAA==" } }),
+      form: (_, { client }) => createUploadForm(client(), { Fields: { "x-amz-checksum-crc32": "AAAAAA==" } }),
       code: "BadDigest",
     },
   ];
@@ -202,9 +196,7 @@ describe("a presigned POST is rejected and stores nothing when", () => {
     expect(await send(long)).toBe("MaxPostPreDataLengthExceededError");
     expect(await send("key=a", "application/x-www-form-urlencoded")).toBe("PreconditionFailed");
     expect(await send("nothing", "multipart/form-data; boundary=b")).toBe("MalformedPOSTRequest");
-    expect(await send("--b\r\n\r\n", "multipart/form-data; boundary=b")).toBe(
-      "MalformedPOSTRequest",
-    );
+    expect(await send("--b\r\n\r\n", "multipart/form-data; boundary=b")).toBe("MalformedPOSTRequest");
     expect(await send("--b\r\n", "multipart/form-data")).toBe("MalformedPOSTRequest");
     await expectEmpty(store);
   });

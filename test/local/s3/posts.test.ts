@@ -1,7 +1,7 @@
 import { GetObjectCommand, ListObjectVersionsCommand } from "@aws-sdk/client-s3";
 import { describe, expect, it } from "vitest";
-import { createUploadForm, submitForm } from "./upload-form.ts";
 import { startTestStore } from "./test-store.ts";
+import { createUploadForm, submitForm } from "./upload-form.ts";
 
 const Bucket = "the-dossiers";
 
@@ -78,9 +78,7 @@ describe("a presigned POST", () => {
       Conditions: [["starts-with", "$Content-Type", "image/"]],
     });
     expect((await submitForm(withField(form, "Content-Type", "image/png"))).status).toBe(204);
-    expect((await submitForm(withField(form, "Content-Type", "image/png,text/html"))).status).toBe(
-      403,
-    );
+    expect((await submitForm(withField(form, "Content-Type", "image/png,text/html"))).status).toBe(403);
     const got = await client().send(new GetObjectCommand({ Bucket, Key: "incoming/report.pdf" }));
     expect(got.ContentType).toBe("image/png");
     expect(got.Metadata).toEqual({

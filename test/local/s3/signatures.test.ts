@@ -2,9 +2,9 @@ import { GetObjectCommand, PutObjectCommand, S3Client } from "@aws-sdk/client-s3
 import { getSignedUrl } from "@aws-sdk/s3-request-presigner";
 import { describe, expect, it } from "vitest";
 import { createVirtualClock } from "../../../infra/local/host/clock.ts";
-import { readS3Response } from "./upload-form.ts";
-import { startTestStore } from "./test-store.ts";
 import { testCallers } from "./test-callers.ts";
+import { startTestStore } from "./test-store.ts";
+import { readS3Response } from "./upload-form.ts";
 
 const location = { Bucket: "the-dossiers", Key: "dossiers/Hồ sơ + (1).pdf" };
 
@@ -41,11 +41,7 @@ describe("a presigned URL", () => {
   it.each<[string, (address: string) => string, string]>([
     ["another key", (text) => text.replace("dossiers/H", "dossiers/I"), "SignatureDoesNotMatch"],
     ["a later end", (text) => text.replace("Expires=60", "Expires=6000"), "SignatureDoesNotMatch"],
-    [
-      "another version",
-      (text) => text.replace("versionId=", "versionId=x"),
-      "SignatureDoesNotMatch",
-    ],
+    ["another version", (text) => text.replace("versionId=", "versionId=x"), "SignatureDoesNotMatch"],
     ["one more parameter", (text) => `${text}&response-expires=0`, "SignatureDoesNotMatch"],
     ["another signature", (text) => text.replace(/(Signature=)./, "$1g"), "SignatureDoesNotMatch"],
     ["no signature", (text) => text.replace(/&X-Amz-Signature=\w+/, ""), "SignatureDoesNotMatch"],
@@ -89,12 +85,12 @@ describe("a signed request", () => {
   it("is rejected with a wrong secret, an unknown key or a skewed clock", async () => {
     const { url, advance } = await startTestStore();
     const { accessKeyId } = testCallers.credentialsFor("operator");
-    await expect(
-      send(url, { credentials: { accessKeyId, secretAccessKey: "guess" } }),
-    ).rejects.toMatchObject({ name: "SignatureDoesNotMatch" });
-    await expect(
-      send(url, { credentials: { accessKeyId: "NOBODY", secretAccessKey: "x" } }),
-    ).rejects.toMatchObject({ name: "InvalidAccessKeyId" });
+    await expect(send(url, { credentials: { accessKeyId, secretAccessKey: "guess" } })).rejects.toMatchObject({
+      name: "SignatureDoesNotMatch",
+    });
+    await expect(send(url, { credentials: { accessKeyId: "NOBODY", secretAccessKey: "x" } })).rejects.toMatchObject({
+      name: "InvalidAccessKeyId",
+    });
     advance(3_600_000);
     await expect(send(url, {})).rejects.toMatchObject({ name: "RequestTimeTooSkewed" });
     await send(url, { systemClockOffset: 3_600_000 });

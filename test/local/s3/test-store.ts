@@ -32,8 +32,7 @@ export const startTestStore = async (options: Options = {}) => {
       time.offset += milliseconds;
     },
     /** Creates a client that signs with the store's current time. */
-    client: (name: string = operator) =>
-      createS3Client(store.url, name, { systemClockOffset: time.offset }),
+    client: (name: string = operator) => createS3Client(store.url, name, { systemClockOffset: time.offset }),
   };
 };
 

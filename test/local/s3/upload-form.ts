@@ -1,12 +1,11 @@
-import { createPresignedPost, type PresignedPostOptions } from "@aws-sdk/s3-presigned-post";
 import type { S3Client } from "@aws-sdk/client-s3";
+import { createPresignedPost, type PresignedPostOptions } from "@aws-sdk/s3-presigned-post";
 
 type Form = Awaited<ReturnType<typeof createPresignedPost>>;
 type FormOverrides = Partial<PresignedPostOptions>;
 
 /** Typed explicitly, since the presigner package may bundle its own copy of the client's types. */
-const sign: (client: S3Client, options: PresignedPostOptions) => Promise<Form> =
-  createPresignedPost;
+const sign: (client: S3Client, options: PresignedPostOptions) => Promise<Form> = createPresignedPost;
 
 /** Creates a presigned POST for one key and content type, up to 1,000 bytes, valid for an hour. */
 export const createUploadForm = (client: S3Client, overrides: FormOverrides = {}) =>

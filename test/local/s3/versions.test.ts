@@ -32,10 +32,7 @@ describe("versions", () => {
     expect([await text(first.VersionId), await text(second.VersionId)]).toEqual(["one", "two"]);
 
     const listed = await client.send(new ListObjectVersionsCommand({ Bucket }));
-    expect(listed.Versions?.map((version) => version.VersionId)).toEqual([
-      second.VersionId,
-      first.VersionId,
-    ]);
+    expect(listed.Versions?.map((version) => version.VersionId)).toEqual([second.VersionId, first.VersionId]);
     expect(listed.DeleteMarkers).toMatchObject([{ VersionId: marker.VersionId, IsLatest: true }]);
 
     await client.send(new DeleteObjectCommand({ ...location, VersionId: marker.VersionId }));
@@ -45,9 +42,7 @@ describe("versions", () => {
   it("share their bytes with copies, which outlive them", async () => {
     const { client, folder } = await startTestStore();
     const send = client();
-    const source = await send.send(
-      new PutObjectCommand({ ...location, Body: "same", ContentType: "text/plain" }),
-    );
+    const source = await send.send(new PutObjectCommand({ ...location, Body: "same", ContentType: "text/plain" }));
     await send.send(new PutObjectCommand({ ...location, Body: "newer" }));
     const copy = await send.send(
       new CopyObjectCommand({
@@ -64,9 +59,7 @@ describe("versions", () => {
     expect(await got.Body?.transformToString()).toBe("same");
     expect(got).toMatchObject({ ContentType: "text/plain", VersionId: copy.VersionId });
 
-    await send.send(
-      new DeleteObjectCommand({ Bucket, Key: "dossiers/copy", VersionId: copy.VersionId }),
-    );
+    await send.send(new DeleteObjectCommand({ Bucket, Key: "dossiers/copy", VersionId: copy.VersionId }));
     expect(await readdir(join(folder, "objects"))).toHaveLength(1);
   });
 });

@@ -21,9 +21,7 @@ it("sums the source's rows to its stated 134 collectives and 659 individuals", (
 it("reports a total that differs from the source's", () => {
   const [first, ...others] = source.granted;
   const slipped = { ...source, granted: [{ ...first!, individuals: 88 }, ...others] };
-  expect(findTotalMismatches(slipped)).toEqual([
-    "the rows of the source add up to 658 individuals, and it says 659",
-  ]);
+  expect(findTotalMismatches(slipped)).toEqual(["the rows of the source add up to 658 individuals, and it says 659"]);
 });
 
 it("scales every figure without rounding a non-zero one to zero", () => {
@@ -54,20 +52,10 @@ it("is exact only when every award matches for collectives and individuals", () 
 });
 
 it("prints expected and granted figures with their differences", () => {
-  const lines = formatAwardTable(
-    compareAwards([flags(30), medals(4)], [flags(29), medals(4)]),
-  ).split("\n");
+  const lines = formatAwardTable(compareAwards([flags(30), medals(4)], [flags(29), medals(4)])).split("\n");
   const row = (start: string) => lines.find((line) => line.startsWith(start))?.split(/ {2,}/);
   const [, ...flag] = row("FLAG_VCA")!;
   expect(flag).toEqual([expect.stringContaining("Cờ thi đua"), "30", "0", "29", "0", "-1 / 0"]);
   expect(row("MEDAL_COOP")?.at(-1)).toBe("none");
-  expect(row("all")).toEqual([
-    "all",
-    "34 in the source, 33 granted",
-    "30",
-    "4",
-    "29",
-    "4",
-    "-1 / 0",
-  ]);
+  expect(row("all")).toEqual(["all", "34 in the source, 33 granted", "30", "4", "29", "4", "-1 / 0"]);
 });

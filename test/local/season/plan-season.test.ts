@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { inspectFile } from "../../../functions/adapters/inspection/inspect-file.ts";
+import { requiredSampleDocuments } from "../../../infra/scenarios/demo/sample-documents.ts";
 import { scaleFigures, sumTotals } from "../../../infra/scenarios/season/award-table.ts";
 import { loadGroupsOf2021, inventedName } from "../../../infra/scenarios/season/clusters.ts";
 import { planSeason } from "../../../infra/scenarios/season/plan-season.ts";
-import { requiredSampleDocuments } from "../../../infra/scenarios/demo/sample-documents.ts";
 import { buildSeasonRegistry } from "../../../infra/scenarios/season/season-registry.ts";
 import { nationalAwardCodes, awards } from "../../../schemas/catalogue/awards.ts";
 import { publishedAwardCounts } from "../../../schemas/catalogue/reports/published-award-counts.ts";
@@ -15,9 +15,7 @@ const planAt = (scale: number) => planSeason(scaleFigures(source.granted, scale)
 
 describe("the division of 2021", () => {
   it("puts the 63 provinces in ten clusters of five to eight, plus two blocks", () => {
-    const provinces = division.clusters.flatMap(({ members }) =>
-      members.map(({ province }) => province),
-    );
+    const provinces = division.clusters.flatMap(({ members }) => members.map(({ province }) => province));
     expect(new Set(provinces).size).toBe(63);
     expect(provinces).toHaveLength(63);
     expect(division.clusters).toHaveLength(10);
@@ -34,9 +32,7 @@ describe.each([0.01, 0.1, 1, 2])("a season at scale %s", (scale) => {
 
   it("nominates as many collectives and individuals per award as were granted", () => {
     const of = (award: string, individual: boolean) =>
-      plan.nominations.filter(
-        (one) => one.award === award && (one.person !== undefined) === individual,
-      ).length;
+      plan.nominations.filter((one) => one.award === award && (one.person !== undefined) === individual).length;
     for (const { award, collectives, individuals } of scaleFigures(source.granted, scale)) {
       expect([award, of(award, false), of(award, true)]).toEqual([award, collectives, individuals]);
     }
@@ -54,9 +50,7 @@ describe.each([0.01, 0.1, 1, 2])("a season at scale %s", (scale) => {
       const provinces = members.map(({ province }) => province);
       const flags = plan.nominations.filter(
         ({ award, nominator }) =>
-          award === "FLAG_VCA" &&
-          nominator.kind !== "unit" &&
-          provinces.includes(nominator.province),
+          award === "FLAG_VCA" && nominator.kind !== "unit" && provinces.includes(nominator.province),
       );
       expect(flags.length).toBeLessThanOrEqual(plan.flagsPerCluster);
     }

@@ -24,9 +24,7 @@ const refusals: readonly (readonly [readonly string[], RegExp])[] = [
   [["2021-H1", "--until"], /--until is ""/],
   [["2021-H1", "--fast"], /no flag --fast/],
   [["2021-H1", "--json=yes"], /no flag --json=yes/],
-  ...["0", "-1", "1e3", "two", "", "21"].map(
-    (scale) => [["2021-H1", "--scale", scale], /--scale is/] as const,
-  ),
+  ...["0", "-1", "1e3", "two", "", "21"].map((scale) => [["2021-H1", "--scale", scale], /--scale is/] as const),
   [["2021-H1", "--scale"], /--scale is ""/],
 ];
 

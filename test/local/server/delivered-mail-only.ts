@@ -1,6 +1,6 @@
 import { onTestFinished, vi } from "vitest";
-import { createBrowser } from "../../../infra/scenarios/demo/browser.ts";
 import { createCookieJar } from "../../../infra/local/host/gateway/cookie-jar.ts";
+import { createBrowser } from "../../../infra/scenarios/demo/browser.ts";
 import type { startSmtpInbox } from "./smtp-inbox.ts";
 
 /**
@@ -20,8 +20,7 @@ export function playWithDeliveredMail(
     const asked = await browser.send(await browser.open("/sign-in"), postsTo("/sign-in"), {
       email,
     });
-    const [code = ""] =
-      /\d{4}-\d{4}/u.exec(mails.findLast(({ to }) => to === email)?.text ?? "") ?? [];
+    const [code = ""] = /\d{4}-\d{4}/u.exec(mails.findLast(({ to }) => to === email)?.text ?? "") ?? [];
     await browser.send(asked, postsTo("/sign-in/code"), { code });
     const cookies = jar.header()["cookie"]?.split("; ") ?? [];
     return new Response("", { headers: cookies.map((cookie) => ["set-cookie", cookie]) });
@@ -31,8 +30,7 @@ export function playWithDeliveredMail(
     origins.add(origin);
     if (pathname === "/_local/mail")
       return Response.json(mails.filter(({ to }) => to === searchParams.get("to")).toReversed());
-    if (pathname === "/_local/sign-in")
-      return signIn((JSON.parse(init?.body as string) as { email: string }).email);
+    if (pathname === "/_local/sign-in") return signIn((JSON.parse(init?.body as string) as { email: string }).email);
     return realFetch(target, init);
   });
   onTestFinished(() => {

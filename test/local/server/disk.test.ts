@@ -1,4 +1,5 @@
 // @module-tag full
+
 import fs from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { basename, join } from "node:path";
@@ -6,10 +7,7 @@ import { afterEach, expect, it, onTestFinished, vi } from "vitest";
 import { writeBackupManifest } from "../../../infra/local/host/backup/contents.ts";
 import { makeBackup } from "../../../infra/local/host/backup/make-backup.ts";
 import { restoreBackup } from "../../../infra/local/host/backup/restore-backup.ts";
-import {
-  readSendingState,
-  writeSendingState,
-} from "../../../infra/local/host/backup/sending-state.ts";
+import { readSendingState, writeSendingState } from "../../../infra/local/host/backup/sending-state.ts";
 import { assertFolderUsable } from "../../../infra/local/host/data-folder/data-folder.ts";
 import { startHost } from "../../../infra/local/host/host.ts";
 import { prepareServerMode } from "../../../infra/local/host/server/server-mode.ts";
@@ -72,10 +70,7 @@ it("warns of a filling disk, refuses writes on a full one, and keeps serving", a
   expect(await refused.text()).toMatch(/hết chỗ lưu.*name="text" value="Thành tích"/su);
   expect((await post("/suy-ton-dossiers")).status).toBe(507);
   await host.clock.advance(61_000);
-  expect(inbox.mails.map(({ subject }) => subject.match(/Disk\w+/gu))).toEqual([
-    ["DiskLow"],
-    ["DiskFull"],
-  ]);
+  expect(inbox.mails.map(({ subject }) => subject.match(/Disk\w+/gu))).toEqual([["DiskLow"], ["DiskFull"]]);
   leaveFree(5_000);
   expect(await readHealth()).toBe("200 ok");
 

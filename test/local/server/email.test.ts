@@ -6,8 +6,8 @@ import { createAlarmReporter } from "../../../infra/local/host/server/alarm-mail
 import { readServerSettings } from "../../../infra/local/host/server/server-settings.ts";
 import { createSmtpClient } from "../../../infra/local/host/server/smtp-client.ts";
 import { startSmtpRelay } from "../../../infra/local/host/server/smtp-relay.ts";
-import { startSmtpInbox } from "./smtp-inbox.ts";
 import { frozenClock } from "../../support/frozen-clock.ts";
+import { startSmtpInbox } from "./smtp-inbox.ts";
 
 const [from, to] = ["thu@suyton.example", "lan@coop.example"];
 const subject = "Hồ sơ đề nghị khen thưởng ".repeat(30).trim();

@@ -1,30 +1,14 @@
 // @module-tag full
+
 import { parse } from "node-html-parser";
 import { expect, it, onTestFinished } from "vitest";
 import { startHost } from "../../../infra/local/host/host.ts";
 import { prepareServerMode } from "../../../infra/local/host/server/server-mode.ts";
-import {
-  closeBrowsers,
-  createBrowser,
-  signedInBrowser,
-} from "../../../infra/scenarios/demo/browser.ts";
-import {
-  appointAdministrator,
-  loadBaseRegistry,
-} from "../../../infra/scenarios/demo/start-demo.ts";
-import {
-  commendByList,
-  expectAccepted,
-  postForm,
-} from "../../../infra/scenarios/demo/steps/province.ts";
-import {
-  readConfirmedAwards,
-  readUnits,
-} from "../../../infra/scenarios/season/provinces/read-pages.ts";
-import {
-  commitUnits,
-  confirmAwards,
-} from "../../../infra/scenarios/season/provinces/reviewer-steps.ts";
+import { closeBrowsers, createBrowser, signedInBrowser } from "../../../infra/scenarios/demo/browser.ts";
+import { appointAdministrator, loadBaseRegistry } from "../../../infra/scenarios/demo/start-demo.ts";
+import { commendByList, expectAccepted, postForm } from "../../../infra/scenarios/demo/steps/province.ts";
+import { readConfirmedAwards, readUnits } from "../../../infra/scenarios/season/provinces/read-pages.ts";
+import { commitUnits, confirmAwards } from "../../../infra/scenarios/season/provinces/reviewer-steps.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { createTestFolder } from "../s3/test-store.ts";
 import { playWithDeliveredMail } from "./delivered-mail-only.ts";
@@ -70,8 +54,7 @@ it("leads one province from an empty server to a recorded giấy khen", async ()
     return tasks.get(title) ?? "";
   };
 
-  const choose = (values: Record<string, string>) =>
-    postForm(admin, "/registry/province", "helpLine", values);
+  const choose = (values: Record<string, string>) => postForm(admin, "/registry/province", "helpLine", values);
   expect(inbox.mails[0]?.html).toMatch(/Suy Tôn, Liên minh HTX tỉnh Lâm Đồng;.*0263 000 0000/u);
   await findTask("Người thứ hai để xác nhận");
   expect((await choose({ province: "all" })).text).toContain("Đã lưu lựa chọn");
@@ -80,19 +63,12 @@ it("leads one province from an empty server to a recorded giấy khen", async ()
   await expect(choose({ province: "Đắk Lắk", helpLine: "hỏi chị Lan" })).rejects.toThrow("422");
   await choose({ province: "Đắk Lắk", helpLine: "0262 123 4567" });
   const offered = parse((await createBrowser(site).open("/join")).html).querySelectorAll("option");
-  expect(offered.map((option) => option.getAttribute("value")).filter(Boolean)).toEqual([
-    "Đắk Lắk",
-  ]);
+  expect(offered.map((option) => option.getAttribute("value")).filter(Boolean)).toEqual(["Đắk Lắk"]);
 
   for (const { text } of [await admin.open("/registry"), await admin.open("/nominations/none")])
     expect(text).not.toMatch(/Cụm thi đua của năm|gọi Ban Tổ chức|hỏi Ban Tổ chức/u);
   for (const browser of [admin, createBrowser(site)])
-    for (const path of [
-      "/",
-      "/nominations/none",
-      routes.ballot("cut"),
-      routes.ballot("a".repeat(43)),
-    ])
+    for (const path of ["/", "/nominations/none", routes.ballot("cut"), routes.ballot("a".repeat(43))])
       expect(parse((await browser.open(path)).html).querySelector("footer")?.textContent).toContain(
         `xin gọi ${alliance}. Điện thoại: 0262 123 4567`,
       );

@@ -1,20 +1,17 @@
 // @module-tag full
+
 import { execFile } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect, it, vi } from "vitest";
 import { listFilesRecursively } from "../../../infra/local/host/backup/contents.ts";
-import {
-  createBrowser,
-  pollUntil,
-  signedInBrowser,
-} from "../../../infra/scenarios/demo/browser.ts";
+import { createBrowser, pollUntil, signedInBrowser } from "../../../infra/scenarios/demo/browser.ts";
 import { demoUsers } from "../../../infra/scenarios/demo/demo-users.ts";
+import { demoStartMs } from "../../../infra/scenarios/demo/start-demo.ts";
 import { submitNomination } from "../../../infra/scenarios/demo/steps/nominate.ts";
 import { reviewByMail } from "../../../infra/scenarios/demo/steps/reviews.ts";
 import { draftDecision, signByMail } from "../../../infra/scenarios/demo/steps/sign.ts";
-import { demoStartMs } from "../../../infra/scenarios/demo/start-demo.ts";
 import { issueSubmissionByMail } from "../../../infra/scenarios/demo/steps/submission.ts";
 import { createDraftNomination } from "../../journeys/create-nomination.ts";
 import { hostCommands, spawnHostProcess } from "../host/spawn-host-process.ts";
@@ -69,9 +66,7 @@ it("goes from the first email to a signed decision with delivered emails only", 
   ])
     expect((await fetch(site + path, { method: "POST", body: "{}" })).status, path).toBe(404);
   const [operatorUrl = ""] = /http\S+/u.exec(readFileSync(join(dataDir, "host.txt"), "utf8")) ?? [];
-  expect((await fetch(`${operatorUrl}/SealRecords`, { method: "POST", body: "{}" })).status).toBe(
-    404,
-  );
+  expect((await fetch(`${operatorUrl}/SealRecords`, { method: "POST", body: "{}" })).status).toBe(404);
 
   const origins = playWithDeliveredMail(site, inbox);
   const admin = createBrowser(site);
@@ -88,10 +83,7 @@ it("goes from the first email to a signed decision with delivered emails only", 
   });
   expect(file.headers.get("location"), "a file needs a session").toContain("/sign-in");
   const opened = await browser.open(file.url);
-  expect([opened.status, opened.url]).toEqual([
-    200,
-    expect.stringContaining(`${site}/suy-ton-dossiers/`),
-  ]);
+  expect([opened.status, opened.url]).toEqual([200, expect.stringContaining(`${site}/suy-ton-dossiers/`)]);
 
   // An email over the sender's quota survives a restart, during which the mail server is down.
   inbox.refusals.set(reviewer, "550 5.4.5 Daily user sending limit exceeded");
@@ -106,9 +98,7 @@ it("goes from the first email to a signed decision with delivered emails only", 
   await inbox.restart();
   await run("invoke", "SweepDeadlines");
   expect(await readHealth()).toEqual({ status: "ok" });
-  expect(
-    inbox.mails.filter(({ to, text }) => to === reviewer && text.includes("/review/")),
-  ).toHaveLength(1);
+  expect(inbox.mails.filter(({ to, text }) => to === reviewer && text.includes("/review/"))).toHaveLength(1);
 
   await reviewByMail(site, reviewer, name, { answer: "approve" });
   await issueSubmissionByMail(site, reviewer, {
@@ -147,8 +137,7 @@ it("goes from the first email to a signed decision with delivered emails only", 
   expect(await host.kill("SIGTERM")).toBe(0);
   const mailed = inbox.mails.map(({ text }) => text).join("\n");
   const tokens = mailed.match(/(?<=[/=])[\w-]{43}(?![\w-])/gu) ?? [];
-  const codes =
-    mailed.match(/\b\d{4}-\d{4}\b/gu)?.filter((code) => !/^20\d\d-20/u.test(code)) ?? [];
+  const codes = mailed.match(/\b\d{4}-\d{4}\b/gu)?.filter((code) => !/^20\d\d-20/u.test(code)) ?? [];
   expect(Math.min(tokens.length, codes.length)).toBeGreaterThan(1);
   const secrets = [...tokens, ...codes, smtpPassword, encodeURIComponent(smtpPassword)];
   const files = listFilesRecursively(dataDir);
@@ -164,8 +153,5 @@ it("goes from the first email to a signed decision with delivered emails only", 
   expect(secrets.filter((secret) => printed.includes(secret))).toEqual([]);
 
   await using plain = spawnHostProcess(hostCommands.main, { ...env, SMTP_URL: "" });
-  expect([await plain.exited, plain.stderr()]).toEqual([
-    1,
-    expect.stringContaining("server mode only"),
-  ]);
+  expect([await plain.exited, plain.stderr()]).toEqual([1, expect.stringContaining("server mode only")]);
 }, 300_000);

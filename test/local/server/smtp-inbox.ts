@@ -47,13 +47,7 @@ export async function startSmtpInbox(options: SMTPServerOptions = {}) {
       onData: (stream, { envelope }, done) => {
         const receive = async () => {
           const raw = (await buffer(stream)).toString();
-          const {
-            subject = "",
-            text = "",
-            html = "",
-            date = "",
-            messageId = "",
-          } = await PostalMime.parse(raw);
+          const { subject = "", text = "", html = "", date = "", messageId = "" } = await PostalMime.parse(raw);
           const to = envelope.rcptTo.map(({ address }) => address).join(", ");
           const refusal = refuse("DATA");
           if (!refusal) mails.push({ id: messageId, at: date, to, subject, text, html, raw });
@@ -76,8 +70,7 @@ export async function startSmtpInbox(options: SMTPServerOptions = {}) {
   return {
     mails,
     refusals,
-    url: (password = smtpPassword) =>
-      `smtp://suyton:${encodeURIComponent(password)}@127.0.0.1:${port}`,
+    url: (password = smtpPassword) => `smtp://suyton:${encodeURIComponent(password)}@127.0.0.1:${port}`,
     stop,
     restart: async () => {
       server = await listen();

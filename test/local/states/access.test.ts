@@ -102,16 +102,14 @@ it("lets an unknown caller run its own state machines but not touch the product'
     States: { Done: { Type: "Succeed" } },
   });
   const create = (name: string) =>
-    stranger.send(
-      new CreateStateMachineCommand({ name, definition, roleArn: "arn:aws:iam::0:role/x" }),
-    );
+    stranger.send(new CreateStateMachineCommand({ name, definition, roleArn: "arn:aws:iam::0:role/x" }));
 
   const { stateMachineArn } = await create("their-own");
   const { executionArn } = await stranger.send(new StartExecutionCommand({ stateMachineArn }));
   await states.settled();
-  await expect(
-    stranger.send(new DescribeExecutionCommand({ executionArn })),
-  ).resolves.toMatchObject({ status: "SUCCEEDED" });
+  await expect(stranger.send(new DescribeExecutionCommand({ executionArn }))).resolves.toMatchObject({
+    status: "SUCCEEDED",
+  });
 
   await expect(create("nomination")).rejects.toMatchObject({ name: "AccessDeniedException" });
 });

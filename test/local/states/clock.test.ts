@@ -11,8 +11,7 @@ import { runWorkflow } from "../../support/run-workflow.ts";
 import { waitForTokenState, invokeState, finalState } from "./cases/case.ts";
 
 const day = 86_400_000;
-const machine = (StartAt: string, States: object) =>
-  JSON.stringify({ QueryLanguage: "JSONata", StartAt, States });
+const machine = (StartAt: string, States: object) => JSON.stringify({ QueryLanguage: "JSONata", StartAt, States });
 
 const reminderMachine = machine("Ask", {
   Ask: waitForTokenState("Ask", {
@@ -79,8 +78,7 @@ it("advancing resolves only when the work it triggered has settled", async () =>
 
 it("a hanging function blocks no other execution and times out", async () => {
   const states = await startEmbeddedStates({
-    invoke: (name) =>
-      name === "Hang" ? new Promise(() => undefined) : Promise.resolve({ payload: {} }),
+    invoke: (name) => (name === "Hang" ? new Promise(() => undefined) : Promise.resolve({ payload: {} })),
   });
   onTestFinished(states.close);
   const sfn = states.clientOf();
@@ -89,10 +87,7 @@ it("a hanging function blocks no other execution and times out", async () => {
     const { stateMachineArn } = await sfn.send(created);
     await sfn.send(new StartExecutionCommand({ stateMachineArn }));
   };
-  await begin(
-    "hanging",
-    machine("Call", { Call: invokeState("Hang", { TimeoutSeconds: 60, End: true }) }),
-  );
+  await begin("hanging", machine("Call", { Call: invokeState("Hang", { TimeoutSeconds: 60, End: true }) }));
   await begin("resting", machine("Rest", { Rest: { Type: "Wait", Seconds: 30, End: true } }));
 
   await states.clock.advance(30_000);

@@ -14,8 +14,7 @@ import { startEmbeddedStates } from "../../support/embedded-states.ts";
 import { waitForTokenState, finalState } from "./cases/case.ts";
 
 const roleArn = "arn:aws:iam::000000000000:role/machine";
-const machine = (states: object) =>
-  JSON.stringify({ QueryLanguage: "JSONata", StartAt: "A", States: states });
+const machine = (states: object) => JSON.stringify({ QueryLanguage: "JSONata", StartAt: "A", States: states });
 const waiting = machine({ A: waitForTokenState("Ask", { End: true }) });
 const answering = (output: unknown) => machine({ A: finalState(output) });
 
@@ -54,11 +53,7 @@ describe("state machines", () => {
   it.each([
     ["a bad name", { name: "a b", definition: waiting }, "InvalidName"],
     ["a bad definition", { name: "a", definition: "{}" }, "InvalidDefinition"],
-    [
-      "an express machine",
-      { name: "a", definition: waiting, type: "EXPRESS" as const },
-      "ValidationException",
-    ],
+    ["an express machine", { name: "a", definition: waiting, type: "EXPRESS" as const }, "ValidationException"],
   ])("are refused with %s", async (_what, request, name) => {
     const command = new CreateStateMachineCommand({ roleArn, ...request });
 
@@ -85,16 +80,18 @@ describe("state machines", () => {
     const output = async ({ executionArn }: { executionArn: string | undefined }) =>
       (await sfn.send(new DescribeExecutionCommand({ executionArn }))).output;
     expect([await output(old), await output(young)]).toEqual(['"old"', '"new"']);
-    await expect(
-      sfn.send(new DescribeStateMachineCommand({ stateMachineArn })),
-    ).resolves.toMatchObject({ name: "decision", status: "ACTIVE", type: "STANDARD", definition });
+    await expect(sfn.send(new DescribeStateMachineCommand({ stateMachineArn }))).resolves.toMatchObject({
+      name: "decision",
+      status: "ACTIVE",
+      type: "STANDARD",
+      definition,
+    });
   });
 
   it("reject an update that is empty, invalid or for an unknown machine", async () => {
     const { sfn, create } = engine;
     const stateMachineArn = await create("decision", waiting);
-    const update = (request: object) =>
-      sfn.send(new UpdateStateMachineCommand({ stateMachineArn, ...request }));
+    const update = (request: object) => sfn.send(new UpdateStateMachineCommand({ stateMachineArn, ...request }));
     const other = `${String(stateMachineArn)}2`;
 
     await expect(update({})).rejects.toMatchObject({ name: "MissingRequiredParameter" });
@@ -112,14 +109,11 @@ describe("starting", () => {
   it("twice with the same input returns the same execution, and with other input fails", async () => {
     const { sfn, create } = engine;
     const stateMachineArn = await create("nomination", waiting);
-    const begin = (input: string) =>
-      sfn.send(new StartExecutionCommand({ stateMachineArn, name: "n-1", input }));
+    const begin = (input: string) => sfn.send(new StartExecutionCommand({ stateMachineArn, name: "n-1", input }));
 
     const first = await begin('{"a":1}');
 
-    expect(first.executionArn).toBe(
-      "arn:aws:states:ap-southeast-1:000000000000:execution:nomination:n-1",
-    );
+    expect(first.executionArn).toBe("arn:aws:states:ap-southeast-1:000000000000:execution:nomination:n-1");
     await expect(begin('{"a":1}')).resolves.toMatchObject({
       executionArn: first.executionArn,
       startDate: first.startDate,
@@ -155,12 +149,12 @@ describe("starting", () => {
     const stateMachineArn = `${base}:stateMachine:none`;
     const executionArn = `${base}:execution:none:none`;
 
-    await expect(
-      engine.sfn.send(new StartExecutionCommand({ stateMachineArn })),
-    ).rejects.toMatchObject({ name: "StateMachineDoesNotExist" });
-    await expect(
-      engine.sfn.send(new DescribeExecutionCommand({ executionArn })),
-    ).rejects.toMatchObject({ name: "ExecutionDoesNotExist" });
+    await expect(engine.sfn.send(new StartExecutionCommand({ stateMachineArn }))).rejects.toMatchObject({
+      name: "StateMachineDoesNotExist",
+    });
+    await expect(engine.sfn.send(new DescribeExecutionCommand({ executionArn }))).rejects.toMatchObject({
+      name: "ExecutionDoesNotExist",
+    });
   });
 });
 
@@ -238,9 +232,7 @@ describe("inspecting executions", () => {
 
     const back = await getHistory({ reverseOrder: true, maxResults: 4 });
     const rest = await getHistory({ reverseOrder: true, maxResults: 4, nextToken: back.nextToken });
-    expect([...(back.events ?? []), ...(rest.events ?? [])].map(({ type }) => type)).toEqual(
-      types.toReversed(),
-    );
+    expect([...(back.events ?? []), ...(rest.events ?? [])].map(({ type }) => type)).toEqual(types.toReversed());
 
     const bare = await getHistory({ includeExecutionData: false });
     expect(bare.events?.[1]?.stateEnteredEventDetails).toEqual({ name: "A" });

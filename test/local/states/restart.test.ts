@@ -1,4 +1,8 @@
 // @module-tag full
+
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import {
   CreateStateMachineCommand,
   DescribeExecutionCommand,
@@ -7,9 +11,6 @@ import {
   StartExecutionCommand,
   type SFNClient,
 } from "@aws-sdk/client-sfn";
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { startEmbeddedStates } from "../../support/embedded-states.ts";
 import { frozenClock } from "../../support/frozen-clock.ts";
@@ -17,8 +18,7 @@ import { startStatesProcess } from "../../support/states-process.ts";
 import { waitForTokenState, invokeState, finalState } from "./cases/case.ts";
 import { startFakeLambda, type PendingInvocation } from "./lambda-endpoint.ts";
 
-const machine = (StartAt: string, States: object) =>
-  JSON.stringify({ QueryLanguage: "JSONata", StartAt, States });
+const machine = (StartAt: string, States: object) => JSON.stringify({ QueryLanguage: "JSONata", StartAt, States });
 
 const dataFile = () => {
   const folder = mkdtempSync(join(tmpdir(), "states-"));
@@ -229,9 +229,7 @@ it("kills at any moment lose no execution and repeat no completed step", async (
     async () => {
       const request = { stateMachineArn: arn, maxResults: 1000 };
       const { executions = [] } = await last.sfn.send(new ListExecutionsCommand(request));
-      expect(executions.filter(({ status }) => status === "SUCCEEDED")).toHaveLength(
-        kills * perRound,
-      );
+      expect(executions.filter(({ status }) => status === "SUCCEEDED")).toHaveLength(kills * perRound);
     },
     { timeout: 60_000 },
   );

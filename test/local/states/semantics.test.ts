@@ -16,9 +16,7 @@ const play = async ({ start, limit, states, input = {}, tasks = {}, then = [] }:
   };
   const run = await runWorkflow(JSON.stringify(definition), {
     input,
-    tasks: Object.fromEntries(
-      Object.entries(tasks).map(([name, answers]) => [name, returnsInOrder(...answers)]),
-    ),
+    tasks: Object.fromEntries(Object.entries(tasks).map(([name, answers]) => [name, returnsInOrder(...answers)])),
   });
   onTestFinished(() => run.close());
   for (const act of then) {

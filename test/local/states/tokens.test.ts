@@ -15,10 +15,7 @@ import { waitForTokenState, finalState } from "./cases/case.ts";
 
 type Answer = (token: string, attempt: number) => Promise<void>;
 
-const startWaitingExecution = async (
-  overrides: object = {},
-  onCall: Answer = () => Promise.resolve(),
-) => {
+const startWaitingExecution = async (overrides: object = {}, onCall: Answer = () => Promise.resolve()) => {
   const tokens: string[] = [];
   const states = await startEmbeddedStates({
     invoke: async (_name, payload) => {
@@ -81,9 +78,9 @@ it("an unknown token is rejected without affecting the waiting task", async () =
   const { sfn, tokens, describe } = await startWaitingExecution();
 
   await expect(sfn.send(succeed("unknown", 1))).rejects.toMatchObject({ name: "InvalidToken" });
-  await expect(
-    sfn.send(new SendTaskHeartbeatCommand({ taskToken: "unknown" })),
-  ).rejects.toMatchObject({ name: "InvalidToken" });
+  await expect(sfn.send(new SendTaskHeartbeatCommand({ taskToken: "unknown" }))).rejects.toMatchObject({
+    name: "InvalidToken",
+  });
   await sfn.send(succeed(tokens[0], 2));
   expect(await describe()).toMatchObject({ status: "SUCCEEDED", output: "2" });
 });
@@ -92,9 +89,9 @@ it("invalid or oversized output is rejected without consuming the token", async 
   const { sfn, tokens, describe } = await startWaitingExecution();
   const taskToken = tokens[0];
 
-  await expect(
-    sfn.send(new SendTaskSuccessCommand({ taskToken, output: "{oops" })),
-  ).rejects.toMatchObject({ name: "InvalidOutput" });
+  await expect(sfn.send(new SendTaskSuccessCommand({ taskToken, output: "{oops" }))).rejects.toMatchObject({
+    name: "InvalidOutput",
+  });
   await expect(sfn.send(succeed(taskToken, "đ".repeat(140_000)))).rejects.toMatchObject({
     name: "ValidationException",
   });
@@ -112,9 +109,10 @@ it("a token can be answered while the function that received it still runs", asy
   const second = await sfn.send(new StartExecutionCommand({ stateMachineArn, name: "second" }));
   await describe();
 
-  await expect(
-    sfn.send(new DescribeExecutionCommand({ executionArn: second.executionArn })),
-  ).resolves.toMatchObject({ status: "SUCCEEDED", output: '"early"' });
+  await expect(sfn.send(new DescribeExecutionCommand({ executionArn: second.executionArn }))).resolves.toMatchObject({
+    status: "SUCCEEDED",
+    output: '"early"',
+  });
 });
 
 it("a heartbeat from a running function does not invoke it again", async () => {
@@ -137,10 +135,8 @@ it("a heartbeat from a running function does not invoke it again", async () => {
 
 it("each attempt gets a new token and invalidates the old one", async () => {
   const Retry = [{ ErrorEquals: ["MailDown"], IntervalSeconds: 1, MaxAttempts: 1 }];
-  const { states, sfn, tokens, describe } = await startWaitingExecution(
-    { Retry },
-    (_token, attempt) =>
-      attempt === 1 ? Promise.reject(taskError("MailDown")) : Promise.resolve(),
+  const { states, sfn, tokens, describe } = await startWaitingExecution({ Retry }, (_token, attempt) =>
+    attempt === 1 ? Promise.reject(taskError("MailDown")) : Promise.resolve(),
   );
   await states.clock.advance(1000);
 
@@ -163,9 +159,7 @@ it("heartbeats keep a task alive, but not beyond its timeout", async () => {
 
   await states.clock.advance(3000);
   expect(await describe()).toMatchObject({ status: "FAILED", error: "States.Timeout" });
-  await expect(
-    sfn.send(new SendTaskHeartbeatCommand({ taskToken: tokens[0] })),
-  ).rejects.toMatchObject(taskTimedOut);
+  await expect(sfn.send(new SendTaskHeartbeatCommand({ taskToken: tokens[0] }))).rejects.toMatchObject(taskTimedOut);
 });
 
 it("a token is invalid after a timeout or a stop, even with a Catch", async () => {

@@ -58,10 +58,7 @@ export function createAccessCheck(account: Account): AccessCheck {
       return {
         calls: calls.size,
         callsByAction: Object.fromEntries(
-          [...Map.groupBy(calls.values(), ({ action }) => action)].map(([action, list]) => [
-            action,
-            list.length,
-          ]),
+          [...Map.groupBy(calls.values(), ({ action }) => action)].map(([action, list]) => [action, list.length]),
         ),
         forbiddenCalls: forbidden.count,
         problems: [...problems, ...forbidden.problems],

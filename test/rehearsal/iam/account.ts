@@ -13,15 +13,11 @@ const pseudoParameters: Readonly<Record<string, string>> = {
 
 const Properties = z.record(z.string(), z.unknown());
 const Template = z.object({
-  Resources: z.record(
-    z.string(),
-    z.object({ Type: z.string(), Properties: Properties.default({}) }),
-  ),
+  Resources: z.record(z.string(), z.object({ Type: z.string(), Properties: Properties.default({}) })),
 });
 type Resources = z.infer<typeof Template>["Resources"];
 
-const arn = (service: string, resource: string) =>
-  `arn:aws:${service}:${region}:${accountId}:${resource}`;
+const arn = (service: string, resource: string) => `arn:aws:${service}:${region}:${accountId}:${resource}`;
 
 export const tableArn = (name: string): string => arn("dynamodb", `table/${name}`);
 export const bucketArn = (name: string): string => `arn:aws:s3:::${name}`;
@@ -45,9 +41,7 @@ const nameOf = (logicalId: string) => logicalId.replace(/[0-9A-F]{8}$/u, "").toL
 function resolve(resources: Resources, value: unknown): unknown {
   if (Array.isArray(value)) return value.map((item) => resolve(resources, item));
   if (typeof value !== "object" || value === null) return value;
-  const resolved = Object.fromEntries(
-    Object.entries(value).map(([key, item]) => [key, resolve(resources, item)]),
-  );
+  const resolved = Object.fromEntries(Object.entries(value).map(([key, item]) => [key, resolve(resources, item)]));
   const { Ref, "Fn::GetAtt": getAtt, "Fn::Join": join } = resolved;
   if (typeof Ref === "string") return pseudoParameters[Ref] ?? nameOf(Ref);
   if (getAtt !== undefined) {
@@ -144,7 +138,6 @@ export function readAccount(template: string): Account {
     })),
     arnOf,
     identityPolicies: (role) => (rolePolicies.get(role) ?? []).map((one) => one.PolicyDocument),
-    resourcePolicy: (resource) =>
-      resourcePolicies.get(resource) ?? resourcePolicies.get(resource.split("/")[0] ?? ""),
+    resourcePolicy: (resource) => resourcePolicies.get(resource) ?? resourcePolicies.get(resource.split("/")[0] ?? ""),
   };
 }

@@ -46,8 +46,7 @@ export async function evaluate(policies: Policies, call: AwsCall): Promise<Evalu
     throw new Error(`Cannot evaluate ${describeCall(call)}: ${JSON.stringify(simulation.errors)}`);
   const results = simulation.resultType === "single" ? [simulation.result] : simulation.results;
   const ignored = results.flatMap(({ ignoredContextKeys = [] }) => ignoredContextKeys);
-  if (ignored.length > 0)
-    throw new Error(`The evaluator ignores ${ignored.join(", ")} in ${describeCall(call)}`);
+  if (ignored.length > 0) throw new Error(`The evaluator ignores ${ignored.join(", ")} in ${describeCall(call)}`);
   return simulation.overallResult;
 }
 

@@ -14,9 +14,7 @@ function listForbiddenCalls({ arnOf }: Account): ForbiddenCall[] {
   const decision = `${arnOf("BucketsDecisions")}/decisions/2022/01/decision.pdf`;
   const compliance = { "s3:object-lock-mode": "COMPLIANCE" };
   const ballots = arnOf("TablesBallots");
-  const withoutRoutes = Object.entries<FunctionSpec>(manifest).flatMap(([name, { routes }]) =>
-    routes ? [] : [name],
-  );
+  const withoutRoutes = Object.entries<FunctionSpec>(manifest).flatMap(([name, { routes }]) => (routes ? [] : [name]));
   const bindsAdministrators = true;
   return [
     {
@@ -106,9 +104,7 @@ const allowEverything = {
 };
 
 /** Evaluates each forbidden call for every function, and returns one sentence per permission found. */
-export async function checkForbiddenCalls(
-  account: Account,
-): Promise<{ count: number; problems: string[] }> {
+export async function checkForbiddenCalls(account: Account): Promise<{ count: number; problems: string[] }> {
   const forbidden = listForbiddenCalls(account);
   const problems: string[] = [];
   for (const { what, except = [], bindsAdministrators = false, ...call } of forbidden) {
@@ -122,8 +118,7 @@ export async function checkForbiddenCalls(
       { ...call, role: roleArn("administrator") },
     );
     const expected = bindsAdministrators ? "ExplicitlyDenied" : "Allowed";
-    if (result !== expected)
-      problems.push(`For an administrator, to ${what} is ${result}, not ${expected}`);
+    if (result !== expected) problems.push(`For an administrator, to ${what} is ${result}, not ${expected}`);
   }
   return { count: forbidden.length, problems };
 }

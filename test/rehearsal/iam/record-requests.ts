@@ -19,12 +19,7 @@ export type AwsRequest = {
 
 export type RequestReport = { readonly request: AwsRequest };
 
-const keptHeaders = [
-  "x-amz-target",
-  "if-none-match",
-  "x-amz-object-lock-mode",
-  "x-amz-copy-source",
-];
+const keptHeaders = ["x-amz-target", "if-none-match", "x-amz-object-lock-mode", "x-amz-copy-source"];
 const keptFields = new Set([
   "",
   "TableName",

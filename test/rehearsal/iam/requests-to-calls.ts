@@ -16,10 +16,7 @@ export function callsFor(request: AwsRequest, context: Context): Call[] {
   const operation = request.headers["x-amz-target"]?.split(".")[1] ?? "";
   switch (request.service) {
     case "dynamodb":
-      return [
-        ...dynamodbCalls(operation, request.body, context),
-        useRecordsKey("Decrypt", "dynamodb", context),
-      ];
+      return [...dynamodbCalls(operation, request.body, context), useRecordsKey("Decrypt", "dynamodb", context)];
     case "s3":
       return s3Calls(request, context);
     case "kms": {
@@ -49,8 +46,7 @@ const Batch = z.object({ RequestItems: z.array(z.string()) });
 function dynamodbCalls(operation: string, body: unknown, { deployed }: Context): Call[] {
   const call = (name: string, { TableName, IndexName }: z.infer<typeof TableRequest>): Call => ({
     action: `dynamodb:${name}`,
-    resource:
-      tableArn(deployed(TableName)) + (IndexName === undefined ? "" : `/index/${IndexName}`),
+    resource: tableArn(deployed(TableName)) + (IndexName === undefined ? "" : `/index/${IndexName}`),
   });
   // A transaction has no action of its own: each item needs that of its single-item operation.
   if (operation.startsWith("Transact")) {
@@ -108,22 +104,17 @@ const StatesRequest = z.object({ stateMachineArn: z.string(), executionArn: z.st
 
 function statesResource(body: unknown, { deployed }: Context): string {
   const { stateMachineArn, executionArn } = StatesRequest.parse(body);
-  if (executionArn === undefined)
-    return stateMachineArn === undefined ? "*" : deployed(stateMachineArn);
+  if (executionArn === undefined) return stateMachineArn === undefined ? "*" : deployed(stateMachineArn);
   const nameStart = executionArn.lastIndexOf(":");
-  const machine = deployed(
-    executionArn.slice(0, nameStart).replace(":execution:", ":stateMachine:"),
-  );
+  const machine = deployed(executionArn.slice(0, nameStart).replace(":execution:", ":stateMachine:"));
   return machine.replace(":stateMachine:", ":execution:") + executionArn.slice(nameStart);
 }
 
 /** The host's sender stands for the template's. `ses:FromAddress` is taken to be the bare address. */
 function sesCalls({ path, body }: AwsRequest, { account }: Context): Call[] {
-  if (path !== "/v2/email/outbound-emails")
-    throw new Error(`There is no mapping to IAM actions for SES's ${path}`);
+  if (path !== "/v2/email/outbound-emails") throw new Error(`There is no mapping to IAM actions for SES's ${path}`);
   const from = [...account.functions.values()].find(({ variables }) => "MAIL_FROM" in variables);
-  const [, address = "", domain = ""] =
-    /<(.+@(.+))>$/u.exec(from?.variables["MAIL_FROM"] ?? "") ?? [];
+  const [, address = "", domain = ""] = /<(.+@(.+))>$/u.exec(from?.variables["MAIL_FROM"] ?? "") ?? [];
   const { ConfigurationSetName = "suy-ton" } = body as { ConfigurationSetName?: string };
   return [`identity/${domain}`, `configuration-set/${ConfigurationSetName}`].map((resource) => ({
     action: "ses:SendEmail",
@@ -138,9 +129,7 @@ const KeyPrefix = z.tuple([z.literal("starts-with"), z.literal("$key"), z.string
 /** A browser sends these requests, but with the permissions of the function that signed them. */
 export function findPresignedRequests(output: string): AwsRequest[] {
   const request = { service: "s3", headers: {} };
-  const downloads = [
-    ...output.matchAll(/https?:\/\/[^/"\s]+(\/[^?"\s]+\?[^"\s]*X-Amz-Signature[^"\s\\]*)/gu),
-  ];
+  const downloads = [...output.matchAll(/https?:\/\/[^/"\s]+(\/[^?"\s]+\?[^"\s]*X-Amz-Signature[^"\s\\]*)/gu)];
   // Base64 of the policy's first bytes, `{"expiration`.
   const policies = [...output.matchAll(/eyJleHBpcmF0aW9u[\w+/]+/gu)];
   return [

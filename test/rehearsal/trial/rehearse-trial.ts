@@ -23,26 +23,16 @@ const refusals = [
 ] as const;
 
 /** Runs the trial command against the trial's own template, and reports each fault. */
-export async function rehearseTrial(
-  folder: string,
-  report: (fault: string) => void,
-): Promise<void> {
+export async function rehearseTrial(folder: string, report: (fault: string) => void): Promise<void> {
   mkdirSync(folder);
   const assembly = join(folder, "cdk.out");
   synthesise(assembly, { stage: "trial", domain });
   const template = readFileSync(join(assembly, `${trialStackName}.template.json`), "utf8");
   const functions = readDeployedFunctions(assembly, folder, trialStackName);
-  const routes = await readDeployedRoutes(
-    (name) => readFile(join(assembly, name), "utf8"),
-    trialStackName,
-  );
+  const routes = await readDeployedRoutes((name) => readFile(join(assembly, name), "utf8"), trialStackName);
   const coverage = createCoverage(functions, routes);
   const access = createAccessCheck(readAccount(template));
-  await using account = await startTrialAccount(
-    folder,
-    template,
-    createFunctionProcesses(functions, coverage, access),
-  );
+  await using account = await startTrialAccount(folder, template, createFunctionProcesses(functions, coverage, access));
   const expectRun = async (args: string[], expectedStatus: number, expected: RegExp) => {
     const { status, output } = await account.run(...args);
     assert.ok(
@@ -57,10 +47,7 @@ export async function rehearseTrial(
     assert.match(readFileSync(join(folder, "out/trial/decision.pdf"), "latin1"), /^%PDF-/u);
     await expectRun(["mail", "desk@trial.example"], 0, /sign-in\/code\?code=\d{4}-\d{4}/u);
     const sent = await fetchEmailsTo(account.host.url, "");
-    assert.deepEqual(
-      new Set(sent.map(({ to }) => /@([\w.]+)/u.exec(to)?.[1])),
-      new Set(["simulator.amazonses.com"]),
-    );
+    assert.deepEqual(new Set(sent.map(({ to }) => /@([\w.]+)/u.exec(to)?.[1])), new Set(["simulator.amazonses.com"]));
   } finally {
     // Before the refusals, whose errors are intended.
     for (const fault of coverage.summarise().faults) report(fault);
@@ -69,11 +56,7 @@ export async function rehearseTrial(
     const error = service === "s3" ? "AccessDenied" : "AccessDeniedException";
     using refusal = new DisposableStack();
     refusal.use(account.proxies.beginFault(service, () => ({ status: 403, error })));
-    await expectRun(
-      [],
-      1,
-      new RegExp(`"${step}" failed.*\\n  Function ${name}, log group Functions${name}Log`, "u"),
-    );
+    await expectRun([], 1, new RegExp(`"${step}" failed.*\\n  Function ${name}, log group Functions${name}Log`, "u"));
   }
   for (const problem of (await access.evaluate()).problems) report(problem);
 }

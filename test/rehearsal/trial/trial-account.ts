@@ -8,10 +8,7 @@ import type { ExternalCode } from "../../../infra/local/host/functions/function-
 import { startHost } from "../../../infra/local/host/host.ts";
 import { localConfig } from "../../../infra/local/host/local-config.ts";
 import { loadBaseRegistry } from "../../../infra/scenarios/demo/start-demo.ts";
-import {
-  createFaultProxies,
-  forwardRequest,
-} from "../../../infra/scenarios/faults/fault-proxies.ts";
+import { createFaultProxies, forwardRequest } from "../../../infra/scenarios/faults/fault-proxies.ts";
 import { trialStackName } from "../../../schemas/runtime/trial.ts";
 import { aReadyAccount, startFakeAccount } from "../../infra/fake-account.ts";
 import { runTrialCommand } from "../../infra/run-trial-command.ts";
@@ -42,9 +39,7 @@ export async function startTrialAccount(folder: string, template: string, code: 
     },
     overrideEndpoints: async (endpoints) => {
       const s3 = await startLoopbackServer(async (request, response) => {
-        const target = request.url!.startsWith(`/${mailBucket}/`)
-          ? await mailUrl.promise
-          : endpoints.s3;
+        const target = request.url!.startsWith(`/${mailBucket}/`) ? await mailUrl.promise : endpoints.s3;
         await forwardRequest(target, request, await buffer(request), response);
       });
       cleanup.defer(s3.close);

@@ -4,10 +4,10 @@ import type { EarlierAwardStore } from "../../../ports/registry/earlier-awards.t
 import type { Clock } from "../../../ports/system.ts";
 import { sha256Hex } from "../keys.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
+import { entryKeys } from "../registry/entry-keys.ts";
+import { writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
-import { writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
-import { entryKeys } from "../registry/entry-keys.ts";
 import { listAwardHistory } from "./dynamo-past-awards.ts";
 
 const Owner = EarlierAward.pick({ organisationId: true });
@@ -54,11 +54,7 @@ export const dynamoEarlierAwards = (table: WorkTable, clock: Clock): EarlierAwar
         actor,
         facts: { ...facts, entry: entry.id, digest },
       },
-      writes: [
-        ...buildWrites(entry),
-        ...(nextInLine ? buildWrites(nextInLine) : []),
-        ...buildOutboxWrites(mails, at),
-      ],
+      writes: [...buildWrites(entry), ...(nextInLine ? buildWrites(nextInLine) : []), ...buildOutboxWrites(mails, at)],
     };
     // No import writes an award, so this waits for none.
     await writeWithSeatLog(table, () => Promise.resolve(change), precondition, []);

@@ -1,42 +1,29 @@
 import { Person, PersonRole } from "../../../../schemas/registry/registry.ts";
+import { isDecidingRole, serialiseSeats } from "../../../../schemas/rules/registry/seat-log.rules.ts";
 import { IllegalMove } from "../../../platform/pure/errors.ts";
-import {
-  isDecidingRole,
-  serialiseSeats,
-} from "../../../../schemas/rules/registry/seat-log.rules.ts";
 import type { Registry } from "../../../ports/registry/registry.ts";
 import type { SeatChangeContext } from "../../../ports/registry/seat-log.ts";
 import type { Clock } from "../../../ports/system.ts";
 import { keys } from "../keys.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
-import type { WorkTable } from "../work-table.ts";
+import { keepFormerFacts } from "../registry/edited-rows.ts";
+import { buildSeatKey, buildPersonWrites, buildSeatWrites } from "../registry/registry-writes.ts";
 import { buildProposalWrites } from "../seats/dynamo-seat-changes.ts";
 import { writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
-import { buildSeatKey, buildPersonWrites, buildSeatWrites } from "../registry/registry-writes.ts";
-import { keepFormerFacts } from "../registry/edited-rows.ts";
+import type { WorkTable } from "../work-table.ts";
 
 /** Creates the registry's methods that end a seat holder's term, with or without a successor. */
-export const createSeatTermMethods = (
-  table: WorkTable,
-  clock: Clock,
-): Pick<Registry, "endSeat" | "handOverSeat"> => {
+export const createSeatTermMethods = (table: WorkTable, clock: Clock): Pick<Registry, "endSeat" | "handOverSeat"> => {
   const findPerson = (id: string) => table.get(Person, keys.person(id));
 
   return {
-    handOverSeat: (
-      from,
-      to,
-      successor,
-      { actor, facts, proposal, mails, precondition } = systemContext,
-    ) =>
+    handOverSeat: (from, to, successor, { actor, facts, proposal, mails, precondition } = systemContext) =>
       writeWithSeatLog(
         table,
         async () => {
           const stored = await table.get(PersonRole, keys.seat(from, from.from, from.personId));
           if (stored?.until !== undefined && stored.until < to.from)
-            throw new IllegalMove(
-              `Seat ${from.role} at ${from.organisationId} was already handed over`,
-            );
+            throw new IllegalMove(`Seat ${from.role} at ${from.organisationId} was already handed over`);
           const predecessor = isDecidingRole(to.role) ? await findPerson(from.personId) : undefined;
           const seats = predecessor && [
             { ...from, email: predecessor.email },
@@ -71,9 +58,7 @@ export const createSeatTermMethods = (
           const stored = await table.get(PersonRole, buildSeatKey(seat));
           const { until = "" } = seat;
           if (!stored || (stored.until !== undefined && stored.until <= until))
-            throw new IllegalMove(
-              `Seat ${seat.role} at ${seat.organisationId} was not found or has already ended`,
-            );
+            throw new IllegalMove(`Seat ${seat.role} at ${seat.organisationId} was not found or has already ended`);
           const holder = isDecidingRole(seat.role) ? await findPerson(seat.personId) : undefined;
           const seats = holder && serialiseSeats([{ ...seat, email: holder.email }]);
           return {

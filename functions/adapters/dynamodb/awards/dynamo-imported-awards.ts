@@ -7,8 +7,8 @@ import type { ImportedAwardStore } from "../../../ports/registry/registry.ts";
 import type { RecordSigning } from "../../s3/s3-locked-marks.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { type ItemKey, keys } from "../keys.ts";
-import type { WorkTable } from "../work-table.ts";
 import { buildAwardKey } from "../registry/registry-writes.ts";
+import type { WorkTable } from "../work-table.ts";
 
 /** A stored award. One from a registry file has a signature by the access key. */
 export const AwardRow = PastAward.extend({
@@ -25,10 +25,7 @@ export const signedAwardFields = (award: PastAward): object => ({
 });
 
 /** Creates the store that checks the signatures of imported awards. It cannot sign. */
-export const dynamoImportedAwards = (
-  table: WorkTable,
-  loadVerifier: RecordSigning["check"],
-): ImportedAwardStore => ({
+export const dynamoImportedAwards = (table: WorkTable, loadVerifier: RecordSigning["check"]): ImportedAwardStore => ({
   listAuthentic: async (organisationId) => {
     const partition = keys.organisation(organisationId).PK;
     const rows = await table.queryAll(AwardRow, { partition, prefix: "AWARD#" });
@@ -68,17 +65,13 @@ export const signLoadedAwards = async (
 };
 
 /** Sorts the rows that claim no decision of this system by whether they are authentic. */
-const checkImportedRows = async (
-  rows: readonly AwardRow[],
-  loadVerifier: RecordSigning["check"],
-) => {
+const checkImportedRows = async (rows: readonly AwardRow[], loadVerifier: RecordSigning["check"]) => {
   const imported = rows.filter(({ decidedHere }) => decidedHere !== true);
   if (imported.length === 0) return { authentic: [], unauthentic: [] };
   const verify = await loadVerifier();
   // A row that was copied to another key keeps a valid signature, so the key is compared too.
   const isAuthentic = (row: AwardRow): boolean =>
-    formatKey(row) === formatKey(buildAwardKey(row)) &&
-    verify(signedAwardFields(row), row.signature ?? "");
+    formatKey(row) === formatKey(buildAwardKey(row)) && verify(signedAwardFields(row), row.signature ?? "");
   const { authentic = [], unauthentic = [] } = Object.groupBy(imported, (row) =>
     isAuthentic(row) ? "authentic" : "unauthentic",
   );

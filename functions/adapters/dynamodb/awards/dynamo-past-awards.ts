@@ -2,23 +2,20 @@ import * as z from "zod";
 import { toPastAward } from "../../../../schemas/earlier-awards/earlier-award.rules.ts";
 import { EarlierAward } from "../../../../schemas/earlier-awards/earlier-award.ts";
 import { Organisation, PastAward } from "../../../../schemas/registry/registry.ts";
+import { aggregateAwards } from "../../../../schemas/rules/fairness-sums.rules.ts";
 import { canonicalJson } from "../../../../schemas/values/audit-chain.ts";
 import { retryOnConflict } from "../../../platform/retry-on-conflict.ts";
-import { aggregateAwards } from "../../../../schemas/rules/fairness-sums.rules.ts";
 import type { Registry } from "../../../ports/registry/registry.ts";
 import { keys } from "../keys.ts";
+import { buildAwardKey, buildPastAwardWrite } from "../registry/registry-writes.ts";
 import { buildAwardSumWrite } from "../report-sums.ts";
 import type { WorkTable } from "../work-table.ts";
-import { buildAwardKey, buildPastAwardWrite } from "../registry/registry-writes.ts";
 
 /** A damaged entry must fail to parse, not pass for a past award, so those have no `state`. */
 const HistoryRow = z.union([EarlierAward, PastAward.extend({ state: z.never().optional() })]);
 
 /** Reads an organisation's past awards and entries. A request that needs both makes one query. */
-export function listAwardHistory(
-  table: WorkTable,
-  organisationId: string,
-): Promise<z.output<typeof HistoryRow>[]> {
+export function listAwardHistory(table: WorkTable, organisationId: string): Promise<z.output<typeof HistoryRow>[]> {
   const partition = keys.organisation(organisationId).PK;
   return table.queryAll(HistoryRow, { partition, prefix: "AWARD" });
 }
@@ -26,9 +23,7 @@ export function listAwardHistory(
 /** Awards per transaction. Each may also update one total. */
 const batchSize = 50;
 
-export const createPastAwardMethods = (
-  table: WorkTable,
-): Pick<Registry, "listPastAwards" | "recordAwards"> => {
+export const createPastAwardMethods = (table: WorkTable): Pick<Registry, "listPastAwards" | "recordAwards"> => {
   const recordBatch = async (awards: readonly PastAward[]): Promise<void> => {
     const ids = awards.map(({ organisationId }) => organisationId);
     const [existing, organisations] = await Promise.all([
@@ -55,9 +50,7 @@ export const createPastAwardMethods = (
       });
     },
     recordAwards: async (awards) => {
-      const uniqueAwards = [
-        ...new Map(awards.map((award) => [serialiseKey(award), award])).values(),
-      ];
+      const uniqueAwards = [...new Map(awards.map((award) => [serialiseKey(award), award])).values()];
       for (let start = 0; start < uniqueAwards.length; start += batchSize) {
         await retryOnConflict(() => recordBatch(uniqueAwards.slice(start, start + batchSize)));
       }

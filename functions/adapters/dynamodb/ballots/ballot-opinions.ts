@@ -2,16 +2,10 @@ import { WrittenOpinion } from "../../../../schemas/ballots/written-opinion.ts";
 import { Unavailable } from "../../../platform/pure/errors.ts";
 import type { BallotBoxStore } from "../../../ports/votes/ballots.ts";
 import { mapAwsError } from "../../aws-errors.ts";
-import {
-  type BallotTable,
-  boxKeys,
-  getBoxItem,
-  queryBoxItems,
-  boxKeyPrefixes,
-} from "./ballot-table.ts";
-import { isRetryableCancellation, getCancellationReasons } from "../write-conflicts.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import { toTransactItem } from "../table-writes.ts";
+import { isRetryableCancellation, getCancellationReasons } from "../write-conflicts.ts";
+import { type BallotTable, boxKeys, getBoxItem, queryBoxItems, boxKeyPrefixes } from "./ballot-table.ts";
 
 type Tables = BallotTable & { readonly workTable: string };
 
@@ -26,12 +20,7 @@ export const createOpinionMethods = (
     getBoxItem(tables, WrittenOpinion, boxKeys(sessionId, round).opinion(personId)),
 
   listOpinions: (sessionId, round) =>
-    queryBoxItems(
-      tables,
-      WrittenOpinion,
-      boxKeys(sessionId, round).partition,
-      boxKeyPrefixes.opinion,
-    ),
+    queryBoxItems(tables, WrittenOpinion, boxKeys(sessionId, round).partition, boxKeyPrefixes.opinion),
 
   saveOpinion: async (opinion, now, mails = []) => {
     const { client, TableName, workTable } = tables;

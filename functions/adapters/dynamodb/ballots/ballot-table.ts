@@ -1,7 +1,7 @@
 import type * as z from "zod";
 import type { Id } from "../../../../schemas/primitives.ts";
-import type { ItemKey } from "../keys.ts";
 import { createBatchReader, type ReadItem } from "../batch-reader.ts";
+import type { ItemKey } from "../keys.ts";
 import { createTableClient, type TableClient } from "../table-client.ts";
 
 export const boxKeyPrefixes = {

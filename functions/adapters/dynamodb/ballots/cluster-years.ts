@@ -12,11 +12,7 @@ const rowKey = (clusterId: string, year: number): ItemKey => ({
   SK: `YEAR#${year}`,
 });
 
-export async function findClusterYear(
-  table: WorkTable,
-  clusterId: string,
-  year: number,
-): Promise<ClusterYear> {
+export async function findClusterYear(table: WorkTable, clusterId: string, year: number): Promise<ClusterYear> {
   const row = await table.get(Row, rowKey(clusterId, year));
   return { clusterId, year, seasonIds: row?.seasonIds ?? [], version: row?.version ?? 0 };
 }

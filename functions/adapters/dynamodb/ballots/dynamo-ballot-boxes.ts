@@ -3,18 +3,12 @@ import type { Id } from "../../../../schemas/primitives.ts";
 import { NotFound, StaleWrite, Unavailable } from "../../../platform/pure/errors.ts";
 import type { BallotBoxStore, CastOutcome } from "../../../ports/votes/ballots.ts";
 import { callAws, mapAwsError } from "../../aws-errors.ts";
-import { createOpinionMethods } from "./ballot-opinions.ts";
-import {
-  type BallotTable,
-  boxKeys,
-  getBoxItem,
-  queryBoxItems,
-  boxKeyPrefixes,
-} from "./ballot-table.ts";
-import { isRetryableCancellation, getCancellationReasons } from "../write-conflicts.ts";
-import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import type { ItemKey } from "../keys.ts";
+import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import { toTransactItem } from "../table-writes.ts";
+import { isRetryableCancellation, getCancellationReasons } from "../write-conflicts.ts";
+import { createOpinionMethods } from "./ballot-opinions.ts";
+import { type BallotTable, boxKeys, getBoxItem, queryBoxItems, boxKeyPrefixes } from "./ballot-table.ts";
 import { buildBoxCondition, buildMandateCondition } from "./cast-conditions.ts";
 
 type CastArgs = Parameters<BallotBoxStore["cast"]>;
@@ -41,8 +35,7 @@ export const dynamoBallotBoxes = (ballotTable: BallotTable, workTable: string): 
   const findMarker: BallotBoxStore["findMarker"] = (sessionId, round, personId) =>
     getBoxItem(ballotTable, VoterMarker, boxKeys(sessionId, round).marker(personId));
 
-  const exists = async (key: ItemKey): Promise<boolean> =>
-    (await ballotTable.read(key)) !== undefined;
+  const exists = async (key: ItemKey): Promise<boolean> => (await ballotTable.read(key)) !== undefined;
 
   const hasVoted: BallotBoxStore["hasVoted"] = async (sessionId, round, personId) =>
     exists(boxKeys(sessionId, round).marker(personId));
@@ -55,12 +48,9 @@ export const dynamoBallotBoxes = (ballotTable: BallotTable, workTable: string): 
    * retry.
    */
   const isAlreadyStored = async ({ sessionId, round, id, envelope }: EncryptedBallot) =>
-    (await getBoxItem(ballotTable, EncryptedBallot, boxKeys(sessionId, round).ballot(id)))
-      ?.envelope === envelope;
+    (await getBoxItem(ballotTable, EncryptedBallot, boxKeys(sessionId, round).ballot(id)))?.envelope === envelope;
 
-  const writeBallot = async (
-    ...[ballot, personId, now, castFor, mails = []]: CastArgs
-  ): Promise<void> => {
+  const writeBallot = async (...[ballot, personId, now, castFor, mails = []]: CastArgs): Promise<void> => {
     const keys = boxKeys(ballot.sessionId, ballot.round);
     const { sessionId, round, id, envelope, stamp } = ballot;
     const marker: VoterMarker = { sessionId, round, personId, ...(castFor && { how: castFor }) };
@@ -114,8 +104,7 @@ export const dynamoBallotBoxes = (ballotTable: BallotTable, workTable: string): 
     } catch (error) {
       if (!(error instanceof StaleWrite)) throw error;
       const box = await find(sessionId, round);
-      if (!box)
-        throw new NotFound(`Ballot box of session ${sessionId}, round ${round} was not found`);
+      if (!box) throw new NotFound(`Ballot box of session ${sessionId}, round ${round} was not found`);
       return box;
     }
   };
@@ -130,9 +119,7 @@ export const dynamoBallotBoxes = (ballotTable: BallotTable, workTable: string): 
     open: async (box) => {
       const Item = { ...boxKeys(box.sessionId, box.round).box, ...box };
       try {
-        await callAws(
-          client.put({ TableName, Item, ConditionExpression: "attribute_not_exists(PK)" }),
-        );
+        await callAws(client.put({ TableName, Item, ConditionExpression: "attribute_not_exists(PK)" }));
       } catch (error) {
         if (!(error instanceof StaleWrite)) throw error; // The box was already created.
       }
@@ -160,10 +147,7 @@ export const dynamoBallotBoxes = (ballotTable: BallotTable, workTable: string): 
         }
       }
       const box = await find(ballot.sessionId, ballot.round);
-      if (!box)
-        throw new NotFound(
-          `Ballot box of session ${ballot.sessionId}, round ${ballot.round} was not found`,
-        );
+      if (!box) throw new NotFound(`Ballot box of session ${ballot.sessionId}, round ${ballot.round} was not found`);
       return { outcome: "cast", cast: box.cast, members: box.members };
     },
 
@@ -195,19 +179,9 @@ export const dynamoBallotBoxes = (ballotTable: BallotTable, workTable: string): 
       }),
 
     listBallots: (sessionId, round) =>
-      queryBoxItems(
-        ballotTable,
-        EncryptedBallot,
-        boxKeys(sessionId, round).partition,
-        boxKeyPrefixes.ballot,
-      ),
+      queryBoxItems(ballotTable, EncryptedBallot, boxKeys(sessionId, round).partition, boxKeyPrefixes.ballot),
 
     listMarkers: (sessionId, round) =>
-      queryBoxItems(
-        ballotTable,
-        VoterMarker,
-        boxKeys(sessionId, round).partition,
-        boxKeyPrefixes.marker,
-      ),
+      queryBoxItems(ballotTable, VoterMarker, boxKeys(sessionId, round).partition, boxKeyPrefixes.marker),
   };
 };

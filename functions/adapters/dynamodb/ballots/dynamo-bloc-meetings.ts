@@ -26,12 +26,7 @@ export const createMeetingMethods = (
   table: WorkTable,
 ): Pick<
   SessionStore,
-  | "findMeeting"
-  | "findSignedMinutes"
-  | "saveSignedMinutes"
-  | "listMeetingFiles"
-  | "listMeetings"
-  | "saveMeeting"
+  "findMeeting" | "findSignedMinutes" | "saveSignedMinutes" | "listMeetingFiles" | "listMeetings" | "saveMeeting"
 > => ({
   findMeeting: (id) => table.get(BlocMeeting, meetingKey(id)),
   listMeetings: (seasonId) =>

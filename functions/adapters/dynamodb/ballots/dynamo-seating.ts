@@ -1,20 +1,14 @@
 import type { TransactWriteCommandInput } from "@aws-sdk/lib-dynamodb";
 import { Mandate, Succession, type BallotBox } from "../../../../schemas/ballots/ballot-box.ts";
+import type { Mail } from "../../../../schemas/messaging/mail.ts";
 import type { Instant } from "../../../../schemas/primitives.ts";
 import { Unavailable } from "../../../platform/pure/errors.ts";
-import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
-import { toTransactItem } from "../table-writes.ts";
-import type { Mail } from "../../../../schemas/messaging/mail.ts";
 import type { SeatingStore, SeatingOutcome } from "../../../ports/votes/ballots.ts";
 import { mapAwsError } from "../../aws-errors.ts";
-import {
-  type BallotTable,
-  boxKeys,
-  getBoxItem,
-  queryBoxItems,
-  boxKeyPrefixes,
-} from "./ballot-table.ts";
+import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
+import { toTransactItem } from "../table-writes.ts";
 import { isRetryableCancellation, getCancellationReasons } from "../write-conflicts.ts";
+import { type BallotTable, boxKeys, getBoxItem, queryBoxItems, boxKeyPrefixes } from "./ballot-table.ts";
 
 type Write = NonNullable<TransactWriteCommandInput["TransactItems"]>[number];
 type BoxRef = Pick<BallotBox, "sessionId" | "round">;
@@ -40,8 +34,7 @@ export const dynamoSeating = (ballotTable: BallotTable, workTable: string): Seat
       await client.transact({ TransactItems });
       return "done";
     } catch (error) {
-      const failureOutcome =
-        steps[getCancellationReasons(error).indexOf("ConditionalCheckFailed")]?.failureOutcome;
+      const failureOutcome = steps[getCancellationReasons(error).indexOf("ConditionalCheckFailed")]?.failureOutcome;
       if (failureOutcome !== undefined) return failureOutcome;
       if (isRetryableCancellation(error))
         throw new Unavailable("Ballot box is busy; the seating was not changed", { cause: error });
@@ -64,11 +57,7 @@ export const dynamoSeating = (ballotTable: BallotTable, workTable: string): Seat
    * Optimistic lock on the seating: two changes may each be valid alone but not together, so the
    * second must be validated again.
    */
-  const bumpSeatingVersion = (
-    { sessionId, round }: BoxRef,
-    now: Instant,
-    seatingVersion: number,
-  ): TransactionStep => ({
+  const bumpSeatingVersion = ({ sessionId, round }: BoxRef, now: Instant, seatingVersion: number): TransactionStep => ({
     write: {
       Update: {
         TableName,
@@ -104,12 +93,7 @@ export const dynamoSeating = (ballotTable: BallotTable, workTable: string): Seat
       const { partition } = boxKeys(sessionId, round);
       return {
         mandates: await queryBoxItems(ballotTable, Mandate, partition, boxKeyPrefixes.mandate),
-        successions: await queryBoxItems(
-          ballotTable,
-          Succession,
-          partition,
-          boxKeyPrefixes.succession,
-        ),
+        successions: await queryBoxItems(ballotTable, Succession, partition, boxKeyPrefixes.succession),
       };
     },
 

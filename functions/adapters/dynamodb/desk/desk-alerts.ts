@@ -36,10 +36,7 @@ export async function listDeskNotices<Schema extends z.ZodType>(
   return selectKind(rows, schema, kind).toReversed();
 }
 
-export async function listObjectionPage(
-  table: WorkTable,
-  cursor?: string,
-): Promise<Page<Objection>> {
+export async function listObjectionPage(table: WorkTable, cursor?: string): Promise<Page<Objection>> {
   const query = { ...objectionsQuery, limit: objectionsPerPage };
   if (cursor !== undefined) return table.queryLagging(Objection, { ...query, cursor });
   const { items, next, hasAllNotices } = await queryNoticesAndObjections(table);
@@ -47,8 +44,5 @@ export async function listObjectionPage(
   return { items: selectKind(items, Objection, "OBJECTION#"), ...(next !== undefined && { next }) };
 }
 
-const selectKind = <Schema extends z.ZodType>(
-  rows: readonly z.infer<typeof Row>[],
-  schema: Schema,
-  kind: string,
-) => rows.filter(({ SK }) => SK.startsWith(kind)).map((row) => parseRow(schema, row));
+const selectKind = <Schema extends z.ZodType>(rows: readonly z.infer<typeof Row>[], schema: Schema, kind: string) =>
+  rows.filter(({ SK }) => SK.startsWith(kind)).map((row) => parseRow(schema, row));

@@ -1,13 +1,13 @@
 import * as z from "zod";
-import { Id } from "../../../../schemas/primitives.ts";
 import { MissedDrafts, rankStall, Stall } from "../../../../schemas/nominations/stage.ts";
+import { Id } from "../../../../schemas/primitives.ts";
+import { Escalation } from "../../../../schemas/work/escalation.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import type { StallStore } from "../../../ports/work/desk.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { keys } from "../keys.ts";
 import type { WorkTable } from "../work-table.ts";
 import { listDeskNotices } from "./desk-alerts.ts";
-import { Escalation } from "../../../../schemas/work/escalation.ts";
 
 /** The row of a nomination that is stalled, or once was. */
 const StallRow = z.object({ nominationId: Id, stall: Stall.optional() });
@@ -30,8 +30,7 @@ const buildStallItem = (nominationId: string, stall: Stall | undefined) => ({
  */
 export const dynamoStalls = (table: WorkTable): StallStore => {
   const stallsQuery = { index: "byDue", partition: indexPartitions.dueOf("STALLS") } as const;
-  const toStalls = (rows: readonly z.infer<typeof StallRow>[]) =>
-    rows.flatMap(({ stall }) => stall ?? []);
+  const toStalls = (rows: readonly z.infer<typeof StallRow>[]) => rows.flatMap(({ stall }) => stall ?? []);
 
   return {
     findMany: async (ids) => toStalls(await table.getMany(StallRow, ids.map(keys.stall))),
@@ -54,9 +53,7 @@ export const dynamoStalls = (table: WorkTable): StallStore => {
       return table.write([{ put }]);
     },
     listEscalations: async () =>
-      (await listDeskNotices(table, EscalationsRow, "ESCALATIONS")).flatMap(
-        (row) => row.escalations,
-      ),
+      (await listDeskNotices(table, EscalationsRow, "ESCALATIONS")).flatMap((row) => row.escalations),
     saveEscalations: (escalations) => {
       const put = {
         PK: keys.sweepPosition().PK,

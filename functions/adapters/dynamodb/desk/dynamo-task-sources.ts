@@ -1,31 +1,31 @@
-import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
 import { Link } from "../../../../schemas/auth/link.ts";
+import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
+import { EarlierAward } from "../../../../schemas/earlier-awards/earlier-award.ts";
 import {
   ListedNomination,
   listedNominationAttributes,
   Nomination,
 } from "../../../../schemas/nominations/nomination.ts";
-import { Session, SessionSummary } from "../../../../schemas/votes/session.ts";
 import { StageRecord } from "../../../../schemas/nominations/stage.ts";
-import type { Clock } from "../../../ports/system.ts";
+import { CampaignYear } from "../../../../schemas/registry/pledge.ts";
+import { OperationStatus } from "../../../../schemas/runtime/operation.ts";
+import { Session, SessionSummary } from "../../../../schemas/votes/session.ts";
 import { maxListed } from "../../../../schemas/work/list-limits.ts";
+import type { OwnAllianceStore } from "../../../ports/operation.ts";
+import type { Clock } from "../../../ports/system.ts";
 import type { TaskSources } from "../../../ports/work/task-sources.ts";
+import { dynamoEarlierAwards } from "../awards/dynamo-earlier-awards.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { keys } from "../keys.ts";
-import { dynamoEarlierAwards } from "../awards/dynamo-earlier-awards.ts";
 import { listAwaitedAnswers } from "../nominations/dynamo-submissions.ts";
+import { listQuestionedIds } from "../nominations/open-questions.ts";
+import { entryKeys } from "../registry/entry-keys.ts";
 import { dynamoSeatChanges } from "../seats/dynamo-seat-changes.ts";
+import type { IndexQuery } from "../table-query.ts";
 import type { WorkTable } from "../work-table.ts";
 import { listObjectionPage } from "./desk-alerts.ts";
 import { dynamoStalls } from "./dynamo-stalls.ts";
 import { passedOnPrefix, taskPartitions } from "./task-keys.ts";
-import { EarlierAward } from "../../../../schemas/earlier-awards/earlier-award.ts";
-import { entryKeys } from "../registry/entry-keys.ts";
-import { CampaignYear } from "../../../../schemas/registry/pledge.ts";
-import { OperationStatus } from "../../../../schemas/runtime/operation.ts";
-import type { IndexQuery } from "../table-query.ts";
-import { listQuestionedIds } from "../nominations/open-questions.ts";
-import type { OwnAllianceStore } from "../../../ports/operation.ts";
 
 const unexpiredLinks = (email: string, now: string): IndexQuery => ({
   index: "byHolder",
@@ -37,20 +37,14 @@ const unexpiredLinks = (email: string, now: string): IndexQuery => ({
 
 const isUnrevoked = (link: Link): boolean => link.void === undefined;
 
-export const dynamoTaskSources = (
-  table: WorkTable,
-  clock: Clock,
-  ownAlliance: OwnAllianceStore,
-): TaskSources => {
+export const dynamoTaskSources = (table: WorkTable, clock: Clock, ownAlliance: OwnAllianceStore): TaskSources => {
   const { chairDecision, chairWait } = Session.shape;
   const SessionHead = SessionSummary.extend({ chairDecision, chairWait });
   const IdRow = Nomination.pick({ id: true });
   const AnswerRow = StageRecord.pick({ nominationId: true });
   return {
     listLinksSentTo: async (email, now) =>
-      (await table.queryAllLagging(Link, unexpiredLinks(email, now), maxListed.links)).filter(
-        isUnrevoked,
-      ),
+      (await table.queryAllLagging(Link, unexpiredLinks(email, now), maxListed.links)).filter(isUnrevoked),
     listAllLinksSentTo: async (email, now) =>
       (await table.queryTracked(Link, unexpiredLinks(email, now))).filter(isUnrevoked),
     listQueue: (seat, votes, limit) =>
@@ -68,10 +62,7 @@ export const dynamoTaskSources = (
         ListedNomination,
         {
           index: "byHolder",
-          partition: indexPartitions.holderOfSeat(
-            { role: "desk", organisationId: nationalAllianceId },
-            true,
-          ),
+          partition: indexPartitions.holderOfSeat({ role: "desk", organisationId: nationalAllianceId }, true),
           prefix: passedOnPrefix(leader),
           projection: listedNominationAttributes(),
         },

@@ -1,8 +1,8 @@
-import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
 import { type Link, linkedTaskKinds } from "../../../../schemas/auth/link.ts";
+import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
-import type { Seat } from "../../../../schemas/registry/registry.ts";
 import type { StageRecord } from "../../../../schemas/nominations/stage.ts";
+import type { Seat } from "../../../../schemas/registry/registry.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { sha256Hex } from "../keys.ts";
 
@@ -22,9 +22,7 @@ export const draftPartition = ({ writing, ownerId }: Nomination): string =>
 
 /** A cluster's vote that has passed on is listed for the desk, although its leader can still open it. */
 export const awaitedSeat = ({ wait }: Nomination, holder: Seat): Seat =>
-  holder.role === "cluster-voter" && wait?.passedOn
-    ? { role: "desk", organisationId: nationalAllianceId }
-    : holder;
+  holder.role === "cluster-voter" && wait?.passedOn ? { role: "desk", organisationId: nationalAllianceId } : holder;
 
 /** Starts the sort key of a leader's votes in the desk's queue. It sorts before any date. */
 export const passedOnPrefix = ({ organisationId }: Seat): string => `0#${organisationId}#`;
@@ -38,10 +36,7 @@ export const buildQueueSortKey = ({ id, due = "9999", wait }: Nomination, holder
  * save drops the mark, unless it also writes the stage.
  */
 export const buildOpenReviewMark = ({ visit }: Nomination, stage: StageRecord | undefined) =>
-  stage?.visit === visit &&
-  stage.kind === "review" &&
-  !stage.answer &&
-  !stage.recused?.length && { isOpenToAll: true };
+  stage?.visit === visit && stage.kind === "review" && !stage.answer && !stage.recused?.length && { isOpenToAll: true };
 
 /** Indexes a link that stands for a task under its address. */
 export const buildRecipientKeys = ({ purpose, email, expires, hash }: Link) =>

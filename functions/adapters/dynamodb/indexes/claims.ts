@@ -33,8 +33,7 @@ export const buildClaimWrite = (claim: Claim) => {
   return { put: { ...claimKey(claim.kind, claim.value), ...row }, claim } satisfies TableWrite;
 };
 
-export const isClaimWrite = (write: TableWrite): boolean =>
-  "put" in write && write.put.PK.startsWith("CLAIM#");
+export const isClaimWrite = (write: TableWrite): boolean => "put" in write && write.put.PK.startsWith("CLAIM#");
 
 /**
  * Makes the claims among the writes unconditional, for a bulk change that was validated as a whole
@@ -50,10 +49,7 @@ export function forceClaims(writes: readonly TableWrite[]): TableWrite[] {
 }
 
 /** Makes each claim conditional on what its row says now. Throws `StaleWrite` if one is taken. */
-export async function resolveClaims(
-  read: ReadItem,
-  writes: readonly TableWrite[],
-): Promise<TableWrite[]> {
+export async function resolveClaims(read: ReadItem, writes: readonly TableWrite[]): Promise<TableWrite[]> {
   const resolved = writes.map(async (write): Promise<TableWrite[]> => {
     if (!("put" in write) || !write.claim) return [write];
     const { put, claim } = write;

@@ -3,14 +3,7 @@ import type { ReadItem } from "../batch-reader.ts";
 import type { ItemKey } from "../keys.ts";
 import { isInRange } from "../list-cursor.ts";
 import { passesFilter } from "../query-filter.ts";
-import {
-  type IndexQuery,
-  readAllPages,
-  resolveBounds,
-  type Row,
-  type RowPage,
-  type RunQuery,
-} from "../table-query.ts";
+import { type IndexQuery, readAllPages, resolveBounds, type Row, type RowPage, type RunQuery } from "../table-query.ts";
 import { isTracked, memberPartition, MemberRow } from "./tracked-lists.ts";
 
 const toKey = (row: Row): ItemKey => ({ PK: String(row["PK"]), SK: String(row["SK"]) });
@@ -35,9 +28,7 @@ export function createIndexReader(runQuery: RunQuery, read: ReadItem) {
     const { sortKey } = resolveBounds(query);
     const fields = isRechecked ? [] : query.projection;
     const projection = fields && [...new Set([...fields, "PK", "SK", sortKey])];
-    const entered = written.filter(
-      ({ partitions }) => partitions?.includes(query.partition) ?? true,
-    );
+    const entered = written.filter(({ partitions }) => partitions?.includes(query.partition) ?? true);
     const [page, enteredRows] = await Promise.all([
       runQuery({ ...query, ...(projection && { projection }) }),
       readRows(entered),
@@ -91,8 +82,6 @@ function toPage(query: IndexQuery, rows: readonly Row[], lastKey?: Row): RowPage
   const sorted = rows.toSorted((a, b) => direction * compareKeys(a[sortKey], b[sortKey]));
   const kept = sorted.slice(0, query.limit);
   const last = kept.length < sorted.length ? kept.at(-1) : undefined;
-  const end = last
-    ? { [partitionKey]: partition, [sortKey]: last[sortKey], ...toKey(last) }
-    : lastKey;
+  const end = last ? { [partitionKey]: partition, [sortKey]: last[sortKey], ...toKey(last) } : lastKey;
   return { rows: kept, lastKey: end };
 }

@@ -34,8 +34,7 @@ export const MemberRow = z.object({
   sortKey: z.string(),
 });
 
-export const memberPartition = ({ index, partition }: IndexList): string =>
-  `LIST#${index}#${partition}`;
+export const memberPartition = ({ index, partition }: IndexList): string => `LIST#${index}#${partition}`;
 
 const memberKey = (list: IndexList, { PK, SK }: ItemKey): ItemKey => ({
   PK: memberPartition(list),

@@ -1,11 +1,10 @@
+import type { MailKind } from "../../../../schemas/messaging/mail.ts";
 import type { WrittenRow } from "../../../platform/own-writes.ts";
 import { getWriteKey, type TableWrite } from "../table-writes.ts";
 import { listIndexPlaces } from "./tracked-lists.ts";
-import type { MailKind } from "../../../../schemas/messaging/mail.ts";
 
 /** Rows that no page lists from an index, so that no query needs to read them again. */
-const unindexedPartitions =
-  /^(CLAIM#|COOKIE#|LINKS#|LIST#|PEOPLE-WITH#|QUESTIONS#|SEARCH|SEAT-LOG|SHEET#)/u;
+const unindexedPartitions = /^(CLAIM#|COOKIE#|LINKS#|LIST#|PEOPLE-WITH#|QUESTIONS#|SEARCH|SEAT-LOG|SHEET#)/u;
 const unindexedRows = /^(FILE#|SEATS$|SESSION#)/u;
 
 /** Only jobs list chain heads and the change feed. */
@@ -38,9 +37,5 @@ export const listWrittenRows = (writes: readonly TableWrite[]): WrittenRow[] =>
     const partitions = listIndexPlaces(write).map(({ partition }) => partition);
     if (write.when === "absent" && partitions.length === 0) return [];
     const row = { PK, SK, partitions };
-    return [
-      isForJobs(row) || mayRevealVote(write)
-        ? row
-        : { ...row, shownAs: isDetail(row) ? "detail" : "record" },
-    ];
+    return [isForJobs(row) || mayRevealVote(write) ? row : { ...row, shownAs: isDetail(row) ? "detail" : "record" }];
   });

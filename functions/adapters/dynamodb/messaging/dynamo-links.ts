@@ -1,13 +1,13 @@
 import * as z from "zod";
 import { Link, type LinkVoidReason, type NewLink } from "../../../../schemas/auth/link.ts";
-import { Digest } from "../../../../schemas/primitives.ts";
 import { linkTokenPlaceholder, type Mail } from "../../../../schemas/messaging/mail.ts";
+import { Digest } from "../../../../schemas/primitives.ts";
 import type { LinkStore } from "../../../ports/auth.ts";
 import type { Deps } from "../../../ports/deps.ts";
+import type { RecordVerifier, RecordSigner } from "../../kms/kms-record-signing.ts";
 import { buildRecipientKeys } from "../desk/task-keys.ts";
 import { buildAddressKeys } from "../indexes/address-keys.ts";
 import { sha256Hex, keys } from "../keys.ts";
-import type { RecordVerifier, RecordSigner } from "../../kms/kms-record-signing.ts";
 import { maxTransactionItems, type TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
 
@@ -63,11 +63,7 @@ export const issueMailLink = async (
   const earlier = rows.filter(({ mailId }) => mailId !== mail.id);
   const links = await Promise.all(earlier.map(({ hash }) => table.get(Link, keys.link(hash))));
   const unrevoked = links.flatMap((candidate) => (candidate && !candidate.void ? [candidate] : []));
-  if (
-    unrevoked.some(
-      (candidate) => candidate.issuedAt > writtenAt && candidate.occasion >= link.occasion,
-    )
-  ) {
+  if (unrevoked.some((candidate) => candidate.issuedAt > writtenAt && candidate.occasion >= link.occasion)) {
     return undefined;
   }
   // Bind the link to the address that it is sent to, not to the one in the queued link data.
@@ -129,8 +125,7 @@ const listSubjectLinks = async (
     partition: `LINKS#${subjectId}`,
     // Inviting a vote's members would otherwise read every member's links for each of them.
     // A key of data format 1 ends with the person's id, so the prefix does too.
-    ...(wantedPurpose !== undefined &&
-      wantedPerson !== undefined && { prefix: `${wantedPurpose}#${wantedPerson}` }),
+    ...(wantedPurpose !== undefined && wantedPerson !== undefined && { prefix: `${wantedPurpose}#${wantedPerson}` }),
   });
   return rows.filter(
     ({ personId, purpose }) =>
@@ -143,10 +138,7 @@ const listSubjectLinks = async (
  * Creates the DynamoDB link store. Links are keyed by token hash, and also listed under their
  * subject so that they can be revoked together.
  */
-export const dynamoLinks = (
-  table: WorkTable,
-  loadVerifier: () => Promise<RecordVerifier>,
-): LinkStore => {
+export const dynamoLinks = (table: WorkTable, loadVerifier: () => Promise<RecordVerifier>): LinkStore => {
   const isAuthentic = async (link: Link, hash: string): Promise<boolean> =>
     link.hash === hash && (await loadVerifier())(signedFields(link), link.stamp ?? "");
   const listUnrevoked = async (

@@ -4,11 +4,11 @@ import type { Instant } from "../../../../schemas/primitives.ts";
 import { addSeconds } from "../../../../schemas/values/dates.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import type { MailRecordStore, UndeliveredMails } from "../../../ports/mail.ts";
-import { buildMailItem } from "./mail-outbox.ts";
+import { undeliveredQuery } from "../desk/desk-alerts.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { keys } from "../keys.ts";
 import type { WorkTable } from "../work-table.ts";
-import { undeliveredQuery } from "../desk/desk-alerts.ts";
+import { buildMailItem } from "./mail-outbox.ts";
 
 const UndeliveredRow = MailRecord.pick({
   id: true,
@@ -47,11 +47,7 @@ export const dynamoMailRecords = (table: WorkTable): MailRecordStore => ({
   findOldestUnsentTime: async () => {
     const query = { index: "byDue", partition: indexPartitions.dueOf("MAILS") } as const;
     // An unreadable row, which the sweep reports, must not hide the others.
-    const rows = await table.queryAllLagging(
-      QueuedRow,
-      { ...query, projection: ["id", "at"] },
-      maxQueuedMails,
-    );
+    const rows = await table.queryAllLagging(QueuedRow, { ...query, projection: ["id", "at"] }, maxQueuedMails);
     return rows.find(({ at }) => at !== undefined)?.at;
   },
   resolveBounces: async () => {
@@ -59,18 +55,14 @@ export const dynamoMailRecords = (table: WorkTable): MailRecordStore => ({
       ({ state }) => state === "bounced",
     );
     const resolvedKeys = await mapInBatches(undelivered, async ({ id, personId, about, at }) => {
-      const later = await mapInBatches([...about, personId], (subjectId) =>
-        createListBySubject(table)(subjectId),
-      );
+      const later = await mapInBatches([...about, personId], (subjectId) => createListBySubject(table)(subjectId));
       const isResolved = later
         .flat()
         .some((mail) => mail.personId === personId && mail.state === "sent" && mail.at > at);
       return isResolved ? [keys.mail(id)] : [];
     });
     const records = await table.getMany(MailRecord, resolvedKeys.flat());
-    await mapInBatches(records, (record) =>
-      table.write([{ put: buildMailItem({ ...record, madeGood: true }) }]),
-    );
+    await mapInBatches(records, (record) => table.write([{ put: buildMailItem({ ...record, madeGood: true }) }]));
   },
   listHeldForDigest: (personId) =>
     table.queryAllLagging(

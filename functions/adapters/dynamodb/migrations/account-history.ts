@@ -1,10 +1,7 @@
 import type { LocalDate } from "../../../../schemas/primitives.ts";
 import { type Affiliation, PersonRole } from "../../../../schemas/registry/registry.ts";
 import { SeatEvent, SeatProposal } from "../../../../schemas/registry/seat-change.ts";
-import {
-  affiliationsOfCorrection,
-  mayAffiliate,
-} from "../../../../schemas/rules/registry/affiliations.rules.ts";
+import { affiliationsOfCorrection, mayAffiliate } from "../../../../schemas/rules/registry/affiliations.rules.ts";
 import { isInForce, toLocalDate } from "../../../../schemas/values/dates.ts";
 import { keys } from "../keys.ts";
 import type { WorkTable } from "../work-table.ts";
@@ -41,15 +38,12 @@ export async function loadAccountHistories(
       .filter((term) => !term.isStandIn || !namings.some(({ entry }) => isAbout(entry, term)))
       .map((term) => {
         const entry = received.findLast((one) => isAbout(one, term) && one.day === term.from);
-        const position =
-          entry?.number ?? (log.findLast(({ day }) => day < term.from)?.number ?? 0) + 0.5;
+        const position = entry?.number ?? (log.findLast(({ day }) => day < term.from)?.number ?? 0) + 0.5;
         return { entry, term, day: term.from, position };
       });
     const listHeld = (day: LocalDate, position: number) => {
       // A term that ends at once is stored as ending on the day before.
-      const endings = (byLeaver?.get(personId) ?? []).filter(
-        (one) => one.day === day && one.number > position,
-      );
+      const endings = (byLeaver?.get(personId) ?? []).filter((one) => one.day === day && one.number > position);
       return stored
         .filter((one) => one.position <= position)
         .map(({ term }) => term)
@@ -57,9 +51,7 @@ export async function loadAccountHistories(
     };
     return {
       appointments: [...stored, ...namings]
-        .filter(
-          ({ entry, term }) => mayAffiliate(term) && (entry !== undefined || !isCopy(term, terms)),
-        )
+        .filter(({ entry, term }) => mayAffiliate(term) && (entry !== undefined || !isCopy(term, terms)))
         .map(({ term, day, position }) => ({
           term,
           day,
@@ -84,8 +76,7 @@ async function loadEntries(table: WorkTable): Promise<Entry[]> {
       .filter(({ kind }) => ["appointed", "passed", "ended", "corrected"].includes(kind))
       .map(async (event) => {
         const id = event.facts["proposal"];
-        const proposal =
-          id === undefined ? undefined : await table.get(SeatProposal, keys.seatProposal(id));
+        const proposal = id === undefined ? undefined : await table.get(SeatProposal, keys.seatProposal(id));
         return { ...event, day: toLocalDate(event.at), proposal };
       }),
   );

@@ -1,8 +1,5 @@
 import { type Affiliation, Person } from "../../../../schemas/registry/registry.ts";
-import {
-  affiliationsOfAppointment,
-  withAffiliations,
-} from "../../../../schemas/rules/registry/affiliations.rules.ts";
+import { affiliationsOfAppointment, withAffiliations } from "../../../../schemas/rules/registry/affiliations.rules.ts";
 import { isIndependentStandIn } from "../../../platform/pure/people/independence.ts";
 import { keys } from "../keys.ts";
 import { loadRelatedTerms } from "../registry/appointment-affiliations.ts";
@@ -31,8 +28,7 @@ const serialise = (affiliations: readonly Affiliation[] = []): string =>
 
 async function createReplay(table: WorkTable): Promise<(person: Person) => Promise<Person>> {
   const historyOf = await loadAccountHistories(table);
-  const loadHistory = async (id: string) =>
-    historyOf(id, (await table.get(SeatListRow, keys.personSeats(id))) ?? []);
+  const loadHistory = async (id: string) => historyOf(id, (await table.get(SeatListRow, keys.personSeats(id))) ?? []);
   // People who stand in for each other every year would otherwise take exponential time.
   const replayed = new Map<string, Affiliation[]>();
 
@@ -65,8 +61,7 @@ async function createReplay(table: WorkTable): Promise<(person: Person) => Promi
     // Only the rule for stand-ins has become narrower, so no other stored affiliation may go.
     const exemptIds = new Set<string>();
     for (const appointment of appointments.filter(({ term }) => term.isStandIn)) {
-      if ((await replay(appointment)).length === 0)
-        for (const id of appointment.term.givenBy ?? []) exemptIds.add(id);
+      if ((await replay(appointment)).length === 0) for (const id of appointment.term.givenBy ?? []) exemptIds.add(id);
     }
     const kept = (person.ties ?? []).filter(({ personId }) => !exemptIds.has(personId));
     return withAffiliations({ ...person, ties: kept }, ties);

@@ -29,8 +29,7 @@ export async function claimUniqueValues({
     for (let at = 0; at < claims.length; at += maxTransactionItems) {
       const batch = claims.slice(at, at + maxTransactionItems);
       // On AWS the product runs meanwhile, and may claim a value first.
-      for (const duplicate of await retryOnConflict(() => claimBatch(table, batch)))
-        warn(duplicate);
+      for (const duplicate of await retryOnConflict(() => claimBatch(table, batch))) warn(duplicate);
     }
   };
   const Address = Person.pick({ id: true, email: true });

@@ -1,5 +1,6 @@
 import * as z from "zod";
 import { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import { canonicalJson } from "../../../../schemas/values/audit-chain.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "../../../platform/retry-on-conflict.ts";
 import {
@@ -11,16 +12,12 @@ import {
 } from "../nominations/open-counts.ts";
 import { buildReviewQueueKeys, indexReview } from "../nominations/review-queue.ts";
 import type { MigrationContext } from "./to-format-2.ts";
-import { canonicalJson } from "../../../../schemas/values/audit-chain.ts";
 
 /**
  * Counts the open nominations, and queues their reviews by alliance. It replaces the counters, so a
  * repeat counts nothing twice. The sweep corrects what moves during a deployment.
  */
-export function countOpenNominations({
-  table,
-  scanner,
-}: Pick<MigrationContext, "scanner" | "table">): Promise<void> {
+export function countOpenNominations({ table, scanner }: Pick<MigrationContext, "scanner" | "table">): Promise<void> {
   return scanner.fold(
     Nomination,
     { PK: "NOMINATION#", SK: "NOMINATION" },

@@ -1,18 +1,21 @@
 import * as z from "zod";
-import {
-  FormatMarker,
-  formatMarkerKey,
-  type TableMigrationName,
-} from "../../../../schemas/runtime/data-format.ts";
+import { FormatMarker, formatMarkerKey, type TableMigrationName } from "../../../../schemas/runtime/data-format.ts";
 import { registryLayoutKey } from "../../../../schemas/runtime/tables.ts";
 import type { DataFormatStore, MigrationOptions } from "../../../ports/migrations.ts";
+import { affiliateAccounts } from "./affiliate-accounts.ts";
+import { claimUniqueValues } from "./claim-unique-values.ts";
 import { countOpenNominations } from "./count-open-nominations.ts";
 import { followAnswers } from "./follow-answers.ts";
-import { claimUniqueValues } from "./claim-unique-values.ts";
+import { indexAddresses } from "./index-addresses.ts";
 import { indexEmails } from "./index-emails.ts";
 import { indexLinks } from "./index-links.ts";
+import { indexNames } from "./index-names.ts";
 import { indexUnsubmitted } from "./index-unsubmitted.ts";
 import { listClusterYears } from "./list-cluster-years.ts";
+import { listOpenQuestions } from "./list-open-questions.ts";
+import { numberNominations } from "./number-nominations.ts";
+import { retainPeopleLists } from "./retain-people-lists.ts";
+import type { TableScanner } from "./scan-table.ts";
 import {
   beginSeatLog,
   indexEvents,
@@ -24,18 +27,9 @@ import {
   signLegacyLinks,
   sumStages,
 } from "./to-format-2.ts";
-import type { TableScanner } from "./scan-table.ts";
 import { indexTasks, signImportedAwards } from "./to-format-4.ts";
-import { indexAddresses } from "./index-addresses.ts";
-import { affiliateAccounts } from "./affiliate-accounts.ts";
-import { numberNominations } from "./number-nominations.ts";
-import { indexNames } from "./index-names.ts";
-import { listOpenQuestions } from "./list-open-questions.ts";
-import { retainPeopleLists } from "./retain-people-lists.ts";
 
-const implementations: Readonly<
-  Record<TableMigrationName, (context: MigrationContext) => Promise<void>>
-> = {
+const implementations: Readonly<Record<TableMigrationName, (context: MigrationContext) => Promise<void>>> = {
   "sign-links": signLegacyLinks,
   "index-registry": indexRegistry,
   "begin-seat-log": beginSeatLog,

@@ -1,8 +1,5 @@
 import { isVoided } from "../../../../schemas/earlier-awards/earlier-award.rules.ts";
-import {
-  listGrantedEntries,
-  SubmissionAnswer,
-} from "../../../../schemas/submissions/submission-answer.ts";
+import { listGrantedEntries, SubmissionAnswer } from "../../../../schemas/submissions/submission-answer.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "../../../platform/retry-on-conflict.ts";
 import { dynamoEarlierAwards } from "../awards/dynamo-earlier-awards.ts";
@@ -31,9 +28,7 @@ export async function followAnswers({
     for (const { id: voidedGrantId } of entries.filter(isVoided)) {
       const nominationId = grants.find(({ id }) => id === voidedGrantId)?.nominationId;
       if (nominationId !== undefined)
-        await table.write([
-          { at: keys.nomination(nominationId), set: { voidedGrantId }, when: "present" },
-        ]);
+        await table.write([{ at: keys.nomination(nominationId), set: { voidedGrantId }, when: "present" }]);
     }
   };
   for await (const page of scanner.pages(SubmissionAnswer, { PK: "SUBMISSION#", SK: "ANSWER#" }))

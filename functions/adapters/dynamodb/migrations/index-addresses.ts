@@ -16,10 +16,7 @@ const Row = z.object({
 const kinds = ["LINK#", "MAIL#"];
 
 /** An erasure finds the copies of an address by these keys. */
-export async function indexAddresses({
-  table,
-  scanner,
-}: Pick<MigrationContext, "scanner" | "table">): Promise<void> {
+export async function indexAddresses({ table, scanner }: Pick<MigrationContext, "scanner" | "table">): Promise<void> {
   const filters = [...kinds.map((PK) => ({ PK, SK: "" })), { PK: "NOMINATION#", SK: "OBJECTION#" }];
   for (const filter of filters) {
     for await (const rows of scanner.pages(Row, filter)) {

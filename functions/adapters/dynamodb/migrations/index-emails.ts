@@ -8,15 +8,11 @@ import type { MigrationContext } from "./to-format-2.ts";
 const PersonRow = Person.pick({ id: true, email: true }).extend({ placePK: z.string().optional() });
 
 /** Format 1 indexed each address in a partition of its own, which cost every lookup a second query. */
-export async function indexEmails({
-  table,
-  scanner,
-}: Pick<MigrationContext, "scanner" | "table">): Promise<void> {
+export async function indexEmails({ table, scanner }: Pick<MigrationContext, "scanner" | "table">): Promise<void> {
   for await (const people of scanner.pages(PersonRow, { PK: "PERSON#", SK: "PERSON" })) {
     await mapInBatches(people, async (person) => {
       const set = buildEmailIndexKeys(person);
-      if (person.placePK !== set.placePK)
-        await table.write([{ at: keys.person(person.id), set, when: "present" }]);
+      if (person.placePK !== set.placePK) await table.write([{ at: keys.person(person.id), set, when: "present" }]);
     });
   }
 }

@@ -8,10 +8,7 @@ import { indexDossierOwner, indexEditedUnits } from "../search/unit-lookups.ts";
 import type { MigrationContext } from "./to-format-2.ts";
 
 /** Writes the search's lookup rows for stored nominees and units. */
-export async function indexNames({
-  table,
-  scanner,
-}: Pick<MigrationContext, "scanner" | "table">): Promise<void> {
+export async function indexNames({ table, scanner }: Pick<MigrationContext, "scanner" | "table">): Promise<void> {
   for await (const page of scanner.pages(Nomination, { PK: "NOMINATION#", SK: "NOMINATION" })) {
     const ownerIds = new Set(page.map(({ ownerId }) => ownerId));
     await mapInBatches([...ownerIds], (id) => indexDossierOwner(table, id));
@@ -22,13 +19,9 @@ export async function indexNames({
           const nomination = await table.get(Nomination, keys.nomination(id));
           const writes = nomination ? buildNomineeLookupWrites(undefined, nomination) : [];
           if (!nomination || writes.length === 0) return;
-          await table.write([
-            { check: keys.nomination(id), when: { version: nomination.version } },
-            ...writes,
-          ]);
+          await table.write([{ check: keys.nomination(id), when: { version: nomination.version } }, ...writes]);
         }),
     );
   }
-  for await (const page of scanner.pages(Organisation, { PK: "ORG#", SK: "ORG" }))
-    await indexEditedUnits(table, page);
+  for await (const page of scanner.pages(Organisation, { PK: "ORG#", SK: "ORG" })) await indexEditedUnits(table, page);
 }

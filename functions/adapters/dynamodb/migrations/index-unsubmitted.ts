@@ -2,15 +2,12 @@ import { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import { lacksSubmission } from "../../../../schemas/submissions/unsubmitted.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "../../../platform/retry-on-conflict.ts";
-import { buildUnsubmittedFields } from "../report-rows.ts";
 import { keys } from "../keys.ts";
+import { buildUnsubmittedFields } from "../report-rows.ts";
 import type { MigrationContext } from "./to-format-2.ts";
 
 /** Adds the nominations that await their province's submission to the list of format 5. */
-export async function indexUnsubmitted({
-  table,
-  scanner,
-}: Pick<MigrationContext, "scanner" | "table">): Promise<void> {
+export async function indexUnsubmitted({ table, scanner }: Pick<MigrationContext, "scanner" | "table">): Promise<void> {
   for await (const page of scanner.pages(Nomination, { PK: "NOMINATION#", SK: "NOMINATION" })) {
     await mapInBatches(page.filter(lacksSubmission), ({ id }) =>
       retryOnConflict(async () => {

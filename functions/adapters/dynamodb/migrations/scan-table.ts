@@ -1,10 +1,10 @@
 import { deflateSync, inflateSync } from "node:zlib";
 import type * as z from "zod";
 import { ScanPosition } from "../../../../schemas/runtime/data-format.ts";
+import { scanPageRows } from "../../../../schemas/runtime/tables.ts";
 import type { MigrationProgress } from "../../../ports/migrations.ts";
 import { callAws } from "../../aws-errors.ts";
 import { createTableClient } from "../table-client.ts";
-import { scanPageRows } from "../../../../schemas/runtime/tables.ts";
 
 /** Selects rows by the beginnings of their keys. */
 type KeyPrefixes = {
@@ -96,8 +96,7 @@ export function tableScanner(TableName: string): TableScanner {
         fold: async (schema, prefixes, fold) => {
           const start = beginScan();
           if (!start) return;
-          let state =
-            start.state === undefined ? fold.initial : fold.state.parse(unpack(start.state));
+          let state = start.state === undefined ? fold.initial : fold.state.parse(unpack(start.state));
           for await (const { rows, next } of readPages(schema, prefixes, start.after)) {
             state = await fold.add(state, rows);
             if (next) await save({ scan: start.scan, after: next, state: pack(state) });
@@ -112,5 +111,4 @@ export function tableScanner(TableName: string): TableScanner {
 
 const pack = (state: unknown): string => deflateSync(JSON.stringify(state)).toString("base64");
 
-const unpack = (packed: string): unknown =>
-  JSON.parse(inflateSync(Buffer.from(packed, "base64")).toString());
+const unpack = (packed: string): unknown => JSON.parse(inflateSync(Buffer.from(packed, "base64")).toString());

@@ -2,32 +2,33 @@
  * The table migrations from format 1 to format 2. They add signatures, index keys and derived rows, and never
  * change hashed or signed content. On AWS the product keeps running meanwhile.
  */
+
 import * as z from "zod";
+import { Link } from "../../../../schemas/auth/link.ts";
 import { Decision } from "../../../../schemas/decision.ts";
 import { NominationEvent } from "../../../../schemas/nominations/event.ts";
-import { Link } from "../../../../schemas/auth/link.ts";
 import { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import { StageRecord } from "../../../../schemas/nominations/stage.ts";
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { PastAward } from "../../../../schemas/registry/registry.ts";
-import { SessionSummary } from "../../../../schemas/votes/session.ts";
-import { StageRecord } from "../../../../schemas/nominations/stage.ts";
 import { buildPastAward } from "../../../../schemas/rules/decisions/issued-award.rules.ts";
 import { canonicalJson, chainEntries } from "../../../../schemas/values/audit-chain.ts";
+import { SessionSummary } from "../../../../schemas/votes/session.ts";
 import { StaleWrite } from "../../../platform/pure/errors.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import type { MigrationOptions, MigrationProgress } from "../../../ports/migrations.ts";
 import type { Clock } from "../../../ports/system.ts";
+import type { RecordSigning } from "../../s3/s3-locked-marks.ts";
 import { buildChangeFeedKeys } from "../dynamo-changes.ts";
+import { sha256Hex, keys } from "../keys.ts";
 import { signedFields } from "../messaging/dynamo-links.ts";
 import { buildChainHeadWrite } from "../nominations/dynamo-pending-heads.ts";
 import { buildIndexKeys } from "../nominations/index-keys.ts";
-import { BodySessionsRow } from "../session-items.ts";
-import { sha256Hex, keys } from "../keys.ts";
-import type { RecordSigning } from "../../s3/s3-locked-marks.ts";
-import { buildInitialEvent, loadSeatLogHead } from "../seats/dynamo-seat-log.ts";
 import { createRegistryImporter } from "../registry/load-registry-file.ts";
 import { buildAwardKey } from "../registry/registry-writes.ts";
 import { buildStageSumWrites } from "../report-sums.ts";
+import { buildInitialEvent, loadSeatLogHead } from "../seats/dynamo-seat-log.ts";
+import { BodySessionsRow } from "../session-items.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
 import type { MigrationScanner } from "./scan-table.ts";
@@ -49,9 +50,7 @@ export const signLegacyLinks = async (context: MigrationContext): Promise<void> 
   if (!firstUpgrade) return;
   const isValid = await access.check();
   for await (const links of scanner.pages(Link, { PK: "LINK#", SK: "LINK" })) {
-    const unsigned = links.filter(
-      (link) => link.stamp === undefined || !isValid(signedFields(link), link.stamp),
-    );
+    const unsigned = links.filter((link) => link.stamp === undefined || !isValid(signedFields(link), link.stamp));
     await mapInBatches(unsigned, async (link) => {
       const stamp = await access.stamp(signedFields(link));
       await table.write([{ at: keys.link(link.hash), set: { stamp }, when: "present" }]);
@@ -91,9 +90,7 @@ export const indexNominations = async ({ table, scanner }: MigrationContext): Pr
     await mapInBatches(open, async (nomination) => {
       const { id, version } = nomination;
       try {
-        await table.write([
-          { at: keys.nomination(id), set: buildIndexKeys(nomination), when: { version } },
-        ]);
+        await table.write([{ at: keys.nomination(id), set: buildIndexKeys(nomination), when: { version } }]);
       } catch (error) {
         // A nomination that was saved since the scan already has the new index keys.
         if (!(error instanceof StaleWrite)) throw error;
@@ -110,9 +107,7 @@ export const indexEvents = async ({ table, scanner }: MigrationContext): Promise
     await mapInBatches(events, async (event) => {
       const set = buildChangeFeedKeys(event);
       if (event.placePK !== undefined || set.placePK === undefined) return;
-      await table.write([
-        { at: keys.event(event.nominationId, event.number), set, when: "present" },
-      ]);
+      await table.write([{ at: keys.event(event.nominationId, event.number), set, when: "present" }]);
     });
   }
 };
@@ -183,27 +178,19 @@ export const sumStages = ({ table, scanner }: MigrationContext): Promise<void> =
       initial: {},
       add: async (totals, stages) => {
         const byNomination = Map.groupBy(stages, ({ nominationId }) => nominationId);
-        const nominations = await table.getMany(
-          Nomination,
-          [...byNomination.keys()].map(keys.nomination),
-        );
+        const nominations = await table.getMany(Nomination, [...byNomination.keys()].map(keys.nomination));
         const additions = nominations
-          .flatMap((one) =>
-            (byNomination.get(one.id) ?? []).flatMap((stage) => buildStageSumWrites(one, stage)),
-          )
+          .flatMap((one) => (byNomination.get(one.id) ?? []).flatMap((stage) => buildStageSumWrites(one, stage)))
           .filter((write) => "set" in write);
         for (const { at, set, add = {} } of additions) {
           const counts = totals[canonicalJson(at)]?.counts ?? {};
-          for (const [name, count] of Object.entries(add))
-            counts[name] = (counts[name] ?? 0) + count;
+          for (const [name, count] of Object.entries(add)) counts[name] = (counts[name] ?? 0) + count;
           totals[canonicalJson(at)] = { labels: { ...set, ...at }, counts };
         }
         return totals;
       },
       finish: (totals) =>
-        mapInBatches(Object.values(totals), ({ labels, counts }) =>
-          table.write([{ put: { ...counts, ...labels } }]),
-        ),
+        mapInBatches(Object.values(totals), ({ labels, counts }) => table.write([{ put: { ...counts, ...labels } }])),
     },
   );
 

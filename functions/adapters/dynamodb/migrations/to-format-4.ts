@@ -1,8 +1,8 @@
 import { StageRecord } from "../../../../schemas/nominations/stage.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
+import { AwardRow, signedAwardFields } from "../awards/dynamo-imported-awards.ts";
 import { buildAppraisalKeys } from "../desk/task-keys.ts";
 import { keys } from "../keys.ts";
-import { AwardRow, signedAwardFields } from "../awards/dynamo-imported-awards.ts";
 import { indexLinks } from "./index-links.ts";
 import { indexNominations, type MigrationContext } from "./to-format-2.ts";
 
@@ -30,9 +30,7 @@ export const signImportedAwards = async (context: MigrationContext): Promise<voi
   const isValid = await access.check();
   for await (const rows of scanner.pages(AwardRow, { PK: "ORG#", SK: "AWARD#" })) {
     const unsigned = rows.filter(
-      (row) =>
-        !row.decidedHere &&
-        (row.signature === undefined || !isValid(signedAwardFields(row), row.signature)),
+      (row) => !row.decidedHere && (row.signature === undefined || !isValid(signedAwardFields(row), row.signature)),
     );
     await mapInBatches(unsigned, async ({ PK, SK, ...award }) => {
       const signature = await access.stamp(signedAwardFields(award));

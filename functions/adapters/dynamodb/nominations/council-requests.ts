@@ -13,8 +13,7 @@ export function createCouncilRequestMethods(
   table: WorkTable,
 ): Pick<NominationStore, "listAnswerFiles" | "listRequestCounts" | "saveAnswerFiles"> {
   return {
-    listRequestCounts: (sessionId) =>
-      table.queryAll(RequestCount, { partition: keys.requestCount(sessionId, "").PK }),
+    listRequestCounts: (sessionId) => table.queryAll(RequestCount, { partition: keys.requestCount(sessionId, "").PK }),
     listAnswerFiles: async (id, question) => {
       const { PK: partition, SK: prefix } = keys.answerFile(id, question, "");
       const files = await table.queryAll(DossierFile, { partition, prefix });

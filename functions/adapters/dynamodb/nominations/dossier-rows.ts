@@ -18,9 +18,7 @@ function parseKind<Schema extends z.ZodType>(
 }
 
 function parseFiles(rows: readonly ItemKey[]): DossierFile[] {
-  return parseKind(rows, "FILE#", DossierFile).sort((a, b) =>
-    a.receivedAt < b.receivedAt ? -1 : 1,
-  );
+  return parseKind(rows, "FILE#", DossierFile).sort((a, b) => (a.receivedAt < b.receivedAt ? -1 : 1));
 }
 
 /**

@@ -1,3 +1,4 @@
+import { isNationalAward } from "../../../../schemas/catalogue/awards.ts";
 import type { Decision } from "../../../../schemas/decision.ts";
 import { DossierVersion } from "../../../../schemas/files/dossier.ts";
 import {
@@ -7,40 +8,35 @@ import {
   ReportedNomination,
 } from "../../../../schemas/nominations/nomination.ts";
 import { StageRecord } from "../../../../schemas/nominations/stage.ts";
-import { chainEvents } from "../../../../schemas/values/audit-chain.ts";
-import { hashNominationRecords } from "../../../../schemas/rules/record-hashes.rules.ts";
 import { summariseHistory } from "../../../../schemas/rules/history-summary.rules.ts";
+import { hashNominationRecords } from "../../../../schemas/rules/record-hashes.rules.ts";
+import { chainEvents } from "../../../../schemas/values/audit-chain.ts";
 import { QueuedReview } from "../../../../schemas/work/queued-review.ts";
-import { isNationalAward } from "../../../../schemas/catalogue/awards.ts";
 import type { NominationClaim, NominationStore } from "../../../ports/nominations/nominations.ts";
 import { buildAppraisalKeys, buildOpenReviewMark } from "../desk/task-keys.ts";
-import { buildIndexKeys } from "./index-keys.ts";
-import { createDossierRowMethods } from "./dossier-rows.ts";
 import { buildChangeFeedKeys } from "../dynamo-changes.ts";
-import { buildChainHeadWrite } from "./dynamo-pending-heads.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { buildClaimWrite, forceClaims } from "../indexes/claims.ts";
 import { sha256Hex, keys } from "../keys.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
-import { createdSince, createListCreatedSince, createListByOwner } from "./owner-nominations.ts";
-import { buildOpenCountWrites, createCountOpen } from "./open-counts.ts";
-import { createReviewQueueMethods } from "./review-queue.ts";
-import { createOpenNominationMethods } from "./open-nominations.ts";
-import {
-  buildObjectionWrite,
-  createPublicationMethods,
-  buildPublicationWrites,
-} from "../publications.ts";
+import { buildObjectionWrite, createPublicationMethods, buildPublicationWrites } from "../publications.ts";
 import { buildReportWrites } from "../report-rows.ts";
 import { buildStageSumWrites } from "../report-sums.ts";
+import { buildNomineeLookupWrites } from "../search/nominee-search.ts";
+import { indexDossierOwner } from "../search/unit-lookups.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
 import { buildRequestCountWrite, createCouncilRequestMethods } from "./council-requests.ts";
-import { allocateReference, findByReference, restoreReference } from "./references.ts";
-import { buildSubmitterWrites, loadSubmissionCount } from "./submission-counts.ts";
-import { buildNomineeLookupWrites } from "../search/nominee-search.ts";
-import { indexDossierOwner } from "../search/unit-lookups.ts";
+import { createDossierRowMethods } from "./dossier-rows.ts";
+import { buildChainHeadWrite } from "./dynamo-pending-heads.ts";
+import { buildIndexKeys } from "./index-keys.ts";
+import { buildOpenCountWrites, createCountOpen } from "./open-counts.ts";
+import { createOpenNominationMethods } from "./open-nominations.ts";
 import { loadOpenQuestionWrites } from "./open-questions.ts";
+import { createdSince, createListCreatedSince, createListByOwner } from "./owner-nominations.ts";
+import { allocateReference, findByReference, restoreReference } from "./references.ts";
+import { createReviewQueueMethods } from "./review-queue.ts";
+import { buildSubmitterWrites, loadSubmissionCount } from "./submission-counts.ts";
 
 const pageSize = 50;
 
@@ -54,19 +50,13 @@ const buildStageWrite = (stage: StageRecord): TableWrite => ({
   when: stage.version === 0 ? "absent" : { version: stage.version },
 });
 
-const buildDecisionVersionBump = ({
-  id,
-  version,
-}: Pick<Decision, "id" | "version">): TableWrite => ({
+const buildDecisionVersionBump = ({ id, version }: Pick<Decision, "id" | "version">): TableWrite => ({
   at: keys.decision(id),
   set: { version: version + 1 },
   when: { version },
 });
 
-function buildNominationClaim(
-  { id }: Nomination,
-  { isRival, ...claim }: NominationClaim,
-): TableWrite[] {
+function buildNominationClaim({ id }: Nomination, { isRival, ...claim }: NominationClaim): TableWrite[] {
   const write = buildClaimWrite({
     ...claim,
     holder: keys.nomination(id),
@@ -87,8 +77,7 @@ export const dynamoNominations = (table: WorkTable): NominationStore => ({
   save: async (change) => {
     const { before, listedIn, events, stage, dossier, exclusive } = change;
     const { files = [], objections = [], mails = [] } = change;
-    if (before?.ownerId !== change.after.ownerId)
-      await indexDossierOwner(table, change.after.ownerId);
+    if (before?.ownerId !== change.after.ownerId) await indexDossierOwner(table, change.after.ownerId);
     const { reference, writes: referenceWrites } =
       before?.reference === undefined
         ? await (before ? restoreReference : allocateReference)(table, change.after)
@@ -103,9 +92,7 @@ export const dynamoNominations = (table: WorkTable): NominationStore => ({
       },
       sha256Hex,
     );
-    const eventsToChain = events.map((event, index) =>
-      index === events.length - 1 ? { ...event, left } : event,
-    );
+    const eventsToChain = events.map((event, index) => (index === events.length - 1 ? { ...event, left } : event));
     const chained = chainEvents(after, eventsToChain, sha256Hex);
     const saved: Nomination = {
       ...after,
@@ -183,8 +170,7 @@ export const dynamoNominations = (table: WorkTable): NominationStore => ({
   ...createPublicationMethods(table),
 
   listByOwner: createListByOwner(table),
-  listAllByOwner: (ownerId, from = "") =>
-    table.queryTracked(Nomination, createdSince(ownerId, from)),
+  listAllByOwner: (ownerId, from = "") => table.queryTracked(Nomination, createdSince(ownerId, from)),
   getSubmissionCount: (ownerId) => loadSubmissionCount(table, ownerId),
   listLatestByOwner: (ownerId, limit, cursor) =>
     table.queryLagging(ListedNomination, {

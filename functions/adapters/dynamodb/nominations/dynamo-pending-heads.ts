@@ -2,11 +2,11 @@ import { ChainHead } from "../../../../schemas/audit/checkpoint.ts";
 import { StaleWrite } from "../../../platform/pure/errors.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import type { PendingHeadStore } from "../../../ports/audit.ts";
-import { getCancellationReasons } from "../write-conflicts.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { keys } from "../keys.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
+import { getCancellationReasons } from "../write-conflicts.ts";
 
 /** Heads removed from the pending list per transaction. */
 const batchSize = 50;
@@ -34,9 +34,7 @@ export const buildFinalHashWrites = (id: string, head: string | undefined): Tabl
 export const dynamoPendingHeads = (table: WorkTable): PendingHeadStore => {
   const clearPending = async (heads: readonly ChainHead[]): Promise<void> => {
     try {
-      await table.write(
-        heads.map((head) => ({ put: buildHeadItem(head), when: { version: head.count } })),
-      );
+      await table.write(heads.map((head) => ({ put: buildHeadItem(head), when: { version: head.count } })));
     } catch (error) {
       // Heads that changed, or are being changed, stay pending for the next checkpoint.
       const reasons = error instanceof Error ? getCancellationReasons(error.cause) : [];

@@ -33,18 +33,14 @@ export async function retainListRows(table: WorkTable, id: string): Promise<void
   const writes = (await table.queryAll(StoredRow, { partition })).flatMap(({ ttl, ...put }) =>
     ttl === undefined || put.SK === head ? [] : [{ put }],
   );
-  for (let at = 0; at < writes.length; at += batchSize)
-    await table.write(writes.slice(at, at + batchSize));
+  for (let at = 0; at < writes.length; at += batchSize) await table.write(writes.slice(at, at + batchSize));
 }
 
 /** Creates the DynamoDB store for lists of people, with one partition per list. */
 export const dynamoPeopleLists = (table: WorkTable, clock: Clock): PeopleListStore => {
   const timeToLive = ({ at, state }: Pick<PeopleList, "at" | "state">): { readonly ttl?: number } =>
     state === "checked" ? { ttl: Math.floor(Date.parse(at) / 1000) + ttlSeconds } : {};
-  const writePeople = async (
-    list: Omit<PeopleList, "version">,
-    people: readonly ListedPerson[],
-  ) => {
+  const writePeople = async (list: Omit<PeopleList, "version">, people: readonly ListedPerson[]) => {
     for (let at = 0; at < people.length; at += batchSize)
       await table.write(
         people.slice(at, at + batchSize).map((person) => ({
@@ -63,15 +59,12 @@ export const dynamoPeopleLists = (table: WorkTable, clock: Clock): PeopleListSto
     // TTL deletes late and in any order, so an expired list may have lost some of its people.
     find: async (id) => {
       const list = await table.get(PeopleList, listKeys.peopleList(id));
-      return list && (timeToLive(list).ttl ?? Infinity) * 1000 > Date.parse(clock.now())
-        ? list
-        : undefined;
+      return list && (timeToLive(list).ttl ?? Infinity) * 1000 > Date.parse(clock.now()) ? list : undefined;
     },
 
     retain: (id) => retainListRows(table, id),
 
-    listPeople: (id) =>
-      table.queryAll(ListedPerson, { partition: listKeys.peopleList(id).PK, prefix: "PERSON#" }),
+    listPeople: (id) => table.queryAll(ListedPerson, { partition: listKeys.peopleList(id).PK, prefix: "PERSON#" }),
 
     listFiles: async (id) => {
       const partition = listKeys.peopleList(id).PK;

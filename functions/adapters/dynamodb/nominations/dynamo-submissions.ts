@@ -7,13 +7,10 @@ import {
   maxSubmissionEntries,
   ProvinceSubmission,
 } from "../../../../schemas/submissions/province-submission.ts";
-import {
-  AwaitedAnswer,
-  SubmissionAnswer,
-} from "../../../../schemas/submissions/submission-answer.ts";
+import { AwaitedAnswer, SubmissionAnswer } from "../../../../schemas/submissions/submission-answer.ts";
 import { UnsubmittedNomination } from "../../../../schemas/submissions/unsubmitted.ts";
-import type { SubmissionStore } from "../../../ports/nominations/submissions.ts";
 import { maxListed } from "../../../../schemas/work/list-limits.ts";
+import type { SubmissionStore } from "../../../ports/nominations/submissions.ts";
 import { listDeskNotices } from "../desk/desk-alerts.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { type ItemKey } from "../keys.ts";
@@ -92,8 +89,7 @@ export const dynamoSubmissions = (table: WorkTable): SubmissionStore => {
 
     listBundleParts: async (id) =>
       (await table.queryAll(BundlePart, rowsOf(id, "BUNDLE#"))).sort((a, b) => a.number - b.number),
-    saveBundlePart: (id, part) =>
-      table.write([{ put: { ...rowKey(id, `BUNDLE#${part.number}`), ...part } }]),
+    saveBundlePart: (id, part) => table.write([{ put: { ...rowKey(id, `BUNDLE#${part.number}`), ...part } }]),
 
     save: async (submission, files = [], answer) => {
       const { id, allianceId, createdAt, state, version } = submission;
@@ -167,10 +163,7 @@ function buildAwaitedWrites(submission: ProvinceSubmission): TableWrite[] {
 }
 
 const buildAwaitedIndexKeys = ({ id, allianceId, since }: AwaitedAnswer) => ({
-  holderPK:
-    allianceId === nationalAllianceId
-      ? indexPartitions.holderOfDeskAlerts()
-      : awaitedPartition(allianceId),
+  holderPK: allianceId === nationalAllianceId ? indexPartitions.holderOfDeskAlerts() : awaitedPartition(allianceId),
   // Sorts among the desk's alerts where many bounces cannot hide it.
   holderSK: `NOTED#${since}#${id}`,
 });

@@ -1,6 +1,6 @@
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
-import { awaitsVote } from "../../../../schemas/rules/registry/cluster.rules.ts";
 import { awaitsDispatch, isProvincial } from "../../../../schemas/rules/provincial.rules.ts";
+import { awaitsVote } from "../../../../schemas/rules/registry/cluster.rules.ts";
 import { awaitedSeat, buildQueueSortKey, draftPartition } from "../desk/task-keys.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { buildDueSortKey } from "./open-nominations.ts";
@@ -36,9 +36,5 @@ export const buildIndexKeys = (nomination: Nomination) => ({
 
 const getQueuePartition = ({ seasonId, state, route, current, clusterId }: Nomination): string => {
   const stage = state === "draft" ? state : (route[current]?.name ?? "draft");
-  return indexPartitions.queueOfStage(
-    seasonId,
-    stage,
-    stage === "cluster-vote" ? clusterId : undefined,
-  );
+  return indexPartitions.queueOfStage(seasonId, stage, stage === "cluster-vote" ? clusterId : undefined);
 };

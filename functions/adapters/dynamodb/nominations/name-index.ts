@@ -1,8 +1,4 @@
-import {
-  stripTitles,
-  toSearchKey,
-  toSearchWords,
-} from "../../../../schemas/values/normalise-text.ts";
+import { stripTitles, toSearchKey, toSearchWords } from "../../../../schemas/values/normalise-text.ts";
 import type { TableWrite } from "../table-writes.ts";
 
 /**
@@ -16,8 +12,7 @@ type NamedRecord = { readonly id: string; readonly name: string };
  * Reverses a name so that a suffix search becomes a prefix query: "Nam Yang" becomes "gnaiman". The
  * space after a whole name in the sort key puts exact matches first.
  */
-const reverseName = (name: string): string =>
-  Array.from(toSearchKey(name)).toReversed().join("").slice(0, 200);
+const reverseName = (name: string): string => Array.from(toSearchKey(name)).toReversed().join("").slice(0, 200);
 
 /**
  * A person is called by the last word of the name. A unit's name often ends in a place that people

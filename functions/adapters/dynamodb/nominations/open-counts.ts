@@ -56,9 +56,7 @@ function parseCounters({ rowId, counters }: CountRow): OpenCount[] {
     .filter(([, count]) => count > 0)
     .map(([name, count]) => {
       const parts = name.split(" ").map((part) => (part === ownAlliance ? rowId : part));
-      const fields = nameFields.flatMap((field, index) =>
-        parts[index] ? [[field, parts[index]] as const] : [],
-      );
+      const fields = nameFields.flatMap((field, index) => (parts[index] ? [[field, parts[index]] as const] : []));
       return OpenCount.parse({ ...Object.fromEntries(fields), count });
     });
 }
@@ -75,10 +73,7 @@ export function addToCounters(
 }
 
 /** Moves a nomination between counters. Most saves move none, and so conflict with no other. */
-export function buildOpenCountWrites(
-  before: Nomination | undefined,
-  after: Nomination,
-): TableWrite[] {
+export function buildOpenCountWrites(before: Nomination | undefined, after: Nomination): TableWrite[] {
   const [from, to] = [locateCounter(before), locateCounter(after)];
   if (from?.rowId === to?.rowId && from?.name === to?.name) return [];
   const rows: Record<string, Counters> = {};
@@ -92,11 +87,7 @@ export function buildOpenCountWrites(
 }
 
 /** Fails if a nomination has changed the row since `stored` was read. */
-export const buildCountRowWrite = (
-  rowId: string,
-  counters: Counters,
-  stored: CountRow | undefined,
-): TableWrite => ({
+export const buildCountRowWrite = (rowId: string, counters: Counters, stored: CountRow | undefined): TableWrite => ({
   put: {
     ...keys.openCounts(rowId),
     ...counters,
@@ -115,10 +106,7 @@ export const createCountOpen =
   (table: WorkTable): NominationStore["countOpen"] =>
   async (seats) => {
     const rows = seats?.every(({ role }) => role === "reviewer")
-      ? await table.getMany(
-          CountRow,
-          [...new Set(seats.map((seat) => seat.organisationId))].map(keys.openCounts),
-        )
+      ? await table.getMany(CountRow, [...new Set(seats.map((seat) => seat.organisationId))].map(keys.openCounts))
       : [...(await loadCountRows(table)).values()];
     return rows.flatMap(parseCounters);
   };

@@ -5,19 +5,16 @@ import {
   Nomination,
 } from "../../../../schemas/nominations/nomination.ts";
 import { Id } from "../../../../schemas/primitives.ts";
-import type {
-  NominationStore,
-  OpenNominationFilter,
-} from "../../../ports/nominations/nominations.ts";
+import type { NominationStore, OpenNominationFilter } from "../../../ports/nominations/nominations.ts";
 import type { Page } from "../../../ports/paging.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { keys } from "../keys.ts";
 import { getCursorAttribute, encodeCursor } from "../list-cursor.ts";
-import { matchesNameSuffix, buildNameQuery } from "./name-index.ts";
 import { maxExcludedTexts, type TextFilter } from "../query-filter.ts";
+import { createNomineeSearch } from "../search/nominee-search.ts";
 import type { IndexQuery } from "../table-query.ts";
 import type { WorkTable } from "../work-table.ts";
-import { createNomineeSearch } from "../search/nominee-search.ts";
+import { matchesNameSuffix, buildNameQuery } from "./name-index.ts";
 
 const pageSize = 50;
 const sweepBatchSize = 200;
@@ -32,16 +29,12 @@ const nameScanLimit = 70;
 const secondScanLimit = 220;
 
 /** The desk lists only national nominations. The sweep also keeps the provinces' own moving. */
-const sweptPartitions = [
-  ...indexPartitions.dueOfNominations(),
-  indexPartitions.dueOf("PROVINCIAL-NOMINATIONS"),
-];
+const sweptPartitions = [...indexPartitions.dueOfNominations(), indexPartitions.dueOf("PROVINCIAL-NOMINATIONS")];
 
 /** The position at which the sweep resumes; empty for the start of the list. */
 const SweepPositionRow = z.object({ place: z.string() });
 
-export const buildDueSortKey = ({ due = "9999", id }: Pick<Nomination, "due" | "id">) =>
-  `${due}#${id}`;
+export const buildDueSortKey = ({ due = "9999", id }: Pick<Nomination, "due" | "id">) => `${due}#${id}`;
 
 const compareByDue = (nomination: ListedNomination, other: ListedNomination) =>
   buildDueSortKey(nomination) < buildDueSortKey(other) ? -1 : 1;
@@ -66,8 +59,7 @@ export const createOpenNominationMethods = (
     const listOtherMatches = (position: string) =>
       listOpenAfter(table, { ...part, limit: Math.max(nameScanLimit, limit) }, position, limit, {
         ...filter,
-        matches: (nomination) =>
-          matches(nomination) && !matchesNameSuffix(nomination.nominee.name, nomineeName),
+        matches: (nomination) => matches(nomination) && !matchesNameSuffix(nomination.nominee.name, nomineeName),
       });
     if (cursor.includes("#")) return listOtherMatches(cursor);
     const { ids, next } = await findIdsByName(table, nomineeName, {
@@ -81,9 +73,7 @@ export const createOpenNominationMethods = (
       hasAllNameMatches ? listOtherMatches("") : { items: [], next: next ?? "#" },
     ]);
     // The name index is eventually consistent, so check the loaded rows again.
-    const nameMatches = found.filter(
-      (nomination) => nomination.state !== "closed" && matches(nomination),
-    );
+    const nameMatches = found.filter((nomination) => nomination.state !== "closed" && matches(nomination));
     return {
       ...otherMatches,
       items: [...nameMatches, ...otherMatches.items].toSorted(compareByDue),
@@ -124,11 +114,7 @@ const findIdsByName = async (
   return { ids: items.map(({ id }) => id), ...rest };
 };
 
-function buildTextFilters({
-  seasonId,
-  stage,
-  exceptProvinces = [],
-}: OpenNominationFilter): TextFilter[] {
+function buildTextFilters({ seasonId, stage, exceptProvinces = [] }: OpenNominationFilter): TextFilter[] {
   const filters: TextFilter[] = [];
   if (seasonId !== undefined) filters.push({ attribute: "seasonId", anyOf: [seasonId] });
   if (stage === "returned") filters.push({ attribute: "state", anyOf: [stage] });

@@ -23,8 +23,7 @@ export async function loadOpenQuestionWrites(
   const key = keys.openQuestions(before.ownerId, before.id);
   if (hasOpenQuestion === true) return [buildOpenQuestionWrite(after)];
   if (!mayHaveEvent(before, ["question-asked"])) return [];
-  if (hasOpenQuestion === false || after.state === "closed")
-    return [buildOpenQuestionWrite(before, false)];
+  if (hasOpenQuestion === false || after.state === "closed") return [buildOpenQuestionWrite(before, false)];
   const isMoved = before.ownerId !== after.ownerId && (await table.get(Row, key))?.isOpen === true;
   return isMoved ? [buildOpenQuestionWrite(before, false), buildOpenQuestionWrite(after)] : [];
 }

@@ -43,8 +43,7 @@ export const createListByOwner =
   (table: WorkTable): NominationStore["listByOwner"] =>
   (ownerId, cursor) => {
     const placePK = indexPartitions.placeOfOwner(ownerId);
-    const cursorBefore = (before: string) =>
-      encodeCursor({ placePK, placeSK: `${before}#`, ...keys.nomination("n-") });
+    const cursorBefore = (before: string) => encodeCursor({ placePK, placeSK: `${before}#`, ...keys.nomination("n-") });
     return table.queryLagging(Nomination, {
       index: "byPlace",
       partition: placePK,

@@ -18,10 +18,7 @@ type ClaimedReference = { readonly reference: string; readonly writes: readonly 
  * Draws the year's next number. The counter stays out of the transaction, where all new nominations
  * would conflict on it, so a failed transaction leaves a gap.
  */
-export async function allocateReference(
-  table: WorkTable,
-  { id, createdAt }: Numbered,
-): Promise<ClaimedReference> {
+export async function allocateReference(table: WorkTable, { id, createdAt }: Numbered): Promise<ClaimedReference> {
   const year = toLocalDate(createdAt).slice(2, 4);
   const reference = formatReference(year, await table.nextNumber(keys.referenceCounter(year)));
   const writes = [keys.reference(reference), keys.referenceOf(id)].map((key): TableWrite => ({
@@ -32,18 +29,12 @@ export async function allocateReference(
 }
 
 /** For a nomination that an earlier release created, or saved again without its reference. */
-export async function restoreReference(
-  table: WorkTable,
-  nomination: Numbered,
-): Promise<ClaimedReference> {
+export async function restoreReference(table: WorkTable, nomination: Numbered): Promise<ClaimedReference> {
   const row = await table.get(ReferenceRow, keys.referenceOf(nomination.id));
   return row ? { reference: row.reference, writes: [] } : allocateReference(table, nomination);
 }
 
-export async function findByReference(
-  table: WorkTable,
-  reference: string,
-): Promise<Nomination | undefined> {
+export async function findByReference(table: WorkTable, reference: string): Promise<Nomination | undefined> {
   const row = await table.get(ReferenceRow, keys.reference(reference));
   return row && table.get(Nomination, keys.nomination(row.nominationId));
 }

@@ -71,11 +71,7 @@ export const createReviewQueueMethods = (
       limit: endSizes.first,
     });
     if (next === undefined) return { items, hasMore: false };
-    const last = await table.queryAllLagging(
-      Nomination,
-      { ...query, newestFirst: true },
-      endSizes.last,
-    );
+    const last = await table.queryAllLagging(Nomination, { ...query, newestFirst: true }, endSizes.last);
     const added = last.filter(({ id }) => !items.some((item) => item.id === id));
     return { items: [...items, ...added.toReversed()], hasMore: added.length === last.length };
   },

@@ -2,6 +2,7 @@
  * A unit with a dossier in progress cannot be ended, and an ended unit cannot submit. The two
  * requests write different rows, so each transaction also checks what the other one writes.
  */
+
 import * as z from "zod";
 import { PositiveInt } from "../../../../schemas/primitives.ts";
 import type { Organisation } from "../../../../schemas/registry/registry.ts";
@@ -17,10 +18,7 @@ export const buildSubmitterWrites = ({ id, until }: Organisation): TableWrite[] 
   { at: keys.submissionCount(id), set: { ownerId: id }, add: { version: 1 } },
 ];
 
-export async function loadSubmissionCount(
-  table: WorkTable,
-  ownerId: string,
-): Promise<SubmissionCount> {
+export async function loadSubmissionCount(table: WorkTable, ownerId: string): Promise<SubmissionCount> {
   const row = await table.get(CountRow, keys.submissionCount(ownerId));
   return { ownerId, count: row?.version ?? 0 };
 }

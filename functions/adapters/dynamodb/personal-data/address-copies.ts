@@ -27,11 +27,7 @@ export const isObjectionRow = ({ SK }: CopyRow): boolean => SK.startsWith("OBJEC
  * Blanks the links, web sessions and email records of an address, and for a person with an account
  * also those of former addresses, and their answered proposals.
  */
-export async function blankCopies(
-  table: WorkTable,
-  email: string,
-  person: Person | undefined,
-): Promise<void> {
+export async function blankCopies(table: WorkTable, email: string, person: Person | undefined): Promise<void> {
   const events = person ? await loadSeatEvents(table) : [];
   const formerAddresses = events.flatMap(({ kind, facts }) =>
     kind === "corrected" && facts["person"] === person?.id ? (facts["fromEmail"] ?? []) : [],
@@ -45,17 +41,14 @@ export async function blankCopies(
   // An address may have belonged to another account before or since.
   const ownerIds = new Set(current.flatMap(({ personId }) => personId ?? []));
   const owners = await table.getMany(Person, [...ownerIds].map(keys.person));
-  const isOthers = ({ personId }: CopyRow) =>
-    personId !== person?.id && owners.some(({ id }) => id === personId);
+  const isOthers = ({ personId }: CopyRow) => personId !== person?.id && owners.some(({ id }) => id === personId);
   const rows = [
     ...current.filter((row) => !isOthers(row)),
     ...former.flat().filter(({ personId }) => personId === person?.id),
   ].filter((row) => !isObjectionRow(row));
   const writes = [
     ...new Map(rows.map((row) => [row.PK, buildBlankWrite(row)])).values(),
-    ...proposals.flatMap((proposal) =>
-      person ? buildBlankProposalWrites(proposal, person.id) : [],
-    ),
+    ...proposals.flatMap((proposal) => (person ? buildBlankProposalWrites(proposal, person.id) : [])),
   ];
   await mapInBatches(writes, (write) => table.write([write]));
 }
@@ -72,10 +65,7 @@ function buildBlankWrite(row: CopyRow): TableWrite {
   return { put: { ...fields, email, ...(row.SK === "LINK" && { void: "address-changed" }) } };
 }
 
-function buildBlankProposalWrites(
-  { id, to, by, corrects }: SeatProposal,
-  personId: string,
-): TableWrite[] {
+function buildBlankProposalWrites({ id, to, by, corrects }: SeatProposal, personId: string): TableWrite[] {
   const blank = <Party extends { readonly name: string }>(party: Party) => ({
     ...party,
     name: eraseIfAddress(party.name),

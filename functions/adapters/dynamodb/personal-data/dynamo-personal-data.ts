@@ -1,15 +1,12 @@
 import { MailRecord } from "../../../../schemas/messaging/mail.ts";
 import { Objection, objectionAnswerMailId } from "../../../../schemas/nominations/objection.ts";
 import { Organisation, Person } from "../../../../schemas/registry/registry.ts";
-import {
-  withoutContactData,
-  withoutPhonesOf,
-} from "../../../../schemas/rules/registry/erase-person.rules.ts";
+import { withoutContactData, withoutPhonesOf } from "../../../../schemas/rules/registry/erase-person.rules.ts";
+import { withReplacedFacts } from "../../../../schemas/rules/registry/replaced-facts.rules.ts";
 import { erasedName, toErasedAddress } from "../../../../schemas/values/erased.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import type { Erasure, PersonalDataStore } from "../../../ports/registry/personal-data.ts";
 import type { Clock } from "../../../ports/system.ts";
-import { withReplacedFacts } from "../../../../schemas/rules/registry/replaced-facts.rules.ts";
 import { keys, sha256Hex } from "../keys.ts";
 import { buildMailItem } from "../messaging/mail-outbox.ts";
 import { buildObjectionWrite } from "../publications.ts";
@@ -41,8 +38,7 @@ export function dynamoPersonalData(table: WorkTable, clock: Clock): PersonalData
       table.getMany(Organisation, unitIds.map(keys.organisation)),
       last && table.get(Objection, keys.objection(last.nominationId, last.number)),
     ]);
-    const isUnerased = (row: { readonly email: string }) =>
-      row.email.toLowerCase() === email.toLowerCase();
+    const isUnerased = (row: { readonly email: string }) => row.email.toLowerCase() === email.toLowerCase();
     return [
       ...(objection && isUnerased(objection) ? await buildObjectionWrites(objection) : []),
       ...(stored && isUnerased(stored)
@@ -79,10 +75,7 @@ export function dynamoPersonalData(table: WorkTable, clock: Clock): PersonalData
 function buildUnitWrites(unit: Organisation, person: Person): TableWrite[] {
   const erased = withoutPhonesOf(unit, person);
   if (erased === unit) return [];
-  const write = buildOrganisationWrite(
-    withReplacedFacts(erased, unit, sha256Hex),
-    unit.joining?.version,
-  );
+  const write = buildOrganisationWrite(withReplacedFacts(erased, unit, sha256Hex), unit.joining?.version);
   // A registry file leaves an edited unit alone, so it cannot restore the number.
   return [{ ...write, put: { ...write.put, keptHere: true } }];
 }

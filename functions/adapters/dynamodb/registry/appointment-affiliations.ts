@@ -1,19 +1,12 @@
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
-import {
-  type Affiliation,
-  Person,
-  type PersonRole,
-} from "../../../../schemas/registry/registry.ts";
-import {
-  mayAffiliate,
-  affiliationsOfAppointment,
-} from "../../../../schemas/rules/registry/affiliations.rules.ts";
+import type { LocalDate } from "../../../../schemas/primitives.ts";
+import { type Affiliation, Person, type PersonRole } from "../../../../schemas/registry/registry.ts";
+import { mayAffiliate, affiliationsOfAppointment } from "../../../../schemas/rules/registry/affiliations.rules.ts";
+import { isInForce } from "../../../../schemas/values/dates.ts";
+import { isIndependentStandIn } from "../../../platform/pure/people/independence.ts";
 import { keys } from "../keys.ts";
 import type { WorkTable } from "../work-table.ts";
 import { SeatListRow } from "./registry-writes.ts";
-import type { LocalDate } from "../../../../schemas/primitives.ts";
-import { isInForce } from "../../../../schemas/values/dates.ts";
-import { isIndependentStandIn } from "../../../platform/pure/people/independence.ts";
 
 /** Loads the affiliations that some terms give their holders, by the holder's id. */
 export async function loadAppointmentAffiliations(
@@ -37,10 +30,7 @@ export async function loadAppointmentAffiliations(
 }
 
 /** Loads all terms at the organisations of `roles` and at the national alliance. */
-export async function loadRelatedTerms(
-  table: WorkTable,
-  roles: readonly PersonRole[],
-): Promise<PersonRole[]> {
+export async function loadRelatedTerms(table: WorkTable, roles: readonly PersonRole[]): Promise<PersonRole[]> {
   const ids = new Set([nationalAllianceId, ...roles.map(({ organisationId }) => organisationId)]);
   return (await table.getMany(SeatListRow, [...ids].map(keys.organisationSeats))).flat();
 }

@@ -1,13 +1,11 @@
 import { LegalChange } from "../../../../schemas/law/legal-register.ts";
 import { canonicalJson } from "../../../../schemas/values/audit-chain.ts";
 import type { Registry } from "../../../ports/registry/registry.ts";
-import type { WorkTable } from "../work-table.ts";
 import { writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
+import type { WorkTable } from "../work-table.ts";
 import { entryKeys } from "./entry-keys.ts";
 
-export const createLegalChangeMethods = (
-  table: WorkTable,
-): Pick<Registry, "listLegalChanges" | "saveLegalChange"> => ({
+export const createLegalChangeMethods = (table: WorkTable): Pick<Registry, "listLegalChanges" | "saveLegalChange"> => ({
   listLegalChanges: () => table.queryAll(LegalChange, { partition: entryKeys.legalChange(0).PK }),
   saveLegalChange: (change, { actor, facts }) =>
     writeWithSeatLog(table, () =>

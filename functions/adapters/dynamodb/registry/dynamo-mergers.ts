@@ -1,15 +1,15 @@
 import { Organisation } from "../../../../schemas/registry/registry.ts";
+import { isPendingMerger } from "../../../../schemas/rules/registry/merger.rules.ts";
 import { dayBefore, toLocalDate, isInForce } from "../../../../schemas/values/dates.ts";
 import { IllegalMove } from "../../../platform/pure/errors.ts";
-import { isPendingMerger } from "../../../../schemas/rules/registry/merger.rules.ts";
 import type { RegistryRows, Registry } from "../../../ports/registry/registry.ts";
 import type { SeatChangeContext } from "../../../ports/registry/seat-log.ts";
 import type { Clock } from "../../../ports/system.ts";
 import { keys } from "../keys.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
-import type { WorkTable } from "../work-table.ts";
 import { buildProposalWrites } from "../seats/dynamo-seat-changes.ts";
 import { writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
+import type { WorkTable } from "../work-table.ts";
 import { buildEditedRowWrites } from "./edited-rows.ts";
 import { SeatListRow } from "./registry-writes.ts";
 
@@ -47,19 +47,14 @@ export const createMergerMethods = (
   return {
     mergeAlliances: (mergedAlliance, context) =>
       write("merged", context, async () => {
-        const active = (await loadPredecessors(mergedAlliance)).filter(
-          ({ until }) => until === undefined,
-        );
+        const active = (await loadPredecessors(mergedAlliance)).filter(({ until }) => until === undefined);
         if (active.length < mergedAlliance.predecessors.length)
           throw new IllegalMove(
             `A predecessor of alliance ${mergedAlliance.id} is missing, has ended or has already merged`,
           );
         const until = dayBefore(mergedAlliance.from);
         return {
-          organisations: [
-            mergedAlliance,
-            ...active.map((predecessor) => ({ ...predecessor, until })),
-          ],
+          organisations: [mergedAlliance, ...active.map((predecessor) => ({ ...predecessor, until }))],
         };
       }),
     cancelMerger: (id, context) =>

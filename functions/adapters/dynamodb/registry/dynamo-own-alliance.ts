@@ -8,10 +8,7 @@ import type { WorkTable } from "../work-table.ts";
 const Row = z.object({ alliance: OwnAlliance.optional() });
 
 /** `hostDefault` applies until an administrator has chosen a province or the whole country. */
-export const dynamoOwnAlliance = (
-  table: WorkTable,
-  hostDefault?: OwnAlliance,
-): OwnAllianceStore => ({
+export const dynamoOwnAlliance = (table: WorkTable, hostDefault?: OwnAlliance): OwnAllianceStore => ({
   load: async () => {
     const row = await table.get(Row, keys.ownAlliance());
     return row ? row.alliance : hostDefault;

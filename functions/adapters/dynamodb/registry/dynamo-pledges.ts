@@ -1,17 +1,12 @@
-import {
-  CampaignYear,
-  Pledge,
-  PledgeSum,
-  toCampaignYearId,
-} from "../../../../schemas/registry/pledge.ts";
-import { IllegalMove } from "../../../platform/pure/errors.ts";
+import { CampaignYear, Pledge, PledgeSum, toCampaignYearId } from "../../../../schemas/registry/pledge.ts";
 import { toUnitSortKey } from "../../../../schemas/values/name-order.ts";
+import { IllegalMove } from "../../../platform/pure/errors.ts";
 import type { Registry } from "../../../ports/registry/registry.ts";
 import type { Clock } from "../../../ports/system.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { keys, sha256Hex } from "../keys.ts";
-import type { WorkTable } from "../work-table.ts";
 import { writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
+import type { WorkTable } from "../work-table.ts";
 import { buildEditedRowWrites } from "./edited-rows.ts";
 
 const pageSize = 100;
@@ -34,8 +29,7 @@ export const createPledgeMethods = (
   | "listPledgeSums"
   | "listPledgedIds"
 > => ({
-  findCampaignYear: (key) =>
-    table.get(CampaignYear, keys.campaignYear(toCampaignYearId(key, sha256Hex))),
+  findCampaignYear: (key) => table.get(CampaignYear, keys.campaignYear(toCampaignYearId(key, sha256Hex))),
   listCampaignYears: async () => {
     const years = await table.queryAll(CampaignYear, { partition: keys.campaignYear("").PK });
     return years.toSorted((a, b) => (a.until > b.until ? -1 : 1));
@@ -95,6 +89,5 @@ export const createPledgeMethods = (
     });
     return rows.map(({ organisationId }) => organisationId);
   },
-  listPledgeSums: (campaignYear) =>
-    table.queryAll(PledgeSum, { partition: keys.pledgeSum(campaignYear, "").PK }),
+  listPledgeSums: (campaignYear) => table.queryAll(PledgeSum, { partition: keys.pledgeSum(campaignYear, "").PK }),
 });

@@ -1,29 +1,21 @@
-import { SeatEvent } from "../../../../schemas/registry/seat-change.ts";
-import { Organisation, Person } from "../../../../schemas/registry/registry.ts";
 import type { LocalDate } from "../../../../schemas/primitives.ts";
-import {
-  RegistryImport,
-  StaffImport,
-  type UnitWithOfficers,
-} from "../../../../schemas/registry/registry-sheet.ts";
+import { RegistryImport, StaffImport, type UnitWithOfficers } from "../../../../schemas/registry/registry-sheet.ts";
+import { Organisation, Person } from "../../../../schemas/registry/registry.ts";
+import { SeatEvent } from "../../../../schemas/registry/seat-change.ts";
 import { addSeconds, isInForce } from "../../../../schemas/values/dates.ts";
 import { IllegalMove } from "../../../platform/pure/errors.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import type { RegistrySheetStore } from "../../../ports/registry/seat-changes.ts";
 import type { Clock } from "../../../ports/system.ts";
-import { loadSeatLogHead, writeWithSeatLog, listImportIds } from "../seats/dynamo-seat-log.ts";
 import { keys } from "../keys.ts";
+import { loadSeatLogHead, writeWithSeatLog, listImportIds } from "../seats/dynamo-seat-log.ts";
+import type { WorkTable } from "../work-table.ts";
 import { findFormerOwners, findPeopleByEmail } from "./people-by-email.ts";
 import { SeatListRow } from "./registry-writes.ts";
-import { listProvinceUnits } from "./unit-names.ts";
-import {
-  buildSheetPartWrites,
-  applyPendingSheetParts,
-  listUnwrittenChanges,
-} from "./sheet-parts.ts";
 import { buildSheetLineWrites, listSheetLines } from "./sheet-lines.ts";
+import { buildSheetPartWrites, applyPendingSheetParts, listUnwrittenChanges } from "./sheet-parts.ts";
 import { findTakenAddresses } from "./taken-addresses.ts";
-import type { WorkTable } from "../work-table.ts";
+import { listProvinceUnits } from "./unit-names.ts";
 
 /** An import can be confirmed for this long. */
 const validSeconds = 30 * 86_400;
@@ -61,9 +53,7 @@ export const dynamoRegistrySheets = (table: WorkTable, clock: Clock): RegistrySh
       items.some(({ kind }) => kind === "loaded") ||
       items.some(({ facts }) => officerIds.has(facts["person"] ?? facts["to"] ?? "")) ||
       touched.some(({ province }) => provinces.includes(province)) ||
-      items.some(({ facts }) =>
-        facts["provinces"]?.split(", ").some((province) => provinces.includes(province)),
-      )
+      items.some(({ facts }) => facts["provinces"]?.split(", ").some((province) => provinces.includes(province)))
     );
   };
 
@@ -78,14 +68,9 @@ export const dynamoRegistrySheets = (table: WorkTable, clock: Clock): RegistrySh
     return (await findTakenAddresses(table, people)).length > 0;
   };
 
-  const listUnits = async (
-    provinces: readonly string[],
-    day: LocalDate,
-  ): Promise<UnitWithOfficers[]> => {
+  const listUnits = async (provinces: readonly string[], day: LocalDate): Promise<UnitWithOfficers[]> => {
     const units = (
-      await mapInBatches(provinces, (province) =>
-        listProvinceUnits(table, province, day, { includesEnded: true }),
-      )
+      await mapInBatches(provinces, (province) => listProvinceUnits(table, province, day, { includesEnded: true }))
     ).flat();
     const seats = await table.getMany(
       SeatListRow,
@@ -142,13 +127,11 @@ export const dynamoRegistrySheets = (table: WorkTable, clock: Clock): RegistrySh
     // TTL deletes late and in any order, so an expired import may have lost some of its parts.
     find: async (id) => {
       const sheet = await table.get(StaffImport.or(RegistryImport), keys.sheet(id));
-      const isExpired =
-        sheet?.state === "checked" && addSeconds(sheet.at, validSeconds) <= clock.now();
+      const isExpired = sheet?.state === "checked" && addSeconds(sheet.at, validSeconds) <= clock.now();
       return isExpired ? undefined : sheet;
     },
 
-    markStaffSaved: (id) =>
-      table.write([{ set: { state: "counted" }, at: keys.sheet(id), when: "present" }]),
+    markStaffSaved: (id) => table.write([{ set: { state: "counted" }, at: keys.sheet(id), when: "present" }]),
 
     commit: (sheet, event) =>
       writeWithSeatLog(
@@ -175,15 +158,10 @@ export const dynamoRegistrySheets = (table: WorkTable, clock: Clock): RegistrySh
       ),
     resumeImport: async (seconds, sheetId) => {
       const deadline = performance.now() + seconds * 1000;
-      const ids = listImportIds(await loadSeatLogHead(table)).filter(
-        (id) => (sheetId ?? id) === id,
-      );
+      const ids = listImportIds(await loadSeatLogHead(table)).filter((id) => (sheetId ?? id) === id);
       let progress = 1;
       for (const id of ids)
-        progress = Math.min(
-          progress,
-          await applyPendingSheetParts(table, id, () => performance.now() < deadline),
-        );
+        progress = Math.min(progress, await applyPendingSheetParts(table, id, () => performance.now() < deadline));
       return progress;
     },
   };

@@ -1,43 +1,35 @@
 import { Organisation, Person, PersonRole } from "../../../../schemas/registry/registry.ts";
+import { isDecidingRole, serialiseSeats } from "../../../../schemas/rules/registry/seat-log.rules.ts";
 import { canonicalJson } from "../../../../schemas/values/audit-chain.ts";
 import { isInForce } from "../../../../schemas/values/dates.ts";
-import {
-  isDecidingRole,
-  serialiseSeats,
-} from "../../../../schemas/rules/registry/seat-log.rules.ts";
 import { compareNames } from "../../../../schemas/values/name-order.ts";
 import type { Registry, SeatHolder } from "../../../ports/registry/registry.ts";
 import type { Clock } from "../../../ports/system.ts";
-import { buildJoinRequestWrites, createJoinRequestMethods } from "../seats/join-requests.ts";
-import { findSeatsWithNewEmail, writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
-import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
-import { createSeasonMethods } from "./dynamo-seasons.ts";
-import {
-  registryBatchSize,
-  buildEditedRowWrites,
-  keepFormerFacts,
-  findEditedProvinces,
-} from "./edited-rows.ts";
 import { createSeatTermMethods } from "../awards/dynamo-holdings.ts";
-import { createMergerMethods } from "./dynamo-mergers.ts";
 import { createPastAwardMethods } from "../awards/dynamo-past-awards.ts";
+import { indexPartitions } from "../index-partitions.ts";
+import { forceClaims } from "../indexes/claims.ts";
+import { type ItemKey, keys } from "../keys.ts";
+import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
+import { buildSubmissionCountCheck } from "../nominations/submission-counts.ts";
+import { indexEditedUnits } from "../search/unit-lookups.ts";
+import { createUnitSearch } from "../search/unit-search.ts";
+import { buildProposalWrites } from "../seats/dynamo-seat-changes.ts";
+import { findSeatsWithNewEmail, writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
+import { buildJoinRequestWrites, createJoinRequestMethods } from "../seats/join-requests.ts";
+import { searchSeatsByName, searchUnitsByName } from "../seats/search-seats.ts";
+import type { WorkTable } from "../work-table.ts";
+import { createLegalChangeMethods } from "./dynamo-legal-changes.ts";
+import { createMergerMethods } from "./dynamo-mergers.ts";
 import { createPledgeMethods } from "./dynamo-pledges.ts";
 import { createRegulationMethods } from "./dynamo-regulations.ts";
 import { createScaleMethods } from "./dynamo-scales.ts";
-import { buildProposalWrites } from "../seats/dynamo-seat-changes.ts";
-import { indexPartitions } from "../index-partitions.ts";
-import { type ItemKey, keys } from "../keys.ts";
+import { createSeasonMethods } from "./dynamo-seasons.ts";
+import { registryBatchSize, buildEditedRowWrites, keepFormerFacts, findEditedProvinces } from "./edited-rows.ts";
 import { buildMergerEffectWrites } from "./organisation-writes.ts";
-import { buildRoleQuery, SeatListRow } from "./registry-writes.ts";
-import { searchSeatsByName, searchUnitsByName } from "../seats/search-seats.ts";
-import { createUnitNameMethods, listProvinceUnits } from "./unit-names.ts";
 import { findPeopleByEmail } from "./people-by-email.ts";
-import { forceClaims } from "../indexes/claims.ts";
-import type { WorkTable } from "../work-table.ts";
-import { createLegalChangeMethods } from "./dynamo-legal-changes.ts";
-import { buildSubmissionCountCheck } from "../nominations/submission-counts.ts";
-import { createUnitSearch } from "../search/unit-search.ts";
-import { indexEditedUnits } from "../search/unit-lookups.ts";
+import { buildRoleQuery, SeatListRow } from "./registry-writes.ts";
+import { createUnitNameMethods, listProvinceUnits } from "./unit-names.ts";
 
 const pageSize = 100;
 
@@ -45,19 +37,14 @@ const pageSize = 100;
 export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
   const findPerson = (id: string) => table.get(Person, keys.person(id));
 
-  const findPeople = (ids: readonly string[]) =>
-    table.getMany(Person, [...new Set(ids)].map(keys.person));
+  const findPeople = (ids: readonly string[]) => table.getMany(Person, [...new Set(ids)].map(keys.person));
 
   const findOrganisations = (ids: readonly string[]) =>
     table.getMany(Organisation, [...new Set(ids)].map(keys.organisation));
 
-  const findPersonByEmail = async (email: string) =>
-    (await findPeopleByEmail(table, [email])).at(0);
+  const findPersonByEmail = async (email: string) => (await findPeopleByEmail(table, [email])).at(0);
 
-  const attachPeople = async (
-    roles: readonly PersonRole[],
-    known: readonly Person[] = [],
-  ): Promise<SeatHolder[]> => {
+  const attachPeople = async (roles: readonly PersonRole[], known: readonly Person[] = []): Promise<SeatHolder[]> => {
     const byId = new Map(known.map((entry) => [entry.id, entry]));
     const missingIds = roles.map(({ personId }) => personId).filter((id) => !byId.has(id));
     for (const entry of await findPeople(missingIds)) byId.set(entry.id, entry);
@@ -68,8 +55,7 @@ export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
   };
 
   const loadSeats = async (key: ItemKey) => (await table.get(SeatListRow, key)) ?? [];
-  const listSeatsByOrganisation = (organisationId: string) =>
-    loadSeats(keys.organisationSeats(organisationId));
+  const listSeatsByOrganisation = (organisationId: string) => loadSeats(keys.organisationSeats(organisationId));
 
   const listHolders = async (organisationId: string, isWanted: (seat: PersonRole) => boolean) =>
     attachPeople((await listSeatsByOrganisation(organisationId)).filter(isWanted));
@@ -145,9 +131,7 @@ export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
       } = emailMatch
         ? { seats: await listSeatsByPerson(emailMatch.id, day), people: [emailMatch], more: false }
         : await searchSeatsByName(table, name, where);
-      const held = seats.filter(
-        (entry) => entry.role === (role ?? entry.role) && isInForce(entry, day),
-      );
+      const held = seats.filter((entry) => entry.role === (role ?? entry.role) && isInForce(entry, day));
       const uniqueSeats = [...new Map(held.map((entry) => [canonicalJson(entry), entry])).values()];
       return { holders: await attachPeople(uniqueSeats, people), hasMore };
     },
@@ -159,12 +143,8 @@ export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
         ...buildEditedRowWrites(rows),
         ...buildOutboxWrites(mails, clock.now()),
       ]),
-    savePhone: (id, phone) =>
-      table.write([{ at: keys.person(id), set: { phone }, when: "present" }]),
-    saveEdit: async (
-      rows,
-      { mails = [], answeredRequest, proposal, precondition, seenSubmissions, ...context },
-    ) => {
+    savePhone: (id, phone) => table.write([{ at: keys.person(id), set: { phone }, when: "present" }]),
+    saveEdit: async (rows, { mails = [], answeredRequest, proposal, precondition, seenSubmissions, ...context }) => {
       await writeWithSeatLog(
         table,
         async () => {

@@ -1,14 +1,14 @@
-import { VoteRegulation } from "../../../../schemas/votes/vote-regulation.ts";
-import { toLocalDate } from "../../../../schemas/values/dates.ts";
-import { IllegalMove } from "../../../platform/pure/errors.ts";
 import { findRegulationConflict } from "../../../../schemas/rules/votes/regulation-conflicts.rules.ts";
+import { toLocalDate } from "../../../../schemas/values/dates.ts";
+import { VoteRegulation } from "../../../../schemas/votes/vote-regulation.ts";
+import { IllegalMove } from "../../../platform/pure/errors.ts";
 import type { Registry } from "../../../ports/registry/registry.ts";
 import type { Clock } from "../../../ports/system.ts";
 import { keys } from "../keys.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
-import type { WorkTable } from "../work-table.ts";
 import { buildProposalWrites } from "../seats/dynamo-seat-changes.ts";
 import { writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
+import type { WorkTable } from "../work-table.ts";
 
 /**
  * Creates the registry's methods for manually entered voting regulations. A withdrawn regulation
@@ -35,9 +35,7 @@ export const createRegulationMethods = (
             ? existing === undefined || existing.from <= toLocalDate(at)
             : findRegulationConflict(regulation, current) !== undefined;
           if (isRejected)
-            throw new IllegalMove(
-              `Regulation ${regulation.id} conflicts with another one or cannot be withdrawn`,
-            );
+            throw new IllegalMove(`Regulation ${regulation.id} conflicts with another one or cannot be withdrawn`);
           return {
             event: { kind: regulation.withdrawn ? "withdrawn" : "regulated", at, actor, facts },
             writes: [

@@ -4,8 +4,8 @@ import { IllegalMove, StaleWrite } from "../../../platform/pure/errors.ts";
 import type { Registry } from "../../../ports/registry/registry.ts";
 import type { Clock } from "../../../ports/system.ts";
 import { keys } from "../keys.ts";
-import type { WorkTable } from "../work-table.ts";
 import { writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
+import type { WorkTable } from "../work-table.ts";
 
 /** Creates the registry's methods for scoring scales. Each cluster has one scale per year. */
 export const createScaleMethods = (
@@ -16,8 +16,7 @@ export const createScaleMethods = (
     table.get(ScoringScale, keys.scale(clusterId, year, allianceId));
   return {
     findScale,
-    listScales: (year, allianceId) =>
-      table.queryAll(ScoringScale, { partition: keys.scale("", year, allianceId).PK }),
+    listScales: (year, allianceId) => table.queryAll(ScoringScale, { partition: keys.scale("", year, allianceId).PK }),
     saveScale: (newScale, { actor, facts }, shownVersion) =>
       writeWithSeatLog(
         table,
@@ -25,14 +24,10 @@ export const createScaleMethods = (
           const { clusterId, allianceId, year, criteria } = newScale;
           const existing = await findScale(clusterId, year, allianceId);
           if (existing?.used)
-            throw new IllegalMove(
-              `Scale of cluster ${clusterId} for ${year} has already been used for scoring`,
-            );
+            throw new IllegalMove(`Scale of cluster ${clusterId} for ${year} has already been used for scoring`);
           const version = existing?.version ?? 0;
           if (shownVersion !== undefined && shownVersion !== version)
-            throw new IllegalMove(
-              `Scale of cluster ${clusterId} for ${year} was replaced meanwhile`,
-            );
+            throw new IllegalMove(`Scale of cluster ${clusterId} for ${year} was replaced meanwhile`);
           return {
             event: { kind: existing ? "corrected" : "added", at: clock.now(), actor, facts },
             writes: [
@@ -61,11 +56,9 @@ export const createScaleMethods = (
       try {
         await table.write([{ at, set: { used: true, version: version + 1 }, when: { version } }]);
       } catch (error) {
-        const current =
-          error instanceof StaleWrite ? await findScale(clusterId, year, allianceId) : undefined;
+        const current = error instanceof StaleWrite ? await findScale(clusterId, year, allianceId) : undefined;
         // Ignore the conflict if a concurrent request marked the same scale as used.
-        if (!current?.used || canonicalJson(current.criteria) !== canonicalJson(criteria))
-          throw error;
+        if (!current?.used || canonicalJson(current.criteria) !== canonicalJson(criteria)) throw error;
       }
     },
   };

@@ -25,9 +25,7 @@ export const createSeasonMethods = (
       index: "byPlace",
       partition: indexPartitions.placeOfClusters(year, allianceId),
     } as const;
-    return (await table.queryTracked(Cluster, query)).toSorted((a, b) =>
-      compareNames(a.name, b.name),
-    );
+    return (await table.queryTracked(Cluster, query)).toSorted((a, b) => compareNames(a.name, b.name));
   },
   findSeason: (id) => table.get(Season, keys.season(id)),
   listSeasons: (allianceId) =>

@@ -1,18 +1,15 @@
-import type { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import type { Instant } from "../../../../schemas/primitives.ts";
+import type { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { Cluster, Organisation, Person } from "../../../../schemas/registry/registry.ts";
-import { withFormerFacts } from "../../../../schemas/rules/registry/former-facts.rules.ts";
-import {
-  withReplacedFacts,
-  withReplacedParts,
-} from "../../../../schemas/rules/registry/replaced-facts.rules.ts";
-import { keys, sha256Hex } from "../keys.ts";
-import type { WorkTable } from "../work-table.ts";
-import type { TableWrite } from "../table-writes.ts";
-import { buildRegistryWrites } from "./registry-writes.ts";
 import { withAffiliations } from "../../../../schemas/rules/registry/affiliations.rules.ts";
-import { loadAppointmentAffiliations } from "./appointment-affiliations.ts";
+import { withFormerFacts } from "../../../../schemas/rules/registry/former-facts.rules.ts";
+import { withReplacedFacts, withReplacedParts } from "../../../../schemas/rules/registry/replaced-facts.rules.ts";
 import { toLocalDate } from "../../../../schemas/values/dates.ts";
+import { keys, sha256Hex } from "../keys.ts";
+import type { TableWrite } from "../table-writes.ts";
+import type { WorkTable } from "../work-table.ts";
+import { loadAppointmentAffiliations } from "./appointment-affiliations.ts";
+import { buildRegistryWrites } from "./registry-writes.ts";
 
 /** Rows per transaction when writing the registry in bulk. DynamoDB allows 100. */
 export const registryBatchSize = 90;
@@ -37,10 +34,7 @@ export const buildEditedRowWrites = (rows: Partial<RegistryFile>): TableWrite[] 
   );
 
 /** Most writers of a person know nothing of the phone number and the affiliations, and must not drop them. */
-export function keepPhonesAndAffiliations(
-  people: readonly Person[],
-  stored: readonly Person[],
-): Person[] {
+export function keepPhonesAndAffiliations(people: readonly Person[], stored: readonly Person[]): Person[] {
   const byId = new Map(stored.map((person) => [person.id, person]));
   return people.map((person) => {
     const { phone = person.phone, ties: affiliations = [] } = byId.get(person.id) ?? {};
@@ -73,17 +67,12 @@ export async function keepFormerFacts<Rows extends Partial<RegistryFile>>(
       clusters.map(({ id, year }) => keys.cluster(id, year)),
     ),
   ]);
-  const merge = <Row extends Organisation | Person | Cluster>(
-    next: readonly Row[],
-    stored: readonly Row[],
-  ): Row[] => {
+  const merge = <Row extends Organisation | Person | Cluster>(next: readonly Row[], stored: readonly Row[]): Row[] => {
     const keyOf = (row: Row): string => ("year" in row ? `${row.id} ${row.year}` : row.id);
     const byKey = new Map(stored.map((row) => [keyOf(row), row]));
     return next.map((row) => withFormerFacts(row, byKey.get(keyOf(row)), at));
   };
-  const affiliated = people.map((person) =>
-    withAffiliations(person, affiliations.get(person.id) ?? []),
-  );
+  const affiliated = people.map((person) => withAffiliations(person, affiliations.get(person.id) ?? []));
   const storedUnits = new Map(storedOrganisations.map((unit) => [unit.id, unit]));
   return {
     ...rows,

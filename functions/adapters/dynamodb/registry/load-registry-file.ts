@@ -2,57 +2,39 @@ import * as z from "zod";
 import { fairnessRules } from "../../../../schemas/catalogue/reports/fairness-rules.ts";
 import { Objection } from "../../../../schemas/nominations/objection.ts";
 import type { LocalDate } from "../../../../schemas/primitives.ts";
-import {
-  registryLayoutVersion,
-  type RegistryFile,
-} from "../../../../schemas/registry/registry-file.ts";
-import {
-  Organisation,
-  Person,
-  PersonRole,
-  RoleName,
-} from "../../../../schemas/registry/registry.ts";
-import { canonicalJson } from "../../../../schemas/values/audit-chain.ts";
-import { retryOnConflict } from "../../../platform/retry-on-conflict.ts";
+import { registryLayoutVersion, type RegistryFile } from "../../../../schemas/registry/registry-file.ts";
+import { Organisation, Person, PersonRole, RoleName } from "../../../../schemas/registry/registry.ts";
 import {
   mergeLoadedDecisionMaker,
   mergeLoadedPerson,
   mergeLoadedRole,
 } from "../../../../schemas/rules/registry/merge-loaded.rules.ts";
 import { isDecidingRole } from "../../../../schemas/rules/registry/seat-log.rules.ts";
+import { canonicalJson } from "../../../../schemas/values/audit-chain.ts";
 import { toLocalDate } from "../../../../schemas/values/dates.ts";
 import { InvalidInput } from "../../../platform/pure/errors.ts";
-import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import { isListedOrganisation } from "../../../platform/pure/join-status.ts";
+import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
+import { retryOnConflict } from "../../../platform/retry-on-conflict.ts";
 import type { RegistryImporter } from "../../../ports/registry/registry.ts";
 import type { Clock } from "../../../ports/system.ts";
 import type { RecordSigning } from "../../s3/s3-locked-marks.ts";
 import { signLoadedAwards } from "../awards/dynamo-imported-awards.ts";
-import { rebuildAwardSums, rebuildGrantSums, rebuildNominationSums } from "./rebuild-sums.ts";
-import {
-  buildImportEvent,
-  loadSeatEvents,
-  loadSeatLogHead,
-  writeWithSeatLog,
-} from "../seats/dynamo-seat-log.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { forceClaims } from "../indexes/claims.ts";
 import { type ItemKey, keys } from "../keys.ts";
 import { buildMiddleNameWrites, buildPersonNameKeys } from "../nominations/name-index.ts";
 import { buildObjectionWrite } from "../publications.ts";
-import { buildUnitNameWrites, buildReindexWrite } from "./organisation-writes.ts";
-import {
-  buildSeatListWrites,
-  buildSeatKey,
-  buildSeatIndexKeys,
-  buildRegistryWrites,
-} from "./registry-writes.ts";
-import { findTakenAddresses } from "./taken-addresses.ts";
+import { indexEditedUnits } from "../search/unit-lookups.ts";
+import { buildImportEvent, loadSeatEvents, loadSeatLogHead, writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
 import { emptyRegistryFile, keepFormerFacts, registryBatchSize } from "./edited-rows.ts";
 import { keepPhonesAndAffiliations } from "./edited-rows.ts";
-import { indexEditedUnits } from "../search/unit-lookups.ts";
+import { buildUnitNameWrites, buildReindexWrite } from "./organisation-writes.ts";
+import { rebuildAwardSums, rebuildGrantSums, rebuildNominationSums } from "./rebuild-sums.ts";
+import { buildSeatListWrites, buildSeatKey, buildSeatIndexKeys, buildRegistryWrites } from "./registry-writes.ts";
+import { findTakenAddresses } from "./taken-addresses.ts";
 
 /** `keptHere` flags a row that was edited in the web UI, which a data file must not overwrite. */
 const EditFlagRow = z.object({ PK: z.string(), SK: z.string(), keptHere: z.boolean().optional() });
@@ -61,11 +43,7 @@ const EditFlagRow = z.object({ PK: z.string(), SK: z.string(), keptHere: z.boole
  * Creates the function that imports a registry data file, preserving edits made since the file was
  * written. `access` signs its awards.
  */
-export const createRegistryImporter = (
-  table: WorkTable,
-  clock: Clock,
-  access: RecordSigning,
-): RegistryImporter => {
+export const createRegistryImporter = (table: WorkTable, clock: Clock, access: RecordSigning): RegistryImporter => {
   const load = async (loaded: RegistryFile): Promise<void> => {
     const before = await loadSeatLogHead(table);
     const file = {
@@ -73,8 +51,7 @@ export const createRegistryImporter = (
       pastAwards: await signLoadedAwards(table, access, loaded.pastAwards),
     };
     await assertAddressesFree(table, file.people);
-    const isOutdated =
-      (await table.get(Layout, keys.registryLayout()))?.layout !== registryLayoutVersion;
+    const isOutdated = (await table.get(Layout, keys.registryLayout()))?.layout !== registryLayoutVersion;
     const migrationWrites = isOutdated ? await buildMigrationWrites(table) : [];
     const years = isOutdated ? reportedYears(clock) : [];
     const writes = [
@@ -109,9 +86,7 @@ async function assertAddressesFree(table: WorkTable, people: readonly Person[]):
   const before = new Map(stored.map(({ id, email }) => [id, email.toLowerCase()]));
   const changed = people.filter(({ id, email }) => before.get(id) !== email.toLowerCase());
   const changedIds = new Set(changed.map(({ id }) => id));
-  const taken = (await findTakenAddresses(table, changed)).find(
-    ({ holder }) => !changedIds.has(holder.id),
-  );
+  const taken = (await findTakenAddresses(table, changed)).find(({ holder }) => !changedIds.has(holder.id));
   if (!taken) return;
   throw new InvalidInput(
     `The registry file gives "${taken.person.id}" the email address of "${taken.holder.id}": use that id, or change one of the two addresses`,
@@ -129,17 +104,13 @@ const toBatches = (writes: readonly TableWrite[]): TableWrite[][] =>
  */
 const buildUneditedWrites = async (table: WorkTable, file: RegistryFile): Promise<TableWrite[]> => {
   const { people, roles, pastAwards, ...others } = file;
-  const writes = buildRegistryWrites({ ...emptyRegistryFile, ...others }).filter(
-    (write) => "put" in write,
-  );
+  const writes = buildRegistryWrites({ ...emptyRegistryFile, ...others }).filter((write) => "put" in write);
   const keyOf = ({ PK, SK }: ItemKey) => ({ PK, SK });
   const stored = await table.getMany(
     EditFlagRow,
     writes.map(({ put }) => keyOf(put)),
   );
-  const editedKeys = new Set(
-    stored.filter(({ keptHere }) => keptHere).map((row) => canonicalJson(keyOf(row))),
-  );
+  const editedKeys = new Set(stored.filter(({ keptHere }) => keptHere).map((row) => canonicalJson(keyOf(row))));
   return [
     ...writes.filter(({ put }) => !editedKeys.has(canonicalJson(keyOf(put)))),
     ...buildRegistryWrites({ ...emptyRegistryFile, people, roles, pastAwards }),
@@ -173,10 +144,7 @@ const buildMigrationWrites = async (table: WorkTable): Promise<TableWrite[]> => 
     }),
   );
   const rolePartitions = new Set(
-    RoleName.options.flatMap((role) => [
-      indexPartitions.queueOfRole(role),
-      indexPartitions.queueOfLegacyRole(role),
-    ]),
+    RoleName.options.flatMap((role) => [indexPartitions.queueOfRole(role), indexPartitions.queueOfLegacyRole(role)]),
   );
   const roles = await mapInBatches([...rolePartitions], (partition) =>
     table.queryAllLagging(PersonRole, { index: "byQueue", partition, isRechecked: true }),
@@ -197,8 +165,8 @@ const buildMigrationWrites = async (table: WorkTable): Promise<TableWrite[]> => 
   return [
     ...objections.map(buildObjectionWrite),
     ...units.flat().flatMap(buildUnitNameWrites),
-    ...[...units.flat(), ...joinRequests.filter((unit) => !isListedOrganisation(unit))].map(
-      (unit) => buildReindexWrite(unit),
+    ...[...units.flat(), ...joinRequests.filter((unit) => !isListedOrganisation(unit))].map((unit) =>
+      buildReindexWrite(unit),
     ),
     ...people.map((person): TableWrite => ({
       at: keys.person(person.id),
@@ -217,11 +185,7 @@ const buildMigrationWrites = async (table: WorkTable): Promise<TableWrite[]> => 
 };
 
 /** Merges later changes to people and roles into a data file. */
-const applyLaterChanges = async (
-  table: WorkTable,
-  file: RegistryFile,
-  today: LocalDate,
-): Promise<RegistryFile> => {
+const applyLaterChanges = async (table: WorkTable, file: RegistryFile, today: LocalDate): Promise<RegistryFile> => {
   const { people, roles } = file;
   if (people.length + roles.length === 0) return file;
   const [log, knownRoles, knownPeople] = await Promise.all([
@@ -235,9 +199,7 @@ const applyLaterChanges = async (
   const storedRoles = new Map(knownRoles.map((row) => [canonicalJson(buildSeatKey(row)), row]));
   const findStoredRole = (row: PersonRole) => storedRoles.get(canonicalJson(buildSeatKey(row)));
   const deciding = new Set(
-    roles
-      .filter(({ role, until = today }) => isDecidingRole(role) && until >= today)
-      .map(({ personId }) => personId),
+    roles.filter(({ role, until = today }) => isDecidingRole(role) && until >= today).map(({ personId }) => personId),
   );
   return {
     ...file,

@@ -1,15 +1,15 @@
+import type { Organisation } from "../../../../schemas/registry/registry.ts";
+import { toUnitSortKey } from "../../../../schemas/values/name-order.ts";
 import {
   toSearchKey,
   normaliseRegistrationNumber,
   normaliseUnitName,
 } from "../../../../schemas/values/normalise-text.ts";
-import type { Organisation } from "../../../../schemas/registry/registry.ts";
-import { toUnitSortKey } from "../../../../schemas/values/name-order.ts";
 import { isListedOrganisation, isJoinRequestPending } from "../../../platform/pure/join-status.ts";
 import { indexPartitions } from "../index-partitions.ts";
+import { buildClaimWrite } from "../indexes/claims.ts";
 import { type ItemKey, keys } from "../keys.ts";
 import { buildNameIndexKeys } from "../nominations/name-index.ts";
-import { buildClaimWrite } from "../indexes/claims.ts";
 import type { Claim, Put, TableWrite } from "../table-writes.ts";
 
 /**
@@ -44,9 +44,7 @@ export const buildUnitNameWrites = (organisation: Organisation): Put[] => {
   const key = keys.unitName(province, id);
   return [
     { put: { ...key, ...nameKeys, ...numberKeys, ...fields, calledBefore, searchKey } },
-    ...(numberKeys && until === undefined
-      ? [buildClaimWrite(toNumberClaim(key, numberKeys.queuePK))]
-      : []),
+    ...(numberKeys && until === undefined ? [buildClaimWrite(toNumberClaim(key, numberKeys.queuePK))] : []),
   ];
 };
 
@@ -81,10 +79,7 @@ export const buildOrganisationIndexKeys = (organisation: Organisation) => {
  * Builds the write for an organisation with its index keys. `expectedVersion` is an optimistic lock
  * on its join request (0 if it must not exist).
  */
-export const buildOrganisationWrite = (
-  organisation: Organisation,
-  expectedVersion?: number,
-): Put => {
+export const buildOrganisationWrite = (organisation: Organisation, expectedVersion?: number): Put => {
   const { id, joining } = organisation;
   return {
     put: {

@@ -12,10 +12,7 @@ const IndexedPerson = Person.pick({ id: true, email: true });
  * Finds the people who have these addresses now, ordered by id. The claim rows know every new
  * address. The index adds those that the migration has yet to claim, or that two people share.
  */
-export async function findPeopleByEmail(
-  table: WorkTable,
-  emails: readonly string[],
-): Promise<Person[]> {
+export async function findPeopleByEmail(table: WorkTable, emails: readonly string[]): Promise<Person[]> {
   const wanted = new Set(emails.map((email) => email.toLowerCase()));
   const isWanted = ({ email }: Pick<Person, "email">) => wanted.has(email.toLowerCase());
   const [only] = wanted.size === 1 ? wanted : [];
@@ -34,13 +31,8 @@ export async function findPeopleByEmail(
       return rows.filter(isWanted);
     }),
   ]);
-  const candidates = [
-    ...claims.map(({ holder }) => holder),
-    ...indexed.flat().map(({ id }) => keys.person(id)),
-  ];
-  const people = await table.getMany(Person, [
-    ...new Map(candidates.map((key) => [key.PK, key])).values(),
-  ]);
+  const candidates = [...claims.map(({ holder }) => holder), ...indexed.flat().map(({ id }) => keys.person(id))];
+  const people = await table.getMany(Person, [...new Map(candidates.map((key) => [key.PK, key])).values()]);
   return people.filter(isWanted).toSorted((a, b) => (a.id < b.id ? -1 : 1));
 }
 
@@ -55,9 +47,7 @@ export async function findFormerOwners(
     wanted.map(({ key }) => key),
   );
   const holders = new Map(claims.map(({ PK, holder }) => [PK, holder.PK]));
-  const people = await table.getMany(Person, [
-    ...new Map(claims.map(({ holder }) => [holder.PK, holder])).values(),
-  ]);
+  const people = await table.getMany(Person, [...new Map(claims.map(({ holder }) => [holder.PK, holder])).values()]);
   const byKey = new Map(people.map((person) => [keys.person(person.id).PK, person]));
   return new Map(
     wanted.flatMap(({ email, key }) => {

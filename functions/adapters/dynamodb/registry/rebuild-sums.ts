@@ -3,8 +3,6 @@ import { ReportedNomination } from "../../../../schemas/nominations/nomination.t
 import type { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { Organisation, PastAward, Season } from "../../../../schemas/registry/registry.ts";
 import { AwardSum, GrantSum, NominationSum } from "../../../../schemas/report-sums.ts";
-import { canonicalJson } from "../../../../schemas/values/audit-chain.ts";
-import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import {
   selectNomineeAwards,
   organisationLineage,
@@ -23,10 +21,12 @@ import {
   grantSumKey,
   mapGrantCounts,
 } from "../../../../schemas/rules/result-sums.rules.ts";
-import { buildNomineeNameKeys } from "../report-rows.ts";
+import { canonicalJson } from "../../../../schemas/values/audit-chain.ts";
+import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import { dynamoSessions } from "../dynamo-sessions.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { type ItemKey, keys } from "../keys.ts";
+import { buildNomineeNameKeys } from "../report-rows.ts";
 import { buildComparisonWrites } from "../report-sums.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
@@ -54,9 +54,7 @@ export const rebuildNominationSums = async (table: WorkTable): Promise<TableWrit
   const yearOf = new Map(seasons.map(({ id, year }) => [id, year]));
   const counted = batches.flat().map((entry): ReportedNomination => {
     const lineage = organisationLineage(entry.nominee.organisationId, organisationsById);
-    const lineageAwards = awards
-      .flat()
-      .filter((award) => lineage.some(({ id }) => id === award.organisationId));
+    const lineageAwards = awards.flat().filter((award) => lineage.some(({ id }) => id === award.organisationId));
     const history = selectNomineeAwards(entry.nominee, lineageAwards, lineageNames(lineage));
     return {
       standing: classifyNominee(history, yearOf.get(entry.seasonId) ?? 0, lineage[0]),
@@ -93,9 +91,7 @@ export const rebuildGrantSums = async (table: WorkTable): Promise<TableWrite[]> 
     }),
   );
   const numbered = batches.flat().filter(({ number }) => number !== undefined);
-  const ids = numbered.flatMap(({ awardees }) =>
-    awardees.map(({ nominee }) => nominee.organisationId),
-  );
+  const ids = numbered.flatMap(({ awardees }) => awardees.map(({ nominee }) => nominee.organisationId));
   const organisations = await table.getMany(Organisation, [...new Set(ids)].map(keys.organisation));
   const before = await table.queryAll(GrantSum, { partition: keys.grantSum("").PK });
   return buildReplacementWrites(
@@ -117,10 +113,7 @@ export const rebuildAwardSums = async (
   const years = [...new Set([...extraYears, ...pastAwards.map(({ year }) => year)])];
   if (years.length === 0) return [];
   const awardsByKey = new Map(
-    [...(await loadAwards(table, years)), ...pastAwards].map((entry) => [
-      canonicalJson(buildAwardKey(entry)),
-      entry,
-    ]),
+    [...(await loadAwards(table, years)), ...pastAwards].map((entry) => [canonicalJson(buildAwardKey(entry)), entry]),
   );
   const ids = [...new Set([...awardsByKey.values()].map(({ organisationId }) => organisationId))];
   const registered = await table.getMany(Organisation, ids.map(keys.organisation));
@@ -170,9 +163,7 @@ const loadWithPredecessors = async (
   while (pendingIds.length > 0) {
     const batches = await table.getMany(Organisation, pendingIds.map(keys.organisation));
     for (const entry of batches) organisationsById.set(entry.id, entry);
-    pendingIds = batches
-      .flatMap(({ predecessors }) => predecessors)
-      .filter((id) => !organisationsById.has(id));
+    pendingIds = batches.flatMap(({ predecessors }) => predecessors).filter((id) => !organisationsById.has(id));
   }
   return organisationsById;
 };

@@ -1,34 +1,17 @@
 import * as z from "zod";
 import type { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
-import {
-  type PastAward,
-  type Person,
-  PersonRole,
-  type RoleName,
-} from "../../../../schemas/registry/registry.ts";
+import { type PastAward, type Person, PersonRole, type RoleName } from "../../../../schemas/registry/registry.ts";
 import { indexPartitions } from "../index-partitions.ts";
+import { buildClaimWrite } from "../indexes/claims.ts";
 import { type ItemKey, keys } from "../keys.ts";
 import { buildMiddleNameWrites, buildPersonNameKeys } from "../nominations/name-index.ts";
-import { buildClaimWrite } from "../indexes/claims.ts";
 import type { Claim, Put, TableWrite } from "../table-writes.ts";
 import { buildOrganisationWrite, buildUnitNameWrites } from "./organisation-writes.ts";
 
 /** Builds the primary key of a person's term in a seat. */
-export const buildSeatKey = (role: PersonRole): ItemKey =>
-  keys.seat(role, role.from, role.personId);
-export const buildAwardKey = ({
-  organisationId,
-  year,
-  award,
-  nominee,
-  namesake,
-}: PastAward): ItemKey =>
-  keys.pastAward(
-    organisationId,
-    year,
-    award,
-    namesake === undefined ? nominee : `${nominee}\n${namesake}`,
-  );
+export const buildSeatKey = (role: PersonRole): ItemKey => keys.seat(role, role.from, role.personId);
+export const buildAwardKey = ({ organisationId, year, award, nominee, namesake }: PastAward): ItemKey =>
+  keys.pastAward(organisationId, year, award, namesake === undefined ? nominee : `${nominee}\n${namesake}`);
 
 /** Builds the writes for a person, indexed by email address and name. */
 export const buildPersonWrites = (person: Person): Put[] => [

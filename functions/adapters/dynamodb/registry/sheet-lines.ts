@@ -11,11 +11,7 @@ const pageSize = 200;
 const LinesRow = z.object({ lines: z.string() });
 
 /** Builds one row for each page of an import's preview. */
-export function buildSheetLineWrites(
-  id: string,
-  lines: readonly ImportLine[],
-  ttl: number,
-): TableWrite[] {
+export function buildSheetLineWrites(id: string, lines: readonly ImportLine[], ttl: number): TableWrite[] {
   const byKind = Map.groupBy(lines, ({ kind }) => kind);
   const sorted = ImportLine.shape.kind.options.flatMap((kind) => byKind.get(kind) ?? []);
   return Array.from({ length: Math.ceil(sorted.length / pageSize) }, (_, page) => {

@@ -1,21 +1,18 @@
 import { deflateRawSync, inflateRawSync } from "node:zlib";
 import * as z from "zod";
-import {
-  RegistryImport,
-  RegistryImportChange,
-} from "../../../../schemas/registry/registry-sheet.ts";
+import { RegistryImport, RegistryImportChange } from "../../../../schemas/registry/registry-sheet.ts";
 import { StaleWrite } from "../../../platform/pure/errors.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
-import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
-import { type ItemKey, keys } from "../keys.ts";
-import { buildEditedRowWrites, keepFormerFacts } from "./edited-rows.ts";
 import { forceClaims, isClaimWrite } from "../indexes/claims.ts";
-import { buildUnitNameWrites } from "./organisation-writes.ts";
-import { buildPersonWrites, buildRegistryWrites } from "./registry-writes.ts";
-import type { TableWrite } from "../table-writes.ts";
-import type { WorkTable } from "../work-table.ts";
+import { type ItemKey, keys } from "../keys.ts";
+import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import { isMiddleNameWrite } from "../nominations/name-index.ts";
 import { indexEditedUnits } from "../search/unit-lookups.ts";
+import type { TableWrite } from "../table-writes.ts";
+import type { WorkTable } from "../work-table.ts";
+import { buildEditedRowWrites, keepFormerFacts } from "./edited-rows.ts";
+import { buildUnitNameWrites } from "./organisation-writes.ts";
+import { buildPersonWrites, buildRegistryWrites } from "./registry-writes.ts";
 
 /**
  * One transaction of a spreadsheet import: its pending changes, or a flag that they were written.
@@ -82,10 +79,7 @@ const readChanges = ({ changes }: SheetPart): RegistryImportChange[] => {
   return z.array(RegistryImportChange).parse(JSON.parse(text));
 };
 
-export const listUnwrittenChanges = async (
-  table: WorkTable,
-  id: string,
-): Promise<RegistryImportChange[]> => {
+export const listUnwrittenChanges = async (table: WorkTable, id: string): Promise<RegistryImportChange[]> => {
   const parts = await table.queryAll(SheetPart, { partition: keys.sheet(id).PK, prefix: "PART#" });
   return parts.filter(({ state }) => state === "waiting").flatMap(readChanges);
 };
@@ -122,11 +116,7 @@ export const applyPendingSheetParts = async (
   return remaining === 0 ? 1 : written / (written + remaining);
 };
 
-const applyPart = async (
-  table: WorkTable,
-  part: SheetPart,
-  committedAt = part.at,
-): Promise<void> => {
+const applyPart = async (table: WorkTable, part: SheetPart, committedAt = part.at): Promise<void> => {
   const { PK, SK, at, ttl } = part;
   const key: ItemKey = { PK, SK };
   const partChanges = readChanges(part);

@@ -11,10 +11,7 @@ type TakenAddress = { readonly person: Person; readonly holder: Person };
  * Finds who else has these people's addresses, stored or in a sheet that is still being written.
  * An import overwrites claims, so it must ask before its first write.
  */
-export async function findTakenAddresses(
-  table: WorkTable,
-  people: readonly Person[],
-): Promise<TakenAddress[]> {
+export async function findTakenAddresses(table: WorkTable, people: readonly Person[]): Promise<TakenAddress[]> {
   if (people.length === 0) return [];
   const byAddress = new Map(people.map((person) => [person.email.toLowerCase(), person]));
   // Sheets first, so that a part that is written meanwhile is seen by one of the reads.

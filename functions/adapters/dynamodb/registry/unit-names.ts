@@ -1,8 +1,8 @@
 import * as z from "zod";
 import type { LocalDate } from "../../../../schemas/primitives.ts";
-import { toUnitSortKey } from "../../../../schemas/values/name-order.ts";
 import { Organisation, UnitName } from "../../../../schemas/registry/registry.ts";
 import { isInForce } from "../../../../schemas/values/dates.ts";
+import { toUnitSortKey } from "../../../../schemas/values/name-order.ts";
 import {
   matchesSearch,
   normaliseRegistrationNumber,
@@ -12,9 +12,9 @@ import type { Registry } from "../../../ports/registry/registry.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { claimKey, ClaimRow } from "../indexes/claims.ts";
 import { keys } from "../keys.ts";
+import { toTellingWords } from "../search/lookup-rows.ts";
 import type { TableQuery } from "../table-query.ts";
 import type { WorkTable } from "../work-table.ts";
-import { toTellingWords } from "../search/lookup-rows.ts";
 
 /** Maximum number of units read per name or registration number, including past ones. */
 const maxDuplicates = 50;
@@ -51,9 +51,7 @@ export const createUnitNameMethods = (
         partition: indexPartitions.placeOfUnitName(province, normaliseUnitName(name)),
         limit: maxDuplicates,
       }),
-      number === ""
-        ? []
-        : findByNumber(table, indexPartitions.queueOfRegistrationNumber(province, number)),
+      number === "" ? [] : findByNumber(table, indexPartitions.queueOfRegistrationNumber(province, number)),
     ]);
     return [...byName.items, ...byNumber].filter((candidate) => isInForce(candidate, day));
   },
@@ -63,11 +61,7 @@ export const createUnitNameMethods = (
 async function findByNumber(table: WorkTable, partition: string): Promise<UnitName[]> {
   const [claim, indexed] = await Promise.all([
     table.get(ClaimRow, claimKey("registration-number", partition)),
-    table.queryAllLagging(
-      UnitName,
-      { index: "byQueue", partition, isRechecked: true },
-      maxDuplicates,
-    ),
+    table.queryAllLagging(UnitName, { index: "byQueue", partition, isRechecked: true }, maxDuplicates),
   ]);
   const NumberedName = UnitName.extend({ queuePK: z.string().optional() });
   const holder = claim && (await table.get(NumberedName, claim.holder));
@@ -91,10 +85,7 @@ export async function listProvinceUnits(
   );
   // A unit that a merger moved keeps its name row in the old province.
   return units
-    .filter(
-      (unit) =>
-        unit.province === province && (includesEnded ? unit.from <= day : isInForce(unit, day)),
-    )
+    .filter((unit) => unit.province === province && (includesEnded ? unit.from <= day : isInForce(unit, day)))
     .map((unit) => ({ unit, sortKey: `${unit.kind}#${toUnitSortKey(unit.name)}#${unit.id}` }))
     .toSorted((a, b) => (a.sortKey < b.sortKey ? -1 : 1))
     .map(({ unit }) => unit);

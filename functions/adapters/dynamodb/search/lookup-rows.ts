@@ -2,13 +2,10 @@
  * A name has a lookup row for each of its last words. The key joins all letters from that word on,
  * so consecutive words are one prefix query, wherever they stand and however they are spaced.
  */
+
 import * as z from "zod";
-import {
-  matchesSearch,
-  stripTitles,
-  toSearchWords,
-} from "../../../../schemas/values/normalise-text.ts";
 import type { Instant } from "../../../../schemas/primitives.ts";
+import { matchesSearch, stripTitles, toSearchWords } from "../../../../schemas/values/normalise-text.ts";
 import type { ItemKey } from "../keys.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
@@ -31,16 +28,13 @@ const maxRowsPerQuery = 100;
 const maxFilteredRowsPerQuery = 3_400;
 
 /** Nearly every unit's name has "HTX", and a caller adds it before any part of the name. */
-const withoutUnitKind = (text: string): string[] =>
-  toSearchWords(text).filter((word) => word !== "htx");
+const withoutUnitKind = (text: string): string[] => toSearchWords(text).filter((word) => word !== "htx");
 
 export const toTellingWords = (search: string): string[] => withoutUnitKind(stripTitles(search));
 
-const getPartition = (letters: string): string =>
-  `SEARCH#${Array.from(letters).slice(0, partitionChars).join("")}`;
+const getPartition = (letters: string): string => `SEARCH#${Array.from(letters).slice(0, partitionChars).join("")}`;
 
-const joinWords = (words: readonly string[]): string =>
-  Array.from(words.join("")).slice(0, maxKeyChars).join("");
+const joinWords = (words: readonly string[]): string => Array.from(words.join("")).slice(0, maxKeyChars).join("");
 
 /** Orders matches before they are cut: the whole name, then consecutive words, then the rest. */
 export function sortByCloseness<Match>(
@@ -73,11 +67,7 @@ export const buildLookupWrites = (lookup: Lookup): TableWrite[] =>
   listKeys(lookup).map((key) => ({ put: { ...key, ...lookup } }));
 
 /** The functions that close or correct a nomination may not delete, so its rows are emptied and expire. */
-export function buildLookupExpiryWrites(
-  before: Lookup,
-  after: Lookup | undefined,
-  now: Instant,
-): TableWrite[] {
+export function buildLookupExpiryWrites(before: Lookup, after: Lookup | undefined, now: Instant): TableWrite[] {
   const kept = new Set(after && listKeys(after).map(({ SK }) => SK));
   const empty = { ...before, names: [], ttl: Math.ceil(Date.parse(now) / 1000) };
   return listKeys(before)
@@ -114,15 +104,9 @@ export async function findLookups(
   const start = words.slice(0, firstWord.length < partitionChars ? 2 : 1);
   const first = await readPrefix(joinWords(start));
   // The first word of a long name has no row.
-  const tried = first.isCut
-    ? [words, words.slice(-1)]
-    : first.matches.length === 0
-      ? [words.slice(-1)]
-      : [];
+  const tried = first.isCut ? [words, words.slice(-1)] : first.matches.length === 0 ? [words.slice(-1)] : [];
   const narrower = await Promise.all(tried.map(joinWords).map(readPrefix));
-  const rows = [...narrower, first]
-    .flatMap(({ matches }) => matches)
-    .filter((row) => row.kind === kind);
+  const rows = [...narrower, first].flatMap(({ matches }) => matches).filter((row) => row.kind === kind);
   const ids = sortByCloseness(rows, search, ({ names }) => names).map(({ id }) => id);
   const last = narrower.at(-1);
   const hasAllOfLastWord = last?.isCut === false && last.matches.length > 0;

@@ -2,6 +2,7 @@
  * A unit gets lookup rows with its first dossier, renaming or merger. Most of the units of a list
  * have none of these, and their rows would slow every import.
  */
+
 import { Organisation } from "../../../../schemas/registry/registry.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import { type ItemKey, keys } from "../keys.ts";
@@ -22,10 +23,7 @@ export async function indexDossierOwner(table: WorkTable, id: string): Promise<v
   if (unit) await writeLookups(table, indexed, unit);
 }
 
-export async function indexEditedUnits(
-  table: WorkTable,
-  units: readonly Organisation[] = [],
-): Promise<void> {
+export async function indexEditedUnits(table: WorkTable, units: readonly Organisation[] = []): Promise<void> {
   const rows = await table.getMany(
     Lookup,
     units.map(({ id }) => indexedNamesKey(id)),
@@ -33,8 +31,7 @@ export async function indexEditedUnits(
   const indexed = new Map(rows.map((row) => [row.id, row]));
   await mapInBatches(
     units.filter(
-      ({ id, calledBefore = [], mergedInto }) =>
-        indexed.has(id) || calledBefore.length > 0 || mergedInto !== undefined,
+      ({ id, calledBefore = [], mergedInto }) => indexed.has(id) || calledBefore.length > 0 || mergedInto !== undefined,
     ),
     (unit) => writeLookups(table, indexed.get(unit.id), unit),
   );

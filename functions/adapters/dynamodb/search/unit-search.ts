@@ -1,8 +1,5 @@
 import { Organisation } from "../../../../schemas/registry/registry.ts";
-import {
-  matchesSearch,
-  normaliseRegistrationNumber,
-} from "../../../../schemas/values/normalise-text.ts";
+import { matchesSearch, normaliseRegistrationNumber } from "../../../../schemas/values/normalise-text.ts";
 import { isListedOrganisation } from "../../../platform/pure/join-status.ts";
 import type { Registry } from "../../../ports/registry/registry.ts";
 import { indexPartitions } from "../index-partitions.ts";
@@ -24,8 +21,7 @@ const maxRowsByEnd = 100;
 
 const listNames = ({ name, calledBefore = [] }: Named): string[] => [name, ...calledBefore];
 
-const isCalled = (unit: Named, search: string): boolean =>
-  listNames(unit).some((name) => matchesSearch(name, search));
+const isCalled = (unit: Named, search: string): boolean => listNames(unit).some((name) => matchesSearch(name, search));
 
 export const createUnitSearch =
   (table: WorkTable): Registry["lookUpUnits"] =>
@@ -36,18 +32,11 @@ export const createUnitSearch =
       provinces ? findInProvinces(table, search, provinces) : findAnywhere(table, search),
     ]);
     const ids = [...new Set([...numbered, ...named.ids])];
-    const loaded = await table.getMany(
-      Organisation,
-      ids.slice(0, maxLoadedUnits).map(keys.organisation),
-    );
+    const loaded = await table.getMany(Organisation, ids.slice(0, maxLoadedUnits).map(keys.organisation));
     // A claim outlives its number, and a name row its unit's move to another province.
     const units = loaded
       .filter((unit) => isListedOrganisation(unit) && (provinces?.includes(unit.province) ?? true))
-      .filter(
-        (unit) =>
-          isCalled(unit, search) ||
-          normaliseRegistrationNumber(unit.registrationNumber ?? "") === number,
-      )
+      .filter((unit) => isCalled(unit, search) || normaliseRegistrationNumber(unit.registrationNumber ?? "") === number)
       .toSorted((a, b) => ids.indexOf(a.id) - ids.indexOf(b.id));
     return {
       units: sortByCloseness(units, search, listNames),
@@ -76,11 +65,7 @@ async function findByNumber(
   return claims.map(({ holder }) => holder.SK);
 }
 
-async function findInProvinces(
-  table: WorkTable,
-  search: string,
-  provinces: readonly string[],
-): Promise<Candidates> {
+async function findInProvinces(table: WorkTable, search: string, provinces: readonly string[]): Promise<Candidates> {
   const where = buildWordFilter(search);
   if (!where) return { ids: [], hasMore: false };
   const rows = await Promise.all(
@@ -94,10 +79,7 @@ async function findInProvinces(
 
 /** Units with lookup rows come first, because a caller asks about a dossier. */
 async function findAnywhere(table: WorkTable, search: string): Promise<Candidates> {
-  const [indexed, byEnd] = await Promise.all([
-    findLookups(table, "unit", search),
-    findByEnd(table, search),
-  ]);
+  const [indexed, byEnd] = await Promise.all([findLookups(table, "unit", search), findByEnd(table, search)]);
   return { ids: [...indexed.ids, ...byEnd.ids], hasMore: indexed.hasMore || byEnd.hasMore };
 }
 
@@ -114,8 +96,6 @@ async function findByEnd(table: WorkTable, search: string): Promise<Candidates> 
   const short = await readEnding(words.slice(-2));
   const hasMore = short?.next !== undefined;
   const long = hasMore && words.length > 2 ? await readEnding(words) : undefined;
-  const matches = [long, short]
-    .flatMap((page) => page?.items ?? [])
-    .filter((unit) => isCalled(unit, search));
+  const matches = [long, short].flatMap((page) => page?.items ?? []).filter((unit) => isCalled(unit, search));
   return { ids: sortByCloseness(matches, search, listNames).map(({ id }) => id), hasMore };
 }

@@ -1,12 +1,12 @@
 import { SeatEvent, SeatProposal } from "../../../../schemas/registry/seat-change.ts";
 import type { SeatChangeStore } from "../../../ports/registry/seat-changes.ts";
-import { loadSeatEvents, loadSeatLogHead, writeWithSeatLog } from "./dynamo-seat-log.ts";
-import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { buildLeaveWrite } from "../indexes/tracked-lists.ts";
 import { keys } from "../keys.ts";
+import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
+import { loadSeatEvents, loadSeatLogHead, writeWithSeatLog } from "./dynamo-seat-log.ts";
 
 const pendingProposals = { index: "byDue", partition: indexPartitions.dueOf("SEATS") } as const;
 

@@ -3,27 +3,19 @@ import type { Instant } from "../../../../schemas/primitives.ts";
 import type { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import type { RegistryImport } from "../../../../schemas/registry/registry-sheet.ts";
 import { Person, PersonRole } from "../../../../schemas/registry/registry.ts";
-import {
-  type NewSeatEvent,
-  SeatEvent,
-  SeatLogHead,
-} from "../../../../schemas/registry/seat-change.ts";
-import { invalidateRequestCache } from "../../../platform/request-cache.ts";
-import {
-  canonicalJson,
-  chainEntries,
-  genesisHash,
-} from "../../../../schemas/values/audit-chain.ts";
-import { retryOnConflict } from "../../../platform/retry-on-conflict.ts";
+import { type NewSeatEvent, SeatEvent, SeatLogHead } from "../../../../schemas/registry/seat-change.ts";
 import {
   isDecidingRole,
   type LoggedSeat,
   seatsInLog,
   serialiseSeats,
 } from "../../../../schemas/rules/registry/seat-log.rules.ts";
+import { canonicalJson, chainEntries, genesisHash } from "../../../../schemas/values/audit-chain.ts";
+import { invalidateRequestCache } from "../../../platform/request-cache.ts";
+import { retryOnConflict } from "../../../platform/retry-on-conflict.ts";
 import type { Precondition } from "../../../ports/registry/seat-log.ts";
-import { buildChainHeadWrite } from "../nominations/dynamo-pending-heads.ts";
 import { sha256Hex, keys } from "../keys.ts";
+import { buildChainHeadWrite } from "../nominations/dynamo-pending-heads.ts";
 import { buildRoleQuery, SeatListRow } from "../registry/registry-writes.ts";
 import { applyPendingSheetParts } from "../registry/sheet-parts.ts";
 import type { TableWrite } from "../table-writes.ts";
@@ -137,9 +129,7 @@ const attachEmails = async (
   roles: readonly PersonRole[],
   people: readonly Person[],
 ): Promise<LoggedSeat[]> => {
-  const missingIds = roles
-    .map(({ personId }) => personId)
-    .filter((id) => !people.some((person) => person.id === id));
+  const missingIds = roles.map(({ personId }) => personId).filter((id) => !people.some((person) => person.id === id));
   const stored = await table.getMany(Person, [...new Set(missingIds)].map(keys.person));
   const candidates = [...people, ...stored];
   return roles.flatMap((role) => {
@@ -152,10 +142,7 @@ const attachEmails = async (
  * Finds the deciding seats in the log whose holders' email addresses differ in `people`, and
  * returns them with the new address.
  */
-export const findSeatsWithNewEmail = async (
-  table: WorkTable,
-  people: readonly Person[],
-): Promise<LoggedSeat[]> => {
+export const findSeatsWithNewEmail = async (table: WorkTable, people: readonly Person[]): Promise<LoggedSeat[]> => {
   const ids = [...new Set(people.map(({ id }) => id))];
   const seats = (await table.getMany(SeatListRow, ids.map(keys.personSeats))).flat();
   // Avoid reading the log if possible: it also covers tens of thousands of officers.
@@ -186,10 +173,7 @@ export const buildImportEvent = async (
   const filled = roles.filter(({ role }) => isDecidingRole(role));
   const changedEmails = await findSeatsWithNewEmail(table, people);
   const seats = serialiseSeats([...changedEmails, ...(await attachEmails(table, filled, people))]);
-  const stored = await table.getMany(
-    Person,
-    [...new Set(people.map(({ id }) => id))].map(keys.person),
-  );
+  const stored = await table.getMany(Person, [...new Set(people.map(({ id }) => id))].map(keys.person));
   const emails = new Map(people.map(({ id, email }) => [id, email]));
   const readdressed = stored
     .filter(({ id, email }) => emails.get(id) !== email)

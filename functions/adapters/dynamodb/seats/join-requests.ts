@@ -1,16 +1,16 @@
 import { Organisation } from "../../../../schemas/registry/registry.ts";
+import { isJoinRequestPending } from "../../../platform/pure/join-status.ts";
 import type { Registry } from "../../../ports/registry/registry.ts";
 import { indexPartitions } from "../index-partitions.ts";
-import type { WorkTable } from "../work-table.ts";
-import { isJoinRequestPending } from "../../../platform/pure/join-status.ts";
 import { buildLeaveWrite } from "../indexes/tracked-lists.ts";
 import { keys } from "../keys.ts";
-import type { TableWrite } from "../table-writes.ts";
 import {
   buildOrganisationIndexKeys,
   buildOrganisationWrite,
   buildUnitNameWrites,
 } from "../registry/organisation-writes.ts";
+import type { TableWrite } from "../table-writes.ts";
+import type { WorkTable } from "../work-table.ts";
 
 const pageSize = 25;
 
@@ -62,8 +62,6 @@ export function buildJoinRequestWrites(unit: Organisation | undefined): TableWri
   return [
     buildOrganisationWrite(unit, joining.version - 1),
     ...buildUnitNameWrites(unit),
-    ...(isJoinRequestPending(joining)
-      ? []
-      : [buildLeaveWrite(openRequests, keys.organisation(id), joining.at)]),
+    ...(isJoinRequestPending(joining) ? [] : [buildLeaveWrite(openRequests, keys.organisation(id), joining.at)]),
   ];
 }

@@ -1,25 +1,16 @@
 import { Organisation, Person, UnitName } from "../../../../schemas/registry/registry.ts";
+import type { UnitNamePart } from "../../../../schemas/registry/unit-search.ts";
 import { compareUnitNames } from "../../../../schemas/values/name-order.ts";
-import {
-  stripTitles,
-  toSearchKey,
-  toSearchWords,
-  matchesSearch,
-} from "../../../../schemas/values/normalise-text.ts";
+import { stripTitles, toSearchKey, toSearchWords, matchesSearch } from "../../../../schemas/values/normalise-text.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import type { Page } from "../../../ports/paging.ts";
-import type { UnitNamePart } from "../../../../schemas/registry/unit-search.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { keys } from "../keys.ts";
-import {
-  buildMiddleNameQuery,
-  buildNameQuery,
-  buildNameStartQuery,
-} from "../nominations/name-index.ts";
-import type { IndexQuery } from "../table-query.ts";
-import type { WorkTable } from "../work-table.ts";
+import { buildMiddleNameQuery, buildNameQuery, buildNameStartQuery } from "../nominations/name-index.ts";
 import { SeatListRow } from "../registry/registry-writes.ts";
 import { buildWordFilter } from "../registry/unit-names.ts";
+import type { IndexQuery } from "../table-query.ts";
+import type { WorkTable } from "../work-table.ts";
 
 /** Maximum number of matching people, and of matching units, whose seats are loaded. */
 const maxMatches = 50;
@@ -44,18 +35,10 @@ export async function searchSeatsByName(table: WorkTable, name: string, where: U
     findFirstPeople(table, buildNameStartQuery(name)),
     where === "end" ? findUnitsByEnd(table, name) : findUnitsByWords(table, name),
   ]);
-  const hasMatch =
-    byEnd.items.length + byStart.items.length > 0 || (where === "end" && units.items.length > 0);
-  const found = [
-    byEnd,
-    byStart,
-    hasMatch ? noMatches : await findPeopleByWords(table, name),
-    byMiddle,
-  ];
+  const hasMatch = byEnd.items.length + byStart.items.length > 0 || (where === "end" && units.items.length > 0);
+  const found = [byEnd, byStart, hasMatch ? noMatches : await findPeopleByWords(table, name), byMiddle];
   const people = {
-    items: [
-      ...new Map(found.flatMap(({ items }) => items).map((person) => [person.id, person])).values(),
-    ],
+    items: [...new Map(found.flatMap(({ items }) => items).map((person) => [person.id, person])).values()],
     hasMore: found.some(({ hasMore }) => hasMore),
   };
   const seats = await table.getMany(SeatListRow, [
@@ -88,8 +71,7 @@ async function findUnitsByEnd(table: WorkTable, search: string): Promise<Found<O
   const query = buildNameQuery("UNITS", search);
   const items = query ? await table.queryAllLagging(Organisation, query, maxMatches + 1) : [];
   // The keys do not show where a word begins: "An" is also the end of "Xuân".
-  const lastWords = (name: string) =>
-    toSearchWords(name).map((_, start, words) => words.slice(start).join(""));
+  const lastWords = (name: string) => toSearchWords(name).map((_, start, words) => words.slice(start).join(""));
   const key = toSearchKey(stripTitles(search));
   return {
     items: items.filter(({ name }) => lastWords(name).includes(key)),
@@ -97,13 +79,8 @@ async function findUnitsByEnd(table: WorkTable, search: string): Promise<Found<O
   };
 }
 
-async function findFirstPeople(
-  table: WorkTable,
-  query: IndexQuery | undefined,
-): Promise<Found<Person>> {
-  const items = query
-    ? await table.queryAllLagging(Person, { ...query, projection }, maxMatches + 1)
-    : [];
+async function findFirstPeople(table: WorkTable, query: IndexQuery | undefined): Promise<Found<Person>> {
+  const items = query ? await table.queryAllLagging(Person, { ...query, projection }, maxMatches + 1) : [];
   return { items, hasMore: false };
 }
 
@@ -152,9 +129,7 @@ function selectMatches<Item extends { readonly id: string; readonly name: string
   pages: readonly Page<Item>[],
   search: string,
 ): Found<Item> {
-  const matches = pages
-    .flatMap(({ items }) => items)
-    .filter(({ name }) => matchesSearch(name, search));
+  const matches = pages.flatMap(({ items }) => items).filter(({ name }) => matchesSearch(name, search));
   return {
     // A unit that a merger moved has a name row in both provinces.
     items: [...new Map(matches.map((item) => [item.id, item])).values()],

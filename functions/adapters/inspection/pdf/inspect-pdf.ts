@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from "node:util";
 import { pdfObjectCost, type InspectionBudget } from "../inspection-budget.ts";
+import { Refusal, assertSafeTrailingData, assertNoHiddenZip } from "../refusal.ts";
 import { findActiveContent } from "./pdf-active-content.ts";
 import { createEmptyPasswordDecryptor } from "./pdf-encryption.ts";
-import { getStreamFilters, decompressStream, chargeStream } from "./pdf-streams.ts";
 import { findPdfObjects, type PdfObjects } from "./pdf-objects.ts";
 import {
   hasDictName,
@@ -14,7 +14,7 @@ import {
   findTokenEnd,
 } from "./pdf-reader.ts";
 import { readTrailers } from "./pdf-references.ts";
-import { Refusal, assertSafeTrailingData, assertNoHiddenZip } from "../refusal.ts";
+import { getStreamFilters, decompressStream, chargeStream } from "./pdf-streams.ts";
 
 /**
  * Inspects every object of a PDF, including those in object streams, and returns the page count.
@@ -36,23 +36,16 @@ export const inspectPdf = async (file: Buffer, budget: InspectionBudget): Promis
 };
 
 const checkHeaderAndEof = (bytes: Buffer) => {
-  if (!/^%PDF-[12]\.\d/.test(bytes.toString("latin1", 0, 8)))
-    throw new Refusal("damaged", "header");
+  if (!/^%PDF-[12]\.\d/.test(bytes.toString("latin1", 0, 8))) throw new Refusal("damaged", "header");
   const end = bytes.lastIndexOf("%%EOF");
   if (end < 0) throw new Refusal("damaged", "truncated");
   assertSafeTrailingData(bytes.subarray(end + 5));
 };
 
 /** A PDF that only restricts editing or printing is encrypted with the empty password. */
-const decryptIfNeeded = (
-  objects: PdfObjects,
-  bytes: Buffer,
-  budget: InspectionBudget,
-): PdfObjects => {
+const decryptIfNeeded = (objects: PdfObjects, bytes: Buffer, budget: InspectionBudget): PdfObjects => {
   const references = objects.streams.map(({ dictionary }) => dictionary).filter(isXrefStream);
-  const encryptedTrailers = [...objects.trailers, ...references].filter((trailer) =>
-    getDictValue(trailer, "Encrypt"),
-  );
+  const encryptedTrailers = [...objects.trailers, ...references].filter((trailer) => getDictValue(trailer, "Encrypt"));
   const [trailer] = encryptedTrailers;
   if (!trailer) return objects;
   // PDF viewers disagree on which duplicate definition wins, so all must be identical.
@@ -89,11 +82,7 @@ const createResolver = (objects: PdfObjects) => (value: PdfValue | undefined) =>
   value?.kind === "reference" ? objects.values(value.number).at(-1) : value;
 
 /** Counts pages by walking the page tree, because its `VoteCount` entry cannot be trusted. */
-const countPages = (
-  trailers: readonly PdfDictionary[],
-  objects: PdfObjects,
-  budget: InspectionBudget,
-): number => {
+const countPages = (trailers: readonly PdfDictionary[], objects: PdfObjects, budget: InspectionBudget): number => {
   const resolve = createResolver(objects);
   const root = trailers.map((trailer) => getDictValue(trailer, "Root")).find((value) => value);
   const catalog = resolve(root);
@@ -130,18 +119,13 @@ const openObjectStreams = (objects: PdfObjects, budget: InspectionBudget): Reado
     const first = getDictInteger(stream.dictionary, "First") ?? -1;
     if (count < 0 || first < 0 || first > bytes.length) throw new Refusal("damaged", "ObjStm");
     const entries = readObjectIndex(bytes.subarray(0, first), count, budget);
-    for (const [number, offset] of entries)
-      objects.addLocation(number, { bytes, at: first + offset });
+    for (const [number, offset] of entries) objects.addLocation(number, { bytes, at: first + offset });
     opened.add(stream.number);
   }
   return opened;
 };
 
-const readObjectIndex = (
-  bytes: Buffer,
-  count: number,
-  budget: InspectionBudget,
-): [number, number][] => {
+const readObjectIndex = (bytes: Buffer, count: number, budget: InspectionBudget): [number, number][] => {
   const entries: [number, number][] = [];
   let position = 0;
   const next = () => {

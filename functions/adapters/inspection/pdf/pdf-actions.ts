@@ -51,9 +51,7 @@ export const createActionChecks = (objects: PdfObjects) => {
       return (
         kinds.length > 0 &&
         kinds.every((kind) => kind.kind === "name" && viewActions.has(kind.text)) &&
-        chained.every((next) =>
-          holds(next, depth + 1, (one) => one.kind !== "array" && isPassive(one, depth + 1)),
-        )
+        chained.every((next) => holds(next, depth + 1, (one) => one.kind !== "array" && isPassive(one, depth + 1)))
       );
     });
 
@@ -61,9 +59,7 @@ export const createActionChecks = (objects: PdfObjects) => {
   const isLocalDocument = (value: PdfValue, depth = 0): boolean =>
     holds(value, depth, (file) => {
       if (file.kind === "dictionary")
-        return file.entries.every(
-          ([key, inner]) => key === "Type" || isLocalDocument(inner, depth + 1),
-        );
+        return file.entries.every(([key, inner]) => key === "Type" || isLocalDocument(inner, depth + 1));
       if (file.kind !== "string") return false;
       const path = file.text.replace(/^\u00fe\u00ff/u, "");
       return isLocalPath(path) && !isProgram(path.replaceAll("\0", ""));
@@ -76,20 +72,13 @@ export const createActionChecks = (objects: PdfObjects) => {
     /** Whether every trigger of an additional-actions dictionary is passive. */
     areTriggersPassive: (value: PdfValue): boolean =>
       holds(value, 0, (triggers) =>
-        triggers.kind === "dictionary"
-          ? triggers.entries.every(([, action]) => isPassive(action))
-          : true,
+        triggers.kind === "dictionary" ? triggers.entries.every(([, action]) => isPassive(action)) : true,
       ),
 
     /** Whether an action is a link to another document on the reader's computer. */
     isLocalLink: (action: PdfDictionary): boolean => {
       const file = getDictValue(action, "F");
-      return (
-        hasDictName(action, "S", "GoToR") &&
-        hasUniqueKeys(action) &&
-        file !== undefined &&
-        isLocalDocument(file)
-      );
+      return hasDictName(action, "S", "GoToR") && hasUniqueKeys(action) && file !== undefined && isLocalDocument(file);
     },
 
     /** Whether a value is null, or an empty dictionary or name tree, which many writers leave. */
@@ -98,8 +87,7 @@ export const createActionChecks = (objects: PdfObjects) => {
       holds(value, 0, (direct) =>
         direct.kind === "dictionary"
           ? direct.entries.every(
-              ([key, names]) =>
-                key === "Names" && names.kind === "array" && names.items.length === 0,
+              ([key, names]) => key === "Names" && names.kind === "array" && names.items.length === 0,
             )
           : direct.kind === "word" && direct.text === "null",
       ),

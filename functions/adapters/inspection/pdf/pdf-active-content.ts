@@ -1,9 +1,9 @@
 import type { InspectionBudget } from "../inspection-budget.ts";
-import type { PdfObjects } from "./pdf-objects.ts";
-import { decompressStream } from "./pdf-streams.ts";
-import { hasDictName, type PdfDictionary, type PdfValue, getDictValue } from "./pdf-reader.ts";
 import { isLocalPath, isProgram } from "../link-targets.ts";
 import { type ActionChecks, createActionChecks, hasUniqueKeys } from "./pdf-actions.ts";
+import type { PdfObjects } from "./pdf-objects.ts";
+import { hasDictName, type PdfDictionary, type PdfValue, getDictValue } from "./pdf-reader.ts";
+import { decompressStream } from "./pdf-streams.ts";
 
 /** Dictionary keys that occur only in active content, mapped to the label to report. */
 const activeKeys: Readonly<Record<string, string>> = {
@@ -48,26 +48,21 @@ const isRiskyLink = (link: string): boolean =>
  * Returns the labels of all active content in a PDF, including unreferenced objects and old
  * revisions.
  */
-export const findActiveContent = (
-  objects: PdfObjects,
-  budget: InspectionBudget,
-): readonly string[] => {
+export const findActiveContent = (objects: PdfObjects, budget: InspectionBudget): readonly string[] => {
   const found = new Set<string>();
   const checks = createActionChecks(objects);
   for (const number of objects.numbers())
     for (const value of objects.values(number)) collectActiveContent(value, checks, found);
   for (const trailer of objects.trailers) collectActiveContent(trailer, checks, found);
   for (const { dictionary } of objects.streams)
-    if (dictionary.entries.some(([key]) => key === "F" || key === "FFilter"))
-      found.add("ExternalStream");
+    if (dictionary.entries.some(([key]) => key === "F" || key === "FFilter")) found.add("ExternalStream");
   if (found.has("EmbeddedFile") && onlyAttachesData(objects, budget)) found.delete("EmbeddedFile");
   return [...found].sort();
 };
 
 const collectActiveContent = (value: PdfValue, checks: ActionChecks, found: Set<string>) => {
   if (value.kind === "name" && activeNames.has(value.text)) found.add(value.text);
-  if (value.kind === "array")
-    for (const item of value.items) collectActiveContent(item, checks, found);
+  if (value.kind === "array") for (const item of value.items) collectActiveContent(item, checks, found);
   if (value.kind !== "dictionary" || checks.isFieldFormat(value)) return;
   const isLocalLink = checks.isLocalLink(value);
   for (const [key, inner] of value.entries) {
@@ -76,8 +71,7 @@ const collectActiveContent = (value: PdfValue, checks: ActionChecks, found: Set<
     if (label !== undefined && !checks.isEmpty(inner)) found.add(label);
     if (key === "OpenAction" && !checks.isPassive(inner)) found.add("OpenAction");
     if (key === "AA" && !checks.areTriggersPassive(inner)) found.add("AA");
-    if (key === "Subtype" && inner.kind === "name" && activeSubtypes.has(inner.text))
-      found.add(inner.text);
+    if (key === "Subtype" && inner.kind === "name" && activeSubtypes.has(inner.text)) found.add(inner.text);
     if (key === "URI" && inner.kind === "string" && isRiskyLink(inner.text)) found.add("URI");
     if (inner.kind === "dictionary" && namingKeys.has(key))
       for (const [, named] of inner.entries) collectActiveContent(named, checks, found);
@@ -129,8 +123,7 @@ const findEmbeddedParts = (objects: PdfObjects): EmbeddedParts => {
 
 const collectEmbeddedParts = (value: PdfValue, number: number, parts: EmbeddedParts): void => {
   if (value.kind === "name" && value.text === "EmbeddedFile") parts.typeNames.push(value);
-  if (value.kind === "array")
-    for (const item of value.items) collectEmbeddedParts(item, number, parts);
+  if (value.kind === "array") for (const item of value.items) collectEmbeddedParts(item, number, parts);
   if (value.kind !== "dictionary") return;
   if (value.entries.some(([key]) => key === "EF")) parts.files.push({ number, value });
   for (const [key, inner] of value.entries) {
@@ -151,9 +144,7 @@ const findDataStreamNumber = (file: PdfDictionary): number | undefined => {
     hasUniqueKeys(file) &&
     hasDictName(file, "Type", "Filespec") &&
     hasDictName(file, "AFRelationship", "Data") &&
-    names.every(
-      (name) => name !== undefined && jsonFileNamePattern.test(name) && name === names[0],
-    );
+    names.every((name) => name !== undefined && jsonFileNamePattern.test(name) && name === names[0]);
   const embedded = getDictValue(file, "EF");
   if (!allowed || embedded?.kind !== "dictionary") return undefined;
   const [only, ...others] = embedded.entries;
@@ -179,9 +170,7 @@ const listsOnlyFile = (list: PdfValue, file: number, objects: PdfObjects): boole
   if (names?.kind !== "array" || names.items.length !== 2) return false;
   const [name, listed] = names.items;
   return (
-    jsonFileNamePattern.test(decodeTextString(name) ?? "") &&
-    listed?.kind === "reference" &&
-    listed.number === file
+    jsonFileNamePattern.test(decodeTextString(name) ?? "") && listed?.kind === "reference" && listed.number === file
   );
 };
 

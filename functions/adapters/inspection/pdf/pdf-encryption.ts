@@ -1,21 +1,12 @@
 import { createCipheriv, createDecipheriv, createHash } from "node:crypto";
 import type { PdfDecryptor } from "./pdf-objects.ts";
-import {
-  hasDictName,
-  getDictInteger,
-  type PdfDictionary,
-  type PdfValue,
-  getDictValue,
-} from "./pdf-reader.ts";
+import { hasDictName, getDictInteger, type PdfDictionary, type PdfValue, getDictValue } from "./pdf-reader.ts";
 
 // This file implements the standard security handler of ISO 32000-2, section 7.6.4, for the empty
 // user password only. pdf-lib does not export its handler, and its parser cannot enforce our
 // limits.
 
-const emptyPassword = Buffer.from(
-  "28bf4e5e4e758a4164004e56fffa01082e2e00b6d0683e802f0ca9fe6453697a",
-  "hex",
-);
+const emptyPassword = Buffer.from("28bf4e5e4e758a4164004e56fffa01082e2e00b6d0683e802f0ca9fe6453697a", "hex");
 
 /**
  * Creates the decryptor for a PDF that is encrypted with the empty password. Returns undefined if a
@@ -25,15 +16,11 @@ export const createEmptyPasswordDecryptor = (
   encryption: PdfValue,
   trailer: PdfDictionary,
 ): PdfDecryptor | undefined => {
-  if (encryption.kind !== "dictionary" || !hasDictName(encryption, "Filter", "Standard"))
-    return undefined;
+  if (encryption.kind !== "dictionary" || !hasDictName(encryption, "Filter", "Standard")) return undefined;
   const revision = getDictInteger(encryption, "R") ?? 0;
   const ids = getDictValue(trailer, "ID");
   const fileId = toBytes(ids?.kind === "array" ? ids.items[0] : undefined);
-  const key =
-    revision >= 5
-      ? deriveAes256Key(encryption, revision)
-      : deriveMd5Key(encryption, revision, fileId);
+  const key = revision >= 5 ? deriveAes256Key(encryption, revision) : deriveMd5Key(encryption, revision, fileId);
   if (!key) return undefined;
   const methods = {
     stream: getCipherMethod(encryption, "StmF"),
@@ -61,22 +48,14 @@ const getCipherMethod = (encryption: PdfDictionary, entry: "StmF" | "StrF"): str
   if ((getDictInteger(encryption, "V") ?? 0) < 4) return "V2";
   const name = getDictValue(encryption, entry);
   const filters = getDictValue(encryption, "CF");
-  const filter =
-    filters?.kind === "dictionary" && name?.kind === "name"
-      ? getDictValue(filters, name.text)
-      : undefined;
+  const filter = filters?.kind === "dictionary" && name?.kind === "name" ? getDictValue(filters, name.text) : undefined;
   const method = filter?.kind === "dictionary" ? getDictValue(filter, "CFM") : undefined;
   return method?.kind === "name" ? method.text : "None";
 };
 
 /** Revisions 2 to 4: algorithm 2 derives the key, algorithms 4 and 5 verify it. */
-const deriveMd5Key = (
-  encryption: PdfDictionary,
-  revision: number,
-  fileId: Buffer,
-): Buffer | undefined => {
-  const bits =
-    revision === 4 ? 128 : revision === 3 ? (getDictInteger(encryption, "Length") ?? 40) : 40;
+const deriveMd5Key = (encryption: PdfDictionary, revision: number, fileId: Buffer): Buffer | undefined => {
+  const bits = revision === 4 ? 128 : revision === 3 ? (getDictInteger(encryption, "Length") ?? 40) : 40;
   if (bits < 40 || bits > 128) return undefined;
   const permissions = Buffer.alloc(4);
   permissions.writeUInt32LE((getDictInteger(encryption, "P") ?? 0) >>> 0);
@@ -102,8 +81,7 @@ const deriveAes256Key = (encryption: PdfDictionary, revision: number): Buffer | 
   const user = toBytes(getDictValue(encryption, "U"));
   const wrapped = toBytes(getDictValue(encryption, "UE")).subarray(0, 32);
   const derive = (salt: Buffer) => (revision === 5 ? hash("sha256", salt) : hardenedHash(salt));
-  if (wrapped.length < 32 || !derive(user.subarray(32, 40)).equals(user.subarray(0, 32)))
-    return undefined;
+  if (wrapped.length < 32 || !derive(user.subarray(32, 40)).equals(user.subarray(0, 32))) return undefined;
   return createDecipheriv("aes-256-cbc", derive(user.subarray(40, 48)), Buffer.alloc(16))
     .setAutoPadding(false)
     .update(wrapped);

@@ -1,4 +1,5 @@
 import { pdfObjectCost, type InspectionBudget } from "../inspection-budget.ts";
+import { Refusal } from "../refusal.ts";
 import {
   hasDictName,
   isPdfWhitespace,
@@ -11,7 +12,6 @@ import {
   getDictValue,
   findTokenEnd,
 } from "./pdf-reader.ts";
-import { Refusal } from "../refusal.ts";
 import { type PdfStream } from "./pdf-streams.ts";
 
 /** The location of an object's value, in the file or in a decompressed object stream. */
@@ -46,11 +46,7 @@ export type PdfObjects = {
 /**
  * Finds all objects by scanning a PDF from start to end, as a viewer does when repairing a file.
  */
-export const findPdfObjects = (
-  bytes: Buffer,
-  budget: InspectionBudget,
-  decrypt?: PdfDecryptor,
-): PdfObjects => {
+export const findPdfObjects = (bytes: Buffer, budget: InspectionBudget, decrypt?: PdfDecryptor): PdfObjects => {
   const starts = new Set<number>();
   const streams: PdfStream[] = [];
   const trailers: PdfDictionary[] = [];
@@ -76,10 +72,7 @@ export const findPdfObjects = (
       if (dictionary?.kind !== "dictionary") throw new Refusal("damaged", "stream");
       const data = streamData(bytes, end, dictionary);
       // Cross-reference streams are never encrypted.
-      const plain =
-        decrypt && !hasDictName(dictionary, "Type", "XRef")
-          ? decrypt("stream", data, header)
-          : data;
+      const plain = decrypt && !hasDictName(dictionary, "Type", "XRef") ? decrypt("stream", data, header) : data;
       streams.push({ number: header.number, start, dictionary, data: plain });
       offset = data.byteOffset - bytes.byteOffset + data.length;
       continue;
@@ -111,11 +104,7 @@ export const findPdfObjects = (
 const nextToken = (bytes: Buffer, start: number): number => {
   const next = skipWhitespace(bytes, start);
   const skipped = bytes.subarray(start, next);
-  for (
-    let offset = skipped.indexOf("%%EOF");
-    offset >= 0;
-    offset = skipped.indexOf("%%EOF", offset + 5)
-  ) {
+  for (let offset = skipped.indexOf("%%EOF"); offset >= 0; offset = skipped.indexOf("%%EOF", offset + 5)) {
     if (parseObjectHeader(bytes, start + offset + 5)) return start + offset + 5;
   }
   return next;
@@ -129,8 +118,7 @@ const readStatementOrValue = (location: ObjectLocation, file: Buffer, budget: In
 
 const mapStrings = (value: PdfValue, map: (text: string) => string): PdfValue => {
   if (value.kind === "string") return { ...value, text: map(value.text) };
-  if (value.kind === "array")
-    return { ...value, items: value.items.map((item) => mapStrings(item, map)) };
+  if (value.kind === "array") return { ...value, items: value.items.map((item) => mapStrings(item, map)) };
   if (value.kind !== "dictionary") return value;
   return { ...value, entries: value.entries.map(([key, inner]) => [key, mapStrings(inner, map)]) };
 };
@@ -138,8 +126,7 @@ const mapStrings = (value: PdfValue, map: (text: string) => string): PdfValue =>
 /** Parses a PDF object header such as `12 0 obj` at an offset. Returns null if there is none. */
 export const parseObjectHeader = (bytes: Buffer, offset: number) => {
   const head = bytes.toString("latin1", offset, offset + 40);
-  const match =
-    /^(\d{1,10})[\0\t\n\f\r ]+(\d{1,5})[\0\t\n\f\r ]+obj(?![^\0\t\n\f\r ()<>[\]{}/%])/.exec(head);
+  const match = /^(\d{1,10})[\0\t\n\f\r ]+(\d{1,5})[\0\t\n\f\r ]+obj(?![^\0\t\n\f\r ()<>[\]{}/%])/.exec(head);
   return (
     match && {
       number: Number(match[1]),
@@ -155,8 +142,7 @@ const endKeyword = Buffer.from("endstream");
 const streamData = (bytes: Buffer, keywordEnd: number, dictionary: PdfDictionary): Buffer => {
   const isCrLf = bytes[keywordEnd] === 0x0d && bytes[keywordEnd + 1] === 0x0a;
   const start = keywordEnd + (isCrLf ? 2 : isPdfWhitespace(bytes[keywordEnd]) ? 1 : 0);
-  const length =
-    getDictValue(dictionary, "Length")?.kind === "number" && getDictInteger(dictionary, "Length");
+  const length = getDictValue(dictionary, "Length")?.kind === "number" && getDictInteger(dictionary, "Length");
   if (typeof length === "number" && length >= 0) {
     const after = skipWhitespace(bytes.subarray(0, start + length + 16), start + length);
     const ended = bytes.subarray(after, after + endKeyword.length).equals(endKeyword);

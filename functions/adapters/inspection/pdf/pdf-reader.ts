@@ -36,11 +36,7 @@ const maxValues = 500_000;
 const syntaxError = () => new Refusal("damaged", "syntax");
 
 /** Parses PDF values up to the next keyword or the end of the input. */
-export const readPdfStatement = (
-  bytes: Buffer,
-  start: number,
-  budget: InspectionBudget,
-): PdfStatement => {
+export const readPdfStatement = (bytes: Buffer, start: number, budget: InspectionBudget): PdfStatement => {
   const reader = { bytes, offset: start, budget, valuesLeft: maxValues };
   const values: PdfValue[] = [];
   const keyword = readValues(reader, values, "keyword", 0);
@@ -50,11 +46,7 @@ export const readPdfStatement = (
 /**
  * Parses one PDF value. A reference is returned as its object number, since no caller needs more.
  */
-export const readPdfValue = (
-  bytes: Buffer,
-  start: number,
-  budget: InspectionBudget,
-): PdfValue | undefined => {
+export const readPdfValue = (bytes: Buffer, start: number, budget: InspectionBudget): PdfValue | undefined => {
   const values: PdfValue[] = [];
   readValues({ bytes, offset: start, budget, valuesLeft: maxValues }, values, "one", 0);
   return values[0];
@@ -68,12 +60,7 @@ type Reader = {
 };
 type Terminator = "keyword" | "one" | "]" | ">>";
 
-const readValues = (
-  reader: Reader,
-  values: PdfValue[],
-  until: Terminator,
-  depth: number,
-): string => {
+const readValues = (reader: Reader, values: PdfValue[], until: Terminator, depth: number): string => {
   if (depth > maxDepth) throw new Refusal("damaged", "nesting");
   const { bytes, budget } = reader;
   for (;;) {
@@ -115,8 +102,7 @@ const readValues = (
  */
 const pushToken = (values: PdfValue[], token: string): boolean => {
   if (/^[+-]*[0-9.][0-9.-]*$/.test(token)) values.push({ kind: "number", value: Number(token) });
-  else if (token === "true" || token === "false" || token === "null")
-    values.push({ kind: "word", text: token });
+  else if (token === "true" || token === "false" || token === "null") values.push({ kind: "word", text: token });
   else if (token === "R") {
     const [number, generation] = values.splice(-2);
     if (number?.kind !== "number" || generation?.kind !== "number") throw syntaxError();
@@ -207,14 +193,12 @@ const readDictionary = (reader: Reader, depth: number): PdfDictionary => {
 const whitespace = new Set([0x00, 0x09, 0x0a, 0x0c, 0x0d, 0x20]);
 const delimiters = new Set([...Buffer.from("()<>[]{}/%")]);
 
-export const isPdfWhitespace = (byte: number | undefined) =>
-  byte !== undefined && whitespace.has(byte);
+export const isPdfWhitespace = (byte: number | undefined) => byte !== undefined && whitespace.has(byte);
 
 /**
  * Returns whether a byte is part of a token: not whitespace, a delimiter or the end of the file.
  */
-const isRegular = (byte: number | undefined) =>
-  byte !== undefined && !whitespace.has(byte) && !delimiters.has(byte);
+const isRegular = (byte: number | undefined) => byte !== undefined && !whitespace.has(byte) && !delimiters.has(byte);
 
 /** Returns the offset of the next PDF token, skipping whitespace and comments. */
 export const skipWhitespace = (bytes: Buffer, start: number): number => {
@@ -245,6 +229,4 @@ export const getDictInteger = (dictionary: PdfDictionary, key: string): number |
 
 /** Returns whether any dictionary entry with this key has the given PDF name as its value. */
 export const hasDictName = (dictionary: PdfDictionary, key: string, name: string): boolean =>
-  dictionary.entries.some(
-    ([entryKey, value]) => entryKey === key && value.kind === "name" && value.text === name,
-  );
+  dictionary.entries.some(([entryKey, value]) => entryKey === key && value.kind === "name" && value.text === name);

@@ -1,6 +1,6 @@
 import type { InspectionBudget } from "../inspection-budget.ts";
+import { Refusal } from "../refusal.ts";
 import { parseObjectHeader, type PdfObjects } from "./pdf-objects.ts";
-import { decompressStream } from "./pdf-streams.ts";
 import {
   isPdfWhitespace,
   type PdfDictionary,
@@ -10,7 +10,7 @@ import {
   getDictValue,
   findTokenEnd,
 } from "./pdf-reader.ts";
-import { Refusal } from "../refusal.ts";
+import { decompressStream } from "./pdf-streams.ts";
 
 const maxSections = 1000;
 const xrefError = () => new Refusal("damaged", "xref");
@@ -47,9 +47,7 @@ const hasUninspectedObjects = ({ bytes, objects, openedStreams, budget }: XrefCo
   }
   return (
     keywords > objects.starts.size ||
-    objects.streams.some(
-      ({ number, dictionary }) => getDictValue(dictionary, "First") && !openedStreams.has(number),
-    )
+    objects.streams.some(({ number, dictionary }) => getDictValue(dictionary, "First") && !openedStreams.has(number))
   );
 };
 
@@ -64,12 +62,7 @@ const validateXrefSections = (context: XrefContext): readonly PdfDictionary[] =>
   const pending = [findStartXref(bytes, budget)];
   for (let position = pending.shift(); position !== undefined; position = pending.shift()) {
     if (seen.has(position)) continue;
-    if (
-      !Number.isInteger(position) ||
-      position < 0 ||
-      position >= bytes.length ||
-      seen.size > maxSections
-    )
+    if (!Number.isInteger(position) || position < 0 || position >= bytes.length || seen.size > maxSections)
       throw xrefError();
     seen.add(position);
     const start = skipWhitespace(bytes, position);
@@ -87,8 +80,7 @@ const validateXrefSections = (context: XrefContext): readonly PdfDictionary[] =>
 
 const findStartXref = (bytes: Buffer, budget: InspectionBudget): number => {
   const keywordOffset = bytes.lastIndexOf("startxref");
-  const value =
-    keywordOffset < 0 ? undefined : readPdfValue(bytes, keywordOffset + "startxref".length, budget);
+  const value = keywordOffset < 0 ? undefined : readPdfValue(bytes, keywordOffset + "startxref".length, budget);
   if (value?.kind !== "number") throw xrefError();
   return value.value;
 };

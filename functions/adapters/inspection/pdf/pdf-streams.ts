@@ -1,12 +1,6 @@
 import type { InspectionBudget } from "../inspection-budget.ts";
-import {
-  hasDictName,
-  getDictInteger,
-  type PdfDictionary,
-  type PdfValue,
-  getDictValue,
-} from "./pdf-reader.ts";
 import { Refusal } from "../refusal.ts";
+import { hasDictName, getDictInteger, type PdfDictionary, type PdfValue, getDictValue } from "./pdf-reader.ts";
 
 /** A stream with its dictionary. `data` is decrypted but still compressed. */
 export type PdfStream = {
@@ -39,9 +33,7 @@ export const chargeStream = async (
   filters: readonly string[],
   budget: InspectionBudget,
 ): Promise<void> => {
-  const compressionFilters = filters.filter(
-    (filter) => deflateFilters.has(filter) || filter.startsWith("LZW"),
-  );
+  const compressionFilters = filters.filter((filter) => deflateFilters.has(filter) || filter.startsWith("LZW"));
   if (compressionFilters.length > 1) throw new Refusal("decompression-bomb", "filters");
   if (hasDictName(stream.dictionary, "Subtype", "Image")) {
     const width = getDictInteger(stream.dictionary, "Width") ?? 0;

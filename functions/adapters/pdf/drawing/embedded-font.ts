@@ -57,9 +57,7 @@ export const createEmbeddedFont = (face: Typeface) => {
         Descent: scale(descent),
         CapHeight: scale(capHeight),
         StemV: face.name.includes("-bold") ? 140 : 80,
-        FontFile2: context.register(
-          createCompressedStream(context, file, { Length1: file.length }),
-        ),
+        FontFile2: context.register(createCompressedStream(context, file, { Length1: file.length })),
       });
       const descendant = context.obj({
         Type: "Font",
@@ -93,8 +91,7 @@ const [serif, symbolic, italic] = [2, 4, 64] as const;
 const toGlyphCode = (id: number): string => id.toString(16).padStart(4, "0");
 
 /** Encodes text as big-endian UTF-16 in hexadecimal. */
-export const toUtf16Hex = (text: string): string =>
-  Buffer.from(text, "utf16le").swap16().toString("hex");
+export const toUtf16Hex = (text: string): string => Buffer.from(text, "utf16le").swap16().toString("hex");
 
 /** Builds the ToUnicode CMap, so that text can be copied and read aloud. */
 const buildToUnicodeMap = (glyphs: readonly Glyph[]): string => {

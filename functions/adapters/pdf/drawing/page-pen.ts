@@ -1,17 +1,13 @@
-import type { PageSize } from "./measures.ts";
-import { formatPdfNumber, type SignatureField, type Pen, type SharedPdfResources } from "./pen.ts";
 import { decorationArtifact, type ArtifactTag, type StructureTag } from "../file/tag.ts";
 import { createTextWriter } from "../shaping/text-operators.ts";
+import type { PageSize } from "./measures.ts";
+import { formatPdfNumber, type SignatureField, type Pen, type SharedPdfResources } from "./pen.ts";
 
 /**
  * Creates a pen that collects drawing operators into one tagged content stream. With `isPage`
  * false, it draws an untagged form XObject that several pages share.
  */
-export const createPagePen = (
-  pageSize: PageSize,
-  shared: SharedPdfResources,
-  isPage = true,
-): Pen => {
+export const createPagePen = (pageSize: PageSize, shared: SharedPdfResources, isPage = true): Pen => {
   const { font, drawing } = shared;
   const operators: string[] = [];
   const marks: StructureTag[] = [];
@@ -32,9 +28,7 @@ export const createPagePen = (
     if (isPage && openTag !== currentTag) {
       closeMarkedContent();
       operators.push(
-        currentTag.role === "Artifact"
-          ? beginArtifact(currentTag)
-          : beginTagged(currentTag, marks.length),
+        currentTag.role === "Artifact" ? beginArtifact(currentTag) : beginTagged(currentTag, marks.length),
       );
       if (currentTag.role !== "Artifact") marks.push(currentTag);
       openTag = currentTag;
@@ -111,16 +105,12 @@ export const createPagePen = (
         // An invisible trailing space stops screen readers from joining two words across lines.
         if (continues && index === words.length - 1) writer.write(" ", style, size);
       });
-      write(
-        `BT ${formatPdfNumber(x)} ${formatPdfNumber(toPdfY(baseline))} Td ${writer.finish()} ET`,
-      );
+      write(`BT ${formatPdfNumber(x)} ${formatPdfNumber(toPdfY(baseline))} Td ${writer.finish()} ET`);
     },
 
     drawLine: (x1, y1, x2, y2, width = 0.5) => {
       const from = `${formatPdfNumber(x1)} ${formatPdfNumber(toPdfY(y1))} m`;
-      write(
-        `${formatPdfNumber(width)} w ${from} ${formatPdfNumber(x2)} ${formatPdfNumber(toPdfY(y2))} l S`,
-      );
+      write(`${formatPdfNumber(width)} w ${from} ${formatPdfNumber(x2)} ${formatPdfNumber(toPdfY(y2))} l S`);
     },
 
     drawGrid: (edges, top, bottom) => {

@@ -1,8 +1,8 @@
+import type { ArtifactTag, StructureTag } from "../file/tag.ts";
+import type { TextLine, MeasuredWord } from "../layout/typeset.ts";
 import type { EmbeddedFont } from "./embedded-font.ts";
 import type { PageSize } from "./measures.ts";
-import type { ArtifactTag, StructureTag } from "../file/tag.ts";
 import type { FontStyle, Typeface } from "./type-face.ts";
-import type { TextLine, MeasuredWord } from "../layout/typeset.ts";
 
 /** A rectangle in PDF coordinates, whose origin is the lower left corner of the page. */
 export type Rectangle = {
@@ -52,12 +52,7 @@ export type Pen = {
   readonly withColour: (colour: string, draw: () => void) => void;
 
   /** Draws a line of words starting at `x`, on the given baseline. */
-  readonly drawText: (
-    words: readonly MeasuredWord[],
-    x: number,
-    baseline: number,
-    options?: LineOptions,
-  ) => void;
+  readonly drawText: (words: readonly MeasuredWord[], x: number, baseline: number, options?: LineOptions) => void;
   /** Draws a thin black line between two points. */
   readonly drawLine: (x1: number, y1: number, x2: number, y2: number, width?: number) => void;
   /** Draws the borders of a table row, with a vertical line at each edge. */
@@ -68,12 +63,7 @@ export type Pen = {
    * Returns the operators, for use with `raw`, that show one line of text rotated anticlockwise
    * about a point in PDF coordinates.
    */
-  readonly rotatedText: (
-    text: string,
-    style: FontStyle,
-    size: number,
-    rotation: Rotation,
-  ) => string;
+  readonly rotatedText: (text: string, style: FontStyle, size: number, rotation: Rotation) => string;
   /** Adds a signature field with the given alternative text. */
   readonly addSignatureField: (area: Rectangle, alt: string) => void;
 };

@@ -1,4 +1,5 @@
 // The encoder alone: the main module also loads the image renderers, 39 KB more.
+
 import { create } from "qrcode/lib/core/qrcode.js";
 import type { QrCodeShape } from "../../../../schemas/documents/document.ts";
 

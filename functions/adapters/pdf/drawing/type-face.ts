@@ -1,7 +1,7 @@
-import { create, type Font } from "@cantoo/fontkit";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { brotliDecompressSync } from "node:zlib";
+import { create, type Font } from "@cantoo/fontkit";
 import { readSetting } from "../../../platform/setting.ts";
 
 export type FontStyle = "regular" | "bold" | "italic" | "boldItalic";
@@ -41,9 +41,7 @@ export function loadTypeface(style: FontStyle, family = "Tinos"): Typeface {
 }
 
 function readTypeface(name: string): Typeface {
-  const bytes = brotliDecompressSync(
-    readFileSync(join(readSetting("FONTS_FOLDER"), `${name}.ttf.br`)),
-  );
+  const bytes = brotliDecompressSync(readFileSync(join(readSetting("FONTS_FOLDER"), `${name}.ttf.br`)));
   const font = parseFont(bytes);
   const toThousandths = (units: number) => (units * 1000) / font.unitsPerEm;
   const known = new Map<string, Glyph>();

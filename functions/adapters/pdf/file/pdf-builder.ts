@@ -9,17 +9,13 @@ import {
   PDFStreamWriter,
   PDFString,
 } from "pdf-lib";
-import { addPdfAEntries, type PdfMetadata } from "./pdfa-metadata.ts";
-import {
-  createEmbeddedFont,
-  createCompressedStream,
-  type EmbeddedFont,
-} from "../drawing/embedded-font.ts";
+import { createEmbeddedFont, createCompressedStream, type EmbeddedFont } from "../drawing/embedded-font.ts";
 import { a4Portrait, type PageSize } from "../drawing/measures.ts";
 import { createPagePen } from "../drawing/page-pen.ts";
 import type { Pen, Rectangle, SharedPdfResources } from "../drawing/pen.ts";
-import { createStructureTree } from "./structure.ts";
 import type { Typeface } from "../drawing/type-face.ts";
+import { addPdfAEntries, type PdfMetadata } from "./pdfa-metadata.ts";
+import { createStructureTree } from "./structure.ts";
 
 /** The organisation's seal and signature images, as PNGs with a transparent background. */
 export type SealImages = { readonly seal?: Uint8Array; readonly signature?: Uint8Array };
@@ -153,8 +149,7 @@ const createSharedResources = (context: PDFContext) => {
       const formResources = context.register(context.obj({ Font, ExtGState, XObject: images }));
       const drawn = Array.from(
         drawings.values(),
-        (drawing) =>
-          [drawing.name, registerFormXObject(context, drawing.drawn, formResources)] as const,
+        (drawing) => [drawing.name, registerFormXObject(context, drawing.drawn, formResources)] as const,
       );
       const XObject = { ...Object.fromEntries(drawn), ...images };
       return context.register(context.obj({ Font, ExtGState, XObject }));

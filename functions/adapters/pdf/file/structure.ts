@@ -2,10 +2,7 @@ import { PDFHexString, PDFRef, type PDFContext, type PDFObject } from "pdf-lib";
 import type { StructureTag } from "./tag.ts";
 
 /** A marked-content sequence or an annotation on a page. */
-type ContentRef = { readonly page: PDFRef } & (
-  | { readonly mark: number }
-  | { readonly annotation: PDFRef }
-);
+type ContentRef = { readonly page: PDFRef } & ({ readonly mark: number } | { readonly annotation: PDFRef });
 
 type Element = {
   readonly tag: StructureTag;

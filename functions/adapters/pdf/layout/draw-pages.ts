@@ -1,11 +1,11 @@
 import type { DocumentMode } from "../../../../schemas/documents/document.ts";
 import { fullWidth, mm, fontSizes, textArea } from "../drawing/measures.ts";
-import type { PdfBuilder } from "../file/pdf-builder.ts";
 import type { Pen } from "../drawing/pen.ts";
-import { type LayoutBlock, stackBlocks } from "./layout-block.ts";
-import { paginationArtifact, type ArtifactTag, type StructureTag } from "../file/tag.ts";
-import { layoutText } from "./text-block.ts";
 import { loadTypeface } from "../drawing/type-face.ts";
+import type { PdfBuilder } from "../file/pdf-builder.ts";
+import { paginationArtifact, type ArtifactTag, type StructureTag } from "../file/tag.ts";
+import { type LayoutBlock, stackBlocks } from "./layout-block.ts";
+import { layoutText } from "./text-block.ts";
 
 /** The mode of a paper that is signed and sealed by hand, and so is never a sample. */
 export const signedByHand = { mode: "configured" } as const;
@@ -36,32 +36,19 @@ export const drawPages = (
   });
 };
 
-const drawCentredText = (
-  pen: Pen,
-  text: string,
-  size: number,
-  top: number,
-  tag: ArtifactTag | StructureTag,
-) => {
+const drawCentredText = (pen: Pen, text: string, size: number, top: number, tag: ArtifactTag | StructureTag) => {
   const lines = layoutText([{ text, style: "regular", size }], fullWidth, { align: "centre", tag });
   stackBlocks(lines).draw(pen, top);
 };
 
 const drawPageNumber = (pen: Pen, page: number) => {
-  drawCentredText(
-    pen,
-    String(page),
-    fontSizes.pageNumber,
-    textArea.top - 9 * mm,
-    paginationArtifact,
-  );
+  drawCentredText(pen, String(page), fontSizes.pageNumber, textArea.top - 9 * mm, paginationArtifact);
 };
 
 const noticeTop = (pen: Pen) => pen.pageSize.height - 12 * mm;
 
 const drawNotice = (pen: Pen, top: number, tag: ArtifactTag | StructureTag) => {
-  const notice =
-    "BẢN MẪU: con dấu, chữ ký và chứng thư số trên văn bản này là mẫu, không có giá trị pháp lý.";
+  const notice = "BẢN MẪU: con dấu, chữ ký và chứng thư số trên văn bản này là mẫu, không có giá trị pháp lý.";
   drawCentredText(pen, notice, 9, top, tag);
 };
 

@@ -27,10 +27,7 @@ export const stackBlocks = (blocks: readonly LayoutBlock[]): LayoutBlock => ({
 });
 
 /** Places two columns of blocks side by side, aligned at the top. */
-export const sideBySide = (
-  left: readonly LayoutBlock[],
-  right: readonly LayoutBlock[],
-): LayoutBlock => {
+export const sideBySide = (left: readonly LayoutBlock[], right: readonly LayoutBlock[]): LayoutBlock => {
   const columns = [stackBlocks(left), stackBlocks(right)];
   return {
     height: Math.max(...columns.map(({ height }) => height)),

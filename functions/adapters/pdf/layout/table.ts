@@ -1,6 +1,6 @@
 import type { HorizontalSpan } from "../drawing/measures.ts";
-import { type LayoutBlock, stackBlocks } from "./layout-block.ts";
 import { paginationArtifact, type StructureTag } from "../file/tag.ts";
+import { type LayoutBlock, stackBlocks } from "./layout-block.ts";
 import { layoutText } from "./text-block.ts";
 
 /** A PDF table column: its title, relative width and text alignment. */

@@ -1,7 +1,7 @@
 import { type HorizontalSpan, fullWidth, mm } from "../drawing/measures.ts";
 import { computeJustifySpacing } from "../drawing/pen.ts";
-import { keepWithNext, type LayoutBlock } from "./layout-block.ts";
 import type { ArtifactTag, StructureTag } from "../file/tag.ts";
+import { keepWithNext, type LayoutBlock } from "./layout-block.ts";
 import { breakBalancedLines, type TextRun, breakLines } from "./typeset.ts";
 
 /** The layout options and structure tag of a block of text. */
@@ -26,8 +26,7 @@ export const layoutText = (
 ): LayoutBlock[] => {
   const { align = "left", indent = 0, leading = 1.2, gap = 0, tagContinues = false } = options;
   const tag = options.tag ?? { role: "P" };
-  const lines =
-    align === "centre" ? breakBalancedLines(runs, box.width) : breakLines(runs, box.width, indent);
+  const lines = align === "centre" ? breakBalancedLines(runs, box.width) : breakLines(runs, box.width, indent);
 
   return lines.map((line, index) => {
     const inset = index === 0 ? indent : 0;
@@ -55,17 +54,13 @@ export const layoutText = (
  * Returns the distance from the top of a line to its baseline. 0.891 and 0.216 are the font's
  * ascent and descent.
  */
-const baselineOffset = (size: number, leading: number) =>
-  size * (0.891 + (leading - (0.891 + 0.216)) / 2);
+const baselineOffset = (size: number, leading: number) => size * (0.891 + (leading - (0.891 + 0.216)) / 2);
 
 /**
  * Lays out a justified body paragraph with a 1.27 cm first-line indent. A paragraph that ends with
  * a colon stays with the next block.
  */
-export const layoutParagraph = (
-  runs: readonly TextRun[],
-  overrides: TextBlockOptions = {},
-): LayoutBlock[] => {
+export const layoutParagraph = (runs: readonly TextRun[], overrides: TextBlockOptions = {}): LayoutBlock[] => {
   const options = {
     align: "justify",
     indent: 12.7 * mm,
@@ -82,11 +77,7 @@ export const layoutParagraph = (
  * Lays out a centred rule below centred text. Its length is `share` times the width of the last
  * line.
  */
-export const layoutUnderline = (
-  runs: readonly TextRun[],
-  share: number,
-  box: HorizontalSpan,
-): LayoutBlock => {
+export const layoutUnderline = (runs: readonly TextRun[], share: number, box: HorizontalSpan): LayoutBlock => {
   const length = (breakBalancedLines(runs, box.width).at(-1)?.width ?? 0) * share;
   const from = box.x + (box.width - length) / 2;
   return {

@@ -1,7 +1,7 @@
 import { replaceWordSymbols } from "../../../../schemas/values/pasted-text.ts";
-import { countTermSyllables } from "./compound-terms.ts";
 import { type FontStyle, loadTypeface } from "../drawing/type-face.ts";
 import { lineSizeFor, measureText, splitGraphemes } from "../shaping/shape-text.ts";
+import { countTermSyllables } from "./compound-terms.ts";
 
 /** A run of text in one font style and size. */
 export type TextRun = { readonly text: string; readonly style: FontStyle; readonly size: number };
@@ -61,10 +61,7 @@ const breakGroups = (groups: readonly WordGroup[], width: number, indent = 0): T
 const spaceWidth = ({ style, size }: TextRun): number => loadTypeface(style).width(" ", size);
 
 const lineWidth = (words: readonly MeasuredWord[]) =>
-  words.reduce(
-    (total, word, index) => total + word.width + (index > 0 && word.spaced ? spaceWidth(word) : 0),
-    0,
-  );
+  words.reduce((total, word, index) => total + word.width + (index > 0 && word.spaced ? spaceWidth(word) : 0), 0);
 
 /**
  * Splits runs into groups that must stay on one line. A group has several words where the style
@@ -112,18 +109,14 @@ const splitLongWord = (group: readonly MeasuredWord[], width: number): MeasuredW
         for (const letter of splitGraphemes(word.text)) {
           const letterWidth = measureText(letter, word.style, word.size);
           if (text !== "" && groupWidth + letterWidth > width) {
-            parts.push([
-              { ...word, text, width: groupWidth, spaced: word.spaced && parts.length === 0 },
-            ]);
+            parts.push([{ ...word, text, width: groupWidth, spaced: word.spaced && parts.length === 0 }]);
             text = "";
             groupWidth = 0;
           }
           text += letter;
           groupWidth += letterWidth;
         }
-        parts.push([
-          { ...word, text, width: groupWidth, spaced: word.spaced && parts.length === 0 },
-        ]);
+        parts.push([{ ...word, text, width: groupWidth, spaced: word.spaced && parts.length === 0 }]);
         return parts;
       });
 

@@ -1,10 +1,5 @@
 import { fontCoverage } from "../../../../schemas/values/font-coverage.ts";
-import {
-  type FontStyle,
-  loadTypeface,
-  type PlacedGlyph,
-  type Typeface,
-} from "../drawing/type-face.ts";
+import { type FontStyle, loadTypeface, type PlacedGlyph, type Typeface } from "../drawing/type-face.ts";
 import { placeMarks } from "./place-marks.ts";
 
 /** Text in one font. Without `glyphs`, it has one glyph per character. */
@@ -30,11 +25,7 @@ const unshapedScripts: ReadonlySet<string> = new Set(["han", "symbols", "signs"]
 
 /** One group per family, then Tinos, then any other character. */
 const runPattern = new RegExp(
-  [
-    ...families.map(({ script }) => `([${fontCoverage[script]}]+)`),
-    `([${fontCoverage.latin}]+)`,
-    ".",
-  ].join("|"),
+  [...families.map(({ script }) => `([${fontCoverage[script]}]+)`), `([${fontCoverage.latin}]+)`, "."].join("|"),
   "gsu",
 );
 
@@ -68,18 +59,14 @@ export const shapeText = (text: string, style: FontStyle): FontRun[] => {
 export const measureText = (text: string, style: FontStyle, size: number): number =>
   shapeText(text, style).reduce(
     (total, { text: part, face, glyphs }) =>
-      total +
-      (glyphs
-        ? (glyphs.reduce((sum, { advance }) => sum + advance, 0) / 1000) * size
-        : face.width(part, size)),
+      total + (glyphs ? (glyphs.reduce((sum, { advance }) => sum + advance, 0) / 1000) * size : face.width(part, size)),
     0,
   );
 
 const stackingScript = /[\p{sc=Khmer}\p{sc=Cham}\p{sc=Tai_Viet}\p{sc=Lao}\p{sc=Thai}]/u;
 
 /** Returns the size that a line must allow for. Some scripts stack signs above and below a letter. */
-export const lineSizeFor = (text: string, size: number): number =>
-  stackingScript.test(text) ? size * 1.4 : size;
+export const lineSizeFor = (text: string, size: number): number => (stackingScript.test(text) ? size * 1.4 : size);
 
 /** Splits text into the smallest parts that can be drawn apart: letters with their marks. */
 export const splitGraphemes = (text: string): string[] =>

@@ -10,8 +10,7 @@ export const createTextWriter = (font: SharedPdfResources["font"]) => {
   let codes = "";
 
   const flush = () => {
-    if (codes !== "")
-      operators.push(fontOperator + (codes.includes(">") ? `[<${codes}>]TJ` : `<${codes}>Tj`));
+    if (codes !== "") operators.push(fontOperator + (codes.includes(">") ? `[<${codes}>]TJ` : `<${codes}>Tj`));
     codes = "";
   };
 

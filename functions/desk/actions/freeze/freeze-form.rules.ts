@@ -1,9 +1,6 @@
 import { type Freeze, FreezeKind, FreezeOutcome } from "../../../../schemas/nominations/freeze.ts";
 import type { Language, LocalDate } from "../../../../schemas/primitives.ts";
-import {
-  extractCitations,
-  formatCitationNumber,
-} from "../../../nominations/achievement-report/citations.rules.ts";
+import { extractCitations, formatCitationNumber } from "../../../nominations/achievement-report/citations.rules.ts";
 import { freezeMessages } from "../../../nominations/eligibility/freeze.messages.ts";
 import { field } from "../../../platform/forms/field.rules.ts";
 import { defineForm, type ValuesOf } from "../../../platform/forms/form.rules.ts";
@@ -55,12 +52,7 @@ export const freezeForm = (language: Language, act: FreezeActionName, today: Loc
 };
 
 /** Converts the values of a valid freeze form to the action that they ask for. */
-export const toFreezeAction = ({
-  kind,
-  paper = "",
-  outcome,
-  note,
-}: ValuesOf<typeof freezeForm>): FreezeAction =>
+export const toFreezeAction = ({ kind, paper = "", outcome, note }: ValuesOf<typeof freezeForm>): FreezeAction =>
   outcome === undefined
     ? {
         act: "freeze",

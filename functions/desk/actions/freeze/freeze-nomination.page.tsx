@@ -1,19 +1,19 @@
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import { routes } from "../../../../schemas/routes/routes.ts";
+import { labelNominee } from "../../../../schemas/rules/registry/namesakes.rules.ts";
+import { FreezeFacts } from "../../../nominations/dossier/view/freeze-facts.page.tsx";
+import { activeFreeze } from "../../../nominations/eligibility/freeze.rules.ts";
 import { ButtonLink } from "../../../platform/components/forms/button.tsx";
 import { ConfirmStep } from "../../../platform/components/forms/confirm-step.tsx";
+import { UnsavedInput } from "../../../platform/components/forms/unsaved-input.tsx";
 import { Layout, PageHead } from "../../../platform/components/layout.tsx";
 import { Notice } from "../../../platform/components/notice.tsx";
-import { UnsavedInput } from "../../../platform/components/forms/unsaved-input.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
 import { FormFields, FormProblems } from "../../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../../platform/forms/form.rules.ts";
 import { pagePathname } from "../../../platform/pure/page-context.ts";
-import { FreezeFacts } from "../../../nominations/dossier/view/freeze-facts.page.tsx";
-import { activeFreeze } from "../../../nominations/eligibility/freeze.rules.ts";
 import type { freezeForm } from "./freeze-form.rules.ts";
 import { freezeFormMessages } from "./freeze.messages.ts";
-import { labelNominee } from "../../../../schemas/rules/registry/namesakes.rules.ts";
 
 type Props = {
   readonly nomination: Nomination;

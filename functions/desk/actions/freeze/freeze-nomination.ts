@@ -2,23 +2,27 @@ import { getStageRule } from "../../../../schemas/catalogue/stages.ts";
 import type { Mail } from "../../../../schemas/messaging/mail.ts";
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import type { StageRecord } from "../../../../schemas/nominations/stage.ts";
-import * as providers from "../../../adapters/providers.ts";
-import { alignSignatureDeadline } from "../../../decisions/sign/align-signature-deadline.ts";
-import { type DepsFrom, inject } from "../../../platform/inject.ts";
-import { page, type AuthorisedRequest } from "../../../platform/page.ts";
-import { audiences } from "../../../platform/pure/audiences.ts";
-import { toLocalDate } from "../../../../schemas/values/dates.ts";
 import { routes } from "../../../../schemas/routes/routes.ts";
-import { InvalidInput } from "../../../platform/pure/errors.ts";
-import { seeOther, htmlReply, type Reply } from "../../../platform/reply.ts";
+import { toLocalDate } from "../../../../schemas/values/dates.ts";
+import * as providers from "../../../adapters/providers.ts";
+import { isUnsigned } from "../../../decisions/external/signing.rules.ts";
+import { alignSignatureDeadline } from "../../../decisions/sign/align-signature-deadline.ts";
 import { loadReadableNomination } from "../../../nominations/dossier/find-nomination.ts";
-import { activeFreeze, isFrozen } from "../../../nominations/eligibility/freeze.rules.ts";
 import {
   buildMailsForDesk,
   buildMailsForHolders,
   buildMailsForOfficers,
 } from "../../../nominations/dossier/recipients.ts";
+import { activeFreeze, isFrozen } from "../../../nominations/eligibility/freeze.rules.ts";
+import { type DepsFrom, inject } from "../../../platform/inject.ts";
+import { page, type AuthorisedRequest } from "../../../platform/page.ts";
+import { audiences } from "../../../platform/pure/audiences.ts";
+import { InvalidInput } from "../../../platform/pure/errors.ts";
+import type { PageContext } from "../../../platform/pure/page-context.ts";
+import { seeOther, htmlReply, type Reply } from "../../../platform/reply.ts";
 import type { Deps } from "../../../ports/deps.ts";
+import { sendDigestToHolders } from "../../../work/digest/send-digest.ts";
+import { freezeForm, toFreezeAction } from "./freeze-form.rules.ts";
 import { FreezeNominationPage } from "./freeze-nomination.page.tsx";
 import {
   frozenInDraftEmail,
@@ -27,12 +31,8 @@ import {
   unfrozenHolderEmail,
   unfrozenOwnerEmail,
 } from "./freeze.mails.ts";
-import { freezeForm, toFreezeAction } from "./freeze-form.rules.ts";
 import type { FreezeActionName } from "./freeze.rules.ts";
 import { saveFreezeAction } from "./mark-freeze.ts";
-import { sendDigestToHolders } from "../../../work/digest/send-digest.ts";
-import type { PageContext } from "../../../platform/pure/page-context.ts";
-import { isUnsigned } from "../../../decisions/external/signing.rules.ts";
 
 type FreezePageProps = Omit<Parameters<typeof FreezeNominationPage>[0], "markedBy">;
 
@@ -58,14 +58,12 @@ export async function freezeNomination(
 ): Promise<Reply> {
   const nomination = await loadReadableNomination(deps, viewer, params.id);
   const isInProgress = nomination.state === "in-stage" || nomination.state === "returned";
-  const formFor = (act: FreezeActionName) =>
-    freezeForm(pageContext.language, act, toLocalDate(deps.clock.now()));
+  const formFor = (act: FreezeActionName) => freezeForm(pageContext.language, act, toLocalDate(deps.clock.now()));
   const propsOf = (current: Nomination) => ({
     nomination: current,
     form: formFor(activeFreeze(current) ? "lift" : "freeze").blank(),
   });
-  if (method === "GET")
-    return showFreezePage(deps, pageContext, propsOf(nomination), isInProgress ? 200 : 409);
+  if (method === "GET") return showFreezePage(deps, pageContext, propsOf(nomination), isInProgress ? 200 : 409);
 
   const act = parseAction(form);
   const eventsShown = parseShownEventCount(form);
@@ -82,15 +80,13 @@ export async function freezeNomination(
     seat,
     shown: eventsShown,
     action: toFreezeAction(parsed.values),
-    buildEmails: (updated, stage) =>
-      buildFreezeEmails(deps, act, updated, stage, String(eventsShown)),
+    buildEmails: (updated, stage) => buildFreezeEmails(deps, act, updated, stage, String(eventsShown)),
   });
   if (result.outcome === "stale" || result.outcome === "not-under-way") {
     return showFreezePage(deps, pageContext, { ...propsOf(result.nomination), stale: parsed }, 409);
   }
   if (act === "lift") await alignSignatureDeadline(deps, nomination.decisionId);
-  if (act === "lift" && result.stage?.kind === "review")
-    await sendDigestToHolders(deps, result.stage.holder);
+  if (act === "lift" && result.stage?.kind === "review") await sendDigestToHolders(deps, result.stage.holder);
   return seeOther(noticeUrl(nomination, act));
 }
 
@@ -146,27 +142,18 @@ async function buildFreezeEmails(
   const toOwner = act === "freeze" ? frozenOwnerEmail : unfrozenOwnerEmail;
   const toHolder = act === "freeze" ? frozenHolderEmail : unfrozenHolderEmail;
   const { holder, decisionId } = nomination;
-  const decision =
-    act === "freeze" && decisionId !== undefined
-      ? await deps.decisions.find(decisionId)
-      : undefined;
+  const decision = act === "freeze" && decisionId !== undefined ? await deps.decisions.find(decisionId) : undefined;
   const inDraft =
     decision !== undefined &&
     isUnsigned(decision) &&
     decision.awardees.some(({ nominationId }) => nominationId === nomination.id);
   return [
-    ...(await buildMailsForOfficers(deps, nomination, (facts) =>
-      toOwner(facts, currentStage, occasion),
-    )),
+    ...(await buildMailsForOfficers(deps, nomination, (facts) => toOwner(facts, currentStage, occasion))),
     ...(holder && holder.role !== "officer"
-      ? await buildMailsForHolders(deps, holder, nomination, (facts) =>
-          toHolder(facts, currentStage, occasion),
-        )
+      ? await buildMailsForHolders(deps, holder, nomination, (facts) => toHolder(facts, currentStage, occasion))
       : []),
     ...(inDraft
-      ? await buildMailsForDesk(deps, nomination, (facts) =>
-          frozenInDraftEmail(facts, decision, occasion),
-        )
+      ? await buildMailsForDesk(deps, nomination, (facts) => frozenInDraftEmail(facts, decision, occasion))
       : []),
   ];
 }

@@ -1,8 +1,9 @@
+import type { Decision } from "../../../../schemas/decision.ts";
 import type { Mail } from "../../../../schemas/messaging/mail.ts";
 import type { StageRecord } from "../../../../schemas/nominations/stage.ts";
 import { routes } from "../../../../schemas/routes/routes.ts";
 import { getStageTitles } from "../../../../schemas/rules/provincial.rules.ts";
-import type { MailBlock } from "../../../platform/mails/mail-body.ts";
+import { signingMessages } from "../../../decisions/external/signing.messages.ts";
 import {
   formatDueDate,
   nominationFactsBlock,
@@ -11,8 +12,7 @@ import {
   withoutDueDate,
   type NominationMailContext,
 } from "../../../nominations/dossier/nomination.mails.ts";
-import type { Decision } from "../../../../schemas/decision.ts";
-import { signingMessages } from "../../../decisions/external/signing.messages.ts";
+import type { MailBlock } from "../../../platform/mails/mail-body.ts";
 
 type StageInfo = Pick<StageRecord, "stage" | "kind">;
 
@@ -25,113 +25,62 @@ const nominationButton = (facts: NominationMailContext, label: string): MailBloc
 });
 
 /** Builds the email that notifies an officer that their nomination is frozen. */
-export const frozenOwnerEmail = (
-  facts: NominationMailContext,
-  { stage }: StageInfo,
-  occasion: string,
-): Mail =>
-  buildNominationMail(
-    facts,
-    "frozen",
-    occasion,
-    messages.frozen.subject(facts.nomination.nominee.name),
-    [
-      ...messages.frozen.owner.map(paragraph),
-      ...(facts.nomination.state === "returned" ? [paragraph(messages.frozen.ownerReturned)] : []),
-      nominationFactsBlock(withoutDueDate(facts), stage),
-      nominationButton(facts, messages.frozen.button),
-    ],
-  );
+export const frozenOwnerEmail = (facts: NominationMailContext, { stage }: StageInfo, occasion: string): Mail =>
+  buildNominationMail(facts, "frozen", occasion, messages.frozen.subject(facts.nomination.nominee.name), [
+    ...messages.frozen.owner.map(paragraph),
+    ...(facts.nomination.state === "returned" ? [paragraph(messages.frozen.ownerReturned)] : []),
+    nominationFactsBlock(withoutDueDate(facts), stage),
+    nominationButton(facts, messages.frozen.button),
+  ]);
 
 /**
  * Builds the email that notifies the holder that a nomination is frozen, and what they can still
  * do.
  */
-export const frozenHolderEmail = (
-  facts: NominationMailContext,
-  { stage, kind }: StageInfo,
-  occasion: string,
-): Mail =>
-  buildNominationMail(
-    facts,
-    "frozen",
-    occasion,
-    messages.frozen.subject(facts.nomination.nominee.name),
-    [
-      paragraph(messages.frozen.holder),
-      ...stageParagraph(messages.frozen.byStageKind, kind),
-      nominationFactsBlock(withoutDueDate(facts), stage),
-    ],
-  );
+export const frozenHolderEmail = (facts: NominationMailContext, { stage, kind }: StageInfo, occasion: string): Mail =>
+  buildNominationMail(facts, "frozen", occasion, messages.frozen.subject(facts.nomination.nominee.name), [
+    paragraph(messages.frozen.holder),
+    ...stageParagraph(messages.frozen.byStageKind, kind),
+    nominationFactsBlock(withoutDueDate(facts), stage),
+  ]);
 
 /**
  * Builds the email that notifies an officer that a freeze was lifted, and whether they need to act.
  */
-export const unfrozenOwnerEmail = (
-  facts: NominationMailContext,
-  { stage }: StageInfo,
-  occasion: string,
-): Mail => {
+export const unfrozenOwnerEmail = (facts: NominationMailContext, { stage }: StageInfo, occasion: string): Mail => {
   const { nomination } = facts;
   const due = formatDueDate(nomination);
-  return buildNominationMail(
-    facts,
-    "unfrozen",
-    occasion,
-    messages.unfrozen.subject(nomination.nominee.name),
-    [
-      paragraph(
-        nomination.state === "returned"
-          ? messages.unfrozen.ownerReturned(due)
-          : messages.unfrozen.owner(getStageTitles(stage, nomination).title.vi),
-      ),
-      nominationFactsBlock(facts),
-      nominationButton(facts, messages.unfrozen.button),
-    ],
-  );
+  return buildNominationMail(facts, "unfrozen", occasion, messages.unfrozen.subject(nomination.nominee.name), [
+    paragraph(
+      nomination.state === "returned"
+        ? messages.unfrozen.ownerReturned(due)
+        : messages.unfrozen.owner(getStageTitles(stage, nomination).title.vi),
+    ),
+    nominationFactsBlock(facts),
+    nominationButton(facts, messages.unfrozen.button),
+  ]);
 };
 
 /** Builds the email that notifies the holder that a freeze was lifted, with the new due date. */
-export const unfrozenHolderEmail = (
-  facts: NominationMailContext,
-  { stage, kind }: StageInfo,
-  occasion: string,
-): Mail =>
-  buildNominationMail(
-    facts,
-    "unfrozen",
-    occasion,
-    messages.unfrozen.subject(facts.nomination.nominee.name),
-    [
-      paragraph(messages.unfrozen.holder(formatDueDate(facts.nomination))),
-      ...stageParagraph(messages.unfrozen.byStageKind, kind),
-      nominationFactsBlock(facts, stage),
-    ],
-  );
+export const unfrozenHolderEmail = (facts: NominationMailContext, { stage, kind }: StageInfo, occasion: string): Mail =>
+  buildNominationMail(facts, "unfrozen", occasion, messages.unfrozen.subject(facts.nomination.nominee.name), [
+    paragraph(messages.unfrozen.holder(formatDueDate(facts.nomination))),
+    ...stageParagraph(messages.unfrozen.byStageKind, kind),
+    nominationFactsBlock(facts, stage),
+  ]);
 
 /**
  * Builds the email that notifies the desk that an unsigned draft decision lists a frozen
  * nomination.
  */
-export const frozenInDraftEmail = (
-  facts: NominationMailContext,
-  { id, state }: Decision,
-  occasion: string,
-): Mail => {
-  const { subject, body, next, button } =
-    state === "signing" ? messages.approved : messages.drafted;
-  return buildNominationMail(
-    facts,
-    "frozen",
-    `draft-${occasion}`,
-    subject(facts.nomination.nominee.name),
-    [
-      paragraph(body),
-      nominationFactsBlock(withoutDueDate(facts)),
-      paragraph(next),
-      { kind: "button", label: button, url: `${facts.publicUrl}${routes.decision(id)}` },
-    ],
-  );
+export const frozenInDraftEmail = (facts: NominationMailContext, { id, state }: Decision, occasion: string): Mail => {
+  const { subject, body, next, button } = state === "signing" ? messages.approved : messages.drafted;
+  return buildNominationMail(facts, "frozen", `draft-${occasion}`, subject(facts.nomination.nominee.name), [
+    paragraph(body),
+    nominationFactsBlock(withoutDueDate(facts)),
+    paragraph(next),
+    { kind: "button", label: button, url: `${facts.publicUrl}${routes.decision(id)}` },
+  ]);
 };
 
 /**
@@ -157,8 +106,7 @@ const messages = {
       review:
         "Trong thời gian đó ông/bà chưa chọn được “Đồng ý”, nhưng vẫn chọn được “Trả lại” hoặc “Không đồng ý” trong danh sách chờ ý kiến.",
       vote: "Hồ sơ không được đưa vào danh sách bỏ phiếu. Nếu đang có trong một phiên đang mở, việc bỏ phiếu kín vẫn tiếp tục và hồ sơ này được giữ lại cho phiên sau.",
-      signature:
-        "Dự thảo quyết định có tên đối tượng này chưa ký được; Ban Tổ chức cán bộ lập lại dự thảo.",
+      signature: "Dự thảo quyết định có tên đối tượng này chưa ký được; Ban Tổ chức cán bộ lập lại dự thảo.",
     },
     button: "Xem hồ sơ",
   },
@@ -170,8 +118,7 @@ const messages = {
       `Hồ sơ dưới đây được xét tiếp và đang chờ đơn vị của ông/bà bổ sung, hạn nộp lại ${due}.`,
     holder: (due: string) => `Hồ sơ dưới đây, đang ở chỗ ông/bà, được xét tiếp. Hạn mới: ${due}.`,
     byStageKind: {
-      review:
-        "Hồ sơ có trong danh sách chờ ý kiến của ông/bà, mở bằng đường dẫn trong thư gần nhất.",
+      review: "Hồ sơ có trong danh sách chờ ý kiến của ông/bà, mở bằng đường dẫn trong thư gần nhất.",
       vote: "Hồ sơ chờ được đưa vào một phiên bỏ phiếu.",
       signature: "Hồ sơ chờ được đưa vào một quyết định.",
     },

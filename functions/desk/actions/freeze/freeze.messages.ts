@@ -17,8 +17,7 @@ export const freezeFormMessages = defineMessages({
         act: "Cho xét tiếp",
       },
     },
-    paperHint:
-      "Số, ngày và nơi ban hành. Ví dụ: Công văn số 21/BC-LM ngày 05/8/2022; hoặc: Đơn đề ngày 12/9/2022.",
+    paperHint: "Số, ngày và nơi ban hành. Ví dụ: Công văn số 21/BC-LM ngày 05/8/2022; hoặc: Đơn đề ngày 12/9/2022.",
     noteHint: {
       freeze: "Ví dụ: chờ kết luận của Thanh tra tỉnh, dự kiến trong tháng 11.",
       lift: "Ví dụ: Thanh tra tỉnh kết luận không có vi phạm, Thông báo ngày 03/11/2022.",

@@ -1,11 +1,11 @@
 import type { NewEvent, NominationEvent } from "../../../../schemas/nominations/event.ts";
 import type { Freeze, FreezeOutcome } from "../../../../schemas/nominations/freeze.ts";
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import type { StageRecord } from "../../../../schemas/nominations/stage.ts";
 import type { Instant } from "../../../../schemas/primitives.ts";
 import type { PersonRole } from "../../../../schemas/registry/registry.ts";
-import type { StageRecord } from "../../../../schemas/nominations/stage.ts";
-import { actorFromSeat } from "../../../platform/pure/permissions.ts";
 import { resumeAfterHold } from "../../../nominations/eligibility/freeze.rules.ts";
+import { actorFromSeat } from "../../../platform/pure/permissions.ts";
 
 /** Whether to freeze a nomination or lift its freeze. */
 export type FreezeActionName = "freeze" | "lift";
@@ -31,21 +31,13 @@ export const detectFreezeChange = (
   action: FreezeAction,
   personId: string,
 ): FreezeChange => {
-  const laterEvents = events.filter(
-    ({ number, kind }) => number > shown && (kind === "frozen" || kind === "unfrozen"),
-  );
+  const laterEvents = events.filter(({ number, kind }) => number > shown && (kind === "frozen" || kind === "unfrozen"));
   const [first, ...others] = laterEvents;
   if (!first) return "nothing";
-  return others.length === 0 && isSameAction(first, action, personId)
-    ? "the same"
-    : "something else";
+  return others.length === 0 && isSameAction(first, action, personId) ? "the same" : "something else";
 };
 
-const isSameAction = (
-  { kind, facts, actor }: NominationEvent,
-  action: FreezeAction,
-  personId: string,
-): boolean => {
+const isSameAction = ({ kind, facts, actor }: NominationEvent, action: FreezeAction, personId: string): boolean => {
   if (actor.kind !== "person" || actor.personId !== personId) return false;
   if (action.act === "lift") {
     const { outcome, note } = action;
@@ -53,10 +45,7 @@ const isSameAction = (
   }
   const { mark } = action;
   return (
-    kind === "frozen" &&
-    facts["freeze"] === mark.kind &&
-    facts["paper"] === mark.paper &&
-    facts["note"] === mark.note
+    kind === "frozen" && facts["freeze"] === mark.kind && facts["paper"] === mark.paper && facts["note"] === mark.note
   );
 };
 

@@ -1,8 +1,8 @@
 import type { Mail } from "../../../../schemas/messaging/mail.ts";
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import type { StageRecord } from "../../../../schemas/nominations/stage.ts";
 import type { Id } from "../../../../schemas/primitives.ts";
 import type { PersonRole } from "../../../../schemas/registry/registry.ts";
-import type { StageRecord } from "../../../../schemas/nominations/stage.ts";
 import { findActiveDecision } from "../../../decisions/record/listed-nominations.ts";
 import { NotFound } from "../../../platform/pure/errors.ts";
 import { retryOnConflict } from "../../../platform/retry-on-conflict.ts";
@@ -63,8 +63,7 @@ const attemptFreezeAction = async (
     return { outcome: "not-under-way", nomination, stage: currentStage };
   }
   const matchesState = (action.act === "freeze") === (nomination.frozen === undefined);
-  if (change !== "nothing" || !matchesState)
-    return { outcome: "stale", nomination, stage: currentStage };
+  if (change !== "nothing" || !matchesState) return { outcome: "stale", nomination, stage: currentStage };
   const next = applyFreezeAction(nomination, currentStage, action, { seat, at: clock.now() });
   const mails = await buildEmails(next.after, next.stage ?? currentStage);
   const saved = await nominations.save({

@@ -28,9 +28,7 @@ export const LateWork = ({ rows }: { readonly rows: readonly TaskRow[] }) => {
               {row.tasks.map((task) => (
                 <p>
                   <a href={pathOf(task)}>{subjectName(task, language)}</a>{" "}
-                  <span class="facts">
-                    {uiMessages[language].due(formatShortDate(toLocalDate(dueOf(task))))}
-                  </span>
+                  <span class="facts">{uiMessages[language].due(formatShortDate(toLocalDate(dueOf(task))))}</span>
                 </p>
               ))}
               {row.hasMore && <a href={row.href}>{stallMessages[language].allLateWork}</a>}

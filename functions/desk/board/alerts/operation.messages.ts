@@ -8,8 +8,7 @@ export const operationMessages = defineMessages({
     delayed: "Nhiều thư đã chờ hơn một giờ mà chưa gửi được",
     delayedNext: "Hệ thống tự gửi lại mỗi giờ, thư cũ trước. Những người sau chưa nhận được thư:",
     manyFailed: "Nhiều thư không tới nơi",
-    manyFailedNext:
-      "Các dòng bên dưới chỉ ghi những thư gần đây. Những người sau không nhận được thư, mới nhất trước:",
+    manyFailedNext: "Các dòng bên dưới chỉ ghi những thư gần đây. Những người sau không nhận được thư, mới nhất trước:",
     recipients: (count: number) => `${count} người nhận`,
     failed: "Thư không tới nơi vì hộp thư của người nhận",
     failures: {
@@ -24,16 +23,13 @@ export const operationMessages = defineMessages({
     heldNext:
       "Emails are kept, and are sent once the operator declares this copy live. Until then, sign-in codes are not sent either.",
     delayed: "Many emails have been waiting for over an hour",
-    delayedNext:
-      "They are retried every hour, oldest first. These people have not received theirs:",
+    delayedNext: "They are retried every hour, oldest first. These people have not received theirs:",
     manyFailed: "Many emails were not delivered",
-    manyFailedNext:
-      "The rows below mention only the latest. These people did not receive theirs, newest first:",
+    manyFailedNext: "The rows below mention only the latest. These people did not receive theirs, newest first:",
     recipients: (count: number) => `Recipients: ${count}`,
     failed: "Emails failed at the recipient's mailbox",
     failures: {
-      temporary:
-        "the mailbox is full or its server does not respond; the mail service has stopped trying",
+      temporary: "the mailbox is full or its server does not respond; the mail service has stopped trying",
       tls: "the recipient's mail server offers no TLS; use another address, or ask the operator to change the TLS setting",
       complaint:
         "the recipient reported spam, so further emails are blocked; use another address, or ask the operator to unblock it",

@@ -2,10 +2,10 @@ import type { MailRecord } from "../../../../schemas/messaging/mail.ts";
 import type { SilentVote } from "../../../../schemas/runtime/operation.ts";
 import { Fold } from "../../../platform/components/fold.tsx";
 import { Notice } from "../../../platform/components/notice.tsx";
-import { SilentVoteNotices } from "../../../votes/turnout/silence.page.tsx";
 import { PageLinks } from "../../../platform/components/page-links.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
 import { slicePage } from "../../../platform/pure/slice-page.ts";
+import { SilentVoteNotices } from "../../../votes/turnout/silence.page.tsx";
 import { operationMessages } from "./operation.messages.ts";
 
 export type OperationWarnings = {
@@ -21,9 +21,7 @@ export type OperationWarnings = {
       }
     | undefined;
   /** The outbox's backlog, if it is too long for the rows to show all of it. */
-  readonly delayed?:
-    | { readonly items: readonly Pick<MailRecord, "name">[]; readonly next?: string }
-    | undefined;
+  readonly delayed?: { readonly items: readonly Pick<MailRecord, "name">[]; readonly next?: string } | undefined;
 };
 
 const failuresPerPage = 20;

@@ -1,30 +1,21 @@
 import type { Instant } from "../../../../schemas/primitives.ts";
-import { formatShortDate, toLocalDate } from "../../../../schemas/values/dates.ts";
 import { routes } from "../../../../schemas/routes/routes.ts";
 import { labelNominee } from "../../../../schemas/rules/registry/namesakes.rules.ts";
+import { formatShortDate, toLocalDate } from "../../../../schemas/values/dates.ts";
 import { ActionList } from "../../../platform/components/action-list.tsx";
-import { uiMessages } from "../../../platform/messages/ui.messages.ts";
-import { findViewerSeat } from "../../../platform/pure/permissions.ts";
-import { maxBulkSelection } from "../../actions/bulk-action.rules.ts";
-import type { StalledRow } from "../desk.rules.ts";
-import {
-  describeUnreached,
-  describeDossier,
-  formatStallSince,
-  stageTitle,
-} from "../desk-row.rules.ts";
-import { deskMessages } from "../desk.messages.ts";
-import {
-  labelHelpActions,
-  listHelpActions,
-  type HelpAction,
-} from "../../../work/stalls/help.rules.ts";
-import type { DossierWait } from "../../../work/stalls/stall.rules.ts";
-import { formatStallReason, stallMessages } from "../../../work/stalls/stalls.messages.ts";
-import type { StallGroup } from "./stall-groups.rules.ts";
 import { PhoneLink, phoneHref } from "../../../platform/components/phone-link.tsx";
 import { StateTag } from "../../../platform/components/state-tag.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
+import { uiMessages } from "../../../platform/messages/ui.messages.ts";
+import { findViewerSeat } from "../../../platform/pure/permissions.ts";
+import { labelHelpActions, listHelpActions, type HelpAction } from "../../../work/stalls/help.rules.ts";
+import type { DossierWait } from "../../../work/stalls/stall.rules.ts";
+import { formatStallReason, stallMessages } from "../../../work/stalls/stalls.messages.ts";
+import { maxBulkSelection } from "../../actions/bulk-action.rules.ts";
+import { describeUnreached, describeDossier, formatStallSince, stageTitle } from "../desk-row.rules.ts";
+import { deskMessages } from "../desk.messages.ts";
+import type { StalledRow } from "../desk.rules.ts";
+import type { StallGroup } from "./stall-groups.rules.ts";
 
 /** Nominees of a group that are shown without unfolding it. */
 const maxNamesShown = 3;
@@ -65,9 +56,7 @@ export const GroupRow = (props: GroupRowProps) => {
           {formatStallReason(stall, nomination, language)}{" "}
           <StateTag
             shape="alert"
-            text={
-              isLate ? uiMessages[language].daysLeft(daysLeft) : formatStallSince(stall, language)
-            }
+            text={isLate ? uiMessages[language].daysLeft(daysLeft) : formatStallSince(stall, language)}
           />
         </h3>
         {group.slice(0, maxNamesShown).map((row) => (
@@ -119,8 +108,7 @@ export const GroupRow = (props: GroupRowProps) => {
 
 const DossierLine = ({ nomination, wait }: StalledRow) => {
   const { language } = usePageContext();
-  const remindedAt =
-    wait.work?.kind === "sign" ? wait.decision?.remindedAt : nomination.wait?.remindedAt?.at(-1);
+  const remindedAt = wait.work?.kind === "sign" ? wait.decision?.remindedAt : nomination.wait?.remindedAt?.at(-1);
   return (
     <p>
       <a href={routes.nomination(nomination.id)}>{labelNominee(nomination.nominee)}</a>{" "}
@@ -139,9 +127,7 @@ const DossierLine = ({ nomination, wait }: StalledRow) => {
 function chooseButton(actions: readonly HelpAction[], { holders }: DossierWait): HelpAction[] {
   const has = (name: HelpAction["name"]) => actions.some((action) => action.name === name);
   const buttons = actions.filter(({ href }) => href !== undefined);
-  const calls = holders.flatMap(({ phone }): HelpAction[] =>
-    phone ? [{ name: "call", href: phoneHref(phone) }] : [],
-  );
+  const calls = holders.flatMap(({ phone }): HelpAction[] => (phone ? [{ name: "call", href: phoneHref(phone) }] : []));
   if (!has("phone") && !has("remindedToday")) return buttons.slice(0, 1);
   const remedies = buttons.filter(({ name }) => name === "address" || name === "run");
   const handOvers = buttons.filter(({ name }) => name === "reassign" || name === "standIn");
@@ -153,17 +139,12 @@ const listGroupActions = (props: GroupRowProps): readonly HelpAction[] => {
   const { viewer, path } = usePageContext();
   const { group, groups, now } = props;
   const [{ wait, stall }] = group;
-  const voteKey = ({ work, nomination }: DossierWait) =>
-    work?.group && `${work.group.key} ${nomination.clusterId}`;
-  const queue = groups
-    .flat()
-    .filter((row) => voteKey(wait) !== undefined && voteKey(row.wait) === voteKey(wait));
+  const voteKey = ({ work, nomination }: DossierWait) => work?.group && `${work.group.key} ${nomination.clusterId}`;
+  const queue = groups.flat().filter((row) => voteKey(wait) !== undefined && voteKey(row.wait) === voteKey(wait));
   const actions = listHelpActions({
     wait,
     stall,
-    queueHead: queue
-      .map(({ nomination }) => nomination)
-      .toSorted((a, b) => a.since.localeCompare(b.since))[0],
+    queueHead: queue.map(({ nomination }) => nomination).toSorted((a, b) => a.since.localeCompare(b.since))[0],
     isAdministrator: findViewerSeat(viewer, ["administrator"]) !== undefined,
     viewerId: viewer?.person.id,
     returnTo: path,
@@ -171,8 +152,6 @@ const listGroupActions = (props: GroupRowProps): readonly HelpAction[] => {
   });
   if (group.length === 1) return actions;
   return actions.map((action) =>
-    action.href?.startsWith(`${routes.desk()}/`)
-      ? { name: action.name, href: bulkUrl(group) }
-      : action,
+    action.href?.startsWith(`${routes.desk()}/`) ? { name: action.name, href: bulkUrl(group) } : action,
   );
 };

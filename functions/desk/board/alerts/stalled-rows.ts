@@ -1,18 +1,13 @@
 import type { ListedNomination } from "../../../../schemas/nominations/nomination.ts";
-import type { Instant } from "../../../../schemas/primitives.ts";
 import type { Stall } from "../../../../schemas/nominations/stage.ts";
+import type { Instant } from "../../../../schemas/primitives.ts";
 import { addSeconds } from "../../../../schemas/values/dates.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../../ports/deps.ts";
+import type { WaitDeps, WaitOptions } from "../../../work/stalls/load-waits.ts";
+import { type DossierWait, isWithinGrace, detectStall, findCurrentStall } from "../../../work/stalls/stall.rules.ts";
 import { buildDeskRows } from "../desk-rows.ts";
 import type { DeskRow } from "../desk.rules.ts";
-import type { WaitDeps, WaitOptions } from "../../../work/stalls/load-waits.ts";
-import {
-  type DossierWait,
-  isWithinGrace,
-  detectStall,
-  findCurrentStall,
-} from "../../../work/stalls/stall.rules.ts";
 
 /** What the rows depend on besides their nominations. */
 type Surroundings = Required<Pick<WaitOptions, "seasons" | "sessions" | "undelivered">> &
@@ -55,21 +50,14 @@ export async function loadRowsWithStalls(
 const loadRecentHistories = async (deps: RowDeps, nominations: readonly ListedNomination[]) => {
   const now = deps.clock.now();
   const cutoff = addSeconds(now, -recentSeconds);
-  const isNewToSweep = (at: Instant) =>
-    at > cutoff || (isWithinGrace(at, cutoff) && !isWithinGrace(at, now));
+  const isNewToSweep = (at: Instant) => at > cutoff || (isWithinGrace(at, cutoff) && !isWithinGrace(at, now));
   const changed = nominations
     .filter(
-      ({ since, updatedAt, decisionId }) =>
-        updatedAt > since && decisionId === undefined && isNewToSweep(updatedAt),
+      ({ since, updatedAt, decisionId }) => updatedAt > since && decisionId === undefined && isNewToSweep(updatedAt),
     )
     .toSorted((a, b) => b.updatedAt.localeCompare(a.updatedAt))
     .slice(0, maxHistories);
-  return new Map(
-    await mapInBatches(
-      changed,
-      async ({ id }) => [id, await deps.nominations.listEvents(id)] as const,
-    ),
-  );
+  return new Map(await mapInBatches(changed, async ({ id }) => [id, await deps.nominations.listEvents(id)] as const));
 };
 
 /** Builds the rows of the open nominations that have a recorded stall, checking each again. */

@@ -1,13 +1,13 @@
 import type { Objection } from "../../../../schemas/nominations/objection.ts";
 import type { Instant } from "../../../../schemas/primitives.ts";
-import { formatShortDate, toLocalDate } from "../../../../schemas/values/dates.ts";
 import { routes } from "../../../../schemas/routes/routes.ts";
+import { formatShortDate, toLocalDate } from "../../../../schemas/values/dates.ts";
 import { ActionList } from "../../../platform/components/action-list.tsx";
 import { PageLinks } from "../../../platform/components/page-links.tsx";
-import { deskMessages } from "../desk.messages.ts";
-import { stallMessages } from "../../../work/stalls/stalls.messages.ts";
-import type { StallGroup } from "./stall-groups.rules.ts";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
+import { stallMessages } from "../../../work/stalls/stalls.messages.ts";
+import { deskMessages } from "../desk.messages.ts";
+import type { StallGroup } from "./stall-groups.rules.ts";
 import { bulkUrl, GroupRow } from "./stall-row.page.tsx";
 
 type Props = {
@@ -38,9 +38,7 @@ export const StalledSection = (props: Props) => {
   return (
     <section aria-labelledby="stalled">
       <h2 id="stalled">
-        {count + unlistedStalls === 0
-          ? messages.none
-          : messages.count(count + unlistedStalls, props.hasMoreStalled)}
+        {count + unlistedStalls === 0 ? messages.none : messages.count(count + unlistedStalls, props.hasMoreStalled)}
       </h2>
       {unlistedStalls > 0 && <p class="hint">{messages.unlisted(unlistedStalls)}</p>}
       {count > 0 && (

@@ -1,13 +1,14 @@
 import { linkTokenPlaceholder, type Mail } from "../../../../schemas/messaging/mail.ts";
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import type { Person } from "../../../../schemas/registry/registry.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { addSeconds } from "../../../../schemas/values/dates.ts";
 import * as providers from "../../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../../platform/page.ts";
 import { audiences } from "../../../platform/pure/audiences.ts";
-import { addSeconds } from "../../../../schemas/values/dates.ts";
-import { routes } from "../../../../schemas/routes/routes.ts";
 import { NotFound } from "../../../platform/pure/errors.ts";
+import { areIndependent } from "../../../platform/pure/people/independence.ts";
 import { findOwnerSeat } from "../../../platform/pure/permissions.ts";
 import { seeOther, type Reply } from "../../../platform/reply.ts";
 import { isEditable } from "../../dossier/editing.rules.ts";
@@ -15,7 +16,6 @@ import { loadNominationForAuthor } from "../../dossier/find-nomination.ts";
 import { buildMailsForOfficers } from "../../dossier/recipients.ts";
 import { handleFactConfirmation } from "./check-facts.ts";
 import { factsAskedMail } from "./confirm.mails.ts";
-import { areIndependent } from "../../../platform/pure/people/independence.ts";
 
 const dependencies = [
   providers.clock,
@@ -32,14 +32,10 @@ type ConfirmationDeps = DepsFrom<typeof dependencies>;
  * Handles confirmation of a dossier written on a cooperative's behalf. The writer's POST emails
  * each officer a confirmation link; a signed-in officer gets the confirmation page itself.
  */
-export async function askToConfirm(
-  deps: ConfirmationDeps,
-  request: SignedInRequest<{ id: string }>,
-): Promise<Reply> {
+export async function askToConfirm(deps: ConfirmationDeps, request: SignedInRequest<{ id: string }>): Promise<Reply> {
   const { viewer, params, method } = request;
   const { nomination, seat } = await loadNominationForAuthor(deps, viewer, params.id);
-  if (!nomination.writing)
-    throw new NotFound(`Nomination ${nomination.id} was not written on a cooperative's behalf`);
+  if (!nomination.writing) throw new NotFound(`Nomination ${nomination.id} was not written on a cooperative's behalf`);
   const nominationUrl = routes.nomination(nomination.id);
   if (findOwnerSeat(viewer, nomination)) {
     const { person } = viewer;

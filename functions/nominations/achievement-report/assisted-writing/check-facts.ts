@@ -1,6 +1,6 @@
+import { FactName } from "../../../../schemas/nominations/assisted-writing.ts";
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import type { Person, PersonRole } from "../../../../schemas/registry/registry.ts";
-import { FactName } from "../../../../schemas/nominations/assisted-writing.ts";
 import { serveForm } from "../../../platform/forms/serve-form.ts";
 import type { PageRequest } from "../../../platform/page.ts";
 import { Forbidden } from "../../../platform/pure/errors.ts";
@@ -8,22 +8,19 @@ import { pagePathname } from "../../../platform/pure/page-context.ts";
 import { actorFromSeat } from "../../../platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "../../../platform/reply.ts";
 import type { Deps } from "../../../ports/deps.ts";
+import { currentFiles } from "../../documents/file-order.rules.ts";
 import { changeDraft } from "../../dossier/change-draft.ts";
 import { isEditable } from "../../dossier/editing.rules.ts";
 import { buildMailsForWriter } from "../../dossier/recipients.ts";
-import { currentFiles } from "../../documents/file-order.rules.ts";
-import { type ConfirmableFact, listConfirmableFacts } from "../writing.rules.ts";
 import { writingMessages } from "../writing.messages.ts";
+import { type ConfirmableFact, listConfirmableFacts } from "../writing.rules.ts";
 import { factsAnsweredMail } from "./confirm.mails.ts";
+import { confirmMessages } from "./confirm.messages.ts";
 import { ConfirmFactsPage } from "./confirm.page.tsx";
 import { selectNewFactAnswers, factsForm, toFactAnswers } from "./confirm.rules.ts";
-import { confirmMessages } from "./confirm.messages.ts";
 import { findIndependentWriter } from "./find-writer.ts";
 
-type ConfirmationDeps = Pick<
-  Deps,
-  "clock" | "hasher" | "mailer" | "nominations" | "publicUrl" | "registry"
->;
+type ConfirmationDeps = Pick<Deps, "clock" | "hasher" | "mailer" | "nominations" | "publicUrl" | "registry">;
 
 /** The confirming officer, and the base URL of the dossier's files. */
 type ConfirmingOfficer = {
@@ -64,30 +61,22 @@ export async function handleFactConfirmation(
     writer: writer.name,
     files: currentFiles(files),
   };
-  if (!isEditable(nomination))
-    return htmlReply(pageContext, ConfirmFactsPage, { ...pageProps, notice: "sealed" });
+  if (!isEditable(nomination)) return htmlReply(pageContext, ConfirmFactsPage, { ...pageProps, notice: "sealed" });
   const notice = method === "GET" ? chooseNotice(facts, query.has("said")) : undefined;
   return serveForm(request, {
     form: definition,
     render: (state) => ConfirmFactsPage({ ...pageProps, form: state, notice }),
     save: async (values) => {
       const answers = toFactAnswers(values, form);
-      if (answers.length === 0)
-        return { errors: { nominee: confirmMessages[pageContext.language].errors.choose } };
+      if (answers.length === 0) return { errors: { nominee: confirmMessages[pageContext.language].errors.choose } };
 
       const by = { personId: person.id, at: clock.now() };
       const changed = await changeDraft(deps, nomination.id, async (latest) => {
-        const currentFacts = listConfirmableFacts(
-          latest,
-          await nominations.listFiles(latest.id),
-          hasher,
-        );
+        const currentFacts = listConfirmableFacts(latest, await nominations.listFiles(latest.id), hasher);
         const checked = selectNewFactAnswers(answers, currentFacts, by);
         if (!latest.writing || Object.keys(checked).length === 0) return undefined;
         const writing = { ...latest.writing, checked: { ...latest.writing.checked, ...checked } };
-        const wrong = formatDisputes(
-          FactName.options.map((name) => ({ name, wrong: checked[name]?.wrong })),
-        );
+        const wrong = formatDisputes(FactName.options.map((name) => ({ name, wrong: checked[name]?.wrong })));
         return {
           after: { ...latest, writing, updatedAt: by.at },
           events: [
@@ -96,9 +85,7 @@ export async function handleFactConfirmation(
               at: by.at,
               actor: actorFromSeat(seat),
               facts: {
-                facts: FactName.options
-                  .filter((name) => checked[name] && checked[name].wrong === undefined)
-                  .join(" "),
+                facts: FactName.options.filter((name) => checked[name] && checked[name].wrong === undefined).join(" "),
                 ...(wrong.length > 0 && { reason: wrong.join("; ") }),
               },
             },
@@ -108,9 +95,7 @@ export async function handleFactConfirmation(
       if (changed.outcome === "sealed")
         return htmlReply(pageContext, ConfirmFactsPage, { ...pageProps, notice: "sealed" });
       await notifyWriter(deps, changed.nomination, person);
-      const stale = answers.some(
-        ({ name, seen }) => facts.find((fact) => fact.name === name)?.digest !== seen,
-      );
+      const stale = answers.some(({ name, seen }) => facts.find((fact) => fact.name === name)?.digest !== seen);
       return stale
         ? htmlReply(pageContext, ConfirmFactsPage, { ...pageProps, notice: "changed" }, 409)
         : `${pagePathname(pageContext)}?said=yes`;
@@ -120,9 +105,7 @@ export async function handleFactConfirmation(
 
 /** Formats the officer's comment on each disputed fact. */
 const formatDisputes = (facts: readonly Pick<ConfirmableFact, "name" | "wrong">[]): string[] =>
-  facts.flatMap(({ name, wrong }) =>
-    wrong === undefined ? [] : [`${writingMessages.vi.facts[name]}: ${wrong}`],
-  );
+  facts.flatMap(({ name, wrong }) => (wrong === undefined ? [] : [`${writingMessages.vi.facts[name]}: ${wrong}`]));
 
 const chooseNotice = (facts: ReturnType<typeof listConfirmableFacts>, answered: boolean) => {
   if (facts.every(({ state }) => state === "confirmed")) return "all";
@@ -131,11 +114,7 @@ const chooseNotice = (facts: ReturnType<typeof listConfirmableFacts>, answered: 
 };
 
 /** Emails the outcome to the writer once every fact has been answered. */
-const notifyWriter = async (
-  deps: ConfirmationDeps,
-  nomination: Nomination,
-  officer: Person,
-): Promise<void> => {
+const notifyWriter = async (deps: ConfirmationDeps, nomination: Nomination, officer: Person): Promise<void> => {
   const files = await deps.nominations.listFiles(nomination.id);
   const facts = listConfirmableFacts(nomination, files, deps.hasher);
   if (facts.some(({ state }) => state === "open")) return;

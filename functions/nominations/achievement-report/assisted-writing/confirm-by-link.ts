@@ -1,11 +1,11 @@
 import * as providers from "../../../adapters/providers.ts";
+import { showDeadLink } from "../../../auth/dead-link.ts";
+import { resolveLink } from "../../../auth/resolve-link.ts";
 import { type DepsFrom, inject } from "../../../platform/inject.ts";
 import { page, type PageRequest } from "../../../platform/page.ts";
 import { NotFound } from "../../../platform/pure/errors.ts";
 import { pagePathname } from "../../../platform/pure/page-context.ts";
 import type { Reply } from "../../../platform/reply.ts";
-import { showDeadLink } from "../../../auth/dead-link.ts";
-import { resolveLink } from "../../../auth/resolve-link.ts";
 import { handleFactConfirmation } from "./check-facts.ts";
 
 const dependencies = [
@@ -36,9 +36,7 @@ export async function confirmByLink(
     deps.registry.findPerson(link.personId),
   ]);
   if (!nomination?.writing || !person)
-    throw new NotFound(
-      `Nomination ${link.subjectId}, its writer or person ${link.personId} was not found`,
-    );
+    throw new NotFound(`Nomination ${link.subjectId}, its writer or person ${link.personId} was not found`);
   if (nomination.state === "closed") return showDeadLink(deps, request.pageContext, "superseded");
   const filesUrl = `${pagePathname(request.pageContext)}/files`;
   return handleFactConfirmation(deps, request, nomination, { person, seat: link, filesUrl });

@@ -1,4 +1,5 @@
 import type { Mail } from "../../../../schemas/messaging/mail.ts";
+import { abridgeReasons } from "../../../platform/mails/mail-length.rules.ts";
 import {
   awardName,
   nominationFactsBlock,
@@ -7,7 +8,6 @@ import {
   nominationPageButton,
   paragraph,
 } from "../../dossier/nomination.mails.ts";
-import { abridgeReasons } from "../../../platform/mails/mail-length.rules.ts";
 
 /**
  * Builds the email that asks an officer to confirm a dossier written on the cooperative's behalf.

@@ -51,8 +51,7 @@ export const confirmMessages = defineMessages({
     all: (writer: string) =>
       `${writer} has been notified and will submit it. If any part is changed later, you will be asked again.`,
     toldTitle: "Your answer was recorded",
-    told: (writer: string) =>
-      `${writer} has been told what is wrong, and will ask you again once it is corrected.`,
+    told: (writer: string) => `${writer} has been told what is wrong, and will ask you again once it is corrected.`,
     partTitle: "Your answer was recorded",
     part: "Some parts below still need your answer.",
     sealedTitle: "The nomination was submitted",

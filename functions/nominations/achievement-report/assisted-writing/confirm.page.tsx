@@ -1,7 +1,7 @@
 import { getAward, shortAwardName } from "../../../../schemas/catalogue/awards.ts";
 import type { AcceptedFile } from "../../../../schemas/files/dossier.ts";
-import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import type { FactName } from "../../../../schemas/nominations/assisted-writing.ts";
+import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import { labelNominee } from "../../../../schemas/rules/registry/namesakes.rules.ts";
 import { Button } from "../../../platform/components/forms/button.tsx";
 import { TypedTexts } from "../../../platform/components/forms/kept-input.tsx";
@@ -9,12 +9,12 @@ import { Layout, PageHead } from "../../../platform/components/layout.tsx";
 import { Notice } from "../../../platform/components/notice.tsx";
 import { StateTag } from "../../../platform/components/state-tag.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
-import type { ConfirmableFact } from "../writing.rules.ts";
-import { writingMessages } from "../writing.messages.ts";
-import { confirmMessages } from "./confirm.messages.ts";
-import { DossierFileList } from "../../dossier/view/dossier-parts.page.tsx";
 import { Form, FormField, FormProblems } from "../../../platform/forms/form.page.tsx";
 import type { FormState } from "../../../platform/forms/form.rules.ts";
+import { DossierFileList } from "../../dossier/view/dossier-parts.page.tsx";
+import { writingMessages } from "../writing.messages.ts";
+import type { ConfirmableFact } from "../writing.rules.ts";
+import { confirmMessages } from "./confirm.messages.ts";
 
 type Props = {
   readonly nomination: Nomination;
@@ -91,11 +91,7 @@ const FactValue = ({ nomination, files, filesUrl, name }: Props & { readonly nam
   const { nominee, award } = nomination;
   const messages = confirmMessages[language];
   if (name === "papers") {
-    return files.length === 0 ? (
-      <p>{messages.none}</p>
-    ) : (
-      <DossierFileList files={files} at={filesUrl} />
-    );
+    return files.length === 0 ? <p>{messages.none}</p> : <DossierFileList files={files} at={filesUrl} />;
   }
   if (name === "nominee") {
     const who = [nominee.name, nominee.position].filter(Boolean).join(", ");
@@ -122,11 +118,7 @@ const FactChoice = ({ fact, form }: FactChoiceProps) => {
     <>
       {state === "wrong" && <StateTag shape="back" text={messages.said(wrong ?? "")} />}
       <input type="hidden" name={`${name}-seen`} value={digest} />
-      <FormField
-        form={form}
-        name={name}
-        more={{ wrong: <FormField form={form} name={`${name}-wrong`} /> }}
-      />
+      <FormField form={form} name={name} more={{ wrong: <FormField form={form} name={`${name}-wrong`} /> }} />
     </>
   );
 };

@@ -1,15 +1,11 @@
+import { FactName, type CheckedFact, type AssistedWriting } from "../../../../schemas/nominations/assisted-writing.ts";
 import type { Language } from "../../../../schemas/primitives.ts";
-import {
-  FactName,
-  type CheckedFact,
-  type AssistedWriting,
-} from "../../../../schemas/nominations/assisted-writing.ts";
-import type { ConfirmableFact } from "../writing.rules.ts";
+import type { FieldDefinition } from "../../../platform/forms/field-types.rules.ts";
 import { field } from "../../../platform/forms/field.rules.ts";
 import { defineForm } from "../../../platform/forms/form.rules.ts";
-import type { FieldDefinition } from "../../../platform/forms/field-types.rules.ts";
-import { confirmMessages } from "./confirm.messages.ts";
 import { writingMessages } from "../writing.messages.ts";
+import type { ConfirmableFact } from "../writing.rules.ts";
+import { confirmMessages } from "./confirm.messages.ts";
 
 /** An officer's answer on one fact. `seen` is the hash of the fact as it was displayed. */
 export type FactAnswer = {
@@ -32,17 +28,15 @@ export const factsForm = (language: Language) => {
     error: messages.errors.wrong,
     maxChars: 300,
   });
-  const fields = FactName.options.flatMap(
-    (name): [string, FieldDefinition<string | undefined>][] => {
-      const label = messages.choose(writingMessages[language].facts[name]);
-      const choice = field.choice({ label, options });
-      return [
-        // Not labelled as optional: every fact needs an answer before the dossier is submitted.
-        [name, { ...field.optional(choice), control: choice.control }],
-        [`${name}-wrong`, field.onlyIf(name, "wrong", what)],
-      ];
-    },
-  );
+  const fields = FactName.options.flatMap((name): [string, FieldDefinition<string | undefined>][] => {
+    const label = messages.choose(writingMessages[language].facts[name]);
+    const choice = field.choice({ label, options });
+    return [
+      // Not labelled as optional: every fact needs an answer before the dossier is submitted.
+      [name, { ...field.optional(choice), control: choice.control }],
+      [`${name}-wrong`, field.onlyIf(name, "wrong", what)],
+    ];
+  });
   return defineForm(language, Object.fromEntries(fields));
 };
 
@@ -53,9 +47,7 @@ export const toFactAnswers = (
   FactName.options.flatMap((name) => {
     const choice = values[name];
     if (choice !== "right" && choice !== "wrong") return [];
-    return [
-      { name, choice, wrong: values[`${name}-wrong`] ?? "", seen: form.get(`${name}-seen`) ?? "" },
-    ];
+    return [{ name, choice, wrong: values[`${name}-wrong`] ?? "", seen: form.get(`${name}-seen`) ?? "" }];
   });
 
 /**
@@ -73,8 +65,6 @@ export const selectNewFactAnswers = (
       const dispute = choice === "wrong" ? wrong : undefined;
       const isUnchanged = fact?.state !== "open" && fact?.wrong === dispute;
       if (!fact || fact.digest !== seen || isUnchanged) return [];
-      return [
-        [name, { ...by, digest: fact.digest, ...(dispute !== undefined && { wrong: dispute }) }],
-      ];
+      return [[name, { ...by, digest: fact.digest, ...(dispute !== undefined && { wrong: dispute }) }]];
     }),
   );

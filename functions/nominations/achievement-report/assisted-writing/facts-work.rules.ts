@@ -5,10 +5,7 @@ import type { WorkRecords } from "../../../../schemas/work/work-records.ts";
 import { aboutLink, aboutNomination, findEditingDue } from "../../dossier/dossier-work.rules.ts";
 
 /** An officer confirms the facts of a dossier that was written for the unit. */
-export function factsWork(
-  { link, dossier }: WorkRecords["link"],
-  now: Instant,
-): Obligation<"facts">[] {
+export function factsWork({ link, dossier }: WorkRecords["link"], now: Instant): Obligation<"facts">[] {
   if (link.purpose !== "facts" || !dossier) return [];
   const { nomination } = dossier;
   const { writing, version } = nomination;

@@ -1,19 +1,13 @@
 import * as providers from "../../../adapters/providers.ts";
+import { showDeadLink } from "../../../auth/dead-link.ts";
+import { resolveLink } from "../../../auth/resolve-link.ts";
+import { fileReply } from "../../../platform/http/file-reply.ts";
 import { type DepsFrom, inject } from "../../../platform/inject.ts";
 import { page, type PageRequest } from "../../../platform/page.ts";
 import { NotFound } from "../../../platform/pure/errors.ts";
 import type { Reply } from "../../../platform/reply.ts";
-import { showDeadLink } from "../../../auth/dead-link.ts";
-import { resolveLink } from "../../../auth/resolve-link.ts";
-import { fileReply } from "../../../platform/http/file-reply.ts";
 
-const dependencies = [
-  providers.clock,
-  providers.files,
-  providers.links,
-  providers.nominations,
-  providers.registry,
-];
+const dependencies = [providers.clock, providers.files, providers.links, providers.nominations, providers.registry];
 
 /** Redirects to a file of the dossier that an officer was asked to confirm. */
 async function openWrittenFile(

@@ -1,21 +1,21 @@
-import type { DocumentConfirmation } from "../../../../schemas/files/dossier.ts";
 import type { GeneratedSlot } from "../../../../schemas/catalogue/documents/slots.ts";
 import type { LetterDocument } from "../../../../schemas/documents/letter-document.ts";
+import type { DocumentConfirmation } from "../../../../schemas/files/dossier.ts";
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { labelNominee } from "../../../../schemas/rules/registry/namesakes.rules.ts";
+import { formatDateTime } from "../../../../schemas/values/dates.ts";
 import { Button, ButtonLink } from "../../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../../platform/components/layout.tsx";
 import { Notice } from "../../../platform/components/notice.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
-import { formatDateTime } from "../../../../schemas/values/dates.ts";
-import { routes } from "../../../../schemas/routes/routes.ts";
-import { labelNominee } from "../../../../schemas/rules/registry/namesakes.rules.ts";
+import { Form, FormField, FormProblems } from "../../../platform/forms/form.page.tsx";
+import type { StateOf } from "../../../platform/forms/form.rules.ts";
 import { pendingHeadName, textEditPath } from "../../dossier/checklist.rules.ts";
+import { reportMessages } from "../../letters/report.messages.ts";
 import { missingAnswerPath, type MissingAnswer } from "../report.rules.ts";
 import { LetterText } from "./letter-text.page.tsx";
 import type { unitHeadForm } from "./unit-head.rules.ts";
-import { reportMessages } from "../../letters/report.messages.ts";
-import { Form, FormField, FormProblems } from "../../../platform/forms/form.page.tsx";
-import type { StateOf } from "../../../platform/forms/form.rules.ts";
 
 type Props = {
   readonly nomination: Nomination;
@@ -47,8 +47,7 @@ export const AskHeadPage = (props: Props) => {
   const [unanswered] = missing;
   const needsScores = open.length > 0 && !unanswered && unscored;
   const needsConfirmation = open.length > 0 && !unanswered && !unscored;
-  const isAwaitingHead =
-    pendingHeadName(nomination) !== undefined && !props.bounced && form.errors.length === 0;
+  const isAwaitingHead = pendingHeadName(nomination) !== undefined && !props.bounced && form.errors.length === 0;
   return (
     <Layout title={messages.title}>
       <FormProblems form={form} />
@@ -64,9 +63,7 @@ export const AskHeadPage = (props: Props) => {
             <p>{messages.score}</p>
           </Notice>
           <div class="acts">
-            <ButtonLink href={routes.nominationScores(nomination.id)}>
-              {messages.toScore}
-            </ButtonLink>
+            <ButtonLink href={routes.nominationScores(nomination.id)}>{messages.toScore}</ButtonLink>
             <a href={nominationUrl}>{messages.back}</a>
           </div>
         </>
@@ -90,9 +87,7 @@ export const AskHeadPage = (props: Props) => {
       )}
       {open.length > 0 && unanswered && (
         <div class="acts">
-          <ButtonLink href={missingAnswerPath(nomination.id, unanswered)}>
-            {messages.fill}
-          </ButtonLink>
+          <ButtonLink href={missingAnswerPath(nomination.id, unanswered)}>{messages.fill}</ButtonLink>
           <a href={nominationUrl}>{messages.back}</a>
         </div>
       )}
@@ -116,15 +111,11 @@ export const AskHeadPage = (props: Props) => {
           <ul>
             {props.toConfirm.map((slot) => (
               <li>
-                <a href={`${routes.nominationReport(nomination.id)}?print=${slot}`}>
-                  {messages.download[slot]}
-                </a>
+                <a href={`${routes.nominationReport(nomination.id)}?print=${slot}`}>{messages.download[slot]}</a>
               </li>
             ))}
             <li>
-              <a href={`${routes.nominationFiles(nomination.id)}#submission-letter`}>
-                {messages.upload}
-              </a>
+              <a href={`${routes.nominationFiles(nomination.id)}#submission-letter`}>{messages.upload}</a>
             </li>
           </ul>
         </details>
@@ -144,8 +135,7 @@ const ConfirmationStatus = (props: Props) => {
       <Notice kind="done" title={messages.doneTitle}>
         {confirmed && (
           <p>
-            {messages.confirmedBy(confirmed.by, formatDateTime(confirmed.at, language))}{" "}
-            {messages.reopens}
+            {messages.confirmedBy(confirmed.by, formatDateTime(confirmed.at, language))} {messages.reopens}
           </p>
         )}
       </Notice>

@@ -1,16 +1,16 @@
 import type { GeneratedSlot } from "../../../../schemas/catalogue/documents/slots.ts";
 import type { LetterDocument } from "../../../../schemas/documents/letter-document.ts";
+import { Fold } from "../../../platform/components/fold.tsx";
 import { Button } from "../../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../../platform/components/layout.tsx";
 import { Notice } from "../../../platform/components/notice.tsx";
-import { Form, FormFields, FormProblems } from "../../../platform/forms/form.page.tsx";
-import type { StateOf } from "../../../platform/forms/form.rules.ts";
-import type { confirmReportForm, returnReportForm } from "./confirm-report.rules.ts";
-import { LetterText } from "./letter-text.page.tsx";
-import { reportMessages } from "../../letters/report.messages.ts";
-import { Fold } from "../../../platform/components/fold.tsx";
 import { SummaryList } from "../../../platform/components/summary-list.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
+import { Form, FormFields, FormProblems } from "../../../platform/forms/form.page.tsx";
+import type { StateOf } from "../../../platform/forms/form.rules.ts";
+import { reportMessages } from "../../letters/report.messages.ts";
+import type { confirmReportForm, returnReportForm } from "./confirm-report.rules.ts";
+import { LetterText } from "./letter-text.page.tsx";
 
 type Props = {
   readonly unit: string;
@@ -35,8 +35,7 @@ const toFigureRow = ([label = "", before = "", now = ""]: readonly string[]) => 
   label,
   value: (
     <>
-      <strong>{now}</strong>{" "}
-      {/\d/.test(before) && <span class="facts">{reportMessages.vi.link.lastYear(before)}</span>}
+      <strong>{now}</strong> {/\d/.test(before) && <span class="facts">{reportMessages.vi.link.lastYear(before)}</span>}
     </>
   ),
 });

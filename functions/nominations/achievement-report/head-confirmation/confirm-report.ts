@@ -1,18 +1,15 @@
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import { showDeadLink } from "../../../auth/dead-link.ts";
+import { resolveLink } from "../../../auth/resolve-link.ts";
 import type { StateOf } from "../../../platform/forms/form.rules.ts";
 import { inject } from "../../../platform/inject.ts";
 import { page, type PageRequest } from "../../../platform/page.ts";
 import { NotFound } from "../../../platform/pure/errors.ts";
 import { pagePathname } from "../../../platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "../../../platform/reply.ts";
-import { showDeadLink } from "../../../auth/dead-link.ts";
+import { changeDraft } from "../../dossier/change-draft.ts";
 import { isEditable } from "../../dossier/editing.rules.ts";
-import { resolveLink } from "../../../auth/resolve-link.ts";
 import { buildMailsForOfficers } from "../../dossier/recipients.ts";
-import { confirmReportForm, returnReportForm } from "./confirm-report.rules.ts";
-import { ConfirmReportPage } from "./confirm-report.page.tsx";
-import { storeConfirmedDocuments } from "./store-confirmed-documents.ts";
-import { loadDocumentInput } from "./load-document-input.ts";
 import { figureRows } from "../../letters/achievement-report.rules.ts";
 import {
   findMissingReportFields,
@@ -21,9 +18,12 @@ import {
   hashReportContent,
   listDocumentsToConfirm,
 } from "../../letters/report-documents.rules.ts";
-import { reportConfirmedMail, reportReturnedMail } from "./report.mails.ts";
+import { ConfirmReportPage } from "./confirm-report.page.tsx";
+import { confirmReportForm, returnReportForm } from "./confirm-report.rules.ts";
 import { type ConfirmationDeps, confirmationProviders } from "./confirmation-deps.ts";
-import { changeDraft } from "../../dossier/change-draft.ts";
+import { loadDocumentInput } from "./load-document-input.ts";
+import { reportConfirmedMail, reportReturnedMail } from "./report.mails.ts";
+import { storeConfirmedDocuments } from "./store-confirmed-documents.ts";
 
 /**
  * Lets the head of a unit read (GET) and confirm or send back (POST) the report and letter through an emailed
@@ -44,8 +44,7 @@ export async function confirmReport(
   if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
   const { link } = resolved;
   const nomination = await deps.nominations.find(link.subjectId);
-  if (!nomination?.head)
-    throw new NotFound(`Nomination ${link.subjectId} was not found or names no head of unit`);
+  if (!nomination?.head) throw new NotFound(`Nomination ${link.subjectId} was not found or names no head of unit`);
   if (nomination.state === "closed" || nomination.head.email !== link.email) {
     return showDeadLink(deps, pageContext, "superseded");
   }
@@ -70,8 +69,7 @@ export async function confirmReport(
       confirmed: { by, email, at: deps.clock.now() },
       through: "mailed-link",
     });
-    if (result.outcome === "changed")
-      return showReport(deps, pageContext, result.nomination, "changed");
+    if (result.outcome === "changed") return showReport(deps, pageContext, result.nomination, "changed");
     if (result.outcome === "kept") await notifyOfficers(deps, result.nomination, by);
   }
   return seeOther(pagePathname(pageContext));
@@ -100,15 +98,9 @@ async function returnReport(deps: ConfirmationDeps, { id }: Nomination, reason: 
 }
 
 /** The email's id includes the text's hash, so confirming the same text twice sends one email. */
-const notifyOfficers = async (
-  deps: ConfirmationDeps,
-  nomination: Nomination,
-  by: string,
-): Promise<void> => {
+const notifyOfficers = async (deps: ConfirmationDeps, nomination: Nomination, by: string): Promise<void> => {
   const occasion = hashReportContent(nomination, deps.hasher).slice(0, 16);
-  const mails = await buildMailsForOfficers(deps, nomination, (facts) =>
-    reportConfirmedMail(facts, { by, occasion }),
-  );
+  const mails = await buildMailsForOfficers(deps, nomination, (facts) => reportConfirmedMail(facts, { by, occasion }));
   await deps.mailer.send(...mails);
 };
 

@@ -1,7 +1,4 @@
-import type {
-  LetterDocument,
-  LetterSection,
-} from "../../../../schemas/documents/letter-document.ts";
+import type { LetterDocument, LetterSection } from "../../../../schemas/documents/letter-document.ts";
 import { DataTable } from "../../../platform/components/data-table.tsx";
 import { decisionDocumentText } from "../../../platform/messages/decision-document.messages.ts";
 

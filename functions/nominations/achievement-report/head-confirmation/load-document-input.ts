@@ -1,10 +1,10 @@
+import { buildLegalRegister } from "../../../../schemas/law/legal-register.rules.ts";
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import { asOf } from "../../../../schemas/rules/registry/former-facts.rules.ts";
 import { toLocalDate } from "../../../../schemas/values/dates.ts";
 import { NotFound } from "../../../platform/pure/errors.ts";
 import type { Deps } from "../../../ports/deps.ts";
 import type { SubmissionDocumentInput } from "../../letters/submission-letter.rules.ts";
-import { buildLegalRegister } from "../../../../schemas/law/legal-register.rules.ts";
 
 /**
  * Loads the data for a nomination's report and letter. A submitted dossier has the date and the
@@ -23,9 +23,7 @@ export async function loadDocumentInput(
     isEditable ? undefined : nominations.findDossier(nomination.id, nomination.dossierVersion),
   ]);
   if (!season || !owner || !alliance)
-    throw new NotFound(
-      `The season, owner or alliance of nomination ${nomination.id} was not found`,
-    );
+    throw new NotFound(`The season, owner or alliance of nomination ${nomination.id} was not found`);
   const at = submitted?.submittedAt;
   return {
     nomination,

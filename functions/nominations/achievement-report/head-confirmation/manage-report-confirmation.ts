@@ -2,24 +2,18 @@ import { generatedSlots } from "../../../../schemas/catalogue/documents/slots.ts
 import type { Mail } from "../../../../schemas/messaging/mail.ts";
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import type { PersonRole } from "../../../../schemas/registry/registry.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { addSeconds } from "../../../../schemas/values/dates.ts";
+import type { StateOf } from "../../../platform/forms/form.rules.ts";
 import { inject } from "../../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../../platform/page.ts";
 import { audiences } from "../../../platform/pure/audiences.ts";
-import { addSeconds } from "../../../../schemas/values/dates.ts";
-import { routes } from "../../../../schemas/routes/routes.ts";
 import { actorFromSeat, findOwnerSeat } from "../../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../../platform/reply.ts";
 import type { Deps } from "../../../ports/deps.ts";
 import { changeDraft } from "../../dossier/change-draft.ts";
 import { isEditable } from "../../dossier/editing.rules.ts";
 import { loadNominationForAuthor } from "../../dossier/find-nomination.ts";
-import { loadScoringScale } from "../../scores/scoring-scale.ts";
-import { isSelfScored } from "../../scores/scores.rules.ts";
-import { AskHeadPage } from "./ask-head.page.tsx";
-import { storeConfirmedDocuments } from "./store-confirmed-documents.ts";
-import { printUnsignedDocument } from "./print-unsigned-document.ts";
-import { unitHeadForm } from "./unit-head.rules.ts";
-import { loadDocumentInput } from "./load-document-input.ts";
 import {
   hasHeadMailBounced,
   confirmedDocuments,
@@ -31,10 +25,16 @@ import {
   hasOwnReport,
   listDocumentsToConfirm,
 } from "../../letters/report-documents.rules.ts";
-import { reportAskedMail } from "./report.mails.ts";
-import { type ConfirmationDeps, confirmationProviders } from "./confirmation-deps.ts";
-import type { StateOf } from "../../../platform/forms/form.rules.ts";
 import { listOwnedPastLists } from "../../list/own-nominations.ts";
+import { isSelfScored } from "../../scores/scores.rules.ts";
+import { loadScoringScale } from "../../scores/scoring-scale.ts";
+import { AskHeadPage } from "./ask-head.page.tsx";
+import { type ConfirmationDeps, confirmationProviders } from "./confirmation-deps.ts";
+import { loadDocumentInput } from "./load-document-input.ts";
+import { printUnsignedDocument } from "./print-unsigned-document.ts";
+import { reportAskedMail } from "./report.mails.ts";
+import { storeConfirmedDocuments } from "./store-confirmed-documents.ts";
+import { unitHeadForm } from "./unit-head.rules.ts";
 
 /**
  * Shows the generated report and letter (GET). On POST, either the officer confirms them as head of
@@ -115,9 +115,7 @@ const requestHeadConfirmation = async (
         ? undefined
         : {
             after: { ...current, head, updatedAt: at },
-            events: [
-              { kind: "report-asked", at, actor: actorFromSeat(seat), facts: { head: name } },
-            ],
+            events: [{ kind: "report-asked", at, actor: actorFromSeat(seat), facts: { head: name } }],
           },
     ),
   );
@@ -138,9 +136,7 @@ const buildHeadMail = async (
   const { name, email, askedBy: by } = head;
   const files = await deps.nominations.listFiles(nomination.id);
   const confirmedAt = files
-    .flatMap((file) =>
-      file.state === "accepted" && file.confirmed?.email === email ? [file.confirmed.at] : [],
-    )
+    .flatMap((file) => (file.state === "accepted" && file.confirmed?.email === email ? [file.confirmed.at] : []))
     .toSorted()
     .at(-1);
   const personId = `head-${deps.hasher(email.toLowerCase()).slice(0, 16)}`;

@@ -11,12 +11,7 @@ import { loadNominationForAuthor } from "../../dossier/find-nomination.ts";
 import { buildSubmissionLetter } from "../../letters/submission-letter.rules.ts";
 import { loadDocumentInput } from "./load-document-input.ts";
 
-const dependencies = [
-  providers.clock,
-  providers.drawLetter,
-  providers.nominations,
-  providers.registry,
-];
+const dependencies = [providers.clock, providers.drawLetter, providers.nominations, providers.registry];
 
 /**
  * Serves the first release's URLs for the submission letter. The page redirects to the report page,

@@ -4,11 +4,8 @@ import { routes } from "../../../../schemas/routes/routes.ts";
 import { toFileSlug } from "../../../platform/pure/files/file-name.ts";
 import { pdfReply, seeOther, type Reply } from "../../../platform/reply.ts";
 import type { Deps } from "../../../ports/deps.ts";
+import { findMissingReportFields, buildSubmissionDocuments } from "../../letters/report-documents.rules.ts";
 import { loadDocumentInput } from "./load-document-input.ts";
-import {
-  findMissingReportFields,
-  buildSubmissionDocuments,
-} from "../../letters/report-documents.rules.ts";
 
 /**
  * Returns the report or the letter as a PDF to sign by hand, with blanks for the number and date.
@@ -22,8 +19,7 @@ export async function printUnsignedDocument(
     loadDocumentInput(deps, nomination),
     slot === "submission-letter" ? deps.nominations.listFiles(nomination.id) : [],
   ]);
-  if (findMissingReportFields(facts, files).length > 0)
-    return seeOther(routes.nominationReport(nomination.id));
+  if (findMissingReportFields(facts, files).length > 0) return seeOther(routes.nominationReport(nomination.id));
   const letter = buildSubmissionDocuments(facts)[slot];
   const name = toFileSlug(`${letter.kind} ${nomination.nominee.name}`);
   return pdfReply(await deps.drawLetter(letter), `${name}.pdf`);

@@ -1,4 +1,7 @@
 import { linkTokenPlaceholder, type Mail } from "../../../../schemas/messaging/mail.ts";
+import type { Instant } from "../../../../schemas/primitives.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { formatDateTime } from "../../../../schemas/values/dates.ts";
 import {
   awardName,
   nominationFactsBlock,
@@ -7,9 +10,6 @@ import {
   nominationPageButton,
   paragraph,
 } from "../../dossier/nomination.mails.ts";
-import type { Instant } from "../../../../schemas/primitives.ts";
-import { formatDateTime } from "../../../../schemas/values/dates.ts";
-import { routes } from "../../../../schemas/routes/routes.ts";
 
 type HeadRequest = {
   readonly by: string;

@@ -3,16 +3,16 @@ import type { AcceptedFile, DocumentConfirmation } from "../../../../schemas/fil
 import type { Actor } from "../../../../schemas/nominations/event.ts";
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import type { Deps } from "../../../ports/deps.ts";
-import { changeDraft } from "../../dossier/change-draft.ts";
 import { addCheckedFile } from "../../documents/files.rules.ts";
-import type { PrintedConfirmation } from "../../letters/submission-letter.rules.ts";
-import { loadDocumentInput } from "./load-document-input.ts";
+import { changeDraft } from "../../dossier/change-draft.ts";
 import {
   emptyGeneratedSlots,
   generatedFileName,
   buildSubmissionDocuments,
   hashReportContent,
 } from "../../letters/report-documents.rules.ts";
+import type { PrintedConfirmation } from "../../letters/submission-letter.rules.ts";
+import { loadDocumentInput } from "./load-document-input.ts";
 
 /** Dependencies for generating the report and letter and storing them in a dossier. */
 export type StoreDocumentsDeps = Pick<
@@ -93,9 +93,7 @@ const generateDocuments = async (
     const id = deps.random.id("f");
     const inspection = await deps.inspector({ bytes, declaredType: "application/pdf" });
     if (inspection.outcome === "refused")
-      throw new Error(
-        `The generated ${slot} of nomination ${nomination.id} failed inspection: ${inspection.reason}`,
-      );
+      throw new Error(`The generated ${slot} of nomination ${nomination.id} failed inspection: ${inspection.reason}`);
     const { type, mediaType, sha256, pages, size } = inspection;
     return {
       id,

@@ -27,11 +27,7 @@ export const unitHeadForm = (
           { value: "other", label: messages.other },
         ],
       }),
-      headName: field.onlyIf(
-        "who",
-        "other",
-        field.line({ label: messages.name, error: errors.name, maxChars: 120 }),
-      ),
+      headName: field.onlyIf("who", "other", field.line({ label: messages.name, error: errors.name, maxChars: 120 })),
       headEmail: field.onlyIf(
         "who",
         "other",
@@ -40,11 +36,7 @@ export const unitHeadForm = (
     },
     ({ who, headName: name, headEmail: email }) => ({
       who: who === "other" && !isListedOrganisation(unit) && errors.unlisted,
-      headEmail:
-        name !== undefined &&
-        email !== undefined &&
-        mayBeSamePerson({ name, email }, officer) &&
-        errors.own,
+      headEmail: name !== undefined && email !== undefined && mayBeSamePerson({ name, email }, officer) && errors.own,
     }),
   );
 };

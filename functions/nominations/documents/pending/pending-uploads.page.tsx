@@ -1,10 +1,10 @@
+import { assetPaths } from "../../../platform/assets/paths.ts";
 import { CsrfField } from "../../../platform/components/forms/field.tsx";
 import { Notice } from "../../../platform/components/notice.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
 import { pagePathname } from "../../../platform/pure/page-context.ts";
 import { filesMessages } from "../files.messages.ts";
 import type { UploadStatus } from "../files.rules.ts";
-import { assetPaths } from "../../../platform/assets/paths.ts";
 
 type Props = {
   readonly status: UploadStatus | undefined;
@@ -23,10 +23,7 @@ export const PendingUploads = ({ status, action }: Props) => {
   return (
     <>
       {(pending.length > 0 || refresh) && (
-        <Notice
-          kind={isRefusal ? "problem" : "info"}
-          title={isRefusal ? messages.waitForCheck : messages.checking}
-        >
+        <Notice kind={isRefusal ? "problem" : "info"} title={isRefusal ? messages.waitForCheck : messages.checking}>
           <p>{messages.checkingNext}</p>
           {pending.map(({ id, name }) => (
             <form class="file-acts" method="post" action={action ?? path} data-pending={id}>

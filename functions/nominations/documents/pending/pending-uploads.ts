@@ -52,8 +52,7 @@ export async function loadUploadStatus(
   owner: UploadOwner,
 ): Promise<UploadStatus> {
   const { isOpen, question, files } = owner;
-  const mayReload =
-    isOpen !== false && (question === undefined || query.get("to") === String(question));
+  const mayReload = isOpen !== false && (question === undefined || query.get("to") === String(question));
   return {
     ...(await loadUnrecordedUploads(deps, owner)),
     refresh: mayReload ? planRefresh(pagePathname(pageContext), query, files) : undefined,

@@ -1,24 +1,21 @@
 import { slots } from "../../../../schemas/catalogue/documents/slots.ts";
 import type { AcceptedFile } from "../../../../schemas/files/dossier.ts";
+import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import type { Language } from "../../../../schemas/primitives.ts";
+import type { CertificateClaims } from "../../../../schemas/submissions/submission-reference.ts";
+import { lacksSubmission } from "../../../../schemas/submissions/unsubmitted.ts";
+import { formatShortDate } from "../../../../schemas/values/dates.ts";
 import { FileList, FileRow } from "../../../platform/components/documents/file-list.tsx";
 import { Notice } from "../../../platform/components/notice.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
+import { abridgeNames } from "../../../platform/messages/long-list.messages.ts";
 import { uiMessages } from "../../../platform/messages/ui.messages.ts";
 import { describeMessages, formatDoubt } from "../../achievement-report/describe.messages.ts";
 import type { Doubt } from "../../achievement-report/doubts.rules.ts";
-import { pendingReviewMessages } from "../../stages/waiting.messages.ts";
-import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
-import type { CertificateClaims } from "../../../../schemas/submissions/submission-reference.ts";
-import { formatShortDate } from "../../../../schemas/values/dates.ts";
-import {
-  submissionFileName,
-  type SubmissionPart,
-} from "../../province-submission/province-submission.rules.ts";
-import { lacksSubmission } from "../../../../schemas/submissions/unsubmitted.ts";
-import { formatSubmissionName, submissionFactMessages } from "../submission-facts.messages.ts";
 import { reportMessages } from "../../letters/report.messages.ts";
-import { abridgeNames } from "../../../platform/messages/long-list.messages.ts";
+import { submissionFileName, type SubmissionPart } from "../../province-submission/province-submission.rules.ts";
+import { pendingReviewMessages } from "../../stages/waiting.messages.ts";
+import { formatSubmissionName, submissionFactMessages } from "../submission-facts.messages.ts";
 
 /** Renders the reasons for which a part of a dossier was returned; nothing if there are none. */
 export const ReturnReasonsNotice = ({ reasons }: { readonly reasons: readonly string[] }) => {
@@ -33,11 +30,7 @@ export const ReturnReasonsNotice = ({ reasons }: { readonly reasons: readonly st
 };
 
 /** Warns on a form that an edit cancels the head's confirmation; nothing without a confirmation. */
-export const ConfirmedTextNotice = ({
-  confirmedBy,
-}: {
-  readonly confirmedBy: string | undefined;
-}) => {
+export const ConfirmedTextNotice = ({ confirmedBy }: { readonly confirmedBy: string | undefined }) => {
   const { language } = usePageContext();
   return confirmedBy === undefined ? null : (
     <Notice kind="warning" title={reportMessages[language].editWarningTitle(confirmedBy)}>
@@ -69,24 +62,14 @@ export const DoubtNotice = ({
 };
 
 /** Returns the name of a file's slot, with "2/3" when the slot holds several files. */
-const slotLabel = (
-  file: AcceptedFile,
-  files: readonly AcceptedFile[],
-  language: Language,
-): string => {
+const slotLabel = (file: AcceptedFile, files: readonly AcceptedFile[], language: Language): string => {
   const siblings = files.filter(({ slot }) => slot === file.slot);
   const name = slots[file.slot][language];
   return siblings.length > 1 ? `${name} (${siblings.indexOf(file) + 1}/${siblings.length})` : name;
 };
 
 /** Renders a dossier's files, each linked below the base URL `at`. */
-export const DossierFileList = ({
-  files,
-  at,
-}: {
-  readonly files: readonly AcceptedFile[];
-  readonly at: string;
-}) => {
+export const DossierFileList = ({ files, at }: { readonly files: readonly AcceptedFile[]; readonly at: string }) => {
   const { language } = usePageContext();
   return (
     <FileList>
@@ -106,11 +89,7 @@ export const DossierFileList = ({
 };
 
 /** Renders what was and was not checked about a submission's signatures; none means a scan. */
-export const SignatureFacts = ({
-  certificates,
-}: {
-  readonly certificates: readonly CertificateClaims[];
-}) => {
+export const SignatureFacts = ({ certificates }: { readonly certificates: readonly CertificateClaims[] }) => {
   const { language } = usePageContext();
   const messages = submissionFactMessages[language];
   if (certificates.length === 0) return <p class="hint">{messages.scan}</p>;
@@ -159,9 +138,7 @@ export const ProvinceSubmissionFiles = ({
     <FileList>
       <li class="file">
         <div class="file-what">
-          <span class="slot">
-            {messages[submission.kind === "decision" ? "decisionOf" : "of"](submission.issuer)}
-          </span>
+          <span class="slot">{messages[submission.kind === "decision" ? "decisionOf" : "of"](submission.issuer)}</span>
           {links("signed", submission.signedFiles, name)}
           {links("minutes", submission.minutesFiles, messages.minutes)}
         </div>

@@ -2,35 +2,29 @@ import type { Child } from "hono/jsx";
 import { slotNames, slots } from "../../../../schemas/catalogue/documents/slots.ts";
 import type { AcceptedFile, DossierVersion } from "../../../../schemas/files/dossier.ts";
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
-import type { Pledge } from "../../../../schemas/registry/pledge.ts";
-import type { Language } from "../../../../schemas/primitives.ts";
 import type { ScoreSheet } from "../../../../schemas/nominations/scores.ts";
+import type { Language } from "../../../../schemas/primitives.ts";
+import type { Pledge } from "../../../../schemas/registry/pledge.ts";
 import { formatShortDate } from "../../../../schemas/values/dates.ts";
 import { PledgeSummary } from "../../../campaigns/pledge-summary.page.tsx";
 import { pledgeMessages } from "../../../campaigns/pledge.messages.ts";
 import { FileList, FileRow } from "../../../platform/components/documents/file-list.tsx";
-import { Fold } from "../../../platform/components/fold.tsx";
 import { Viewer } from "../../../platform/components/documents/viewer.tsx";
+import { Fold } from "../../../platform/components/fold.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
 import { uiMessages } from "../../../platform/messages/ui.messages.ts";
 import { viewerMessages } from "../../../platform/messages/viewer.messages.ts";
 import { writtenByRows } from "../../achievement-report/writing.messages.ts";
-import { ProvinceSubmissionFiles, SignatureFacts } from "./dossier-parts.page.tsx";
-import {
-  submissionFileName,
-  type SubmissionPart,
-} from "../../province-submission/province-submission.rules.ts";
-import { submissionFactMessages } from "../submission-facts.messages.ts";
+import { type RecordedAward, summariseDeclaredAwards } from "../../eligibility/declared-awards.rules.ts";
+import { formatAwardHistory } from "../../eligibility/past-awards.rules.ts";
+import { submissionFileName, type SubmissionPart } from "../../province-submission/province-submission.rules.ts";
 import { reviewMessages } from "../../review/review.messages.ts";
-import { ScoreTable } from "./scores.page.tsx";
 import { getScaleMessages, scoreMessages } from "../../scores/scores.messages.ts";
 import { sumScoreColumn } from "../../scores/scores.rules.ts";
+import { submissionFactMessages } from "../submission-facts.messages.ts";
+import { ProvinceSubmissionFiles, SignatureFacts } from "./dossier-parts.page.tsx";
+import { ScoreTable } from "./scores.page.tsx";
 import type { StageResult } from "./stage-results.rules.ts";
-import {
-  type RecordedAward,
-  summariseDeclaredAwards,
-} from "../../eligibility/declared-awards.rules.ts";
-import { formatAwardHistory } from "../../eligibility/past-awards.rules.ts";
 import { SummaryCard } from "./summary-card.page.tsx";
 
 type Props = {
@@ -78,10 +72,7 @@ export const DossierReading = (props: Props) => {
         {nomination && <SubmissionFold nomination={nomination} at={at} />}
         <DocumentFolds files={files} at={at} />
         {scores && (
-          <Fold
-            title={getScaleMessages(language, props.award).tableTitle}
-            result={formatTotals(scores, language)}
-          >
+          <Fold title={getScaleMessages(language, props.award).tableTitle} result={formatTotals(scores, language)}>
             <ScoreTable award={props.award} sheet={scores} />
           </Fold>
         )}

@@ -1,9 +1,9 @@
 import { maxMeritChars } from "../../../../schemas/nominations/merit.ts";
 import type { Language } from "../../../../schemas/primitives.ts";
 import type { FieldError } from "../../../platform/components/forms/field.tsx";
+import { unprintableErrors } from "../../../platform/messages/unprintable.messages.ts";
 import { meritMessages } from "../../achievement-report/merit.messages.ts";
 import { isMeritTooLong } from "../../achievement-report/merit.rules.ts";
-import { unprintableErrors } from "../../../platform/messages/unprintable.messages.ts";
 
 export const meritErrors = (merit: string, language: Language): FieldError[] =>
   isMeritTooLong(merit)

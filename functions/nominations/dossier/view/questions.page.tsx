@@ -1,15 +1,15 @@
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
-import { formatDateTime, toLocalDate, formatShortDate } from "../../../../schemas/values/dates.ts";
 import { routes } from "../../../../schemas/routes/routes.ts";
-import type { OfficeConsultation } from "../../questions/offices.rules.ts";
-import { officeMessages } from "../../questions/offices.messages.ts";
-import type { Question } from "../../questions/questions.rules.ts";
-import { questionMessages } from "../../questions/questions.messages.ts";
-import type { AnsweredObjection } from "../objections.rules.ts";
-import { objectionMessages } from "../objections.messages.ts";
+import { formatDateTime, toLocalDate, formatShortDate } from "../../../../schemas/values/dates.ts";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
-import { isCouncilRequest, toCouncilRequests } from "../../questions/council-requests.rules.ts";
 import { RequestList } from "../../questions/council-requests.page.tsx";
+import { isCouncilRequest, toCouncilRequests } from "../../questions/council-requests.rules.ts";
+import { officeMessages } from "../../questions/offices.messages.ts";
+import type { OfficeConsultation } from "../../questions/offices.rules.ts";
+import { questionMessages } from "../../questions/questions.messages.ts";
+import type { Question } from "../../questions/questions.rules.ts";
+import { objectionMessages } from "../objections.messages.ts";
+import type { AnsweredObjection } from "../objections.rules.ts";
 
 type Props = {
   readonly questions: readonly Question[];
@@ -36,11 +36,7 @@ const ReviewerQuestions = ({ questions }: Props) => {
           <dd>
             <p class="hint">{messages.askedBy(from, formatDateTime(at, language))}</p>
             {answer ? answer.text : messages.waits}
-            {answer && (
-              <p class="hint">
-                {messages.answeredBy(answer.from, formatDateTime(answer.at, language))}
-              </p>
-            )}
+            {answer && <p class="hint">{messages.answeredBy(answer.from, formatDateTime(answer.at, language))}</p>}
           </dd>
         </div>
       ))}
@@ -64,9 +60,7 @@ export const ConsultationList = ({ consulted }: ConsultationProps) => {
           <dd>
             <p>
               <strong>
-                {verdict
-                  ? messages.verdicts[verdict]
-                  : messages[unreached ? "unreached" : late ? "silent" : "waits"]}
+                {verdict ? messages.verdicts[verdict] : messages[unreached ? "unreached" : late ? "silent" : "waits"]}
               </strong>
             </p>
             {answer?.text && <p class="as-typed">{answer.text}</p>}
@@ -78,11 +72,7 @@ export const ConsultationList = ({ consulted }: ConsultationProps) => {
             )}
             <p class="as-typed">{text}</p>
             <p class="hint">
-              {messages.askedBy(
-                from,
-                formatDateTime(at, language),
-                formatShortDate(toLocalDate(due)),
-              )}
+              {messages.askedBy(from, formatDateTime(at, language), formatShortDate(toLocalDate(due)))}
             </p>
           </dd>
         </div>
@@ -131,8 +121,7 @@ export const PublicObjections = ({ objections, published }: ObjectionsProps) => 
       <h2 id="objections">{messages.title}</h2>
       {published && (
         <p>
-          {messages.published(day(published.from), day(published.until))}{" "}
-          <a href={routes.nominees()}>{messages.see}</a>
+          {messages.published(day(published.from), day(published.until))} <a href={routes.nominees()}>{messages.see}</a>
         </p>
       )}
       {objections.length > 0 && <ObjectionList objections={objections} />}

@@ -2,9 +2,9 @@ import { getStageRule } from "../../../../schemas/catalogue/stages.ts";
 import { formatLongDate, toLocalDate } from "../../../../schemas/values/dates.ts";
 import { StateTag } from "../../../platform/components/state-tag.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
+import { returnPartTitle } from "../../review/review.rules.ts";
 import { resubmissionMessages } from "./resubmission.messages.ts";
 import type { DossierChange, LineEdit, Resubmission } from "./resubmission.rules.ts";
-import { returnPartTitle } from "../../review/review.rules.ts";
 
 type Props = {
   readonly resubmission: Resubmission | undefined;

@@ -1,10 +1,6 @@
 import { type Slot, slotNames } from "../../../../schemas/catalogue/documents/slots.ts";
 import type { StageName } from "../../../../schemas/catalogue/stages.ts";
-import type {
-  AcceptedFile,
-  DossierFile,
-  DossierVersion,
-} from "../../../../schemas/files/dossier.ts";
+import type { AcceptedFile, DossierFile, DossierVersion } from "../../../../schemas/files/dossier.ts";
 import type { NominationEvent } from "../../../../schemas/nominations/event.ts";
 import type { ReturnReason } from "../../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../../schemas/primitives.ts";
@@ -51,15 +47,10 @@ export type Resubmission = {
  * Finds the sequence number of the stage whose return led to a dossier version.
  * Every opened stage and every earlier revision has taken one number.
  */
-export function findReturnStageSeq(
-  events: readonly NominationEvent[],
-  version: number,
-): number | undefined {
+export function findReturnStageSeq(events: readonly NominationEvent[], version: number): number | undefined {
   const event = events.filter(({ kind }) => kind === "returned")[version - 2];
   if (!event) return undefined;
-  const opened = events.filter(
-    ({ kind, number }) => kind === "stage-opened" && number < event.number,
-  );
+  const opened = events.filter(({ kind, number }) => kind === "stage-opened" && number < event.number);
   return opened.length + version - 2;
 }
 
@@ -73,9 +64,7 @@ export function compareVersions(
   const filesIn = (version: DossierVersion, slot: Slot) =>
     filesOfVersion(version, files).filter((file) => file.slot === slot);
   // A version from before format 5 did not record the position.
-  const fields = textFields.filter(
-    (field) => field !== "position" || previous[field] !== undefined,
-  );
+  const fields = textFields.filter((field) => field !== "position" || previous[field] !== undefined);
   return [undefined, ...slotNames]
     .map((slot) => ({
       slot,
@@ -85,9 +74,7 @@ export function compareVersions(
           ? fields.flatMap((field) => compareText(field, previous[field], current[field]))
           : [
               ...compareFiles(filesIn(previous, slot), filesIn(current, slot)),
-              ...(slot === "score-sheet"
-                ? compareText("scores", listScores(previous), listScores(current))
-                : []),
+              ...(slot === "score-sheet" ? compareText("scores", listScores(previous), listScores(current)) : []),
             ],
     }))
     .filter(({ requests, changes }) => requests.length + changes.length > 0)
@@ -95,23 +82,16 @@ export function compareVersions(
 }
 
 /** Compares by content, so that the same file sent again is no change. */
-function compareFiles(
-  before: readonly AcceptedFile[],
-  after: readonly AcceptedFile[],
-): readonly DossierChange[] {
+function compareFiles(before: readonly AcceptedFile[], after: readonly AcceptedFile[]): readonly DossierChange[] {
   const [old, fresh] = [before.map(({ sha256 }) => sha256), after.map(({ sha256 }) => sha256)];
   if (old.join() === fresh.join()) return [];
   const added = after.filter(({ sha256 }) => !old.includes(sha256));
-  return [
-    { kind: "files", added, removed: before.filter(({ sha256 }) => !fresh.includes(sha256)) },
-  ];
+  return [{ kind: "files", added, removed: before.filter(({ sha256 }) => !fresh.includes(sha256)) }];
 }
 
 const listScores = ({ scores = [] }: DossierVersion): string =>
   scores
-    .map(({ criterion, self }) =>
-      [`${criterion.name}:`, self.points, self.reached, self.evidence].join(" ").trim(),
-    )
+    .map(({ criterion, self }) => [`${criterion.name}:`, self.points, self.reached, self.evidence].join(" ").trim())
     .join("\n");
 
 function compareText(
@@ -130,13 +110,9 @@ export function diffLines(before: string, after: string): readonly LineEdit[] {
   const pairs =
     added.length * dropped.size > maxComparedPairs
       ? []
-      : added.flatMap((line) =>
-          [...dropped].map((old) => ({ old, line, edit: diffWords(old, line) })),
-        );
+      : added.flatMap((line) => [...dropped].map((old) => ({ old, line, edit: diffWords(old, line) })));
   const edits = new Map<string, LineEdit>();
-  for (const { old, line, edit } of pairs.toSorted(
-    (a, b) => keptLength(b.edit) - keptLength(a.edit),
-  )) {
+  for (const { old, line, edit } of pairs.toSorted((a, b) => keptLength(b.edit) - keptLength(a.edit))) {
     if (!edits.has(line) && dropped.delete(old)) edits.set(line, edit);
   }
   return [

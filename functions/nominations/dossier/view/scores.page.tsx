@@ -1,19 +1,15 @@
 import type { Child } from "hono/jsx";
 import type { AwardCode } from "../../../../schemas/catalogue/awards.ts";
-import type { Language } from "../../../../schemas/primitives.ts";
 import type { Criterion } from "../../../../schemas/nominations/scale.ts";
 import type { ScoreLine, ScoreSheet } from "../../../../schemas/nominations/scores.ts";
+import type { Language } from "../../../../schemas/primitives.ts";
+import { toLocalDate, formatShortDate } from "../../../../schemas/values/dates.ts";
 import { DataTable } from "../../../platform/components/data-table.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
 import { FormField } from "../../../platform/forms/form.page.tsx";
 import type { FormState } from "../../../platform/forms/form.rules.ts";
-import { toLocalDate, formatShortDate } from "../../../../schemas/values/dates.ts";
-import {
-  type ScoreColumn,
-  minDifferenceNeedingReason,
-  sumScoreColumn,
-} from "../../scores/scores.rules.ts";
 import { getScaleMessages, scoreMessages } from "../../scores/scores.messages.ts";
+import { type ScoreColumn, minDifferenceNeedingReason, sumScoreColumn } from "../../scores/scores.rules.ts";
 
 type CriterionProps = {
   readonly criterion: Criterion;
@@ -59,11 +55,7 @@ export const PointsFields = ({ form, lines }: PointsFieldsProps) => {
           <CriterionFields criterion={criterion} number={index + 1}>
             <p class="as-typed">{formatSelfScore(line, language)}</p>
             <FormField form={form} name={`points-${criterion.id}`} />
-            <details
-              open={
-                errors.some(({ field }) => field === reason) || (input.get(reason) ?? "") !== ""
-              }
-            >
+            <details open={errors.some(({ field }) => field === reason) || (input.get(reason) ?? "") !== ""}>
               <summary>{messages.reasonHint(minDifferenceNeedingReason(criterion))}</summary>
               <FormField form={form} name={reason} />
             </details>
@@ -133,17 +125,14 @@ export const ScoreTable = ({ award, sheet: { lines, check }, draft = false }: Ta
       />
       {totals.checked === "–" && !draft && (
         <p class="hint">
-          {check
-            ? messages.unchecked(formatShortDate(toLocalDate(check.due)))
-            : messages.nobodyChecks}
+          {check ? messages.unchecked(formatShortDate(toLocalDate(check.due))) : messages.nobodyChecks}
         </p>
       )}
     </>
   );
 };
 
-const formatTotal = (lines: readonly ScoreLine[], column: ScoreColumn) =>
-  sumScoreColumn(lines, column) ?? "–";
+const formatTotal = (lines: readonly ScoreLine[], column: ScoreColumn) => sumScoreColumn(lines, column) ?? "–";
 
 const PointsCell = ({
   points,

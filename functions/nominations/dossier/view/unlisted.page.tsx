@@ -1,11 +1,11 @@
 import type { Organisation } from "../../../../schemas/registry/registry.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { toLocalDate, formatShortDate } from "../../../../schemas/values/dates.ts";
 import { Notice } from "../../../platform/components/notice.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
-import { toLocalDate, formatShortDate } from "../../../../schemas/values/dates.ts";
-import { routes } from "../../../../schemas/routes/routes.ts";
 import { isListedOrganisation } from "../../../platform/pure/join-status.ts";
-import { unlistedMessages } from "./unlisted.messages.ts";
 import { isMissed } from "../../../platform/pure/page-context.ts";
+import { unlistedMessages } from "./unlisted.messages.ts";
 
 type Props = { readonly unit: Organisation };
 

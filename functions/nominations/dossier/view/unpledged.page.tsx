@@ -15,21 +15,13 @@ type Props = {
 };
 
 /** Renders a warning that a unit has not pledged for the year, with a link to register. */
-export const UnpledgedNotice = ({
-  obstacles: [obstacle],
-  canRegister,
-  hasDraft,
-  unitName,
-}: Props) => {
+export const UnpledgedNotice = ({ obstacles: [obstacle], canRegister, hasDraft, unitName }: Props) => {
   const { language } = usePageContext();
   if (obstacle?.kind !== "not-pledged") return null;
   const messages = startMessages[language];
   const { year, unitId, state } = obstacle;
   return (
-    <Notice
-      kind="warning"
-      title={[unitName, messages.unpledged(year.year)].filter(Boolean).join(": ")}
-    >
+    <Notice kind="warning" title={[unitName, messages.unpledged(year.year)].filter(Boolean).join(": ")}>
       <p>{formatObstacle(obstacle, language)}</p>
       {hasDraft && <p>{messages.keptUnpledged}</p>}
       {canRegister && state !== "over" && (

@@ -1,15 +1,7 @@
-import {
-  type AwardCode,
-  awardCodes,
-  getAward,
-  shortAwardName,
-} from "../../../../schemas/catalogue/awards.ts";
+import { type AwardCode, awardCodes, getAward, shortAwardName } from "../../../../schemas/catalogue/awards.ts";
 import type { Language, LocalDate } from "../../../../schemas/primitives.ts";
 import { labelNominee } from "../../../../schemas/rules/registry/namesakes.rules.ts";
-import type {
-  ProvinceSubmission,
-  SubmissionEntry,
-} from "../../../../schemas/submissions/province-submission.ts";
+import type { ProvinceSubmission, SubmissionEntry } from "../../../../schemas/submissions/province-submission.ts";
 import type { SubmissionAnswer } from "../../../../schemas/submissions/submission-answer.ts";
 import { normaliseForSearch } from "../../../../schemas/values/normalise-text.ts";
 import type { FieldDefinition } from "../../../platform/forms/field-types.rules.ts";
@@ -19,8 +11,7 @@ import { getSubmissionKind } from "../province-submission.rules.ts";
 import { answerMessages } from "./answers.messages.ts";
 
 /** Names an entry in forms. */
-export const entryKey = ({ nominationId }: SubmissionEntry, index: number): string =>
-  nominationId ?? String(index + 1);
+export const entryKey = ({ nominationId }: SubmissionEntry, index: number): string => nominationId ?? String(index + 1);
 
 export const otherAwardField = (key: string) => `award-${key}` as const;
 
@@ -79,13 +70,10 @@ export function answerForm(language: Language, submission: ProvinceSubmission, t
     const { granted = [], refused = [] } = values;
     const twice = options.find(({ value }) => granted.includes(value) && refused.includes(value));
     const unticked = options.filter(
-      ({ value }) =>
-        values[otherAwardField(value)] !== undefined && values.granted?.includes(value) === false,
+      ({ value }) => values[otherAwardField(value)] !== undefined && values.granted?.includes(value) === false,
     );
     return {
-      ...Object.fromEntries(
-        unticked.map(({ value, label }) => [otherAwardField(value), messages.notTicked(label)]),
-      ),
+      ...Object.fromEntries(unticked.map(({ value, label }) => [otherAwardField(value), messages.notTicked(label)])),
       granted: values.refused?.length === 0 && granted.length === 0 && messages.nobody,
       refused: twice && messages.both(twice.label),
     };
@@ -105,8 +93,7 @@ type AnswerValues = NonNullable<ReturnType<ReturnType<typeof answerForm>["parse"
 export const listOutcomes = ({ entries }: ProvinceSubmission, values: AnswerValues): Outcome[] =>
   entries.flatMap((entry, index): Outcome[] => {
     const key = entryKey(entry, index);
-    if (values.granted.includes(key))
-      return [{ entry: index, award: values[otherAwardField(key)] ?? entry.award }];
+    if (values.granted.includes(key)) return [{ entry: index, award: values[otherAwardField(key)] ?? entry.award }];
     return values.refused.includes(key) ? [{ entry: index, award: undefined }] : [];
   });
 

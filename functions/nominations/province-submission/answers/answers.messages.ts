@@ -18,8 +18,7 @@ export const answerMessages = defineMessages({
     whole: "Bộ hồ sơ (ZIP)",
     incomplete: "Bộ hồ sơ còn phần chưa đóng gói.",
     answer: (number: string, date: string) => `Văn bản số ${number} ngày ${date}`,
-    summary: (granted: number, refused: number) =>
-      `${granted} được khen thưởng, ${refused} không được khen thưởng`,
+    summary: (granted: number, refused: number) => `${granted} được khen thưởng, ${refused} không được khen thưởng`,
     notGranted: "không được khen thưởng",
     recordedBy: (issuer: string, name: string) => `Của ${issuer}. Người ghi nhận: ${name}.`,
     secondPerson:
@@ -70,18 +69,15 @@ export const answerMessages = defineMessages({
     } satisfies Record<LegalWarning, string>,
     wrongAddressee:
       "Liên minh HTX tỉnh không trực tiếp trình Thủ tướng Chính phủ hoặc Chủ tịch nước, mà qua Chủ tịch Ủy ban nhân dân tỉnh (Điều 83).",
-    nationalAddressee:
-      "Xin kiểm tra Liên minh còn được trình trực tiếp hay phải qua cơ quan khác (Điều 83).",
+    nationalAddressee: "Xin kiểm tra Liên minh còn được trình trực tiếp hay phải qua cơ quan khác (Điều 83).",
     noMinutes: "Hồ sơ cần biên bản xét khen thưởng; xin tải lên ở mục 3 (Điều 84).",
-    opinion:
-      "Khen thưởng cấp Nhà nước còn cần ý kiến của cơ quan trung ương hoặc của tỉnh có liên quan (Điều 84).",
+    opinion: "Khen thưởng cấp Nhà nước còn cần ý kiến của cơ quan trung ương hoặc của tỉnh có liên quan (Điều 84).",
   },
   en: {
     sent: (at, addressee) =>
       `Recorded at ${at}. The system does not deliver it: send the bundle below to ${addressee}.`,
     bundle: "Bundle",
-    bundleLead:
-      "A ZIP file with the submission, the minutes and every dossier. A large bundle comes in parts.",
+    bundleLead: "A ZIP file with the submission, the minutes and every dossier. A large bundle comes in parts.",
     unsignedTitle: "A bloc’s signed minutes are missing",
     unsigned:
       "The bloc’s leader or you should upload them before the bundle is packed. Otherwise it has only the unsigned minutes, and cannot be packed again.",
@@ -144,7 +140,6 @@ export const answerMessages = defineMessages({
     nationalAddressee:
       "Check whether the Alliance may still submit directly, or must go through another body (Article 83).",
     noMinutes: "The dossier needs the council’s minutes. Upload them in step 3 (Article 84).",
-    opinion:
-      "A State award also needs the opinion of the central body or province concerned (Article 84).",
+    opinion: "A State award also needs the opinion of the central body or province concerned (Article 84).",
   },
 });

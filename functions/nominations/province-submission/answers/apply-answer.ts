@@ -1,10 +1,7 @@
 import type { AcceptedFile } from "../../../../schemas/files/dossier.ts";
 import type { Actor } from "../../../../schemas/nominations/event.ts";
 import type { ProvinceSubmission } from "../../../../schemas/submissions/province-submission.ts";
-import {
-  listGrantedEntries,
-  type SubmissionAnswer,
-} from "../../../../schemas/submissions/submission-answer.ts";
+import { listGrantedEntries, type SubmissionAnswer } from "../../../../schemas/submissions/submission-answer.ts";
 import { NotFound } from "../../../platform/pure/errors.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "../../../platform/retry-on-conflict.ts";
@@ -16,14 +13,7 @@ import { grantorAnswerMail } from "./answer.mails.ts";
 
 export type AnswerDeps = Pick<
   Deps,
-  | "clock"
-  | "earlierAwards"
-  | "hasher"
-  | "mailer"
-  | "nominations"
-  | "publicUrl"
-  | "registry"
-  | "submissions"
+  "clock" | "earlierAwards" | "hasher" | "mailer" | "nominations" | "publicUrl" | "registry" | "submissions"
 >;
 
 type NewAnswer = Pick<SubmissionAnswer, "date" | "issuer" | "number"> & {
@@ -75,9 +65,7 @@ export async function applyAnswer(
   if (answer.state === "recorded") return;
   // After an interruption, the first entries may have been answered already.
   const grants = listGrantedEntries(submission, answer);
-  const answered = (await deps.earlierAwards.findMany(grants)).filter(
-    ({ state }) => state !== "waiting",
-  );
+  const answered = (await deps.earlierAwards.findMany(grants)).filter(({ state }) => state !== "waiting");
   const firstId = grants.find(({ id }) => !answered.some((one) => one.id === id))?.id;
   await mapInBatches(answer.outcomes, async (outcome) => {
     await enterInHistory(deps, submission, answer, outcome, firstId);
@@ -128,16 +116,13 @@ const recordOnNomination = (
 ) =>
   retryOnConflict(async () => {
     const { nominationId } = getEntry(submission, entry);
-    const before =
-      nominationId === undefined ? undefined : await deps.nominations.find(nominationId);
+    const before = nominationId === undefined ? undefined : await deps.nominations.find(nominationId);
     if (before?.provinceSubmission?.id !== submission.id || before.grantorAnswer) return;
     const at = deps.clock.now();
     const award = granted && { award: granted.award };
     const grantorAnswer = { number, date, issuer, ...award };
     const after = { ...before, grantorAnswer, updatedAt: at };
-    const mails = await buildMailsForOfficers(deps, after, (context) =>
-      grantorAnswerMail(context, grantorAnswer, id),
-    );
+    const mails = await buildMailsForOfficers(deps, after, (context) => grantorAnswerMail(context, grantorAnswer, id));
     const facts = { answerCitation: formatAnswerCitation(grantorAnswer, "vi"), ...award };
     await deps.nominations.save({
       before,

@@ -1,30 +1,24 @@
 import { isStateAward } from "../../../../schemas/catalogue/awards.ts";
 import { isVoided } from "../../../../schemas/earlier-awards/earlier-award.rules.ts";
 import type { DossierFile } from "../../../../schemas/files/dossier.ts";
-import {
-  awaitsAnswer,
-  type ProvinceSubmission,
-} from "../../../../schemas/submissions/province-submission.ts";
-import {
-  listGrantedEntries,
-  type SubmissionAnswer,
-} from "../../../../schemas/submissions/submission-answer.ts";
+import { awaitsAnswer, type ProvinceSubmission } from "../../../../schemas/submissions/province-submission.ts";
+import { listGrantedEntries, type SubmissionAnswer } from "../../../../schemas/submissions/submission-answer.ts";
 import { toLocalDate } from "../../../../schemas/values/dates.ts";
 import { withErrors } from "../../../platform/forms/form.rules.ts";
 import { pagePathname } from "../../../platform/pure/page-context.ts";
 import { actorFromSeat } from "../../../platform/pure/permissions.ts";
 import { htmlReply, type Reply, seeOther } from "../../../platform/reply.ts";
 import type { Deps } from "../../../ports/deps.ts";
-import { submissionSlots, uploadsOfPart } from "../province-submission.rules.ts";
 import { uploadReturnQuery } from "../../documents/files.rules.ts";
+import { loadUploadStatus } from "../../documents/pending/pending-uploads.ts";
 import { loadUnsignedBallots } from "../draw/load-bloc-rankings.ts";
+import { submissionSlots, uploadsOfPart } from "../province-submission.rules.ts";
 import type { SenderRequest, SenderSeat } from "../sender.ts";
 import { answerForm, hasSameNumber, listOutcomes, type Outcome } from "./answer-form.rules.ts";
 import { answerMessages } from "./answers.messages.ts";
 import { type AnswerDeps, applyAnswer, buildAnswer } from "./apply-answer.ts";
 import type { RemainingProps } from "./remaining.page.tsx";
 import { type AnswerFormProps, SettledSubmissionPage } from "./settled-submission.page.tsx";
-import { loadUploadStatus } from "../../documents/pending/pending-uploads.ts";
 
 type Settled = {
   readonly submission: ProvinceSubmission;
@@ -75,18 +69,14 @@ export async function followSubmission(
     };
     return htmlReply(pageContext, SettledSubmissionPage, props, status);
   };
-  const definition = () =>
-    answerForm(pageContext.language, submission, toLocalDate(deps.clock.now()));
+  const definition = () => answerForm(pageContext.language, submission, toLocalDate(deps.clock.now()));
   // The addressee may only pass a State award on.
   const usualIssuer = entries.some(({ award }) => award && isStateAward(award)) ? "" : addressee;
   if (method === "GET")
-    return show(
-      awaitsAnswer(submission) ? { form: definition().blank({ issuer: usualIssuer }) } : undefined,
-    );
+    return show(awaitsAnswer(submission) ? { form: definition().blank({ issuer: usualIssuer }) } : undefined);
 
   for (const answer of answers) await applyAnswer(deps, submission, answer);
-  if (kind !== "proposal" || submission.state !== "issued" || !posted.has("number"))
-    return seeOther(path);
+  if (kind !== "proposal" || submission.state !== "issued" || !posted.has("number")) return seeOther(path);
   const messages = answerMessages[pageContext.language];
   const form = definition().parse(posted);
   if (!form.values) return show({ form }, form.status);
@@ -140,6 +130,5 @@ async function countRemaining(
 const hasOutcomes = ({ outcomes: stored }: SubmissionAnswer, outcomes: readonly Outcome[]) =>
   stored.length === outcomes.length &&
   stored.every(
-    ({ entry, granted }, index) =>
-      entry === outcomes[index]?.entry && granted?.award === outcomes[index].award,
+    ({ entry, granted }, index) => entry === outcomes[index]?.entry && granted?.award === outcomes[index].award,
   );

@@ -16,9 +16,9 @@ import { usePageContext } from "../../../platform/components/use-page-context.ts
 import { Form, FormField, FormFields } from "../../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../../platform/forms/form.rules.ts";
 import { pagePathname } from "../../../platform/pure/page-context.ts";
-import { SignatureFacts } from "../../dossier/view/dossier-parts.page.tsx";
-import { submissionFactMessages } from "../../dossier/submission-facts.messages.ts";
 import type { UploadStatus } from "../../documents/files.rules.ts";
+import { submissionFactMessages } from "../../dossier/submission-facts.messages.ts";
+import { SignatureFacts } from "../../dossier/view/dossier-parts.page.tsx";
 import { getSubmissionMessages } from "../submission.messages.ts";
 import {
   CertificatesLink,
@@ -159,16 +159,11 @@ const Bundle = ({ submission: { id }, parts, unsignedBallots }: Props) => {
         </FileList>
       )}
       {(!last || last.next) && (
-        <form
-          method="post"
-          action={path.replace(routes.submission(id), routes.submissionBundle(id))}
-        >
+        <form method="post" action={path.replace(routes.submission(id), routes.submissionBundle(id))}>
           <CsrfField />
           <input type="hidden" name="part" value={parts.length + 1} />
           {last && <p>{messages.incomplete}</p>}
-          <Button kind="secondary">
-            {last ? messages.packNext(parts.length + 1) : messages.pack}
-          </Button>
+          <Button kind="secondary">{last ? messages.packNext(parts.length + 1) : messages.pack}</Button>
         </form>
       )}
     </section>
@@ -193,11 +188,7 @@ const Answers = ({ answers }: Props) => {
             <p>{messages.recordedBy(issuer, recorded.by.name)}</p>
             <FileList>
               {scan.map(({ id, name, size }) => (
-                <FileRow
-                  name={name}
-                  href={`${pagePathname(pageContext)}?file=${id}`}
-                  bytes={size}
-                />
+                <FileRow name={name} href={`${pagePathname(pageContext)}?file=${id}`} bytes={size} />
               ))}
             </FileList>
             <ol>
@@ -214,9 +205,7 @@ const Answers = ({ answers }: Props) => {
   );
 };
 
-const AnswerForm = (
-  props: Props & AnswerFormProps & { readonly scanErrors: ReturnType<typeof refusalErrors> },
-) => {
+const AnswerForm = (props: Props & AnswerFormProps & { readonly scanErrors: ReturnType<typeof refusalErrors> }) => {
   const { language } = usePageContext();
   const { submission, answers, form } = props;
   const messages = answerMessages[language];

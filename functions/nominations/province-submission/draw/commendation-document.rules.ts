@@ -1,7 +1,7 @@
 import { provincialDecisionCode } from "../../../../schemas/catalogue/documents/letter-templates.ts";
 import type { PrintedCertificates } from "../../../../schemas/documents/certificate-document.ts";
 import type { Article, DecisionDocument } from "../../../../schemas/documents/document.ts";
-import { formatSubmissionNumber } from "../province-submission.rules.ts";
+import { normaliseMerit } from "../../achievement-report/merit.rules.ts";
 import { stateLegalBases } from "../../letters/bases.rules.ts";
 import {
   inscribeYear,
@@ -10,7 +10,7 @@ import {
   certificateMessages,
 } from "../../letters/certificate.rules.ts";
 import { formatAwardeeCount, formatAwardeeKinds, formatMerits } from "../../letters/grant.rules.ts";
-import { normaliseMerit } from "../../achievement-report/merit.rules.ts";
+import { formatSubmissionNumber } from "../province-submission.rules.ts";
 import {
   buildLetterhead,
   buildRow,
@@ -94,10 +94,7 @@ export function buildCommendationDocuments(facts: SubmissionFacts): {
       merit: normaliseMerit(merits),
       words: {
         ...certificateMessages,
-        title: certificateMessages.title(
-          headline.award,
-          formatSubmissionNumber({ kind: "decision", number }),
-        ),
+        title: certificateMessages.title(headline.award, formatSubmissionNumber({ kind: "decision", number })),
       },
       holders: lines.map(({ nominee, unit, merit }) => ({
         name: addressHolder(nominee.name, nominee),

@@ -9,24 +9,17 @@ import type {
 } from "../../../../schemas/submissions/province-submission.ts";
 import type { UnsubmittedNomination } from "../../../../schemas/submissions/unsubmitted.ts";
 import { canonicalJson } from "../../../../schemas/values/audit-chain.ts";
-import {
-  findUnprintableTexts,
-  type UnprintableText,
-} from "../../../../schemas/values/printable.ts";
+import { findUnprintableTexts, type UnprintableText } from "../../../../schemas/values/printable.ts";
 import { withoutAcademicTitles } from "../../../platform/pure/people/academic-titles.ts";
 import { retryOnConflict } from "../../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../../ports/deps.ts";
-import { citeSubmission } from "../province-submission.rules.ts";
 import { loadAwardsByUnit } from "../../eligibility/past-awards.ts";
+import { citeSubmission } from "../province-submission.rules.ts";
 import { buildCommendationDocuments } from "./commendation-document.rules.ts";
 import { listLegalWarnings } from "./legal-warnings.rules.ts";
 import { listBallots, loadBlocRankings } from "./load-bloc-rankings.ts";
 import { markRepeatedNames } from "./repeated-names.rules.ts";
-import {
-  buildSubmissionDocument,
-  formatIssuerName,
-  type Listed,
-} from "./submission-document.rules.ts";
+import { buildSubmissionDocument, formatIssuerName, type Listed } from "./submission-document.rules.ts";
 
 export type DrawDeps = Pick<
   Deps,
@@ -42,14 +35,10 @@ export type DrawDeps = Pick<
   | "submissions"
 >;
 
-type DrawInput = Pick<
-  ProvinceSubmission,
-  "addressee" | "date" | "kind" | "number" | "signer" | "statute"
-> & {
+type DrawInput = Pick<ProvinceSubmission, "addressee" | "date" | "kind" | "number" | "signer" | "statute"> & {
   readonly alliance: Organisation;
   readonly season: Season;
-  readonly listed: readonly (Listed &
-    Partial<Pick<UnsubmittedNomination, "blocResult" | "dossierVersion" | "id">>)[];
+  readonly listed: readonly (Listed & Partial<Pick<UnsubmittedNomination, "blocResult" | "dossierVersion" | "id">>)[];
   /** The lines of a typed or uploaded list. */
   readonly listText?: string;
   /** The alliance's submissions, newest first, and those of the alliances that it took over. */
@@ -73,9 +62,7 @@ export async function drawAndStore(deps: DrawDeps, input: DrawInput): Promise<Dr
   const signer = { ...input.signer, name: withoutAcademicTitles(input.signer.name) };
   // The list may lag, and show a paper that was just sent as a draft.
   const existing = await Promise.all(
-    input.existing.map(async (one) =>
-      one.state === "drawn" ? ((await submissions.find(one.id)) ?? one) : one,
-    ),
+    input.existing.map(async (one) => (one.state === "drawn" ? ((await submissions.find(one.id)) ?? one) : one)),
   );
   const ofSeason = existing.filter((one) => one.seasonId === season.id && one.kind === kind);
   const [organisations, legalChanges, rankings] = await Promise.all([
@@ -103,18 +90,13 @@ export async function drawAndStore(deps: DrawDeps, input: DrawInput): Promise<Dr
       .map(citeSubmission),
     register: buildLegalRegister(legalChanges),
   };
-  const document =
-    kind === "decision" ? buildCommendationDocuments(facts) : buildSubmissionDocument(facts);
+  const document = kind === "decision" ? buildCommendationDocuments(facts) : buildSubmissionDocument(facts);
   const [unprintable] = findUnprintableTexts(document);
   if (unprintable) return { outcome: "unprintable", ...unprintable };
 
   const replaced = ofSeason.filter((one) => one.state === "drawn" && isReplacedBy(one, input));
   const otherDecisions = (kind === "decision" ? existing : []).filter(
-    (one) =>
-      one.kind === kind &&
-      one.year === season.year &&
-      one.state !== "replaced" &&
-      !replaced.includes(one),
+    (one) => one.kind === kind && one.year === season.year && one.state !== "replaced" && !replaced.includes(one),
   );
   const entries = markRepeatedNames(await buildEntries(deps, input, organisations), otherDecisions);
   const contentHash = hasher(canonicalJson({ document, entries }));
@@ -133,10 +115,7 @@ export async function drawAndStore(deps: DrawDeps, input: DrawInput): Promise<Dr
     "decision" in document
       ? {
           drawn: await storePdf("quyet-dinh", await deps.drawDecision(document.decision)),
-          certificateSheets: await storePdf(
-            "giay-khen",
-            await deps.drawCertificates(document.certificates),
-          ),
+          certificateSheets: await storePdf("giay-khen", await deps.drawCertificates(document.certificates)),
         }
       : { drawn: await storePdf("to-trinh", await deps.drawSubmission(document)) };
   const ballots = listBallots([...rankings.values()]);
@@ -177,8 +156,7 @@ export async function drawAndStore(deps: DrawDeps, input: DrawInput): Promise<Dr
 /** Merged alliances may each have left a draft for one addressee, on different dossiers. */
 function isReplacedBy(draft: ProvinceSubmission, input: DrawInput): boolean {
   const { alliance, addressee, listed, listText } = input;
-  if (draft.listSource || listText !== undefined)
-    return draft.listSource !== undefined && listText !== undefined;
+  if (draft.listSource || listText !== undefined) return draft.listSource !== undefined && listText !== undefined;
   return (
     (draft.allianceId === alliance.id && draft.addressee === addressee) ||
     draft.entries.some(({ nominationId }) => listed.some(({ id }) => id === nominationId))

@@ -1,11 +1,7 @@
 import type { ProvinceSubmission } from "../../../../schemas/submissions/province-submission.ts";
 import type { UnsubmittedNomination } from "../../../../schemas/submissions/unsubmitted.ts";
 import type { Deps } from "../../../ports/deps.ts";
-import {
-  holdsAward,
-  listRepeatedProposals,
-  proposalKey,
-} from "../../eligibility/duplicates.rules.ts";
+import { holdsAward, listRepeatedProposals, proposalKey } from "../../eligibility/duplicates.rules.ts";
 
 /**
  * Finds a nominee whom a paper would propose for one award a second time, by itself or after a sent
@@ -21,10 +17,8 @@ export async function findRepeatedProposal(
   const byKey = new Map(listed.map((one) => [proposalKey(one), one]));
   for (const { issue, seasonId, entries } of papers) {
     for (const { nominationId, award, nominee, name } of issue ? entries : []) {
-      const again =
-        award && nominee && byKey.get(proposalKey({ award, nominee: { ...nominee, name } }));
-      if (again?.seasonId !== seasonId || nominationId === undefined || nominationId === again.id)
-        continue;
+      const again = award && nominee && byKey.get(proposalKey({ award, nominee: { ...nominee, name } }));
+      if (again?.seasonId !== seasonId || nominationId === undefined || nominationId === again.id) continue;
       const first = await nominations.find(nominationId);
       if (first && holdsAward(first, again.award)) return again;
     }

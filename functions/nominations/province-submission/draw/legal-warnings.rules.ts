@@ -31,9 +31,7 @@ export function listLegalWarnings(facts: Facts): LegalWarning[] {
   const history = facts.history.filter(({ revokedBy }) => revokedBy === undefined);
   if (award === "FLAG_PROVINCE") return isRanked ? [] : ["not-bloc-leader"];
   if (award === "FLAG_GOVERNMENT")
-    return history.some((past) => past.year === year && leadingFlags.includes(past.award))
-      ? []
-      : ["no-leading-flag"];
+    return history.some((past) => past.year === year && leadingFlags.includes(past.award)) ? [] : ["no-leading-flag"];
   const previous = previousAwards[award];
   if (!previous) return [];
   const earlier = history.filter((past) => previous.some((code) => code === past.award));

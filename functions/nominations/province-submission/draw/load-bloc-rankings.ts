@@ -43,17 +43,11 @@ export async function loadUnsignedBallots(
   { sessions }: Pick<Deps, "sessions">,
   { ballots = [] }: Pick<ProvinceSubmission, "ballots">,
 ): Promise<Ballots> {
-  const minutes = await Promise.all(
-    ballots.map(({ sessionId }) => sessions.findSignedMinutes(sessionId)),
-  );
+  const minutes = await Promise.all(ballots.map(({ sessionId }) => sessions.findSignedMinutes(sessionId)));
   return ballots.filter((_, index) => minutes[index]?.pages === 0);
 }
 
-async function loadVote(
-  { registry, sessions }: RankingDeps,
-  { year }: Pick<Season, "year">,
-  id: Id,
-) {
+async function loadVote({ registry, sessions }: RankingDeps, { year }: Pick<Season, "year">, id: Id) {
   if (id.startsWith("m-")) {
     const meeting = await sessions.findMeeting(id);
     const bloc = meeting && (await registry.findCluster(meeting.clusterId, year));

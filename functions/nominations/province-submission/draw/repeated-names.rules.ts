@@ -1,7 +1,4 @@
-import type {
-  ProvinceSubmission,
-  SubmissionEntry,
-} from "../../../../schemas/submissions/province-submission.ts";
+import type { ProvinceSubmission, SubmissionEntry } from "../../../../schemas/submissions/province-submission.ts";
 import { normalisePersonName } from "../../../../schemas/values/normalise-text.ts";
 import { citeSubmission } from "../province-submission.rules.ts";
 
@@ -14,9 +11,7 @@ export function markRepeatedNames(
   entries: readonly SubmissionEntry[],
   decisions: readonly ProvinceSubmission[],
 ): SubmissionEntry[] {
-  const listedIn = new Map(
-    decisions.flatMap((decision) => decision.entries.map((entry) => [toKey(entry), decision])),
-  );
+  const listedIn = new Map(decisions.flatMap((decision) => decision.entries.map((entry) => [toKey(entry), decision])));
   return entries.map((entry) => {
     const decision = listedIn.get(toKey(entry));
     return decision ? { ...entry, alsoIn: citeSubmission(decision) } : entry;

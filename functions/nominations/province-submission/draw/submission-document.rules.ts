@@ -1,4 +1,3 @@
-import { completeAddress, formatLocality } from "../../../../schemas/values/province-name.ts";
 import { type AwardCode, getAward, isStateAward } from "../../../../schemas/catalogue/awards.ts";
 import { signingCapacities } from "../../../../schemas/catalogue/documents/signing-capacities.ts";
 import { awardGrantors } from "../../../../schemas/catalogue/grantors.ts";
@@ -12,20 +11,12 @@ import type { ProvinceSubmission } from "../../../../schemas/submissions/provinc
 import type { SubmissionCitation } from "../../../../schemas/submissions/submission-reference.ts";
 import { formatOfficialDate, formatShortDate } from "../../../../schemas/values/dates.ts";
 import { compareNominees, compareUnitNames } from "../../../../schemas/values/name-order.ts";
-import { formatSubmissionNumber, getSubmissionCode } from "../province-submission.rules.ts";
-import {
-  formatSubmissionCitation,
-  standardLegalBases,
-  stateLegalBases,
-} from "../../letters/bases.rules.ts";
-import {
-  formatAwardeeCount,
-  formatAwardeeKinds,
-  formatGrantPhrase,
-  formatMerits,
-} from "../../letters/grant.rules.ts";
-import { letterMessages } from "../../letters/letter.messages.ts";
+import { completeAddress, formatLocality } from "../../../../schemas/values/province-name.ts";
 import { normaliseMerit } from "../../achievement-report/merit.rules.ts";
+import { formatSubmissionCitation, standardLegalBases, stateLegalBases } from "../../letters/bases.rules.ts";
+import { formatAwardeeCount, formatAwardeeKinds, formatGrantPhrase, formatMerits } from "../../letters/grant.rules.ts";
+import { letterMessages } from "../../letters/letter.messages.ts";
+import { formatSubmissionNumber, getSubmissionCode } from "../province-submission.rules.ts";
 
 /** A nominee's place in its bloc, and the minutes that record it. */
 export type BlocRanking = {
@@ -45,10 +36,7 @@ export type Listed = Pick<Nomination, "award" | "merit" | "nominee"> & {
 
 type Alliance = Pick<Organisation, "name" | "province"> & { readonly id?: string };
 
-export type SubmissionFacts = Pick<
-  ProvinceSubmission,
-  "addressee" | "date" | "number" | "signer" | "statute"
-> & {
+export type SubmissionFacts = Pick<ProvinceSubmission, "addressee" | "date" | "number" | "signer" | "statute"> & {
   readonly alliance: Alliance;
   readonly season: Pick<Season, "kind" | "year">;
   readonly nominations: readonly Listed[];
@@ -77,10 +65,7 @@ export const buildIssuerHeading = (alliance: Alliance): { issuer: string[]; plac
   place: alliance.province.replace(/^TP\.\s*/u, "Thành phố "),
 });
 
-export function buildLetterhead({
-  alliance,
-  signer,
-}: Pick<SubmissionFacts, "alliance" | "signer">) {
+export function buildLetterhead({ alliance, signer }: Pick<SubmissionFacts, "alliance" | "signer">) {
   const { line, title } = signingCapacities[signer.signsAs];
   return {
     ...buildIssuerHeading(alliance),
@@ -89,8 +74,7 @@ export function buildLetterhead({
 }
 
 /** Such an award names no year. */
-const isForSeveralYears = (award: AwardCode): boolean =>
-  isStateAward(award) && award !== "FLAG_GOVERNMENT";
+const isForSeveralYears = (award: AwardCode): boolean => isStateAward(award) && award !== "FLAG_GOVERNMENT";
 
 /** The catalogue's provincial awards end in `tỉnh`, and a paper names the province. */
 export const nameProvince = (text: string, alliance: Alliance): string =>
@@ -111,8 +95,7 @@ export const buildSubmissionDocument = (facts: SubmissionFacts): SubmissionDocum
   const bestFirst = nominations.toSorted((a, b) => rankOf(a) - rankOf(b));
   const groups = [...Map.groupBy(bestFirst, ({ award }) => award)].map(([award, listed]) => ({
     grant: formatGrant(award, facts),
-    isPassedOn:
-      isStateAward(award) && !addressee.includes(awardGrantors[getAward(award).grantor].vi),
+    isPassedOn: isStateAward(award) && !addressee.includes(awardGrantors[getAward(award).grantor].vi),
     listed,
   }));
   const [first, second] = groups;
@@ -135,18 +118,14 @@ export const buildSubmissionDocument = (facts: SubmissionFacts): SubmissionDocum
     bases: [...citeLaws(date, register), ...minutes],
     paragraphs: [
       ...(earlier.length > 0
-        ? [
-            `Tờ trình này bổ sung ${earlier.map(formatSubmissionCitation).join(", ")} của ${issuer}.`,
-          ]
+        ? [`Tờ trình này bổ sung ${earlier.map(formatSubmissionCitation).join(", ")} của ${issuer}.`]
         : []),
       ...(second
         ? [
             `${opening} khen thưởng cho ${formatAwardeeCount(nominations)} (có danh sách kèm theo), cụ thể như sau:`,
             ...requests.map((request, index) => `${index + 1}. ${upperFirst(request)}.`),
           ]
-        : [
-            `${opening}${first?.isPassedOn ? "," : ""} ${requests.join()} (có danh sách kèm theo).`,
-          ]),
+        : [`${opening}${first?.isPassedOn ? "," : ""} ${requests.join()} (có danh sách kèm theo).`]),
       `Hồ sơ kèm theo gồm ${minutes.length > 0 ? "biên bản bình xét của khối thi đua, " : ""}báo cáo thành tích và các tài liệu có liên quan của từng ${formatAwardeeKinds(nominations)}. ${issuer} chịu trách nhiệm về kết quả thẩm định.`,
       `Kính trình ${addressee} xem xét, quyết định.`,
     ],
@@ -188,20 +167,14 @@ function withRanking(merit: string, { ranking }: Listed): string {
   const { bloc, date, rank, minutedRank } = ranking;
   const minutes = `Biên bản ngày ${formatShortDate(date)}`;
   const source =
-    minutedRank === undefined
-      ? minutes
-      : `${minutes} xếp thứ ${minutedRank}; đơn vị xếp trên đã rút hồ sơ`;
+    minutedRank === undefined ? minutes : `${minutes} xếp thứ ${minutedRank}; đơn vị xếp trên đã rút hồ sơ`;
   return `${merit}. Xếp thứ ${rank} trong ${bloc} (${source})`;
 }
 
-export const upperFirst = (text: string): string =>
-  text.charAt(0).toLocaleUpperCase("vi") + text.slice(1);
+export const upperFirst = (text: string): string => text.charAt(0).toLocaleUpperCase("vi") + text.slice(1);
 
 /** A nominee without a merit line gets the award's standard citation, as in the decision. */
-export const buildRow = (
-  { nominee, award, merit }: Listed,
-  { organisations, alliance, season }: SubmissionFacts,
-) => {
+export const buildRow = ({ nominee, award, merit }: Listed, { organisations, alliance, season }: SubmissionFacts) => {
   const unit = organisations.find(({ id }) => id === nominee.organisationId);
   const parts = [
     nominee.position,
@@ -217,9 +190,7 @@ export const buildRow = (
     merit:
       merit ??
       normaliseMerit(
-        isForSeveralYears(award)
-          ? getAward(award).merits
-          : formatMerits({ award, year: season.year }, season.kind),
+        isForSeveralYears(award) ? getAward(award).merits : formatMerits({ award, year: season.year }, season.kind),
       ),
   };
 };

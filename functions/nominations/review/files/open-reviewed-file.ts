@@ -1,24 +1,18 @@
 import * as providers from "../../../adapters/providers.ts";
+import { showDeadLink } from "../../../auth/dead-link.ts";
 import { fileOpenerFor } from "../../../platform/http/file-reply.ts";
 import { frameable } from "../../../platform/http/framing.ts";
 import { type DepsFrom, inject } from "../../../platform/inject.ts";
 import { page, type PageRequest } from "../../../platform/page.ts";
 import type { Reply } from "../../../platform/reply.ts";
-import { showDeadLink } from "../../../auth/dead-link.ts";
-import { type ReviewParams, reviewAddressFromParams } from "../resolve-review-link.ts";
-import {
-  redirectToSubmissionFile,
-  redirectToSubmittedFile,
-} from "../../documents/redirect-to-submitted-file.ts";
-import { loadReview } from "../load-review.ts";
-import { sharedDocumentsSegment, redirectToSharedDocument } from "./redirect-to-shared-document.ts";
-import { loadLinkedDossier } from "../load-review-content.ts";
+import { redirectToSubmissionFile, redirectToSubmittedFile } from "../../documents/redirect-to-submitted-file.ts";
 import { parseSubmissionFileName } from "../../province-submission/province-submission.rules.ts";
+import { loadLinkedDossier } from "../load-review-content.ts";
+import { loadReview } from "../load-review.ts";
+import { type ReviewParams, reviewAddressFromParams } from "../resolve-review-link.ts";
+import { sharedDocumentsSegment, redirectToSharedDocument } from "./redirect-to-shared-document.ts";
 
-type LinkRequest = Pick<
-  PageRequest<ReviewParams & { file: string }>,
-  "params" | "pageContext" | "query"
-> & {
+type LinkRequest = Pick<PageRequest<ReviewParams & { file: string }>, "params" | "pageContext" | "query"> & {
   readonly token: string;
 };
 
@@ -35,23 +29,14 @@ const dependencies = [
 ];
 
 /** Redirects a reviewer to a file of the exact dossier version under review. */
-export async function openReviewedFile(
-  deps: DepsFrom<typeof dependencies>,
-  request: LinkRequest,
-): Promise<Reply> {
+export async function openReviewedFile(deps: DepsFrom<typeof dependencies>, request: LinkRequest): Promise<Reply> {
   const { token, params, pageContext } = request;
   const open = fileOpenerFor(deps, request);
   if (params.seen === sharedDocumentsSegment) return redirectToSharedDocument(deps, request, open);
   const review = await loadReview(deps, reviewAddressFromParams(token, params));
   if (review.outcome === "dead") return showDeadLink(deps, pageContext, review.why);
   const submissionFile = parseSubmissionFileName(params.file);
-  if (submissionFile)
-    return redirectToSubmissionFile(
-      deps,
-      review.nomination.provinceSubmission,
-      submissionFile,
-      open,
-    );
+  if (submissionFile) return redirectToSubmissionFile(deps, review.nomination.provinceSubmission, submissionFile, open);
   const { dossier, files } = await loadLinkedDossier(deps, review);
   return redirectToSubmittedFile(deps, dossier, files, params.file, open);
 }

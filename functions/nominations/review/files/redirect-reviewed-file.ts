@@ -1,16 +1,16 @@
-import * as providers from "../../../adapters/providers.ts";
 import { routes } from "../../../../schemas/routes/routes.ts";
-import { type DepsFrom, inject } from "../../../platform/inject.ts";
+import * as providers from "../../../adapters/providers.ts";
 import { showDeadLink } from "../../../auth/dead-link.ts";
+import { type DepsFrom, inject } from "../../../platform/inject.ts";
 import { page, type PageRequest } from "../../../platform/page.ts";
 import { NotFound } from "../../../platform/pure/errors.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import { seeOther, type Reply } from "../../../platform/reply.ts";
 import type { Deps } from "../../../ports/deps.ts";
-import { resolveReviewerLink, reviewAddressFromPath } from "../resolve-review-link.ts";
-import { buildReviewPath, reviewPathOfLink } from "../../stages/waiting.rules.ts";
 import { loadReviewingSeats, loadPendingWork } from "../../stages/pending-work.ts";
+import { buildReviewPath, reviewPathOfLink } from "../../stages/waiting.rules.ts";
 import { loadReview } from "../load-review.ts";
+import { resolveReviewerLink, reviewAddressFromPath } from "../resolve-review-link.ts";
 
 type LinkRequest = Pick<PageRequest<{ file: string }>, "pageContext" | "params"> & {
   readonly token: string;

@@ -1,28 +1,24 @@
+import { showDeadLink } from "../../../auth/dead-link.ts";
+import type { FileOpener } from "../../../platform/http/file-reply.ts";
 import type { PageRequest } from "../../../platform/page.ts";
 import { NotFound } from "../../../platform/pure/errors.ts";
 import type { Reply } from "../../../platform/reply.ts";
 import type { Deps } from "../../../ports/deps.ts";
-import { showDeadLink } from "../../../auth/dead-link.ts";
-import { resolveReviewerLink } from "../resolve-review-link.ts";
 import { loadListForReviewer } from "../list/load-list-for-reviewer.ts";
-import type { FileOpener } from "../../../platform/http/file-reply.ts";
+import { resolveReviewerLink } from "../resolve-review-link.ts";
 
 /**
  * The path segment that replaces a dossier version in the URL of a people list's shared document.
  */
 export const sharedDocumentsSegment = "all";
 
-type LinkRequest = Pick<
-  PageRequest<{ nomination: string; file: string }>,
-  "params" | "pageContext"
-> & { readonly token: string };
+type LinkRequest = Pick<PageRequest<{ nomination: string; file: string }>, "params" | "pageContext"> & {
+  readonly token: string;
+};
 
 /** Redirects a reviewer to a document shared by everyone on a people list. */
 export async function redirectToSharedDocument(
-  deps: Pick<
-    Deps,
-    "clock" | "hasher" | "files" | "links" | "nominations" | "peopleLists" | "registry"
-  >,
+  deps: Pick<Deps, "clock" | "hasher" | "files" | "links" | "nominations" | "peopleLists" | "registry">,
   { token, params, pageContext }: LinkRequest,
   open: FileOpener,
 ): Promise<Reply> {
@@ -31,7 +27,6 @@ export async function redirectToSharedDocument(
   const { list } = await loadListForReviewer(deps, resolved.link, params.nomination);
   const listFiles = await deps.peopleLists.listFiles(list.id);
   const file = listFiles.find(({ id, removed }) => id === params.file && !removed);
-  if (file?.state !== "accepted")
-    throw new NotFound(`The requested file was not found in people list ${list.id}`);
+  if (file?.state !== "accepted") throw new NotFound(`The requested file was not found in people list ${list.id}`);
   return open(file, await deps.files.createViewUrl(file));
 }

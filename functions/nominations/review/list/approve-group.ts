@@ -9,12 +9,7 @@ import { parseReviewPath, type PendingStage } from "../../stages/waiting.rules.t
 import { recordReview } from "../record-review.ts";
 import { bindLinkToNomination } from "../resolve-review-link.ts";
 import { requiresScore } from "../review.rules.ts";
-import {
-  hasOpenQuestion,
-  reviewsPerPage,
-  selectInReview,
-  type TableScope,
-} from "./load-review-table.ts";
+import { hasOpenQuestion, reviewsPerPage, selectInReview, type TableScope } from "./load-review-table.ts";
 import { findApartReason } from "./review-queue.rules.ts";
 
 type ApproveDeps = Pick<Deps, "clock" | "executions" | "nominations" | "registry">;
@@ -43,14 +38,10 @@ export async function loadSelection(
     if (!target) throw new InvalidInput("The field `seen` names no review");
     return target;
   });
-  if (seen.length > reviewsPerPage)
-    throw new InvalidInput(`One form approves at most ${reviewsPerPage} dossiers`);
-  if (!isGroupAnswer && !members && form.has("approve"))
-    throw new InvalidInput("Each `approve` needs its `seen`");
+  if (seen.length > reviewsPerPage) throw new InvalidInput(`One form approves at most ${reviewsPerPage} dossiers`);
+  if (!isGroupAnswer && !members && form.has("approve")) throw new InvalidInput("Each `approve` needs its `seen`");
   // The forms of earlier releases tick a list's people one by one, and mean their first versions.
-  const offered = isGroupAnswer
-    ? seen
-    : selectInReview(members ?? [], seats).filter(submittedListId);
+  const offered = isGroupAnswer ? seen : selectInReview(members ?? [], seats).filter(submittedListId);
   const targets = offered.filter(({ id }) => form.has("approve", id) && !form.has("hold", id));
   const [found, stages] = await Promise.all([
     deps.nominations.findMany(targets.map(({ id }) => id)),
@@ -62,14 +53,10 @@ export async function loadSelection(
   await mapInBatches(targets, async ({ id, visit, dossierHash }) => {
     const stage = stages.find((one) => one.nominationId === id && one.visit === visit);
     if (stage?.answer?.outcome === "advanced") return;
-    const nomination = held.find(
-      (one) => one.id === id && one.visit === visit && one.dossierHash === dossierHash,
-    );
+    const nomination = held.find((one) => one.id === id && one.visit === visit && one.dossierHash === dossierHash);
     const review = nomination && stage?.kind === "review" && !stage.answer && { nomination, stage };
     const isApart =
-      review &&
-      isGroupAnswer &&
-      (findApartReason(nomination) !== undefined || (await hasOpenQuestion(deps, review)));
+      review && isGroupAnswer && (findApartReason(nomination) !== undefined || (await hasOpenQuestion(deps, review)));
     if (review && !isApart) chosen.push(review);
     else refused.push(id);
   });
@@ -77,12 +64,7 @@ export async function loadSelection(
 }
 
 /** Approves until the time budget runs out. `left` counts those that were not reached. */
-export async function approveGroup(
-  deps: ApproveDeps,
-  link: Link,
-  selection: Selection,
-  score: number | undefined,
-) {
+export async function approveGroup(deps: ApproveDeps, link: Link, selection: Selection, score: number | undefined) {
   const deadline = addSeconds(deps.clock.now(), timeBudgetSeconds);
   const person = await deps.registry.findPerson(link.personId);
   const result = { approved: 0, left: 0, refused: [...selection.refused] };

@@ -31,13 +31,9 @@ export async function loadListForReviewer(
   ]);
   if (!list) throw new NotFound(`People list ${id.data ?? "(invalid id)"} was not found`);
   const people = await deps.peopleLists.listPeople(list.id);
-  const all = await deps.nominations.findMany(
-    people.map((item) => nominationIdForRow(deps.hasher, list, item)),
-  );
+  const all = await deps.nominations.findMany(people.map((item) => nominationIdForRow(deps.hasher, list, item)));
   const hasAccess = all.some(
-    (item) =>
-      isHeldBy(seats, item) ||
-      seats.some(({ organisationId }) => organisationId === item.allianceId),
+    (item) => isHeldBy(seats, item) || seats.some(({ organisationId }) => organisationId === item.allianceId),
   );
   if (!hasAccess && !seats.some(({ role }) => role === "desk"))
     throw new NotFound(`Reviewer ${personId} has no access to people list ${list.id}`);
@@ -45,6 +41,4 @@ export async function loadListForReviewer(
 }
 
 export const isHeldBy = (seats: readonly PersonRole[], { holder }: Nomination): boolean =>
-  seats.some(
-    ({ role, organisationId }) => role === holder?.role && organisationId === holder.organisationId,
-  );
+  seats.some(({ role, organisationId }) => role === holder?.role && organisationId === holder.organisationId);

@@ -37,11 +37,7 @@ export type TableScope = Pick<ListReviewContent, "name" | "nextTable" | "total">
 };
 
 /** Throws `NotFound` if the address is not this reviewer's. */
-export async function loadTableScope(
-  deps: TableDeps,
-  link: Link,
-  path: string,
-): Promise<TableScope> {
+export async function loadTableScope(deps: TableDeps, link: Link, path: string): Promise<TableScope> {
   const seats = await loadReviewingSeats(deps, link.personId);
   const table = parseTablePath(path, seats);
   if (!table) return loadListScope(deps, link, path);
@@ -50,8 +46,7 @@ export async function loadTableScope(
     deps.registry.findOrganisation(allianceId),
     deps.nominations.countOpen(seats),
   ]);
-  if (!alliance?.kind.endsWith("-alliance"))
-    throw new NotFound(`Alliance ${allianceId} was not found`);
+  if (!alliance?.kind.endsWith("-alliance")) throw new NotFound(`Alliance ${allianceId} was not found`);
   const rows = buildQueueRows(selectReviewCounts(counts, seats));
   const index = rows.findIndex((row) => row.path === path);
   return {
@@ -59,8 +54,7 @@ export async function loadTableScope(
     name: alliance.kind === "provincial-alliance" ? alliance.province : alliance.name,
     total: sumCounts(rows[index]?.counts ?? []),
     nextTable: rows[index + 1]?.path,
-    loadPage: (cursor) =>
-      deps.nominations.listReviewsOfAlliance(seat, allianceId, { limit: reviewsPerPage, cursor }),
+    loadPage: (cursor) => deps.nominations.listReviewsOfAlliance(seat, allianceId, { limit: reviewsPerPage, cursor }),
   };
 }
 
@@ -88,10 +82,7 @@ async function loadListScope(deps: TableDeps, link: Link, listId: string): Promi
   };
 }
 
-export const selectInReview = (
-  nominations: readonly Nomination[],
-  seats: readonly PersonRole[],
-): Nomination[] =>
+export const selectInReview = (nominations: readonly Nomination[], seats: readonly PersonRole[]): Nomination[] =>
   nominations.filter((nomination) => {
     const count = toOpenCount(nomination);
     return count !== undefined && awaitsReview(count) && isHeldBy(seats, nomination);
@@ -156,8 +147,7 @@ function markApart(deps: TableDeps, pending: readonly PendingStage[]): Promise<T
   return Promise.all(
     pending.map(async (review) => {
       const index = doubtful.indexOf(review);
-      const isAsked =
-        index >= maxRead.histories || (index >= 0 && (await hasOpenQuestion(deps, review)));
+      const isAsked = index >= maxRead.histories || (index >= 0 && (await hasOpenQuestion(deps, review)));
       return { ...review, apart: isAsked ? "question" : findApartReason(review.nomination) };
     }),
   );
@@ -170,10 +160,7 @@ async function loadSharedDocuments(
   const ids = [...new Set(nominations.flatMap((one) => submittedListId(one) ?? []))];
   const entries = ids.slice(0, maxRead.lists).map(async (id) => {
     const [list, files] = await Promise.all([peopleLists.find(id), peopleLists.listFiles(id)]);
-    return [
-      id,
-      list ? sharedDocumentSlots(list, files).flatMap((slot) => slot.files) : [],
-    ] as const;
+    return [id, list ? sharedDocumentSlots(list, files).flatMap((slot) => slot.files) : []] as const;
   });
   return new Map(await Promise.all(entries));
 }

@@ -5,8 +5,7 @@ export const reviewListMessages = defineMessages({
     title: (name: string, count: number) =>
       count === 0 ? `${name}: không còn hồ sơ chờ ý kiến` : `${name}: ${count} hồ sơ chờ ý kiến`,
     part: (count: number) => `Trang này có ${count} hồ sơ.`,
-    recused: (count: number) =>
-      `${count} hồ sơ khác do người khác thẩm định, vì ông/bà có liên quan.`,
+    recused: (count: number) => `${count} hồ sơ khác do người khác thẩm định, vì ông/bà có liên quan.`,
     unsubmitted: (count: number) => `${count} hồ sơ ở trang này chưa có trong tờ trình của tỉnh`,
     unsubmittedNext: "Hồ sơ vẫn được xét tiếp.",
     unsubmittedMark: "Chưa có trong tờ trình",
@@ -58,8 +57,7 @@ export const reviewListMessages = defineMessages({
   en: {
     title: (name, count) => `${name}: ${count === 0 ? "nothing" : count} waiting for your answer`,
     part: (count) => `This page has ${count}.`,
-    recused: (count) =>
-      `Someone else must review ${count} more, because you have a conflict of interest.`,
+    recused: (count) => `Someone else must review ${count} more, because you have a conflict of interest.`,
     unsubmitted: (count) => `The province’s submission lacks ${count} on this page`,
     unsubmittedNext: "The review goes on regardless.",
     unsubmittedMark: "Not in a submission",

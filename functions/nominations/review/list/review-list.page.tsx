@@ -50,15 +50,10 @@ export const ReviewListPage = (props: Props) => {
       {reviews.length > 0 && (
         <p>
           {total > reviews.length && messages.part(reviews.length)} {messages.queue.due}:{" "}
-          <EarliestDue
-            counts={reviews.flatMap(({ nomination }) => toOpenCount(nomination) ?? [])}
-            now={now}
-          />
+          <EarliestDue counts={reviews.flatMap(({ nomination }) => toOpenCount(nomination) ?? [])} now={now} />
         </p>
       )}
-      {reviews.length + recusedCount === 0 && total > 0 && (
-        <p>{pendingReviewMessages[language].soonNext}</p>
-      )}
+      {reviews.length + recusedCount === 0 && total > 0 && <p>{pendingReviewMessages[language].soonNext}</p>}
       {recusedCount > 0 && <p>{messages.recused(recusedCount)}</p>}
       <Submissions {...props} />
       <SetApart {...props} />
@@ -103,9 +98,7 @@ const Submissions = ({ content }: Props) => {
   const nominations = content.reviews.map(({ nomination }) => nomination);
   const missing = nominations.filter(lacksSubmission).length;
   const bySubmission = new Map(
-    nominations.flatMap((one) =>
-      one.provinceSubmission ? [[one.provinceSubmission.id, one] as const] : [],
-    ),
+    nominations.flatMap((one) => (one.provinceSubmission ? [[one.provinceSubmission.id, one] as const] : [])),
   );
   return (
     <>
@@ -154,9 +147,7 @@ const ApprovalForm = ({ content, cursor, form }: Props) => {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = reviewListMessages[language];
-  const nominations = content.reviews.flatMap(({ nomination, apart }) =>
-    apart ? [] : [nomination],
-  );
+  const nominations = content.reviews.flatMap(({ nomination, apart }) => (apart ? [] : [nomination]));
   if (nominations.length === 0) return null;
   const query = cursor === undefined ? "" : `?from=${encodeURIComponent(cursor)}`;
   return (
@@ -164,11 +155,7 @@ const ApprovalForm = ({ content, cursor, form }: Props) => {
       <h2 id="together">{messages.together(nominations.length)}</h2>
       <Form form={form} action={pagePathname(pageContext) + query} draftChoices>
         {content.next !== undefined && <input type="hidden" name="next" value={content.next} />}
-        <ReviewTable
-          content={content}
-          nominations={nominations}
-          heldIds={form.input.getAll("hold")}
-        />
+        <ReviewTable content={content} nominations={nominations} heldIds={form.input.getAll("hold")} />
         <h3>{reviewMessages[language].answer}</h3>
         <p>{messages.then}</p>
         <FormFields form={form} />

@@ -6,11 +6,7 @@ import { type DepsFrom, inject } from "../../../platform/inject.ts";
 import { page, type PageRequest } from "../../../platform/page.ts";
 import { pagePathname } from "../../../platform/pure/page-context.ts";
 import { seeOther, type Reply } from "../../../platform/reply.ts";
-import {
-  buildReviewPath,
-  pendingReviewsUrl,
-  type PendingStage,
-} from "../../stages/waiting.rules.ts";
+import { buildReviewPath, pendingReviewsUrl, type PendingStage } from "../../stages/waiting.rules.ts";
 import { resolveReviewerLink } from "../resolve-review-link.ts";
 import { listReviewForm } from "../review-form.rules.ts";
 import { approveGroup, loadSelection } from "./approve-group.ts";
@@ -30,18 +26,12 @@ const dependencies = [
   providers.registry,
 ];
 
-type LinkRequest = Pick<
-  PageRequest<{ nomination: string }>,
-  "method" | "form" | "pageContext" | "params" | "query"
-> & {
+type LinkRequest = Pick<PageRequest<{ nomination: string }>, "method" | "form" | "pageContext" | "params" | "query"> & {
   readonly token: string;
 };
 
 /** Shows the reviews of an alliance or a people list as one table, and on POST approves them. */
-export async function reviewTable(
-  deps: DepsFrom<typeof dependencies>,
-  request: LinkRequest,
-): Promise<Reply> {
+export async function reviewTable(deps: DepsFrom<typeof dependencies>, request: LinkRequest): Promise<Reply> {
   const { pageContext, method, token, params, query } = request;
   const { language } = pageContext;
   const resolved = await resolveReviewerLink(deps, token);
@@ -69,14 +59,9 @@ export async function reviewTable(
   const { errors } = withErrors(parsed, {
     consent: isEmpty && reviewListMessages[language].nobody,
   });
-  const result =
-    parsed.values && !isEmpty
-      ? await approveGroup(deps, link, selection, parsed.values.score)
-      : undefined;
+  const result = parsed.values && !isEmpty ? await approveGroup(deps, link, selection, parsed.values.score) : undefined;
   if (result?.left === 0 && result.refused.length === 0) {
-    const approved = new Set(input.getAll("approve")).difference(
-      new Set(input.getAll("hold")),
-    ).size;
+    const approved = new Set(input.getAll("approve")).difference(new Set(input.getAll("hold"))).size;
     return seeOther(buildNextUrl(request, scope, approved));
   }
 

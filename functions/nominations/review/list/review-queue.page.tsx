@@ -40,9 +40,7 @@ export const ReviewQueue = ({ rows, alliances, now }: QueueProps) => {
   };
   const nameOf = (allianceId: string) => {
     const alliance = alliances.find(({ id }) => id === allianceId);
-    return alliance?.kind === "provincial-alliance"
-      ? alliance.province
-      : (alliance?.name ?? allianceId);
+    return alliance?.kind === "provincial-alliance" ? alliance.province : (alliance?.name ?? allianceId);
   };
   return (
     <section aria-labelledby="places" class="queue">
@@ -53,9 +51,7 @@ export const ReviewQueue = ({ rows, alliances, now }: QueueProps) => {
         columns={[
           { key: "place", title: messages.place },
           ...named.map((key) => ({ key, title: shortAwardName(key)[language], numeric: true })),
-          ...(awards.length > named.length
-            ? [{ key: "other", title: messages.other, numeric: true }]
-            : []),
+          ...(awards.length > named.length ? [{ key: "other", title: messages.other, numeric: true }] : []),
           { key: "all", title: messages.all, numeric: true },
           { key: "due", title: messages.due },
         ]}
@@ -70,10 +66,7 @@ export const ReviewQueue = ({ rows, alliances, now }: QueueProps) => {
   );
 };
 
-export const EarliestDue = ({
-  counts,
-  now,
-}: Pick<QueueRow, "counts"> & Pick<QueueProps, "now">) => {
+export const EarliestDue = ({ counts, now }: Pick<QueueRow, "counts"> & Pick<QueueProps, "now">) => {
   const messages = reviewListMessages[usePageContext().language].queue;
   const [due] = counts.flatMap((count) => count.due ?? []).toSorted();
   const overdue = sumCounts(counts.filter((count) => isCountOverdue(count, now)));
@@ -108,8 +101,6 @@ export const LastAnswerNotice = ({ query }: { readonly query: URLSearchParams })
     );
   const after = query.get("after") ?? "";
   return (
-    <AnswerRecordedNotice
-      done={parseReviewPath(...after.split("/")) && `${pendingReviewsUrl(pageContext)}/${after}`}
-    />
+    <AnswerRecordedNotice done={parseReviewPath(...after.split("/")) && `${pendingReviewsUrl(pageContext)}/${after}`} />
   );
 };

@@ -18,8 +18,7 @@ export type QueueRow = {
   readonly due: LocalDate | undefined;
 };
 
-const buildTablePath = ({ role, placeId, allianceId }: OpenCount): string =>
-  `${role}_${placeId}_${allianceId}`;
+const buildTablePath = ({ role, placeId, allianceId }: OpenCount): string => `${role}_${placeId}_${allianceId}`;
 
 export function findTablePath(nomination: ListedNomination): string | undefined {
   const count = toOpenCount(nomination);
@@ -60,13 +59,8 @@ export function findApartReason(nomination: ListedNomination): ApartReason | und
 }
 
 /** Returns where reviewing starts: at a table, if that saves opening several dossiers. */
-export function chooseFirstPath(
-  first: ListedNomination,
-  waiting: readonly ListedNomination[],
-): string {
+export function chooseFirstPath(first: ListedNomination, waiting: readonly ListedNomination[]): string {
   const table = findTablePath(first);
   const together = waiting.filter((one) => findTablePath(one) === table && !findApartReason(one));
-  return table !== undefined && together.length > 1
-    ? table
-    : (submittedListId(first) ?? buildReviewPath(first));
+  return table !== undefined && together.length > 1 ? table : (submittedListId(first) ?? buildReviewPath(first));
 }

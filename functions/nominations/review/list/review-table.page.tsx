@@ -19,9 +19,9 @@ type Props = {
 /** The dossiers that one answer covers, grouped by award and list. */
 export const ReviewTable = (props: Props) => {
   const { columns } = reviewListMessages[usePageContext().language];
-  const groups = [
-    ...Map.groupBy(props.nominations, (one) => `${one.award} ${submittedListId(one) ?? ""}`),
-  ].toSorted(([a], [b]) => a.localeCompare(b));
+  const groups = [...Map.groupBy(props.nominations, (one) => `${one.award} ${submittedListId(one) ?? ""}`)].toSorted(
+    ([a], [b]) => a.localeCompare(b),
+  );
   return (
     <table class="board-table roll" aria-labelledby="together">
       <thead>
@@ -62,11 +62,7 @@ const GroupHead = ({ content, nominations }: Props) => {
         {content.total > content.reviews.length && ` ${messages.onThisPage}`}
         {listId !== undefined && (
           <span class="row-acts">
-            {files ? (
-              `${messages.papers}:`
-            ) : (
-              <a href={routes.reviewNomination(token, listId)}>{messages.papers}</a>
-            )}
+            {files ? `${messages.papers}:` : <a href={routes.reviewNomination(token, listId)}>{messages.papers}</a>}
             {[...Map.groupBy(files ?? [], ({ slot }) => slot)].flatMap(([slot, pages]) =>
               pages.map(({ id }, index) => (
                 <a href={routes.reviewFile(token, listId, "all", id)} target="_blank">
@@ -82,12 +78,7 @@ const GroupHead = ({ content, nominations }: Props) => {
   );
 };
 
-const Row = ({
-  content,
-  nominations,
-  nomination,
-  heldIds,
-}: Props & { readonly nomination: Nomination }) => {
+const Row = ({ content, nominations, nomination, heldIds }: Props & { readonly nomination: Nomination }) => {
   const pageContext = usePageContext();
   const messages = reviewListMessages[pageContext.language];
   const { id, nominee, merit, achievements, earlierAwards, ownerId } = nomination;
@@ -95,9 +86,7 @@ const Row = ({
   const facts = [
     nominee.position,
     nominee.kind === "individual" && !submittedListId(nomination) && content.unitNames.get(ownerId),
-    lacksSubmission(nomination) &&
-      nominations.some((one) => one.provinceSubmission) &&
-      messages.unsubmittedMark,
+    lacksSubmission(nomination) && nominations.some((one) => one.provinceSubmission) && messages.unsubmittedMark,
   ];
   return (
     <tr>
@@ -113,13 +102,7 @@ const Row = ({
         <input type="hidden" name="approve" value={id} />
         <input type="hidden" name="seen" value={path} />
         <div class="choice">
-          <input
-            type="checkbox"
-            id={`hold-${id}`}
-            name="hold"
-            value={id}
-            checked={heldIds.includes(id)}
-          />
+          <input type="checkbox" id={`hold-${id}`} name="hold" value={id} checked={heldIds.includes(id)} />
           <label for={`hold-${id}`}>
             {messages.hold}
             <span class="hidden"> – {labelNominee(nominee)}</span>

@@ -82,6 +82,4 @@ const formatFileSize = (bytes: number, language: Language): string => {
   return `${language === "vi" ? megabytes.replace(".", ",") : megabytes} MB`;
 };
 
-export const FileList = ({ children }: { readonly children?: Child }) => (
-  <ul class="files">{children}</ul>
-);
+export const FileList = ({ children }: { readonly children?: Child }) => <ul class="files">{children}</ul>;

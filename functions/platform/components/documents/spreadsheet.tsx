@@ -93,9 +93,7 @@ const formatRefusal = (
   const messages = spreadsheetMessages[language];
   if (refusal.outcome === "no-heads") {
     const titles = refusal.missing.map((title) => `“${title}”`).join(", ");
-    return refusal.row === undefined
-      ? messages.noHeader(titles)
-      : messages.missingColumns(refusal.row, titles);
+    return refusal.row === undefined ? messages.noHeader(titles) : messages.missingColumns(refusal.row, titles);
   }
   if ("title" in refusal) {
     const format = refusal.outcome === "twice" ? messages.twice : messages.hiddenColumn;

@@ -1,7 +1,7 @@
 import type { QrCodeShape } from "../../../../schemas/documents/document.ts";
 import { issuedMessages } from "../../messages/issued.messages.ts";
-import { QrCode } from "./qr-code.tsx";
 import { usePageContext } from "../use-page-context.ts";
+import { QrCode } from "./qr-code.tsx";
 
 type Props = { readonly url: string; readonly code: QrCodeShape };
 

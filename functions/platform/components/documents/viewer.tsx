@@ -2,8 +2,8 @@ import type { Child } from "hono/jsx";
 import { assetPaths } from "../../assets/paths.ts";
 import { viewerMessages } from "../../messages/viewer.messages.ts";
 import { HeadBasics } from "../head-basics.tsx";
-import { usePageContext } from "../use-page-context.ts";
 import { DraftScript } from "../layout.tsx";
+import { usePageContext } from "../use-page-context.ts";
 
 type BesideProps = {
   /** What is read: left on a wide screen, first on a narrow one. */

@@ -1,7 +1,7 @@
 import type { WordBlock, WordText } from "../../../../schemas/documents/word-text.ts";
 import { viewerMessages } from "../../messages/viewer.messages.ts";
-import { FramedLayout } from "./viewer.tsx";
 import { usePageContext } from "../use-page-context.ts";
+import { FramedLayout } from "./viewer.tsx";
 
 type Props = {
   readonly name: string;
@@ -29,8 +29,7 @@ export const WordTextPage = ({ name, text }: Props) => {
 };
 
 const Block = ({ block }: { readonly block: WordBlock }) => {
-  if (block.kind === "paragraph")
-    return <p>{block.isBold ? <strong>{block.text}</strong> : block.text}</p>;
+  if (block.kind === "paragraph") return <p>{block.isBold ? <strong>{block.text}</strong> : block.text}</p>;
   return (
     <div class="scroll" tabindex={0}>
       <table>

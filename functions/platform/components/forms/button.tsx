@@ -29,9 +29,7 @@ type SubmitScopeProps = {
 export const SubmitScope = ({ action, children }: SubmitScopeProps) => {
   const { path, postedForm } = usePageContext();
   return (
-    <SubmitUrl.Provider
-      value={action === path && !postedForm ? path + (path.includes("?") ? "&" : "?") : undefined}
-    >
+    <SubmitUrl.Provider value={action === path && !postedForm ? path + (path.includes("?") ? "&" : "?") : undefined}>
       {children}
     </SubmitUrl.Provider>
   );
@@ -39,13 +37,7 @@ export const SubmitScope = ({ action, children }: SubmitScopeProps) => {
 
 /** A submit button. Its label names the action ("Trả lại hồ sơ"), never "OK". */
 export const Button = ({ kind = "primary", name, value, children }: Props) => (
-  <button
-    class={`button ${kind}`}
-    type="submit"
-    name={name}
-    value={value}
-    formaction={useContext(SubmitUrl)}
-  >
+  <button class={`button ${kind}`} type="submit" name={name} value={value} formaction={useContext(SubmitUrl)}>
     {children}
   </button>
 );

@@ -1,4 +1,6 @@
 import type { Child } from "hono/jsx";
+import type { Option } from "../../forms/field-types.rules.ts";
+import { FoldedList } from "../folded-list.tsx";
 import {
   fieldAriaAttributes,
   fieldErrorMessage,
@@ -7,8 +9,6 @@ import {
   type FieldProps,
   LabelText,
 } from "./field.tsx";
-import { FoldedList } from "../folded-list.tsx";
-import type { Option } from "../../forms/field-types.rules.ts";
 
 type Props = FieldProps & {
   readonly options: readonly {
@@ -85,10 +85,7 @@ export const CheckboxGroup = ({ options, values, ...field }: CheckboxGroupProps)
   const render = (part: typeof options) => (
     <div class="choices">
       {part.map(({ value, label, hint }) => {
-        const id =
-          value === options[0]?.value
-            ? field.name
-            : `${field.name}-${value.replaceAll(/\s/gu, "_")}`;
+        const id = value === options[0]?.value ? field.name : `${field.name}-${value.replaceAll(/\s/gu, "_")}`;
         return (
           <div class="choice">
             <input

@@ -1,6 +1,6 @@
 import type { Child } from "hono/jsx";
-import type { FormState } from "../../forms/form.rules.ts";
 import { VersionField } from "../../forms/form.page.tsx";
+import type { FormState } from "../../forms/form.rules.ts";
 import { Button, type ButtonKind, SubmitScope } from "./button.tsx";
 import { CsrfField } from "./field.tsx";
 
@@ -37,12 +37,7 @@ export const ConfirmStep = ({
   back,
   children,
 }: Props) => (
-  <form
-    class="confirm"
-    method="post"
-    action={action}
-    data-draft-choices={draftChoices ? "" : undefined}
-  >
+  <form class="confirm" method="post" action={action} data-draft-choices={draftChoices ? "" : undefined}>
     <CsrfField />
     {form && <VersionField form={form} />}
     {Object.entries(values).flatMap(([name, value]) =>

@@ -1,8 +1,8 @@
 import type { Language } from "../../../../schemas/primitives.ts";
-import type { Consent } from "../../pure/consent.ts";
 import { uiMessages } from "../../messages/ui.messages.ts";
-import { CheckboxField, type FieldError } from "./field.tsx";
+import type { Consent } from "../../pure/consent.ts";
 import { usePageContext } from "../use-page-context.ts";
+import { CheckboxField, type FieldError } from "./field.tsx";
 
 // Some mail scanners open a link and submit its forms as served. A form that decides something
 // therefore carries the decision in an unticked box, never in a button or a hidden field.

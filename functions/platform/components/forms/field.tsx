@@ -1,6 +1,6 @@
 import type { Child } from "hono/jsx";
-import { uiMessages } from "../../messages/ui.messages.ts";
 import { numberMessages } from "../../messages/numbers.messages.ts";
+import { uiMessages } from "../../messages/ui.messages.ts";
 import { usePageContext } from "../use-page-context.ts";
 
 export type FieldError = { readonly field: string; readonly message: string };
@@ -110,9 +110,7 @@ export const TextField = ({
       type={type}
       value={value ?? ""}
       // Correcting an amount may require a unit, which a decimal keypad cannot enter.
-      inputmode={
-        inputmode === "decimal" && fieldErrorMessage(field) !== undefined ? undefined : inputmode
-      }
+      inputmode={inputmode === "decimal" && fieldErrorMessage(field) !== undefined ? undefined : inputmode}
       autocomplete={autocomplete}
       maxlength={maxlength}
       {...fieldAriaAttributes(field, understood !== undefined)}
@@ -136,16 +134,8 @@ type TextAreaProps = FieldProps & {
 export const TextArea = ({ value, rows = 6, ...field }: TextAreaProps) => (
   <Field {...field}>
     {/* The placeholder lets the stylesheet detect an empty textarea. */}
-    <textarea
-      id={field.name}
-      name={field.name}
-      rows={rows}
-      placeholder=" "
-      {...fieldAriaAttributes(field)}
-    >
-      {
-        /* HTML parsers drop the first newline after the tag, so this one protects the user's. */ "\n"
-      }
+    <textarea id={field.name} name={field.name} rows={rows} placeholder=" " {...fieldAriaAttributes(field)}>
+      {/* HTML parsers drop the first newline after the tag, so this one protects the user's. */ "\n"}
       {value ?? ""}
     </textarea>
   </Field>
@@ -177,12 +167,7 @@ type CheckboxFieldProps = FieldProps & {
 };
 
 /** A single checkbox. Posts `value` (default `yes`) when ticked, and nothing otherwise. */
-export const CheckboxField = ({
-  value = "yes",
-  checked = false,
-  postedAs,
-  ...field
-}: CheckboxFieldProps) => (
+export const CheckboxField = ({ value = "yes", checked = false, postedAs, ...field }: CheckboxFieldProps) => (
   <div class={fieldErrorMessage(field) === undefined ? "field" : "field wrong"}>
     <FieldMessage {...field} />
     <div class="choice">

@@ -1,7 +1,7 @@
 import type { Child } from "hono/jsx";
 import { uiMessages } from "../../messages/ui.messages.ts";
-import { Button } from "./button.tsx";
 import { usePageContext } from "../use-page-context.ts";
+import { Button } from "./button.tsx";
 
 type Props = {
   /** The page's path, without its query string. */

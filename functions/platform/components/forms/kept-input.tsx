@@ -1,8 +1,8 @@
 import { formMessages } from "../../forms/form.messages.ts";
 import { type KeptInput, listTypedTexts, toCarriedFields } from "../../forms/kept-input.rules.ts";
-import { Button } from "./button.tsx";
 import { Notice } from "../notice.tsx";
 import { usePageContext } from "../use-page-context.ts";
+import { Button } from "./button.tsx";
 
 const HiddenFields = ({ fields }: { readonly fields: URLSearchParams }) => (
   <>

@@ -27,12 +27,7 @@ export const PasskeyFields = ({ proof }: Props) => {
   const messages = passkeyMessages[language];
   return (
     <>
-      <input
-        type="hidden"
-        name="proof"
-        data-challenge={proof.challenge}
-        data-allow={proof.allow.join(" ")}
-      />
+      <input type="hidden" name="proof" data-challenge={proof.challenge} data-allow={proof.allow.join(" ")} />
       <p>
         {messages.prompt} <a href={routes.passkeys()}>{messages.lost}</a>
       </p>

@@ -1,13 +1,13 @@
 import { routes } from "../../../../schemas/routes/routes.ts";
-import { homeMessages } from "../../site/home.messages.ts";
-import { Button } from "./button.tsx";
-import { CarriedFields } from "./kept-input.tsx";
 import { formMessages } from "../../forms/form.messages.ts";
-import type { KeptInput } from "../../forms/kept-input.rules.ts";
 import { FormFields } from "../../forms/form.page.tsx";
 import type { FormState } from "../../forms/form.rules.ts";
+import type { KeptInput } from "../../forms/kept-input.rules.ts";
+import { homeMessages } from "../../site/home.messages.ts";
 import { signInForm } from "../../site/sign-in-form.rules.ts";
 import { usePageContext } from "../use-page-context.ts";
+import { Button } from "./button.tsx";
+import { CarriedFields } from "./kept-input.tsx";
 
 type Props = {
   /** The path to redirect to after signing in. */

@@ -1,9 +1,9 @@
 import { formMessages } from "../../forms/form.messages.ts";
 import type { FormState } from "../../forms/form.rules.ts";
-import { ButtonLink } from "./button.tsx";
 import { Layout, PageHead } from "../layout.tsx";
 import { SummaryList } from "../summary-list.tsx";
 import { usePageContext } from "../use-page-context.ts";
+import { ButtonLink } from "./button.tsx";
 
 type Props = { readonly form: Pick<FormState, "fields" | "input"> };
 

@@ -1,6 +1,6 @@
 import { uiMessages } from "../../messages/ui.messages.ts";
-import { Button, type ButtonKind } from "./button.tsx";
 import { usePageContext } from "../use-page-context.ts";
+import { Button, type ButtonKind } from "./button.tsx";
 
 /** A presigned POST form with which the browser uploads directly to S3. */
 export type PresignedUploadForm = {

@@ -12,10 +12,7 @@ export const escapeFormula = (text: string): string =>
  * Serialises a table as CSV (RFC 4180): the header row, the data rows, then one line per note. The
  * byte order mark lets spreadsheets read Vietnamese.
  */
-export const formatCsv = (
-  { columns, rows }: Pick<Sheet, "columns" | "rows">,
-  notes: readonly string[] = [],
-) =>
+export const formatCsv = ({ columns, rows }: Pick<Sheet, "columns" | "rows">, notes: readonly string[] = []) =>
   `\uFEFF${[columns, ...rows, ...notes.map((line) => [line])]
     .map((cells) => `${cells.map(formatCsvCell).join(",")}\r\n`)
     .join("")}`;

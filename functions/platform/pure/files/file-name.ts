@@ -46,12 +46,8 @@ const extensionsByType: Readonly<Record<FileType | "zip", readonly string[]>> = 
  */
 export const fileNameForType = (name: string, type: FileType | "zip"): string => {
   const clean = sanitiseFileName(name);
-  const hasMatchingExtension = extensionsByType[type].some((extension) =>
-    clean.toLowerCase().endsWith(extension),
-  );
-  return hasMatchingExtension
-    ? clean
-    : sanitiseFileName(`${clean}${extensionsByType[type][0] ?? ""}`);
+  const hasMatchingExtension = extensionsByType[type].some((extension) => clean.toLowerCase().endsWith(extension));
+  return hasMatchingExtension ? clean : sanitiseFileName(`${clean}${extensionsByType[type][0] ?? ""}`);
 };
 
 /**
@@ -59,9 +55,7 @@ export const fileNameForType = (name: string, type: FileType | "zip"): string =>
  * spaces.
  */
 const stripUnsafeCharacters = (part: string): string =>
-  trimDotsAndSpaces(
-    part.replaceAll(/[\p{Cf}\p{Cs}\p{Co}\p{Cn}]/gu, "").replaceAll(/[\p{Cc}\p{Z}<>:"|?*]+/gu, " "),
-  );
+  trimDotsAndSpaces(part.replaceAll(/[\p{Cf}\p{Cs}\p{Co}\p{Cn}]/gu, "").replaceAll(/[\p{Cc}\p{Z}<>:"|?*]+/gu, " "));
 
 const trimDotsAndSpaces = (text: string) => text.replaceAll(/^[\s.]+(?=[\s.]|$)|^\s+|[\s.]+$/g, "");
 

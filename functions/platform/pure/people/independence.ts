@@ -28,9 +28,7 @@ export const areIndependent = (a: Account, b: Account, at: Instant): boolean =>
 
 function areAffiliated(a: Affiliated, b: Affiliated, day: LocalDate): boolean {
   const mayControl = (other: Affiliated, { ties = [] }: Affiliated) =>
-    ties.some(
-      ({ personId, until = day }) => until >= day && identitiesOf(other).includes(personId),
-    );
+    ties.some(({ personId, until = day }) => until >= day && identitiesOf(other).includes(personId));
   return a.id === b.id || mayControl(a, b) || mayControl(b, a);
 }
 
@@ -47,5 +45,4 @@ type Naming = {
  * An officer's seat proves nothing, because one reviewer can create it.
  */
 export const isIndependentStandIn = ({ standIn, namer, heldTerms, day }: Naming): boolean =>
-  heldTerms.some(({ role, isStandIn }) => role !== "officer" && !isStandIn) &&
-  !areAffiliated(standIn, namer, day);
+  heldTerms.some(({ role, isStandIn }) => role !== "officer" && !isStandIn) && !areAffiliated(standIn, namer, day);

@@ -14,5 +14,4 @@ export const mayBeSamePerson = (account: Named, other: Named): boolean =>
     normaliseMailbox(account.email) === normaliseMailbox(other.email));
 
 /** Normalises an email address to its mailbox: lower case, without a `+tag`. */
-export const normaliseMailbox = (email: string): string =>
-  email.toLowerCase().replace(/\+[^@]*(?=@)/u, "");
+export const normaliseMailbox = (email: string): string => email.toLowerCase().replace(/\+[^@]*(?=@)/u, "");

@@ -2,8 +2,7 @@ import type { TableCell } from "../../../../schemas/documents/table.ts";
 
 /** Returns the letters of a zero-based column: `A`, …, `Z`, `AA`. */
 export const columnName = (index: number): string =>
-  (index < 26 ? "" : columnName(Math.floor(index / 26) - 1)) +
-  String.fromCharCode(65 + (index % 26));
+  (index < 26 ? "" : columnName(Math.floor(index / 26) - 1)) + String.fromCharCode(65 + (index % 26));
 
 /** Returns a cell's displayed text, without the apostrophe that `escapeFormula` added. */
 export const cellText = (cell: TableCell | undefined): string => {
@@ -15,22 +14,14 @@ export const cellText = (cell: TableCell | undefined): string => {
 };
 
 /** Checks that a cell has more than white space. */
-export const isFilled = (cell: TableCell | undefined): boolean =>
-  typeof cell === "object" || cellText(cell) !== "";
+export const isFilled = (cell: TableCell | undefined): boolean => typeof cell === "object" || cellText(cell) !== "";
 
 /**
  * Why a cell has no usable value. `ditto`: it only points to the row above. `other-name`: it is not
  * part of the full name beside it. `other-order`: its row heads a second table with other columns.
  * `shifted`: its row has more cells than the header.
  */
-export type CellFault =
-  | "ditto"
-  | "error"
-  | "garbled"
-  | "other-name"
-  | "other-order"
-  | "shifted"
-  | "uncalculated";
+export type CellFault = "ditto" | "error" | "garbled" | "other-name" | "other-order" | "shifted" | "uncalculated";
 
 const errorValue =
   /^(?:#(?:N\/A|NAME\?|(?:REF|VALUE|DIV\/0|NUM|NULL|SPILL|CALC|FIELD|BLOCKED|CONNECT|BUSY|UNKNOWN|ERROR)!|GETTING_DATA)|#{3,}|Err:\d{3})$/u;

@@ -45,15 +45,13 @@ export const findNameParts = <Column extends string>(
   // Only a bare family name leaves room for two more parts.
   const maxParts = records.some(({ cells }) => cellText(cells[first]).includes(" ")) ? 2 : 3;
   if (parts.length === 1)
-    for (let index = first + 1; parts.length < maxParts && continuesName(index); index += 1)
-      parts.push(index);
+    for (let index = first + 1; parts.length < maxParts && continuesName(index); index += 1) parts.push(index);
   const [, second] = parts;
   if (second === undefined || parts.length > 2) return { parts, faults: [] };
   const filled = filledAt(second);
   // "Lê Thị Thanh" and "Thanh" may be one name, unless the headings or other rows say otherwise.
   const roleAt = (index: number) => createMatcher(spec)(header.labels[index] ?? "")?.role;
-  if (roleAt(first) === "first" || (filled.length === 1 && roleAt(second) !== "last"))
-    return { parts, faults: [] };
+  if (roleAt(first) === "first" || (filled.length === 1 && roleAt(second) !== "last")) return { parts, faults: [] };
   const others = filled.filter(({ cells }) => !containsWords(cells[first], cells[second]));
   if (others.length > 0 && others.length >= filled.length / 2) return { parts, faults: [] };
   const faults = others.map(({ number, cells }): FaultyCell => ({
@@ -75,12 +73,9 @@ export const findUnreadColumns = <Column extends string>(
   indexes: Header<Column>["indexes"],
 ): number[] => {
   const filled = new Set<number>();
-  for (const { cells } of records)
-    for (const [index, cell] of cells.entries()) if (isFilled(cell)) filled.add(index);
+  for (const { cells } of records) for (const [index, cell] of cells.entries()) if (isFilled(cell)) filled.add(index);
   const read = new Set([...indexes.values()].flat());
   return [...filled]
-    .filter(
-      (index) => !read.has(index) && !/^(?:s?tt|số tt|số thứ tự)$/iu.test(labels[index] ?? ""),
-    )
+    .filter((index) => !read.has(index) && !/^(?:s?tt|số tt|số thứ tự)$/iu.test(labels[index] ?? ""))
     .toSorted((one, other) => one - other);
 };

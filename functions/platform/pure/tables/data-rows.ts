@@ -27,8 +27,7 @@ const closing =
   /^(?:(?:[^,]{1,40}, ?)?ngay[ .…\d]+(?:thang[ .…\d]+nam|\/)[ ./…\d]*|(?:ghi chu|luu y|nguon|noi nhan|chu thich)(?: ?:.*)?|(?:xac nhan cua|thu truong|\*|# |\(\*).*|(?:pho )?(?:giam doc|chu tich)(?: hdqt| htx)?|ke toan(?: truong)?)$/u;
 
 const groupNumber = /^(?:[IVX]{1,5}|[A-E])(?:[.)/:]\s*\S|\s[-–]\s|[.)]?$)/u;
-const groupName =
-  /^(?:khối|cụm|tổ|phòng|ban|nhóm|huyện|tỉnh|thành phố|xã|phường|tập thể|cá nhân)(?: |$)|:$/iu;
+const groupName = /^(?:khối|cụm|tổ|phòng|ban|nhóm|huyện|tỉnh|thành phố|xã|phường|tập thể|cá nhân)(?: |$)|:$/iu;
 
 const maxLabelChars = 300;
 const fold = (text = ""): string => normaliseForSearch(text.slice(0, maxLabelChars));
@@ -60,14 +59,10 @@ const isTotal = ({ texts, details }: RowShape): boolean => {
  * consists of job titles alone.
  */
 const isSignature = ({ texts }: RowShape): boolean =>
-  texts.some(
-    (text) => /^\s*[(nkt]/iu.test(text) && text.length < 60 && signature.test(fold(text)),
-  ) ||
-  (texts.length > 1 &&
-    texts.every((text) => /^[bcđdgklnptx]/iu.test(text) && signer.test(fold(text))));
+  texts.some((text) => /^\s*[(nkt]/iu.test(text) && text.length < 60 && signature.test(fold(text))) ||
+  (texts.length > 1 && texts.every((text) => /^[bcđdgklnptx]/iu.test(text) && signer.test(fold(text))));
 
-const isClosing = ({ texts, details }: RowShape): boolean =>
-  details !== "all" && closing.test(fold(texts[0]));
+const isClosing = ({ texts, details }: RowShape): boolean => details !== "all" && closing.test(fold(texts[0]));
 
 const isNumberedRecord = ({ texts, details }: RowShape): boolean =>
   details === "all" && /^\d+\.?$/u.test(texts[0] ?? "");
@@ -83,9 +78,7 @@ export const findRecords = (rows: readonly RowShape[]): boolean[] => {
     else if (isSignature(row)) inSignatures = true;
     return !inSignatures && row.hasValues && !row.repeatsHeader && !isGuide(row);
   });
-  const lastComplete = rows.findLastIndex(
-    ({ details }, index) => details === "all" && candidates[index] === true,
-  );
+  const lastComplete = rows.findLastIndex(({ details }, index) => details === "all" && candidates[index] === true);
   // The names under a date or a title at the end belong to a signature block.
   const footer = rows.findIndex((row, index) => index > lastComplete && isClosing(row));
   return rows.map(

@@ -30,9 +30,7 @@ export const explainHeader = <Column extends string>(
     };
   const garbled = table.rows
     .slice(0, 10)
-    .find(({ cells }) =>
-      cells.some((cell) => findCellFault(cell) === "garbled" || hasLostAccents(cellText(cell))),
-    );
+    .find(({ cells }) => cells.some((cell) => findCellFault(cell) === "garbled" || hasLostAccents(cellText(cell))));
   if (garbled) return { outcome: "encoding", row: garbled.number };
   return {
     outcome: "no-heads",

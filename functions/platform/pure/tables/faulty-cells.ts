@@ -1,11 +1,4 @@
-import {
-  type CellFault,
-  cellText,
-  columnName,
-  findCellFault,
-  hasLostAccents,
-  isFilled,
-} from "./cells.ts";
+import { type CellFault, cellText, columnName, findCellFault, hasLostAccents, isFilled } from "./cells.ts";
 import type { Header } from "./find-header.ts";
 import type { ResolvedRow } from "./merged-rows.ts";
 
@@ -41,9 +34,7 @@ export const findShiftedRows = <Column extends string>(
   const width = Math.max(...header.rows.map(({ cells }) => cells.length));
   const allLonger = records.every(({ cells }) => cells.length > width);
   return records
-    .filter(
-      ({ cells }) => cells.length > width && (!allLonger || cells.slice(width).some(isFilled)),
-    )
+    .filter(({ cells }) => cells.length > width && (!allLonger || cells.slice(width).some(isFilled)))
     .map(({ number, cells }) => ({
       cell: `${columnName(width)}${number}`,
       found: cells.map(cellText).join(" | "),

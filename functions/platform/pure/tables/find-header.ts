@@ -55,10 +55,8 @@ export const createMatcher = <Column extends string>(spec: HeaderSpec<Column>): 
   const known = new Map<string, Match<Column>>();
   for (const role of roles.toReversed())
     for (const column of spec.columns)
-      for (const text of [spec.headings[column][role] ?? []].flat())
-        known.set(headingKey(text), { column, role });
-  return (text) =>
-    text === "" || text.length > maxHeadingChars ? undefined : known.get(headingKey(text));
+      for (const text of [spec.headings[column][role] ?? []].flat()) known.set(headingKey(text), { column, role });
+  return (text) => (text === "" || text.length > maxHeadingChars ? undefined : known.get(headingKey(text)));
 };
 
 /** Checks whether a zero-based column is hidden. */
@@ -83,8 +81,7 @@ export const findHeader = <Column extends string>(
     for (const next of rows.slice(index + 1, index + maxHeaderRows)) {
       const below = spreadMerges(table, next);
       const isSpanned = table.merges.some(
-        ({ top, bottom, left }) =>
-          top === row.number && bottom >= next.number && match(texts[left] ?? ""),
+        ({ top, bottom, left }) => top === row.number && bottom >= next.number && match(texts[left] ?? ""),
       );
       if (!isSpanned && !continuesHeader(lines, below, match)) break;
       lines.push(below);
@@ -148,15 +145,11 @@ const assignColumns = <Column extends string>(
   const ambiguous: [Column, number[]][] = [];
   for (const column of spec.columns) {
     const [title = [], aliases = [], first = [], last = []] = roles.map((role) =>
-      matches
-        .filter((one) => one.column === column && one.role === role && !one.hidden)
-        .map(({ index }) => index),
+      matches.filter((one) => one.column === column && one.role === role && !one.hidden).map(({ index }) => index),
     );
     const whole = title.length > 0 ? title : aliases;
     const [start = 0] = whole;
-    const isOneCell = table.merges.some(
-      ({ left, right }) => left === start && right === whole.at(-1),
-    );
+    const isOneCell = table.merges.some(({ left, right }) => left === start && right === whole.at(-1));
     if (whole.length > 1 && !isOneCell) ambiguous.push([column, whole]);
     // The template's heading covers the whole column, except that "Họ và tên" may precede "Tên".
     const isComplete = title.length > 0 && !spec.headings[column].first;

@@ -20,10 +20,7 @@ type Layout = {
  * Returns the visible rows below the header. A cell merged downwards applies to each of its rows. If
  * it is the record's name, those rows are one record, and their other cells become lines of it.
  */
-export const resolveMergedRows = (
-  { rows, merges }: Table,
-  { headerEnd, columns, keyIndex }: Layout,
-): ResolvedRow[] => {
+export const resolveMergedRows = ({ rows, merges }: Table, { headerEnd, columns, keyIndex }: Layout): ResolvedRow[] => {
   const mergesByTop = Map.groupBy(merges, ({ top }) => top);
   const known = new Set(columns.flat());
   const open = new Map<number, { readonly source: TableRow; readonly bottom: number }>();
@@ -43,8 +40,7 @@ export const resolveMergedRows = (
       continue;
     }
     const cells = inherited.length === 0 ? row.cells : Array.from(row.cells);
-    for (const [index, { source }] of inherited)
-      Object.assign(cells, { [index]: source.cells[index] });
+    for (const [index, { source }] of inherited) Object.assign(cells, { [index]: source.cells[index] });
     const isBanner = starting.some(
       ({ left, right }) =>
         cellText(cells[left]) !== "" &&
@@ -59,8 +55,6 @@ const appendLines = (record: ResolvedRow, row: TableRow): ResolvedRow => ({
   ...record,
   cells: Array.from({ length: Math.max(record.cells.length, row.cells.length) }, (_, index) => {
     const cells = [record.cells[index], row.cells[index]].filter((cell) => cell !== undefined);
-    return cells.length > 1
-      ? (cells.find(findCellFault) ?? cells.map(cellText).join("\n"))
-      : cells[0];
+    return cells.length > 1 ? (cells.find(findCellFault) ?? cells.map(cellText).join("\n")) : cells[0];
   }),
 });

@@ -1,18 +1,13 @@
-import type {
-  Table,
-  TableCell,
-  TableNote,
-  UnreadableFile,
-} from "../../../../schemas/documents/table.ts";
+import type { Table, TableCell, TableNote, UnreadableFile } from "../../../../schemas/documents/table.ts";
 import { convertLegacyFont, detectLegacyFont } from "../../../../schemas/values/legacy-fonts.ts";
 import { cellText, columnName, isFilled } from "./cells.ts";
-import { type FaultyCell, findFaultyCells, findShiftedRows } from "./faulty-cells.ts";
 import { findNameParts, findUnreadColumns, type Layout } from "./columns.ts";
 import { findRecords, type RowShape } from "./data-rows.ts";
 import { findPlaceholders, findSplitRows } from "./doubtful-cells.ts";
+import { explainHeader } from "./explain-header.ts";
+import { type FaultyCell, findFaultyCells, findShiftedRows } from "./faulty-cells.ts";
 import { findHeader, type Header, type HeaderSpec, isHiddenColumn } from "./find-header.ts";
 import { type ResolvedRow, resolveMergedRows } from "./merged-rows.ts";
-import { explainHeader } from "./explain-header.ts";
 import { findRepeatedHeaders } from "./repeated-headers.ts";
 import { buildNote } from "./table-notes.ts";
 

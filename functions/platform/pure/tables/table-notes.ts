@@ -7,20 +7,14 @@ const maxExampleChars = 80;
 export const buildNote = (kind: TableNote["kind"], cases: TableNote["examples"]): TableNote[] => {
   const examples = cases.slice(0, maxExamples).map(({ at, text }) => ({
     at,
-    text:
-      text.length > maxExampleChars ? `${text.slice(0, maxExampleChars).toWellFormed()}…` : text,
+    text: text.length > maxExampleChars ? `${text.slice(0, maxExampleChars).toWellFormed()}…` : text,
   }));
   return cases.length === 0 ? [] : [{ kind, count: cases.length, examples }];
 };
 
 /** Writes notes as query parameters, for the page after a redirect. Cell texts stay out of URLs. */
 export const formatNotesQuery = (notes: readonly TableNote[]): string =>
-  notes
-    .map(
-      ({ kind, count, examples }) =>
-        `&${kind}=${[count, ...examples.map(({ at }) => at)].join(".")}`,
-    )
-    .join("");
+  notes.map(({ kind, count, examples }) => `&${kind}=${[count, ...examples.map(({ at }) => at)].join(".")}`).join("");
 
 /** Reads the notes that `formatNotesQuery` wrote. */
 export const parseNotesQuery = (query: URLSearchParams): TableNote[] =>

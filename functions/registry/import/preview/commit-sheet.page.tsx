@@ -1,20 +1,20 @@
 import type { RegistryImport } from "../../../../schemas/registry/registry-sheet.ts";
 import { routes } from "../../../../schemas/routes/routes.ts";
+import { TableNotes } from "../../../platform/components/documents/spreadsheet.tsx";
 import { ButtonLink } from "../../../platform/components/forms/button.tsx";
 import { ConfirmStep } from "../../../platform/components/forms/confirm-step.tsx";
 import { TypedTexts } from "../../../platform/components/forms/kept-input.tsx";
 import { Layout, PageHead } from "../../../platform/components/layout.tsx";
 import { Notice } from "../../../platform/components/notice.tsx";
-import { TableNotes } from "../../../platform/components/documents/spreadsheet.tsx";
 import { SummaryList } from "../../../platform/components/summary-list.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
 import { FormFields, FormProblems } from "../../../platform/forms/form.page.tsx";
 import type { FormState } from "../../../platform/forms/form.rules.ts";
 import { pagePathname } from "../../../platform/pure/page-context.ts";
 import { blocsPath } from "../../../votes/session/bloc-paths.rules.ts";
+import { maxOfficersNotified, sheetMessages } from "../sheet.messages.ts";
 import { commitSheetForm } from "./commit-form.rules.ts";
 import { type ImportLinePage, ImportLines } from "./import-lines.page.tsx";
-import { maxOfficersNotified, sheetMessages } from "../sheet.messages.ts";
 
 type Props = {
   readonly sheet: RegistryImport;
@@ -63,17 +63,13 @@ export const CommitSheetPage = ({ sheet, lines, form: posted, stale = false }: P
                 },
               ]
             : []),
-          ...(ending.length > 0
-            ? [{ label: messages.ending, value: listNames(ending, counts.ended).join("\n") }]
-            : []),
+          ...(ending.length > 0 ? [{ label: messages.ending, value: listNames(ending, counts.ended).join("\n") }] : []),
         ]}
       />
       <ImportLines {...lines} />
       {withoutOfficer > 0 && (
         <Notice kind="warning" title={messages.withoutOfficer(withoutOfficer)}>
-          {withoutOfficerNames.length > 0 && (
-            <p>{listNames(withoutOfficerNames, withoutOfficer).join("; ")}</p>
-          )}
+          {withoutOfficerNames.length > 0 && <p>{listNames(withoutOfficerNames, withoutOfficer).join("; ")}</p>}
           <p>{messages.withoutOfficerNext}</p>
         </Notice>
       )}
@@ -94,9 +90,7 @@ export const CommitSheetPage = ({ sheet, lines, form: posted, stale = false }: P
         </>
       )}
       {counts.officers > 0 && (
-        <p>
-          {tells ? messages.officersNotified : messages.officersNotNotified(maxOfficersNotified)}
-        </p>
+        <p>{tells ? messages.officersNotified : messages.officersNotNotified(maxOfficersNotified)}</p>
       )}
       {hasNoChanges && <p>{messages.unchanged}</p>}
       {isDone || hasNoChanges || stale ? (

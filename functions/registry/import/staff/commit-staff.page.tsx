@@ -58,11 +58,7 @@ export const CommitStaffPage = ({ sheet, lines, form, isStale = false, remaining
   return (
     <Layout title={title}>
       <FormProblems form={form} />
-      <PageHead
-        caption={messages.title}
-        title={title}
-        lead={isDone ? messages.doneNext : shared.previewLead}
-      />
+      <PageHead caption={messages.title} title={title} lead={isDone ? messages.doneNext : shared.previewLead} />
       {isDone && counts.proposed > 0 && (
         <Notice kind="done" title={messages.proposalsSent}>
           <p>

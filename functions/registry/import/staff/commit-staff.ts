@@ -24,11 +24,7 @@ type Authorship = Pick<Appointment, "by" | "formVersion" | "reason">;
  * Previews a staff list, and saves it through the use cases of the forms. Each POST compares the
  * list with the registry again, so it continues an interrupted one and repeats nothing.
  */
-export async function commitStaff(
-  deps: CommitStaffDeps,
-  request: SignedInRequest,
-  sheet: StaffImport,
-): Promise<Reply> {
+export async function commitStaff(deps: CommitStaffDeps, request: SignedInRequest, sheet: StaffImport): Promise<Reply> {
   const { pageContext, viewer, method, path, query } = request;
   const deadline = addSeconds(deps.clock.now(), writeBudgetSeconds);
   const seat = findViewerSeat(viewer, ["administrator"]);
@@ -40,8 +36,7 @@ export async function commitStaff(
     render: (form) => CommitStaffPage({ sheet, lines, form }),
     save: async ({ reason }, form) => {
       const props = { sheet, lines, form };
-      const refuse = () =>
-        htmlReply(pageContext, CommitStaffPage, { ...props, isStale: true }, 409);
+      const refuse = () => htmlReply(pageContext, CommitStaffPage, { ...props, isStale: true }, 409);
       const plan = await planStaff(deps, sheet.staff.list, viewer.person, pageContext.language);
       const wasShown = plan.stepHashes.every((hash) => sheet.staff.stepHashes.includes(hash));
       if (plan.wrong.length > 0 || !wasShown) return refuse();
@@ -62,11 +57,7 @@ export async function commitStaff(
 }
 
 /** A step returns false if a concurrent change has made it impossible. */
-function listSteps(
-  deps: CommitStaffDeps,
-  plan: Plan,
-  authorship: Authorship,
-): (() => Promise<boolean>)[] {
+function listSteps(deps: CommitStaffDeps, plan: Plan, authorship: Authorship): (() => Promise<boolean>)[] {
   const actor = actorFromSeat(authorship.by.seat);
   const savePlannedCluster = async (cluster: Cluster) => {
     const yearClusters = await deps.registry.listClusters(cluster.year);

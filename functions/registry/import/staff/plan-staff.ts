@@ -12,29 +12,16 @@ import { findSecondApprovers, needsSecondApproval } from "../../second-approval/
 import { planStaffClusters } from "./staff-clusters.rules.ts";
 import { planStaffSeats } from "./staff-seats.rules.ts";
 
-export type PlanStaffDeps = Pick<
-  Deps,
-  "clock" | "hasher" | "registry" | "registrySheets" | "seatChanges" | "sessions"
->;
+export type PlanStaffDeps = Pick<Deps, "clock" | "hasher" | "registry" | "registrySheets" | "seatChanges" | "sessions">;
 
 /** The national alliance comes first. Those that have merged are included. */
-export async function listAllAlliances({
-  registry,
-}: Pick<Deps, "registry">): Promise<Organisation[]> {
-  const lists = await Promise.all([
-    registry.findOrganisations([nationalAllianceId]),
-    registry.listAlliances(),
-  ]);
+export async function listAllAlliances({ registry }: Pick<Deps, "registry">): Promise<Organisation[]> {
+  const lists = await Promise.all([registry.findOrganisations([nationalAllianceId]), registry.listAlliances()]);
   return lists.flat();
 }
 
 /** Compares a staff list with the registry, and returns what remains to be done. It writes nothing. */
-export async function planStaff(
-  deps: PlanStaffDeps,
-  list: StaffList,
-  sender: Person,
-  language: Language,
-) {
+export async function planStaff(deps: PlanStaffDeps, list: StaffList, sender: Person, language: Language) {
   const stored = await loadStored(deps, list, sender);
   const seats = planStaffSeats(list.holders, stored, language);
   const clusters = planStaffClusters(list, stored, language);
@@ -83,22 +70,17 @@ export async function planStaff(
 async function loadStored(deps: PlanStaffDeps, { year, holders }: StaffList, sender: Person) {
   const { registry, registrySheets } = deps;
   const emails = holders.map(({ email }) => email);
-  const [alliances, clusters, lastYearsClusters, owners, formerOwners, pending, needsApproval] =
-    await Promise.all([
-      listAllAlliances(deps),
-      registry.listClusters(year),
-      registry.listClusters(year - 1),
-      registrySheets.findPeopleByEmail(emails),
-      registrySheets.findFormerOwners(emails),
-      deps.seatChanges.listPending(),
-      needsSecondApproval(deps, { role: "desk" }, sender),
-    ]);
-  const terms = (
-    await Promise.all(alliances.map(({ id }) => registry.listSeatsByOrganisation(id)))
-  ).flat();
-  const forListed = pending.filter(
-    ({ to, regulates, merges }) => emails.includes(to.email) && !regulates && !merges,
-  );
+  const [alliances, clusters, lastYearsClusters, owners, formerOwners, pending, needsApproval] = await Promise.all([
+    listAllAlliances(deps),
+    registry.listClusters(year),
+    registry.listClusters(year - 1),
+    registrySheets.findPeopleByEmail(emails),
+    registrySheets.findFormerOwners(emails),
+    deps.seatChanges.listPending(),
+    needsSecondApproval(deps, { role: "desk" }, sender),
+  ]);
+  const terms = (await Promise.all(alliances.map(({ id }) => registry.listSeatsByOrganisation(id)))).flat();
+  const forListed = pending.filter(({ to, regulates, merges }) => emails.includes(to.email) && !regulates && !merges);
   return {
     today: toLocalDate(deps.clock.now()),
     alliances,

@@ -1,5 +1,5 @@
-import type { CellError } from "../../../../schemas/documents/table.ts";
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
+import type { CellError } from "../../../../schemas/documents/table.ts";
 import { type Language, Line } from "../../../../schemas/primitives.ts";
 import type { Organisation } from "../../../../schemas/registry/registry.ts";
 import type { StaffList } from "../../../../schemas/registry/staff-list.ts";
@@ -51,8 +51,7 @@ export function readStaffRows(
       : byName.get(allianceKey(row.text("alliance")));
     const hasPerson = readCell(row, "name") + readCell(row, "email") !== "";
     if (!alliance) report("alliance", errors.alliance);
-    if (parsed.includes(undefined) || (hasPerson && roles.length === 0))
-      report("role", errors.role);
+    if (parsed.includes(undefined) || (hasPerson && roles.length === 0)) report("role", errors.role);
     const person = hasPerson ? readPerson(context) : undefined;
     if (alliance && person) addHolder(person, alliance, roles, context);
     if (alliance) addPlacement(alliance, roles, context);
@@ -72,9 +71,7 @@ const allianceKey = (text: string): string =>
 
 function indexAlliances(alliances: readonly Organisation[]): ReadonlyMap<string, Organisation> {
   const index = (namesOf: (alliance: Organisation) => readonly string[]) =>
-    alliances.flatMap((alliance) =>
-      namesOf(alliance).map((name) => [allianceKey(name), alliance] as const),
-    );
+    alliances.flatMap((alliance) => namesOf(alliance).map((name) => [allianceKey(name), alliance] as const));
   // The national alliance has its office in Hà Nội, but that name means the city's alliance.
   return new Map([
     ...index(listFormerNames),
@@ -89,9 +86,7 @@ function readPerson({ row, language, report }: RowContext) {
   const { name, email } = appointForm(language, []).blank().fields;
   const phone = field.optional(field.phone({ label: staffTable.headings.phone.title }));
   const columns = ["name", "email", "phone"] as const;
-  const input = new URLSearchParams(
-    columns.map((column): [string, string] => [column, readCell(row, column)]),
-  );
+  const input = new URLSearchParams(columns.map((column): [string, string] => [column, readCell(row, column)]));
   const { values, errors } = defineForm(language, { name, email, phone }).parse(input);
   for (const column of columns) {
     const error = errors.find((one) => one.field === column);
@@ -113,19 +108,19 @@ function addHolder(
   for (const role of roles) {
     // Heads of provincial alliances sit in the national council too.
     const organisationId = role === "council-member" ? nationalAllianceId : alliance.id;
-    const holder = holders.find(
-      (one) => one.email === person.email && one.organisationId === organisationId,
-    ) ?? { ...person, organisationId, cells, roles: [], leadsCluster: false };
+    const holder = holders.find((one) => one.email === person.email && one.organisationId === organisationId) ?? {
+      ...person,
+      organisationId,
+      cells,
+      roles: [],
+      leadsCluster: false,
+    };
     if (!holders.includes(holder)) holders.push(holder);
     holder.phone ??= person.phone;
     if (role === "leader" || role === "deputy") holder.leadsCluster = true;
     else if (role === "council-member" || assignableRoles(alliance, true).includes(role))
       holder.roles = [...new Set([...holder.roles, role])];
-    else
-      report(
-        "role",
-        staffMessages[language].errors[isNationalRole(role) ? "national" : "provincial"],
-      );
+    else report("role", staffMessages[language].errors[isNationalRole(role) ? "national" : "provincial"]);
   }
 }
 
@@ -146,10 +141,8 @@ function addPlacement(
   if (!placements.includes(placement)) placements.push(placement);
   if (cluster !== "") {
     placement.cluster ??= { name: cluster, cell: row.at("cluster") };
-    if (cluster.length > 200 || clusterNameKey(cluster) === "")
-      report("cluster", errors.clusterName);
-    else if (clusterNameKey(placement.cluster.name) !== clusterNameKey(cluster))
-      report("cluster", errors.twoClusters);
+    if (cluster.length > 200 || clusterNameKey(cluster) === "") report("cluster", errors.clusterName);
+    else if (clusterNameKey(placement.cluster.name) !== clusterNameKey(cluster)) report("cluster", errors.twoClusters);
   }
   for (const name of parts) {
     placement.part ??= { name, cell: row.at("role") };

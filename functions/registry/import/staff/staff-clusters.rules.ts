@@ -65,24 +65,17 @@ export function planStaffClusters(list: StaffList, stored: Stored, language: Lan
 }
 
 function findNamed(clusters: readonly Cluster[], name: string): Cluster | undefined {
-  const isNamed = (record: { readonly name: string }) =>
-    clusterNameKey(record.name) === clusterNameKey(name);
+  const isNamed = (record: { readonly name: string }) => clusterNameKey(record.name) === clusterNameKey(name);
   return clusters.find(isNamed) ?? clusters.find(({ formerly = [] }) => formerly.some(isNamed));
 }
 
 /** No form removes a cluster, so one that all its members leave takes the new name of most of them. */
 function addNamedClusters({ year, placements }: StaffList, stored: Stored, plan: Plan): void {
   const { drafts } = plan;
-  const named = placements.flatMap(({ allianceId, cluster }) =>
-    cluster ? [{ allianceId, ...cluster }] : [],
-  );
+  const named = placements.flatMap(({ allianceId, cluster }) => (cluster ? [{ allianceId, ...cluster }] : []));
   for (const draft of drafts) {
     const leaving = named.filter(({ allianceId }) => draft.members.includes(allianceId));
-    if (
-      leaving.length < draft.members.length ||
-      named.some(({ name }) => findNamed(drafts, name) === draft)
-    )
-      continue;
+    if (leaving.length < draft.members.length || named.some(({ name }) => findNamed(drafts, name) === draft)) continue;
     const unknown = leaving.filter(({ name }) => !findNamed(drafts, name));
     const groups = [...Map.groupBy(unknown, ({ name }) => clusterNameKey(name)).values()];
     const heir = groups.toSorted((a, b) => b.length - a.length)[0]?.[0];
@@ -108,14 +101,10 @@ function addNamedClusters({ year, placements }: StaffList, stored: Stored, plan:
   }
 }
 
-const toClusterName = (text: string): string =>
-  /^\d+$/u.test(text) ? `Cụm thi đua số ${Number(text)}` : text;
+const toClusterName = (text: string): string => (/^\d+$/u.test(text) ? `Cụm thi đua số ${Number(text)}` : text);
 
 /** Returns false if the row is skipped, because somebody has taken the alliance out of that cluster. */
-function placeAlliance(
-  { allianceId, cluster }: StaffList["placements"][number],
-  plan: Plan,
-): boolean {
+function placeAlliance({ allianceId, cluster }: StaffList["placements"][number], plan: Plan): boolean {
   const target = cluster && findNamed(plan.drafts, cluster.name);
   if (!target) return true;
   const from = plan.drafts.find((other) => other !== target && other.members.includes(allianceId));

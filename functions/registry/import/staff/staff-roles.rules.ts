@@ -33,9 +33,7 @@ const toKey = (text: string): string =>
 
 const rolesByKey = new Map<string, StaffRole>([
   ...RoleName.options.flatMap((role) =>
-    [registryMessages.vi, registryMessages.en].map(
-      ({ roleNames }) => [toKey(roleNames[role]), role] as const,
-    ),
+    [registryMessages.vi, registryMessages.en].map(({ roleNames }) => [toKey(roleNames[role]), role] as const),
   ),
   ...([...RoleName.options, "leader", "deputy"] as const).flatMap((role) =>
     aliases[role].map((name) => [toKey(name), role] as const),
@@ -53,5 +51,4 @@ export const parseStaffRoles = (text: string): (StaffRole | undefined)[] =>
 
 /** "Chủ tịch" and "Cán bộ lập hồ sơ" may also be a job in a cooperative. */
 export const namesAllianceRole = (text: string): boolean =>
-  toKey(text) !== "chu tich" &&
-  parseStaffRoles(text).some((role) => role !== undefined && role !== "officer");
+  toKey(text) !== "chu tich" && parseStaffRoles(text).some((role) => role !== undefined && role !== "officer");

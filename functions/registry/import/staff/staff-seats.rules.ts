@@ -1,12 +1,7 @@
 import type { CellError } from "../../../../schemas/documents/table.ts";
 import type { Language, LocalDate } from "../../../../schemas/primitives.ts";
 import type { ImportLine } from "../../../../schemas/registry/registry-sheet.ts";
-import type {
-  Organisation,
-  Person,
-  PersonRole,
-  RoleName,
-} from "../../../../schemas/registry/registry.ts";
+import type { Organisation, Person, PersonRole, RoleName } from "../../../../schemas/registry/registry.ts";
 import type { SeatProposal } from "../../../../schemas/registry/seat-change.ts";
 import type { StaffHolder } from "../../../../schemas/registry/staff-list.ts";
 import { isGuardedSeat } from "../../../../schemas/rules/registry/seat-log.rules.ts";
@@ -36,11 +31,7 @@ type PlannedAppointment = StaffHolder & {
 };
 
 /** Returns the appointments that a staff list adds. It ends no term and replaces no holder. */
-export function planStaffSeats(
-  holders: readonly StaffHolder[],
-  stored: Stored,
-  language: Language,
-) {
+export function planStaffSeats(holders: readonly StaffHolder[], stored: Stored, language: Language) {
   const appointments: PlannedAppointment[] = [];
   const phones = new Map<string, string>();
   const lines: ImportLine[] = [];
@@ -64,8 +55,7 @@ export function planStaffSeats(
     if (listed.length === 0) lines.push({ ...line, kind: "no-seat" });
     for (const [kind, roles] of byOutcome) {
       const isGiven = kind === "appointed" || kind === "proposed";
-      if (kind !== "held")
-        lines.push({ ...line, kind, roles, ...(isGiven && { person: `${name}, ${email}` }) });
+      if (kind !== "held") lines.push({ ...line, kind, roles, ...(isGiven && { person: `${name}, ${email}` }) });
     }
     const proposedRoles = byOutcome.get("proposed") ?? [];
     const roles = [...(byOutcome.get("appointed") ?? []), ...proposedRoles];
@@ -90,18 +80,12 @@ function listPeople({ terms, people, today }: Stored, organisationId: string, ro
     (term) => term.role === role && term.organisationId === organisationId && term.from <= today,
   );
   const select = (isCurrent: boolean) =>
-    people.filter(({ id }) =>
-      own.some((term) => term.personId === id && isInForce(term, today) === isCurrent),
-    );
+    people.filter(({ id }) => own.some((term) => term.personId === id && isInForce(term, today) === isCurrent));
   return { holders: select(true), formerHolders: select(false) };
 }
 
 /** A leading alliance acts through its voter, so "Cụm trưởng" fills that seat if nobody else does. */
-function listRoles(
-  holder: StaffHolder,
-  holders: readonly StaffHolder[],
-  stored: Stored,
-): readonly RoleName[] {
+function listRoles(holder: StaffHolder, holders: readonly StaffHolder[], stored: Stored): readonly RoleName[] {
   const { organisationId, roles } = holder;
   const colleagues = holders.filter((other) => other.organisationId === organisationId);
   const isVoter =
@@ -125,8 +109,7 @@ function classifySeat(
   const skipReason = findSkipReason({ name, owner, isAddressReplaced }, people);
   if (skipReason !== undefined) return skipReason;
   const isAwaited = stored.openProposals.some(
-    ({ seat, to }) =>
-      seat.role === role && seat.organisationId === organisationId && to.email === email,
+    ({ seat, to }) => seat.role === role && seat.organisationId === organisationId && to.email === email,
   );
   if (isAwaited) return "awaited";
   return stored.needsApproval && isGuardedSeat({ role }) ? "proposed" : "appointed";
@@ -135,17 +118,12 @@ function classifySeat(
 /** Finds what the appointment form would refuse once the rows above are saved. */
 function findError(
   appointment: PlannedAppointment,
-  {
-    owner,
-    above,
-  }: { readonly owner: Person | undefined; readonly above: readonly PlannedAppointment[] },
+  { owner, above }: { readonly owner: Person | undefined; readonly above: readonly PlannedAppointment[] },
   stored: Stored,
   language: Language,
 ): CellError | undefined {
   const { name, email, organisationId, roles, cells } = appointment;
-  const seats = stored.terms.filter(
-    (term) => term.personId === owner?.id && isInForce(term, stored.today),
-  );
+  const seats = stored.terms.filter((term) => term.personId === owner?.id && isInForce(term, stored.today));
   const unfit = owner && findRoleIneligibility(owner, name, seats, appointment);
   const reasons = ineligibilityMessages[language];
   if (unfit) return { cell: cells.email, found: email, right: reasons[unfit.reason](unfit.name) };

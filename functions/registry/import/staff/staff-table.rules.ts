@@ -62,12 +62,9 @@ export function isStaffTable(table: Table): boolean {
   const units = findHeader(table, cooperativesTable)?.indexes;
   if (!staff) return false;
   const [unitName] = units?.get("name") ?? [];
-  const describesUnits = (["kind", "number", "representative", "bloc"] as const).some((column) =>
-    units?.has(column),
-  );
+  const describesUnits = (["kind", "number", "representative", "bloc"] as const).some((column) => units?.has(column));
   if (describesUnits) return false;
-  if (unitName === undefined)
-    return staffTable.needed.filter((column) => !staff.has(column)).length <= 1;
+  if (unitName === undefined) return staffTable.needed.filter((column) => !staff.has(column)).length <= 1;
   return staff.has("name") && staff.has("role") && staff.get("alliance")?.[0] === unitName;
 }
 
@@ -79,24 +76,13 @@ const nationalRows = [
 ] as const;
 
 /** The template has a row for each usual seat. Rows that stay without a person appoint nobody. */
-export function buildStaffWorkbook(
-  alliances: readonly Organisation[],
-  clusters: readonly Cluster[],
-): Workbook {
+export function buildStaffWorkbook(alliances: readonly Organisation[], clusters: readonly Cluster[]): Workbook {
   const { roleNames } = registryMessages.vi;
   const columns = staffColumns.map((column) => staffTable.headings[column].title);
   const rows = alliances.flatMap(({ id, name }) => {
     const cluster = clusters.find(({ members }) => members.includes(id))?.name ?? null;
-    const roles =
-      id === nationalAllianceId ? nationalRows : (["reviewer", "cluster-voter"] as const);
-    return roles.map((role, index) => [
-      null,
-      name,
-      roleNames[role],
-      null,
-      null,
-      index === 0 ? cluster : null,
-    ]);
+    const roles = id === nationalAllianceId ? nationalRows : (["reviewer", "cluster-voter"] as const);
+    return roles.map((role, index) => [null, name, roleNames[role], null, null, index === 0 ? cluster : null]);
   });
   return {
     sheets: [

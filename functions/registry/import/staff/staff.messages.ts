@@ -4,9 +4,7 @@ import { registryMessages } from "../../registry.messages.ts";
 /** A checked list is stored in one table item, which holds 400 KB. */
 export const maxStaffRows = 400;
 
-const roleList = [...Object.values(registryMessages.vi.roleNames), "Cụm trưởng", "Cụm phó"].join(
-  "; ",
-);
+const roleList = [...Object.values(registryMessages.vi.roleNames), "Cụm trưởng", "Cụm phó"].join("; ");
 
 export const staffSheetText = {
   fileName: "mau-danh-sach-can-bo.xlsx",
@@ -49,8 +47,7 @@ export const staffMessages = defineMessages({
     back: "Về danh bạ",
     staleNext: "Hãy gửi lại tệp để xem còn gì cần ghi. Hàng nào đã ghi sẽ không bị ghi lần nữa.",
     unfinished: "Danh sách chưa ghi xong",
-    remaining: (count: number) =>
-      `Còn ${count} thay đổi chưa ghi. Bấm “Ghi tiếp” để ghi phần còn lại.`,
+    remaining: (count: number) => `Còn ${count} thay đổi chưa ghi. Bấm “Ghi tiếp” để ghi phần còn lại.`,
     continue: "Ghi tiếp",
     errors: {
       alliance:
@@ -63,18 +60,15 @@ export const staffMessages = defineMessages({
       twoClusters: "Một hàng trên đã ghi Liên minh này vào cụm khác; mỗi Liên minh thuộc một cụm",
       partTwice: "Mỗi cụm có một cụm trưởng và một cụm phó, là hai Liên minh khác nhau",
       noCluster: "Liên minh này chưa thuộc cụm nào trong năm; ghi tên cụm ở cột Cụm",
-      leader:
-        "Cụm này thiếu cụm trưởng. Thêm “Cụm trưởng” vào cột Vai trò của một Liên minh trong cụm",
-      members:
-        "Cụm này sẽ có dưới hai Liên minh. Xem lại tên cụm, hoặc ghi cụm cho các Liên minh còn lại",
+      leader: "Cụm này thiếu cụm trưởng. Thêm “Cụm trưởng” vào cột Vai trò của một Liên minh trong cụm",
+      members: "Cụm này sẽ có dưới hai Liên minh. Xem lại tên cụm, hoặc ghi cụm cho các Liên minh còn lại",
     },
   },
   en: {
     title: "Staff list",
     lead: "One sheet can also enter the alliances’ staff, the council and the clusters. The template names every alliance; fill it in and upload it in step 2.",
     template: "Download the staff template",
-    onlyAdministrator:
-      "This is a staff list. Only an administrator can assign these roles; pass the file on to one",
+    onlyAdministrator: "This is a staff list. Only an administrator can assign these roles; pass the file on to one",
     unread: {
       "too-large": "The file is too large: the limit is 4 MB",
       "too-many": `The staff list has more than ${maxStaffRows} rows. Upload several files`,

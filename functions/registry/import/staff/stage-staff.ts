@@ -38,11 +38,7 @@ export async function stageStaff(
   };
   const id = deps.random.id("l");
   const staff = { list, counts, stepHashes: plan.stepHashes };
-  await deps.registrySheets.save(
-    { id, at: deps.clock.now(), by: sender.id, notes, staff },
-    [],
-    plan.lines,
-  );
+  await deps.registrySheets.save({ id, at: deps.clock.now(), by: sender.id, notes, staff }, [], plan.lines);
   return { id };
 }
 
@@ -50,14 +46,8 @@ export async function downloadStaffTemplate(
   deps: Pick<Deps, "clock" | "makeWorkbook" | "registry">,
   year: number,
 ): Promise<Reply> {
-  const [alliances, clusters] = await Promise.all([
-    listCurrentAlliances(deps),
-    deps.registry.listClusters(year),
-  ]);
-  return xlsxReply(
-    await deps.makeWorkbook(buildStaffWorkbook(alliances, clusters)),
-    staffSheetText.fileName,
-  );
+  const [alliances, clusters] = await Promise.all([listCurrentAlliances(deps), deps.registry.listClusters(year)]);
+  return xlsxReply(await deps.makeWorkbook(buildStaffWorkbook(alliances, clusters)), staffSheetText.fileName);
 }
 
 async function listCurrentAlliances(deps: Pick<Deps, "clock" | "registry">) {

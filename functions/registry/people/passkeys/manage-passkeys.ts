@@ -1,19 +1,19 @@
 import type { Passkey } from "../../../../schemas/auth/passkey.ts";
 import type { Person, RoleName } from "../../../../schemas/registry/registry.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { isDecidingRole } from "../../../../schemas/rules/registry/seat-log.rules.ts";
+import { toLocalDate } from "../../../../schemas/values/dates.ts";
 import * as providers from "../../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../../platform/page.ts";
 import { derivePasskeyChallenge } from "../../../platform/pure/challenge.ts";
-import { toLocalDate } from "../../../../schemas/values/dates.ts";
 import { InvalidInput } from "../../../platform/pure/errors.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import { seeOther, htmlReply, type Reply } from "../../../platform/reply.ts";
 import { proposeChange } from "../../second-approval/propose-change.ts";
 import { firstPasskeyMail, passkeyAddedMail, passkeysRemovedMail } from "./passkey.mails.ts";
-import { isDecidingRole } from "../../../../schemas/rules/registry/seat-log.rules.ts";
-import { routes } from "../../../../schemas/routes/routes.ts";
-import { addPasskeyForm, lostPasskeysForm } from "./passkeys.rules.ts";
 import { PasskeysPage } from "./passkeys.page.tsx";
+import { addPasskeyForm, lostPasskeysForm } from "./passkeys.rules.ts";
 
 const dependencies = [
   providers.clock,
@@ -42,10 +42,7 @@ export async function managePasskeys(deps: PasskeyDeps, request: SignedInRequest
   // or removal.
   const passkeyIds = ownPasskeys.map(({ id }) => id);
   const challenge = derivePasskeyChallenge(deps.hasher, cookies["session"] ?? "", passkeyIds);
-  const [add, lost] = [
-    addPasskeyForm(pageContext.language),
-    lostPasskeysForm(pageContext.language),
-  ];
+  const [add, lost] = [addPasskeyForm(pageContext.language), lostPasskeysForm(pageContext.language)];
   const pageProps = {
     passkeys: ownPasskeys,
     challenge,
@@ -53,9 +50,7 @@ export async function managePasskeys(deps: PasskeyDeps, request: SignedInRequest
     lostForm: lost.blank(),
   };
   if (method === "GET") {
-    const notice = (["added", "removed", "asked"] as const).find(
-      (value) => value === query.get("said"),
-    );
+    const notice = (["added", "removed", "asked"] as const).find((value) => value === query.get("said"));
     return htmlReply(pageContext, PasskeysPage, { ...pageProps, notice });
   }
   const action = form.getAll("act").join();
@@ -64,13 +59,10 @@ export async function managePasskeys(deps: PasskeyDeps, request: SignedInRequest
   const refuse = (refused?: PasskeyRefusal) =>
     htmlReply(pageContext, PasskeysPage, { ...pageProps, ...posted, refused }, refused ? 409 : 422);
   const context = { ownPasskeys, challenge, refuse };
-  if (action === "add")
-    return addForm.values ? addPasskey(deps, request, context, addForm.values.name) : refuse();
+  if (action === "add") return addForm.values ? addPasskey(deps, request, context, addForm.values.name) : refuse();
   if (action === "remove") return removePasskey(deps, request, context);
   if (action === "ask")
-    return lostForm.values
-      ? requestPasskeyRemoval(deps, request, context, lostForm.values.reason)
-      : refuse();
+    return lostForm.values ? requestPasskeyRemoval(deps, request, context, lostForm.values.reason) : refuse();
   throw new InvalidInput("Field `act` must be `add`, `remove` or `ask`");
 }
 
@@ -87,15 +79,13 @@ const addPasskey = async (
   name: string,
 ): Promise<Reply> => {
   const proof = form.get("proof") ?? "";
-  if (ownPasskeys.length > 0 && !(await passkeys.verify(person.id, proof, challenge)))
-    return refuse("proof");
+  if (ownPasskeys.length > 0 && !(await passkeys.verify(person.id, proof, challenge))) return refuse("proof");
   const owner = { personId: person.id, name };
   if (!(await passkeys.register(owner, form.get("made") ?? "", challenge))) return refuse("proof");
   const occasion = challenge.slice(0, 16);
   // The first passkey needs only an emailed code, so an attacker with access to the mailbox could
   // have added it.
-  const watchers =
-    ownPasskeys.length > 0 ? [] : await findPasskeyWatchers({ registry, clock }, person);
+  const watchers = ownPasskeys.length > 0 ? [] : await findPasskeyWatchers({ registry, clock }, person);
   await mailer.send(
     passkeyAddedMail(person, name, occasion, publicUrl),
     ...watchers.map((other) => firstPasskeyMail(person, other, occasion)),
@@ -155,9 +145,7 @@ const requestPasskeyRemoval = async (
     formVersion: challenge,
     removes: "passkeys",
   });
-  return result.outcome === "nobody"
-    ? refuse("nobody")
-    : seeOther(`${routes.passkeys()}?said=asked`);
+  return result.outcome === "nobody" ? refuse("nobody") : seeOther(`${routes.passkeys()}?said=asked`);
 };
 
 export const handler = page({

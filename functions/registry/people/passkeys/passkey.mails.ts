@@ -19,12 +19,7 @@ export const passkeysRemovedMail = (to: Person, name: string, occasion: string):
  * Builds the email that tells a person that a passkey was added, and how to have it removed if they
  * did not add it.
  */
-export const passkeyAddedMail = (
-  to: Person,
-  name: string,
-  occasion: string,
-  publicUrl: string,
-): Mail => {
+export const passkeyAddedMail = (to: Person, name: string, occasion: string, publicUrl: string): Mail => {
   const { subject, intro, ifUnexpected, contest } = messages.passkeys.added;
   return buildRoleMail("passkeys-changed", `passkeys-added-${occasion}`, to, subject, [
     paragraph(intro(name)),

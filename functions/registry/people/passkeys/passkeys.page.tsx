@@ -1,20 +1,17 @@
-import { standInMessages } from "../../seats/stand-in/stand-in.messages.ts";
 import type { Passkey } from "../../../../schemas/auth/passkey.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { toLocalDate, formatShortDate } from "../../../../schemas/values/dates.ts";
 import { Button } from "../../../platform/components/forms/button.tsx";
+import { CsrfField } from "../../../platform/components/forms/field.tsx";
+import { passkeyFormAttributes, PasskeyRejectedNotice } from "../../../platform/components/forms/passkey-fields.tsx";
 import { Layout, PageHead } from "../../../platform/components/layout.tsx";
 import { Notice } from "../../../platform/components/notice.tsx";
-import {
-  passkeyFormAttributes,
-  PasskeyRejectedNotice,
-} from "../../../platform/components/forms/passkey-fields.tsx";
-import { toLocalDate, formatShortDate } from "../../../../schemas/values/dates.ts";
-import { routes } from "../../../../schemas/routes/routes.ts";
-import { CsrfField } from "../../../platform/components/forms/field.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
 import { FormFields, FormProblems } from "../../../platform/forms/form.page.tsx";
 import type { FormState } from "../../../platform/forms/form.rules.ts";
-import { ownPasskeysMessages } from "./passkeys.messages.ts";
+import { standInMessages } from "../../seats/stand-in/stand-in.messages.ts";
 import { listCoveredSeats } from "../../seats/stand-in/stand-in.rules.ts";
+import { ownPasskeysMessages } from "./passkeys.messages.ts";
 
 type Props = {
   readonly passkeys: readonly Passkey[];
@@ -70,8 +67,7 @@ const PasskeyItem = ({ passkeys, challenge, passkey }: PasskeyItemProps) => {
   return (
     <form method="post" action={routes.passkeys()} {...passkeyFormAttributes(language)}>
       <p>
-        <strong>{passkey.name}</strong>,{" "}
-        {messages.since(formatShortDate(toLocalDate(passkey.addedAt)))}
+        <strong>{passkey.name}</strong>, {messages.since(formatShortDate(toLocalDate(passkey.addedAt)))}
       </p>
       {others.length > 0 && (
         <>
@@ -92,24 +88,14 @@ const PasskeyItem = ({ passkeys, challenge, passkey }: PasskeyItemProps) => {
 type PasskeyProofInputProps = Pick<Props, "challenge" | "passkeys">;
 
 const PasskeyProofInput = ({ challenge, passkeys }: PasskeyProofInputProps) => (
-  <input
-    type="hidden"
-    name="proof"
-    data-challenge={challenge}
-    data-allow={passkeys.map(({ id }) => id).join(" ")}
-  />
+  <input type="hidden" name="proof" data-challenge={challenge} data-allow={passkeys.map(({ id }) => id).join(" ")} />
 );
 
 const AddForm = ({ passkeys, challenge, addForm }: Props) => {
   const { language, viewer } = usePageContext();
   const messages = ownPasskeysMessages[language];
   return (
-    <form
-      class="confirm"
-      method="post"
-      action={routes.passkeys()}
-      {...passkeyFormAttributes(language)}
-    >
+    <form class="confirm" method="post" action={routes.passkeys()} {...passkeyFormAttributes(language)}>
       <h2>{messages.addTitle}</h2>
       <p>{passkeys.length === 0 ? messages.addMore : messages.addWithOld}</p>
       <CsrfField />

@@ -1,6 +1,10 @@
 import type { TableNote } from "../../../../schemas/documents/table.ts";
 import type { Criterion, ScoringScale } from "../../../../schemas/nominations/scale.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { canonicalJson } from "../../../../schemas/values/audit-chain.ts";
 import * as providers from "../../../adapters/providers.ts";
+import { versionFieldName } from "../../../platform/forms/concurrent-edit.rules.ts";
+import { readUploadedTable } from "../../../platform/http/uploaded-table.ts";
 import { type DepsFrom, inject } from "../../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../../platform/page.ts";
 import { audiences } from "../../../platform/pure/audiences.ts";
@@ -8,15 +12,11 @@ import { IllegalMove, NotFound, StaleWrite } from "../../../platform/pure/errors
 import { actorFromSeat, findDeskSeat } from "../../../platform/pure/permissions.ts";
 import { formatNotesQuery, parseNotesQuery } from "../../../platform/pure/tables/table-notes.ts";
 import { seeOther, htmlReply, xlsxReply, type Reply } from "../../../platform/reply.ts";
-import { readUploadedTable } from "../../../platform/http/uploaded-table.ts";
 import type { Deps } from "../../../ports/deps.ts";
-import { canonicalJson } from "../../../../schemas/values/audit-chain.ts";
-import { routes } from "../../../../schemas/routes/routes.ts";
-import { versionFieldName } from "../../../platform/forms/concurrent-edit.rules.ts";
 import { findOrganiserSeat } from "../../../votes/session/session-body.rules.ts";
 import { parseScaleSheet, buildScaleWorkbook, scaleTable } from "./scale-sheet.rules.ts";
-import { ScalePage } from "./scale.page.tsx";
 import { scaleSheetText } from "./scale.messages.ts";
+import { ScalePage } from "./scale.page.tsx";
 
 const dependencies = [providers.makeWorkbook, providers.readTable, providers.registry];
 
@@ -35,10 +35,8 @@ export async function editScale(
   const cluster = Number.isInteger(year) ? await registry.findCluster(id, year) : undefined;
   const seat =
     cluster &&
-    (findOrganiserSeat(viewer, cluster) ??
-      (cluster.allianceId === undefined ? findDeskSeat(viewer) : undefined));
-  if (!cluster || !seat)
-    throw new NotFound("Cluster was not found, or the viewer may not edit its scale");
+    (findOrganiserSeat(viewer, cluster) ?? (cluster.allianceId === undefined ? findDeskSeat(viewer) : undefined));
+  if (!cluster || !seat) throw new NotFound("Cluster was not found, or the viewer may not edit its scale");
   const [scale, previousYear] = await Promise.all([
     registry.findScale(id, year, cluster.allianceId),
     registry.findScale(id, year - 1, cluster.allianceId),
@@ -46,10 +44,7 @@ export async function editScale(
   const previousScale = scale ? undefined : previousYear;
   if (path.split("?")[0]?.endsWith(".xlsx")) {
     const { criteria } = scale ?? previousScale ?? { criteria: [] };
-    return xlsxReply(
-      await deps.makeWorkbook(buildScaleWorkbook(criteria)),
-      scaleSheetText.fileName(year),
-    );
+    return xlsxReply(await deps.makeWorkbook(buildScaleWorkbook(criteria)), scaleSheetText.fileName(year));
   }
   const pageProps = { cluster, year, scale, previousScale };
   if (method === "GET")
@@ -61,16 +56,10 @@ export async function editScale(
   const isReuse = form.get("take") === "last";
   // Last year's scale is offered only while there is none.
   const shownVersion = isReuse ? 0 : readShownVersion(form);
-  const saveCriteria = async (
-    criteria: Criterion[],
-    notes: readonly TableNote[] = [],
-  ): Promise<Reply> => {
-    const saved = seeOther(
-      `${routes.registryClusterScale(year, id)}?kept${formatNotesQuery(notes)}`,
-    );
+  const saveCriteria = async (criteria: Criterion[], notes: readonly TableNote[] = []): Promise<Reply> => {
+    const saved = seeOther(`${routes.registryClusterScale(year, id)}?kept${formatNotesQuery(notes)}`);
     // A resubmitted form changes nothing, so nothing is written.
-    if (scale && !scale.used && canonicalJson(scale.criteria) === canonicalJson(criteria))
-      return saved;
+    if (scale && !scale.used && canonicalJson(scale.criteria) === canonicalJson(criteria)) return saved;
     const newScale = { clusterId: id, allianceId: cluster.allianceId, year, criteria };
     const facts = {
       name: `${scaleSheetText.list}: ${cluster.name}, ${year}`,
@@ -97,8 +86,7 @@ export async function editScale(
   if (isReuse && previousYear) return saveCriteria(previousYear.criteria);
   const table = await readUploadedTable(deps, readUpload, scaleTable);
   const { notes } = table;
-  if (table.outcome !== "read")
-    return htmlReply(pageContext, ScalePage, { ...pageProps, refusal: table, notes }, 422);
+  if (table.outcome !== "read") return htmlReply(pageContext, ScalePage, { ...pageProps, refusal: table, notes }, 422);
   const parsed = parseScaleSheet(table.rows);
   return parsed.outcome === "read"
     ? saveCriteria(parsed.criteria, notes)

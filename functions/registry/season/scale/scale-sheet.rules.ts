@@ -1,7 +1,7 @@
 import { scoreRules } from "../../../../schemas/catalogue/votes/score-rules.ts";
-import { Line } from "../../../../schemas/primitives.ts";
-import type { Criterion } from "../../../../schemas/nominations/scale.ts";
 import type { Workbook } from "../../../../schemas/documents/workbook.ts";
+import type { Criterion } from "../../../../schemas/nominations/scale.ts";
+import { Line } from "../../../../schemas/primitives.ts";
 import { idForName } from "../../../../schemas/values/normalise-text.ts";
 import { isPrintable } from "../../../../schemas/values/printable.ts";
 import type { SheetDataRow, TableSpec } from "../../../platform/pure/tables/rows-by-header.ts";
@@ -83,9 +83,7 @@ export const parseScaleSheet = (rows: readonly SheetDataRow<ScaleColumn>[]): Sca
       ...(row.unit === "" ? [cellError("unit", "unit")] : []),
       ...(row.source === "" ? [cellError("source", "source")] : []),
       ...(isValidMaxPoints(row.most) ? [] : [cellError("most", "most")]),
-      ...scaleColumns.flatMap((column) =>
-        row[column].length > maxCellLength ? [cellError(column, "long")] : [],
-      ),
+      ...scaleColumns.flatMap((column) => (row[column].length > maxCellLength ? [cellError(column, "long")] : [])),
     ];
   });
   if (wrong.length > 0) return { outcome: "wrong", wrong };
@@ -105,8 +103,7 @@ export const parseScaleSheet = (rows: readonly SheetDataRow<ScaleColumn>[]): Sca
 };
 
 /** Reads whole points: "20", "20,0" or "20 điểm". NaN for "1.000", which may mean a thousand. */
-const parsePoints = (text: string): number =>
-  Number(/^\+?(\d{1,3})(?:[.,]00?)?(?: ?(?:điểm|đ))?$/iu.exec(text)?.[1]);
+const parsePoints = (text: string): number => Number(/^\+?(\d{1,3})(?:[.,]00?)?(?: ?(?:điểm|đ))?$/iu.exec(text)?.[1]);
 
 const isValidMaxPoints = (text: string): boolean =>
   parsePoints(text) >= 1 && parsePoints(text) <= scoreRules.totalPoints;

@@ -77,12 +77,10 @@ export const scaleMessages = defineMessages({
       `Điểm tối đa của các tiêu chí cộng lại là ${sum}; cần đúng ${totalPoints}. Sửa cột “Điểm tối đa” rồi gửi lại`,
     wrong: {
       name: "Ghi tên tiêu chí. Ví dụ: Thành lập mới hợp tác xã",
-      unprintable:
-        "Báo cáo không in được một ký tự trong tên này, như hình biểu tượng; bỏ ký tự đó",
+      unprintable: "Báo cáo không in được một ký tự trong tên này, như hình biểu tượng; bỏ ký tự đó",
       twice: "Một tiêu chí ở trên đã có tên này; đổi tên hoặc xóa một hàng",
       unit: "Ghi đơn vị tính, để ai cũng đếm được như nhau. Ví dụ: hợp tác xã, triệu đồng, %",
-      source:
-        "Ghi lấy số liệu ở đâu, để người khác kiểm tra được. Ví dụ: báo cáo tài chính năm, sổ thành viên",
+      source: "Ghi lấy số liệu ở đâu, để người khác kiểm tra được. Ví dụ: báo cáo tài chính năm, sổ thành viên",
       most: `Ghi số nguyên từ 1 đến ${totalPoints}. Ví dụ: 20`,
       long: "Viết ngắn lại, tối đa 300 ký tự",
     },

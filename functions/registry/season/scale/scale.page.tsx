@@ -1,22 +1,22 @@
 import { scoreRules } from "../../../../schemas/catalogue/votes/score-rules.ts";
 import type { TableNote } from "../../../../schemas/documents/table.ts";
-import type { Cluster } from "../../../../schemas/registry/registry.ts";
 import type { Criterion, ScoringScale } from "../../../../schemas/nominations/scale.ts";
-import { Button, ButtonLink } from "../../../platform/components/forms/button.tsx";
+import type { Cluster } from "../../../../schemas/registry/registry.ts";
 import { DataTable } from "../../../platform/components/data-table.tsx";
-import { ErrorSummary, CsrfField } from "../../../platform/components/forms/field.tsx";
-import { Layout, PageHead } from "../../../platform/components/layout.tsx";
-import { Notice } from "../../../platform/components/notice.tsx";
 import {
   CellErrorTable,
   describeRefusal,
   SpreadsheetField,
   TableNotes,
 } from "../../../platform/components/documents/spreadsheet.tsx";
+import { Button, ButtonLink } from "../../../platform/components/forms/button.tsx";
+import { ErrorSummary, CsrfField } from "../../../platform/components/forms/field.tsx";
+import { Layout, PageHead } from "../../../platform/components/layout.tsx";
+import { Notice } from "../../../platform/components/notice.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
-import type { TableRefusal } from "../../../platform/pure/tables/rows-by-header.ts";
-import { pagePathname } from "../../../platform/pure/page-context.ts";
 import { versionFieldName } from "../../../platform/forms/concurrent-edit.rules.ts";
+import { pagePathname } from "../../../platform/pure/page-context.ts";
+import type { TableRefusal } from "../../../platform/pure/tables/rows-by-header.ts";
 import type { ScaleParseResult } from "./scale-sheet.rules.ts";
 import { scaleMessages } from "./scale.messages.ts";
 
@@ -48,10 +48,7 @@ export const ScalePage = (props: Props) => {
     ...(cluster.allianceId !== undefined && scaleMessages[language].bloc),
   };
   const refused = describeRefusal(props.refusal, language, messages.unread);
-  const errors =
-    problem?.outcome === "sum"
-      ? [{ field: "file", message: messages.sum(problem.sum) }]
-      : refused.errors;
+  const errors = problem?.outcome === "sum" ? [{ field: "file", message: messages.sum(problem.sum) }] : refused.errors;
   const invalidCells =
     problem?.outcome === "wrong"
       ? problem.wrong.map((cell) => ({ ...cell, right: messages.wrong[cell.problem] }))
@@ -72,11 +69,7 @@ export const ScalePage = (props: Props) => {
       )}
       <TableNotes notes={props.notes} />
       <PageHead title={messages.title(year)} caption={cluster.name} lead={messages.lead} />
-      {scale ? (
-        <CriteriaTable title={messages.title(year)} criteria={scale.criteria} />
-      ) : (
-        <p>{messages.none}</p>
-      )}
+      {scale ? <CriteriaTable title={messages.title(year)} criteria={scale.criteria} /> : <p>{messages.none}</p>}
       {props.unsaved && (
         <>
           <h2>{messages.replaced.yours}</h2>
@@ -97,10 +90,7 @@ export const ScalePage = (props: Props) => {
   );
 };
 
-const CriteriaTable = (props: {
-  readonly title: string;
-  readonly criteria: readonly Criterion[];
-}) => {
+const CriteriaTable = (props: { readonly title: string; readonly criteria: readonly Criterion[] }) => {
   const messages = scaleMessages[usePageContext().language];
   return (
     <DataTable

@@ -1,6 +1,6 @@
-import { toLocalDate } from "../../../../schemas/values/dates.ts";
-import { isGuardedSeat } from "../../../../schemas/rules/registry/seat-log.rules.ts";
 import { routes } from "../../../../schemas/routes/routes.ts";
+import { isGuardedSeat } from "../../../../schemas/rules/registry/seat-log.rules.ts";
+import { toLocalDate } from "../../../../schemas/values/dates.ts";
 import * as providers from "../../../adapters/providers.ts";
 import { serveForm } from "../../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../../platform/inject.ts";
@@ -12,10 +12,10 @@ import { type Reply } from "../../../platform/reply.ts";
 import { loadManagedOrganisation } from "../../organisations/managed-provinces.ts";
 import { needsSecondApproval } from "../../second-approval/second-approval.ts";
 import { ineligibilityMessages } from "../ineligibility.messages.ts";
-import { appoint } from "./appoint.ts";
+import { appointMessages } from "./appoint.messages.ts";
 import { AppointPage } from "./appoint.page.tsx";
 import { assignableRoles, appointForm } from "./appoint.rules.ts";
-import { appointMessages } from "./appoint.messages.ts";
+import { appoint } from "./appoint.ts";
 
 const dependencies = [
   providers.clock,
@@ -47,14 +47,11 @@ export async function appointPerson(
   const administrator = findViewerSeat(viewer, ["administrator"]);
   const roles = assignableRoles(organisation, administrator !== undefined);
   const actingSeat = administrator ?? findViewerSeat(viewer, ["desk", "reviewer"]);
-  if (!actingSeat || roles.length === 0)
-    throw new Forbidden("The viewer may not assign any role at this organisation");
-  const fromList =
-    administrator !== undefined && (query.has("role") || form.get("to") === "registry");
+  if (!actingSeat || roles.length === 0) throw new Forbidden("The viewer may not assign any role at this organisation");
+  const fromList = administrator !== undefined && (query.has("role") || form.get("to") === "registry");
   const guardedRole = roles.find((role) => isGuardedSeat({ role }));
   const needsApproval =
-    guardedRole !== undefined &&
-    (await needsSecondApproval(deps, { role: guardedRole }, viewer.person));
+    guardedRole !== undefined && (await needsSecondApproval(deps, { role: guardedRole }, viewer.person));
   const { language } = pageContext;
   const pageProps = { organisation, fromList, needsApproval };
   return serveForm(request, {

@@ -3,9 +3,9 @@ import { routes } from "../../../../schemas/routes/routes.ts";
 import { ConfirmStep } from "../../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../../platform/components/layout.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
-import { pagePathname } from "../../../platform/pure/page-context.ts";
-import type { StateOf } from "../../../platform/forms/form.rules.ts";
 import { FormFields, FormField, FormProblems } from "../../../platform/forms/form.page.tsx";
+import type { StateOf } from "../../../platform/forms/form.rules.ts";
+import { pagePathname } from "../../../platform/pure/page-context.ts";
 import { appointMessages } from "./appoint.messages.ts";
 import type { appointForm } from "./appoint.rules.ts";
 

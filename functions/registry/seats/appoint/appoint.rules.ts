@@ -1,8 +1,8 @@
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
-import type { Organisation, RoleName } from "../../../../schemas/registry/registry.ts";
 import type { Language } from "../../../../schemas/primitives.ts";
-import { defineForm } from "../../../platform/forms/form.rules.ts";
+import type { Organisation, RoleName } from "../../../../schemas/registry/registry.ts";
 import { field } from "../../../platform/forms/field.rules.ts";
+import { defineForm } from "../../../platform/forms/form.rules.ts";
 import { isEditableOrganisation } from "../../organisations/organisation.rules.ts";
 import { registryMessages } from "../../registry.messages.ts";
 import { appointMessages } from "./appoint.messages.ts";
@@ -42,8 +42,6 @@ export const appointForm = (language: Language, roles: readonly RoleName[]) => {
       autocomplete: "off",
     }),
     email: field.email({ label: messages.email, hint: messages.emailHint, autocomplete: "off" }),
-    reason: field.optional(
-      field.note({ label: messages.reason, hint: messages.reasonHint, maxChars: 500 }),
-    ),
+    reason: field.optional(field.note({ label: messages.reason, hint: messages.reasonHint, maxChars: 500 })),
   });
 };

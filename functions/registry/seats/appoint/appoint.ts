@@ -1,10 +1,5 @@
 import type { LocalDate } from "../../../../schemas/primitives.ts";
-import type {
-  Organisation,
-  Person,
-  PersonRole,
-  RoleName,
-} from "../../../../schemas/registry/registry.ts";
+import type { Organisation, Person, PersonRole, RoleName } from "../../../../schemas/registry/registry.ts";
 import { toLocalDate } from "../../../../schemas/values/dates.ts";
 import { StaleWrite } from "../../../platform/pure/errors.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
@@ -55,9 +50,7 @@ async function tryToAppoint(deps: AppointDeps, appointment: Appointment): Promis
   const newRoles = await findUnheldRoles(deps, organisation, roles, next, today);
   if (newRoles === "held") return { outcome: "voter-exists" };
 
-  const needsApproval = await mapInBatches(newRoles, (role) =>
-    needsSecondApproval(deps, { role }, by.person),
-  );
+  const needsApproval = await mapInBatches(newRoles, (role) => needsSecondApproval(deps, { role }, by.person));
   const proposedRoles = newRoles.filter((_role, index) => needsApproval[index]);
   if (proposedRoles.length > 0 && reason === "") return { outcome: "no-reason" };
   let proposalId: string | undefined;
@@ -102,9 +95,7 @@ const findUnheldRoles = async (
   person: Person,
   today: LocalDate,
 ): Promise<readonly RoleName[] | "held"> => {
-  const holdersByRole = await mapInBatches(roles, (role) =>
-    registry.listSeatHolders({ role, organisationId }, today),
-  );
+  const holdersByRole = await mapInBatches(roles, (role) => registry.listSeatHolders({ role, organisationId }, today));
   const unheld = roles.filter(
     (_role, index) => !holdersByRole[index]?.some((holder) => holder.person.id === person.id),
   );

@@ -2,11 +2,7 @@ import type { Instant } from "../../../../schemas/primitives.ts";
 import type { Organisation } from "../../../../schemas/registry/registry.ts";
 import { routes } from "../../../../schemas/routes/routes.ts";
 import { isInForce, toLocalDate } from "../../../../schemas/values/dates.ts";
-import {
-  administratorSeat,
-  type Obligation,
-  type RequiredRole,
-} from "../../../../schemas/work/obligation.ts";
+import { administratorSeat, type Obligation, type RequiredRole } from "../../../../schemas/work/obligation.ts";
 import type { WorkRecords } from "../../../../schemas/work/work-records.ts";
 
 const requiredRoles = ({ kind }: Organisation): readonly RequiredRole[] => {
@@ -20,15 +16,12 @@ export function vacancyWork(
   now: Instant,
 ): Obligation<"setup" | "vacancy">[] {
   const request = { responsible: [administratorSeat], since: now, digest: "never" } as const;
-  if (!hasSeason)
-    return [{ ...request, kind: "setup", subject: { id: "", name: "" }, href: routes.registry() }];
+  if (!hasSeason) return [{ ...request, kind: "setup", subject: { id: "", name: "" }, href: routes.registry() }];
   return organisations
     .filter((organisation) => isInForce(organisation, toLocalDate(now)))
     .flatMap((organisation) => {
       const { id, name } = organisation;
-      const roles: readonly RequiredRole[] = servesOneProvince
-        ? ["reviewer"]
-        : requiredRoles(organisation);
+      const roles: readonly RequiredRole[] = servesOneProvince ? ["reviewer"] : requiredRoles(organisation);
       return roles
         .filter((role) => !seats.some((seat) => seat.role === role && seat.organisationId === id))
         .map((role) => ({

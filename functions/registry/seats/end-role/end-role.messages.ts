@@ -37,26 +37,20 @@ export const endRoleMessages = defineMessages({
     draftsLeft: "Nếu không có cán bộ mới làm tiếp trước hạn, các hồ sơ này không được xét.",
     draftsPassOn: "Cán bộ còn lại của đơn vị làm tiếp được các hồ sơ này.",
     heldNext: {
-      officer:
-        "Ban Tổ chức cán bộ sẽ thấy các hồ sơ này vướng. Nếu không ai nộp lại, hồ sơ đóng vì quá hạn.",
+      officer: "Ban Tổ chức cán bộ sẽ thấy các hồ sơ này vướng. Nếu không ai nộp lại, hồ sơ đóng vì quá hạn.",
       reviewer:
         "Ban Tổ chức cán bộ sẽ thấy các hồ sơ này vướng và chuyển được nơi khác thẩm định. Quá hạn lâu, hồ sơ tự chuyển về Ban.",
-      "cluster-voter":
-        "Ban Tổ chức cán bộ sẽ thấy các hồ sơ này vướng. Quá hạn lâu, Ban được mở phiên thay.",
+      "cluster-voter": "Ban Tổ chức cán bộ sẽ thấy các hồ sơ này vướng. Quá hạn lâu, Ban được mở phiên thay.",
       desk: "Các hồ sơ này sẽ hiện ở trang việc của người quản trị.",
-      chairman:
-        "Các hồ sơ này chờ cho đến khi có người ký, và hiện ở trang việc của người quản trị.",
+      chairman: "Các hồ sơ này chờ cho đến khi có người ký, và hiện ở trang việc của người quản trị.",
     },
     vacancy: {
       officer: "Không còn ai lập hồ sơ cho đơn vị này, cho đến khi ông/bà ghi thêm người.",
-      reviewer:
-        "Liên minh này không còn người thẩm định: hồ sơ của tỉnh chờ cho đến khi ông/bà ghi thêm người.",
-      "cluster-voter":
-        "Liên minh này không còn phiếu trong cụm, cho đến khi ông/bà ghi thêm người.",
+      reviewer: "Liên minh này không còn người thẩm định: hồ sơ của tỉnh chờ cho đến khi ông/bà ghi thêm người.",
+      "cluster-voter": "Liên minh này không còn phiếu trong cụm, cho đến khi ông/bà ghi thêm người.",
       desk: "Không còn ai ở Ban Tổ chức cán bộ xử lý hồ sơ và mở phiên của Hội đồng.",
       "council-member": "Hội đồng không còn ủy viên nào ngoài Chủ tịch Hội đồng.",
-      "council-chair":
-        "Hội đồng không còn Chủ tịch: khi số phiếu bằng nhau, không ai quyết định được.",
+      "council-chair": "Hội đồng không còn Chủ tịch: khi số phiếu bằng nhau, không ai quyết định được.",
       chairman: "Không còn ai ký quyết định, cho đến khi ông/bà ghi thêm người.",
       administrator: "Không còn ai quản trị hệ thống.",
       council: `Hội đồng còn dưới ${minVotersForSecrecy} người: không bỏ phiếu kín được, cho đến khi ông/bà ghi thêm ủy viên.`,
@@ -92,25 +86,21 @@ export const endRoleMessages = defineMessages({
     lastNext:
       "No one could administer the system afterwards, counting endings that are scheduled or await approval. Add another administrator, or hand over.",
     vacancyTitle: "This will leave a vacancy",
-    held: (count, hasMore, names) =>
-      `Dossiers waiting for this role (${hasMore ? "over " : ""}${count}): ${names}.`,
+    held: (count, hasMore, names) => `Dossiers waiting for this role (${hasMore ? "over " : ""}${count}): ${names}.`,
     drafts: (count, hasMore, names) =>
       `Drafts that the unit has not submitted (${hasMore ? "over " : ""}${count}): ${names}.`,
     draftsLeft: "They miss their season unless a new officer finishes them in time.",
     draftsPassOn: "The unit’s other officers can finish them.",
     heldNext: {
       officer: "The desk will see them as stalled. They lapse unless someone resubmits them.",
-      reviewer:
-        "The desk will see them as stalled and can reassign them. Once well overdue, they move to the desk.",
-      "cluster-voter":
-        "The desk will see them as stalled. Once they are well overdue, it may open the vote.",
+      reviewer: "The desk will see them as stalled and can reassign them. Once well overdue, they move to the desk.",
+      "cluster-voter": "The desk will see them as stalled. Once they are well overdue, it may open the vote.",
       desk: "They will appear among the administrators’ tasks.",
       chairman: "They wait until there is a signer, and appear among the administrators’ tasks.",
     },
     vacancy: {
       officer: "No one can nominate for this unit until you appoint an officer.",
-      reviewer:
-        "This alliance will have no reviewer: the province’s nominations will wait until you appoint one.",
+      reviewer: "This alliance will have no reviewer: the province’s nominations will wait until you appoint one.",
       "cluster-voter": "This alliance will have no vote in its cluster until you appoint a voter.",
       desk: "No one will be at the desk to handle nominations and open the council’s sessions.",
       "council-member": "The council will have no members other than its chair.",

@@ -1,16 +1,16 @@
 import type { Seat } from "../../../../schemas/registry/registry.ts";
-import { isVotingRole } from "../../../../schemas/rules/votes/voting-seats.rules.ts";
 import { routes } from "../../../../schemas/routes/routes.ts";
+import { isVotingRole } from "../../../../schemas/rules/votes/voting-seats.rules.ts";
 import { ConfirmStep } from "../../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../../platform/components/layout.tsx";
 import { Notice } from "../../../platform/components/notice.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
-import { pagePathname } from "../../../platform/pure/page-context.ts";
-import type { FormState } from "../../../platform/forms/form.rules.ts";
 import { FormFields, FormProblems } from "../../../platform/forms/form.page.tsx";
+import type { FormState } from "../../../platform/forms/form.rules.ts";
+import { pagePathname } from "../../../platform/pure/page-context.ts";
 import { registryMessages } from "../../registry.messages.ts";
-import { type vacancyAfterLeaving, holdsStages } from "./end-role.rules.ts";
 import { endRoleMessages } from "./end-role.messages.ts";
+import { type vacancyAfterLeaving, holdsStages } from "./end-role.rules.ts";
 
 type Nominees = { readonly names: readonly string[]; readonly hasMore: boolean };
 
@@ -89,8 +89,7 @@ const OpenDrafts = ({ vacancy, drafts: { names, hasMore } }: Props) => {
   const messages = endRoleMessages[language];
   return names.length === 0 ? null : (
     <p>
-      {messages.drafts(names.length, hasMore, listFirst(names))}{" "}
-      {vacancy ? messages.draftsLeft : messages.draftsPassOn}
+      {messages.drafts(names.length, hasMore, listFirst(names))} {vacancy ? messages.draftsLeft : messages.draftsPassOn}
     </p>
   );
 };

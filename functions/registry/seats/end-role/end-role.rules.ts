@@ -2,11 +2,11 @@ import { sessionRules } from "../../../../schemas/catalogue/votes/session-rules.
 import type { LocalDate, Language } from "../../../../schemas/primitives.ts";
 import type { Person, PersonRole, RoleName } from "../../../../schemas/registry/registry.ts";
 import { dayBefore } from "../../../../schemas/values/dates.ts";
-import { defineForm } from "../../../platform/forms/form.rules.ts";
 import { field } from "../../../platform/forms/field.rules.ts";
+import { defineForm } from "../../../platform/forms/form.rules.ts";
 import { reasonField } from "../../reason-field.rules.ts";
-import { endRoleMessages } from "./end-role.messages.ts";
 import { toHolderOption } from "../hand-over/hand-over.rules.ts";
+import { endRoleMessages } from "./end-role.messages.ts";
 
 const maxNoticeMs = 366 * 86_400_000;
 
@@ -29,9 +29,7 @@ export const endRoleForm = (language: Language, holders: readonly Person[], toda
       }),
     },
     ({ until = today }) => ({
-      until:
-        (until < dayBefore(today) || Date.parse(until) - Date.parse(today) > maxNoticeMs) &&
-        messages.errors.until,
+      until: (until < dayBefore(today) || Date.parse(until) - Date.parse(today) > maxNoticeMs) && messages.errors.until,
     }),
   );
 };

@@ -1,6 +1,7 @@
 import { Seat } from "../../../../schemas/registry/registry.ts";
-import { toLocalDate } from "../../../../schemas/values/dates.ts";
 import { routes } from "../../../../schemas/routes/routes.ts";
+import { labelNominee } from "../../../../schemas/rules/registry/namesakes.rules.ts";
+import { toLocalDate } from "../../../../schemas/values/dates.ts";
 import * as providers from "../../../adapters/providers.ts";
 import { serveForm } from "../../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../../platform/inject.ts";
@@ -9,16 +10,15 @@ import { audiences } from "../../../platform/pure/audiences.ts";
 import { Forbidden, IllegalMove, NotFound, StaleWrite } from "../../../platform/pure/errors.ts";
 import { actorFromSeat, findViewerSeat } from "../../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../../platform/reply.ts";
-import { endSeat } from "./end-seat.ts";
+import { stallDependencies } from "../../../work/stalls/record-stalls.ts";
 import { loadManagedOrganisation } from "../../organisations/managed-provinces.ts";
 import { proposeChange } from "../../second-approval/propose-change.ts";
+import { proposedPath } from "../../second-approval/proposed-path.rules.ts";
 import { findSecondApprovers, loadApprovalNeed } from "../../second-approval/second-approval.ts";
 import { EndRolePage } from "./end-role.page.tsx";
-import { endsLastAdministrator } from "./ends-last-administrator.ts";
 import { vacancyAfterLeaving, endRoleForm, holdsStages } from "./end-role.rules.ts";
-import { stallDependencies } from "../../../work/stalls/record-stalls.ts";
-import { labelNominee } from "../../../../schemas/rules/registry/namesakes.rules.ts";
-import { proposedPath } from "../../second-approval/proposed-path.rules.ts";
+import { endSeat } from "./end-seat.ts";
+import { endsLastAdministrator } from "./ends-last-administrator.ts";
 
 const dependencies = [
   ...stallDependencies,
@@ -53,26 +53,16 @@ export async function endRole(
   const today = toLocalDate(clock.now());
   const { person } = viewer;
   const draftProposal = { seat, by: { ...person, personId: person.id } };
-  const [
-    organisation,
-    organisationHolders,
-    { needsApproval, duringVote },
-    { version },
-    held,
-    drafts,
-  ] = await Promise.all([
-    // A unit that has only applied is on no manager's list, but its officer has a seat.
-    administrator
-      ? registry.findOrganisation(organisationId)
-      : loadManagedOrganisation(deps, viewer, organisationId),
-    registry.listHoldersByOrganisation(organisationId, today),
-    loadApprovalNeed(deps, seat, person, form.get("from")),
-    deps.seatChanges.getLogHead(),
-    holdsStages(role)
-      ? deps.nominations.listByHolder(seat, undefined, role === "cluster-voter")
-      : undefined,
-    role === "officer" ? deps.taskSources.listOwnDrafts(organisationId, maxDrafts + 1) : [],
-  ]);
+  const [organisation, organisationHolders, { needsApproval, duringVote }, { version }, held, drafts] =
+    await Promise.all([
+      // A unit that has only applied is on no manager's list, but its officer has a seat.
+      administrator ? registry.findOrganisation(organisationId) : loadManagedOrganisation(deps, viewer, organisationId),
+      registry.listHoldersByOrganisation(organisationId, today),
+      loadApprovalNeed(deps, seat, person, form.get("from")),
+      deps.seatChanges.getLogHead(),
+      holdsStages(role) ? deps.nominations.listByHolder(seat, undefined, role === "cluster-voter") : undefined,
+      role === "officer" ? deps.taskSources.listOwnDrafts(organisationId, maxDrafts + 1) : [],
+    ]);
   if (!organisation) throw new NotFound(`Organisation ${organisationId} was not found`);
   const approvers = needsApproval ? await findSecondApprovers(deps, draftProposal) : undefined;
   const holders = organisationHolders.filter((entry) => entry.role.role === role);
@@ -100,12 +90,7 @@ export async function endRole(
     approvers: approvers?.map((approver) => approver.person.name),
   };
   const rejectLastAdministrator = () =>
-    htmlReply(
-      pageContext,
-      EndRolePage,
-      { ...pageProps, form: definition.parse(form), vacancy: "administrator" },
-      409,
-    );
+    htmlReply(pageContext, EndRolePage, { ...pageProps, form: definition.parse(form), vacancy: "administrator" }, 409);
   const from = holders.find((entry) => entry.person.id === leavingId);
   if (method === "POST") {
     // The form was resubmitted and the role has already ended.
@@ -123,13 +108,11 @@ export async function endRole(
     save: async ({ until, reason }, posted) => {
       if (!from) return { errors: {} };
       const isLastAdministrator = async () =>
-        role === "administrator" &&
-        endsLastAdministrator(deps, { personId: from.person.id, until });
+        role === "administrator" && endsLastAdministrator(deps, { personId: from.person.id, until });
       if (await isLastAdministrator()) return rejectLastAdministrator();
       if (!needsApproval) {
         const precondition = async () => {
-          if (await isLastAdministrator())
-            throw new StaleWrite("Another administrator's seat ended meanwhile");
+          if (await isLastAdministrator()) throw new StaleWrite("Another administrator's seat ended meanwhile");
         };
         try {
           await endSeat(deps, {

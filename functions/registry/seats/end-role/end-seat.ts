@@ -9,8 +9,8 @@ import {
   refreshVoterChangesAtSeats,
   type VoterChangeDeps,
 } from "../../../votes/seats/changed-voters/refresh-voter-changes.ts";
-import { seatEndedMail } from "./ending.mails.ts";
 import { type StallDeps, recordStallsAtSeats } from "../../../work/stalls/record-stalls.ts";
+import { seatEndedMail } from "./ending.mails.ts";
 
 type EndSeatInput = {
   readonly holding: SeatHolder;
@@ -45,10 +45,7 @@ export async function endSeat(
     reason,
     ...(proposal && { proposal: proposal.id, proposedBy: proposal.by.name }),
   };
-  await registry.endSeat(
-    { ...role, until: lastDay },
-    { actor, facts, proposal, mails, precondition },
-  );
+  await registry.endSeat({ ...role, until: lastDay }, { actor, facts, proposal, mails, precondition });
   await mailer.sendQueued(...mails);
   await refreshVoterChangesAtSeats(deps, [role]);
   if (lastDay === yesterday) await recordStallsAtSeats(deps, [role]);

@@ -1,15 +1,11 @@
 import type { Mail } from "../../../../schemas/messaging/mail.ts";
 import type { LocalDate } from "../../../../schemas/primitives.ts";
 import type { Person, Seat } from "../../../../schemas/registry/registry.ts";
+import { formatDateTime, formatLongDate, formatShortDate } from "../../../../schemas/values/dates.ts";
 import type { MailBlock } from "../../../platform/mails/mail-body.ts";
-import {
-  formatDateTime,
-  formatLongDate,
-  formatShortDate,
-} from "../../../../schemas/values/dates.ts";
-import type { ProposalMailContext } from "../seat-changes.mails.ts";
 import { buildRoleMail } from "../../people/role-email.mails.ts";
 import { registryMessages } from "../../registry.messages.ts";
+import type { ProposalMailContext } from "../seat-changes.mails.ts";
 
 /** Emails are sent in Vietnamese, because most recipients have not chosen a language. */
 const messages = {
@@ -37,8 +33,7 @@ const messages = {
     subject: (role: string) => `Ông/bà thôi giữ vai trò ${role}`,
     intro:
       "Sau ngày ghi dưới đây, ông/bà không giữ vai trò này nữa; các đường dẫn đã gửi cho ông/bà về việc đó không còn dùng được. Những gì ông/bà đã làm vẫn giữ nguyên.",
-    ifUnexpected:
-      "Nếu ông/bà không biết việc này hoặc không đồng ý, xin gọi ngay số điện thoại ở cuối thư.",
+    ifUnexpected: "Nếu ông/bà không biết việc này hoặc không đồng ý, xin gọi ngay số điện thoại ở cuối thư.",
   },
 };
 
@@ -48,11 +43,7 @@ const paragraph = (text: string): MailBlock => ({ kind: "paragraph", text });
  * Builds the email that asks a second approver to approve ending a decision-making or voting seat
  * without a successor.
  */
-export const seatEndingProposedMail = (
-  facts: ProposalMailContext,
-  to: Person,
-  url: string,
-): Mail => {
+export const seatEndingProposedMail = (facts: ProposalMailContext, to: Person, url: string): Mail => {
   const { id, by, expires } = facts.proposal;
   const { subject, intro, button, ifUnanswered } = messages.proposed;
   const subjectLine = subject(formatShortDate(expires.slice(0, 10)), facts.proposal.to.name);
@@ -75,12 +66,7 @@ export const seatEndingRefusedMail = (facts: ProposalMailContext, to: Person, by
 };
 
 /** Builds the email that tells a holder their last day in a role. */
-export const seatEndedMail = (
-  seat: Seat,
-  organisation: string,
-  to: Person,
-  until: LocalDate,
-): Mail => {
+export const seatEndedMail = (seat: Seat, organisation: string, to: Person, until: LocalDate): Mail => {
   const { subject, intro, ifUnexpected } = messages.ended;
   const role = registryMessages.vi.roleNames[seat.role];
   const id = `seat-ended-${until}-${seat.role}-${seat.organisationId}`;

@@ -1,8 +1,8 @@
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
 import { toLocalDate } from "../../../../schemas/values/dates.ts";
 import type { Deps } from "../../../ports/deps.ts";
-import { type AdministratorEnding, leavesNoAdministrator } from "../last-administrator.rules.ts";
 import { filterOpenProposals } from "../../second-approval/proposal-state.ts";
+import { type AdministratorEnding, leavesNoAdministrator } from "../last-administrator.rules.ts";
 
 /**
  * Returns whether ending an administrator's seat would leave any day without an administrator,

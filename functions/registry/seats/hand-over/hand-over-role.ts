@@ -1,22 +1,22 @@
 import { Seat, type Person } from "../../../../schemas/registry/registry.ts";
-import { toLocalDate } from "../../../../schemas/values/dates.ts";
 import { routes } from "../../../../schemas/routes/routes.ts";
+import { toLocalDate } from "../../../../schemas/values/dates.ts";
 import * as providers from "../../../adapters/providers.ts";
 import { serveForm } from "../../../platform/forms/serve-form.ts";
+import { readEmail } from "../../../platform/forms/typed-values.rules.ts";
 import { type DepsFrom, inject } from "../../../platform/inject.ts";
 import { page, type AuthorisedRequest } from "../../../platform/page.ts";
 import { audiences } from "../../../platform/pure/audiences.ts";
 import { NotFound } from "../../../platform/pure/errors.ts";
 import { actorFromSeat } from "../../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../../platform/reply.ts";
-import { readEmail } from "../../../platform/forms/typed-values.rules.ts";
 import type { Deps } from "../../../ports/deps.ts";
 import { findOrBuildPerson } from "../../people/find-or-build-person.ts";
-import { followUpOnHandOver, handOverSeat } from "./hand-over-seat.ts";
-import { findSecondApprovers, loadApprovalNeed } from "../../second-approval/second-approval.ts";
-import { findRoleIneligibility } from "../ineligibility.rules.ts";
 import { proposeChange } from "../../second-approval/propose-change.ts";
+import { findSecondApprovers, loadApprovalNeed } from "../../second-approval/second-approval.ts";
 import { ineligibilityMessages } from "../ineligibility.messages.ts";
+import { findRoleIneligibility } from "../ineligibility.rules.ts";
+import { followUpOnHandOver, handOverSeat } from "./hand-over-seat.ts";
 import { HandOverPage } from "./hand-over.page.tsx";
 import { handOverForm } from "./hand-over.rules.ts";
 
@@ -66,13 +66,10 @@ export async function handOverRole(
     holders: people,
     ...(needsApproval && (await loadApprovalProps(deps, seat, viewer.person))),
   };
-  if (people.length === 0)
-    return htmlReply(pageContext, HandOverPage, { ...pageProps, form: definition.blank() });
+  if (people.length === 0) return htmlReply(pageContext, HandOverPage, { ...pageProps, form: definition.blank() });
 
-  const existingSuccessor =
-    method === "GET" || needsApproval ? undefined : findCompletedHandOver(form, people);
-  const formerHolder =
-    existingSuccessor && (await deps.registry.findPerson(form.get("from") ?? ""));
+  const existingSuccessor = method === "GET" || needsApproval ? undefined : findCompletedHandOver(form, people);
+  const formerHolder = existingSuccessor && (await deps.registry.findPerson(form.get("from") ?? ""));
   if (formerHolder)
     return finishHandOver(deps, {
       seat,
@@ -90,10 +87,7 @@ export async function handOverRole(
       if (!holding) return { errors: {} };
       const next = await findOrBuildPerson(deps, values);
       const target = { organisation, roles: [seat.role] };
-      const successorSeats = await deps.registry.listSeatsByPerson(
-        next.id,
-        toLocalDate(deps.clock.now()),
-      );
+      const successorSeats = await deps.registry.listSeatsByPerson(next.id, toLocalDate(deps.clock.now()));
       const ineligibility = findRoleIneligibility(next, values.name, successorSeats, target);
       if (ineligibility) {
         const explain = ineligibilityMessages[pageContext.language][ineligibility.reason];
@@ -115,12 +109,7 @@ export async function handOverRole(
         const proposed = await proposeChange(deps, proposalInput);
         return proposed.outcome === "proposed"
           ? `${routes.registry()}?proposed=${proposed.proposal.id}#proposals`
-          : htmlReply(
-              pageContext,
-              HandOverPage,
-              { ...pageProps, form: posted, approvers: [] },
-              409,
-            );
+          : htmlReply(pageContext, HandOverPage, { ...pageProps, form: posted, approvers: [] }, 409);
       }
       const givenBy = [viewer.person.id];
       const occasion = idempotencyKeyFor(deps, seat, holding.person, next);
@@ -171,10 +160,7 @@ const idempotencyKeyFor = (
  * Detects a resubmitted form: returns the successor if they already hold the role and the outgoing
  * holder no longer does.
  */
-const findCompletedHandOver = (
-  form: URLSearchParams,
-  people: readonly Person[],
-): Person | undefined => {
+const findCompletedHandOver = (form: URLSearchParams, people: readonly Person[]): Person | undefined => {
   const typed = readEmail(form.get("email") ?? "");
   return typed.kind !== "value" || people.some(({ id }) => id === form.get("from"))
     ? undefined

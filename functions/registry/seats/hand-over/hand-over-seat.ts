@@ -1,19 +1,19 @@
 import type { SigningCapacity } from "../../../../schemas/catalogue/documents/signing-capacities.ts";
-import type { Actor } from "../../../../schemas/nominations/event.ts";
 import type { Mail } from "../../../../schemas/messaging/mail.ts";
+import type { Actor } from "../../../../schemas/nominations/event.ts";
 import type { Person, Seat } from "../../../../schemas/registry/registry.ts";
 import type { SeatProposal } from "../../../../schemas/registry/seat-change.ts";
 import { toLocalDate } from "../../../../schemas/values/dates.ts";
-import { handOverSeatInSessions } from "../../../votes/seats/hand-over-seats.ts";
 import type { Deps } from "../../../ports/deps.ts";
 import type { SeatHolder } from "../../../ports/registry/registry.ts";
 import type { Precondition } from "../../../ports/registry/seat-log.ts";
-import { termEndingBefore, successorTerm } from "./hand-over.rules.ts";
+import { refreshVoterChangesAtSeats } from "../../../votes/seats/changed-voters/refresh-voter-changes.ts";
+import { handOverSeatInSessions } from "../../../votes/seats/hand-over-seats.ts";
+import type { DailyDigestDeps } from "../../../work/digest/send-digest.ts";
 import { type ForwardedWork, forwardPendingWork } from "../../people/forward-pending-work.ts";
 import { forwardOpenRequests } from "../../people/resend-moved-links.ts";
-import { refreshVoterChangesAtSeats } from "../../../votes/seats/changed-voters/refresh-voter-changes.ts";
 import { handOverMails } from "../seat-changes.mails.ts";
-import type { DailyDigestDeps } from "../../../work/digest/send-digest.ts";
+import { termEndingBefore, successorTerm } from "./hand-over.rules.ts";
 
 /**
  * A hand-over that has just been stored. `occasion` is its idempotency key, unique among that day's
@@ -52,11 +52,7 @@ export async function handOverSeat(
   const today = toLocalDate(deps.clock.now());
   const { person, role } = holding;
   const { proposal } = audit;
-  const nextTerm = successorTerm(
-    role,
-    { personId: next.id, signsAs, givenBy: [...givenBy] },
-    today,
-  );
+  const nextTerm = successorTerm(role, { personId: next.id, signsAs, givenBy: [...givenBy] }, today);
   const facts = {
     ...seatChangeLogFacts(role, person, next),
     ...(signsAs !== undefined && { signsAs }),
@@ -95,8 +91,7 @@ export const seatChangeLogFacts = (
  * successor. Idempotent.
  */
 export async function followUpOnHandOver(
-  deps: DailyDigestDeps &
-    Pick<Deps, "ballotBoxes" | "decisions" | "hasher" | "links" | "seatChanges" | "seating">,
+  deps: DailyDigestDeps & Pick<Deps, "ballotBoxes" | "decisions" | "hasher" | "links" | "seatChanges" | "seating">,
   { seat, from, next, by, occasion }: CompletedHandOver,
 ): Promise<ForwardedWork> {
   await deps.mailer.send(...(await buildHandOverMails(deps, { seat, from, next, occasion })));

@@ -1,13 +1,13 @@
 import type { Seat } from "../../../../schemas/registry/registry.ts";
-import { isVotingRole } from "../../../../schemas/rules/votes/voting-seats.rules.ts";
 import { routes } from "../../../../schemas/routes/routes.ts";
+import { isVotingRole } from "../../../../schemas/rules/votes/voting-seats.rules.ts";
 import { ConfirmStep } from "../../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../../platform/components/layout.tsx";
 import { Notice } from "../../../platform/components/notice.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
-import { pagePathname } from "../../../platform/pure/page-context.ts";
-import type { FormState } from "../../../platform/forms/form.rules.ts";
 import { FormFields, FormProblems } from "../../../platform/forms/form.page.tsx";
+import type { FormState } from "../../../platform/forms/form.rules.ts";
+import { pagePathname } from "../../../platform/pure/page-context.ts";
 import { seatMessages } from "../../../votes/seats/seats.messages.ts";
 import { registryMessages } from "../../registry.messages.ts";
 
@@ -32,15 +32,10 @@ export const HandOverPage = (props: Props) => {
   return (
     <Layout title={messages.title}>
       <FormProblems form={form} />
-      <PageHead
-        title={messages.title}
-        lead={messages.lead(registryText.roleNames[seat.role], organisation)}
-      />
+      <PageHead title={messages.title} lead={messages.lead(registryText.roleNames[seat.role], organisation)} />
       {holders.length > 0 && (
         <p>
-          <a href={routes.registryRoleEnd(seat.organisationId, seat.role)}>
-            {messages.endWithoutSuccessor}
-          </a>
+          <a href={routes.registryRoleEnd(seat.organisationId, seat.role)}>{messages.endWithoutSuccessor}</a>
         </p>
       )}
       {holders.length === 0 ? (

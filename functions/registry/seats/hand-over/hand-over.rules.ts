@@ -2,11 +2,11 @@ import { decisionSigningCapacities } from "../../../../schemas/catalogue/documen
 import type { LocalDate, Language } from "../../../../schemas/primitives.ts";
 import type { Person, PersonRole, RoleName } from "../../../../schemas/registry/registry.ts";
 import { dayBefore } from "../../../../schemas/values/dates.ts";
-import { legacyFormReason } from "../../../platform/pure/legacy-form-reason.ts";
-import { defineForm } from "../../../platform/forms/form.rules.ts";
 import { field } from "../../../platform/forms/field.rules.ts";
-import { registryMessages } from "../../registry.messages.ts";
+import { defineForm } from "../../../platform/forms/form.rules.ts";
+import { legacyFormReason } from "../../../platform/pure/legacy-form-reason.ts";
 import { reasonField } from "../../reason-field.rules.ts";
+import { registryMessages } from "../../registry.messages.ts";
 
 /** Returns whether the role's holder signs decisions, in their own name or on another's behalf. */
 const isSigningRole = (role: RoleName): boolean => role === "chairman";
@@ -19,12 +19,7 @@ export const toHolderOption = ({ id, name, email }: Person) => ({
 });
 
 /** The form that names the outgoing holder and the successor. */
-export const handOverForm = (
-  language: Language,
-  role: RoleName,
-  holders: readonly Person[],
-  needsReason: boolean,
-) => {
+export const handOverForm = (language: Language, role: RoleName, holders: readonly Person[], needsReason: boolean) => {
   const { handOver: messages, signing } = registryMessages[language];
   return defineForm(
     language,

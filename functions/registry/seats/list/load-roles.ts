@@ -1,8 +1,8 @@
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
 import type { LocalDate } from "../../../../schemas/primitives.ts";
 import { type Organisation, RoleName } from "../../../../schemas/registry/registry.ts";
-import { normaliseUnitName } from "../../../../schemas/values/normalise-text.ts";
 import { comparePersonNames, compareUnitNames } from "../../../../schemas/values/name-order.ts";
+import { normaliseUnitName } from "../../../../schemas/values/normalise-text.ts";
 import { isListedOrganisation } from "../../../platform/pure/join-status.ts";
 import type { Deps } from "../../../ports/deps.ts";
 import type { SeatHolder } from "../../../ports/registry/registry.ts";
@@ -39,8 +39,7 @@ export const loadRoles = async (
   const missingIds = holders
     .map(({ role: { organisationId } }) => organisationId)
     .filter((id) => !known.some((organisation) => organisation.id === id));
-  const extraOrganisations =
-    missingIds.length > 0 ? await registry.findOrganisations(missingIds) : [];
+  const extraOrganisations = missingIds.length > 0 ? await registry.findOrganisations(missingIds) : [];
   const bodies = [...known, ...extraOrganisations];
   const roles = toListedRoles(holders, bodies, filter);
   return { roles, hasMoreRoles: officers.hasMore, alliances };

@@ -1,7 +1,7 @@
-import { pagePathname } from "../../../platform/pure/page-context.ts";
-import type { ListPage } from "./paging.rules.ts";
-import { subjectMessages } from "../../show/subjects.messages.ts";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
+import { pagePathname } from "../../../platform/pure/page-context.ts";
+import { subjectMessages } from "../../show/subjects.messages.ts";
+import type { ListPage } from "./paging.rules.ts";
 
 type Props = {
   readonly page: ListPage<unknown>;

@@ -1,17 +1,17 @@
 import { decisionSigningCapacities } from "../../../../schemas/catalogue/documents/signing-capacities.ts";
 import { RoleName } from "../../../../schemas/registry/registry.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { formatShortDate } from "../../../../schemas/values/dates.ts";
 import { DataTable } from "../../../platform/components/data-table.tsx";
 import { SelectField, TextField } from "../../../platform/components/forms/field.tsx";
 import { FilterRow } from "../../../platform/components/forms/filter-row.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
-import { formatShortDate } from "../../../../schemas/values/dates.ts";
-import { routes } from "../../../../schemas/routes/routes.ts";
 import { findViewerSeat } from "../../../platform/pure/permissions.ts";
+import { registryMessages } from "../../registry.messages.ts";
+import { subjectMessages } from "../../show/subjects.messages.ts";
 import { Pager } from "./pager.page.tsx";
 import type { ListPage } from "./paging.rules.ts";
 import { type ListedRole, type RoleFilter, toFilterParameters } from "./role-filter.rules.ts";
-import { registryMessages } from "../../registry.messages.ts";
-import { subjectMessages } from "../../show/subjects.messages.ts";
 
 export type RolesProps = {
   readonly roles: ListPage<ListedRole>;
@@ -99,9 +99,7 @@ export const WiderSearchLink = ({ filter }: Pick<RolesProps, "filter">) => {
   const query = new URLSearchParams(toFilterParameters({ ...filter, where: "anywhere" }));
   return (
     <p>
-      <a href={`${routes.registrySubject("roles")}?${query.toString()}`}>
-        {subjectMessages[language].search.anywhere}
-      </a>
+      <a href={`${routes.registrySubject("roles")}?${query.toString()}`}>{subjectMessages[language].search.anywhere}</a>
     </p>
   );
 };

@@ -1,6 +1,6 @@
-import type { UnitNamePart } from "../../../../schemas/registry/unit-search.ts";
 import type { SigningCapacity } from "../../../../schemas/catalogue/documents/signing-capacities.ts";
 import { RoleName } from "../../../../schemas/registry/registry.ts";
+import type { UnitNamePart } from "../../../../schemas/registry/unit-search.ts";
 import { matchesSearch, normaliseUnitName } from "../../../../schemas/values/normalise-text.ts";
 import { registryMessages } from "../../registry.messages.ts";
 
@@ -40,10 +40,7 @@ export function toFilterParameters({ search, role, where }: RoleFilter): Record<
  * Returns whether a listed role matches a filter, by organisation, holder, email address or the
  * role's name in either language, ignoring accents.
  */
-export const matchesRoleFilter = (
-  { role, organisation, person, email }: ListedRole,
-  filter: RoleFilter,
-): boolean => {
+export const matchesRoleFilter = ({ role, organisation, person, email }: ListedRole, filter: RoleFilter): boolean => {
   if (filter.role !== "" && filter.role !== role) return false;
   return (
     matchesSearch(`${organisation} ${person} ${email}`, filter.search) ||

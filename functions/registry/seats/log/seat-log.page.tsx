@@ -1,15 +1,15 @@
 import type { Language } from "../../../../schemas/primitives.ts";
 import { RoleName } from "../../../../schemas/registry/registry.ts";
 import type { SeatEvent, SeatLogHead } from "../../../../schemas/registry/seat-change.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { seatsInLog } from "../../../../schemas/rules/registry/seat-log.rules.ts";
+import { formatShortDate } from "../../../../schemas/values/dates.ts";
 import { Layout, PageHead } from "../../../platform/components/layout.tsx";
+import { PageLinks } from "../../../platform/components/page-links.tsx";
 import { Timeline } from "../../../platform/components/timeline.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
-import { formatShortDate } from "../../../../schemas/values/dates.ts";
 import { findDeskSeat } from "../../../platform/pure/permissions.ts";
-import { seatsInLog } from "../../../../schemas/rules/registry/seat-log.rules.ts";
-import { routes } from "../../../../schemas/routes/routes.ts";
 import { registryMessages } from "../../registry.messages.ts";
-import { PageLinks } from "../../../platform/components/page-links.tsx";
 import { seatLogMessages } from "./seat-log.messages.ts";
 
 type Props = {
@@ -62,15 +62,11 @@ export const SeatLogPage = ({ events, next, end, names }: Props) => {
  * changes neither the address nor the end date.
  */
 const isPasskeyEvent = ({ facts }: SeatEvent): boolean =>
-  facts["to"] !== undefined &&
-  facts["to"] === facts["from"] &&
-  !facts["fromEmail"] &&
-  !facts["until"];
+  facts["to"] !== undefined && facts["to"] === facts["from"] && !facts["fromEmail"] && !facts["until"];
 
 const eventTitle = (event: SeatEvent, language: Language): string => {
   const messages = seatLogMessages[language];
-  const { kinds, mergerKinds, unmergerKinds, passkeyKinds, recordKinds, regulationKinds } =
-    messages;
+  const { kinds, mergerKinds, unmergerKinds, passkeyKinds, recordKinds, regulationKinds } = messages;
   const { kind, facts } = event;
   if (kind !== "proposed" && kind !== "refused") return kinds[kind];
   if (facts["until"] !== undefined) return messages.endingKinds[kind];
@@ -95,15 +91,11 @@ const EventDetail = ({ event, names }: DetailProps) => {
     const seats = seatsInLog([event]);
     return (
       <>
-        {event.kind === "loaded" && (
-          <p>{messages.loaded(facts["roles"] ?? "", facts["people"] ?? "")}</p>
-        )}
+        {event.kind === "loaded" && <p>{messages.loaded(facts["roles"] ?? "", facts["people"] ?? "")}</p>}
         {seats.length > 0 && <p>{messages.deciding}</p>}
         <ul>
           {seats.map(({ role, personId, email }) => (
-            <li>
-              {messages.held(formatRoleNames(role, language), `${nameOf(personId)}, ${email}`)}
-            </li>
+            <li>{messages.held(formatRoleNames(role, language), `${nameOf(personId)}, ${email}`)}</li>
           ))}
         </ul>
       </>

@@ -1,15 +1,15 @@
+import type { Language } from "../../../../schemas/primitives.ts";
 import type { SeatEvent } from "../../../../schemas/registry/seat-change.ts";
+import { seatsInLog } from "../../../../schemas/rules/registry/seat-log.rules.ts";
 import * as providers from "../../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../../platform/page.ts";
 import { audiences } from "../../../platform/pure/audiences.ts";
+import { findDeskSeat } from "../../../platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "../../../platform/reply.ts";
 import type { Deps } from "../../../ports/deps.ts";
-import { seatsInLog } from "../../../../schemas/rules/registry/seat-log.rules.ts";
-import type { Language } from "../../../../schemas/primitives.ts";
-import { SeatLogPage } from "./seat-log.page.tsx";
-import { findDeskSeat } from "../../../platform/pure/permissions.ts";
 import { seatLogMessages } from "./seat-log.messages.ts";
+import { SeatLogPage } from "./seat-log.page.tsx";
 
 const eventsPerPage = 200;
 
@@ -27,9 +27,7 @@ export async function showSeatLog(
   // A province's own seasons and blocs are not the council's or the chairman's to read.
   const events = findDeskSeat(viewer)
     ? items
-    : items.map((event) =>
-        "ownedBy" in event.facts ? withoutDetails(event, pageContext.language) : event,
-      );
+    : items.map((event) => ("ownedBy" in event.facts ? withoutDetails(event, pageContext.language) : event));
   return htmlReply(pageContext, SeatLogPage, {
     events,
     next,
@@ -50,9 +48,7 @@ const loadNames = async (
 ): Promise<ReadonlyMap<string, string>> => {
   const actors = events.flatMap(({ actor }) => (actor.kind === "person" ? [actor.personId] : []));
   const holders = seatsInLog(events).map(({ personId }) => personId);
-  const erased = events.flatMap(({ kind, facts }) =>
-    kind === "erased" ? (facts["person"] ?? []) : [],
-  );
+  const erased = events.flatMap(({ kind, facts }) => (kind === "erased" ? (facts["person"] ?? []) : []));
   const [people, organisations] = await Promise.all([
     registry.findPeople([...actors, ...holders, ...erased]),
     registry.findOrganisations(events.flatMap(({ facts }) => facts["organisation"] ?? [])),

@@ -1,27 +1,27 @@
 import type { Language, LocalDate } from "../../../../schemas/primitives.ts";
 import type { Person } from "../../../../schemas/registry/registry.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
 import { isDecidingRole } from "../../../../schemas/rules/registry/seat-log.rules.ts";
 import { toLocalDate } from "../../../../schemas/values/dates.ts";
-import { routes } from "../../../../schemas/routes/routes.ts";
+import { seatKey } from "../../../../schemas/work/obligation.ts";
 import * as providers from "../../../adapters/providers.ts";
 import { serveForm } from "../../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../../platform/page.ts";
 import { NotFound } from "../../../platform/pure/errors.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
-import { actorFromSeat } from "../../../platform/pure/permissions.ts";
 import { mayBeSamePerson } from "../../../platform/pure/people/same-person.ts";
+import { actorFromSeat } from "../../../platform/pure/permissions.ts";
 import type { Reply } from "../../../platform/reply.ts";
-import { assignRoles } from "../assign-roles.ts";
 import { findOrBuildPerson } from "../../people/find-or-build-person.ts";
+import { registryMessages } from "../../registry.messages.ts";
+import { proposeChange } from "../../second-approval/propose-change.ts";
+import { assignRoles } from "../assign-roles.ts";
 import { findRoleIneligibility, type RoleIneligibility } from "../ineligibility.rules.ts";
 import { notifyNewHolder } from "../notify-new-holder.ts";
-import { proposeChange } from "../../second-approval/propose-change.ts";
-import { registryMessages } from "../../registry.messages.ts";
 import { standInMessages } from "./stand-in.messages.ts";
 import { StandInPage } from "./stand-in.page.tsx";
 import { type CoveredSeat, listCoveredSeats, standInForm, standInRow } from "./stand-in.rules.ts";
-import { seatKey } from "../../../../schemas/work/obligation.ts";
 
 const dependencies = [
   providers.clock,
@@ -74,12 +74,7 @@ export async function nameStandIn(deps: StandInDeps, request: SignedInRequest): 
 }
 
 /** Loads a seat's label and its current and future stand-ins. */
-const describeSeat = async (
-  { registry }: StandInDeps,
-  seat: CoveredSeat,
-  language: Language,
-  today: LocalDate,
-) => {
+const describeSeat = async ({ registry }: StandInDeps, seat: CoveredSeat, language: Language, today: LocalDate) => {
   const [organisation, allTerms] = await Promise.all([
     registry.findOrganisation(seat.organisationId),
     registry.listSeatsByOrganisation(seat.organisationId),
@@ -118,9 +113,7 @@ const appointStandIn = async (
   if (unfit) return unfit.reason;
   const overlap = held.find(
     (term) =>
-      seatKey(term) === seatKey({ role, organisationId }) &&
-      term.from <= until &&
-      (term.until ?? until) >= from,
+      seatKey(term) === seatKey({ role, organisationId }) && term.from <= until && (term.until ?? until) >= from,
   );
   if (overlap) return overlap.from === from && overlap.until === until ? "done" : "held";
 

@@ -27,14 +27,12 @@ export const authorityMessages = defineMessages({
     proposals: "Đề nghị đang chờ người thứ hai đồng ý",
     noProposals: "Không có đề nghị nào đang chờ.",
     proposed: "Đã gửi đề nghị",
-    proposedNext: (names: string) =>
-      `Chưa có gì thay đổi. Những người sau đã được gửi thư để trả lời: ${names}.`,
+    proposedNext: (names: string) => `Chưa có gì thay đổi. Những người sau đã được gửi thư để trả lời: ${names}.`,
     change: "Thay đổi",
     by: "Người đề nghị",
     until: "Hạn trả lời",
     ending: (name: string, until: string) => `${name} thôi giữ sau ngày ${until}`,
-    fromTo: (from: string | undefined, to: string) =>
-      from === undefined ? `thêm ${to}` : `từ ${from} sang ${to}`,
+    fromTo: (from: string | undefined, to: string) => (from === undefined ? `thêm ${to}` : `từ ${from} sang ${to}`),
   },
   en: {
     title: "Who can do what alone",
@@ -58,8 +56,7 @@ export const authorityMessages = defineMessages({
     proposals: "Proposals waiting for a second person",
     noProposals: "No proposal is waiting.",
     proposed: "The proposal was sent",
-    proposedNext: (names: string) =>
-      `Nothing has changed yet. These people were emailed and may answer: ${names}.`,
+    proposedNext: (names: string) => `Nothing has changed yet. These people were emailed and may answer: ${names}.`,
     change: "Change",
     by: "Proposed by",
     until: "Answer before",

@@ -1,16 +1,16 @@
 import type { Language } from "../../../../schemas/primitives.ts";
 import type { SeatProposal } from "../../../../schemas/registry/seat-change.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { formatMerger } from "../../../../schemas/rules/registry/merger.rules.ts";
+import { formatDateTime, formatShortDate } from "../../../../schemas/values/dates.ts";
 import { DataTable } from "../../../platform/components/data-table.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
-import { formatDateTime, formatShortDate } from "../../../../schemas/values/dates.ts";
-import { approvalMessages } from "../../second-approval/agree.messages.ts";
 import { mergeMessages } from "../../merge/merge.messages.ts";
-import { formatMerger } from "../../../../schemas/rules/registry/merger.rules.ts";
-import { routes } from "../../../../schemas/routes/routes.ts";
-import { describeRuleChanges } from "../../vote-regulations/regulation.rules.ts";
-import { authorityMessages } from "./authority.messages.ts";
-import type { PendingProposal } from "../registry-view.rules.ts";
 import { registryMessages } from "../../registry.messages.ts";
+import { approvalMessages } from "../../second-approval/agree.messages.ts";
+import { describeRuleChanges } from "../../vote-regulations/regulation.rules.ts";
+import type { PendingProposal } from "../registry-view.rules.ts";
+import { authorityMessages } from "./authority.messages.ts";
 
 /** Returns the subject and change cells of a proposal's table row. */
 const describeProposal = (
@@ -33,9 +33,7 @@ const describeProposal = (
   }
   const { fromTo, ending } = authorityMessages[language];
   const change =
-    ends === undefined
-      ? fromTo(fromName, `${to.name}, ${to.email}`)
-      : ending(to.name, formatShortDate(ends));
+    ends === undefined ? fromTo(fromName, `${to.name}, ${to.email}`) : ending(to.name, formatShortDate(ends));
   return { role: registryMessages[language].roleNames[seat.role], change };
 };
 

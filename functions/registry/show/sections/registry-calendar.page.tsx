@@ -1,11 +1,11 @@
 import type { LocalDate } from "../../../../schemas/primitives.ts";
 import type { Campaign, Season } from "../../../../schemas/registry/registry.ts";
-import { formatShortDate } from "../../../../schemas/values/dates.ts";
 import { routes } from "../../../../schemas/routes/routes.ts";
+import { formatShortDate } from "../../../../schemas/values/dates.ts";
 import { DataTable } from "../../../platform/components/data-table.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
-import { ValidityCell } from "../../validity-cell.page.tsx";
 import { registryMessages } from "../../registry.messages.ts";
+import { ValidityCell } from "../../validity-cell.page.tsx";
 
 type SeasonsProps = {
   readonly seasons: readonly Season[];

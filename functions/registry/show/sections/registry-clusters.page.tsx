@@ -2,21 +2,18 @@ import { routes } from "../../../../schemas/routes/routes.ts";
 import { compareAlliances } from "../../../../schemas/values/name-order.ts";
 import { DataTable } from "../../../platform/components/data-table.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
+import { registryMessages } from "../../registry.messages.ts";
 import { scaleMessages } from "../../season/scale/scale.messages.ts";
 import type { ClustersView } from "../registry-view.rules.ts";
-import { registryMessages } from "../../registry.messages.ts";
 import { subjectMessages } from "../subjects.messages.ts";
 
 type Props = { readonly view: ClustersView };
 
 /** Renders one year's clusters with their leaders and members. */
-export const RegistryClusters = ({
-  view: { year, years, clusters, missingClusters, alliances },
-}: Props) => {
+export const RegistryClusters = ({ view: { year, years, clusters, missingClusters, alliances } }: Props) => {
   const { language } = usePageContext();
   const messages = registryMessages[language].clusters;
-  const nameOf = (id: string | undefined) =>
-    alliances.find((alliance) => alliance.id === id)?.name ?? "";
+  const nameOf = (id: string | undefined) => alliances.find((alliance) => alliance.id === id)?.name ?? "";
   const hasDeputies = clusters.some(({ deputy }) => deputy !== undefined);
   const otherYears = years.filter((other) => other !== year);
   return (
@@ -36,9 +33,7 @@ export const RegistryClusters = ({
             <>
               <a href={routes.registryCluster(year, cluster)}>{name}</a>
               <br />
-              <a href={routes.registryClusterScale(year, cluster)}>
-                {scaleMessages[language].title(year)}
-              </a>
+              <a href={routes.registryClusterScale(year, cluster)}>{scaleMessages[language].title(year)}</a>
             </>
           ),
           leader: nameOf(leader),

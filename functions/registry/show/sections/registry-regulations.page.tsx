@@ -1,11 +1,11 @@
 import type { Language, LocalDate } from "../../../../schemas/primitives.ts";
-import type { VoteRegulation } from "../../../../schemas/votes/vote-regulation.ts";
 import { routes } from "../../../../schemas/routes/routes.ts";
+import type { VoteRegulation } from "../../../../schemas/votes/vote-regulation.ts";
 import { DataTable } from "../../../platform/components/data-table.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
-import { describeRuleChanges } from "../../vote-regulations/regulation.rules.ts";
 import { registryMessages } from "../../registry.messages.ts";
 import { ValidityCell } from "../../validity-cell.page.tsx";
+import { describeRuleChanges } from "../../vote-regulations/regulation.rules.ts";
 
 type Props = {
   readonly day: LocalDate;

@@ -1,15 +1,12 @@
 import { nationalAwardCodes } from "../../../../schemas/catalogue/awards.ts";
 import type { LocalDate } from "../../../../schemas/primitives.ts";
 import type { VoteRegulation } from "../../../../schemas/votes/vote-regulation.ts";
+import { awardTitle } from "../../../nominations/eligibility/past-awards.rules.ts";
 import { DataTable } from "../../../platform/components/data-table.tsx";
 import { StateTag } from "../../../platform/components/state-tag.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
-import { awardTitle } from "../../../nominations/eligibility/past-awards.rules.ts";
 import { resolveVoteRule } from "../../../votes/session/applicable-rule.rules.ts";
-import {
-  describePassingShare,
-  describeRuleSource,
-} from "../../../votes/session/describe-rule.rules.ts";
+import { describePassingShare, describeRuleSource } from "../../../votes/session/describe-rule.rules.ts";
 import { regulationMessages } from "../../vote-regulations/regulate.messages.ts";
 import { votingBodiesOf } from "../../vote-regulations/regulation.rules.ts";
 
@@ -55,9 +52,7 @@ export const RulesInForce = ({ day, regulations }: Props) => {
             body: (
               <div>
                 {bodyNames[body]}
-                <span class="facts">
-                  {group.map(({ award }) => awardTitle(award, language)).join("; ")}
-                </span>
+                <span class="facts">{group.map(({ award }) => awardTitle(award, language)).join("; ")}</span>
               </div>
             ),
             passing,

@@ -1,5 +1,6 @@
 import type { Mandate } from "../../../../schemas/ballots/ballot-box.ts";
 import type { AbsenceRule } from "../../../../schemas/catalogue/votes/absence-rules.ts";
+import { roundCandidates } from "../../../../schemas/rules/votes/rounds.rules.ts";
 import type { Session, SessionSummary, Voter } from "../../../../schemas/votes/session.ts";
 import { Button } from "../../../platform/components/forms/button.tsx";
 import { ConfirmStep } from "../../../platform/components/forms/confirm-step.tsx";
@@ -9,11 +10,10 @@ import { SummaryList } from "../../../platform/components/summary-list.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
 import { Form, FormFields, FormProblems } from "../../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../../platform/forms/form.rules.ts";
-import { pagePathname } from "../../../platform/pure/page-context.ts";
-import { roundCandidates } from "../../../../schemas/rules/votes/rounds.rules.ts";
-import { type DeputyForm, type deputyForm, takeBackForm } from "./deputy.rules.ts";
-import { deputyMessages } from "./deputy.messages.ts";
 import { abridgeNames } from "../../../platform/messages/long-list.messages.ts";
+import { pagePathname } from "../../../platform/pure/page-context.ts";
+import { deputyMessages } from "./deputy.messages.ts";
+import { type DeputyForm, type deputyForm, takeBackForm } from "./deputy.rules.ts";
 
 type Props = {
   readonly session: SessionSummary;
@@ -36,11 +36,7 @@ export const DeputyPage = ({ session, rule, form, notOffered }: Props) => {
           <p>{messages.notOfferedNext}</p>
         </Notice>
       )}
-      <PageHead
-        title={messages.title}
-        caption={session.title}
-        lead={messages.lead(rule.deputyIs[language])}
-      />
+      <PageHead title={messages.title} caption={session.title} lead={messages.lead(rule.deputyIs[language])} />
       <p>{messages.replaces}</p>
       <Form form={form}>
         <FormFields form={form} />
@@ -84,10 +80,7 @@ export const DeputyReviewPage = ({ session, member, mandate, form }: DeputyRevie
           { label: messages.email, value: form.email },
           {
             label: messages.recused,
-            value:
-              recused.length === 0
-                ? messages.recusedNone
-                : abridgeNames(recused, pageContext.language),
+            value: recused.length === 0 ? messages.recusedNone : abridgeNames(recused, pageContext.language),
           },
         ]}
       />

@@ -1,14 +1,14 @@
 import type { Mandate } from "../../../../schemas/ballots/ballot-box.ts";
 import type { Mail } from "../../../../schemas/messaging/mail.ts";
-import type { Session, Voter } from "../../../../schemas/votes/session.ts";
-import { toLocalDate } from "../../../../schemas/values/dates.ts";
-import type { SeatingOutcome } from "../../../ports/votes/ballots.ts";
-import type { Deps } from "../../../ports/deps.ts";
-import { buildDeputyInvitation } from "../ballot-link.ts";
 import { roundCandidates } from "../../../../schemas/rules/votes/rounds.rules.ts";
+import { toLocalDate } from "../../../../schemas/values/dates.ts";
+import type { Session, Voter } from "../../../../schemas/votes/session.ts";
+import type { Deps } from "../../../ports/deps.ts";
+import type { SeatingOutcome } from "../../../ports/votes/ballots.ts";
 import { buildDeputyNamedMail, buildMandateEndedMail } from "../../seats/seats.mails.ts";
 import { findDeputyObstacle } from "../../seats/seats.rules.ts";
 import { updateSeating, loadRecusals, type SeatingSnapshot } from "../../seats/seats.ts";
+import { buildDeputyInvitation } from "../ballot-link.ts";
 import type { DeputyForm, DeputyFormError } from "./deputy.rules.ts";
 
 /** The member's current mandate, or why none was created. */
@@ -28,9 +28,7 @@ export async function prepareMandate(
 ): Promise<{ readonly mandate: Mandate; readonly error: DeputyFormError | undefined }> {
   const { id: sessionId, round } = session;
   const person = await deps.registry.findPersonByEmail(form.email);
-  const seats = person
-    ? await deps.registry.listSeatsByPerson(person.id, toLocalDate(deps.clock.now()))
-    : [];
+  const seats = person ? await deps.registry.listSeatsByPerson(person.id, toLocalDate(deps.clock.now())) : [];
   const deputyId = person?.id ?? `deputy-${deps.hasher(form.email).slice(0, 16)}`;
   const mandate: Mandate = {
     sessionId,
@@ -82,12 +80,7 @@ export async function nameDeputy(
     const { mandate, error } = await prepareMandate(deps, seats, member, form);
     if (error) return { error };
     const mails = buildMandateMails(deps, session, member, mandate);
-    const outcome = await deps.seating.appointDeputy(
-      mandate,
-      deps.clock.now(),
-      seatingVersion,
-      mails,
-    );
+    const outcome = await deps.seating.appointDeputy(mandate, deps.clock.now(), seatingVersion, mails);
     if (outcome === "done") {
       await deps.mailer.sendQueued(...mails);
       return { mandate };
@@ -107,10 +100,7 @@ const buildMandateMails = (
   session: Session,
   member: Voter,
   mandate: Mandate,
-): Mail[] => [
-  buildDeputyInvitation(deps, session, member, mandate),
-  buildDeputyNamedMail(session, member, mandate),
-];
+): Mail[] => [buildDeputyInvitation(deps, session, member, mandate), buildDeputyNamedMail(session, member, mandate)];
 
 /**
  * Withdraws a member's deputy, revokes the deputy's link and notifies the deputy. Changes nothing

@@ -1,23 +1,23 @@
 import type { Mandate } from "../../../../schemas/ballots/ballot-box.ts";
-import type { Session, Voter } from "../../../../schemas/votes/session.ts";
 import { routes } from "../../../../schemas/routes/routes.ts";
+import type { Session, Voter } from "../../../../schemas/votes/session.ts";
 import * as providers from "../../../adapters/providers.ts";
+import { loadDeskContact, showDeadLink } from "../../../auth/dead-link.ts";
 import type { StateOf } from "../../../platform/forms/form.rules.ts";
+import { serveForm } from "../../../platform/forms/serve-form.ts";
 import { inject } from "../../../platform/inject.ts";
 import { page, type PageRequest } from "../../../platform/page.ts";
 import { pagePathname } from "../../../platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "../../../platform/reply.ts";
-import { loadDeskContact, showDeadLink } from "../../../auth/dead-link.ts";
 import type { Deps } from "../../../ports/deps.ts";
-import { resolveBallotLink } from "../ballot-link.ts";
-import { BallotStatePage, type BallotStatus } from "../ballot-state.page.tsx";
 import { absenceRuleFor } from "../../seats/seats.rules.ts";
 import { loadMandates } from "../../seats/seats.ts";
-import { DeputyPage, DeputyReviewPage, NamedDeputyPage } from "./deputy.page.tsx";
+import { resolveBallotLink } from "../ballot-link.ts";
+import { BallotStatePage, type BallotStatus } from "../ballot-state.page.tsx";
 import { deputyMessages } from "./deputy.messages.ts";
+import { DeputyPage, DeputyReviewPage, NamedDeputyPage } from "./deputy.page.tsx";
 import { deputyForm, type DeputyFormError, takeBackForm } from "./deputy.rules.ts";
 import { withdrawDeputy, prepareMandate, nameDeputy } from "./give-mandate.ts";
-import { serveForm } from "../../../platform/forms/serve-form.ts";
 
 type LinkRequest = Pick<PageRequest, "method" | "form" | "pageContext"> & {
   readonly token: string;
@@ -33,10 +33,7 @@ type DeputyContext = {
  * Handles the page on which a member names, views or withdraws a deputy. Only the member's own
  * ballot link gives access.
  */
-export async function nameDeputyRoute(
-  deps: Parameters<typeof nameDeputy>[0],
-  request: LinkRequest,
-): Promise<Reply> {
+export async function nameDeputyRoute(deps: Parameters<typeof nameDeputy>[0], request: LinkRequest): Promise<Reply> {
   const resolved = await resolveBallotLink(deps, request);
   const { pageContext } = resolved;
   if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
@@ -51,20 +48,13 @@ export async function nameDeputyRoute(
   if (step === "take-back") return takeBack(deps, context);
   if (!mandate) return serveDeputyForm(deps, context, step);
   const showNamed = (namedStatus: number, form?: StateOf<typeof takeBackForm>) =>
-    htmlReply(
-      pageContext,
-      NamedDeputyPage,
-      { session, mandate, ...(form && { form }) },
-      namedStatus,
-    );
+    htmlReply(pageContext, NamedDeputyPage, { session, mandate, ...(form && { form }) }, namedStatus);
   if (request.method === "GET") return showNamed(200);
   if (step === "") return showNamed(422, takeBackForm(pageContext.language).parse(request.form));
   // Resubmitting the same deputy is idempotent. To name a different one, the member must withdraw
   // the current one first.
   const { values } = deputyForm(pageContext.language).parse(request.form);
-  return step === "name" && values?.email === mandate.email
-    ? serveDeputyForm(deps, context, step)
-    : showNamed(409);
+  return step === "name" && values?.email === mandate.email ? serveDeputyForm(deps, context, step) : showNamed(409);
 }
 
 const ballotPath = ({ request }: DeputyContext): string => routes.ballot(request.token);
@@ -80,18 +70,10 @@ const showBallotStatus = async (
     ...pageContext,
     path: pagePathname(pageContext).replace(/\/deputy$/, ""),
   };
-  return htmlReply(
-    ballotContext,
-    BallotStatePage,
-    { session, status: ballotStatus, mandate, contact },
-    status,
-  );
+  return htmlReply(ballotContext, BallotStatePage, { session, status: ballotStatus, mandate, contact }, status);
 };
 
-async function takeBack(
-  deps: Parameters<typeof nameDeputy>[0],
-  context: DeputyContext,
-): Promise<Reply> {
+async function takeBack(deps: Parameters<typeof nameDeputy>[0], context: DeputyContext): Promise<Reply> {
   const { session, voter, mandate, request } = context;
   if (!mandate) return seeOther(ballotPath(context));
   // The mandate shown on the form may have been replaced since.
@@ -103,11 +85,7 @@ async function takeBack(
   return seeOther(ballotPath(context));
 }
 
-function serveDeputyForm(
-  deps: Parameters<typeof nameDeputy>[0],
-  context: DeputyContext,
-  step: string,
-): Promise<Reply> {
+function serveDeputyForm(deps: Parameters<typeof nameDeputy>[0], context: DeputyContext, step: string): Promise<Reply> {
   const { session, voter, request } = context;
   const { pageContext } = request;
   const definition = deputyForm(pageContext.language);

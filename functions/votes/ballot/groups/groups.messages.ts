@@ -7,11 +7,9 @@ export const groupMessages = defineMessages({
     apart: (count: number) => `${count} đối tượng cần xét riêng`,
     noVote: "Không bỏ phiếu",
     size: (count: number, provinces: number) => `${count} đối tượng · ${provinces} tỉnh, thành phố`,
-    scores: (min: number, max: number) =>
-      min === max ? `Điểm ${min}` : `Điểm từ ${min} đến ${max}`,
+    scores: (min: number, max: number) => (min === max ? `Điểm ${min}` : `Điểm từ ${min} đến ${max}`),
     names: "Xem tên, cho ý kiến riêng",
-    question: (award: string) =>
-      `Ý kiến chung cho danh sách ${award}, trừ đối tượng có ý kiến riêng`,
+    question: (award: string) => `Ý kiến chung cho danh sách ${award}, trừ đối tượng có ý kiến riêng`,
     unanswered: (award: string) => `Chưa có ý kiến chung cho danh sách ${award}`,
     ownQuestion: (name: string) => `Ý kiến riêng về ${name}`,
     needsOwn: (name: string) => `${name} được xét riêng, nên cần ý kiến riêng`,

@@ -2,8 +2,8 @@ import { type AwardCode, getAward } from "../../../../schemas/catalogue/awards.t
 import { sessionRules } from "../../../../schemas/catalogue/votes/session-rules.ts";
 import type { VoteChoice, BallotAnswer } from "../../../../schemas/votes/ballot-answer.ts";
 import type { Candidate, EarlierAwards } from "../../../../schemas/votes/session.ts";
-import { type BallotPaper, type SetApartReason, votableCandidates } from "../ballot.rules.ts";
 import type { FieldInput } from "../../../platform/forms/form.rules.ts";
+import { type BallotPaper, type SetApartReason, votableCandidates } from "../ballot.rules.ts";
 
 export const groupChoices = ["agree", "disagree", "abstain"] as const;
 /** The value with which a voter undoes a nominee's own answer. */
@@ -12,9 +12,7 @@ export const followsGroup = "group";
 export const setApartField = "apartSeen";
 
 export const takesGroupAnswers = ({ inCouncil, places, candidates }: BallotPaper): boolean =>
-  inCouncil === true &&
-  places === undefined &&
-  candidates.length > sessionRules.maxUngroupedNominees;
+  inCouncil === true && places === undefined && candidates.length > sessionRules.maxUngroupedNominees;
 
 /** What the session's snapshot cannot know, by nomination id. */
 type Warnings = {
@@ -63,9 +61,7 @@ export function findUsualChoices(
     [...Map.groupBy(candidates, ({ award }) => award)].map(([award, nominees]) => {
       const count = (choice: VoteChoice) =>
         nominees.filter(({ nominationId }) => answers.get(nominationId)?.choice === choice).length;
-      const [usual] = groupChoices
-        .filter((choice) => count(choice) > 0)
-        .toSorted((a, b) => count(b) - count(a));
+      const [usual] = groupChoices.filter((choice) => count(choice) > 0).toSorted((a, b) => count(b) - count(a));
       return [award, usual];
     }),
   );

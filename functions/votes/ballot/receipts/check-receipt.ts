@@ -7,12 +7,7 @@ import { page, type PageRequest } from "../../../platform/page.ts";
 import { htmlReply, type Reply } from "../../../platform/reply.ts";
 import type { Deps } from "../../../ports/deps.ts";
 import { ReceiptFormPage, ReceiptStatusPage, receiptForm } from "./receipts.page.tsx";
-import {
-  parseSessionId,
-  getReceiptStatus,
-  type ReceiptStatus,
-  receiptRounds,
-} from "./receipts.rules.ts";
+import { parseSessionId, getReceiptStatus, type ReceiptStatus, receiptRounds } from "./receipts.rules.ts";
 
 type ReceiptRequest = Pick<PageRequest, "method" | "pageContext" | "query" | "form">;
 
@@ -22,10 +17,7 @@ const dependencies = [providers.ballotBoxes, providers.ballotEncryptor, provider
  * Handles the public page on which a voter enters a receipt to see what happened to the ballot.
  * Needs no sign-in.
  */
-export async function checkReceipt(
-  deps: DepsFrom<typeof dependencies>,
-  request: ReceiptRequest,
-): Promise<Reply> {
+export async function checkReceipt(deps: DepsFrom<typeof dependencies>, request: ReceiptRequest): Promise<Reply> {
   const { method, pageContext, query } = request;
   const named = (method === "POST" ? request.form : query).get("session") ?? "";
   const id = parseSessionId(named);
@@ -53,9 +45,7 @@ const lookUpReceipt = async (
   receipt: string,
 ): Promise<ReceiptStatus> => {
   const isInRound = await Promise.all(
-    receiptRounds.map((round) =>
-      ballotBoxes.hasBallot(id, round, ballotEncryptor.deriveBallotId(id, round, receipt)),
-    ),
+    receiptRounds.map((round) => ballotBoxes.hasBallot(id, round, ballotEncryptor.deriveBallotId(id, round, receipt))),
   );
   if (!session) return { status: "unknown" };
   return getReceiptStatus(

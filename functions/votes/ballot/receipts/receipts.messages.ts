@@ -8,13 +8,11 @@ export const receiptMessages = defineMessages({
     sessionCode: "Mã phiên, hoặc đường dẫn của phiên",
     sessionHint: "Mã bắt đầu bằng s-, ghi trong thư biên nhận. Dán cả đường dẫn cũng được.",
     receipt: "Mã biên nhận",
-    receiptHint:
-      "16 chữ và số, ví dụ ABCD EFGH JKLM 2345. Viết thường, có dấu cách hay gạch nối đều được.",
+    receiptHint: "16 chữ và số, ví dụ ABCD EFGH JKLM 2345. Viết thường, có dấu cách hay gạch nối đều được.",
     act: "Kiểm tra lá phiếu",
     privacyNote:
       "Mã không được lưu lại và không vào nhật ký. Ai có mã sẽ biết lựa chọn của ông/bà, nên xin chỉ nhập mã ở nơi riêng tư.",
-    sessionWrong:
-      "Mã phiên chưa đọc được. Hãy dán đường dẫn trong thư biên nhận, hoặc nhập mã như s-1a2b3c4d5e6f7g8h",
+    sessionWrong: "Mã phiên chưa đọc được. Hãy dán đường dẫn trong thư biên nhận, hoặc nhập mã như s-1a2b3c4d5e6f7g8h",
     receiptWrong:
       "Mã biên nhận phải có đủ 16 chữ và số, ví dụ ABCD EFGH JKLM 2345; mã không dùng chữ I, chữ O, số 0 và số 1",
     unknownTitle: "Không có lá phiếu nào mang mã này trong phiên này",
@@ -32,8 +30,7 @@ export const receiptMessages = defineMessages({
       `Phiên đóng khi mọi thành viên đã bỏ phiếu, chậm nhất ${closes}. Khi đã công bố kết quả, xin mở lại trang này và nhập lại mã để xem phiếu được đếm thế nào.`,
     cancelledTitle: "Phiên này đã hủy",
     cancelled: "Lá phiếu của ông/bà đã vào hòm, nhưng không được tính vào kết quả nào.",
-    cancelledNext:
-      "Ông/bà không cần làm gì. Nếu bình xét lại, ông/bà sẽ nhận thư mời và mã biên nhận mới.",
+    cancelledNext: "Ông/bà không cần làm gì. Nếu bình xét lại, ông/bà sẽ nhận thư mời và mã biên nhận mới.",
     missingTitle: "Lá phiếu có trong hòm nhưng không có trong kết quả đã công bố",
     missing: "Đây là sự cố cần được kiểm tra. Phiếu gốc còn được giữ, nên có thể kiểm phiếu lại.",
     missingNext: (contact: string) => `Xin giữ mã biên nhận và báo ngay ${contact}.`,
@@ -66,11 +63,9 @@ export const receiptMessages = defineMessages({
     lead: "Enter your receipt to check that your ballot is in the box and was counted as you cast it. You do not need to sign in.",
     session: "Session",
     sessionCode: "Session code or web address",
-    sessionHint:
-      "The code starts with s- and is in the receipt email. You can also paste the whole web address.",
+    sessionHint: "The code starts with s- and is in the receipt email. You can also paste the whole web address.",
     receipt: "Receipt",
-    receiptHint:
-      "16 letters and digits, for example ABCD EFGH JKLM 2345. Case, spaces and dashes do not matter.",
+    receiptHint: "16 letters and digits, for example ABCD EFGH JKLM 2345. Case, spaces and dashes do not matter.",
     act: "Check the ballot",
     privacyNote:
       "The receipt is not stored or logged. Anyone who has it can see your choices, so enter it where no one can see your screen.",
@@ -85,8 +80,7 @@ export const receiptMessages = defineMessages({
       national: "the Organisation and Personnel Board of the Vietnam Cooperative Alliance",
       bloc: "the provincial alliance",
     },
-    unknownNext: (contact) =>
-      `Please compare it with the email. If it is correct, contact ${contact}.`,
+    unknownNext: (contact) => `Please compare it with the email. If it is correct, contact ${contact}.`,
     waitingTitle: "Your ballot is in the box",
     waiting: "It is still sealed. No one can read it before the session closes.",
     waitingNext: (closes: string) =>
@@ -113,8 +107,7 @@ export const receiptMessages = defineMessages({
     entries: "All counted ballots",
     entriesLead:
       "Each line is one ballot, in random order. A ballot has a different code for each nominee, so no one can link one person's votes. Voters can find their own with their receipt.",
-    entriesOf: (name: string, count: number) =>
-      `${name}: ${count} ${count === 1 ? "ballot" : "ballots"}`,
+    entriesOf: (name: string, count: number) => `${name}: ${count} ${count === 1 ? "ballot" : "ballots"}`,
     own: "this ballot",
     link: "Check a ballot with its receipt",
     again: "Check another receipt",

@@ -1,24 +1,24 @@
 import type { Language } from "../../../../schemas/primitives.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { withdrawnIds, roundCandidates } from "../../../../schemas/rules/votes/rounds.rules.ts";
+import { formatDateTime } from "../../../../schemas/values/dates.ts";
 import type { Session, SessionSummary } from "../../../../schemas/votes/session.ts";
-import { Button } from "../../../platform/components/forms/button.tsx";
 import { DataTable } from "../../../platform/components/data-table.tsx";
+import { Button } from "../../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../../platform/components/layout.tsx";
 import { Notice } from "../../../platform/components/notice.tsx";
 import { SummaryList } from "../../../platform/components/summary-list.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
-import { formatDateTime } from "../../../../schemas/values/dates.ts";
-import { routes } from "../../../../schemas/routes/routes.ts";
 import type { FieldDefinition } from "../../../platform/forms/field-types.rules.ts";
 import { FormField, FormProblems } from "../../../platform/forms/form.page.tsx";
 import { type StateOf, defineForm } from "../../../platform/forms/form.rules.ts";
 import type { PageContext } from "../../../platform/pure/page-context.ts";
 import { PublishedVoteLists } from "../../results/entry-lists.page.tsx";
-import { voteMessages } from "../../session/votes.messages.ts";
-import { withdrawnIds, roundCandidates } from "../../../../schemas/rules/votes/rounds.rules.ts";
 import { describeRecusalGround } from "../../session/recusal.messages.ts";
-import { type ReceiptStatus, parseReceipt, parseSessionId } from "./receipts.rules.ts";
-import { receiptMessages } from "./receipts.messages.ts";
+import { voteMessages } from "../../session/votes.messages.ts";
 import { FoldedAnswers } from "../answer-summary.page.tsx";
+import { receiptMessages } from "./receipts.messages.ts";
+import { type ReceiptStatus, parseReceipt, parseSessionId } from "./receipts.rules.ts";
 
 const readCode =
   (parse: (text: string) => string | undefined, error: string): FieldDefinition<string>["read"] =>
@@ -76,9 +76,7 @@ export const ReceiptFormPage = ({ session, form, unknown }: Props) => {
         {session ? (
           <>
             <input type="hidden" name="session" value={session.id} />
-            <SummaryList
-              rows={[{ label: messages.session, value: `${session.title} – ${session.bodyName}` }]}
-            />
+            <SummaryList rows={[{ label: messages.session, value: `${session.title} – ${session.bodyName}` }]} />
           </>
         ) : (
           <FormField form={form} name="session" />
@@ -110,11 +108,7 @@ export const ReceiptStatusPage = ({ session, result }: ReceiptStatusPageProps) =
     <Layout title={title}>
       <PageHead
         title={session.title}
-        caption={
-          result.round > 1
-            ? `${session.bodyName} – ${messages.round(result.round)}`
-            : session.bodyName
-        }
+        caption={result.round > 1 ? `${session.bodyName} – ${messages.round(result.round)}` : session.bodyName}
       />
       <Notice kind={kind} title={title}>
         <p>{body}</p>
@@ -131,10 +125,7 @@ export const ReceiptStatusPage = ({ session, result }: ReceiptStatusPageProps) =
               return <CountedVotesTable session={session} result={{ ...result, votes }} />;
             }}
           />
-          <PublishedVoteLists
-            session={session}
-            ownCodes={new Set(result.votes.map(({ code }) => code))}
-          />
+          <PublishedVoteLists session={session} ownCodes={new Set(result.votes.map(({ code }) => code))} />
         </>
       )}
       <p>
@@ -174,11 +165,7 @@ const CountedVotesTable = ({
       rows={result.votes.map(({ nominationId, name, code, choice }) => ({
         name,
         choice:
-          choice === undefined ? (
-            messages.noVote(explainNoVote(nominationId))
-          ) : (
-            <strong>{choices[choice]}</strong>
-          ),
+          choice === undefined ? messages.noVote(explainNoVote(nominationId)) : <strong>{choices[choice]}</strong>,
         code: choice === undefined ? messages.noCode : <code>{code}</code>,
       }))}
     />
@@ -188,11 +175,7 @@ const CountedVotesTable = ({
 const nameContact = (session: SessionSummary | undefined, language: Language): string =>
   receiptMessages[language].contact[session?.allianceId === undefined ? "national" : "bloc"];
 
-const statusNotice = (
-  { language }: PageContext,
-  session: Session,
-  { status }: KnownReceiptStatus,
-) => {
+const statusNotice = ({ language }: PageContext, session: Session, { status }: KnownReceiptStatus) => {
   const messages = receiptMessages[language];
   switch (status) {
     case "waiting": {

@@ -1,7 +1,7 @@
-import { voteRules } from "../../../../schemas/catalogue/votes/vote-rules.ts";
-import { remainingCandidates, roundVoters } from "../../../../schemas/rules/votes/rounds.rules.ts";
-import { Id } from "../../../../schemas/primitives.ts";
 import { Receipt } from "../../../../schemas/ballots/ballot.ts";
+import { voteRules } from "../../../../schemas/catalogue/votes/vote-rules.ts";
+import { Id } from "../../../../schemas/primitives.ts";
+import { remainingCandidates, roundVoters } from "../../../../schemas/rules/votes/rounds.rules.ts";
 import type { VoteChoice } from "../../../../schemas/votes/ballot-answer.ts";
 import type { Session, SessionResult } from "../../../../schemas/votes/session.ts";
 
@@ -64,15 +64,10 @@ export const getReceiptStatus = (
 const mayHaveEmptyBallots = (session: Session, { round, damage }: SessionResult): boolean =>
   damage === undefined &&
   roundVoters(session, round).some(({ recusedFrom }) =>
-    remainingCandidates(session, round).every(({ nominationId }) =>
-      recusedFrom.includes(nominationId),
-    ),
+    remainingCandidates(session, round).every(({ nominationId }) => recusedFrom.includes(nominationId)),
   );
 
-const findPublishedVotes = (
-  { candidates }: SessionResult,
-  codeFor: (nominationId: string) => string,
-): CountedVote[] =>
+const findPublishedVotes = ({ candidates }: SessionResult, codeFor: (nominationId: string) => string): CountedVote[] =>
   candidates.map(({ name, nominationId, entries }) => {
     const code = codeFor(nominationId);
     return {

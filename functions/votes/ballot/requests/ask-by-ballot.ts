@@ -3,16 +3,13 @@ import { routes } from "../../../../schemas/routes/routes.ts";
 import type { Session } from "../../../../schemas/votes/session.ts";
 import * as providers from "../../../adapters/providers.ts";
 import { showDeadLink } from "../../../auth/dead-link.ts";
-import {
-  buildUnitQuestionMails,
-  type QuestionDeps,
-} from "../../../nominations/questions/ask-unit.ts";
+import { buildUnitQuestionMails, type QuestionDeps } from "../../../nominations/questions/ask-unit.ts";
+import { requestMessages } from "../../../nominations/questions/council-requests.messages.ts";
 import {
   anonymousMember,
   buildRequestFacts,
   extractRequests,
 } from "../../../nominations/questions/council-requests.rules.ts";
-import { requestMessages } from "../../../nominations/questions/council-requests.messages.ts";
 import { recordQuestionOrAnswer } from "../../../nominations/questions/record-question.ts";
 import { serveForm } from "../../../platform/forms/serve-form.ts";
 import { frameable, isFramedRequest } from "../../../platform/http/framing.ts";
@@ -43,10 +40,7 @@ const dependencies = [
  */
 export async function askByBallot(
   deps: DepsFrom<typeof dependencies>,
-  request: Pick<
-    PageRequest<{ id: string }>,
-    "form" | "method" | "pageContext" | "params" | "query"
-  > & {
+  request: Pick<PageRequest<{ id: string }>, "form" | "method" | "pageContext" | "params" | "query"> & {
     readonly token: string;
   },
 ): Promise<Reply> {
@@ -104,23 +98,17 @@ function recordRequest(
   text: string,
 ) {
   const entry = { question: text, facts: buildRequestFacts(sessionId, due) };
-  return recordQuestionOrAnswer(
-    deps,
-    nominationId,
-    anonymousMember,
-    entry,
-    async (nomination, number) => {
-      const request = { number, text, due };
-      const remindAt = findReminderTime(due, deps.clock.now());
-      const mails = await Promise.all([
-        buildUnitQuestionMails(deps, nomination, request, requestMail),
-        remindAt === undefined
-          ? []
-          : buildUnitQuestionMails(deps, nomination, { ...request, remindAt }, requestReminderMail),
-      ]);
-      return mails.flat();
-    },
-  );
+  return recordQuestionOrAnswer(deps, nominationId, anonymousMember, entry, async (nomination, number) => {
+    const request = { number, text, due };
+    const remindAt = findReminderTime(due, deps.clock.now());
+    const mails = await Promise.all([
+      buildUnitQuestionMails(deps, nomination, request, requestMail),
+      remindAt === undefined
+        ? []
+        : buildUnitQuestionMails(deps, nomination, { ...request, remindAt }, requestReminderMail),
+    ]);
+    return mails.flat();
+  });
 }
 
 export const handler = page({

@@ -2,10 +2,10 @@ import type { Id } from "../../../../schemas/primitives.ts";
 import { requestMessages } from "../../../nominations/questions/council-requests.messages.ts";
 import { RequestList } from "../../../nominations/questions/council-requests.page.tsx";
 import type { CouncilRequest } from "../../../nominations/questions/council-requests.rules.ts";
+import { FoldedList } from "../../../platform/components/folded-list.tsx";
 import { Notice } from "../../../platform/components/notice.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
 import { pagePathname } from "../../../platform/pure/page-context.ts";
-import { FoldedList } from "../../../platform/components/folded-list.tsx";
 
 export type LateRequests = {
   readonly nominationId: Id;
@@ -41,9 +41,7 @@ export const LateRequestsNotice = ({ late }: { readonly late: readonly LateReque
                 </p>
                 <RequestList
                   requests={requests}
-                  fileUrl={(file) =>
-                    `${pagePathname(pageContext)}/nominations/${nominationId}/files/${file}`
-                  }
+                  fileUrl={(file) => `${pagePathname(pageContext)}/nominations/${nominationId}/files/${file}`}
                 />
               </>
             );

@@ -1,7 +1,7 @@
 import type { Id } from "../../../../schemas/primitives.ts";
 import type { Session } from "../../../../schemas/votes/session.ts";
-import type { Deps } from "../../../ports/deps.ts";
 import { extractRequests } from "../../../nominations/questions/council-requests.rules.ts";
+import type { Deps } from "../../../ports/deps.ts";
 import type { LateRequests } from "./late-requests.page.tsx";
 
 /** Each costs a query. The others are read on their dossier's page. */
@@ -27,9 +27,7 @@ export async function loadLateRequests(
         name: session.candidates.find((one) => one.nominationId === nominationId)?.name ?? "",
         open,
         hasLateAnswer: lastAnsweredAt > closedAt,
-        requests: extractRequests(events, session.id).filter(
-          ({ answer }) => !answer || answer.at > closedAt,
-        ),
+        requests: extractRequests(events, session.id).filter(({ answer }) => !answer || answer.at > closedAt),
       };
     }),
   );

@@ -9,10 +9,8 @@ import {
   type NominationMailContext,
   withoutDueDate,
 } from "../../../nominations/dossier/nomination.mails.ts";
-import {
-  anonymousMember,
-  type CouncilRequest,
-} from "../../../nominations/questions/council-requests.rules.ts";
+import { anonymousMember, type CouncilRequest } from "../../../nominations/questions/council-requests.rules.ts";
+import { abridgeText } from "../../../platform/mails/mail-length.rules.ts";
 import {
   buildSessionMail,
   deadlineRow,
@@ -20,7 +18,6 @@ import {
   sessionFactsBlock,
   type SessionMailRecipient,
 } from "../../session/session.mails.ts";
-import { abridgeText } from "../../../platform/mails/mail-length.rules.ts";
 
 type Request = { readonly number: number; readonly text: string; readonly due: Instant };
 

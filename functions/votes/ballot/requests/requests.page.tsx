@@ -6,6 +6,7 @@ import { RequestList } from "../../../nominations/questions/council-requests.pag
 import type { CouncilRequest } from "../../../nominations/questions/council-requests.rules.ts";
 import { FramedLayout } from "../../../platform/components/documents/viewer.tsx";
 import { Fold } from "../../../platform/components/fold.tsx";
+import { NameFolds } from "../../../platform/components/folded-list.tsx";
 import { Button, ButtonLink } from "../../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../../platform/components/layout.tsx";
 import { LinkList } from "../../../platform/components/link-list.tsx";
@@ -16,7 +17,6 @@ import type { FormState } from "../../../platform/forms/form.rules.ts";
 import { viewerMessages } from "../../../platform/messages/viewer.messages.ts";
 import { type PageContext, pagePathname } from "../../../platform/pure/page-context.ts";
 import type { RequestObstacle } from "./requests.rules.ts";
-import { NameFolds } from "../../../platform/components/folded-list.tsx";
 
 type Props = {
   readonly candidate: Candidate;
@@ -90,11 +90,7 @@ export const RequestsFold = ({ candidate, count }: FoldProps) => {
   const url = requestsUrl(pageContext, candidate);
   return (
     <Fold title={messages.title} result={count && messages.count(count.asked, count.open)}>
-      <div
-        class="viewer fitted"
-        data-src={`${url}?framed`}
-        data-title={`${messages.title}: ${candidate.name}`}
-      >
+      <div class="viewer fitted" data-src={`${url}?framed`} data-title={`${messages.title}: ${candidate.name}`}>
         <p>
           <a href={url} target="_blank">
             {viewerMessages[language].newPage}

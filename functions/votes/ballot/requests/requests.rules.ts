@@ -28,8 +28,7 @@ export function findRequestObstacle(
   const isOnBallot = remainingCandidates(session, session.round).some(
     (candidate) => candidate.nominationId === nominationId,
   );
-  if (!isOnBallot || session.state !== "open" || session.round !== round || session.closesAt <= now)
-    return "closed";
+  if (!isOnBallot || session.state !== "open" || session.round !== round || session.closesAt <= now) return "closed";
   return voter.recusedFrom.includes(nominationId) ? "recused" : undefined;
 }
 

@@ -29,8 +29,6 @@ export async function tellCouncilOfAnswer(
       link: buildBallotLink(session, to),
       keepsLinks: true as const,
     })),
-    ...successors.map((to) =>
-      requestAnsweredMail(session, candidate, request, { to, url: sessionUrl }),
-    ),
+    ...successors.map((to) => requestAnsweredMail(session, candidate, request, { to, url: sessionUrl })),
   );
 }

@@ -3,8 +3,8 @@ import type { PersonRole } from "../../../../schemas/registry/registry.ts";
 import type { SeatEvent } from "../../../../schemas/registry/seat-change.ts";
 import { toLocalDate } from "../../../../schemas/values/dates.ts";
 import type { Voter } from "../../../../schemas/votes/session.ts";
-import { seatKey } from "../../../../schemas/work/obligation.ts";
 import type { VoterChange } from "../../../../schemas/votes/voter-change.ts";
+import { seatKey } from "../../../../schemas/work/obligation.ts";
 
 /** `byIds`: who made the change, then who approved it. Empty for a registry file. */
 export type FoundChange = Omit<VoterChange, "by"> & { readonly byIds: readonly string[] };
@@ -21,12 +21,8 @@ export function findVoterChanges(
 ): FoundChange[] {
   const events = log.filter(({ at }) => toLocalDate(at) >= since);
   const authorsOf = ({ actor, facts }: SeatEvent): string[] => {
-    const proposal = log.find(
-      (other) => other.kind === "proposed" && other.facts["proposal"] === facts["proposal"],
-    );
-    return [proposal?.actor, actor].flatMap((one) =>
-      one?.kind === "person" ? [one.personId] : [],
-    );
+    const proposal = log.find((other) => other.kind === "proposed" && other.facts["proposal"] === facts["proposal"]);
+    return [proposal?.actor, actor].flatMap((one) => (one?.kind === "person" ? [one.personId] : []));
   };
   return voters.flatMap((voter) => {
     const { name, personId } = voter;
@@ -47,8 +43,7 @@ function classify(
   { kind, facts }: SeatEvent,
   { personId, role, organisationId }: Voter,
 ): VoterChange["kind"] | undefined {
-  if (kind === "corrected" && facts["person"] === personId && facts["email"] !== facts["fromEmail"])
-    return "address";
+  if (kind === "corrected" && facts["person"] === personId && facts["email"] !== facts["fromEmail"]) return "address";
   if (kind === "loaded" && facts["readdressed"]?.split(" ").includes(personId)) return "address";
   // The term of a unit that joined names nobody who gave it.
   if (kind === "added" && facts["to"] === personId) return "appointed";

@@ -3,16 +3,15 @@ import type { Instant } from "../../../../schemas/primitives.ts";
 import type { SeatEvent } from "../../../../schemas/registry/seat-change.ts";
 import { addSeconds, toLocalDate } from "../../../../schemas/values/dates.ts";
 import type { Voter } from "../../../../schemas/votes/session.ts";
+import type { VoterChange } from "../../../../schemas/votes/voter-change.ts";
 import type { Deps } from "../../../ports/deps.ts";
 import { findVoterChanges } from "./changed-voters.rules.ts";
-import type { VoterChange } from "../../../../schemas/votes/voter-change.ts";
 
 const eventsPerPage = 500;
 /** A proposal precedes its approval by up to five working days, which may span Tết. */
 const proposalDays = 21;
 
-export const startOfReview = (calledAt: Instant): Instant =>
-  addSeconds(calledAt, -seatRules.coolingOffDays * 86_400);
+export const startOfReview = (calledAt: Instant): Instant => addSeconds(calledAt, -seatRules.coolingOffDays * 86_400);
 
 /** Loads the changes to a session's voters, by default those of one that is being called. */
 export async function loadVoterChanges(
@@ -34,10 +33,7 @@ export async function loadVoterChanges(
   }));
 }
 
-async function loadLogSince(
-  { seatChanges }: Pick<Deps, "seatChanges">,
-  since: Instant,
-): Promise<SeatEvent[]> {
+async function loadLogSince({ seatChanges }: Pick<Deps, "seatChanges">, since: Instant): Promise<SeatEvent[]> {
   const newestFirst: SeatEvent[] = [];
   let cursor: string | undefined;
   do {

@@ -12,10 +12,7 @@ import { loadVoterChanges, startOfReview } from "./load-voter-changes.ts";
 export type VoterChangeDeps = Pick<Deps, "clock" | "registry" | "seatChanges" | "sessions">;
 
 /** Brings the lists of changed voters up to date in the sessions where these seats may vote. */
-export async function refreshVoterChangesAtSeats(
-  deps: VoterChangeDeps,
-  seats: readonly Seat[],
-): Promise<void> {
+export async function refreshVoterChangesAtSeats(deps: VoterChangeDeps, seats: readonly Seat[]): Promise<void> {
   for (const seat of seats) await refreshVoterChanges(deps, await listSessionsOfSeat(deps, seat));
 }
 

@@ -1,5 +1,6 @@
-import type { Session } from "../../../../schemas/votes/session.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
 import type { SessionCancellation } from "../../../../schemas/votes/session-actions.ts";
+import type { Session } from "../../../../schemas/votes/session.ts";
 import * as providers from "../../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../../platform/page.ts";
@@ -8,18 +9,14 @@ import { StaleWrite } from "../../../platform/pure/errors.ts";
 import { seeOther, htmlReply, type Reply } from "../../../platform/reply.ts";
 import { reportResumeFailure } from "../../../platform/report-failure.ts";
 import type { Deps } from "../../../ports/deps.ts";
-import { finalizeCancellation } from "../update-session.ts";
-import { loadManagedSession } from "../find-session.ts";
 import { type CancelRestriction, findCancelRestriction } from "../cancellation.rules.ts";
-import { routes } from "../../../../schemas/routes/routes.ts";
-import { CancelSessionPage, SessionActionRefusedPage } from "./session-actions.page.tsx";
+import { loadManagedSession } from "../find-session.ts";
+import { finalizeCancellation } from "../update-session.ts";
 import { cancelSessionForm } from "./session-action-forms.rules.ts";
 import { sessionActionMessages } from "./session-actions.messages.ts";
+import { CancelSessionPage, SessionActionRefusedPage } from "./session-actions.page.tsx";
 
-type ActionRequest = Pick<
-  SignedInRequest<{ id: string }>,
-  "method" | "params" | "form" | "pageContext" | "viewer"
->;
+type ActionRequest = Pick<SignedInRequest<{ id: string }>, "method" | "params" | "form" | "pageContext" | "viewer">;
 
 const dependencies = [
   providers.ballotBoxes,
@@ -50,14 +47,11 @@ export async function cancelSessionRoute(
     htmlReply(pageContext, SessionActionRefusedPage, { ...props, ...cancel.refused[why] }, 409);
   if (restriction && session.state === "open" && session.round === 1 && box && box.cast > 0)
     return showRefusal(restriction);
-  if (method === "GET" && session.round === 1)
-    return htmlReply(pageContext, CancelSessionPage, props);
+  if (method === "GET" && session.round === 1) return htmlReply(pageContext, CancelSessionPage, props);
   const countedNotice = { title: cancel.counted, next: cancel.countedNext };
-  if (method === "GET")
-    return htmlReply(pageContext, SessionActionRefusedPage, { ...props, ...countedNotice }, 409);
+  if (method === "GET") return htmlReply(pageContext, SessionActionRefusedPage, { ...props, ...countedNotice }, 409);
 
-  if (!parsed.values && session.state === "open")
-    return htmlReply(pageContext, CancelSessionPage, props, 422);
+  if (!parsed.values && session.state === "open") return htmlReply(pageContext, CancelSessionPage, props, 422);
   const outcome = await cancelSession(
     deps,
     session,

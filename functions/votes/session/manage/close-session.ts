@@ -1,5 +1,5 @@
-import type { Session } from "../../../../schemas/votes/session.ts";
 import { routes } from "../../../../schemas/routes/routes.ts";
+import type { Session } from "../../../../schemas/votes/session.ts";
 import * as providers from "../../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../../platform/page.ts";
@@ -7,16 +7,13 @@ import { audiences } from "../../../platform/pure/audiences.ts";
 import { seeOther, htmlReply, type Reply } from "../../../platform/reply.ts";
 import { reportResumeFailure } from "../../../platform/report-failure.ts";
 import type { Deps } from "../../../ports/deps.ts";
-import { changeClosingTime } from "../update-session.ts";
-import { loadManagedSession } from "../find-session.ts";
 import { loadPendingBallots } from "../../turnout/pending-ballots.ts";
-import { CloseSessionPage, SessionActionRefusedPage } from "./session-actions.page.tsx";
+import { loadManagedSession } from "../find-session.ts";
+import { changeClosingTime } from "../update-session.ts";
 import { sessionActionMessages } from "./session-actions.messages.ts";
+import { CloseSessionPage, SessionActionRefusedPage } from "./session-actions.page.tsx";
 
-type ActionRequest = Pick<
-  SignedInRequest<{ id: string }>,
-  "method" | "params" | "pageContext" | "viewer"
->;
+type ActionRequest = Pick<SignedInRequest<{ id: string }>, "method" | "params" | "pageContext" | "viewer">;
 
 const dependencies = [
   providers.ballotBoxes,

@@ -1,14 +1,14 @@
-import type { Session } from "../../../../schemas/votes/session.ts";
 import { routes } from "../../../../schemas/routes/routes.ts";
+import type { Session } from "../../../../schemas/votes/session.ts";
 import { ConfirmStep } from "../../../platform/components/forms/confirm-step.tsx";
+import { UnsavedInput } from "../../../platform/components/forms/unsaved-input.tsx";
 import { Layout, PageHead } from "../../../platform/components/layout.tsx";
 import { Notice } from "../../../platform/components/notice.tsx";
-import { UnsavedInput } from "../../../platform/components/forms/unsaved-input.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
 import { FormProblems } from "../../../platform/forms/form.page.tsx";
 import type { FormState } from "../../../platform/forms/form.rules.ts";
-import { meetingMessages } from "../meeting.messages.ts";
 import { MeetingFields } from "../meeting-fields.page.tsx";
+import { meetingMessages } from "../meeting.messages.ts";
 
 type Props = {
   readonly session: Session;
@@ -36,12 +36,7 @@ export const CorrectMeetingPage = ({ session, form, isClosed }: Props) => {
           </p>
         </Notice>
       ) : (
-        <ConfirmStep
-          form={form}
-          action={routes.sessionMeeting(session.id)}
-          submitLabel={messages.save}
-          back={back}
-        >
+        <ConfirmStep form={form} action={routes.sessionMeeting(session.id)} submitLabel={messages.save} back={back}>
           <MeetingFields form={form} />
         </ConfirmStep>
       )}

@@ -1,5 +1,5 @@
-import type { Session } from "../../../../schemas/votes/session.ts";
 import { routes } from "../../../../schemas/routes/routes.ts";
+import type { Session } from "../../../../schemas/votes/session.ts";
 import * as providers from "../../../adapters/providers.ts";
 import type { FormState } from "../../../platform/forms/form.rules.ts";
 import { type DepsFrom, inject } from "../../../platform/inject.ts";
@@ -7,8 +7,8 @@ import { page, type SignedInRequest } from "../../../platform/page.ts";
 import { audiences } from "../../../platform/pure/audiences.ts";
 import { htmlReply, type Reply, seeOther } from "../../../platform/reply.ts";
 import { loadManagedSession } from "../find-session.ts";
-import { canCorrectMeeting, withCorrectedMeeting } from "../meeting.rules.ts";
 import { meetingForm, toMeeting, toMeetingInput } from "../meeting-form.rules.ts";
+import { canCorrectMeeting, withCorrectedMeeting } from "../meeting.rules.ts";
 import { updateSession } from "../update-session.ts";
 import { CorrectMeetingPage } from "./correct-meeting.page.tsx";
 

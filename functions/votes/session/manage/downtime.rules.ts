@@ -1,7 +1,6 @@
 import { sessionRules } from "../../../../schemas/catalogue/votes/session-rules.ts";
 import type { Instant } from "../../../../schemas/primitives.ts";
 import type { OperationStatus, Outage } from "../../../../schemas/runtime/operation.ts";
-import type { Session } from "../../../../schemas/votes/session.ts";
 import { addSeconds } from "../../../../schemas/values/dates.ts";
 import {
   addWorkingSeconds,
@@ -9,6 +8,7 @@ import {
   workingDaySeconds,
   workingSecondsBetween,
 } from "../../../../schemas/values/working-days.ts";
+import type { Session } from "../../../../schemas/votes/session.ts";
 
 /** Checks are five minutes apart, so a longer gap means that at least one failed or did not run. */
 const maxCheckGapSeconds = 450;
@@ -39,8 +39,7 @@ export const listOutages = (
 type Round = Pick<Session, "closesAt" | "extensions" | "opensAt" | "results">;
 
 /** Returns when voting in the current round began. */
-export const roundOpensAt = ({ results, opensAt }: Round): Instant =>
-  results.at(-1)?.countedAt ?? opensAt;
+export const roundOpensAt = ({ results, opensAt }: Round): Instant => results.at(-1)?.countedAt ?? opensAt;
 
 /** Returns the parts of the outages that lie between two moments. */
 const clipOutages = (outages: readonly Outage[], start: Instant, end: Instant): Outage[] =>
@@ -48,10 +47,8 @@ const clipOutages = (outages: readonly Outage[], start: Instant, end: Instant): 
     .map(({ from, to }) => ({ from: from > start ? from : start, to: to < end ? to : end }))
     .filter(({ from, to }) => from < to);
 
-const sumSeconds = (
-  outages: readonly Outage[],
-  measure: (from: Instant, to: Instant) => number,
-): number => outages.reduce((sum, { from, to }) => sum + measure(from, to), 0);
+const sumSeconds = (outages: readonly Outage[], measure: (from: Instant, to: Instant) => number): number =>
+  outages.reduce((sum, { from, to }) => sum + measure(from, to), 0);
 
 const toWholeMinutes = (seconds: number): number => Math.ceil(seconds / 60) * 60;
 
@@ -73,9 +70,7 @@ export function planDowntimeExtension(
   const workingSeconds = sumSeconds(lost, workingSecondsBetween);
   // If every night counted, a host that is switched off after work would never close a vote.
   const doOffHoursCount = madeGoodAt === undefined || !isWorkingHour(closesAt);
-  const offSeconds = doOffHoursCount
-    ? Math.min(lostSeconds - workingSeconds, workingDaySeconds)
-    : 0;
+  const offSeconds = doOffHoursCount ? Math.min(lostSeconds - workingSeconds, workingDaySeconds) : 0;
   const owedSeconds = workingSeconds + offSeconds;
   const { minOutageSeconds } = sessionRules;
   const isNearClosing = lost.some(({ to }) => to > addSeconds(closesAt, -minOutageSeconds));

@@ -1,27 +1,24 @@
 import { Instant } from "../../../../schemas/primitives.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { addSeconds, toLocalDate, secondsBetween } from "../../../../schemas/values/dates.ts";
+import { nextWorkingTime } from "../../../../schemas/values/working-days.ts";
 import type { Session } from "../../../../schemas/votes/session.ts";
 import * as providers from "../../../adapters/providers.ts";
 import { serveForm } from "../../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../../platform/page.ts";
 import { audiences } from "../../../platform/pure/audiences.ts";
-import { addSeconds, toLocalDate, secondsBetween } from "../../../../schemas/values/dates.ts";
-import { nextWorkingTime } from "../../../../schemas/values/working-days.ts";
-import { routes } from "../../../../schemas/routes/routes.ts";
 import { htmlReply, type Reply } from "../../../platform/reply.ts";
 import { reportResumeFailure } from "../../../platform/report-failure.ts";
 import type { Deps } from "../../../ports/deps.ts";
-import { changeClosingTime } from "../update-session.ts";
 import { loadManagedSession } from "../find-session.ts";
 import { parseVietnamDateTime } from "../open/session-form.rules.ts";
-import { ExtendSessionPage, SessionActionRefusedPage } from "./session-actions.page.tsx";
+import { changeClosingTime } from "../update-session.ts";
 import { extendSessionForm } from "./session-action-forms.rules.ts";
 import { sessionActionMessages } from "./session-actions.messages.ts";
+import { ExtendSessionPage, SessionActionRefusedPage } from "./session-actions.page.tsx";
 
-type ActionRequest = Pick<
-  SignedInRequest<{ id: string }>,
-  "method" | "params" | "form" | "pageContext" | "viewer"
->;
+type ActionRequest = Pick<SignedInRequest<{ id: string }>, "method" | "params" | "form" | "pageContext" | "viewer">;
 
 const defaultExtensionDays = 2;
 
@@ -36,10 +33,7 @@ const dependencies = [
 /**
  * Handles extending a session. GET shows the form; POST extends, and resubmitting is idempotent.
  */
-export async function extendSessionRoute(
-  deps: DepsFrom<typeof dependencies>,
-  request: ActionRequest,
-): Promise<Reply> {
+export async function extendSessionRoute(deps: DepsFrom<typeof dependencies>, request: ActionRequest): Promise<Reply> {
   const { params, pageContext, viewer } = request;
   const session = await loadManagedSession(deps, viewer, params.id);
   const { closesAt: from } = session;

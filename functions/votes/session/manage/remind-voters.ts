@@ -1,4 +1,7 @@
 import { maxReminders } from "../../../../schemas/catalogue/reminder-policy.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { withCurrentHolders } from "../../../../schemas/rules/votes/current-voters.rules.ts";
+import { sessionDisplayState } from "../../../../schemas/rules/votes/rounds.rules.ts";
 import type { Session, Voter } from "../../../../schemas/votes/session.ts";
 import * as providers from "../../../adapters/providers.ts";
 import { inject, type DepsFrom } from "../../../platform/inject.ts";
@@ -9,30 +12,16 @@ import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import { seeOther, htmlReply, type Reply } from "../../../platform/reply.ts";
 import type { Deps } from "../../../ports/deps.ts";
 import { buildBallotInvitationMail } from "../../ballot/ballot-invitation.mails.ts";
-import {
-  buildDeputyInvitation,
-  ballotUrlTemplate,
-  buildBallotLink,
-} from "../../ballot/ballot-link.ts";
-import { loadManagedSession } from "../find-session.ts";
-import { sessionDisplayState } from "../../../../schemas/rules/votes/rounds.rules.ts";
-import { withCurrentHolders } from "../../../../schemas/rules/votes/current-voters.rules.ts";
-import { routes } from "../../../../schemas/routes/routes.ts";
+import { buildDeputyInvitation, ballotUrlTemplate, buildBallotLink } from "../../ballot/ballot-link.ts";
 import { loadMandates } from "../../seats/seats.ts";
-import { listBallotRecipients, toMailId } from "../session.mails.ts";
-import {
-  buildBallotReminderMail,
-  buildSuccessorReminderMails,
-} from "../../turnout/ballot-reminder.mails.ts";
+import { buildBallotReminderMail, buildSuccessorReminderMails } from "../../turnout/ballot-reminder.mails.ts";
 import { countRoundReminders } from "../../turnout/count-reminders.ts";
-import { loadSeatedNoticeRecipients } from "../seated-members.ts";
-import {
-  type ReminderOffer,
-  RemindVotersPage,
-  SessionActionRefusedPage,
-} from "./session-actions.page.tsx";
-import { sessionActionMessages } from "./session-actions.messages.ts";
 import { loadUnreachedVoters } from "../../turnout/load-unreached.ts";
+import { loadManagedSession } from "../find-session.ts";
+import { loadSeatedNoticeRecipients } from "../seated-members.ts";
+import { listBallotRecipients, toMailId } from "../session.mails.ts";
+import { sessionActionMessages } from "./session-actions.messages.ts";
+import { type ReminderOffer, RemindVotersPage, SessionActionRefusedPage } from "./session-actions.page.tsx";
 
 const dependencies = [
   providers.clock,
@@ -44,10 +33,7 @@ const dependencies = [
   providers.sessions,
 ];
 
-type ActionRequest = Pick<
-  SignedInRequest<{ id: string }>,
-  "method" | "params" | "form" | "pageContext" | "viewer"
->;
+type ActionRequest = Pick<SignedInRequest<{ id: string }>, "method" | "params" | "form" | "pageContext" | "viewer">;
 
 /**
  * Handles reminding the members to vote. GET explains the action; POST sends the emails,
@@ -67,12 +53,7 @@ export async function remindVotersRoute(
     );
   if (session.state !== "open") return showRefusal();
   const showForm = async (changed: boolean, status?: number) =>
-    htmlReply(
-      pageContext,
-      RemindVotersPage,
-      { session, changed, ...(await planReminder(deps, session)) },
-      status,
-    );
+    htmlReply(pageContext, RemindVotersPage, { session, changed, ...(await planReminder(deps, session)) }, status);
   if (method === "GET") return showForm(false);
   const number = Number(form.get("number"));
   switch (await remindVoters(deps, session, viewer.person.id, number)) {
@@ -96,10 +77,7 @@ export async function remindVotersRoute(
 type Reminded = "reminded" | "invited" | "nothing" | "closed" | "changed";
 
 /** Decides what the button sends. Before the opening and after the last reminder, only invitations. */
-const planReminder = async (
-  deps: DepsFrom<typeof dependencies>,
-  session: Session,
-): Promise<ReminderOffer> => {
+const planReminder = async (deps: DepsFrom<typeof dependencies>, session: Session): Promise<ReminderOffer> => {
   const [sentCount, mandates, records] = await Promise.all([
     countRoundReminders(deps, session),
     loadMandates(deps, session, session.round),
@@ -125,8 +103,7 @@ export async function remindVoters(
   const { clock, sessions } = deps;
   if (session.state !== "open" || session.closesAt <= clock.now()) return "closed";
   const reminders = session.reminders ?? [];
-  if (number === 0 || (number !== reminders.length && number !== reminders.length + 1))
-    return "changed";
+  if (number === 0 || (number !== reminders.length && number !== reminders.length + 1)) return "changed";
   let reminder = reminders[number - 1];
   if (reminder && reminder.round !== session.round) return "changed";
   if (!reminder) {
@@ -172,9 +149,7 @@ const resendInvitations = async (
   const session = withCurrentHolders(storedSession);
   for (const { personId } of unreached) {
     const mandate = mandates.find(({ deputyId }) => deputyId === personId);
-    const voter = session.electorate.find(
-      (item) => item.personId === (mandate?.memberId ?? personId),
-    );
+    const voter = session.electorate.find((item) => item.personId === (mandate?.memberId ?? personId));
     if (!voter) continue;
     const mail = mandate
       ? buildDeputyInvitation(deps, session, voter, mandate)
@@ -202,13 +177,7 @@ const remindVoter = async (
   const deputy = await deps.seating.findMandate(session.id, session.round, voter.personId);
   for (const { to, relation, mandate } of listBallotRecipients(voter, deputy)) {
     await deps.mailer.send({
-      ...buildBallotReminderMail(
-        session,
-        to,
-        number,
-        { ballot: ballotUrlTemplate(deps.publicUrl) },
-        relation,
-      ),
+      ...buildBallotReminderMail(session, to, number, { ballot: ballotUrlTemplate(deps.publicUrl) }, relation),
       link: buildBallotLink(session, voter, mandate),
       keepsLinks: true,
     });

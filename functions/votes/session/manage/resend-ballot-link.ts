@@ -5,8 +5,8 @@ import { page, type SignedInRequest } from "../../../platform/page.ts";
 import { type Reply, seeOther } from "../../../platform/reply.ts";
 import { buildBallotInvitationMail } from "../../ballot/ballot-invitation.mails.ts";
 import { ballotUrlTemplate, buildBallotLink } from "../../ballot/ballot-link.ts";
-import { toMailId } from "../session.mails.ts";
 import { loadOwnBallot, ownBallotDependencies } from "../../ballot/own-ballot.ts";
+import { toMailId } from "../session.mails.ts";
 
 const dependencies = [...ownBallotDependencies, providers.mailer, providers.publicUrl];
 

@@ -44,8 +44,7 @@ export const sessionActionMessages = defineMessages({
         `Đã nhắc ${times} lần; mỗi vòng nhắc nhiều nhất ${max} lần, kể cả thư tự động.`,
       enough: (times: number) => `Đã nhắc đủ ${times} lần, nên không gửi thêm thư nhắc`,
       notOpen: "Chưa đến giờ bỏ phiếu, nên chưa gửi thư nhắc",
-      instead:
-        "Nếu cần, xin gọi điện cho các thành viên. Ai mất thư có thể đăng nhập để nhận lại đường dẫn.",
+      instead: "Nếu cần, xin gọi điện cho các thành viên. Ai mất thư có thể đăng nhập để nhận lại đường dẫn.",
       act: "Gửi thư nhắc",
       success: "Đã gửi thư nhắc tới mọi thành viên.",
     },
@@ -159,14 +158,12 @@ export const sessionActionMessages = defineMessages({
         `${times} of at most ${max} reminders have been sent in this round, automatic ones included.`,
       enough: (times: number) => `${times} reminders have been sent, so no more are`,
       notOpen: "Voting has not opened, so no reminder is sent yet",
-      instead:
-        "If needed, please phone the members. Anyone who lost the email can sign in to get a new link.",
+      instead: "If needed, please phone the members. Anyone who lost the email can sign in to get a new link.",
       act: "Send the reminder",
       success: "Every member has been reminded.",
     },
     invite: {
-      consequence:
-        "Only those who did not receive the invitation get it again, whether or not they have voted.",
+      consequence: "Only those who did not receive the invitation get it again, whether or not they have voted.",
       act: "Send the invitation again",
       success: "The undelivered invitations were sent again. No reminder was sent.",
     },
@@ -178,8 +175,7 @@ export const sessionActionMessages = defineMessages({
         missing === 0
           ? "Everyone who may vote has voted."
           : `${missing} members have not voted, but their ballots cannot change the result of any nomination.`,
-      consequence:
-        "The session closes immediately, and the result is counted and announced. It cannot be reopened.",
+      consequence: "The session closes immediately, and the result is counted and announced. It cannot be reopened.",
       act: "Close and count",
       success: "The session is closed and the votes are being counted.",
       no: "The session cannot be closed early yet",
@@ -218,8 +214,7 @@ export const sessionActionMessages = defineMessages({
       recordReason: "Reason",
     },
     elsewhere: {
-      success:
-        "This session already includes the nominations you chose, so no new session was opened.",
+      success: "This session already includes the nominations you chose, so no new session was opened.",
     },
     facts: {
       cancelledBefore: "Previously cancelled after ballots were cast",
@@ -228,8 +223,7 @@ export const sessionActionMessages = defineMessages({
       keptBack: "Left for a later session",
       extended: "Extended",
       extension: (from: string, to: string, name: string) => `from ${from} to ${to}; ${name}`,
-      unreached: (names: string) =>
-        `automatically, because the invitation did not reach ${names} in time`,
+      unreached: (names: string) => `automatically, because the invitation did not reach ${names} in time`,
       outage: (minutes: number) => `automatically, after an outage of ${minutes} min`,
       reminded: "Reminded by the organiser",
       times: (times: number) => `${times} ${times === 1 ? "time" : "times"}`,

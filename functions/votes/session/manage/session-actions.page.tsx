@@ -1,17 +1,17 @@
-import { maxReminders } from "../../../../schemas/catalogue/reminder-policy.ts";
 import type { Child } from "hono/jsx";
+import { maxReminders } from "../../../../schemas/catalogue/reminder-policy.ts";
 import type { Instant } from "../../../../schemas/primitives.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { formatDateTime } from "../../../../schemas/values/dates.ts";
 import type { Session } from "../../../../schemas/votes/session.ts";
 import { ButtonLink } from "../../../platform/components/forms/button.tsx";
 import { ConfirmStep } from "../../../platform/components/forms/confirm-step.tsx";
+import { UnsavedInput } from "../../../platform/components/forms/unsaved-input.tsx";
 import { Layout, PageHead } from "../../../platform/components/layout.tsx";
 import { Notice } from "../../../platform/components/notice.tsx";
-import { UnsavedInput } from "../../../platform/components/forms/unsaved-input.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
 import { FormFields, FormProblems } from "../../../platform/forms/form.page.tsx";
 import type { FormState } from "../../../platform/forms/form.rules.ts";
-import { formatDateTime } from "../../../../schemas/values/dates.ts";
-import { routes } from "../../../../schemas/routes/routes.ts";
 import { pagePathname } from "../../../platform/pure/page-context.ts";
 import { sessionActionMessages } from "./session-actions.messages.ts";
 
@@ -140,10 +140,7 @@ export const RemindVotersPage = ({ session, changed, sentCount, sends }: RemindV
       {sends === "reminders" ? (
         <p>{remind.earlier(sentCount, maxReminders)}</p>
       ) : (
-        <Notice
-          kind="warning"
-          title={sentCount < maxReminders ? remind.notOpen : remind.enough(sentCount)}
-        >
+        <Notice kind="warning" title={sentCount < maxReminders ? remind.notOpen : remind.enough(sentCount)}>
           <p>{remind.instead}</p>
         </Notice>
       )}
@@ -189,12 +186,7 @@ type SessionActionRefusedPageProps = Pick<SessionActionPageProps, "session"> & {
 };
 
 /** Renders the page that explains why an action on a session was refused, with a link back. */
-export const SessionActionRefusedPage = ({
-  session,
-  title,
-  next,
-  form,
-}: SessionActionRefusedPageProps) => {
+export const SessionActionRefusedPage = ({ session, title, next, form }: SessionActionRefusedPageProps) => {
   const { language } = usePageContext();
   return (
     <Layout title={title}>

@@ -2,17 +2,17 @@ import type { AwardCode } from "../../../../schemas/catalogue/awards.ts";
 import type { ListedNomination } from "../../../../schemas/nominations/nomination.ts";
 import type { LocalDate } from "../../../../schemas/primitives.ts";
 import type { Organisation, PersonRole, Season } from "../../../../schemas/registry/registry.ts";
+import { findRecusals } from "../../../../schemas/rules/votes/current-voters.rules.ts";
+import { regulationAppliesTo } from "../../../../schemas/rules/votes/regulation-scope.rules.ts";
+import { hasLimitedPlaces } from "../../../../schemas/rules/votes/rounds.rules.ts";
+import { compareNominees } from "../../../../schemas/values/name-order.ts";
 import type { Candidate, Session, Voter } from "../../../../schemas/votes/session.ts";
 import type { VoteRegulation } from "../../../../schemas/votes/vote-regulation.ts";
 import { parseWorkerCounts } from "../../../nominations/achievement-report/reported-figures.rules.ts";
 import { onHoldSince } from "../../../nominations/eligibility/freeze.rules.ts";
 import { sumScoreColumn } from "../../../nominations/scores/scores.rules.ts";
 import type { Deps } from "../../../ports/deps.ts";
-import { regulationAppliesTo } from "../../../../schemas/rules/votes/regulation-scope.rules.ts";
 import { resolveVoteRule, resolveSessionRules } from "../applicable-rule.rules.ts";
-import { hasLimitedPlaces } from "../../../../schemas/rules/votes/rounds.rules.ts";
-import { findRecusals } from "../../../../schemas/rules/votes/current-voters.rules.ts";
-import { compareNominees } from "../../../../schemas/values/name-order.ts";
 import type { SessionBody } from "../session-body.rules.ts";
 import type { WaitingList } from "../session-nominations.ts";
 import { loadBlocVoters } from "./bloc-voters.ts";
@@ -59,9 +59,7 @@ export async function checkSessionEligibility(
 ): Promise<SessionEligibility> {
   const { allianceId } = season;
   const bloc =
-    body.kind === "cluster" && allianceId !== undefined
-      ? await loadBlocVoters(deps, body.cluster, day)
-      : undefined;
+    body.kind === "cluster" && allianceId !== undefined ? await loadBlocVoters(deps, body.cluster, day) : undefined;
   const [offices, entered] = await Promise.all([
     allianceId === undefined ? deps.registry.listNonOfficerSeats(day) : [],
     allianceId === undefined ? deps.registry.listRegulations() : [],
@@ -85,9 +83,7 @@ export async function checkSessionEligibility(
     body: body.kind,
     clusterId: body.kind === "cluster" ? body.cluster.id : undefined,
   };
-  const regulations = entered.filter(
-    (item) => regulationAppliesTo(item, votingBody) && item.from <= day,
-  );
+  const regulations = entered.filter((item) => regulationAppliesTo(item, votingBody) && item.from <= day);
   const ineligible = nominations.flatMap((nomination) => {
     const frozenSince = onHoldSince(nomination);
     const why = findIneligibilityReason({
@@ -102,9 +98,7 @@ export async function checkSessionEligibility(
     return why ? [{ nomination, why }] : [];
   });
   const ineligibleIds = new Set(ineligible.map(({ nomination }) => nomination.id));
-  const eligible = candidates
-    .filter(({ nominationId }) => !ineligibleIds.has(nominationId))
-    .toSorted(compareNominees);
+  const eligible = candidates.filter(({ nominationId }) => !ineligibleIds.has(nominationId)).toSorted(compareNominees);
   return {
     eligible,
     ineligible: [
@@ -128,9 +122,7 @@ async function buildCandidates(
   nominations: readonly ListedNomination[],
   ticked: readonly string[],
 ): Promise<Candidate[]> {
-  const ids = nominations
-    .filter(({ id }) => ticked.includes(id))
-    .map(({ nominee }) => nominee.organisationId);
+  const ids = nominations.filter(({ id }) => ticked.includes(id)).map(({ nominee }) => nominee.organisationId);
   const [organisations, recusedPeople] = await Promise.all([
     deps.registry.findOrganisations([...new Set(ids)]),
     loadRecusedPeople(deps, body.kind === "council" ? nominations : []),
@@ -165,10 +157,7 @@ async function buildCandidates(
   );
 }
 
-const scoreFields = ({
-  appraisedScore,
-  scoreSheet,
-}: Pick<ListedNomination, "appraisedScore" | "scoreSheet">) => {
+const scoreFields = ({ appraisedScore, scoreSheet }: Pick<ListedNomination, "appraisedScore" | "scoreSheet">) => {
   const ownScore = sumScoreColumn(scoreSheet?.lines ?? [], "self");
   const checkedScore = sumScoreColumn(scoreSheet?.lines ?? [], "checked");
   return {
@@ -180,9 +169,7 @@ const scoreFields = ({
 
 /** Workforce figures are needed only for awards with limited places, where they can break a tie. */
 const workforceField = ({ report }: Pick<ListedNomination, "report">, award: AwardCode) => {
-  const workers = hasLimitedPlaces({ award })
-    ? parseWorkerCounts(report?.figures ?? {})
-    : undefined;
+  const workers = hasLimitedPlaces({ award }) ? parseWorkerCounts(report?.figures ?? {}) : undefined;
   return workers && { workers };
 };
 
@@ -201,8 +188,7 @@ async function loadMembersWithUnits(
   const members = await Promise.all(
     voters.map(async ({ personId, role, organisationId }) => {
       const seats =
-        onlyOffices?.filter((item) => item.personId === personId) ??
-        (await registry.listSeatsByPerson(personId, day));
+        onlyOffices?.filter((item) => item.personId === personId) ?? (await registry.listSeatsByPerson(personId, day));
       const ids = [organisationId, ...seats.map((seat) => seat.organisationId)];
       const [person, units] = await Promise.all([
         registry.findPerson(personId),
@@ -230,9 +216,7 @@ const selectMembers = (body: SessionBody, offices: readonly PersonRole[]): Perso
           offices.filter(({ role }) => role === memberRole),
         )
       : body.cluster.members.flatMap((member) =>
-          offices.filter(
-            ({ role, organisationId }) => role === "cluster-voter" && organisationId === member,
-          ),
+          offices.filter(({ role, organisationId }) => role === "cluster-voter" && organisationId === member),
         );
   const seen = new Set<string>();
   return members.filter(({ personId }) => !seen.has(personId) && seen.add(personId));

@@ -25,16 +25,10 @@ export const buildDeferredMail = (
   facts: NominationMailContext,
   { id, title, keptBack }: Pick<Session, "id" | "title" | "keptBack">,
 ): Mail =>
-  buildNominationMail(
-    facts,
-    "waiting-for-session",
-    id,
-    messages.subject(facts.nomination.nominee.name),
-    [
-      paragraph(messages.intro(title)),
-      paragraph(messages.reason(keptBack?.reason ?? "")),
-      nominationFactsBlock(facts),
-      paragraph(messages.next),
-      nominationPageButton(facts, messages.see),
-    ],
-  );
+  buildNominationMail(facts, "waiting-for-session", id, messages.subject(facts.nomination.nominee.name), [
+    paragraph(messages.intro(title)),
+    paragraph(messages.reason(keptBack?.reason ?? "")),
+    nominationFactsBlock(facts),
+    paragraph(messages.next),
+    nominationPageButton(facts, messages.see),
+  ]);

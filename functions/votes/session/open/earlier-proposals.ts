@@ -1,8 +1,5 @@
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
-import {
-  normalisePersonName,
-  normaliseUnitForMatch,
-} from "../../../../schemas/values/normalise-text.ts";
+import { normalisePersonName, normaliseUnitForMatch } from "../../../../schemas/values/normalise-text.ts";
 import { holdsAward } from "../../../nominations/eligibility/duplicates.rules.ts";
 import type { Deps } from "../../../ports/deps.ts";
 import type { WaitingListWithHistory } from "../session-nominations.ts";

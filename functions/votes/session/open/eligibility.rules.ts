@@ -3,9 +3,9 @@ import type { Freeze } from "../../../../schemas/nominations/freeze.ts";
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import type { Instant, LocalDate } from "../../../../schemas/primitives.ts";
 import type { Campaign } from "../../../../schemas/registry/registry.ts";
+import { toLocalDate, isInForce } from "../../../../schemas/values/dates.ts";
 import type { Candidate, Voter } from "../../../../schemas/votes/session.ts";
 import type { VoteRule } from "../../../../schemas/votes/vote-rule.ts";
-import { toLocalDate, isInForce } from "../../../../schemas/values/dates.ts";
 import { computePassRequirement } from "../../results/thresholds.rules.ts";
 
 /** Why a waiting nomination cannot be put on a session's list. */
@@ -35,13 +35,10 @@ export type EligibilityFacts = {
  * Returns the first reason a nomination cannot be put on a session's list, or undefined if it is
  * eligible.
  */
-export const findIneligibilityReason = (
-  facts: EligibilityFacts,
-): IneligibilityReason | undefined => {
+export const findIneligibilityReason = (facts: EligibilityFacts): IneligibilityReason | undefined => {
   const { candidate, frozen, published, campaign, electorate, rule, day } = facts;
   if (frozen) return { kind: "frozen", since: frozen.at };
-  if (published && toLocalDate(published.until) >= day)
-    return { kind: "published", until: published.until };
+  if (published && toLocalDate(published.until) >= day) return { kind: "published", until: published.until };
   if (campaign !== "none-needed" && (campaign === undefined || !isInForce(campaign, day))) {
     const until = campaign?.until;
     return { kind: "campaign-expired", ...(until !== undefined && { until }) };

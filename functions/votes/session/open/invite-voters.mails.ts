@@ -1,9 +1,10 @@
 import { sessionRules } from "../../../../schemas/catalogue/votes/session-rules.ts";
 import type { Mail } from "../../../../schemas/messaging/mail.ts";
 import type { Person } from "../../../../schemas/registry/registry.ts";
+import { formatDateTime, toLocalDate, formatShortDate } from "../../../../schemas/values/dates.ts";
 import type { RoundExtension } from "../../../../schemas/votes/session-actions.ts";
 import type { Session } from "../../../../schemas/votes/session.ts";
-import { formatDateTime, toLocalDate, formatShortDate } from "../../../../schemas/values/dates.ts";
+import { abridgeList } from "../../../platform/messages/long-list.messages.ts";
 import {
   destinationBlocks,
   deadlineRow,
@@ -16,19 +17,16 @@ import {
   type BallotRelation,
   type SessionMailRecipient,
 } from "../session.mails.ts";
-import { abridgeList } from "../../../platform/messages/long-list.messages.ts";
 
 const messages = {
   extended: {
     subject: (due: string, title: string) => `Gia hạn bỏ phiếu đến ${due}: ${title}`,
-    intro: (from: string, to: string) =>
-      `Phiên bỏ phiếu đã được gia hạn: giờ đóng phiên chuyển từ ${from} sang ${to}.`,
+    intro: (from: string, to: string) => `Phiên bỏ phiếu đã được gia hạn: giờ đóng phiên chuyển từ ${from} sang ${to}.`,
     next: {
       own: () => "Nếu chưa bỏ phiếu, xin ông/bà bỏ phiếu trước hạn mới.",
       deputed: (deputy: string) =>
         `Ông/bà đã cử ${deputy} bỏ phiếu thay; ${deputy} cũng được báo giờ đóng mới. Nếu muốn tự bỏ phiếu, ông/bà mở đường dẫn dưới đây và bấm “Tự bỏ phiếu trở lại” trước.`,
-      deputy: (member: string) =>
-        `Nếu chưa bỏ phiếu thay ${member}, xin ông/bà bỏ phiếu trước hạn mới.`,
+      deputy: (member: string) => `Nếu chưa bỏ phiếu thay ${member}, xin ông/bà bỏ phiếu trước hạn mới.`,
     },
     everyone:
       "Mọi thành viên nhận thư như nhau, để không ai biết được ai đã bỏ phiếu. Phiếu đã bỏ vẫn còn nguyên, không cần bỏ lại.",
@@ -55,12 +53,7 @@ const messages = {
 export const buildExtensionMail = (
   session: Session,
   voter: SessionMailRecipient,
-  {
-    number,
-    from,
-    to,
-    lostSeconds,
-  }: Pick<RoundExtension, "from" | "lostSeconds" | "to"> & { readonly number: number },
+  { number, from, to, lostSeconds }: Pick<RoundExtension, "from" | "lostSeconds" | "to"> & { readonly number: number },
   destination: NoticeDestination,
   relation: BallotRelation,
 ): Mail => {
@@ -102,9 +95,7 @@ export const buildUnreachedVotersMail = (
     { personId, name, email },
     messages.unreached.subject(session.title),
     [
-      paragraph(
-        messages.unreached.intro(abridgeList(unreached, "vi").join(", "), formatDateTime(to, "vi")),
-      ),
+      paragraph(messages.unreached.intro(abridgeList(unreached, "vi").join(", "), formatDateTime(to, "vi"))),
       sessionFactsBlock(session, [deadlineRow(session)]),
       paragraph(messages.unreached.next),
       { kind: "button", label: messages.unreached.button, url },

@@ -1,33 +1,29 @@
 import type { Mandate } from "../../../../schemas/ballots/ballot-box.ts";
 import type { Mail } from "../../../../schemas/messaging/mail.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { roundVoters } from "../../../../schemas/rules/votes/rounds.rules.ts";
+import { InviteVotersInput, TaskTokenStepOutput } from "../../../../schemas/runtime/steps.ts";
+import { toLocalDate } from "../../../../schemas/values/dates.ts";
 import type { RoundExtension } from "../../../../schemas/votes/session-actions.ts";
 import type { Session, Voter } from "../../../../schemas/votes/session.ts";
-import { InviteVotersInput, TaskTokenStepOutput } from "../../../../schemas/runtime/steps.ts";
 import * as providers from "../../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../../platform/inject.ts";
-import { toLocalDate } from "../../../../schemas/values/dates.ts";
 import { NotFound } from "../../../platform/pure/errors.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import { step } from "../../../platform/step.ts";
 import type { Deps } from "../../../ports/deps.ts";
 import { buildBallotInvitationMail } from "../../ballot/ballot-invitation.mails.ts";
-import {
-  buildDeputyInvitation,
-  ballotUrlTemplate,
-  buildBallotLink,
-} from "../../ballot/ballot-link.ts";
+import { buildDeputyInvitation, ballotUrlTemplate, buildBallotLink } from "../../ballot/ballot-link.ts";
 import { transferSeatVotes, notifySuccessor } from "../../seats/hand-over-seats.ts";
-import { roundVoters } from "../../../../schemas/rules/votes/rounds.rules.ts";
-import { routes } from "../../../../schemas/routes/routes.ts";
 import { seatHandoverMailId } from "../../seats/seats.mails.ts";
 import { findDeputyObstacle } from "../../seats/seats.rules.ts";
 import { updateSeating, loadMandates, loadRoundElectorate } from "../../seats/seats.ts";
 import { loadActingOpener, loadOverseerSeat } from "../find-session.ts";
-import { ballotInvitationMailId, listBallotRecipients } from "../session.mails.ts";
-import { loadSeatedNoticeRecipients, loadSeatedMembers } from "../seated-members.ts";
-import { notifyDeferredNominations } from "./notify-deferred.ts";
-import { buildExtensionMail, buildUnreachedVotersMail } from "./invite-voters.mails.ts";
 import { logDowntimeExtension } from "../manage/extend-for-downtime.ts";
+import { loadSeatedNoticeRecipients, loadSeatedMembers } from "../seated-members.ts";
+import { ballotInvitationMailId, listBallotRecipients } from "../session.mails.ts";
+import { buildExtensionMail, buildUnreachedVotersMail } from "./invite-voters.mails.ts";
+import { notifyDeferredNominations } from "./notify-deferred.ts";
 
 const dependencies = [
   providers.ballotBoxes,
@@ -74,8 +70,7 @@ export async function inviteVoters(
   if (extension?.round === round) {
     await notifyExtension(deps, storedSession, deputies, { ...extension, number });
   } else {
-    const deputyOf = ({ personId }: Voter) =>
-      deputies.find(({ memberId }) => memberId === personId);
+    const deputyOf = ({ personId }: Voter) => deputies.find(({ memberId }) => memberId === personId);
     const voters = await loadSeatedMembers(deps, opened, roundVoters(opened, round));
     await mapInBatches(voters, (voter) => inviteVoter(deps, opened, voter, deputyOf(voter)), 5);
   }
@@ -166,9 +161,7 @@ const notifyExtension = async (
         keepsLinks: true,
       }));
     }),
-    ...successors.map((to) =>
-      buildExtensionMail(session, to, extension, sessionPage, { as: "own" }),
-    ),
+    ...successors.map((to) => buildExtensionMail(session, to, extension, sessionPage, { as: "own" })),
   ];
   await mapInBatches(mails, (mail) => mailer.send(mail), 5);
 };

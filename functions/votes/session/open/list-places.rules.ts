@@ -26,9 +26,7 @@ export const validatePlaces = (
   const names = candidates
     .filter(({ placeKind }) => placeKind !== undefined && placesByKind?.[placeKind] === 0)
     .map(({ name }) => name);
-  return names.length > 0
-    ? { field: "nominations", problem: "no-places-of-kind", names }
-    : undefined;
+  return names.length > 0 ? { field: "nominations", problem: "no-places-of-kind", names } : undefined;
 };
 
 /**

@@ -1,6 +1,6 @@
 import type { Session, SessionSummary } from "../../../../schemas/votes/session.ts";
-import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import { buildMailsForOfficers } from "../../../nominations/dossier/recipients.ts";
+import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../../ports/deps.ts";
 import { voteStageForBody } from "../session-body.rules.ts";
 import { buildDeferredMail } from "./deferred.mails.ts";
@@ -22,18 +22,14 @@ export async function notifyDeferredNominations(
   const inLaterSession = new Set(
     sessions.flatMap(({ candidates }) => candidates.map(({ nominationId }) => nominationId)),
   );
-  const ids = nominees
-    .map(({ nominationId }) => nominationId)
-    .filter((id) => !inLaterSession.has(id));
+  const ids = nominees.map(({ nominationId }) => nominationId).filter((id) => !inLaterSession.has(id));
   const found = ids.length === 0 ? [] : await deps.nominations.findMany(ids);
   const stillWaiting = found.filter(
     ({ state, route, current }) =>
       state === "in-stage" && route[current]?.name === voteStageForBody({ kind: session.body }),
   );
   await mapInBatches(stillWaiting, async (nomination) => {
-    const mails = await buildMailsForOfficers(deps, nomination, (facts) =>
-      buildDeferredMail(facts, session),
-    );
+    const mails = await buildMailsForOfficers(deps, nomination, (facts) => buildDeferredMail(facts, session));
     await deps.mailer.send(...mails);
   });
 }

@@ -1,20 +1,15 @@
+import { shortAwardName } from "../../../../schemas/catalogue/awards.ts";
 import { sessionRules } from "../../../../schemas/catalogue/votes/session-rules.ts";
 import type { Language } from "../../../../schemas/primitives.ts";
+import { labelNominee } from "../../../../schemas/rules/registry/namesakes.rules.ts";
 import type { Candidate, Voter } from "../../../../schemas/votes/session.ts";
-import { shortAwardName } from "../../../../schemas/catalogue/awards.ts";
 import { field } from "../../../platform/forms/field.rules.ts";
 import { defineForm, type ValuesOf } from "../../../platform/forms/form.rules.ts";
 import { legacyFormReason } from "../../../platform/pure/legacy-form-reason.ts";
+import { changingList, describeMeetingErrors, meetingFields, validateMeeting } from "../meeting-form.rules.ts";
 import { dayField, timeField } from "../schedule-fields.rules.ts";
-import {
-  changingList,
-  describeMeetingErrors,
-  meetingFields,
-  validateMeeting,
-} from "../meeting-form.rules.ts";
 import { openingMessages } from "./opening.messages.ts";
 import type { SessionForm } from "./session-form.rules.ts";
-import { labelNominee } from "../../../../schemas/rules/registry/namesakes.rules.ts";
 
 const { maxAgendaLines, maxAgendaLineLength, maxExplanationLength } = sessionRules;
 
@@ -69,9 +64,7 @@ export const openSessionForm = (
           hint: messages.opensDateHint,
         }),
       ),
-      opensTime: field.optional(
-        timeField(language, { label: messages.opensTime, hint: messages.opensTimeHint }),
-      ),
+      opensTime: field.optional(timeField(language, { label: messages.opensTime, hint: messages.opensTimeHint })),
       note: prose("note", 2000, 6),
       agenda: prose("agenda", 2 * maxAgendaLines * maxAgendaLineLength, 4),
       ...meetingFields(language, electorate),

@@ -1,29 +1,29 @@
 import { sessionRules } from "../../../../schemas/catalogue/votes/session-rules.ts";
 import type { ListedNomination } from "../../../../schemas/nominations/nomination.ts";
 import type { Language } from "../../../../schemas/primitives.ts";
+import { labelNominee } from "../../../../schemas/rules/registry/namesakes.rules.ts";
+import { toLocalDate, formatShortDate } from "../../../../schemas/values/dates.ts";
 import type { Candidate, Voter } from "../../../../schemas/votes/session.ts";
-import { Button } from "../../../platform/components/forms/button.tsx";
+import { awardTitle } from "../../../nominations/eligibility/past-awards.rules.ts";
 import { DataTable } from "../../../platform/components/data-table.tsx";
+import { Fold } from "../../../platform/components/fold.tsx";
+import { FoldedList } from "../../../platform/components/folded-list.tsx";
+import { Button } from "../../../platform/components/forms/button.tsx";
+import { UnsavedInput } from "../../../platform/components/forms/unsaved-input.tsx";
 import { Layout, PageHead } from "../../../platform/components/layout.tsx";
 import { Notice } from "../../../platform/components/notice.tsx";
 import { SummaryList } from "../../../platform/components/summary-list.tsx";
-import { toLocalDate, formatShortDate } from "../../../../schemas/values/dates.ts";
-import { labelNominee } from "../../../../schemas/rules/registry/namesakes.rules.ts";
-import { UnsavedInput } from "../../../platform/components/forms/unsaved-input.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
 import { Form, FormFields, FormProblems } from "../../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../../platform/forms/form.rules.ts";
-import { awardTitle } from "../../../nominations/eligibility/past-awards.rules.ts";
 import { OptionalFields } from "../../../platform/forms/optional-fields.page.tsx";
+import { abridgeNames } from "../../../platform/messages/long-list.messages.ts";
 import { blocVoteMessages } from "../bloc-votes.messages.ts";
 import { meetingFieldNames } from "../meeting-fields.page.tsx";
 import { meetingMessages } from "../meeting.messages.ts";
-import { openingMessages } from "./opening.messages.ts";
-import type { openSessionForm } from "./open-form.rules.ts";
 import type { IneligibilityReason } from "./eligibility.rules.ts";
-import { Fold } from "../../../platform/components/fold.tsx";
-import { abridgeNames } from "../../../platform/messages/long-list.messages.ts";
-import { FoldedList } from "../../../platform/components/folded-list.tsx";
+import type { openSessionForm } from "./open-form.rules.ts";
+import { openingMessages } from "./opening.messages.ts";
 
 type Props = {
   /**
@@ -51,16 +51,7 @@ type Props = {
 /** Renders the form for opening a session: its nominations, electorate and voting period. */
 export const OpenSessionPage = (props: Props) => {
   const pageContext = usePageContext();
-  const {
-    formId,
-    bodyName,
-    seasonName,
-    eligible,
-    ineligible,
-    form,
-    unrepresented = [],
-    meetingPath,
-  } = props;
+  const { formId, bodyName, seasonName, eligible, ineligible, form, unrepresented = [], meetingPath } = props;
   const { language } = pageContext;
   const messages = openingMessages[language].form;
   const meeting = meetingMessages[language];
@@ -69,10 +60,7 @@ export const OpenSessionPage = (props: Props) => {
       <FormProblems form={form} />
       <PageHead title={messages.title} caption={seasonName} lead={messages.lead(bodyName)} />
       {unrepresented.length > 0 && (
-        <Notice
-          kind="warning"
-          title={blocVoteMessages[language].unrepresented(unrepresented.join("; "))}
-        >
+        <Notice kind="warning" title={blocVoteMessages[language].unrepresented(unrepresented.join("; "))}>
           <p>{blocVoteMessages[language].unrepresentedNext}</p>
         </Notice>
       )}
@@ -87,11 +75,7 @@ export const OpenSessionPage = (props: Props) => {
           <OptionalFields form={form} title={messages.folds.kept} names={["keptReason"]} />
           <IneligibleNominationList ineligible={ineligible} />
           <FormFields form={form} names={["date", "time"]} />
-          <OptionalFields
-            form={form}
-            title={messages.folds.later}
-            names={["opensDate", "opensTime"]}
-          />
+          <OptionalFields form={form} title={messages.folds.later} names={["opensDate", "opensTime"]} />
           <OptionalFields form={form} title={messages.folds.note} names={["note", "agenda"]} />
           <OptionalFields form={form} title={meeting.title} names={meetingFieldNames}>
             <p>{meeting.lead}</p>
@@ -119,9 +103,7 @@ const ElectorateTable = ({ eligible, electorate, quorum }: Props) => {
   const { language } = usePageContext();
   const messages = openingMessages[language].form;
   const recusedNames = ({ recusedFrom }: Voter) =>
-    eligible
-      .filter(({ nominationId }) => recusedFrom.includes(nominationId))
-      .map(({ name }) => name);
+    eligible.filter(({ nominationId }) => recusedFrom.includes(nominationId)).map(({ name }) => name);
   return (
     <Fold title={messages.electorate} result={messages.quorum(quorum, electorate.length)}>
       <DataTable
@@ -192,9 +174,7 @@ const describeIneligibility = (why: IneligibilityReason, language: Language): st
     case "on-another-list":
       return messages["on-another-list"](why.title);
     case "campaign-expired":
-      return why.until === undefined
-        ? messages.campaign
-        : messages.campaignSince(formatShortDate(why.until));
+      return why.until === undefined ? messages.campaign : messages.campaignSince(formatShortDate(why.until));
     case "not-secret":
       return messages["not-secret"](why.mayVote, sessionRules.minVotersForSecrecy);
     case "out-of-reach":

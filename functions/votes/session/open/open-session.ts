@@ -1,16 +1,20 @@
 import { Id, type Language } from "../../../../schemas/primitives.ts";
 import type { Season } from "../../../../schemas/registry/registry.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { toLocalDate } from "../../../../schemas/values/dates.ts";
 import * as providers from "../../../adapters/providers.ts";
 import type { FormState } from "../../../platform/forms/form.rules.ts";
+import { serveForm } from "../../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../../platform/inject.ts";
+import { abridgeNames } from "../../../platform/messages/long-list.messages.ts";
 import { page, type SignedInRequest } from "../../../platform/page.ts";
 import { audiences } from "../../../platform/pure/audiences.ts";
-import { toLocalDate } from "../../../../schemas/values/dates.ts";
-import { routes } from "../../../../schemas/routes/routes.ts";
 import { Forbidden, InvalidInput, NotFound } from "../../../platform/pure/errors.ts";
 import { htmlReply, type Reply } from "../../../platform/reply.ts";
 import type { Deps } from "../../../ports/deps.ts";
+import { quorumForList } from "../../results/thresholds.rules.ts";
 import { newMeetingPath } from "../bloc-paths.rules.ts";
+import { meetingMessages } from "../meeting.messages.ts";
 import { findOrganiserSeat, listOpenableBodies, type SessionBody } from "../session-body.rules.ts";
 import {
   type WaitingList,
@@ -18,13 +22,12 @@ import {
   loadWaitingList,
   loadWaitingListWithHistory,
 } from "../session-nominations.ts";
-import { quorumForList } from "../../results/thresholds.rules.ts";
 import { voteMessages } from "../votes.messages.ts";
 import { checkSessionEligibility } from "./check-session-eligibility.ts";
-import { meetingMessages } from "../meeting.messages.ts";
 import { openSessionForm, toSessionForm } from "./open-form.rules.ts";
-import { openingMessages } from "./opening.messages.ts";
 import { OpenSessionPage } from "./open-session.page.tsx";
+import { openingMessages } from "./opening.messages.ts";
+import { type PrepareSessionResult, prepareSession } from "./prepare-session.ts";
 import { PreviewSessionPage } from "./preview-session.page.tsx";
 import {
   type SessionForm,
@@ -33,14 +36,8 @@ import {
   suggestSessionTitle,
 } from "./session-form.rules.ts";
 import { openSession } from "./start-session.ts";
-import { type PrepareSessionResult, prepareSession } from "./prepare-session.ts";
-import { serveForm } from "../../../platform/forms/serve-form.ts";
-import { abridgeNames } from "../../../platform/messages/long-list.messages.ts";
 
-type OpenSessionRequest = Pick<
-  SignedInRequest,
-  "method" | "query" | "form" | "pageContext" | "viewer"
->;
+type OpenSessionRequest = Pick<SignedInRequest, "method" | "query" | "form" | "pageContext" | "viewer">;
 type FormContext = {
   readonly request: OpenSessionRequest;
   readonly season: Season;
@@ -74,16 +71,11 @@ export async function openSessionRoute(
   const clusterId = query.get("cluster");
   const isRequested = (body: SessionBody) =>
     body.kind === query.get("body") &&
-    (body.kind === "council"
-      ? season.allianceId === undefined
-      : clusterId === null || body.cluster.id === clusterId);
+    (body.kind === "council" ? season.allianceId === undefined : clusterId === null || body.cluster.id === clusterId);
   const body =
     listOpenableBodies(viewer, clusters).find(isRequested) ??
     (await loadPassedOnBodies(deps, viewer, season, clusters)).find(isRequested);
-  if (!body)
-    throw new Forbidden(
-      `The viewer may not open a session of the requested body in season ${season.id}`,
-    );
+  if (!body) throw new Forbidden(`The viewer may not open a session of the requested body in season ${season.id}`);
   const { language } = request.pageContext;
   const definition = openSessionForm(language);
   // Only opening a session needs the earlier ones, so a GET reads less.
@@ -118,9 +110,7 @@ export async function openSessionRoute(
       };
       if (step !== "open") {
         const prepared = await prepareSession(deps, opening);
-        return prepared.outcome === "prepared"
-          ? showPreview(context, opening.form, prepared)
-          : refuse(prepared.errors);
+        return prepared.outcome === "prepared" ? showPreview(context, opening.form, prepared) : refuse(prepared.errors);
       }
       const result = await openSession(deps, opening);
       if (result.outcome === "refused") return refuse(result.errors);
@@ -132,15 +122,11 @@ export async function openSessionRoute(
 
 const parseSessionId = (form: URLSearchParams): Id => {
   const id = Id.safeParse(form.get("id"));
-  if (!id.success || !id.data.startsWith("s-"))
-    throw new InvalidInput("The form field id is not a valid session id");
+  if (!id.success || !id.data.startsWith("s-")) throw new InvalidInput("The form field id is not a valid session id");
   return id.data;
 };
 
-const explainErrors = (
-  errors: readonly SessionFormError[],
-  language: Language,
-): FormState["errors"] => {
+const explainErrors = (errors: readonly SessionFormError[], language: Language): FormState["errors"] => {
   const messages = {
     ...openingMessages[language].form.errors,
     ...meetingMessages[language].errors,

@@ -13,9 +13,9 @@ import {
   currentStageName,
 } from "../../../nominations/dossier/dossier-work.rules.ts";
 import type { Viewer } from "../../../platform/pure/page-context.ts";
+import { areIndependent } from "../../../platform/pure/people/independence.ts";
 import { blocsPath, newBlocSessionPath } from "../bloc-paths.rules.ts";
 import { listOpenableBodies } from "../session-body.rules.ts";
-import { areIndependent } from "../../../platform/pure/people/independence.ts";
 
 type OpeningKind =
   | "bloc"
@@ -50,9 +50,7 @@ export function voteOpeningWork(dossier: DossierRecord, now: Instant): Obligatio
     const mayAct = ({ person }: Viewer) =>
       !meeting.authorIds.includes(person.id) &&
       (meeting.authors ?? []).every((author) => areIndependent(author, person, since));
-    return [
-      { ...own, kind: "blocMeeting", ...at(routes.meeting(meeting.id), vote.cluster.name), mayAct },
-    ];
+    return [{ ...own, kind: "blocMeeting", ...at(routes.meeting(meeting.id), vote.cluster.name), mayAct }];
   }
   if (season.allianceId !== undefined) {
     const { cluster: bloc } = vote;
@@ -64,10 +62,7 @@ export function voteOpeningWork(dossier: DossierRecord, now: Instant): Obligatio
   if (stageName === "council-vote")
     return [{ ...opening, kind: "councilSession", ...at(`${path}council`, season.name) }];
   if (lacksCluster(nomination) || clusterId === undefined) {
-    const clusters = at(
-      `${routes.registrySubject("clusters")}?year=${season.year}`,
-      String(season.year),
-    );
+    const clusters = at(`${routes.registrySubject("clusters")}?year=${season.year}`, String(season.year));
     return [{ ...opening, kind: "cluster", ...clusters, stalledSince: since }];
   }
   const { cluster } = vote;
@@ -98,8 +93,7 @@ function findVoteBlocker(
   const today = toLocalDate(now);
   if (session) return "session";
   // A bloc with too few voters can still decide in a meeting.
-  if (lacksCluster(nomination) || isProvincial(nomination) || nomination.blocMeeting)
-    return undefined;
+  if (lacksCluster(nomination) || isProvincial(nomination) || nomination.blocMeeting) return undefined;
   if (nomination.published && nomination.published.until >= now) return "publication";
   if (!campaign || !isInForce(campaign, today)) return "campaign";
   const voters = seats.filter(

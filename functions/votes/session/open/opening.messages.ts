@@ -8,8 +8,7 @@ export const openingMessages = defineMessages({
   vi: {
     form: {
       title: "Mở phiên bỏ phiếu",
-      lead: (body: string) =>
-        `${body}. Bước sau cho xem lại toàn bộ trước khi mở; chưa có gì được gửi đi ở bước này.`,
+      lead: (body: string) => `${body}. Bước sau cho xem lại toàn bộ trước khi mở; chưa có gì được gửi đi ở bước này.`,
       name: "Tên phiên",
       nameHint:
         "Hiện trên phiếu và trong thư; biên bản ghi theo hình thức khen thưởng. Ví dụ: Bình xét Cờ thi đua năm 2022",
@@ -47,8 +46,7 @@ export const openingMessages = defineMessages({
         "title-missing": () => "Cần tên phiên, ví dụ: Bình xét Cờ thi đua năm 2022",
         "agenda-lines": () => "Chương trình dài hơn 20 dòng",
         "agenda-line-long": () => "Có dòng trong chương trình dài hơn 200 ký tự",
-        "opens-unreadable": () =>
-          "Cần cả ngày và giờ mở, ví dụ: 12/10/2022 và 08:00; hoặc để trống cả hai để mở ngay",
+        "opens-unreadable": () => "Cần cả ngày và giờ mở, ví dụ: 12/10/2022 và 08:00; hoặc để trống cả hai để mở ngay",
         "opens-past": () => "Ngày mở đã qua; để trống cả ngày và giờ nếu mở ngay",
         "opens-too-late": () => "Ngày mở cách hôm nay nhiều nhất 60 ngày",
         "date-unreadable": () => "Cần ngày và giờ đóng, ví dụ: 16/10/2022 và 17:00",
@@ -65,8 +63,7 @@ export const openingMessages = defineMessages({
         "kept-missing": (names: string) => `Cần lý do để lại phiên sau: ${names}`,
         "no-places-of-kind": (names: string) =>
           `Cụm không còn Cờ thi đua cho loại đối tượng này trong năm; xin bỏ chọn: ${names}`,
-        "no-places": () =>
-          "Cụm đã đề nghị đủ số Cờ thi đua của năm nay; xin bỏ chọn các đề nghị Cờ",
+        "no-places": () => "Cụm đã đề nghị đủ số Cờ thi đua của năm nay; xin bỏ chọn các đề nghị Cờ",
         "no-places-in-bloc": () =>
           "Khối đã đề nghị đủ số Cờ thi đua và Bằng khen của năm nay. Để kết thúc các hồ sơ còn lại, xin ghi kết quả cuộc họp",
       },
@@ -76,8 +73,7 @@ export const openingMessages = defineMessages({
     why: {
       frozen: (day: string) =>
         `Đang tạm dừng xét từ ${day}, vì có việc liên quan chưa kết luận; khi được xét tiếp thì vào phiên sau.`,
-      published: (day: string) =>
-        `Đang được công khai để lấy ý kiến đến hết ngày ${day}; mở phiên sau ngày đó.`,
+      published: (day: string) => `Đang được công khai để lấy ý kiến đến hết ngày ${day}; mở phiên sau ngày đó.`,
       "on-another-list": (title: string) => `Đang ở trong danh sách của phiên khác: ${title}.`,
       campaign: "Phong trào thi đua của đợt này không còn hiệu lực vào ngày của phiên.",
       campaignSince: (day: string) =>
@@ -112,8 +108,7 @@ export const openingMessages = defineMessages({
         `Để lại phiên sau theo lựa chọn của ông/bà: ${names}.${reason && ` Lý do: ${reason}`}`,
       rules: "Quy tắc kiểm phiếu",
       ruleDay: (day: string) => `Theo quy định có hiệu lực ngày ${day}.`,
-      regulated: (number: string, issuer: string) =>
-        `Trong đó có quy định số ${number} của ${issuer}.`,
+      regulated: (number: string, issuer: string) => `Trong đó có quy định số ${number} của ${issuer}.`,
       passing: {
         percent: (percent: number) => `Đạt khi từ ${percent}% trở lên đồng ý`,
         share: (parts: number, of: number) => `Đạt khi từ ${parts}/${of} trở lên đồng ý`,
@@ -121,15 +116,12 @@ export const openingMessages = defineMessages({
       },
       basis: {
         counted: {
-          "without-recused":
-            "tính trên tất cả thành viên được bỏ phiếu cho đối tượng đó, cả người vắng mặt",
-          "all-members":
-            "tính trên tất cả thành viên, cả người vắng mặt và người không được bỏ phiếu",
+          "without-recused": "tính trên tất cả thành viên được bỏ phiếu cho đối tượng đó, cả người vắng mặt",
+          "all-members": "tính trên tất cả thành viên, cả người vắng mặt và người không được bỏ phiếu",
         },
         "left-out": {
           "without-recused": "tính trên số thành viên đã bỏ phiếu cho đối tượng đó",
-          "all-members":
-            "tính trên số thành viên đã bỏ phiếu và người không được bỏ phiếu cho đối tượng đó",
+          "all-members": "tính trên số thành viên đã bỏ phiếu và người không được bỏ phiếu cho đối tượng đó",
         },
       },
       ties: {
@@ -154,14 +146,12 @@ export const openingMessages = defineMessages({
   en: {
     form: {
       title: "Open a session",
-      lead: (body: string) =>
-        `${body}. You can review everything on the next page. Nothing is sent until you confirm.`,
+      lead: (body: string) => `${body}. You can review everything on the next page. Nothing is sent until you confirm.`,
       name: "Session name",
       nameHint:
         "Shown on the ballot and in the Vietnamese emails; the minutes name the award instead. Example: Bình xét Cờ thi đua năm 2022",
       note: "Preparatory note",
-      noteHint:
-        "What members should know before they vote. Shown on the ballot and in the invitation email.",
+      noteHint: "What members should know before they vote. Shown on the ballot and in the invitation email.",
       agenda: "Agenda",
       agendaHint: "One item per line. Example: Adopt the list of nominees",
       opensDate: "Opening day",
@@ -174,8 +164,7 @@ export const openingMessages = defineMessages({
       time: "Closing time",
       timeHint: "Time in Vietnam, for example 17:00",
       nominations: "Nominees",
-      nominationsHint:
-        "Untick any that you want to leave for a later session, and give the reason below.",
+      nominationsHint: "Untick any that you want to leave for a later session, and give the reason below.",
       keptReason: "Reason for leaving nominees for a later session",
       keptReasonHint:
         "Required if you untick any. It is emailed to the nominating unit, and shown on the session page and in the minutes.",
@@ -192,14 +181,12 @@ export const openingMessages = defineMessages({
       },
       button: "Review before opening",
       errors: {
-        "title-missing": () =>
-          "Enter a session name, in Vietnamese, for example: Bình xét Cờ thi đua năm 2022",
+        "title-missing": () => "Enter a session name, in Vietnamese, for example: Bình xét Cờ thi đua năm 2022",
         "agenda-lines": () => "The agenda is longer than 20 lines",
         "agenda-line-long": () => "A line of the agenda is longer than 200 characters",
         "opens-unreadable": () =>
           "Enter an opening day and time, for example 12/10/2022 and 08:00, or leave both empty to open immediately",
-        "opens-past": () =>
-          "The opening day has passed. Leave the day and time empty to open immediately",
+        "opens-past": () => "The opening day has passed. Leave the day and time empty to open immediately",
         "opens-too-late": () => "The opening day must be within 60 days of today",
         "date-unreadable": () => "Enter a closing day and time, for example 16/10/2022 and 17:00",
         "closes-too-soon": () => "The session must close at least 10 minutes after it opens",
@@ -229,8 +216,7 @@ export const openingMessages = defineMessages({
         `Published for public objections until the end of ${day}. Open the session after that.`,
       "on-another-list": (title: string) => `On the list of another session: ${title}.`,
       campaign: "This season’s campaign is not in force on the day of the session.",
-      campaignSince: (day: string) =>
-        `This season’s campaign ended on ${day}, before the day of the session.`,
+      campaignSince: (day: string) => `This season’s campaign ended on ${day}, before the day of the session.`,
       "not-secret": (mayVote: number, least: number) =>
         `Excluding those connected with the nominee, ${mayVote === 1 ? "only one member" : `${mayVote} members`} may vote. A secret vote needs at least ${least}.`,
       "out-of-reach": (mayVote: number, needed: number) =>
@@ -243,10 +229,8 @@ export const openingMessages = defineMessages({
       opens: "Voting opens",
       atOnce: "as soon as the invitations are sent",
       voters: "Who is invited",
-      invited: (invited: number) =>
-        `${invited} members will each receive an email with their own link.`,
-      notInvited: (names: string) =>
-        `Not invited, because they are connected with every nominee: ${names}.`,
+      invited: (invited: number) => `${invited} members will each receive an email with their own link.`,
+      notInvited: (names: string) => `Not invited, because they are connected with every nominee: ${names}.`,
       recusedFrom: (names: string) => `Does not vote on: ${names}`,
       fromAll: "Votes on every nominee",
       quorum: (quorum: number, mayVote: number) =>
@@ -258,8 +242,7 @@ export const openingMessages = defineMessages({
         `Left for a later session, as you chose: ${names}.${reason && ` Reason: ${reason}`}`,
       rules: "How the votes are counted",
       ruleDay: (day: string) => `Under the rules in force on ${day}.`,
-      regulated: (number: string, issuer: string) =>
-        `They include regulation ${number} issued by ${issuer}.`,
+      regulated: (number: string, issuer: string) => `They include regulation ${number} issued by ${issuer}.`,
       passing: {
         percent: (percent: number) => `Passes if ${percent}% or more agree`,
         share: (parts: number, of: number) => `Passes if ${parts}/${of} or more agree`,
@@ -267,8 +250,7 @@ export const openingMessages = defineMessages({
       },
       basis: {
         counted: {
-          "without-recused":
-            "out of all members who may vote on the nominee, including absent members",
+          "without-recused": "out of all members who may vote on the nominee, including absent members",
           "all-members": "out of all members, including absent and recused members",
         },
         "left-out": {

@@ -1,20 +1,20 @@
 import type { ListedNomination } from "../../../../schemas/nominations/nomination.ts";
 import type { Id, Instant } from "../../../../schemas/primitives.ts";
 import type { Season } from "../../../../schemas/registry/registry.ts";
-import type { Session } from "../../../../schemas/votes/session.ts";
+import { labelNominee } from "../../../../schemas/rules/registry/namesakes.rules.ts";
 import { addSeconds, toLocalDate, secondsBetween } from "../../../../schemas/values/dates.ts";
+import type { Session } from "../../../../schemas/votes/session.ts";
+import { listCertainRepeats } from "../../../nominations/eligibility/duplicates.rules.ts";
 import type { Deps } from "../../../ports/deps.ts";
+import { toMeeting, validateAttendees } from "../meeting-form.rules.ts";
 import type { SessionBody } from "../session-body.rules.ts";
 import type { WaitingListWithHistory } from "../session-nominations.ts";
 import { voteMessages } from "../votes.messages.ts";
 import { type SessionEligibility, checkSessionEligibility } from "./check-session-eligibility.ts";
-import { toMeeting, validateAttendees } from "../meeting-form.rules.ts";
-import { validatePlaces, withFlagPlaces } from "./list-places.rules.ts";
-import { parseSessionForm, type SessionForm, type SessionFormError } from "./session-form.rules.ts";
-import { describeMatter } from "./matter.rules.ts";
-import { labelNominee } from "../../../../schemas/rules/registry/namesakes.rules.ts";
-import { listCertainRepeats } from "../../../nominations/eligibility/duplicates.rules.ts";
 import { loadEarlierProposals } from "./earlier-proposals.ts";
+import { validatePlaces, withFlagPlaces } from "./list-places.rules.ts";
+import { describeMatter } from "./matter.rules.ts";
+import { parseSessionForm, type SessionForm, type SessionFormError } from "./session-form.rules.ts";
 
 /** The input for opening a session. `id` comes from the form and makes resubmission idempotent. */
 export type OpenSessionInput = {
@@ -48,16 +48,11 @@ export async function prepareSession(
     selectedIds: parsed.form.nominations,
   });
   // The leading organisation usually has a voter, so it is already in the request cache.
-  const leader =
-    body.kind === "cluster" ? await deps.registry.findOrganisation(body.cluster.leader) : undefined;
+  const leader = body.kind === "cluster" ? await deps.registry.findOrganisation(body.cluster.leader) : undefined;
   const selectedIds = new Set(parsed.form.nominations);
   const candidates = list.eligible.filter(({ nominationId }) => selectedIds.has(nominationId));
-  const selectionError =
-    validateSelection(selectedIds, list) ?? (await findRepeatError(deps, selectedIds, waiting));
-  const errors = [
-    ...(selectionError ? [selectionError] : []),
-    ...validateAttendees(parsed.form, list.electorate),
-  ];
+  const selectionError = validateSelection(selectedIds, list) ?? (await findRepeatError(deps, selectedIds, waiting));
+  const errors = [...(selectionError ? [selectionError] : []), ...validateAttendees(parsed.form, list.electorate)];
   if (errors.length > 0) return { outcome: "refused", errors };
 
   const deferredIds = new Set(listUnselected(input.form, waiting, now).map(({ id }) => id));
@@ -73,9 +68,7 @@ export async function prepareSession(
   const noPlaces = validatePlaces(placed, season);
   if (noPlaces) return { outcome: "refused", errors: [noPlaces] };
   const { opensAt, closesAt, agenda, form } = parsed;
-  const regulations = list.regulations.filter(({ awards }) =>
-    candidates.some(({ award }) => awards.includes(award)),
-  );
+  const regulations = list.regulations.filter(({ awards }) => candidates.some(({ award }) => awards.includes(award)));
   const session: Session = {
     id: input.id,
     body: body.kind,
@@ -177,8 +170,7 @@ export const listUnselected = (
   now: Instant,
 ): ListedNomination[] =>
   nominations.filter(
-    ({ id, since }) =>
-      !form.nominations.includes(id) && since <= addSeconds(now, -newNominationGraceSeconds),
+    ({ id, since }) => !form.nominations.includes(id) && since <= addSeconds(now, -newNominationGraceSeconds),
   );
 
 /**
@@ -193,8 +185,7 @@ const validateSelection = (
     ({ nomination, why }) => selectedIds.has(nomination.id) && why.kind !== "on-another-list",
   );
   const waitingCount =
-    eligible.filter(({ nominationId }) => selectedIds.has(nominationId)).length +
-    selectedIneligible.length;
+    eligible.filter(({ nominationId }) => selectedIds.has(nominationId)).length + selectedIneligible.length;
   if (waitingCount !== selectedIds.size) return { field: "nominations", problem: "not-waiting" };
   if (electorate.length === 0) return { field: "nominations", problem: "no-electorate" };
   if (selectedIneligible.length === 0) return undefined;

@@ -1,28 +1,28 @@
+import { shortAwardName } from "../../../../schemas/catalogue/awards.ts";
 import type { ListedNomination } from "../../../../schemas/nominations/nomination.ts";
+import { labelNominee } from "../../../../schemas/rules/registry/namesakes.rules.ts";
+import { hasLimitedPlaces, roundVoters } from "../../../../schemas/rules/votes/rounds.rules.ts";
+import { formatDateTime, toLocalDate, formatShortDate } from "../../../../schemas/values/dates.ts";
 import type { Session } from "../../../../schemas/votes/session.ts";
-import { ConfirmStep } from "../../../platform/components/forms/confirm-step.tsx";
+import { awardTitle } from "../../../nominations/eligibility/past-awards.rules.ts";
 import { DataTable } from "../../../platform/components/data-table.tsx";
+import { FoldedList } from "../../../platform/components/folded-list.tsx";
+import { ConfirmStep } from "../../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../../platform/components/layout.tsx";
 import { SummaryList } from "../../../platform/components/summary-list.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
-import { formatDateTime, toLocalDate, formatShortDate } from "../../../../schemas/values/dates.ts";
-import { awardTitle } from "../../../nominations/eligibility/past-awards.rules.ts";
+import { abridgeNames } from "../../../platform/messages/long-list.messages.ts";
+import { quorumForList, computePassRequirement } from "../../results/thresholds.rules.ts";
 import { sessionRule } from "../applicable-rule.rules.ts";
-import { describeVoteRule } from "../describe-rule.rules.ts";
 import { blocVoteMessages } from "../bloc-votes.messages.ts";
+import { describeVoteRule } from "../describe-rule.rules.ts";
 import { describeMeeting } from "../meeting.rules.ts";
 import { sessionMessages } from "../sessions.messages.ts";
-import { hasLimitedPlaces, roundVoters } from "../../../../schemas/rules/votes/rounds.rules.ts";
-import { labelNominee } from "../../../../schemas/rules/registry/namesakes.rules.ts";
-import { quorumForList, computePassRequirement } from "../../results/thresholds.rules.ts";
 import { voteMessages } from "../votes.messages.ts";
+import type { IneligibilityReason } from "./eligibility.rules.ts";
 import { IneligibleNominationList } from "./open-session.page.tsx";
 import { openingMessages } from "./opening.messages.ts";
 import type { SessionForm } from "./session-form.rules.ts";
-import type { IneligibilityReason } from "./eligibility.rules.ts";
-import { abridgeNames } from "../../../platform/messages/long-list.messages.ts";
-import { FoldedList } from "../../../platform/components/folded-list.tsx";
-import { shortAwardName } from "../../../../schemas/catalogue/awards.ts";
 
 type Props = {
   /** The session that confirming would open. Not stored yet. */
@@ -79,9 +79,7 @@ const SessionSummary = ({ session }: Pick<Props, "session">) => {
         { label: sessionMessages[language].columns.body, value: bodyName },
         { label: messages.opens, value: opens },
         { label: show.closes, value: formatDateTime(closesAt, language) },
-        ...(agenda.length === 0
-          ? []
-          : [{ label: openingMessages[language].form.agenda, value: agenda.join("\n") }]),
+        ...(agenda.length === 0 ? [] : [{ label: openingMessages[language].form.agenda, value: agenda.join("\n") }]),
         ...(note === "" ? [] : [{ label: show.note, value: note }]),
         ...describeMeeting(session, language),
       ]}
@@ -95,17 +93,13 @@ const InvitedVoters = ({ session }: Pick<Props, "session">) => {
   const { candidates, electorate, opensAt } = session;
   const invited = roundVoters(session, 1);
   const notInvited = electorate.filter((voter) => !invited.includes(voter));
-  const candidateName = (id: string) =>
-    candidates.find((candidate) => candidate.nominationId === id)?.name ?? id;
+  const candidateName = (id: string) => candidates.find((candidate) => candidate.nominationId === id)?.name ?? id;
   return (
     <section aria-labelledby="invited">
       <h2 id="invited">{messages.voters}</h2>
       <p>
         {messages.invited(invited.length)}{" "}
-        {messages.quorum(
-          quorumForList(candidates, electorate, toLocalDate(opensAt), session),
-          invited.length,
-        )}
+        {messages.quorum(quorumForList(candidates, electorate, toLocalDate(opensAt), session), invited.length)}
       </p>
       <SummaryList
         rows={invited.map(({ name, recusedFrom }) => ({
@@ -116,9 +110,7 @@ const InvitedVoters = ({ session }: Pick<Props, "session">) => {
               : messages.recusedFrom(abridgeNames(recusedFrom.map(candidateName), language)),
         }))}
       />
-      {notInvited.length > 0 && (
-        <p>{messages.notInvited(notInvited.map(({ name }) => name).join("; "))}</p>
-      )}
+      {notInvited.length > 0 && <p>{messages.notInvited(notInvited.map(({ name }) => name).join("; "))}</p>}
     </section>
   );
 };
@@ -142,10 +134,7 @@ const ConfirmOpening = ({ session, form }: Props) => {
 };
 
 type NomineeTableProps = {
-  readonly session: Pick<
-    Session,
-    "candidates" | "electorate" | "opensAt" | "regulations" | "rules"
-  >;
+  readonly session: Pick<Session, "candidates" | "electorate" | "opensAt" | "regulations" | "rules">;
 };
 
 /** Renders a session's nominees, with the number of eligible voters and votes needed for each. */
@@ -182,14 +171,7 @@ const NomineeTable = ({ session }: NomineeTableProps) => {
 type CountingRulesProps = {
   readonly session: Pick<
     Session,
-    | "candidates"
-    | "opensAt"
-    | "flagPlaces"
-    | "allianceId"
-    | "meritPlaces"
-    | "placesByKind"
-    | "regulations"
-    | "rules"
+    "candidates" | "opensAt" | "flagPlaces" | "allianceId" | "meritPlaces" | "placesByKind" | "regulations" | "rules"
   >;
 };
 

@@ -20,15 +20,12 @@ export async function loadRecusedPeople(
   const participantsById = new Map(
     await mapInBatches(
       own,
-      async ({ id, participants }) =>
-        [id, participants ?? listParticipants(await nominations.listEvents(id))] as const,
+      async ({ id, participants }) => [id, participants ?? listParticipants(await nominations.listEvents(id))] as const,
     ),
   );
   const authorIds = ({ id, writing }: ListedNomination) => [
     ...(writing ? [writing.personId] : []),
-    ...(participantsById.get(id) ?? []).flatMap(({ personId, approved }) =>
-      approved === undefined ? [personId] : [],
-    ),
+    ...(participantsById.get(id) ?? []).flatMap(({ personId, approved }) => (approved === undefined ? [personId] : [])),
   ];
   const authors = await registry.findPeople([...new Set(listed.flatMap(authorIds))]);
   return new Map(
@@ -37,9 +34,7 @@ export async function loadRecusedPeople(
       const ids = authorIds(nomination);
       const people = [
         ...(isOwn(nomination) && kind === "individual" ? [{ name }] : []),
-        ...authors
-          .filter(({ id }) => ids.includes(id))
-          .map((author) => ({ name: author.name, personId: author.id })),
+        ...authors.filter(({ id }) => ids.includes(id)).map((author) => ({ name: author.name, personId: author.id })),
       ];
       return people.length === 0 ? [] : [[nomination.id, people] as const];
     }),

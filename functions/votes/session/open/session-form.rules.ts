@@ -1,11 +1,11 @@
 import { sessionRules } from "../../../../schemas/catalogue/votes/session-rules.ts";
 import { hasVisibleText, type Instant, Line, LocalDate } from "../../../../schemas/primitives.ts";
 import type { Season } from "../../../../schemas/registry/registry.ts";
-import type { Session } from "../../../../schemas/votes/session.ts";
 import { addSeconds, toLocalDate } from "../../../../schemas/values/dates.ts";
 import { nextWorkingTime } from "../../../../schemas/values/working-days.ts";
-import { readTime } from "../schedule-fields.rules.ts";
+import type { Session } from "../../../../schemas/votes/session.ts";
 import type { MeetingError, MeetingFormInput } from "../meeting-form.rules.ts";
+import { readTime } from "../schedule-fields.rules.ts";
 import { suggestedTitle } from "./opening.messages.ts";
 
 export type SessionForm = MeetingFormInput & {
@@ -66,9 +66,7 @@ export const parseSessionForm = (formInput: SessionForm, now: Instant): ParseSes
   const opensAt = parseOpeningTime(formInput, now);
   const closesAt = parseVietnamDateTime(formInput.date, formInput.time);
   const errors: SessionFormError[] = [
-    ...(formInput.nominations.length === 0
-      ? [{ field: "nominations", problem: "nobody-listed" } as const]
-      : []),
+    ...(formInput.nominations.length === 0 ? [{ field: "nominations", problem: "nobody-listed" } as const] : []),
     ...validateClosingTime(closesAt, opensAt ?? now),
     ...validateOpeningTime(formInput, opensAt, now),
     ...validateAgenda(agenda),
@@ -90,8 +88,7 @@ const parseAgendaLines = (formInput: string): string[] =>
     .filter((line) => line !== "");
 
 const validateAgenda = (agenda: readonly string[]): SessionFormError[] => {
-  if (agenda.length > sessionRules.maxAgendaLines)
-    return [{ field: "agenda", problem: "agenda-lines" }];
+  if (agenda.length > sessionRules.maxAgendaLines) return [{ field: "agenda", problem: "agenda-lines" }];
   return agenda.some((line) => line.length > sessionRules.maxAgendaLineLength)
     ? [{ field: "agenda", problem: "agenda-line-long" }]
     : [];
@@ -101,9 +98,7 @@ const parseOpeningTime = (
   { opensDate, opensTime }: Pick<SessionForm, "opensDate" | "opensTime">,
   now: Instant,
 ): Instant | undefined =>
-  opensDate.trim() === "" && opensTime.trim() === ""
-    ? now
-    : parseVietnamDateTime(opensDate, opensTime);
+  opensDate.trim() === "" && opensTime.trim() === "" ? now : parseVietnamDateTime(opensDate, opensTime);
 
 /**
  * An opening time earlier today is accepted, because it may have passed while the form was open.
@@ -117,17 +112,13 @@ const validateOpeningTime = (
     const field = LocalDate.safeParse(opensDate).success ? "opensTime" : "opensDate";
     return [{ field, problem: "opens-unreadable" }];
   }
-  if (toLocalDate(opensAt) < toLocalDate(now))
-    return [{ field: "opensDate", problem: "opens-past" }];
+  if (toLocalDate(opensAt) < toLocalDate(now)) return [{ field: "opensDate", problem: "opens-past" }];
   return opensAt > addSeconds(now, sessionRules.maxOpenSeconds)
     ? [{ field: "opensDate", problem: "opens-too-late" }]
     : [];
 };
 
-const validateClosingTime = (
-  closesAt: Instant | undefined,
-  opensAt: Instant,
-): SessionFormError[] => {
+const validateClosingTime = (closesAt: Instant | undefined, opensAt: Instant): SessionFormError[] => {
   if (closesAt === undefined) return [{ field: "date", problem: "date-unreadable" }];
   if (closesAt < addSeconds(opensAt, sessionRules.minOpenSeconds)) {
     return [{ field: "date", problem: "closes-too-soon" }];
@@ -153,13 +144,10 @@ export const suggestSessionTitle = ({ season: { name, year }, body }: TitleInput
   const subject = name.trim().replace(/^xét (?=tặng|khen thưởng|đề nghị)/iu, "");
   if (verb.test(subject)) return subject;
   if (/^(tặng|khen thưởng|đề nghị)/iu.test(subject)) return `${lead[body]} ${lowerFirst(subject)}`;
-  return /^năm \d+$/iu.test(subject)
-    ? `${lead[body]} ${general(year)}`
-    : `${lead[body]}: ${subject}`;
+  return /^năm \d+$/iu.test(subject) ? `${lead[body]} ${general(year)}` : `${lead[body]}: ${subject}`;
 };
 
-const lowerFirst = (text: string): string =>
-  text.slice(0, 1).toLocaleLowerCase("vi") + text.slice(1);
+const lowerFirst = (text: string): string => text.slice(0, 1).toLocaleLowerCase("vi") + text.slice(1);
 
 /** Parses a date and a time of day in Vietnam time (UTC+7). Returns undefined if either is invalid. */
 export const parseVietnamDateTime = (day: string, text: string): Instant | undefined => {

@@ -1,18 +1,18 @@
-import { reportHandledError } from "../../../platform/report-failure.ts";
-import type { Session, Candidate } from "../../../../schemas/votes/session.ts";
-import { secondsBetween } from "../../../../schemas/values/dates.ts";
-import { StaleWrite, Unavailable } from "../../../platform/pure/errors.ts";
-import { retryOnConflict } from "../../../platform/retry-on-conflict.ts";
-import { attachPastAwards } from "../../../nominations/eligibility/past-awards.ts";
-import type { Deps } from "../../../ports/deps.ts";
-import { isSessionUnfinished } from "../../../../schemas/rules/votes/rounds.rules.ts";
-import { distinguishNamesakes } from "../../../../schemas/rules/registry/namesakes.rules.ts";
-import { loadWaitingListWithHistory, type WaitingListWithHistory } from "../session-nominations.ts";
-import type { SessionFormError } from "./session-form.rules.ts";
-import { type OpenSessionInput, listUnselected, prepareSession } from "./prepare-session.ts";
-import { loadVoterChanges } from "../../seats/changed-voters/load-voter-changes.ts";
-import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import { mayHaveEvent } from "../../../../schemas/rules/history-summary.rules.ts";
+import { distinguishNamesakes } from "../../../../schemas/rules/registry/namesakes.rules.ts";
+import { isSessionUnfinished } from "../../../../schemas/rules/votes/rounds.rules.ts";
+import { secondsBetween } from "../../../../schemas/values/dates.ts";
+import type { Session, Candidate } from "../../../../schemas/votes/session.ts";
+import { attachPastAwards } from "../../../nominations/eligibility/past-awards.ts";
+import { StaleWrite, Unavailable } from "../../../platform/pure/errors.ts";
+import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
+import { reportHandledError } from "../../../platform/report-failure.ts";
+import { retryOnConflict } from "../../../platform/retry-on-conflict.ts";
+import type { Deps } from "../../../ports/deps.ts";
+import { loadVoterChanges } from "../../seats/changed-voters/load-voter-changes.ts";
+import { loadWaitingListWithHistory, type WaitingListWithHistory } from "../session-nominations.ts";
+import { type OpenSessionInput, listUnselected, prepareSession } from "./prepare-session.ts";
+import type { SessionFormError } from "./session-form.rules.ts";
 
 /**
  * The opened session, or the validation errors. `elsewhere`: another unfinished session already has
@@ -28,24 +28,12 @@ type OpenSessionResult =
  * frozen at the same moment.
  */
 export function openSession(
-  deps: Pick<
-    Deps,
-    | "clock"
-    | "earlierAwards"
-    | "executions"
-    | "nominations"
-    | "registry"
-    | "seatChanges"
-    | "sessions"
-  >,
+  deps: Pick<Deps, "clock" | "earlierAwards" | "executions" | "nominations" | "registry" | "seatChanges" | "sessions">,
   input: OpenSessionInput,
 ): Promise<OpenSessionResult> {
   return retryOnConflict(
     async (attempt): Promise<OpenSessionResult> => {
-      const waiting =
-        attempt === 1
-          ? input.waiting
-          : await loadWaitingListWithHistory(deps, input.season, input.body);
+      const waiting = attempt === 1 ? input.waiting : await loadWaitingListWithHistory(deps, input.season, input.body);
       // A resubmitted form returns the existing session, even though its nominations are no
       // longer waiting.
       const existing = await deps.sessions.find(input.id);
@@ -60,16 +48,12 @@ export function openSession(
       }
       const marked = await markObjected(deps, prepared.session.candidates, selected);
       // Awards are found by the plain names, so they are attached first.
-      const candidates = distinguishNamesakes(
-        await attachPastAwards(deps, marked, selected.nominations),
-      );
+      const candidates = distinguishNamesakes(await attachPastAwards(deps, marked, selected.nominations));
       const voterChanges = await loadVoterChanges(deps, prepared.session.electorate);
       const complete = { ...prepared.session, candidates, voterChanges };
       const session = await tryStoreSession(deps, complete, selected);
       if (session) return startWorkflow(deps, session, input);
-      throw new StaleWrite(
-        `The nominations of session ${input.id} changed while it was being opened`,
-      );
+      throw new StaleWrite(`The nominations of session ${input.id} changed while it was being opened`);
     },
     {
       maxAttempts: 16,
@@ -105,10 +89,7 @@ const reloadSelected = async (
   const listed = waiting.nominations.filter(({ id }) => selectedIds.includes(id));
   const found = await nominations.findMany(listed.map(({ id }) => id));
   const stillWaiting = listed.flatMap(({ id, visit }) =>
-    found.filter(
-      (nomination) =>
-        nomination.id === id && nomination.visit === visit && nomination.state === "in-stage",
-    ),
+    found.filter((nomination) => nomination.id === id && nomination.visit === visit && nomination.state === "in-stage"),
   );
   return { ...waiting, nominations: stillWaiting };
 };
@@ -130,10 +111,7 @@ const tryStoreSession = async (
 };
 
 /** Finds an unfinished session that contains all the selected nominations. */
-const findSessionWithAll = (
-  selectedIds: readonly string[],
-  { earlier }: WaitingListWithHistory,
-): Session | undefined =>
+const findSessionWithAll = (selectedIds: readonly string[], { earlier }: WaitingListWithHistory): Session | undefined =>
   earlier.find(
     (session) =>
       isSessionUnfinished(session) &&

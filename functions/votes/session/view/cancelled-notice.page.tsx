@@ -1,5 +1,5 @@
-import type { Session } from "../../../../schemas/votes/session.ts";
 import { formatDateTime } from "../../../../schemas/values/dates.ts";
+import type { Session } from "../../../../schemas/votes/session.ts";
 import { Notice } from "../../../platform/components/notice.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
 import { sessionActionMessages } from "../manage/session-actions.messages.ts";
@@ -18,12 +18,7 @@ export const CancelledNotice = ({ session, names }: Props) => {
     <Notice kind="warning" title={sessionMessages[language].show.cancelled}>
       {cancelled && (
         <>
-          <p>
-            {cancel.record(
-              names?.get(cancelled.by) ?? cancelled.by,
-              formatDateTime(cancelled.at, language),
-            )}
-          </p>
+          <p>{cancel.record(names?.get(cancelled.by) ?? cancelled.by, formatDateTime(cancelled.at, language))}</p>
           <p class="detail">
             {cancel.recordReason}: {cancelled.reason}
           </p>

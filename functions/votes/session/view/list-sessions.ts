@@ -1,16 +1,16 @@
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { toLocalDate } from "../../../../schemas/values/dates.ts";
 import * as providers from "../../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../../platform/page.ts";
-import { toLocalDate } from "../../../../schemas/values/dates.ts";
-import { routes } from "../../../../schemas/routes/routes.ts";
 import { findViewerSeat } from "../../../platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "../../../platform/reply.ts";
+import { selectCurrentLinks } from "../../../work/records/current-links.rules.ts";
 import { listVisibleSessions } from "../find-session.ts";
 import { listOpenableBodies } from "../session-body.rules.ts";
 import { peekAtQueue } from "../session-nominations.ts";
 import { voteMessages } from "../votes.messages.ts";
 import { SessionsPage, type SeasonSessions } from "./sessions.page.tsx";
-import { selectCurrentLinks } from "../../../work/records/current-links.rules.ts";
 
 const dependencies = [
   providers.ballotBoxes,
@@ -41,17 +41,14 @@ export async function listSessions(
     items.map(async ({ season, clusters, sessions: visible }): Promise<SeasonSessions> => {
       const openable = listOpenableBodies(viewer, clusters).map(async (body) => ({
         kind: body.kind,
-        name:
-          body.kind === "council" ? voteMessages[pageContext.language].council : body.cluster.name,
+        name: body.kind === "council" ? voteMessages[pageContext.language].council : body.cluster.name,
         ...(await peekAtQueue(deps, season, body)),
       }));
       return { season, sessions: visible, openable: await Promise.all(openable) };
     }),
   );
   const boxes = await Promise.all(
-    items.flatMap(({ sessions }) =>
-      sessions.map(({ id, round }) => deps.ballotBoxes.find(id, round)),
-    ),
+    items.flatMap(({ sessions }) => sessions.map(({ id, round }) => deps.ballotBoxes.find(id, round))),
   );
   const ownLinks = selectCurrentLinks(links, viewer.seats).filter(
     ({ purpose, deputyFor }) => purpose === "ballot" && deputyFor === undefined,
@@ -59,9 +56,7 @@ export async function listSessions(
   const ownVotes = items
     .flatMap(({ sessions }) => sessions)
     .filter(({ state, closesAt }) => state === "open" && closesAt > now)
-    .filter(({ id, round }) =>
-      ownLinks.some(({ subjectId, occasion }) => subjectId === id && occasion === round),
-    );
+    .filter(({ id, round }) => ownLinks.some(({ subjectId, occasion }) => subjectId === id && occasion === round));
   return htmlReply(pageContext, SessionsPage, {
     seasons,
     boxes: boxes.filter((box) => box !== undefined),

@@ -8,8 +8,7 @@ export const ownBallotMessages = defineMessages({
     open: "Mở lá phiếu",
     actHint: "Khi thư mới được gửi, đường dẫn cũ không dùng được nữa.",
     act: "Gửi lại đường dẫn bỏ phiếu cho tôi",
-    sent: (email: string) =>
-      `Đường dẫn bỏ phiếu được gửi tới ${email}, mỗi giờ nhiều nhất một thư.`,
+    sent: (email: string) => `Đường dẫn bỏ phiếu được gửi tới ${email}, mỗi giờ nhiều nhất một thư.`,
   },
   en: {
     title: "Your ballot",

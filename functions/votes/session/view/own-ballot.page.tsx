@@ -1,12 +1,12 @@
-import type { Session } from "../../../../schemas/votes/session.ts";
 import { routes } from "../../../../schemas/routes/routes.ts";
+import type { Session } from "../../../../schemas/votes/session.ts";
+import { Button } from "../../../platform/components/forms/button.tsx";
 import { ConfirmStep } from "../../../platform/components/forms/confirm-step.tsx";
+import { CsrfField } from "../../../platform/components/forms/field.tsx";
 import { Notice } from "../../../platform/components/notice.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
-import { ownBallotMessages } from "./own-ballot.messages.ts";
-import { Button } from "../../../platform/components/forms/button.tsx";
-import { CsrfField } from "../../../platform/components/forms/field.tsx";
 import { hasOwnBallot } from "../../ballot/own-ballot.rules.ts";
+import { ownBallotMessages } from "./own-ballot.messages.ts";
 
 type Props = {
   readonly session: Session;

@@ -1,12 +1,12 @@
 import type { Mandate } from "../../../../schemas/ballots/ballot-box.ts";
-import type { Session } from "../../../../schemas/votes/session.ts";
 import { routes } from "../../../../schemas/routes/routes.ts";
+import type { Session } from "../../../../schemas/votes/session.ts";
 import { Fold } from "../../../platform/components/fold.tsx";
 import { LinkList } from "../../../platform/components/link-list.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
-import { sessionActionMessages } from "../manage/session-actions.messages.ts";
 import { withCountedElectorate } from "../../seats/seats.rules.ts";
 import { findCancelRestriction } from "../cancellation.rules.ts";
+import { sessionActionMessages } from "../manage/session-actions.messages.ts";
 import { sessionMessages } from "../sessions.messages.ts";
 
 const actionRoutes = {
@@ -65,18 +65,11 @@ type SessionActionsProps = {
 };
 
 /** Renders the links for managing an open session. */
-export const SessionActions = ({
-  session,
-  canCloseEarly,
-  isBeforeOpening,
-  hasBallots,
-}: SessionActionsProps) => {
+export const SessionActions = ({ session, canCloseEarly, isBeforeOpening, hasBallots }: SessionActionsProps) => {
   const { language, viewer } = usePageContext();
   const isFirstRound = session.round === 1;
   const restriction =
-    isFirstRound && hasBallots && viewer
-      ? findCancelRestriction(session, viewer.person.id)
-      : undefined;
+    isFirstRound && hasBallots && viewer ? findCancelRestriction(session, viewer.person.id) : undefined;
   const messages = sessionActionMessages[language];
   const refusal = restriction && messages.cancel.refused[restriction];
   const actions = [

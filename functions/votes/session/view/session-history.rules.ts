@@ -1,11 +1,11 @@
 import type { Language } from "../../../../schemas/primitives.ts";
-import type { Session } from "../../../../schemas/votes/session.ts";
 import { formatDateTime } from "../../../../schemas/values/dates.ts";
-import { sessionActionMessages } from "../manage/session-actions.messages.ts";
-import { listSeatHandovers } from "../../seats/seats.rules.ts";
-import { seatMessages } from "../../seats/seats.messages.ts";
-import { blocVoteMessages } from "../bloc-votes.messages.ts";
+import type { Session } from "../../../../schemas/votes/session.ts";
 import { abridgeNames } from "../../../platform/messages/long-list.messages.ts";
+import { seatMessages } from "../../seats/seats.messages.ts";
+import { listSeatHandovers } from "../../seats/seats.rules.ts";
+import { blocVoteMessages } from "../bloc-votes.messages.ts";
+import { sessionActionMessages } from "../manage/session-actions.messages.ts";
 
 type SessionFact = { readonly label: string; readonly value: string };
 
@@ -21,14 +21,7 @@ export const buildSessionHistory = (
   const messages = sessionActionMessages[language].facts;
   const seatText = seatMessages[language];
   const formatTime = (time: string) => formatDateTime(time, language);
-  const {
-    agenda = [],
-    extensions = [],
-    cancelledBefore = [],
-    keptBack,
-    closedEarly,
-    chairDecision,
-  } = session;
+  const { agenda = [], extensions = [], cancelledBefore = [], keptBack, closedEarly, chairDecision } = session;
   const reminders = (session.reminders ?? []).filter(({ invitationsOnly }) => !invitationsOnly);
   return [
     ...(agenda.length === 0 ? [] : [{ label: messages.agenda, value: agenda.join("\n") }]),
@@ -63,9 +56,7 @@ export const buildSessionHistory = (
       label: seatText.historyLabel,
       value: seatText.handoverLine(next, before, formatTime(time)),
     })),
-    ...(reminders.length === 0
-      ? []
-      : [{ label: messages.reminded, value: messages.times(reminders.length) }]),
+    ...(reminders.length === 0 ? [] : [{ label: messages.reminded, value: messages.times(reminders.length) }]),
     ...(closedEarly
       ? [
           {
@@ -77,10 +68,7 @@ export const buildSessionHistory = (
     ...(chairDecision
       ? [
           {
-            label:
-              session.allianceId === undefined
-                ? messages.chair
-                : blocVoteMessages[language].tie.decision,
+            label: session.allianceId === undefined ? messages.chair : blocVoteMessages[language].tie.decision,
             value: `${messages.chairBy(chairDecision.name, formatTime(chairDecision.at))}\n${chairDecision.reason}`,
           },
         ]

@@ -1,30 +1,25 @@
-import type { Session } from "../../../../schemas/votes/session.ts";
-import { DataTable } from "../../../platform/components/data-table.tsx";
-import { Notice } from "../../../platform/components/notice.tsx";
-import { toLocalDate } from "../../../../schemas/values/dates.ts";
-import { routes } from "../../../../schemas/routes/routes.ts";
-import { awardTitle } from "../../../nominations/eligibility/past-awards.rules.ts";
-import { sessionRule } from "../applicable-rule.rules.ts";
-import { PublishedVoteLists } from "../../results/entry-lists.page.tsx";
-import { receiptMessages } from "../../ballot/receipts/receipts.messages.ts";
-import { signedMinutesMessages } from "../../minutes/signed-minutes.messages.ts";
-import {
-  finalResults,
-  findFailedQuorum,
-  describeResult,
-  resultAward,
-} from "../../results/results.rules.ts";
-import type { PublishedResult } from "../../results/secrecy.rules.ts";
-import { blocVoteMessages } from "../bloc-votes.messages.ts";
-import { voteMessages } from "../votes.messages.ts";
-import { sessionMessages } from "../sessions.messages.ts";
 import { shortAwardName } from "../../../../schemas/catalogue/awards.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { toLocalDate } from "../../../../schemas/values/dates.ts";
+import type { Session } from "../../../../schemas/votes/session.ts";
 import { summaryCardMessages } from "../../../nominations/dossier/view/summary-card.messages.ts";
+import { awardTitle } from "../../../nominations/eligibility/past-awards.rules.ts";
+import { DataTable } from "../../../platform/components/data-table.tsx";
+import { maxUnfoldedItems } from "../../../platform/components/folded-list.tsx";
+import { Notice } from "../../../platform/components/notice.tsx";
 import { StateTag } from "../../../platform/components/state-tag.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
 import { abridgeNames } from "../../../platform/messages/long-list.messages.ts";
+import { receiptMessages } from "../../ballot/receipts/receipts.messages.ts";
+import { signedMinutesMessages } from "../../minutes/signed-minutes.messages.ts";
+import { PublishedVoteLists } from "../../results/entry-lists.page.tsx";
 import { FoldedResults } from "../../results/folded-results.page.tsx";
-import { maxUnfoldedItems } from "../../../platform/components/folded-list.tsx";
+import { finalResults, findFailedQuorum, describeResult, resultAward } from "../../results/results.rules.ts";
+import type { PublishedResult } from "../../results/secrecy.rules.ts";
+import { sessionRule } from "../applicable-rule.rules.ts";
+import { blocVoteMessages } from "../bloc-votes.messages.ts";
+import { sessionMessages } from "../sessions.messages.ts";
+import { voteMessages } from "../votes.messages.ts";
 
 type Props = { readonly session: Session };
 
@@ -32,10 +27,7 @@ type Props = { readonly session: Session };
  * Renders an announced session's result: the counts, the explanation of each outcome and the
  * published votes.
  */
-export const SessionResultSection = ({
-  session,
-  mayManage,
-}: Props & { readonly mayManage: boolean }) => {
+export const SessionResultSection = ({ session, mayManage }: Props & { readonly mayManage: boolean }) => {
   const { language } = usePageContext();
   const messages = sessionMessages[language].show;
   const results = finalResults(session);
@@ -78,9 +70,7 @@ export const SessionResultSection = ({
           ),
       )}
       {anyQuorum && Array.from(bases, (basis) => <p>{basis}</p>)}
-      {anyQuorum && session.placesByKind && (
-        <p>{voteMessages[language].placesByKind(session.placesByKind)}</p>
-      )}
+      {anyQuorum && session.placesByKind && <p>{voteMessages[language].placesByKind(session.placesByKind)}</p>}
       {results.length <= maxUnfoldedItems && <ResultTables session={session} results={results} />}
 
       {unanimous.length > 0 && (
@@ -95,8 +85,7 @@ export const SessionResultSection = ({
       {session.results.map(({ round, digest }) => (
         <p class="hint">
           {messages.digest}
-          {session.results.length > 1 && ` (${messages.round.toLocaleLowerCase()} ${round})`}:{" "}
-          <code>{digest}</code>
+          {session.results.length > 1 && ` (${messages.round.toLocaleLowerCase()} ${round})`}: <code>{digest}</code>
         </p>
       ))}
     </>
@@ -114,11 +103,7 @@ const ResultTables = ({ session, results }: Omit<TableProps, "caption">) => {
   return (
     <>
       {[...Map.groupBy(results, ({ award }) => award)].map(([award, part]) => (
-        <ResultTable
-          session={session}
-          caption={resultsOf(awardTitle(award, language))}
-          results={part}
-        />
+        <ResultTable session={session} caption={resultsOf(awardTitle(award, language))} results={part} />
       ))}
     </>
   );
@@ -139,12 +124,7 @@ const ResultTable = ({ session, caption, results }: TableProps) => {
         { key: "name", title: columns.name },
         ...(hasRanks ? [{ key: "rank", title: columns.rank, numeric: true } as const] : []),
         ...(hasCounts
-          ? [
-              countColumn("agree"),
-              countColumn("disagree"),
-              countColumn("returned"),
-              countColumn("abstain"),
-            ]
+          ? [countColumn("agree"), countColumn("disagree"), countColumn("returned"), countColumn("abstain")]
           : []),
         countColumn("recused"),
         countColumn("absent"),
@@ -181,13 +161,8 @@ export const WinnersCard = ({ session }: Props) => {
     return (
       <div class="card winners">
         <h2>{sessionMessages[language].show.winners(winners.length)}</h2>
-        {failed && (
-          <p>{voteMessages[language].noQuorum(failed.present, failed.mayVote, failed.quorum)}</p>
-        )}
-        <FoldedResults
-          session={session}
-          render={(part) => <ResultTables session={session} results={part} />}
-        />
+        {failed && <p>{voteMessages[language].noQuorum(failed.present, failed.mayVote, failed.quorum)}</p>}
+        <FoldedResults session={session} render={(part) => <ResultTables session={session} results={part} />} />
       </div>
     );
   if (winners.length === 0) return null;
@@ -198,8 +173,7 @@ export const WinnersCard = ({ session }: Props) => {
         {winners.map((winner) => (
           <li>
             <p>
-              <strong>{winner.name}</strong>{" "}
-              <span class="facts">{shortAwardName(resultAward(winner))[language]}</span>
+              <strong>{winner.name}</strong> <span class="facts">{shortAwardName(resultAward(winner))[language]}</span>
             </p>
             <StateTag
               shape="tick"

@@ -1,36 +1,36 @@
-import { OwnBallot } from "./own-ballot.page.tsx";
 import type { BallotBox, Mandate } from "../../../../schemas/ballots/ballot-box.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import {
+  remainingCandidates,
+  withdrawnIds,
+  type SessionDisplayState,
+} from "../../../../schemas/rules/votes/rounds.rules.ts";
+import { formatDateTime } from "../../../../schemas/values/dates.ts";
 import type { Session } from "../../../../schemas/votes/session.ts";
 import { Layout, PageHead } from "../../../platform/components/layout.tsx";
 import { Notice } from "../../../platform/components/notice.tsx";
 import { StateTag } from "../../../platform/components/state-tag.tsx";
 import { SummaryList } from "../../../platform/components/summary-list.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
-import { formatDateTime } from "../../../../schemas/values/dates.ts";
 import { summarizeOpinions, type OpinionSummary } from "../../opinion/opinion-summary.rules.ts";
 import { opinionMessages } from "../../opinion/opinion.messages.ts";
-import { canCorrectMeeting, describeMeeting, withCorrectedMeeting } from "../meeting.rules.ts";
 import { findFinalTie } from "../../results/results.rules.ts";
-import {
-  remainingCandidates,
-  withdrawnIds,
-  type SessionDisplayState,
-} from "../../../../schemas/rules/votes/rounds.rules.ts";
-import { routes } from "../../../../schemas/routes/routes.ts";
-import { sessionActionMessages } from "../manage/session-actions.messages.ts";
-import { SessionResultSection, WinnersCard } from "./session-result.page.tsx";
-import { buildSessionHistory } from "./session-history.rules.ts";
-import { labelSessionState, sessionStateShapes } from "./sessions.page.tsx";
-import { sessionMessages } from "../sessions.messages.ts";
-import { UndeliveredMailNotice } from "./unreached.page.tsx";
-import { SessionAbsence, SessionActions } from "./session-actions.page.tsx";
-import { meetingMessages } from "../meeting.messages.ts";
+import { ChangedVoters } from "../../seats/changed-voters/changed-voters.page.tsx";
 import { SilentVoteNotice } from "../../turnout/silence.page.tsx";
 import type { Silence } from "../../turnout/silence.rules.ts";
 import { blocVoteMessages } from "../bloc-votes.messages.ts";
+import { sessionActionMessages } from "../manage/session-actions.messages.ts";
+import { meetingMessages } from "../meeting.messages.ts";
+import { canCorrectMeeting, describeMeeting, withCorrectedMeeting } from "../meeting.rules.ts";
+import { sessionMessages } from "../sessions.messages.ts";
 import { CancelledNotice } from "./cancelled-notice.page.tsx";
-import { ChangedVoters } from "../../seats/changed-voters/changed-voters.page.tsx";
 import { NomineeList } from "./nominee-list.page.tsx";
+import { OwnBallot } from "./own-ballot.page.tsx";
+import { SessionAbsence, SessionActions } from "./session-actions.page.tsx";
+import { buildSessionHistory } from "./session-history.rules.ts";
+import { SessionResultSection, WinnersCard } from "./session-result.page.tsx";
+import { labelSessionState, sessionStateShapes } from "./sessions.page.tsx";
+import { UndeliveredMailNotice } from "./unreached.page.tsx";
 
 type Props = {
   readonly session: Session;
@@ -94,9 +94,7 @@ export const SessionPage = (props: Props) => {
       )}
       {session.state === "announced" && <WinnersCard session={session} />}
       <StateNotice {...props} />
-      {session.state === "open" && !ended && (
-        <OwnBallot session={session} isSent={props.isLinkSent === true} />
-      )}
+      {session.state === "open" && !ended && <OwnBallot session={session} isSent={props.isLinkSent === true} />}
       {props.silence && <SilentVoteNotice silence={props.silence} title={session.title} />}
       <ChangedVoters voterChanges={session.voterChanges} />
       <UndeliveredMailNotice session={session} names={props.unreached} />
@@ -165,15 +163,13 @@ export const SessionPage = (props: Props) => {
 /** Whether voting has ended although the session has not been counted yet. */
 const hasVotingEnded = ({ session: { state, closedEarly, round }, box }: Props): boolean =>
   state === "open" &&
-  (closedEarly?.round === round ||
-    (box !== undefined && box.members > 0 && box.cast >= box.members));
+  (closedEarly?.round === round || (box !== undefined && box.members > 0 && box.cast >= box.members));
 
 const StateNotice = (props: Props) => {
   const { language } = usePageContext();
   const { session, names, displayState } = props;
   const { show, states } = sessionMessages[language];
-  const describeTie =
-    session.allianceId === undefined ? show.tied : blocVoteMessages[language].tie.asked;
+  const describeTie = session.allianceId === undefined ? show.tied : blocVoteMessages[language].tie.asked;
   switch (displayState) {
     case "called":
       return (
@@ -189,9 +185,7 @@ const StateNotice = (props: Props) => {
       ) : (
         <Notice kind="info" title={states.open}>
           <p>
-            {session.round > 1
-              ? show.secondRound(remainingCandidates(session, session.round).length)
-              : show.notYet}
+            {session.round > 1 ? show.secondRound(remainingCandidates(session, session.round).length) : show.notYet}
           </p>
         </Notice>
       );

@@ -1,26 +1,26 @@
 import type { BallotBox } from "../../../../schemas/ballots/ballot-box.ts";
 import type { Instant, Language } from "../../../../schemas/primitives.ts";
 import type { Cluster, Season } from "../../../../schemas/registry/registry.ts";
-import type { SessionSummary } from "../../../../schemas/votes/session.ts";
-import { CsrfField } from "../../../platform/components/forms/field.tsx";
-import { Button, ButtonLink } from "../../../platform/components/forms/button.tsx";
-import { DataTable } from "../../../platform/components/data-table.tsx";
-import { Layout, PageHead } from "../../../platform/components/layout.tsx";
-import { type IconName, StateTag } from "../../../platform/components/state-tag.tsx";
-import { usePageContext } from "../../../platform/components/use-page-context.ts";
-import { formatDateTime, formatShortDate, toLocalDate } from "../../../../schemas/values/dates.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
 import {
   isSessionUnfinished,
   sessionDisplayState,
   type SessionDisplayState,
 } from "../../../../schemas/rules/votes/rounds.rules.ts";
-import { ownBallotMessages } from "./own-ballot.messages.ts";
-import { sessionMessages } from "../sessions.messages.ts";
 import type { SilentVote } from "../../../../schemas/runtime/operation.ts";
-import { routes } from "../../../../schemas/routes/routes.ts";
+import { formatDateTime, formatShortDate, toLocalDate } from "../../../../schemas/values/dates.ts";
+import type { SessionSummary } from "../../../../schemas/votes/session.ts";
+import { DataTable } from "../../../platform/components/data-table.tsx";
+import { Button, ButtonLink } from "../../../platform/components/forms/button.tsx";
+import { CsrfField } from "../../../platform/components/forms/field.tsx";
+import { Layout, PageHead } from "../../../platform/components/layout.tsx";
+import { type IconName, StateTag } from "../../../platform/components/state-tag.tsx";
+import { usePageContext } from "../../../platform/components/use-page-context.ts";
 import { blocMeetingMessages } from "../../bloc-meeting/bloc-meeting.messages.ts";
-import { blocVoteMessages } from "../bloc-votes.messages.ts";
 import { SilentVoteNotices } from "../../turnout/silence.page.tsx";
+import { blocVoteMessages } from "../bloc-votes.messages.ts";
+import { sessionMessages } from "../sessions.messages.ts";
+import { ownBallotMessages } from "./own-ballot.messages.ts";
 
 /** A season with its visible sessions and the bodies for which the viewer may open one. */
 export type SeasonSessions = {
@@ -75,21 +75,13 @@ export const SessionsPage = (props: Props) => {
           <span class="facts">{`${session.bodyName} · ${season.name}`}</span>
         </>
       ),
-      state: (
-        <StateTag
-          shape={sessionStateShapes[state]}
-          text={labelSessionState(session, state, language)}
-        />
-      ),
+      state: <StateTag shape={sessionStateShapes[state]} text={labelSessionState(session, state, language)} />,
       opens: formatShortDate(toLocalDate(session.opensAt)),
       closes: formatDateTime(session.closesAt, language),
-      turnout: box && state !== "called" && (
-        <span class="date">{messages.show.turnoutOf(box.cast, box.members)}</span>
-      ),
+      turnout: box && state !== "called" && <span class="date">{messages.show.turnoutOf(box.cast, box.members)}</span>,
     };
   };
-  const isOver = ({ state }: SessionSummary) =>
-    Number(state === "announced" || state === "cancelled");
+  const isOver = ({ state }: SessionSummary) => Number(state === "announced" || state === "cancelled");
   return (
     <Layout title={messages.title} width="board">
       <PageHead title={messages.title} lead={messages.lead} />
@@ -185,10 +177,7 @@ const OwnTasks = ({ seasons, ownVotes = [] }: Props) => {
             <p>{name}</p>
           </div>
           <p>{meetingId ? meeting.states.waiting : messages.waits}</p>
-          <ButtonLink
-            kind={kindAt(ownVotes.length + index)}
-            href={meetingId ? routes.meeting(meetingId) : href}
-          >
+          <ButtonLink kind={kindAt(ownVotes.length + index)} href={meetingId ? routes.meeting(meetingId) : href}>
             {meetingId ? meeting.title : messages.open}
             <span class="hidden">
               : {season.name}, {name}

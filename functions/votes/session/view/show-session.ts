@@ -1,24 +1,21 @@
+import { withCurrentHolders } from "../../../../schemas/rules/votes/current-voters.rules.ts";
+import { sessionDisplayState, roundVoters } from "../../../../schemas/rules/votes/rounds.rules.ts";
 import type { Session } from "../../../../schemas/votes/session.ts";
 import * as providers from "../../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../../platform/page.ts";
 import { htmlReply, type Reply } from "../../../platform/reply.ts";
 import type { Deps } from "../../../ports/deps.ts";
-import { loadVisibleSession, loadSessionActorNames } from "../find-session.ts";
-import { loadPendingBallots } from "../../turnout/pending-ballots.ts";
 import { toOpinionSummary, type OpinionSummary } from "../../opinion/opinion-summary.rules.ts";
-import { sessionDisplayState, roundVoters } from "../../../../schemas/rules/votes/rounds.rules.ts";
-import { withCurrentHolders } from "../../../../schemas/rules/votes/current-voters.rules.ts";
 import { loadMandates } from "../../seats/seats.ts";
-import { mayManageSession, getOpinionReaderRole } from "../session-body.rules.ts";
-import { listUnreachedNames } from "../../turnout/unreached.rules.ts";
-import { SessionPage, type SessionAction } from "./session.page.tsx";
+import { loadPendingBallots } from "../../turnout/pending-ballots.ts";
 import { findSilence } from "../../turnout/silence.rules.ts";
+import { listUnreachedNames } from "../../turnout/unreached.rules.ts";
+import { loadVisibleSession, loadSessionActorNames } from "../find-session.ts";
+import { mayManageSession, getOpinionReaderRole } from "../session-body.rules.ts";
+import { SessionPage, type SessionAction } from "./session.page.tsx";
 
-type SessionPageRequest = Pick<
-  SignedInRequest<{ id: string }>,
-  "params" | "query" | "pageContext" | "viewer"
->;
+type SessionPageRequest = Pick<SignedInRequest<{ id: string }>, "params" | "query" | "pageContext" | "viewer">;
 
 const dependencies = [
   providers.ballotBoxes,
@@ -75,9 +72,7 @@ const loadOpinionSummaries = async (
   const countedOpinions = results.flatMap(({ opinions = [] }) => opinions);
   if (state !== "open") return state === "announced" ? countedOpinions : [];
   const found = await Promise.all(
-    roundVoters(withCurrentHolders(session), round).map(({ personId }) =>
-      ballotBoxes.findOpinion(id, round, personId),
-    ),
+    roundVoters(withCurrentHolders(session), round).map(({ personId }) => ballotBoxes.findOpinion(id, round, personId)),
   );
   return found.flatMap((opinion) => (opinion ? toOpinionSummary(opinion) : []));
 };
@@ -88,9 +83,7 @@ const loadOpinionSummaries = async (
  */
 const loadVisibleDeputies = async (deps: Pick<Deps, "seating">, session: Session) => {
   if (session.state !== "open") return session.results.at(-1)?.mandates ?? [];
-  const handedOverIds = new Set(
-    (session.passed ?? []).flatMap(({ memberId, personId }) => [memberId, personId]),
-  );
+  const handedOverIds = new Set((session.passed ?? []).flatMap(({ memberId, personId }) => [memberId, personId]));
   const deputies = await loadMandates(deps, session, session.round);
   return deputies.filter(({ memberId }) => !handedOverIds.has(memberId));
 };

@@ -1,5 +1,5 @@
-import type { Session } from "../../../../schemas/votes/session.ts";
 import { routes } from "../../../../schemas/routes/routes.ts";
+import type { Session } from "../../../../schemas/votes/session.ts";
 import { ButtonLink } from "../../../platform/components/forms/button.tsx";
 import { Notice } from "../../../platform/components/notice.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
@@ -24,9 +24,7 @@ export const UndeliveredMailNotice = ({ session: { id, state }, names = [] }: Pr
     <Notice kind="warning" title={unreached.title(names.join(", "))}>
       <p>{advice}</p>
       <div class="acts">
-        {state === "open" && (
-          <ButtonLink href={routes.sessionRemind(id)}>{unreached.again}</ButtonLink>
-        )}
+        {state === "open" && <ButtonLink href={routes.sessionRemind(id)}>{unreached.again}</ButtonLink>}
         {findDeskSeat(viewer) && <a href={routes.registry()}>{unreached.registry}</a>}
       </div>
     </Notice>

@@ -34,12 +34,7 @@ export const createAuthorizer =
     }
   };
 
-const assertAuthorized = (
-  { name, grants }: Caller,
-  names: TableNames,
-  operation: string,
-  input: unknown,
-) => {
+const assertAuthorized = ({ name, grants }: Caller, names: TableNames, operation: string, input: unknown) => {
   if (grants === "everything") return;
   const missing = missingPermission(grants, names, operation, input);
   if (missing === undefined) return;
@@ -83,14 +78,7 @@ const missingPermission = (
 const fieldsOf = (value: unknown): Fields => (isRecord(value) ? value : {});
 const elementsOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 
-const singleTableActions = [
-  "GetItem",
-  "Query",
-  "Scan",
-  "PutItem",
-  "UpdateItem",
-  "DeleteItem",
-] as const;
+const singleTableActions = ["GetItem", "Query", "Scan", "PutItem", "UpdateItem", "DeleteItem"] as const;
 const actionOfItem = new Map<string, TableAction>([
   ["Get", "GetItem"],
   ["Put", "PutItem"],

@@ -17,10 +17,7 @@ export type DatabaseSupervisor = {
 };
 
 /** Starts the dynoxide database process and restarts it whenever it exits unexpectedly. */
-export const superviseDatabase = async (
-  binary: string,
-  file: string,
-): Promise<DatabaseSupervisor> => {
+export const superviseDatabase = async (binary: string, file: string): Promise<DatabaseSupervisor> => {
   let stopping = false;
   let latest = await startChild(binary, file);
   let running: DatabaseProcess | undefined = latest;
@@ -44,8 +41,7 @@ export const superviseDatabase = async (
       running = undefined;
       if (stopping) return;
       // Ctrl-C also reaches the database, which the host still needs to finish in-flight work.
-      if (code !== 0)
-        console.error(`the embedded database (process ${child.pid}) ended; starting it again`);
+      if (code !== 0) console.error(`the embedded database (process ${child.pid}) ended; starting it again`);
       current = replace();
       current.then(watch, () => undefined);
     });
@@ -103,8 +99,7 @@ async function startChild(binary: string, file: string): Promise<DatabaseProcess
     try {
       return await startOnPort(binary, file, await findFreePort());
     } catch (error) {
-      const isPortTaken =
-        error instanceof Error && /already in use|failed to bind/u.test(error.message);
+      const isPortTaken = error instanceof Error && /already in use|failed to bind/u.test(error.message);
       if (!isPortTaken || attempt === maxPortAttempts) throw error;
     }
   }
@@ -119,11 +114,7 @@ async function findFreePort(): Promise<number> {
 }
 
 /** On failure, the error includes the database's stderr. */
-const startOnPort = async (
-  binary: string,
-  file: string,
-  port: number,
-): Promise<DatabaseProcess> => {
+const startOnPort = async (binary: string, file: string, port: number): Promise<DatabaseProcess> => {
   const child = spawn(binary, ["serve", "--port", String(port), "--db-path", file], {
     stdio: ["ignore", "ignore", "pipe"],
     // One worker thread takes about a fifth less CPU per request than one for each core.

@@ -11,10 +11,7 @@ const Owner = z.object({ pid: z.int().positive(), start: z.string() });
  * Claims the database folder for this process and kills any database left by a killed host. Throws
  * if another host is using it. Returns a function that releases the folder.
  */
-export const claimDatabaseFolder = async (
-  folder: string,
-  file: string,
-): Promise<() => Promise<void>> => {
+export const claimDatabaseFolder = async (folder: string, file: string): Promise<() => Promise<void>> => {
   const pidFile = join(folder, "host.pid");
   const owner = await readOwner(pidFile);
   if (owner && (await readProcessStartTime(owner.pid)) === owner.start) {

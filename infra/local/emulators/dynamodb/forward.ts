@@ -17,9 +17,7 @@ const retryDelaysMs = [5, 20, 80, 320, 1_280];
 const restartTimeoutMs = 10_000;
 
 /** Creates a forwarder to the database process. Idempotent requests are retried across a crash. */
-export const createForwarder = (
-  database: DatabaseSupervisor,
-): { forward: ForwardRequest; close: () => void } => {
+export const createForwarder = (database: DatabaseSupervisor): { forward: ForwardRequest; close: () => void } => {
   // Limit the requests in flight: after a crash, only their outcome is unknown.
   const agent = new Agent({ keepAlive: true, maxSockets: 16 });
 
@@ -66,25 +64,21 @@ const dummySignatureHeaders = {
 const sendRequest = (agent: Agent, port: number, operation: string, body: string) =>
   new Promise<Awaited<ReturnType<ForwardRequest>>>((resolve, reject) => {
     const headers = { ...dummySignatureHeaders, "x-amz-target": `DynamoDB_20120810.${operation}` };
-    const outgoing = request(
-      { agent, host: "127.0.0.1", port, method: "POST", headers },
-      (response) => {
-        // Events take about a quarter less CPU per request than `text()` of node:stream/consumers.
-        let received = "";
-        response
-          .setEncoding("utf8")
-          .on("data", (chunk: string) => {
-            received += chunk;
-          })
-          .once("error", reject)
-          .once("end", () => {
-            resolve({ status: response.statusCode ?? 500, body: received });
-          });
-      },
-    );
+    const outgoing = request({ agent, host: "127.0.0.1", port, method: "POST", headers }, (response) => {
+      // Events take about a quarter less CPU per request than `text()` of node:stream/consumers.
+      let received = "";
+      response
+        .setEncoding("utf8")
+        .on("data", (chunk: string) => {
+          received += chunk;
+        })
+        .once("error", reject)
+        .once("end", () => {
+          resolve({ status: response.statusCode ?? 500, body: received });
+        });
+    });
     outgoing.once("error", reject);
     outgoing.end(body);
   });
 
-const wasNeverSent = (error: unknown) =>
-  error instanceof Error && "code" in error && error.code === "ECONNREFUSED";
+const wasNeverSent = (error: unknown) => error instanceof Error && "code" in error && error.code === "ECONNREFUSED";

@@ -3,9 +3,10 @@
  * that the stores use. It has the same commands, results and errors, but skips signing and sockets,
  * which dominate the cost of a local call. The bundles for AWS contain the real SDK.
  */
+
+import { setTimeout as sleep } from "node:timers/promises";
 import type { AttributeValue } from "@aws-sdk/client-dynamodb";
 import { convertToNative, marshall, type NativeAttributeValue } from "@aws-sdk/util-dynamodb";
-import { setTimeout as sleep } from "node:timers/promises";
 import { isRecord } from "../../is-record.ts";
 import type { SendDynamodbRequest } from "./authorizer.ts";
 
@@ -75,9 +76,7 @@ export class DynamoDBClient {
   async send({ operation, input }: Command): Promise<Fields> {
     this.#ask ??= findGlobalDatabase();
     if (!this.#ask) throw new Error("No in-process database is available to this function");
-    const marshalled = convertFields(input, (values) =>
-      marshall(values, { removeUndefinedValues: true }),
-    );
+    const marshalled = convertFields(input, (values) => marshall(values, { removeUndefinedValues: true }));
     for (let attempt = 1; ; attempt += 1) {
       const { status, body } = await this.#ask(operation, marshalled);
       if (status === 200) return convertFields(body, unmarshall);
@@ -139,8 +138,7 @@ const convertFields = (fields: Fields, convert: ConvertAttributes): Fields => {
 const convertValue = (name: string, value: unknown, convert: ConvertAttributes): unknown => {
   if (Array.isArray(value)) return value.map((element) => convertValue(name, element, convert));
   if (!isRecord(value)) return value;
-  if (name !== "Responses")
-    return attributeFields.has(name) ? convert(value) : convertFields(value, convert);
+  if (name !== "Responses") return attributeFields.has(name) ? convert(value) : convertFields(value, convert);
   // A batch response lists its items by table name.
   return Object.fromEntries(
     Object.entries(value).map(([table, items]) => [table, convertValue("Items", items, convert)]),

@@ -1,7 +1,7 @@
 import * as z from "zod";
+import { scanPageRows } from "../../../../schemas/runtime/tables.ts";
 import type { ForwardRequest } from "./forward.ts";
 import { ensureTable, type TableDefinition } from "./tables.ts";
-import { scanPageRows } from "../../../../schemas/runtime/tables.ts";
 
 export type IndexLag = {
   /** Epoch milliseconds. */
@@ -41,8 +41,7 @@ const idOf = ({ PK, SK }: Item) => JSON.stringify([PK.S, SK.S]);
 export function createIndexLagger(forward: ForwardRequest, table: TableDefinition) {
   const { TableName } = table;
   const copyName = `lagging-${TableName}`;
-  const operate = (operation: string, input: unknown) =>
-    forward(operation, JSON.stringify(input), true);
+  const operate = (operation: string, input: unknown) => forward(operation, JSON.stringify(input), true);
   const call = async (operation: string, input: unknown): Promise<unknown> => {
     const { status, body } = await operate(operation, input);
     if (status !== 200) throw new Error(`${operation} failed for the lagging indexes: ${body}`);
@@ -124,9 +123,7 @@ export function createIndexLagger(forward: ForwardRequest, table: TableDefinitio
       await ensureTable(operate, { ...table, TableName: copyName });
       let ExclusiveStartKey: Item | undefined;
       do {
-        const page = ScanResult.parse(
-          await call("Scan", { TableName, Limit: scanPageRows, ExclusiveStartKey }),
-        );
+        const page = ScanResult.parse(await call("Scan", { TableName, Limit: scanPageRows, ExclusiveStartKey }));
         await writeCopy(page.Items.map((item) => ({ key: item, item })));
         ExclusiveStartKey = page.LastEvaluatedKey;
       } while (ExclusiveStartKey);

@@ -3,6 +3,7 @@
  * through `ps`. Windows is not asked: it ends a child process together with its parent, so no
  * database outlives its host there.
  */
+
 import { execFile } from "node:child_process";
 import { readdir, readFile } from "node:fs/promises";
 import { promisify } from "node:util";
@@ -49,9 +50,7 @@ export async function findProcessesWithArgs(
  */
 export async function measurePeakMegabytes(): Promise<number> {
   const children = await readProcFile(process.pid, `task/${process.pid}/children`);
-  const statuses = await Promise.all(
-    (children.match(/\d+/gu) ?? []).map((pid) => readProcFile(Number(pid), "status")),
-  );
+  const statuses = await Promise.all((children.match(/\d+/gu) ?? []).map((pid) => readProcFile(Number(pid), "status")));
   const kilobytes = statuses
     .map((status) => Number(/^VmHWM:\s+(\d+) kB/mu.exec(status)?.[1] ?? 0))
     .reduce((sum, peak) => sum + peak, process.resourceUsage().maxRSS);

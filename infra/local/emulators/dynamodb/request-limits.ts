@@ -2,6 +2,7 @@
  * Refuses the requests that DynamoDB refuses and dynoxide accepts. Only the request is checked, so
  * a row that was stored before a check existed can still be read, changed and deleted.
  */
+
 import * as z from "zod";
 import { maxKeyBytes, workTable } from "../../../../schemas/runtime/tables.ts";
 import { isRecord } from "../../is-record.ts";
@@ -47,8 +48,7 @@ export function assertWithinLimits(operation: string, input: unknown): void {
     const { Item, ExpressionAttributeNames: names, ExpressionAttributeValues: values } = action;
     if ([names, values].some((map) => map && Object.keys(map).length === 0))
       throw invalid("ExpressionAttributeNames and ExpressionAttributeValues must not be empty");
-    if (hasEmptyName({ M: Item }) || hasEmptyName({ M: values }))
-      throw invalid("An attribute name must not be empty");
+    if (hasEmptyName({ M: Item }) || hasEmptyName({ M: values })) throw invalid("An attribute name must not be empty");
     for (const [name, value] of Object.entries(Item ?? {})) checkKey(name, value);
     checkKeyCondition(action);
     checkUpdate(action);
@@ -79,14 +79,11 @@ const comparisonPattern = /([#\w]+)\s*([<>]=?|=|,|\sBETWEEN\s)\s*(:\w+)(?:\s+AND
 
 /** Lists each comparison or assignment. The operator of `begins_with` is its comma. */
 const listComparisons = (expression: string, action: Action) =>
-  Array.from(
-    expression.matchAll(comparisonPattern),
-    ([, name = "", operator = "", ...operands]) => ({
-      name: action.ExpressionAttributeNames?.[name] ?? name,
-      operator,
-      values: operands.map((operand) => action.ExpressionAttributeValues?.[operand]),
-    }),
-  );
+  Array.from(expression.matchAll(comparisonPattern), ([, name = "", operator = "", ...operands]) => ({
+    name: action.ExpressionAttributeNames?.[name] ?? name,
+    operator,
+    values: operands.map((operand) => action.ExpressionAttributeValues?.[operand]),
+  }));
 
 function checkKeyCondition(action: Action): void {
   const start = action.ExclusiveStartKey ?? {};
@@ -108,8 +105,7 @@ function satisfies(key: Buffer, operator: string, first: Buffer, second?: Buffer
 
 /** The database checks the targets of a single update, but not of one in a transaction. */
 function checkUpdate(action: Action): void {
-  for (const { name, values } of listComparisons(action.UpdateExpression, action))
-    checkKey(name, values[0]);
+  for (const { name, values } of listComparisons(action.UpdateExpression, action)) checkKey(name, values[0]);
   const withoutArguments = action.UpdateExpression.replaceAll(/\([^)]*\)/gu, "");
   const targets = Array.from(
     withoutArguments.matchAll(/(?:\b(?:SET|ADD|REMOVE|DELETE)\s|,)\s*([#\w.[\]]+)/giu),
@@ -117,6 +113,5 @@ function checkUpdate(action: Action): void {
   );
   if (targets.includes(workTable.partitionKey) || targets.includes(workTable.sortKey))
     throw invalid("Cannot update an attribute that is part of the key");
-  if (new Set(targets).size < targets.length)
-    throw invalid("Invalid UpdateExpression: two document paths overlap");
+  if (new Set(targets).size < targets.length) throw invalid("Invalid UpdateExpression: two document paths overlap");
 }

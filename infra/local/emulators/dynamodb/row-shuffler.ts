@@ -1,7 +1,7 @@
 import { rmSync } from "node:fs";
 import { DatabaseSync } from "node:sqlite";
-import { isRecord } from "../../is-record.ts";
 import { readTextFile, writeFileAtomically } from "../../host/data-folder/state-files.ts";
+import { isRecord } from "../../is-record.ts";
 import type { ForwardRequest } from "./forward.ts";
 
 /** How long the table must be idle before its rows are shuffled. */
@@ -24,17 +24,13 @@ export const createRowShuffler = (file: string, table: string) => {
       pendingPartitions.clear();
       rmSync(pendingFile, { force: true });
     } catch (error) {
-      console.error(
-        "shuffling the ballot rows failed; the database file still shows their write order",
-        error,
-      );
+      console.error("shuffling the ballot rows failed; the database file still shows their write order", error);
     }
   };
   const recordPartitions = (body: string) => {
     const known = pendingPartitions.size;
     for (const partition of listWrittenPartitions(body, table)) pendingPartitions.add(partition);
-    if (pendingPartitions.size > known)
-      writeFileAtomically(pendingFile, [...pendingPartitions].join("\n"));
+    if (pendingPartitions.size > known) writeFileAtomically(pendingFile, [...pendingPartitions].join("\n"));
   };
   const scheduleShuffle = () => {
     clearTimeout(timer);
@@ -91,11 +87,7 @@ const neighbourRows = 300;
  * arrival order, leaves fragments of moved rows behind and logs a transaction's writes together, so
  * the file would otherwise reveal which ballot came with which voter.
  */
-const shufflePartitions = (
-  file: string,
-  table: string,
-  pendingPartitions: readonly string[],
-): void => {
+const shufflePartitions = (file: string, table: string, pendingPartitions: readonly string[]): void => {
   const database = new DatabaseSync(file, { timeout: 5_000 });
   try {
     // Overwrite deleted content, and keep the temporary table off the disk.
@@ -116,13 +108,9 @@ const shufflePartitions = (
         c: last["pk"] ?? "",
         d: last["sk"] ?? "",
       };
-      database
-        .prepare(`CREATE TEMP TABLE moved AS SELECT * FROM "${table}" WHERE ${between}`)
-        .run(ends);
+      database.prepare(`CREATE TEMP TABLE moved AS SELECT * FROM "${table}" WHERE ${between}`).run(ends);
       database.prepare(`DELETE FROM "${table}" WHERE ${between}`).run(ends);
-      database.exec(
-        `INSERT INTO "${table}" SELECT * FROM moved ORDER BY random(); DROP TABLE moved`,
-      );
+      database.exec(`INSERT INTO "${table}" SELECT * FROM moved ORDER BY random(); DROP TABLE moved`);
     }
     database.exec("COMMIT; PRAGMA wal_checkpoint(TRUNCATE)");
   } finally {
@@ -134,9 +122,7 @@ const shufflePartitions = (
 const removeRowIds = (file: string, table: string): void => {
   const database = new DatabaseSync(file, { timeout: 5_000 });
   try {
-    const find = database.prepare(
-      "SELECT sql FROM sqlite_master WHERE type = 'table' AND name = ?",
-    );
+    const find = database.prepare("SELECT sql FROM sqlite_master WHERE type = 'table' AND name = ?");
     const definition = find.get(table)?.["sql"];
     if (typeof definition !== "string" || /\bWITHOUT\s+ROWID\s*$/i.test(definition)) return;
     database.exec(`

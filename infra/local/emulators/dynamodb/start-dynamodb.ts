@@ -2,22 +2,16 @@ import { mkdir, realpath } from "node:fs/promises";
 import type { IncomingMessage } from "node:http";
 import { join } from "node:path";
 import type { Access, Caller } from "../../access.ts";
-import {
-  readRequestBody,
-  type Emulator,
-  startLoopbackServer,
-  Refusal,
-  identifyCaller,
-} from "../emulator.ts";
+import { describeError } from "../../errors.ts";
+import { readRequestBody, type Emulator, startLoopbackServer, Refusal, identifyCaller } from "../emulator.ts";
+import { type SendDynamodbRequest, createAuthorizer, toDynamodbError } from "./authorizer.ts";
 import { findDatabaseBinary, superviseDatabase } from "./database.ts";
 import { claimDatabaseFolder } from "./folder-owner.ts";
 import { createForwarder } from "./forward.ts";
-import { type SendDynamodbRequest, createAuthorizer, toDynamodbError } from "./authorizer.ts";
 import { createIndexLagger, type IndexLag } from "./index-lag.ts";
-import { ensureTable, type TableDefinition } from "./tables.ts";
-import { createRowShuffler } from "./row-shuffler.ts";
 import { purgeDeletedRows } from "./purge-deleted-rows.ts";
-import { describeError } from "../../errors.ts";
+import { createRowShuffler } from "./row-shuffler.ts";
+import { ensureTable, type TableDefinition } from "./tables.ts";
 
 const maxBodyBytes = 16 * 1024 * 1024;
 
@@ -72,8 +66,7 @@ export const startDynamodb = async ({
   const { forward, close } = createForwarder(database);
   cleanup.defer(close);
 
-  const operate = (operation: string, input: unknown) =>
-    forward(operation, JSON.stringify(input), false);
+  const operate = (operation: string, input: unknown) => forward(operation, JSON.stringify(input), false);
   await Promise.all([ensureTable(operate, tables.work), ensureTable(operate, tables.ballots)]);
   shuffler.begin();
   const lagger = createIndexLagger(forward, tables.work);

@@ -30,12 +30,9 @@ export const kmsInputSchemas = {
       NumberOfBytes: z.int().min(1).max(1024).optional(),
       EncryptionContext,
     })
-    .refine(
-      ({ KeySpec, NumberOfBytes }) => (KeySpec === undefined) !== (NumberOfBytes === undefined),
-      {
-        error: "give either KeySpec or NumberOfBytes",
-      },
-    ),
+    .refine(({ KeySpec, NumberOfBytes }) => (KeySpec === undefined) !== (NumberOfBytes === undefined), {
+      error: "give either KeySpec or NumberOfBytes",
+    }),
   GenerateDataKeyPairWithoutPlaintext: z.strictObject({
     KeyId,
     KeyPairSpec: z.enum(["ECC_NIST_P256", "RSA_2048"]),

@@ -92,9 +92,7 @@ export const openKeyRing = async (folder: string, externalKey?: KeyObject): Prom
     if (short === "alias/ballots") return wrapping;
     if (short === "alias/decisions") return loadSigningKey();
     const id = short.replace(/^key\//, "");
-    const known = [wrapping, ...elliptic].find(
-      (key) => key.id === id || short === `alias/${key.alias}`,
-    );
+    const known = [wrapping, ...elliptic].find((key) => key.id === id || short === `alias/${key.alias}`);
     const found = known ?? [await loadSigningKey()].find((key) => key.id === id);
     if (!found) throw new Refusal("NotFoundException", `Key '${name}' does not exist`);
     return found;
@@ -134,9 +132,7 @@ type Pair = { readonly privateKey: Buffer; readonly publicKey: Buffer };
 const generate = promisify(generateKeyPair);
 
 /** Generates a key pair in the formats that KMS returns: PKCS #8 and SPKI, both DER. */
-export const generateDerKeyPair = async (
-  spec: "ECC_NIST_P256" | "RSA_2048" | "RSA_3072",
-): Promise<Pair> => {
+export const generateDerKeyPair = async (spec: "ECC_NIST_P256" | "RSA_2048" | "RSA_3072"): Promise<Pair> => {
   const { privateKey, publicKey } =
     spec === "ECC_NIST_P256"
       ? await generate("ec", { namedCurve: "P-256" })

@@ -11,26 +11,17 @@ import {
 import * as z from "zod";
 import { Refusal } from "../emulator.ts";
 import { kmsInputSchemas, type KmsOperation } from "./inputs.ts";
-import {
-  keyArn,
-  generateDerKeyPair,
-  type KeyRing,
-  type SigningKey,
-  type WrappingKey,
-} from "./key-ring.ts";
+import { keyArn, generateDerKeyPair, type KeyRing, type SigningKey, type WrappingKey } from "./key-ring.ts";
 
 type Operations = Readonly<Record<KmsOperation, (input: unknown) => Promise<object>>>;
 
 /** Implements the KMS operations on a key ring. Binary fields in the results are base64. */
 export const createKmsOperations = (keys: KeyRing): Operations => ({
-  Encrypt: withInput(
-    kmsInputSchemas.Encrypt,
-    async ({ KeyId, Plaintext, EncryptionContext, EncryptionAlgorithm }) => {
-      const key = await findWrappingKey(keys, KeyId);
-      const CiphertextBlob = base64(encrypt(key, EncryptionContext, Plaintext));
-      return { KeyId: keyArn(key), CiphertextBlob, EncryptionAlgorithm };
-    },
-  ),
+  Encrypt: withInput(kmsInputSchemas.Encrypt, async ({ KeyId, Plaintext, EncryptionContext, EncryptionAlgorithm }) => {
+    const key = await findWrappingKey(keys, KeyId);
+    const CiphertextBlob = base64(encrypt(key, EncryptionContext, Plaintext));
+    return { KeyId: keyArn(key), CiphertextBlob, EncryptionAlgorithm };
+  }),
   Decrypt: withInput(
     kmsInputSchemas.Decrypt,
     async ({ KeyId, CiphertextBlob, EncryptionContext, EncryptionAlgorithm }) => {
@@ -58,24 +49,16 @@ export const createKmsOperations = (keys: KeyRing): Operations => ({
       return { KeyId: keyArn(key), KeyPairSpec, PrivateKeyCiphertextBlob, PublicKey };
     },
   ),
-  Sign: withInput(
-    kmsInputSchemas.Sign,
-    async ({ KeyId, Message, MessageType, SigningAlgorithm }) => {
-      const key = await findSigningKey(keys, KeyId);
-      if (!specOf(key).SigningAlgorithms.includes(SigningAlgorithm)) {
-        throw new Refusal(
-          "InvalidKeyUsageException",
-          `${keyArn(key)} does not sign by ${SigningAlgorithm}.`,
-        );
-      }
-      const Signature = base64(
-        key.alias === "decisions"
-          ? signRsa(key, Message, MessageType)
-          : signEcdsa(key, Message, MessageType),
-      );
-      return { KeyId: keyArn(key), Signature, SigningAlgorithm };
-    },
-  ),
+  Sign: withInput(kmsInputSchemas.Sign, async ({ KeyId, Message, MessageType, SigningAlgorithm }) => {
+    const key = await findSigningKey(keys, KeyId);
+    if (!specOf(key).SigningAlgorithms.includes(SigningAlgorithm)) {
+      throw new Refusal("InvalidKeyUsageException", `${keyArn(key)} does not sign by ${SigningAlgorithm}.`);
+    }
+    const Signature = base64(
+      key.alias === "decisions" ? signRsa(key, Message, MessageType) : signEcdsa(key, Message, MessageType),
+    );
+    return { KeyId: keyArn(key), Signature, SigningAlgorithm };
+  }),
   GetPublicKey: withInput(kmsInputSchemas.GetPublicKey, async ({ KeyId }) => {
     const key = await findSigningKey(keys, KeyId);
     const PublicKey = base64(createPublicKey(key.pair).export({ format: "der", type: "spki" }));
@@ -161,13 +144,7 @@ const encrypt = (key: WrappingKey, context: Context, plain: Uint8Array): Buffer 
   const nonce = randomBytes(sizes.nonce);
   const cipher = createCipheriv("aes-256-gcm", key.bytes, nonce).setAAD(canonicalContext(context));
   const ciphertext = Buffer.concat([cipher.update(plain), cipher.final()]);
-  return Buffer.concat([
-    Buffer.from([version]),
-    Buffer.from(key.id),
-    nonce,
-    cipher.getAuthTag(),
-    ciphertext,
-  ]);
+  return Buffer.concat([Buffer.from([version]), Buffer.from(key.id), nonce, cipher.getAuthTag(), ciphertext]);
 };
 
 /**
@@ -195,7 +172,4 @@ const canonicalContext = (context: Context) =>
   Buffer.from(JSON.stringify(Object.entries(context).sort(([a], [b]) => (a < b ? -1 : 1))));
 
 const invalidCiphertext = () =>
-  new Refusal(
-    "InvalidCiphertextException",
-    "The ciphertext or its encryption context is not right.",
-  );
+  new Refusal("InvalidCiphertextException", "The ciphertext or its encryption context is not right.");

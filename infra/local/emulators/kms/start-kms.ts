@@ -3,13 +3,7 @@ import type { IncomingMessage } from "node:http";
 import * as z from "zod";
 import type { Grants } from "../../../../functions/manifest.ts";
 import type { Access, Caller } from "../../access.ts";
-import {
-  readRequestBody,
-  type Emulator,
-  startLoopbackServer,
-  Refusal,
-  identifyCaller,
-} from "../emulator.ts";
+import { readRequestBody, type Emulator, startLoopbackServer, Refusal, identifyCaller } from "../emulator.ts";
 import { kmsInputSchemas, type KmsOperation } from "./inputs.ts";
 import { type Key, openKeyRing, type KeyRing } from "./key-ring.ts";
 import { createKmsOperations } from "./operations.ts";
@@ -72,12 +66,7 @@ const parseJsonBody = (body: Buffer): unknown => {
 /** Decrypt may omit KeyId; the ciphertext then identifies the key. */
 const KeyIdInput = z.object({ KeyId: z.string() });
 
-const assertAuthorized = async (
-  keys: KeyRing,
-  { name, grants }: Caller,
-  operation: KmsOperation,
-  input: unknown,
-) => {
+const assertAuthorized = async (keys: KeyRing, { name, grants }: Caller, operation: KmsOperation, input: unknown) => {
   if (grants === "everything") return;
   const { KeyId } = KeyIdInput.safeParse(input).data ?? { KeyId: "alias/ballots" };
   const { alias } = await keys.findKey(KeyId);

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { findFeedback, listReportedRecipients } from "./feedback.ts";
 import { type MailFile, type MailFiles, readEnvelope } from "./mail-files.ts";
 import { parseMailHeaders } from "./outgoing.ts";
-import { findFeedback, listReportedRecipients } from "./feedback.ts";
 
 export type Bounce = {
   readonly mailId?: string;

@@ -27,8 +27,7 @@ export type MailFiles = {
 };
 
 const fileNamePattern = /^(\d{15})-([0-9a-f-]+)(|\.bouncing|\.bounced)\.eml$/;
-const toFileName = ({ id, at, bounceSuffix }: MailFile) =>
-  `${String(at).padStart(15, "0")}-${id}${bounceSuffix}.eml`;
+const toFileName = ({ id, at, bounceSuffix }: MailFile) => `${String(at).padStart(15, "0")}-${id}${bounceSuffix}.eml`;
 
 /** Opens a folder of stored emails, indexing them by file name. */
 export const openMailFiles = async (folder: string): Promise<MailFiles> => {

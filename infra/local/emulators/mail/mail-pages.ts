@@ -70,9 +70,7 @@ const frameHead = '<base target="_top"><meta name="referrer" content="no-referre
 const linkify = (text: string): Markup[] =>
   text
     .split(/(https?:\/\/[^\s<>"]+[^\s<>".,;:!?)\]])/)
-    .map((piece, index) =>
-      index % 2 === 1 ? markup`<a href="${piece}">${piece}</a>` : markup`${piece}`,
-    );
+    .map((piece, index) => (index % 2 === 1 ? markup`<a href="${piece}">${piece}</a>` : markup`${piece}`));
 
 /** Formats a timestamp in Vietnam time as weekday, date and time. */
 const formatVietnamTime = (at: string, { language }: Locale): string => {

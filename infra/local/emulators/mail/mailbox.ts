@@ -78,10 +78,7 @@ export const createMailbox = (files: MailFiles): Mailbox => {
       const ids = await findMailIds(to);
       // The cursor is an id, not an offset, because new emails may have arrived since.
       const last = ids.lastIndexOf(before);
-      const selection = (last < 0 ? ids : ids.slice(0, last))
-        .toReversed()
-        .slice(skip)
-        .slice(0, limit);
+      const selection = (last < 0 ? ids : ids.slice(0, last)).toReversed().slice(skip).slice(0, limit);
       const mails: Mail[] = [];
       for (const id of selection) mails.push(...(await read(id)));
       return mails;
@@ -107,7 +104,5 @@ const parseMail = async ({ id, at }: MailFile, content: Buffer): Promise<Mail> =
   };
 };
 
-const deliveredTo = ({
-  headers,
-}: Awaited<ReturnType<typeof parseMailHeaders>>): readonly string[] =>
+const deliveredTo = ({ headers }: Awaited<ReturnType<typeof parseMailHeaders>>): readonly string[] =>
   readEnvelope(headers).delivered.map((address) => address.toLowerCase());

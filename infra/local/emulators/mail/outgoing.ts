@@ -29,8 +29,7 @@ export const parseOutgoingMail = async (body: Buffer): Promise<OutgoingMail> => 
   if (FromEmailAddress !== undefined) parseAddress(FromEmailAddress, "sender");
 
   const message = "Raw" in Content ? Content.Raw.Data : composeMessage(request, Content.Simple);
-  if (message.length > maxMessageBytes)
-    throw badRequest(`The message is longer than ${maxMessageBytes} bytes.`);
+  if (message.length > maxMessageBytes) throw badRequest(`The message is longer than ${maxMessageBytes} bytes.`);
   const email = await parseMailHeaders(message);
   const sender = parseAddress(singleFromAddress(email), "sender");
 
@@ -54,8 +53,7 @@ const singleFromAddress = ({ headers, from }: Email) => {
 const headerRecipients = ({ to = [], cc = [], bcc = [] }: Email) =>
   [...to, ...cc, ...bcc].flatMap(expandGroup).map((address) => parseAddress(address, "recipient"));
 
-const expandGroup = ({ address, group }: Address) =>
-  group ? group.map((member) => member.address) : [address];
+const expandGroup = ({ address, group }: Address) => (group ? group.map((member) => member.address) : [address]);
 
 const badRequest = (message: string) => new Refusal("BadRequestException", message);
 
@@ -70,16 +68,8 @@ const parseAddress = (text: string, role: "sender" | "recipient"): string => {
   // Non-ASCII characters must be encoded, and a line break would inject a header.
   const [first, ...others] = printable.test(text) ? addressParser(text) : [];
   const address = first?.address;
-  if (
-    others.length > 0 ||
-    address === undefined ||
-    !addressPattern.test(address) ||
-    address.includes("..")
-  ) {
-    throw new Refusal(
-      "BadRequestException",
-      `Not an address of a ${role}: ${JSON.stringify(text)}`,
-    );
+  if (others.length > 0 || address === undefined || !addressPattern.test(address) || address.includes("..")) {
+    throw new Refusal("BadRequestException", `Not an address of a ${role}: ${JSON.stringify(text)}`);
   }
   return address;
 };
@@ -106,22 +96,19 @@ const composeMessage = (
     "MIME-Version": "1.0",
     "Content-Type": `multipart/alternative; boundary="${boundary}"`,
   };
-  const head = Object.entries(headers).flatMap(([name, value = ""]) =>
-    value === "" ? [] : [`${name}: ${value}`],
-  );
-  const parts = [["plain", Body.Text] as const, ["html", Body.Html] as const].flatMap(
-    ([type, text]) =>
-      text === undefined
-        ? []
-        : [
-            `--${boundary}`,
-            `Content-Type: text/${type}; charset=utf-8`,
-            "Content-Transfer-Encoding: base64",
-            "",
-            ...(Buffer.from(text.Data)
-              .toString("base64")
-              .match(/.{1,76}/g) ?? []),
-          ],
+  const head = Object.entries(headers).flatMap(([name, value = ""]) => (value === "" ? [] : [`${name}: ${value}`]));
+  const parts = [["plain", Body.Text] as const, ["html", Body.Html] as const].flatMap(([type, text]) =>
+    text === undefined
+      ? []
+      : [
+          `--${boundary}`,
+          `Content-Type: text/${type}; charset=utf-8`,
+          "Content-Transfer-Encoding: base64",
+          "",
+          ...(Buffer.from(text.Data)
+            .toString("base64")
+            .match(/.{1,76}/g) ?? []),
+        ],
   );
   return Buffer.from([...head, "", ...parts, `--${boundary}--`, ""].join("\r\n"));
 };
@@ -135,23 +122,17 @@ const Simple = z.strictObject({
   Body: z
     .strictObject({ Text: Text.optional(), Html: Text.optional() })
     .refine(({ Text, Html }) => Text ?? Html, "must hold Text, Html or both"),
-  Headers: z
-    .array(z.strictObject({ Name: z.string().regex(/^[\x21-\x39\x3b-\x7e]+$/), Value: line }))
-    .default([]),
+  Headers: z.array(z.strictObject({ Name: z.string().regex(/^[\x21-\x39\x3b-\x7e]+$/), Value: line })).default([]),
 });
 const Raw = z.strictObject({ Data: z.base64().transform((data) => Buffer.from(data, "base64")) });
 
 /** SendEmail's input. Unknown fields are rejected, never ignored. */
 const SendEmail = z.strictObject({
   FromEmailAddress: z.string().optional(),
-  Destination: z
-    .strictObject({ ToAddresses: Addresses, CcAddresses: Addresses, BccAddresses: Addresses })
-    .optional(),
+  Destination: z.strictObject({ ToAddresses: Addresses, CcAddresses: Addresses, BccAddresses: Addresses }).optional(),
   ReplyToAddresses: Addresses,
   Content: z.xor([z.strictObject({ Simple }), z.strictObject({ Raw })]),
-  EmailTags: z
-    .array(z.strictObject({ Name: z.string(), Value: z.string().regex(/^[\w.@-]{1,256}$/) }))
-    .default([]),
+  EmailTags: z.array(z.strictObject({ Name: z.string(), Value: z.string().regex(/^[\w.@-]{1,256}$/) })).default([]),
   ConfigurationSetName: z.string().optional(),
 });
 

@@ -1,12 +1,6 @@
 import type { IncomingMessage } from "node:http";
 import type { Access } from "../../access.ts";
-import {
-  type Emulator,
-  identifyCaller,
-  readRequestBody,
-  Refusal,
-  startLoopbackServer,
-} from "../emulator.ts";
+import { type Emulator, identifyCaller, readRequestBody, Refusal, startLoopbackServer } from "../emulator.ts";
 import { type OutgoingMail, parseOutgoingMail } from "./outgoing.ts";
 
 /** Room for the largest message in base64, plus the JSON around it. */

@@ -3,11 +3,11 @@ import type { Access } from "../../access.ts";
 import type { VirtualClock } from "../../host/clock.ts";
 import type { Emulator } from "../emulator.ts";
 import { createBounceNotifier, type OnBounced } from "./bounces.ts";
+import { listReportedRecipients } from "./feedback.ts";
 import { buildEnvelope, prependEnvelope, type MailFile, openMailFiles } from "./mail-files.ts";
 import { createMailbox, type Mailbox } from "./mailbox.ts";
 import type { OutgoingMail } from "./outgoing.ts";
 import { serveSendEmail } from "./send-email-api.ts";
-import { listReportedRecipients } from "./feedback.ts";
 
 type Options = {
   /** The folder that stores the emails, one `.eml` file each. */

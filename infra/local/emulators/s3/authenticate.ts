@@ -1,13 +1,7 @@
 import type { Access, Caller } from "../../access.ts";
 import { S3Error } from "./s3-error.ts";
 import { queryValue, type S3Request } from "./s3-request.ts";
-import {
-  signatureAlgorithm,
-  parseCredential,
-  sha256,
-  verifySigner,
-  parseSigningTime,
-} from "./signature.ts";
+import { signatureAlgorithm, parseCredential, sha256, verifySigner, parseSigningTime } from "./signature.ts";
 
 /** The caller of a verified S3 request, and the payload hash that they signed. */
 export type Authentication = {
@@ -48,26 +42,18 @@ export const authenticate = (request: S3Request, deps: AuthDeps): Authentication
 
 const authenticateHeader = (request: S3Request, header: string, deps: AuthDeps) => {
   const [, credential, signedHeaders, signature] =
-    /^AWS4-HMAC-SHA256 +Credential=([^,\s]+), *SignedHeaders=([^,\s]+), *Signature=([^,\s]+)$/.exec(
-      header,
-    ) ?? [];
+    /^AWS4-HMAC-SHA256 +Credential=([^,\s]+), *SignedHeaders=([^,\s]+), *Signature=([^,\s]+)$/.exec(header) ?? [];
   if (!credential || !signedHeaders || !signature) {
     throw new S3Error("AuthorizationHeaderMalformed", "The authorization header is malformed");
   }
   const payload = request.headers.get("x-amz-content-sha256");
   if (payload === undefined) {
-    throw new S3Error(
-      "InvalidRequest",
-      "Missing required header for this request: x-amz-content-sha256",
-    );
+    throw new S3Error("InvalidRequest", "Missing required header for this request: x-amz-content-sha256");
   }
   const date = request.headers.get("x-amz-date") ?? "";
   const time = parseSigningTime(date);
   if (time === undefined) {
-    throw new S3Error(
-      "AccessDenied",
-      "AWS authentication requires a valid Date or x-amz-date header",
-    );
+    throw new S3Error("AccessDenied", "AWS authentication requires a valid Date or x-amz-date header");
   }
   // The virtual clock may have jumped since the request was signed. That is not the client's skew.
   const ageMs = deps.now() - time;
@@ -109,14 +95,8 @@ const authenticateQuery = (request: S3Request, deps: AuthDeps) => {
     signature: value("Signature"),
     payload: payload === "" ? "UNSIGNED-PAYLOAD" : payload,
   };
-  const authentication = verifySignature(
-    request,
-    signatureFields,
-    deps,
-    "AuthorizationQueryParametersError",
-  );
-  if (deps.now() < time - maxClockSkewMs)
-    throw new S3Error("AccessDenied", "Request is not yet valid");
+  const authentication = verifySignature(request, signatureFields, deps, "AuthorizationQueryParametersError");
+  if (deps.now() < time - maxClockSkewMs) throw new S3Error("AccessDenied", "Request is not yet valid");
   if (deps.now() > time + Number(seconds) * 1000) {
     throw new S3Error("AccessDenied", "Request has expired", {
       details: { "X-Amz-Expires": seconds, ServerTime: new Date(deps.now()).toISOString() },
@@ -169,18 +149,13 @@ const requireSignedHeaders = ({ headers }: S3Request, signedHeaders: readonly st
       !signedHeaders.includes(name),
   );
   if (unsigned.length === 0) return;
-  throw new S3Error(
-    "AccessDenied",
-    "There were headers present in the request which were not signed",
-    { details: { HeadersNotSigned: unsigned.join(", ") } },
-  );
+  throw new S3Error("AccessDenied", "There were headers present in the request which were not signed", {
+    details: { HeadersNotSigned: unsigned.join(", ") },
+  });
 };
 
 const uriEncode = (text: string) =>
-  encodeURIComponent(text).replace(
-    /[!'()*]/g,
-    (character) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`,
-  );
+  encodeURIComponent(text).replace(/[!'()*]/g, (character) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`);
 
 const compareStrings = (a: string, b: string) => (a < b ? -1 : Number(a > b));
 

@@ -19,8 +19,7 @@ export const createBodySource = (
   return {
     next: async () => {
       // A `100 Continue` after the response would be read as part of it.
-      if (finished || (!continueSent && response.headersSent))
-        return { done: true, value: undefined };
+      if (finished || (!continueSent && response.headersSent)) return { done: true, value: undefined };
       if (!continueSent) response.writeContinue();
       continueSent = true;
       finished = true;
@@ -32,10 +31,7 @@ export const createBodySource = (
   };
 };
 
-const withTimeout = async <Value>(
-  idleTimeoutMs: number,
-  pending: Promise<Value>,
-): Promise<Value> => {
+const withTimeout = async <Value>(idleTimeoutMs: number, pending: Promise<Value>): Promise<Value> => {
   let timer: NodeJS.Timeout | undefined;
   const tooSlow = new Promise<never>((_, reject) => {
     timer = setTimeout(() => {

@@ -1,18 +1,18 @@
 import type { Access } from "../../access.ts";
-import type { S3Response } from "./s3-response.ts";
 import { authenticate } from "./authenticate.ts";
+import { getObject } from "./operations/get-object.ts";
+import { listObjects, listVersions } from "./operations/list-objects.ts";
 import {
   type OperationContext,
   requireBucket,
   requireBucketAccess,
   effectiveHeaders,
 } from "./operations/operation-context.ts";
-import { getObject } from "./operations/get-object.ts";
-import { listObjects, listVersions } from "./operations/list-objects.ts";
 import { postObject } from "./operations/post-object.ts";
+import { copyObject, deleteObject, putObject } from "./operations/write-objects.ts";
 import { S3Error } from "./s3-error.ts";
 import { queryValue, type S3Request } from "./s3-request.ts";
-import { copyObject, deleteObject, putObject } from "./operations/write-objects.ts";
+import type { S3Response } from "./s3-response.ts";
 
 export type S3Deps = Omit<OperationContext, "request" | "settings" | "caller" | "payload"> & {
   readonly access: Access;
@@ -44,8 +44,7 @@ export const dispatchS3Request = async (deps: S3Deps, request: S3Request): Promi
 
 const listObjectsOperation: Operation = {
   run: listObjects,
-  allowedQuery:
-    /^(list-type|prefix|delimiter|max-keys|continuation-token|start-after|encoding-type|fetch-owner)$/,
+  allowedQuery: /^(list-type|prefix|delimiter|max-keys|continuation-token|start-after|encoding-type|fetch-owner)$/,
 };
 const listVersionsOperation: Operation = {
   run: listVersions,
@@ -53,8 +52,7 @@ const listVersionsOperation: Operation = {
 };
 const getOperation: Operation = {
   run: getObject,
-  allowedQuery:
-    /^(versionId|response-(content-(type|language|disposition|encoding)|cache-control|expires))$/,
+  allowedQuery: /^(versionId|response-(content-(type|language|disposition|encoding)|cache-control|expires))$/,
 };
 const deleteOperation: Operation = { run: deleteObject, allowedQuery: /^versionId$/ };
 const putOperation: Operation = { run: putObject, allowedQuery: /^$/ };
@@ -74,30 +72,24 @@ const operationFor = (request: S3Request): Operation => {
   if (request.bucket === "") throw notAllowed();
   if (key === "") {
     if (method === "HEAD") return headBucketOperation;
-    if (method === "GET" && queryValue(request, "versions") !== undefined)
-      return listVersionsOperation;
+    if (method === "GET" && queryValue(request, "versions") !== undefined) return listVersionsOperation;
     if (method === "GET" && queryValue(request, "list-type") === "2") return listObjectsOperation;
     throw method === "GET" ? notImplemented("this listing") : notAllowed();
   }
   if (method === "GET" || method === "HEAD") return getOperation;
   if (method === "DELETE") return deleteOperation;
-  if (method === "PUT")
-    return effectiveHeaders(request).has("x-amz-copy-source") ? copyOperation : putOperation;
+  if (method === "PUT") return effectiveHeaders(request).has("x-amz-copy-source") ? copyOperation : putOperation;
   throw notAllowed();
 };
 
 const requireKnownQuery = ({ query }: S3Request, allowedQuery: RegExp) => {
-  const unknown = query.find(
-    ([name]) => !allowedQuery.test(name) && name !== "x-id" && !/^x-amz-/i.test(name),
-  );
+  const unknown = query.find(([name]) => !allowedQuery.test(name) && name !== "x-id" && !/^x-amz-/i.test(name));
   if (unknown) throw notImplemented(`the parameter ${unknown[0]}`);
 };
 
-const notAllowed = () =>
-  new S3Error("MethodNotAllowed", "The specified method is not allowed against this resource.");
+const notAllowed = () => new S3Error("MethodNotAllowed", "The specified method is not allowed against this resource.");
 
-const notImplemented = (what: string) =>
-  new S3Error("NotImplemented", `This store does not implement ${what}`);
+const notImplemented = (what: string) => new S3Error("NotImplemented", `This store does not implement ${what}`);
 
 type Headers = ReadonlyMap<string, string>;
 

@@ -14,12 +14,7 @@ type CreatedEvent = z.infer<typeof CreatedEvent>;
  * Handles an object-created event. It is called at least once per object, and retried until it
  * resolves.
  */
-export type OnCreated = (
-  bucket: string,
-  key: string,
-  versionId: string,
-  size: number,
-) => Promise<void>;
+export type OnCreated = (bucket: string, key: string, versionId: string, size: number) => Promise<void>;
 
 /** Runs a delivery later, as a malware scan does. Returns a function that cancels it. */
 export type DelayEvent = (deliver: () => Promise<void>) => () => void;
@@ -39,9 +34,7 @@ export const createEventNotifier = (
   retryDelayMs: number,
   delayEvent?: DelayEvent,
 ): EventNotifier => {
-  const selectPending = database.prepare(
-    "SELECT * FROM announcements WHERE sequence > ? ORDER BY sequence",
-  );
+  const selectPending = database.prepare("SELECT * FROM announcements WHERE sequence > ? ORDER BY sequence");
   const deleteDelivered = database.prepare("DELETE FROM announcements WHERE sequence = ?");
   const waiting: { readonly event: CreatedEvent; readonly failures: number }[] = [];
   const timers = new Set<NodeJS.Timeout>();
@@ -57,10 +50,7 @@ export const createEventNotifier = (
       if (!stopped) deleteDelivered.run(sequence);
     } catch (error) {
       if (stopped) return;
-      console.error(
-        `delivering the created event of object version ${version} failed; retrying`,
-        error,
-      );
+      console.error(`delivering the created event of object version ${version} failed; retrying`, error);
       const timer = setTimeout(
         () => {
           timers.delete(timer);

@@ -14,10 +14,7 @@ const maxHeaderBytes = 8192;
 const blankLine = Buffer.from("\r\n\r\n");
 
 /** Parses the fields of a multipart form and returns its file as an unread stream. */
-export const parseMultipartForm = async (
-  source: BodySource,
-  contentType: string,
-): Promise<MultipartForm> => {
+export const parseMultipartForm = async (source: BodySource, contentType: string): Promise<MultipartForm> => {
   const delimiter = Buffer.from(`\r\n--${parseBoundary(contentType)}`);
   // The first delimiter has no preceding line break, so one is prepended.
   const reader = createByteReader(source, malformed, Buffer.from("\r\n"));
@@ -47,10 +44,7 @@ export const parseMultipartForm = async (
 
 const parseBoundary = (contentType: string) => {
   if (!/^multipart\/form-data\s*(;|$)/i.test(contentType)) {
-    throw new S3Error(
-      "PreconditionFailed",
-      "Bucket POST must be of the enclosure-type multipart/form-data",
-    );
+    throw new S3Error("PreconditionFailed", "Bucket POST must be of the enclosure-type multipart/form-data");
   }
   const [, quoted, bare] = /;\s*boundary=(?:"([^"]+)"|([^;\s]+))/i.exec(contentType) ?? [];
   const boundary = quoted ?? bare;
@@ -62,8 +56,7 @@ const parseDisposition = (headers: string) => {
   const line = headers.split("\r\n").find((header) => /^content-disposition\s*:/i.test(header));
   if (!line || !/:\s*form-data\s*;/i.test(line)) throw malformed();
   const parameter = (name: string) => {
-    const [, quoted, bare] =
-      new RegExp(`;\\s*${name}=(?:"((?:\\\\"|[^"])*)"|([^;\\s]+))`, "i").exec(line) ?? [];
+    const [, quoted, bare] = new RegExp(`;\\s*${name}=(?:"((?:\\\\"|[^"])*)"|([^;\\s]+))`, "i").exec(line) ?? [];
     return (quoted ?? bare)?.replaceAll('\\"', '"').replaceAll("%22", '"');
   };
   const name = parameter("name")?.toLowerCase();
@@ -80,17 +73,12 @@ const decodeUtf8 = (bytes: Buffer) => {
 };
 
 const malformed = () =>
-  new S3Error(
-    "MalformedPOSTRequest",
-    "The body of your POST request is not well-formed multipart/form-data.",
-  );
+  new S3Error("MalformedPOSTRequest", "The body of your POST request is not well-formed multipart/form-data.");
 
 const noFile = () =>
-  new S3Error(
-    "IncorrectNumberOfFilesInPostRequest",
-    "POST requires exactly one file upload per request.",
-    { details: { ArgumentName: "file", ArgumentValue: 0 } },
-  );
+  new S3Error("IncorrectNumberOfFilesInPostRequest", "POST requires exactly one file upload per request.", {
+    details: { ArgumentName: "file", ArgumentValue: 0 },
+  });
 
 const fieldsTooLarge = () =>
   new S3Error(
@@ -102,10 +90,7 @@ const fieldsTooLarge = () =>
 const unexpandedFields = new Set(["policy", "x-amz-signature"]);
 
 /** Returns a form's fields with `${filename}` replaced by the uploaded file's base name. */
-export const expandFilename = ({
-  fields,
-  fileName,
-}: MultipartForm): ReadonlyMap<string, string> => {
+export const expandFilename = ({ fields, fileName }: MultipartForm): ReadonlyMap<string, string> => {
   const name = fileName.replace(/^.*[/\\]/s, "");
   return new Map(
     [...fields].map(([field, value]) => [

@@ -1,5 +1,6 @@
 import { createByteReader, concatLimited, type BodySource } from "./body-source.ts";
 import type { OperationContext } from "./operations/operation-context.ts";
+import { S3Error } from "./s3-error.ts";
 import {
   type SizeLimit,
   type ClientChecksum,
@@ -10,7 +11,6 @@ import {
   verifyChecksum,
   verifyMd5,
 } from "./storage/object-files.ts";
-import { S3Error } from "./s3-error.ts";
 
 /** A verified upload and the checksum that the client supplied. */
 type ReceivedBody = {
@@ -21,12 +21,7 @@ type ReceivedBody = {
 const trailerPayload = "STREAMING-UNSIGNED-PAYLOAD-TRAILER";
 
 /** Stages the body of a PUT on disk and verifies every digest sent with it. */
-export const receiveBody = async ({
-  request,
-  settings,
-  payload,
-  store,
-}: OperationContext): Promise<ReceivedBody> => {
+export const receiveBody = async ({ request, settings, payload, store }: OperationContext): Promise<ReceivedBody> => {
   requireKnownPayload(payload);
   const chunked = payload === trailerPayload ? decodeAwsChunked(request.body) : undefined;
   const size = declaredSize(settings, chunked !== undefined);
@@ -37,9 +32,7 @@ export const receiveBody = async ({
   const staged = await store.stage(chunked?.bytes ?? allChunks(request.body), exactSizeLimit(size));
   try {
     if (staged.size !== size) throw incomplete();
-    const checksum =
-      headerChecksum ??
-      parseClientChecksum(trailer ? [trailer] : [], (name) => chunked?.trailer(name));
+    const checksum = headerChecksum ?? parseClientChecksum(trailer ? [trailer] : [], (name) => chunked?.trailer(name));
     verifyMd5(staged, settings.get("content-md5"));
     verifyChecksum(staged, checksum);
     verifyPayload(staged, payload);
@@ -61,10 +54,7 @@ async function* allChunks(source: BodySource) {
 const exactSizeLimit = (size: number): SizeLimit => ({ bytes: size, exceeded: incomplete });
 
 const incomplete = () =>
-  new S3Error(
-    "IncompleteBody",
-    "You did not provide the number of bytes specified by the Content-Length HTTP header",
-  );
+  new S3Error("IncompleteBody", "You did not provide the number of bytes specified by the Content-Length HTTP header");
 
 const declaredSize = (settings: ReadonlyMap<string, string>, chunked: boolean) => {
   const text = settings.get(chunked ? "x-amz-decoded-content-length" : "content-length");
@@ -99,10 +89,7 @@ const requireDeclaredChecksum = (
   const declaredAlgorithm = settings.get("x-amz-sdk-checksum-algorithm");
   const hasChecksumTrailer = trailer?.startsWith("x-amz-checksum-");
   if (trailer !== undefined && !hasChecksumTrailer) {
-    throw new S3Error(
-      "InvalidRequest",
-      "The value specified in the x-amz-trailer header is not supported",
-    );
+    throw new S3Error("InvalidRequest", "The value specified in the x-amz-trailer header is not supported");
   }
   if (declaredAlgorithm === undefined) return;
   parseChecksumAlgorithm(declaredAlgorithm);
@@ -133,15 +120,10 @@ const maxTrailers = 16;
 
 /** Decodes an `aws-chunked` body, which the SDK sends with a trailing checksum. */
 const decodeAwsChunked = (source: BodySource): ChunkedBody => {
-  const reader = createByteReader(
-    source,
-    () => new S3Error("IncompleteBody", "The request ended inside a chunk"),
-  );
+  const reader = createByteReader(source, () => new S3Error("IncompleteBody", "The request ended inside a chunk"));
   const trailers = new Map<string, string>();
   const line = async () => {
-    const bytes = await concatLimited(reader.until(lineEnd), maxLineBytes, () =>
-      malformed("a long line"),
-    );
+    const bytes = await concatLimited(reader.until(lineEnd), maxLineBytes, () => malformed("a long line"));
     return bytes.toString("latin1");
   };
 
@@ -168,5 +150,4 @@ const parseChunkSize = (line: string) => {
   return Number.parseInt(digits, 16);
 };
 
-const malformed = (what: string) =>
-  new S3Error("InvalidRequest", `The aws-chunked body has ${what}`);
+const malformed = (what: string) => new S3Error("InvalidRequest", `The aws-chunked body has ${what}`);

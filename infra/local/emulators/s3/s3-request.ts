@@ -32,9 +32,7 @@ export const parseS3Request = (incoming: IncomingMessage, body: BodySource): S3R
     bucket: path.slice(1, slash < 0 ? undefined : slash),
     key,
     query: parseQuery(rest.join("?")),
-    headers: new Map(
-      Object.entries(incoming.headers).map(([name, value]) => [name, [value].flat().join(",")]),
-    ),
+    headers: new Map(Object.entries(incoming.headers).map(([name, value]) => [name, [value].flat().join(",")])),
     body,
   };
 };

@@ -60,10 +60,7 @@ const sendFile = async (response: ServerResponse, { descriptor, start, length }:
 };
 
 /** An XML element: its name, then its text or children. */
-export type XmlNode = readonly [
-  name: string,
-  content: string | number | boolean | readonly XmlNode[],
-];
+export type XmlNode = readonly [name: string, content: string | number | boolean | readonly XmlNode[]];
 
 /** Serializes an XML document as S3 does. All text is escaped here. */
 export const xmlDocument = ([name, content]: XmlNode, namespace?: string): string => {

@@ -39,19 +39,11 @@ type SignatureInput = {
 };
 
 /** Verifies a SigV4 signature and returns the caller who made it. Throws S3's error otherwise. */
-export const verifySigner = ({
-  access,
-  credential,
-  stringToSign,
-  signature,
-}: SignatureInput): Caller => {
+export const verifySigner = ({ access, credential, stringToSign, signature }: SignatureInput): Caller => {
   const caller = access.findCaller(credential.accessKeyId);
   const secret = access.findSecret(credential.accessKeyId);
   if (!caller || secret === undefined) {
-    throw new S3Error(
-      "InvalidAccessKeyId",
-      "The AWS Access Key Id you provided does not exist in our records.",
-    );
+    throw new S3Error("InvalidAccessKeyId", "The AWS Access Key Id you provided does not exist in our records.");
   }
   const expected = hmac(signingKey(secret, credential), stringToSign);
   const provided = Buffer.from(/^[0-9a-f]{64}$/.test(signature) ? signature : "", "hex");
@@ -67,8 +59,7 @@ export const verifySigner = ({
 /** Returns the hex SHA-256 digest of a string. */
 export const sha256 = (text: string): string => createHash("sha256").update(text).digest("hex");
 
-const hmac = (key: string | Buffer, text: string) =>
-  createHmac("sha256", key).update(text).digest();
+const hmac = (key: string | Buffer, text: string) => createHmac("sha256", key).update(text).digest();
 
 const signingKey = (secret: string, { day, region }: Credential) =>
   [region, "s3", "aws4_request"].reduce<Buffer>(hmac, hmac(`AWS4${secret}`, day));

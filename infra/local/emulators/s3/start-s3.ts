@@ -5,16 +5,16 @@ import type { AddressInfo } from "node:net";
 import type { Access } from "../../access.ts";
 import type { VirtualClock } from "../../host/clock.ts";
 import type { Emulator } from "../emulator.ts";
-import { createEventNotifier, type DelayEvent, type OnCreated } from "./event-notifier.ts";
-import { errorResponse, writeS3Response, type S3Response } from "./s3-response.ts";
 import { drain, createBodySource, type BodySource } from "./body-source.ts";
+import { corsHeaders, dispatchS3Request, type S3Deps } from "./dispatch.ts";
+import { createEventNotifier, type DelayEvent, type OnCreated } from "./event-notifier.ts";
+import { S3Error } from "./s3-error.ts";
+import { parseS3Request } from "./s3-request.ts";
+import { errorResponse, writeS3Response, type S3Response } from "./s3-response.ts";
 import type { Bucket, Buckets } from "./storage/buckets.ts";
 import { applyLifecycle } from "./storage/lifecycle.ts";
 import { prepareStoreFolders, removeOrphanedFiles } from "./storage/object-files.ts";
 import { createObjectStore } from "./storage/object-store.ts";
-import { corsHeaders, dispatchS3Request, type S3Deps } from "./dispatch.ts";
-import { S3Error } from "./s3-error.ts";
-import { parseS3Request } from "./s3-request.ts";
 import { createListing, openVersionIndex } from "./storage/version-index.ts";
 
 type Options = {
@@ -91,8 +91,7 @@ export const startS3 = async ({
   return {
     url: `http://127.0.0.1:${portOf(server.address())}`,
     applyLifecycle: () => {
-      for (const bucket of Object.values(buckets))
-        applyLifecycle(database, store, bucket, clock.now());
+      for (const bucket of Object.values(buckets)) applyLifecycle(database, store, bucket, clock.now());
     },
     close: async () => {
       notifier?.stop();
@@ -109,8 +108,7 @@ const matchesNotifyPrefix = ({ notifyPrefixes }: Bucket, key: string) =>
   notifyPrefixes?.some((prefix) => key.startsWith(prefix)) ?? true;
 
 const portOf = (address: string | AddressInfo | null) => {
-  if (address === null || typeof address === "string")
-    throw new Error("The S3 emulator has no TCP port");
+  if (address === null || typeof address === "string") throw new Error("The S3 emulator has no TCP port");
   return address.port;
 };
 
@@ -135,8 +133,7 @@ const handleRequest =
       await drain(source, maxDrainBytes);
       response.end();
     } catch (error) {
-      if (!incoming.destroyed)
-        console.error(`the S3 emulator could not respond to request ${requestId}`, error);
+      if (!incoming.destroyed) console.error(`the S3 emulator could not respond to request ${requestId}`, error);
       response.destroy();
     }
   };

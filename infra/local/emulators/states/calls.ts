@@ -15,11 +15,7 @@ type TaskCalls = {
  * Creates the tracker of task function calls. `onResult` receives every result, even of an
  * abandoned call.
  */
-export const createTaskCalls = (
-  invoke: InvokeTask,
-  busy: ActivityTracker,
-  onResult: OnTaskResult,
-): TaskCalls => {
+export const createTaskCalls = (invoke: InvokeTask, busy: ActivityTracker, onResult: OnTaskResult): TaskCalls => {
   const inFlight = new Map<string, () => void>();
 
   return {
@@ -35,10 +31,7 @@ export const createTaskCalls = (
           onResult(id, step.call, result);
         })
         .catch((error: unknown) => {
-          console.error(
-            `the task result for execution ${execution.arn} could not be processed`,
-            error,
-          );
+          console.error(`the task result for execution ${execution.arn} could not be processed`, error);
         })
         .finally(() => {
           inFlight.delete(key);
@@ -54,14 +47,9 @@ export const createTaskCalls = (
   };
 };
 
-const keyOf = ({ id, position: { step } }: Execution) =>
-  step.at === "calling" ? `${id}:${step.call}` : "";
+const keyOf = ({ id, position: { step } }: Execution) => (step.at === "calling" ? `${id}:${step.call}` : "");
 
-const invokeSafely = async (
-  invoke: InvokeTask,
-  name: string,
-  payload: unknown,
-): Promise<TaskResult> => {
+const invokeSafely = async (invoke: InvokeTask, name: string, payload: unknown): Promise<TaskResult> => {
   try {
     return await invoke(name, payload);
   } catch (thrown) {

@@ -1,7 +1,7 @@
 import type { DatabaseSync } from "node:sqlite";
 import { dueAt, earlierOf, type Execution, type ExecutionPosition } from "./execution.ts";
-import { type ExecutionEnding, historyEvents, type Transition } from "./transition.ts";
 import { type ExecutionStore, type HistoryStore, inTransaction } from "./stores.ts";
+import { type ExecutionEnding, historyEvents, type Transition } from "./transition.ts";
 
 type Stores = {
   readonly database: DatabaseSync;
@@ -13,11 +13,7 @@ type Stores = {
  * Persists a transition and returns the updated execution, or undefined if another transition was
  * saved first.
  */
-export type Checkpoint = (
-  execution: Execution,
-  transition: Transition,
-  now: number,
-) => Execution | undefined;
+export type Checkpoint = (execution: Execution, transition: Transition, now: number) => Execution | undefined;
 
 // Step Functions fails an execution whose history exceeds this.
 const maxHistoryEvents = 25_000;
@@ -32,9 +28,7 @@ export const createCheckpointWriter =
     const transition = enforceHistoryLimit(execution, requested);
     const saved: Execution = {
       ...execution,
-      ...("ending" in transition
-        ? endedFields(transition.ending, now)
-        : runningFields(transition.position, execution)),
+      ...("ending" in transition ? endedFields(transition.ending, now) : runningFields(transition.position, execution)),
       moves: execution.moves + 1,
       events: execution.events + transition.events.length,
     };
@@ -65,8 +59,7 @@ const endedFields = (ending: ExecutionEnding, now: number) => ({
 });
 
 const enforceHistoryLimit = (execution: Execution, transition: Transition): Transition => {
-  if ("ending" in transition || execution.events + transition.events.length < maxHistoryEvents)
-    return transition;
+  if ("ending" in transition || execution.events + transition.events.length < maxHistoryEvents) return transition;
   const failure = {
     error: "States.Runtime",
     cause: `The execution reached the maximum number of history events (${maxHistoryEvents}).`,

@@ -3,13 +3,13 @@ import type { VirtualClock } from "../../host/clock.ts";
 import { createActivityTracker, createTaskCalls } from "./calls.ts";
 import type { Checkpoint } from "./checkpoints.ts";
 import type { Execution } from "./execution.ts";
-import type { TaskResult, InvokeTask } from "./invoke.ts";
-import type { CompiledMachine } from "./machine.ts";
-import type { TransitionContext, Transition } from "./transition.ts";
-import { nextTransition } from "./next-transition.ts";
 import { transitionAfterCall, transitionWhenDue } from "./external-transitions.ts";
+import type { TaskResult, InvokeTask } from "./invoke.ts";
 import { fromJson } from "./language/payload.ts";
+import type { CompiledMachine } from "./machine.ts";
+import { nextTransition } from "./next-transition.ts";
 import type { ExecutionStore } from "./stores.ts";
+import type { TransitionContext, Transition } from "./transition.ts";
 
 type EngineDeps = {
   readonly executions: ExecutionStore;
@@ -110,8 +110,7 @@ export const startEngine = (deps: EngineDeps): Engine => {
 
   const now = clock.now();
   // Overdue executions are left to the timer: a function must not be invoked after its deadline.
-  for (const execution of executions.running())
-    if ((execution.due ?? Infinity) > now) resume(execution);
+  for (const execution of executions.running()) if ((execution.due ?? Infinity) > now) resume(execution);
   dueTimer.set();
 
   return {

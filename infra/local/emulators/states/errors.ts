@@ -24,10 +24,7 @@ export const missedHeartbeatCause = "The task did not send a heartbeat in time."
 const terminalErrors = ["States.DataLimitExceeded", "States.Runtime"];
 
 /** Whether any name in an `ErrorEquals` list matches a failure. */
-export const matchesError = (
-  names: readonly string[],
-  { error = "", cause }: StateFailure,
-): boolean =>
+export const matchesError = (names: readonly string[], { error = "", cause }: StateFailure): boolean =>
   names.some((name) => {
     switch (name) {
       case error:

@@ -1,8 +1,8 @@
 import { type StateFailure, missedHeartbeatCause } from "./errors.ts";
 import { dueAt, type Execution, type ExecutionPosition, type StateStep } from "./execution.ts";
 import type { TaskResult } from "./invoke.ts";
-import { type ExecutionEnding, historyEvents, type Transition } from "./transition.ts";
 import { exceedsPayloadLimit } from "./language/payload.ts";
+import { type ExecutionEnding, historyEvents, type Transition } from "./transition.ts";
 
 type Calling = Extract<StateStep, { at: "calling" }>;
 
@@ -10,11 +10,7 @@ type Calling = Extract<StateStep, { at: "calling" }>;
  * Returns the transition for a task function's result: success, failure, or waiting for the task
  * token.
  */
-export const transitionAfterCall = (
-  position: ExecutionPosition,
-  step: Calling,
-  taskResult: TaskResult,
-): Transition => {
+export const transitionAfterCall = (position: ExecutionPosition, step: Calling, taskResult: TaskResult): Transition => {
   const token = step.token !== undefined;
   if (taskResult.error) return taskFailed(position, token, toFailure(taskResult.error));
   const result = {
@@ -40,41 +36,26 @@ export const transitionAfterCall = (
 };
 
 /** Returns the transition for a task that succeeded, through its function or SendTaskSuccess. */
-export const taskSucceeded = (
-  position: ExecutionPosition,
-  token: boolean,
-  result: unknown,
-): Transition => ({
+export const taskSucceeded = (position: ExecutionPosition, token: boolean, result: unknown): Transition => ({
   position: { ...position, step: { at: "succeeded", result } },
   events: [historyEvents.taskSucceeded(token, result)],
 });
 
 /** Returns the transition for a task that failed, through its function or SendTaskFailure. */
-export const taskFailed = (
-  position: ExecutionPosition,
-  token: boolean,
-  failure: StateFailure,
-): Transition => ({
+export const taskFailed = (position: ExecutionPosition, token: boolean, failure: StateFailure): Transition => ({
   position: { ...position, step: { at: "failed", failure } },
   events: [historyEvents.taskFailed(token, failure)],
 });
 
 /** Returns the transition that aborts or times out an execution. No catcher applies. */
-export const stopTransition = (
-  status: "ABORTED" | "TIMED_OUT",
-  failure: StateFailure,
-): Transition => {
+export const stopTransition = (status: "ABORTED" | "TIMED_OUT", failure: StateFailure): Transition => {
   const ending: ExecutionEnding = { status, failure };
-  const event =
-    status === "ABORTED" ? historyEvents.aborted(failure) : historyEvents.timedOut(failure);
+  const event = status === "ABORTED" ? historyEvents.aborted(failure) : historyEvents.timedOut(failure);
   return { ending, events: [event] };
 };
 
 /** Returns the transition for an execution whose wait, retry delay or timeout has expired. */
-export const transitionWhenDue = (
-  { position, deadline = Infinity }: Execution,
-  now: number,
-): Transition => {
+export const transitionWhenDue = ({ position, deadline = Infinity }: Execution, now: number): Transition => {
   const { step } = position;
   const due = dueAt(step) ?? Infinity;
   if (deadline <= now && deadline <= due) return stopTransition("TIMED_OUT", {});
@@ -102,10 +83,7 @@ const timeoutTransition = (
   const isPastDeadline = step.deadline !== undefined && step.deadline <= now;
   const failure = {
     error: "States.Timeout",
-    cause:
-      isHeartbeatLate && !isPastDeadline
-        ? missedHeartbeatCause
-        : "The task took longer than TimeoutSeconds.",
+    cause: isHeartbeatLate && !isPastDeadline ? missedHeartbeatCause : "The task took longer than TimeoutSeconds.",
   };
   return {
     position: { ...position, step: { at: "failed", failure } },

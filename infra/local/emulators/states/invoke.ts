@@ -10,8 +10,7 @@ export type TaskResult = {
 export type InvokeTask = (functionName: string, payload: unknown) => Promise<TaskResult>;
 
 /** Extracts the function name from a name or an ARN. */
-export const parseFunctionName = (nameOrArn: string): string =>
-  /:function:([^:]+)/u.exec(nameOrArn)?.[1] ?? nameOrArn;
+export const parseFunctionName = (nameOrArn: string): string => /:function:([^:]+)/u.exec(nameOrArn)?.[1] ?? nameOrArn;
 
 const FunctionError = z.looseObject({
   errorType: z.string().default("Lambda.Unknown"),

@@ -1,8 +1,8 @@
 import type { ExecutionPosition } from "./execution.ts";
 import type { ExpressionScope } from "./language/expressions.ts";
+import { checkPayloadSize } from "./language/payload.ts";
 import type { StateExit, CompiledMachine, MachineState } from "./machine.ts";
 import { historyEvents, type Transition } from "./transition.ts";
-import { checkPayloadSize } from "./language/payload.ts";
 
 type LeaveStateInput = {
   readonly machine: CompiledMachine;
@@ -23,10 +23,7 @@ type LeaveStateInput = {
 export const leaveState = async (input: LeaveStateInput): Promise<Transition> => {
   const { machine, position, state, scope, now, exit, next, defaultOutput } = input;
   const assigned = exit.assign ? checkPayloadSize(await exit.assign(scope), "the variables") : {};
-  const output = checkPayloadSize(
-    exit.output ? await exit.output(scope) : defaultOutput,
-    "the output",
-  );
+  const output = checkPayloadSize(exit.output ? await exit.output(scope) : defaultOutput, "the output");
   const exitedEvent = historyEvents.exited(state.type, position.state, output);
   if (next === undefined) {
     return {

@@ -1,11 +1,11 @@
 import * as z from "zod";
-import type { Retrier } from "./language/definition.ts";
 import { type StateFailure, matchesError, StateError } from "./errors.ts";
+import type { Retrier } from "./language/definition.ts";
 import type { CompiledExpression, ExpressionScope } from "./language/expressions.ts";
 import { leaveState } from "./leave-state.ts";
 import type { ChoiceState, FailState, MachineState, WaitState } from "./machine.ts";
-import { historyEvents, type TransitionInput, type Transition } from "./transition.ts";
 import { errorOutput, scheduleTask, buildScope, evaluateField } from "./schedule-task.ts";
+import { historyEvents, type TransitionInput, type Transition } from "./transition.ts";
 
 /**
  * Computes an execution's next automatic transition, or undefined if it is waiting. Saves nothing.
@@ -29,10 +29,7 @@ export const nextTransition = async (current: TransitionInput): Promise<Transiti
   }
 };
 
-const computeTransition = async (
-  state: MachineState,
-  current: TransitionInput,
-): Promise<Transition | undefined> => {
+const computeTransition = async (state: MachineState, current: TransitionInput): Promise<Transition | undefined> => {
   const { machine, position, context } = current;
   const { step } = position;
   switch (step.at) {

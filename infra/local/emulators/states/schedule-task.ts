@@ -1,11 +1,11 @@
 import * as z from "zod";
+import { parseMachineName } from "./api/operation.ts";
 import { type StateFailure, StateError } from "./errors.ts";
 import type { ExecutionPosition } from "./execution.ts";
 import type { CompiledExpression, ExpressionScope } from "./language/expressions.ts";
+import { checkPayloadSize } from "./language/payload.ts";
 import type { TaskState } from "./machine.ts";
 import { type TransitionContext, historyEvents, type Transition } from "./transition.ts";
-import { parseMachineName } from "./api/operation.ts";
-import { checkPayloadSize } from "./language/payload.ts";
 
 const Seconds = z.int().min(1).max(99_999_999);
 const FunctionName = z.string().min(1);
@@ -28,11 +28,7 @@ export const scheduleTask = async (
   const payload = checkPayloadSize(await state.payload(scope), "the arguments");
   const timeoutSeconds = await seconds(state.timeout, "TimeoutSeconds");
   const heartbeatSeconds = await seconds(state.heartbeat, "HeartbeatSeconds");
-  if (
-    timeoutSeconds !== undefined &&
-    heartbeatSeconds !== undefined &&
-    heartbeatSeconds >= timeoutSeconds
-  ) {
+  if (timeoutSeconds !== undefined && heartbeatSeconds !== undefined && heartbeatSeconds >= timeoutSeconds) {
     throw new StateError("States.Runtime", "HeartbeatSeconds must be smaller than TimeoutSeconds.");
   }
 
@@ -55,14 +51,10 @@ export const scheduleTask = async (
     },
     events: [
       // Redact the token: read access to the history must not be enough to complete the task.
-      historyEvents.scheduled(
-        state.token,
-        token ? parameters.replaceAll(token, "<token>") : parameters,
-        {
-          timeoutInSeconds: timeoutSeconds,
-          heartbeatInSeconds: heartbeatSeconds,
-        },
-      ),
+      historyEvents.scheduled(state.token, token ? parameters.replaceAll(token, "<token>") : parameters, {
+        timeoutInSeconds: timeoutSeconds,
+        heartbeatInSeconds: heartbeatSeconds,
+      }),
       historyEvents.taskStarted(state.token),
     ],
   };
@@ -95,11 +87,7 @@ export const errorOutput = ({ error, cause }: StateFailure) => ({
   ...(cause !== undefined && { Cause: cause }),
 });
 
-const buildContextObject = (
-  position: ExecutionPosition,
-  { execution }: TransitionContext,
-  token?: string,
-) => ({
+const buildContextObject = (position: ExecutionPosition, { execution }: TransitionContext, token?: string) => ({
   Execution: {
     Id: execution.arn,
     Input: execution.input,

@@ -6,11 +6,11 @@ import { stateMachines } from "../../../../workflows/definitions.ts";
 import type { Access } from "../../access.ts";
 import type { VirtualClock } from "../../host/clock.ts";
 import { type Emulator, startLoopbackServer } from "../emulator.ts";
+import { ApiError } from "./api/operation.ts";
+import { openStatesService, type StatesService } from "./api/states-service.ts";
 import type { Execution } from "./execution.ts";
 import type { InvokeTask } from "./invoke.ts";
-import { ApiError } from "./api/operation.ts";
 import { fromJson } from "./language/payload.ts";
-import { openStatesService, type StatesService } from "./api/states-service.ts";
 
 type Options = {
   /** The SQLite file that stores machines, executions and histories. */
@@ -28,11 +28,7 @@ type Options = {
 export type StatesEmulator = Emulator & Pick<StatesService, "executions" | "settled">;
 
 /** Starts the Step Functions emulator and resumes the executions stored in its file. */
-export const startStates = async ({
-  port = 0,
-  access,
-  ...serviceOptions
-}: Options): Promise<StatesEmulator> => {
+export const startStates = async ({ port = 0, access, ...serviceOptions }: Options): Promise<StatesEmulator> => {
   // Bind the port first: opening the file locks it and immediately resumes its executions.
   const opened = Promise.withResolvers<StatesService>();
   const server = await startLoopbackServer(
@@ -52,10 +48,7 @@ export const startStates = async ({
   };
 };
 
-const openService = async (
-  serviceOptions: Parameters<typeof openStatesService>[0],
-  server: Emulator,
-) => {
+const openService = async (serviceOptions: Parameters<typeof openStatesService>[0], server: Emulator) => {
   try {
     return openStatesService(serviceOptions);
   } catch (error) {
@@ -111,17 +104,10 @@ const assertAuthorized = (
   const keyId = /Credential=([^/,\s]+)\//u.exec(authorization ?? "")?.[1];
   const caller = keyId === undefined ? undefined : access.findCaller(keyId);
   if (keyId !== undefined && !caller && isOpenToUnknownCallers(operation, request)) return;
-  if (!caller)
-    throw new ApiError(
-      "AccessDeniedException",
-      "the request is not signed with a known access key",
-    );
+  if (!caller) throw new ApiError("AccessDeniedException", "the request is not signed with a known access key");
   if (caller.grants === "everything") return;
   if (isGranted(caller.grants.machines ?? [], operation, request)) return;
-  throw new ApiError(
-    "AccessDeniedException",
-    `User: ${caller.name} is not authorized to perform: states:${operation}`,
-  );
+  throw new ApiError("AccessDeniedException", `User: ${caller.name} is not authorized to perform: states:${operation}`);
 };
 
 const isGranted = (granted: MachineGrants, operation: string, request: unknown): boolean => {

@@ -92,8 +92,7 @@ export const createMachineStore = (database: DatabaseSync) => {
   return {
     find: (arn: string): StoredMachine | undefined => MachineRow.optional().parse(byArn.get(arn)),
     page: (name: string, size: number) => z.array(MachineRow).parse(after.all(name, size)),
-    definitionOf: (revision: number) =>
-      z.object({ definition: z.string() }).parse(definition.get(revision)).definition,
+    definitionOf: (revision: number) => z.object({ definition: z.string() }).parse(definition.get(revision)).definition,
     put: (machine: Omit<StoredMachine, "revision">): number => {
       const revision = Number(addRevision.run(machine.definition).lastInsertRowid);
       put.run(machine.arn, machine.name, machine.role, revision, machine.created);
@@ -129,8 +128,7 @@ export const createExecutionStore = (database: DatabaseSync) => {
   const running = database.prepare("SELECT * FROM executions WHERE status = 'RUNNING' ORDER BY id");
   const due = database.prepare("SELECT * FROM executions WHERE due <= ? ORDER BY due, id");
   const nextDue = database.prepare("SELECT min(due) AS due FROM executions WHERE due IS NOT NULL");
-  const selectSummary =
-    "SELECT id, arn, machine, name, status, state, started, stopped FROM executions";
+  const selectSummary = "SELECT id, arn, machine, name, status, state, started, stopped FROM executions";
   const all = database.prepare(`${selectSummary} ORDER BY id`);
   const page = database.prepare(
     `${selectSummary} WHERE machine = :machine AND id < :before AND (:status IS NULL OR status = :status)
@@ -210,9 +208,7 @@ type EventPageQuery = {
 
 /** Creates the append-only store of execution histories. */
 export const createHistoryStore = (database: DatabaseSync) => {
-  const insert = database.prepare(
-    "INSERT INTO events (execution, id, type, at, details) VALUES (?, ?, ?, ?, ?)",
-  );
+  const insert = database.prepare("INSERT INTO events (execution, id, type, at, details) VALUES (?, ?, ?, ?, ?)");
   const select = "SELECT id, type, at, details FROM events WHERE execution = ?";
   const forwards = database.prepare(`${select} AND id >= ? ORDER BY id LIMIT ?`);
   const backwards = database.prepare(`${select} AND id <= ? ORDER BY id DESC LIMIT ?`);

@@ -61,8 +61,7 @@ const event = (
 });
 
 export const historyEvents = {
-  started: (input: unknown, roleArn: string) =>
-    event("ExecutionStarted", { input: toJson(input), roleArn }),
+  started: (input: unknown, roleArn: string) => event("ExecutionStarted", { input: toJson(input), roleArn }),
   entered: (type: string, name: string, input: unknown) =>
     event(`${type}StateEntered`, { name, input: toJson(input) }, "stateEnteredEventDetails"),
   exited: (type: string, name: string, output: unknown) =>
@@ -75,16 +74,12 @@ export const historyEvents = {
       ...limits,
     }),
   taskStarted: (token: boolean) => event("TaskStarted", resource(token)),
-  submitted: (output: unknown) =>
-    event("TaskSubmitted", { ...resource(true), output: toJson(output) }),
+  submitted: (output: unknown) => event("TaskSubmitted", { ...resource(true), output: toJson(output) }),
   taskSucceeded: (token: boolean, output: unknown) =>
     event("TaskSucceeded", { ...resource(token), output: toJson(output) }),
-  taskFailed: (token: boolean, failure: StateFailure) =>
-    event("TaskFailed", { ...resource(token), ...failure }),
-  taskTimedOut: (token: boolean, failure: StateFailure) =>
-    event("TaskTimedOut", { ...resource(token), ...failure }),
-  evaluationFailed: (state: string, failure: StateFailure) =>
-    event("EvaluationFailed", { ...failure, state }),
+  taskFailed: (token: boolean, failure: StateFailure) => event("TaskFailed", { ...resource(token), ...failure }),
+  taskTimedOut: (token: boolean, failure: StateFailure) => event("TaskTimedOut", { ...resource(token), ...failure }),
+  evaluationFailed: (state: string, failure: StateFailure) => event("EvaluationFailed", { ...failure, state }),
   succeeded: (output: unknown) => event("ExecutionSucceeded", { output: toJson(output) }),
   failed: (failure: StateFailure) => event("ExecutionFailed", failure),
   aborted: (failure: StateFailure) => event("ExecutionAborted", failure),

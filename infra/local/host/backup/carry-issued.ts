@@ -1,16 +1,13 @@
-import { copyFileSync, existsSync, writeFileSync } from "node:fs";
 import { createHash, randomUUID } from "node:crypto";
+import { copyFileSync, existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import * as z from "zod";
-import {
-  numberClaimKey,
-  parseDecisionNumber,
-} from "../../../../schemas/rules/decisions/decision-number.rules.ts";
+import { numberClaimKey, parseDecisionNumber } from "../../../../schemas/rules/decisions/decision-number.rules.ts";
 import { openVersionIndex } from "../../emulators/s3/storage/version-index.ts";
 import { describeError, StartFailure } from "../../errors.ts";
-import { localConfig } from "../local-config.ts";
 import { readTextFile } from "../data-folder/state-files.ts";
+import { localConfig } from "../local-config.ts";
 
 const columns = "bucket, key, version, kind, modified, sha256, md5, crc32, size, properties";
 const Carried = z.object({ key: z.string(), version: z.string(), sha256: z.string() });
@@ -25,8 +22,7 @@ export const carryIssuedObjects = (previous: string, restored: string): string[]
     readTextFile(join(folder, "kms/ballots.key.json")),
   );
   const previousIndex = join(previous, "s3/index.sqlite");
-  if (previousKey === undefined || previousKey !== restoredKey || !existsSync(previousIndex))
-    return undefined;
+  if (previousKey === undefined || previousKey !== restoredKey || !existsSync(previousIndex)) return undefined;
   // The signing key is created on first use, so a backup may be older than the key.
   const signingKey = "kms/decisions.key.json";
   if (existsSync(join(previous, signingKey)) && !existsSync(join(restored, signingKey)))
@@ -51,8 +47,7 @@ export const carryIssuedObjects = (previous: string, restored: string): string[]
     for (const { version, sha256 } of lacking) {
       const content = join("s3/objects", sha256);
       // The row alone still keeps the number of a lost file from being used again.
-      if (existsSync(join(previous, content)))
-        copyFileSync(join(previous, content), join(restored, content));
+      if (existsSync(join(previous, content))) copyFileSync(join(previous, content), join(restored, content));
       copyRow.run(version);
     }
     index.exec("COMMIT");
@@ -82,9 +77,7 @@ export const describeLaterDecisions = (decisions: readonly string[] | undefined)
 export const claimLastNumber = (restored: string, lastDecision: string): void => {
   const { number, year } = parseDecisionNumber(lastDecision);
   if (number === undefined || year === undefined) {
-    throw new StartFailure(
-      `LAST_DECISION must be a number with its year, such as 07/2022; nothing was changed`,
-    );
+    throw new StartFailure(`LAST_DECISION must be a number with its year, such as 07/2022; nothing was changed`);
   }
   const body = Buffer.from("{}");
   const hash = (algorithm: string) => createHash(algorithm).update(body).digest("hex");

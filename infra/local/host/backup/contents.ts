@@ -4,9 +4,9 @@ import { join, relative } from "node:path";
 import { pipeline } from "node:stream/promises";
 import * as z from "zod";
 import { currentDataFormat } from "../../../../schemas/runtime/data-format.ts";
+import { StartFailure } from "../../errors.ts";
 import { readTextFile } from "../data-folder/state-files.ts";
 import { readFolderMarker } from "../migrations/folder-marker.ts";
-import { StartFailure } from "../../errors.ts";
 
 /**
  * The `format` of a backup is the data format in it, so that an older release refuses what it cannot read.
@@ -37,10 +37,7 @@ export const listFilesRecursively = (folder: string): string[] =>
     .map((entry) => relative(folder, join(entry.parentPath, entry.name)))
     .toSorted();
 
-const describeFile = async (
-  folder: string,
-  path: string,
-): Promise<BackupManifest["files"][number]> => {
+const describeFile = async (folder: string, path: string): Promise<BackupManifest["files"][number]> => {
   const hash = createHash("sha256");
   await pipeline(createReadStream(join(folder, path)), hash);
   return { path, size: statSync(join(folder, path)).size, sha256: hash.digest("hex") };
@@ -53,10 +50,7 @@ const describeFile = async (
 export const writeBackupManifest = async (folder: string, madeAt: string): Promise<number> => {
   const files: BackupManifest["files"] = [];
   for (const path of listFilesRecursively(folder)) files.push(await describeFile(folder, path));
-  writeFileSync(
-    manifestPath(folder),
-    JSON.stringify({ format: backupFormat(folder), madeAt, files }),
-  );
+  writeFileSync(manifestPath(folder), JSON.stringify({ format: backupFormat(folder), madeAt, files }));
   return files.length;
 };
 
@@ -66,8 +60,7 @@ export const writeBackupManifest = async (folder: string, madeAt: string): Promi
  */
 export const verifyBackup = async (folder: string): Promise<BackupManifest> => {
   const text = readTextFile(manifestPath(folder));
-  if (text === undefined)
-    throw new StartFailure(`${folder} is not a backup, or is an incomplete one`);
+  if (text === undefined) throw new StartFailure(`${folder} is not a backup, or is an incomplete one`);
   // The marker, if there is one, also names the version that wrote the data.
   readFolderMarker(folder);
   const header = z.object({ format: z.int() }).safeParse(parseJson(text));
@@ -77,8 +70,7 @@ export const verifyBackup = async (folder: string): Promise<BackupManifest> => {
     );
   }
   const manifest = BackupManifest.safeParse(parseJson(text));
-  if (!manifest.success)
-    throw new StartFailure(`${folder} is broken: its contents.json cannot be read`);
+  if (!manifest.success) throw new StartFailure(`${folder} is broken: its contents.json cannot be read`);
   const existingFiles = new Set(listFilesRecursively(folder));
   for (const file of manifest.data.files) {
     const found = existingFiles.has(file.path) && (await describeFile(folder, file.path));

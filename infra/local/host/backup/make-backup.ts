@@ -1,13 +1,13 @@
 import { chmodSync, copyFileSync, existsSync, mkdirSync, readdirSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { backup, DatabaseSync } from "node:sqlite";
+import { purgeDeletedRows } from "../../emulators/dynamodb/purge-deleted-rows.ts";
+import { errorCodeOf, StartFailure } from "../../errors.ts";
 import { listDataEntries } from "../data-folder/data-entries.ts";
 import { assertFolderUsable } from "../data-folder/data-folder.ts";
-import { errorCodeOf, StartFailure } from "../../errors.ts";
-import { endpointVariables } from "../settings.ts";
 import { assertWritable } from "../data-folder/writable-folder.ts";
+import { endpointVariables } from "../settings.ts";
 import { listFilesRecursively, writeBackupManifest } from "./contents.ts";
-import { purgeDeletedRows } from "../../emulators/dynamodb/purge-deleted-rows.ts";
 
 /**
  * The live SQLite databases. Executions, records and the object index must be copied from the same
@@ -19,8 +19,7 @@ const databases = ["states/states.sqlite", "dynamodb/tables.sqlite", "s3/index.s
  * Files that are not copied as they are: logs, scratch and temporary files, process state and the
  * databases.
  */
-const excludedPaths =
-  /^(?:logs|s3\/staging|verify-scratch)\/|^host\.|\/host\.pid$|\.sqlite(?:-[\w-]+)?$|\.draft$/u;
+const excludedPaths = /^(?:logs|s3\/staging|verify-scratch)\/|^host\.|\/host\.pid$|\.sqlite(?:-[\w-]+)?$|\.draft$/u;
 
 /**
  * Copies the data folder (tables, objects, keys, executions and emails) into a new folder as a
@@ -34,9 +33,7 @@ export const makeBackup = async (
   assertFolderUsable(dataDir);
   if (!existsSync(join(dataDir, "secret.txt")))
     throw new StartFailure(`${dataDir} holds no data of this system: set DATA_DIR`);
-  const externalEndpoints = Object.values(endpointVariables).filter(
-    (name) => (env[name] ?? "") !== "",
-  );
+  const externalEndpoints = Object.values(endpointVariables).filter((name) => (env[name] ?? "") !== "");
   if (externalEndpoints.length > 0) {
     throw new StartFailure(
       `${externalEndpoints.join(", ")} is set, so part of the data is not here: back that service up by its own means`,
@@ -44,9 +41,7 @@ export const makeBackup = async (
   }
   const isInside = `${resolve(destination)}/`.startsWith(`${resolve(dataDir)}/`);
   if (isInside || (existsSync(destination) && readdirSync(destination).length > 0))
-    throw new StartFailure(
-      `${destination} is not an empty folder outside ${dataDir}: name a new one`,
-    );
+    throw new StartFailure(`${destination} is not an empty folder outside ${dataDir}: name a new one`);
   assertWritable(destination, "name another folder");
   mkdirSync(destination, { recursive: true });
   chmodSync(destination, 0o700);

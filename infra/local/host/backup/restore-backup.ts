@@ -1,16 +1,8 @@
-import {
-  chmodSync,
-  copyFileSync,
-  existsSync,
-  mkdirSync,
-  renameSync,
-  rmSync,
-  statSync,
-} from "node:fs";
+import { chmodSync, copyFileSync, existsSync, mkdirSync, renameSync, rmSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
+import { errorCodeOf, StartFailure } from "../../errors.ts";
 import { listDataEntries, restoreStagingName } from "../data-folder/data-entries.ts";
 import { lockDataFolder } from "../data-folder/data-folder.ts";
-import { errorCodeOf, StartFailure } from "../../errors.ts";
 import { assertDataFolderWritable } from "../data-folder/writable-folder.ts";
 import { carryIssuedObjects, claimLastNumber } from "./carry-issued.ts";
 import { verifyBackup } from "./contents.ts";
@@ -98,5 +90,4 @@ const moveBeside = (folder: string, name: string): string => {
   }
 };
 
-const formatTimestamp = (at: Date): string =>
-  at.toISOString().slice(0, 23).replaceAll(/[:T.]/gu, "-");
+const formatTimestamp = (at: Date): string => at.toISOString().slice(0, 23).replaceAll(/[:T.]/gu, "-");

@@ -1,8 +1,8 @@
 import { existsSync, mkdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
-import { readFolderMarker } from "../migrations/folder-marker.ts";
 import { StartFailure } from "../../errors.ts";
+import { readFolderMarker } from "../migrations/folder-marker.ts";
 import { restoreStagingName } from "./data-entries.ts";
 import { assertDataFolderWritable } from "./writable-folder.ts";
 
@@ -72,8 +72,7 @@ export const lockDataFolder = (folder: string): DataFolder => {
   };
 };
 
-const sqliteErrorCode = (error: unknown) =>
-  error instanceof Error && "errcode" in error ? error.errcode : undefined;
+const sqliteErrorCode = (error: unknown) => (error instanceof Error && "errcode" in error ? error.errcode : undefined);
 
 const readOwner = (ownerFile: string) => {
   try {

@@ -2,12 +2,12 @@ import { createPrivateKey, type KeyObject } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as z from "zod";
+import { VerifyRecordOutput } from "../../../../schemas/audit/verification.ts";
 import { clientOptions } from "../../../../schemas/runtime/aws-clients.ts";
 import type { ExternalS3 } from "../../../../schemas/runtime/external-s3.ts";
-import { VerifyRecordOutput } from "../../../../schemas/audit/verification.ts";
 import { operator, type Access } from "../../access.ts";
-import { localConfig } from "../local-config.ts";
 import { StartFailure } from "../../errors.ts";
+import { localConfig } from "../local-config.ts";
 
 /** The `SEAL_DIR` folder with an organisation's own seal, and its signing key if it has one. */
 type SealFolder = { readonly path: string; readonly key: KeyObject | undefined };
@@ -83,13 +83,9 @@ export const assertSealUsable = async (
   invoke: (name: string, payload: unknown) => Promise<unknown>,
 ): Promise<void> => {
   const result = VerifyRecordOutput.parse(await invoke("VerifyRecord", { asked: "seal" }));
-  const problems =
-    "checks" in result ? result.checks.flatMap(({ differences }) => differences) : [];
+  const problems = "checks" in result ? result.checks.flatMap(({ differences }) => differences) : [];
   if (result.outcome === "fits") return;
   const isOnlyExpired = problems.length === 1 && / expired at \S+$/u.test(problems.join());
-  if (!isOnlyExpired)
-    throw new StartFailure(`the seal of ${path} cannot be used: ${problems.join("; ")}`);
-  console.error(
-    `suy-ton: no decision is signed until certificate.pem is renewed: ${problems.join()}`,
-  );
+  if (!isOnlyExpired) throw new StartFailure(`the seal of ${path} cannot be used: ${problems.join("; ")}`);
+  console.error(`suy-ton: no decision is signed until certificate.pem is renewed: ${problems.join()}`);
 };

@@ -10,8 +10,7 @@ const markerPath = (folder: string) => join(folder, "server.txt");
 export const isServerFolder = (folder: string): boolean => existsSync(markerPath(folder));
 
 export function markServerFolder(folder: string): void {
-  if (!isServerFolder(folder))
-    writeFileAtomically(markerPath(folder), "This folder starts in server mode only.\n");
+  if (!isServerFolder(folder)) writeFileAtomically(markerPath(folder), "This folder starts in server mode only.\n");
 }
 
 /** Outside server mode, any visitor could sign in as any person of this folder. */
@@ -33,8 +32,6 @@ export function assertFolderFitsServer(folder: string): void {
     throw new StartFailure(`${folder} has a clock that was moved, ${advice}`);
   // Windows has access lists instead of these bits.
   if (process.platform !== "win32" && (stats.mode & 0o077) !== 0) {
-    throw new StartFailure(
-      `${folder} is open to other users of this machine, and holds the keys: run chmod 700 on it`,
-    );
+    throw new StartFailure(`${folder} is open to other users of this machine, and holds the keys: run chmod 700 on it`);
   }
 }

@@ -45,9 +45,7 @@ export const loadOrCreateSecret = (folder: string): string => {
     return secret;
   }
   if (!/^[0-9a-f]{64}$/.test(saved)) {
-    throw new StartFailure(
-      `${path} is corrupt: restore it, or delete it, which voids every presigned address`,
-    );
+    throw new StartFailure(`${path} is corrupt: restore it, or delete it, which voids every presigned address`);
   }
   return saved;
 };

@@ -3,10 +3,10 @@ import { join } from "node:path";
 import type { Access } from "../../access.ts";
 import { createAwsCaller } from "../../aws-call.ts";
 import { requiredKeyFiles, ellipticKeyFiles } from "../../emulators/kms/key-ring.ts";
-import { writeFileAtomically } from "./state-files.ts";
-import { localConfig } from "../local-config.ts";
 import { StartFailure } from "../../errors.ts";
+import { localConfig } from "../local-config.ts";
 import { endpointVariables, type Endpoints, type ServiceName } from "../settings.ts";
+import { writeFileAtomically } from "./state-files.ts";
 
 /**
  * The files that a used data folder must have. A missing one would be recreated silently, leaving
@@ -37,8 +37,7 @@ const requiredFiles: readonly {
  * Returns the path of the marker that records a loaded registry file's hash. Any such marker means
  * that the folder has been used.
  */
-export const registryMarkerPath = (folder: string, registry: string): string =>
-  join(folder, `loaded-${registry}.txt`);
+export const registryMarkerPath = (folder: string, registry: string): string => join(folder, `loaded-${registry}.txt`);
 
 /** Whether a host has ever loaded a registry file into this data folder. */
 export const wasFolderUsed = (folder: string): boolean =>
@@ -49,10 +48,7 @@ export const wasFolderUsed = (folder: string): boolean =>
  * created without the demo never gets it: anyone can sign in as its invented users, so a later
  * start that forgets `DEMO=0` must not add them.
  */
-export const resolveDemoMode = (
-  folder: string,
-  { DEMO }: Readonly<Record<string, string | undefined>>,
-): boolean => {
+export const resolveDemoMode = (folder: string, { DEMO }: Readonly<Record<string, string | undefined>>): boolean => {
   const demoMarker = demoMarkerPath(folder);
   if (!wasFolderUsed(folder)) {
     if (DEMO === "0") rmSync(demoMarker, { force: true });
@@ -78,13 +74,9 @@ export const assertFolderComplete = (
   if (!wasFolderUsed(folder)) return;
   const notCreatedYet = hasSigningKeys ? [] : ellipticKeyFiles.map((file) => `kms/${file}`);
   const lost = requiredFiles
-    .filter(
-      ({ service }) => service === undefined || (env[endpointVariables[service]] ?? "") === "",
-    )
+    .filter(({ service }) => service === undefined || (env[endpointVariables[service]] ?? "") === "")
     .flatMap(({ description, files }) => {
-      const missing = files.filter(
-        (file) => !notCreatedYet.includes(file) && !existsSync(join(folder, file)),
-      );
+      const missing = files.filter((file) => !notCreatedYet.includes(file) && !existsSync(join(folder, file)));
       return missing.length === 0 ? [] : [`${description} (${missing.join(", ")})`];
     });
   if (lost.length > 0) throw dataLossError(folder, `has lost ${lost.join(" and ")}`);
@@ -99,8 +91,7 @@ export const assertDatabaseNotEmpty = async (
   if (!wasFolderUsed(folder)) return;
   const call = createAwsCaller({ url, name: "dynamodb", target: "DynamoDB_20120810" }, access);
   const { Items } = await call("Scan", { TableName: localConfig.tables.work, Limit: 1 });
-  if (Array.isArray(Items) && Items.length === 0)
-    throw dataLossError(folder, "has an empty database");
+  if (Array.isArray(Items) && Items.length === 0) throw dataLossError(folder, "has an empty database");
 };
 
 const dataLossError = (folder: string, loss: string) =>

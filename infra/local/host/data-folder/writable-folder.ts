@@ -22,11 +22,8 @@ const writtenPaths = [
 
 /** Throws `StartFailure` if the data folder cannot be written or created. Changes nothing. */
 export const assertDataFolderWritable = (folder: string): void => {
-  const existing = writtenPaths
-    .map((path) => join(folder, path))
-    .filter((path) => existsSync(path));
-  for (const path of existing.length > 0 ? existing : [folder])
-    assertWritable(path, "set DATA_DIR");
+  const existing = writtenPaths.map((path) => join(folder, path)).filter((path) => existsSync(path));
+  for (const path of existing.length > 0 ? existing : [folder]) assertWritable(path, "set DATA_DIR");
 };
 
 /** Throws `StartFailure` if a path, or its closest existing parent, is not writable. */

@@ -4,10 +4,10 @@ import { join } from "node:path";
 import * as z from "zod";
 import type { FunctionSpec } from "../../../../functions/manifest.ts";
 import { toSqsEvent } from "../../../routes.ts";
-import type { VirtualClock } from "../clock.ts";
-import type { Invocation, Invoke } from "./invocation.ts";
-import { writeFileAtomically } from "../data-folder/state-files.ts";
 import { StartFailure } from "../../errors.ts";
+import type { VirtualClock } from "../clock.ts";
+import { writeFileAtomically } from "../data-folder/state-files.ts";
+import type { Invocation, Invoke } from "./invocation.ts";
 
 const PendingInvocation = z.object({ name: z.string(), payload: z.string(), order: z.number() });
 type PendingInvocation = z.infer<typeof PendingInvocation>;
@@ -28,21 +28,13 @@ const retryDelaysMs = [60_000, 120_000];
  * Creates the asynchronous invoker. Each invocation stays on disk until it succeeds or has failed
  * three times.
  */
-export const createAsyncInvoker = (
-  folder: string,
-  clock: VirtualClock,
-  invoke: Invoke,
-): AsyncInvoker => {
+export const createAsyncInvoker = (folder: string, clock: VirtualClock, invoke: Invoke): AsyncInvoker => {
   mkdirSync(folder, { recursive: true });
   const cancels = new Set<() => void>();
   let stopped = false;
   let order = clock.now();
 
-  const attempt = async (
-    path: string,
-    pending: PendingInvocation,
-    retries: number,
-  ): Promise<void> => {
+  const attempt = async (path: string, pending: PendingInvocation, retries: number): Promise<void> => {
     const invocation = await invoke(pending.name, pending.payload);
     if (stopped && invocation.outcome !== "answered") return;
     const delayMs = retryDelaysMs[retries];
@@ -59,10 +51,7 @@ export const createAsyncInvoker = (
   };
   const start = (path: string, pending: PendingInvocation) => {
     attempt(path, pending, 0).catch((error: unknown) => {
-      console.error(
-        `invoking ${pending.name} failed; the event will be retried at the next start`,
-        error,
-      );
+      console.error(`invoking ${pending.name} failed; the event will be retried at the next start`, error);
     });
   };
 
@@ -107,10 +96,7 @@ const logFailure = (name: string, invocation: Invocation) => {
  * Creates the callbacks that deliver upload and bounce events to the functions subscribed in the
  * manifest.
  */
-export const createEventDispatchers = (
-  functions: Readonly<Record<string, FunctionSpec>>,
-  invoke: Invoke,
-) => {
+export const createEventDispatchers = (functions: Readonly<Record<string, FunctionSpec>>, invoke: Invoke) => {
   const subscribersOf = (event: string) =>
     Object.entries(functions).flatMap(([name, { on }]) =>
       typeof on === "object" && "event" in on && on.event === event ? [name] : [],
@@ -121,8 +107,7 @@ export const createEventDispatchers = (
   const dispatcherFor = (event: string) => async (detail: object) => {
     for (const name of subscribersOf(event)) {
       const { outcome } = await invoke(name, JSON.stringify(toSqsEvent(detail)));
-      if (outcome !== "answered")
-        throw new Error(`${name} failed to process the event "${event}": ${outcome}`);
+      if (outcome !== "answered") throw new Error(`${name} failed to process the event "${event}": ${outcome}`);
     }
   };
   return {

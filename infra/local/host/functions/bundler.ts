@@ -36,11 +36,7 @@ const inProcessClientPath = "infra/local/emulators/dynamodb/in-process-client.ts
  * once. With `inProcessDatabase`, the in-process DynamoDB client replaces the SDK's. An installed
  * package has no sources and uses the bundle that it ships.
  */
-export const prepareBundle = (
-  root: string,
-  functions: Functions,
-  inProcessDatabase = false,
-): Bundle => {
+export const prepareBundle = (root: string, functions: Functions, inProcessDatabase = false): Bundle => {
   if (isPackaged) return prebuiltBundle(inProcessDatabase);
   const aliases = inProcessDatabase ? inProcessAliases : [];
   const folder = prepareBundleFolder(root, functions, [...flags, ...aliases]);
@@ -83,12 +79,7 @@ const inProcessAliases = ["client-dynamodb", "lib-dynamodb"].map(
  * Runs esbuild in a short-lived process. The output is written to a temporary path and renamed, so
  * it is never partial.
  */
-const startBuild = (
-  root: string,
-  functions: Functions,
-  aliases: readonly string[],
-  path: string,
-) => {
+const startBuild = (root: string, functions: Functions, aliases: readonly string[], path: string) => {
   const buildFolder = mkdtempSync(join(path, "../.building-"));
   const [entry, output] = [join(buildFolder, "functions.js"), join(buildFolder, "made.js")];
   const handlers = Object.entries(functions).map(([name, spec]) => {

@@ -1,11 +1,7 @@
 import { ServiceError } from "../../aws-call.ts";
-import type { Invoke } from "./invocation.ts";
-import {
-  type InvokeTask,
-  parseFunctionName,
-  createEndpointInvoker,
-} from "../../emulators/states/invoke.ts";
+import { type InvokeTask, parseFunctionName, createEndpointInvoker } from "../../emulators/states/invoke.ts";
 import { fromJson } from "../../emulators/states/language/payload.ts";
+import type { Invoke } from "./invocation.ts";
 
 /**
  * Returns the task invoker for the Step Functions emulator. The product's functions run locally;

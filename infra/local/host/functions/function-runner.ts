@@ -1,17 +1,17 @@
 import { randomUUID } from "node:crypto";
 import type { FunctionSpec } from "../../../../functions/manifest.ts";
-import type { VirtualClock } from "../clock.ts";
 import type { DynamodbEmulator } from "../../emulators/dynamodb/start-dynamodb.ts";
+import type { VirtualClock } from "../clock.ts";
 import type { LogFile } from "../monitoring/log-file.ts";
 import type { Bundle } from "./bundler.ts";
 import { compileBundle } from "./compile-bundle.ts";
 import { maxConcurrentCalls } from "./concurrency.ts";
+import { currentInvocation } from "./current-invocation.ts";
 import { toFunctionError } from "./function-error.ts";
 import { createInstancePool } from "./instance-pool.ts";
 import type { Invocation, Invoke } from "./invocation.ts";
-import { createFunctionLoader, type LoadedFunction, type LoadOptions } from "./load-bundle.ts";
 import { invokeHandler } from "./invoke-handler.ts";
-import { currentInvocation } from "./current-invocation.ts";
+import { createFunctionLoader, type LoadedFunction, type LoadOptions } from "./load-bundle.ts";
 import { createSemaphore } from "./semaphore.ts";
 
 /** The in-process Lambda emulator. */
@@ -23,9 +23,7 @@ export type FunctionRunner = {
 
 /** Function code that runs outside the host's process. */
 export type ExternalCode = {
-  readonly load: (
-    options: Omit<LoadOptions, "database"> & { readonly clock: VirtualClock },
-  ) => Promise<LoadedFunction>;
+  readonly load: (options: Omit<LoadOptions, "database"> & { readonly clock: VirtualClock }) => Promise<LoadedFunction>;
   readonly close: () => Promise<void>;
 };
 
@@ -56,9 +54,7 @@ export const createFunctionRunner = (deps: FunctionRunnerDeps): FunctionRunner =
   const pool = createInstancePool(async (name) => {
     const options = { name, env: envOf(name), print: print(name) };
     if ("load" in bundle) return bundle.load({ ...options, clock });
-    loader ??= bundle
-      .text()
-      .then((text) => createFunctionLoader(compileBundle(text, bundle.folder), clock));
+    loader ??= bundle.text().then((text) => createFunctionLoader(compileBundle(text, bundle.folder), clock));
     return (await loader)({
       ...options,
       database: database?.({ name, grants: functions[name]?.grants ?? {} }),

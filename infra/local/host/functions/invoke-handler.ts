@@ -1,7 +1,7 @@
+import { currentInvocation } from "./current-invocation.ts";
 import { toFunctionError } from "./function-error.ts";
 import type { FunctionError, Invocation } from "./invocation.ts";
 import type { Handler } from "./load-bundle.ts";
-import { currentInvocation } from "./current-invocation.ts";
 
 type Call = {
   readonly name: string;

@@ -1,7 +1,7 @@
-import type { VirtualClock } from "../clock.ts";
-import { isRecord } from "../../is-record.ts";
 import type { SendDynamodbRequest } from "../../emulators/dynamodb/authorizer.ts";
 import { databaseGlobalKey } from "../../emulators/dynamodb/in-process-client.ts";
+import { isRecord } from "../../is-record.ts";
+import type { VirtualClock } from "../clock.ts";
 import type { CompiledBundle } from "./compile-bundle.ts";
 import { getCurrentInstance, type Instance, runInInstance } from "./current-instance.ts";
 import { createSandboxConsole } from "./sandbox-console.ts";
@@ -34,8 +34,7 @@ export function createFunctionLoader(
     const instance: Instance = { ...options, env: { ...options.env }, agents: [] };
     const handler = runInInstance(instance, () => {
       // An instance that replaces a discarded one must not inherit the state of its modules.
-      if (!copy || copy.names.has(name))
-        copy = { exported: evaluateBundle(program, clock), names: new Set() };
+      if (!copy || copy.names.has(name)) copy = { exported: evaluateBundle(program, clock), names: new Set() };
       copy.names.add(name);
       return findHandler(name, copy.exported);
     });
@@ -94,13 +93,10 @@ const findHandler = (name: string, exported: unknown): Handler => {
 };
 
 /** Reads of the bundle's `globalThis` fall through to the real one, and writes do not. */
-const createSandboxGlobals = (
-  members: Readonly<Record<PropertyKey, unknown>>,
-): Readonly<Record<string, unknown>> => {
+const createSandboxGlobals = (members: Readonly<Record<PropertyKey, unknown>>): Readonly<Record<string, unknown>> => {
   const own: Record<PropertyKey, unknown> = { ...members };
   const view: Readonly<Record<string, unknown>> = new Proxy(own, {
-    get: (target, key): unknown =>
-      Object.hasOwn(target, key) ? target[key] : Reflect.get(globalThis, key),
+    get: (target, key): unknown => (Object.hasOwn(target, key) ? target[key] : Reflect.get(globalThis, key)),
     has: (target, key) => Object.hasOwn(target, key) || Reflect.has(globalThis, key),
   });
   own["globalThis"] = view;
@@ -112,8 +108,7 @@ const createSandboxGlobals = (
  * Libraries attach decorator helpers to `Reflect`. On the real one they would keep the bundle in
  * memory.
  */
-const copyReflect = (): object =>
-  Object.defineProperties({}, Object.getOwnPropertyDescriptors(Reflect));
+const copyReflect = (): object => Object.defineProperties({}, Object.getOwnPropertyDescriptors(Reflect));
 
 /** Returns a `Date` constructor that takes the current time from `now`. */
 function virtualDate(now: () => number): object {
@@ -121,11 +116,7 @@ function virtualDate(now: () => number): object {
     const target: unknown = new.target;
     if (typeof target !== "function") return new Date(now()).toString();
     // V8 constructs quickly only if the target is `Date` itself. Any other one is a subclass.
-    return Reflect.construct(
-      Date,
-      args.length > 0 ? args : [now()],
-      target === VirtualDate ? Date : target,
-    );
+    return Reflect.construct(Date, args.length > 0 ? args : [now()], target === VirtualDate ? Date : target);
   }
   return Object.assign(VirtualDate, {
     prototype: Date.prototype,

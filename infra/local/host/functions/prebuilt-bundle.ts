@@ -14,8 +14,7 @@ export const prebuiltBundlePath = (inProcessDatabase: boolean): string =>
 /** Returns the function bundle that an installed package ships. */
 export const prebuiltBundle = (inProcessDatabase: boolean) => ({
   folder: prepareCacheFolder(),
-  text: (): Promise<string> =>
-    readFile(join(codeRoot, prebuiltBundlePath(inProcessDatabase)), "latin1"),
+  text: (): Promise<string> => readFile(join(codeRoot, prebuiltBundlePath(inProcessDatabase)), "latin1"),
   close: (): Promise<void> => Promise.resolve(),
 });
 

@@ -27,9 +27,7 @@ export const createSandboxRequire = (sandboxProcess: object) => {
     const name = id.replace(/^node:/, "");
     if (Object.hasOwn(replaced, name)) return replaced[name];
     if (isBuiltin(id)) return builtin(id);
-    throw new Error(
-      `Cannot find module '${id}': only Node built-ins can be required from a bundle`,
-    );
+    throw new Error(`Cannot find module '${id}': only Node built-ins can be required from a bundle`);
   };
 };
 

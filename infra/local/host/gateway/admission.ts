@@ -42,8 +42,7 @@ export const createAdmission = (overrides: Partial<AdmissionLimits> = {}): Admit
   const queues = new Map<string, Semaphore>();
 
   return async ({ queue, slots, hasLargeBody }, work) => {
-    const ownSlots =
-      queues.get(queue) ?? createSemaphore(slots, { maxWaitMs, maxWaiters: waitingPerFunction });
+    const ownSlots = queues.get(queue) ?? createSemaphore(slots, { maxWaitMs, maxWaiters: waitingPerFunction });
     queues.set(queue, ownSlots);
     using held = new DisposableStack();
     // Scarce slots come first, so that a request occupies no common one while it waits for them.

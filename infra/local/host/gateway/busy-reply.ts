@@ -60,8 +60,7 @@ export const busyReply = (
 ): Reply => {
   const { accept } = request.headers;
   const { title, titleEn, status, problem, wait, vi, en } = outcomes[outcome];
-  if (request.method !== "POST" || prefersJson(accept))
-    return problemReply(problem, accept, busyHeaders);
+  if (request.method !== "POST" || prefersJson(accept)) return problemReply(problem, accept, busyHeaders);
   const form = body && isOwnForm(request) ? body.toString() : undefined;
   const canKeep = form !== undefined && form.split("&", maxKeptFields + 1).length <= maxKeptFields;
   // As on the product's pages. The form then passes its check of `Origin` under any host name.
@@ -83,8 +82,7 @@ ${canKeep ? renderKeptForm(form, wait) : renderReloadAdvice(wait)}`,
 /** Another site's form, sent again from our page, would pass the check on cross-site posts. */
 const isOwnForm = ({ headers }: IncomingMessage): boolean => {
   const { cookie = "", host, origin, "sec-fetch-site": site } = headers;
-  if (headers["content-type"]?.startsWith("application/x-www-form-urlencoded") !== true)
-    return false;
+  if (headers["content-type"]?.startsWith("application/x-www-form-urlencoded") !== true) return false;
   if (site !== undefined) return site === "same-origin";
   // Older browsers send `Origin: null` from any page, but `SameSite` cookies only from ours.
   if (origin === "null") return /(?:^|[ ;-])(?:session|browser)=/u.test(cookie);

@@ -11,8 +11,8 @@ import { type AdmissionLimits, createAdmission } from "./admission.ts";
 import { type BufferLimits, createBufferBudget, largeBodyBytes } from "./buffer-budget.ts";
 import { busyReply, overloadedHealthReply } from "./busy-reply.ts";
 import { type HealthTrouble, healthTroubles } from "./health-troubles.ts";
-import { parseHttpResult } from "./http-result.ts";
 import { buildHttpEvent } from "./http-event.ts";
+import { parseHttpResult } from "./http-result.ts";
 import { maxBodyBytes, maxFileFormBytes, readReservedBody } from "./limited-body.ts";
 import { problemReply } from "./problem.ts";
 import { jsonReply, type Reply } from "./reply.ts";
@@ -22,11 +22,7 @@ import { sendReply } from "./send-reply.ts";
 export type GatewayLimits = Partial<AdmissionLimits & BufferLimits>;
 
 /** Runs outside the route's queue, so it may send requests to the gateway itself. */
-export type AroundRoute = (
-  request: IncomingMessage,
-  body: Buffer,
-  invokeRoute: () => Promise<Reply>,
-) => Promise<Reply>;
+export type AroundRoute = (request: IncomingMessage, body: Buffer, invokeRoute: () => Promise<Reply>) => Promise<Reply>;
 
 type GatewayDeps = {
   readonly aroundRoute: AroundRoute;
@@ -37,9 +33,7 @@ type GatewayDeps = {
   readonly limits?: GatewayLimits | undefined;
   readonly findTrouble?: () => HealthTrouble | undefined;
   /** Handles the host's own paths. Returns `undefined` for any other. A server has none. */
-  readonly handleHostPath:
-    | ((request: IncomingMessage, path: string) => Promise<Reply | undefined>)
-    | undefined;
+  readonly handleHostPath: ((request: IncomingMessage, path: string) => Promise<Reply | undefined>) | undefined;
 };
 
 type RouteMatch = Extract<RouteResult, { readonly found: "route" }>;
@@ -136,8 +130,7 @@ export const createGateway = (deps: GatewayDeps) => {
     if (body === "too large") return problemReply(413, accept);
     if (body === "no room") return refuse(exchange);
     const work = () => invokeRoute(request, match, method, body);
-    const queue = async () =>
-      (await runInTurn(match.name, body.length, work)) ?? refuse(exchange, body);
+    const queue = async () => (await runInTurn(match.name, body.length, work)) ?? refuse(exchange, body);
     return await deps.aroundRoute(request, body, queue);
   };
 

@@ -6,11 +6,7 @@ import { type ClockDeps, createClockHandler } from "./local-routes/local-clock.t
 import { renderExecutions } from "./local-routes/local-executions.ts";
 import { renderLocalIndex } from "./local-routes/local-index.ts";
 import { createMailHandler } from "./local-routes/local-mail.ts";
-import {
-  createSignInHandler,
-  signInPageReply,
-  type LocalSignInDeps,
-} from "./local-routes/local-sign-in.ts";
+import { createSignInHandler, signInPageReply, type LocalSignInDeps } from "./local-routes/local-sign-in.ts";
 import { problemReply } from "./problem.ts";
 import { jsonReply, type Reply } from "./reply.ts";
 import { readLocale } from "./request-language.ts";
@@ -41,12 +37,7 @@ export const createHostPathHandler = (deps: HostPathDeps) => {
   const pages: HostPages = {
     "/_local": {
       GET: (request) =>
-        renderLocalIndex(
-          readLocale(request),
-          clock,
-          deps.figures(),
-          "/_local/tour" in deps.extraPages(),
-        ),
+        renderLocalIndex(readLocale(request), clock, deps.figures(), "/_local/tour" in deps.extraPages()),
     },
     "/_local/metrics": { GET: () => jsonReply(200, deps.figures()) },
     "/_local/clock": { GET: createClockHandler(deps), POST: createClockHandler(deps) },
@@ -70,14 +61,10 @@ export const createHostPathHandler = (deps: HostPathDeps) => {
     if (isForwarded || !isLocalSameOrigin(request)) return problemReply(403, accept);
     if (!isLocal) return (await invoke(request, path)) ?? problemReply(404, accept);
 
-    const page = { ...pages, ...deps.extraPages() }[
-      path.replace(/^(\/_local\/mail)\/.*$|\/$/, "$1")
-    ];
+    const page = { ...pages, ...deps.extraPages() }[path.replace(/^(\/_local\/mail)\/.*$|\/$/, "$1")];
     if (!page) return problemReply(404, accept);
     const handle = page[request.method === "HEAD" ? "GET" : (request.method ?? "")];
-    return handle
-      ? handle(request)
-      : problemReply(405, accept, { allow: Object.keys(page).join(", ") });
+    return handle ? handle(request) : problemReply(405, accept, { allow: Object.keys(page).join(", ") });
   };
 };
 

@@ -34,20 +34,15 @@ const parseBody = ({ body = "", isBase64Encoded }: Record<string, unknown>) => {
 const parseHeaders = (value: unknown): Readonly<Record<string, string>> | undefined => {
   if (value === undefined || value === null) return {};
   if (!isRecord(value)) return undefined;
-  const entries = Object.entries(value).map(
-    ([name, content]) => [name.toLowerCase(), String(content)] as const,
-  );
-  return entries.every(([name, content]) => isValidHeader(name, content))
-    ? Object.fromEntries(entries)
-    : undefined;
+  const entries = Object.entries(value).map(([name, content]) => [name.toLowerCase(), String(content)] as const);
+  return entries.every(([name, content]) => isValidHeader(name, content)) ? Object.fromEntries(entries) : undefined;
 };
 
 const parseCookies = (value: unknown): readonly string[] | undefined => {
   if (value === undefined || value === null) return [];
   if (!Array.isArray(value)) return undefined;
   const texts = value.filter((cookie): cookie is string => typeof cookie === "string");
-  const isValid =
-    texts.length === value.length && texts.every((cookie) => isValidHeader("set-cookie", cookie));
+  const isValid = texts.length === value.length && texts.every((cookie) => isValidHeader("set-cookie", cookie));
   return isValid ? texts : undefined;
 };
 

@@ -11,10 +11,7 @@ export const maxFileFormBytes = 4_500_000;
 const maxDrainBytes = 32_000_000;
 
 /** Reads a request body. Returns `undefined` if it reaches `limit` bytes. */
-export const readLimitedBody = async (
-  request: IncomingMessage,
-  limit = maxBodyBytes,
-): Promise<Buffer | undefined> => {
+export const readLimitedBody = async (request: IncomingMessage, limit = maxBodyBytes): Promise<Buffer | undefined> => {
   const body = await readReservedBody(request, limit, { add: () => true });
   return typeof body === "string" ? undefined : body;
 };

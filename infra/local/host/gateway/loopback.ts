@@ -22,9 +22,7 @@ export const listenOnLoopback = async (
   try {
     await listen(ipv6Server, boundPort, "::1");
   } catch (error) {
-    const isIpv6Unavailable = ["EADDRNOTAVAIL", "EAFNOSUPPORT", "EINVAL"].includes(
-      errorCodeOf(error) ?? "",
-    );
+    const isIpv6Unavailable = ["EADDRNOTAVAIL", "EAFNOSUPPORT", "EINVAL"].includes(errorCodeOf(error) ?? "");
     if (!isIpv6Unavailable) {
       await stop(ipv4Server);
       throw error;
@@ -38,11 +36,7 @@ export const listenOnLoopback = async (
   };
 };
 
-const createHttpServer = (
-  listener: RequestListener,
-  onDrop: () => void,
-  requestTimeoutMs: number,
-) => {
+const createHttpServer = (listener: RequestListener, onDrop: () => void, requestTimeoutMs: number) => {
   const server = createServer(listener);
   // Time out clients that send nothing or very slowly.
   server.headersTimeout = 15_000;

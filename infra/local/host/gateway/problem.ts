@@ -13,10 +13,7 @@ const problems = {
   ],
   500: ["Hệ thống gặp sự cố", "Chưa có gì bị mất. Hãy thử lại sau ít phút."],
   503: ["Hệ thống đang bận", "Chưa có gì được ghi. Hãy thử lại sau ít phút."],
-  507: [
-    "Máy chủ đã hết chỗ lưu",
-    "Chưa có gì được ghi. Xin báo người vận hành máy chủ, rồi gửi lại khi đã có chỗ.",
-  ],
+  507: ["Máy chủ đã hết chỗ lưu", "Chưa có gì được ghi. Xin báo người vận hành máy chủ, rồi gửi lại khi đã có chỗ."],
 } as const;
 
 /** A status that the gateway returns without a function's response. */

@@ -20,9 +20,7 @@ export type RouteResult =
 
 export const createRouter = (functions: Readonly<Record<string, FunctionSpec>>) => {
   const findRoute = createMatcher(
-    Object.entries(functions).flatMap(([name, spec]) =>
-      expandRoutes(spec).map((route) => ({ ...route, name })),
-    ),
+    Object.entries(functions).flatMap(([name, spec]) => expandRoutes(spec).map((route) => ({ ...route, name }))),
   );
   return (method: string, path: readonly string[]): RouteResult => {
     const match = findRoute(method, path);

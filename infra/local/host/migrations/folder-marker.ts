@@ -1,12 +1,8 @@
 import { join } from "node:path";
-import {
-  currentDataFormat,
-  FormatMarker,
-  newerFormatMessage,
-} from "../../../../schemas/runtime/data-format.ts";
+import { currentDataFormat, FormatMarker, newerFormatMessage } from "../../../../schemas/runtime/data-format.ts";
 import { productVersion } from "../../../product-version.ts";
-import { readTextFile, writeFileAtomically } from "../data-folder/state-files.ts";
 import { StartFailure } from "../../errors.ts";
+import { readTextFile, writeFileAtomically } from "../data-folder/state-files.ts";
 
 const markerPath = (folder: string) => join(folder, "format.json");
 

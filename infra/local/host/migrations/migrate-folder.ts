@@ -1,4 +1,5 @@
 import { join } from "node:path";
+import { ReviewKeysOutput } from "../../../../schemas/audit/signing-keys.ts";
 import {
   currentDataFormat,
   type FormatMarker,
@@ -11,11 +12,10 @@ import { productVersion } from "../../../product-version.ts";
 import type { Access } from "../../access.ts";
 import { createMissingKeys } from "../../emulators/kms/key-ring.ts";
 import { describeError, StartFailure } from "../../errors.ts";
-import { endpointVariables } from "../settings.ts";
 import { assertFolderComplete, wasFolderUsed } from "../data-folder/used-folder.ts";
+import { endpointVariables } from "../settings.ts";
 import { detectFormat } from "./detect-format.ts";
 import { readFolderMarker, writeFolderMarker } from "./folder-marker.ts";
-import { ReviewKeysOutput } from "../../../../schemas/audit/signing-keys.ts";
 
 type FolderState = Pick<FormatMarker, "completed" | "format">;
 
@@ -59,10 +59,9 @@ export const migrateTable = async (
     trustImportedAwards: format < 4,
   };
   const output = await invoke("MigrateData", input).catch((error: unknown) => {
-    throw new StartFailure(
-      `the migration of ${folder} stopped (${describeError(error)}): start again to resume it`,
-      { cause: error },
-    );
+    throw new StartFailure(`the migration of ${folder} stopped (${describeError(error)}): start again to resume it`, {
+      cause: error,
+    });
   });
   return MigrateDataOutput.parse(output);
 };
@@ -80,10 +79,7 @@ export async function addReceipts(
     );
 }
 
-export function printMigration(
-  folder: string,
-  { from, to, warnings }: Awaited<ReturnType<typeof migrateTable>>,
-): void {
+export function printMigration(folder: string, { from, to, warnings }: Awaited<ReturnType<typeof migrateTable>>): void {
   if (from < to) console.error(`suy-ton: migrated ${folder} from data format ${from} to ${to}`);
   if (!warnings) return;
   const heading = `suy-ton: the migration gave ${warnings.count} warnings; see logs/functions.jsonl`;

@@ -1,13 +1,9 @@
 import * as z from "zod";
-import {
-  currentDataFormat,
-  formatMarkerKey,
-  newerFormatMessage,
-} from "../../../../schemas/runtime/data-format.ts";
+import { currentDataFormat, formatMarkerKey, newerFormatMessage } from "../../../../schemas/runtime/data-format.ts";
 import type { Access } from "../../access.ts";
 import { createAwsCaller } from "../../aws-call.ts";
-import { localConfig } from "../local-config.ts";
 import { StartFailure } from "../../errors.ts";
+import { localConfig } from "../local-config.ts";
 
 const MarkerItem = z.object({
   format: z.object({ N: z.coerce.number() }),

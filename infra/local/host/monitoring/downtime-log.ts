@@ -2,8 +2,8 @@ import { renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import * as z from "zod";
 import { Outage } from "../../../../schemas/runtime/operation.ts";
-import { readTextFile } from "../data-folder/state-files.ts";
 import { createPersistentClock } from "../clock.ts";
+import { readTextFile } from "../data-folder/state-files.ts";
 
 const Stored = z.object({
   /** When the host was last running, in epoch milliseconds of its own clock. */

@@ -42,9 +42,7 @@ const trackMonitor = (monitor: Monitor, now: () => number) => {
   };
   const isFiring = (value: number) =>
     alarm !== undefined &&
-    ("above" in alarm
-      ? value > alarm.above
-      : now() - lastDataAt > alarm.silentPeriods * periodMinutes * minuteMs);
+    ("above" in alarm ? value > alarm.above : now() - lastDataAt > alarm.silentPeriods * periodMinutes * minuteMs);
 
   return {
     metrics: new Set<string>(metrics),

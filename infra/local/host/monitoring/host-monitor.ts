@@ -1,8 +1,8 @@
 import * as z from "zod";
-import type { Invoke } from "../functions/invocation.ts";
-import type { LogFile } from "./log-file.ts";
 import type { Execution } from "../../emulators/states/execution.ts";
+import type { Invoke } from "../functions/invocation.ts";
 import { createFigureStore, type FigureStore } from "./figures.ts";
+import type { LogFile } from "./log-file.ts";
 
 /** Measures on the embedded host what CloudWatch measures on AWS. */
 export type HostMonitor = Pick<FigureStore, "figures"> & {
@@ -50,8 +50,7 @@ export const createHostMonitor = (now: () => number): HostMonitor => {
         const { text, status, route, refused } = line;
         if (refused === true) record("Throttles");
         if (typeof text === "string" && text.startsWith('{"_aws":')) recordEmbedded(text);
-        if (typeof status === "number" && !String(route).endsWith(" /_local"))
-          recordRequest(status);
+        if (typeof status === "number" && !String(route).endsWith(" /_local")) recordRequest(status);
       },
     }),
     watchInvocations: (invoke) => async (name, payload) => {

@@ -4,11 +4,11 @@ import {
   WatchOperationOutput,
 } from "../../../../schemas/runtime/operation.ts";
 import { commandLine, inDataFolder } from "../../../installation.ts";
+import { describeError, StartFailure } from "../../errors.ts";
 import { readSendingState, writeSendingState } from "../backup/sending-state.ts";
 import type { VirtualClock } from "../clock.ts";
-import type { DowntimeLog } from "./downtime-log.ts";
-import { describeError, StartFailure } from "../../errors.ts";
 import type { Invocation, Invoke } from "../functions/invocation.ts";
+import type { DowntimeLog } from "./downtime-log.ts";
 
 const watchFunction = "WatchOperation";
 const tickMs = 2_000;
@@ -67,9 +67,7 @@ export const startOperationWatch = async (options: WatchOptions): Promise<Operat
     const isAnswered = invocation.outcome === "answered";
     if (isAnswered) downtime.markReported(outages);
     cancelRetry();
-    const output = isAnswered
-      ? WatchOperationOutput.parse(JSON.parse(invocation.payload))
-      : undefined;
+    const output = isAnswered ? WatchOperationOutput.parse(JSON.parse(invocation.payload)) : undefined;
     if (output) isSendingHeld = output.sending === "held";
     if (output?.isVotingPossible === true && !options.refusesForms()) {
       downSince = undefined;
@@ -107,8 +105,7 @@ export const startOperationWatch = async (options: WatchOptions): Promise<Operat
   }
 
   // The previous host may have left receipts in the outbox. The next scheduled check could be too late.
-  if (storedState !== undefined)
-    clock.at(clock.now() + 2 * receiptGraceSeconds * 1000, () => isStopped || check());
+  if (storedState !== undefined) clock.at(clock.now() + 2 * receiptGraceSeconds * 1000, () => isStopped || check());
 
   const tick = async () => {
     noteSleep();
@@ -127,8 +124,7 @@ export const startOperationWatch = async (options: WatchOptions): Promise<Operat
 
   return {
     invoke: async (name, payload) => {
-      if (name === watchFunction)
-        return check(WatchOperationInput.parse(JSON.parse(payload)).sending);
+      if (name === watchFunction) return check(WatchOperationInput.parse(JSON.parse(payload)).sending);
       // A count waits until every outage is stored. The workflow retries the failure.
       if (name === "TallySession" && (await check()).outcome !== "answered") {
         const error = { errorType: "Unavailable", errorMessage: "Downtime could not be checked" };

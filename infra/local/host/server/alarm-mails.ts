@@ -15,9 +15,7 @@ export function createAlarmReporter(
 
   return async (figures, isSendingHeld) => {
     // That figure is a maximum over minutes, so it outlasts the hold.
-    const alarms = figures.filter(
-      ({ name, state }) => state === "ALARM" && (name !== "SendingHeld" || isSendingHeld),
-    );
+    const alarms = figures.filter(({ name, state }) => state === "ALARM" && (name !== "SendingHeld" || isSendingHeld));
     for (const { name, description, value } of alarms.filter((alarm) => !firing.has(alarm.name))) {
       const line = `${name}: ${description} (${value ?? 0})`;
       console.error(`suy-ton: alarm ${line}`);
@@ -31,14 +29,10 @@ export function createAlarmReporter(
       from: mailFrom,
       to: alarmEmail,
       subject: `Suy Tôn alarm: ${[...batch.keys()].join(", ")}`,
-      text: [publicUrl, "", ...batch.values(), "", "See logs/functions.jsonl in DATA_DIR."].join(
-        "\n",
-      ),
+      text: [publicUrl, "", ...batch.values(), "", "See logs/functions.jsonl in DATA_DIR."].join("\n"),
       headers: { "Auto-Submitted": "auto-generated" },
     });
-    if (failure)
-      console.error(`suy-ton: the alarm email was not sent: the mail server ${failure.reason}`);
-    if (!failure || failure.kind === "rejected")
-      for (const name of batch.keys()) unsent.delete(name);
+    if (failure) console.error(`suy-ton: the alarm email was not sent: the mail server ${failure.reason}`);
+    if (!failure || failure.kind === "rejected") for (const name of batch.keys()) unsent.delete(name);
   };
 }

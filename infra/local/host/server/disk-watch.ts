@@ -41,9 +41,7 @@ export function createDiskWatch(folder: string): DiskWatch {
     noteWriteError: (error) => {
       if (!isDiskFullError(error)) return false;
       if (Date.now() >= fullUntil)
-        console.error(
-          "suy-ton: the disk is full: forms are refused and logs are lost until space is freed",
-        );
+        console.error("suy-ton: the disk is full: forms are refused and logs are lost until space is freed");
       fullUntil = Date.now() + fullAfterErrorMs;
       return true;
     },

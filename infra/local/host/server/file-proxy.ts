@@ -14,10 +14,7 @@ type Origins = { readonly storeUrl: string; readonly publicUrl: string };
 
 const bucketPath = `/${localConfig.buckets.dossiers}`;
 
-const readablePaths = [
-  `${bucketPath}/dossiers/`,
-  `/${localConfig.buckets.decisions}/issued/copies/`,
-];
+const readablePaths = [`${bucketPath}/dossiers/`, `/${localConfig.buckets.decisions}/issued/copies/`];
 
 /** No cookie, `Authorization` or `x-amz-` header passes, so only a signed link or form has access. */
 const requestHeaders = ["content-type", "content-length", "range", "if-range", "if-none-match"];
@@ -67,11 +64,7 @@ export function withFileProxy(origins: Origins, next: RequestListener): RequestL
 function isFileRequest({ method, url = "" }: IncomingMessage): boolean {
   if (method === "POST") return url === bucketPath || url === `${bucketPath}/`;
   const isRead = method === "GET" || method === "HEAD";
-  return (
-    isRead &&
-    readablePaths.some((path) => url.startsWith(path)) &&
-    /[?&]X-Amz-Signature=/u.test(url)
-  );
+  return isRead && readablePaths.some((path) => url.startsWith(path)) && /[?&]X-Amz-Signature=/u.test(url);
 }
 
 const pickHeaders = (headers: IncomingHttpHeaders, names: readonly string[]): OutgoingHttpHeaders =>

@@ -17,8 +17,7 @@ export const operatorFunctions: readonly string[] = [
 /** Lambda's limit. */
 const maxPayloadBytes = 6 * 1024 * 1024;
 
-const authorizationFor = (access: Access) =>
-  `Bearer ${access.credentialsFor("operator port").secretAccessKey}`;
+const authorizationFor = (access: Access) => `Bearer ${access.credentialsFor("operator port").secretAccessKey}`;
 
 const hash = (text: string) => createHash("sha256").update(text).digest();
 
@@ -34,8 +33,7 @@ export function openOperatorPort(
   const answer = async (request: IncomingMessage): Promise<readonly [number, string]> => {
     const name = request.url?.slice(1) ?? "";
     const isAllowed = timingSafeEqual(hash(request.headers.authorization ?? ""), expected);
-    if (!isAllowed || request.method !== "POST" || !operatorFunctions.includes(name))
-      return [404, "not found"];
+    if (!isAllowed || request.method !== "POST" || !operatorFunctions.includes(name)) return [404, "not found"];
     try {
       const body = await readRequestBody(request, maxPayloadBytes);
       return [200, JSON.stringify((await invoke(name, JSON.parse(body.toString()))) ?? null)];

@@ -7,10 +7,10 @@ import { StartFailure } from "../../errors.ts";
 import type { VirtualClock } from "../clock.ts";
 import { openSealFolder } from "../data-folder/seal-folder.ts";
 import { assertFolderFitsServer, isServerFolder } from "../data-folder/server-folder.ts";
-import type { HealthTrouble } from "../gateway/health-troubles.ts";
-import { openPublicServer } from "../gateway/public-server.ts";
 import { invokeOrThrow } from "../functions/call-task.ts";
 import type { Invoke } from "../functions/invocation.ts";
+import type { HealthTrouble } from "../gateway/health-troubles.ts";
+import { openPublicServer } from "../gateway/public-server.ts";
 import type { Figure } from "../monitoring/figures.ts";
 import type { HostMonitor } from "../monitoring/host-monitor.ts";
 import type { Endpoints } from "../settings.ts";
@@ -41,10 +41,7 @@ export type ServerMode = Disposable & {
   readonly requestTimeoutMs: number;
   readonly disk: DiskWatch;
   /** The most urgent trouble, for `/healthz`. */
-  readonly findTrouble: (
-    figures: readonly Figure[],
-    isSendingHeld: boolean,
-  ) => HealthTrouble | undefined;
+  readonly findTrouble: (figures: readonly Figure[], isSendingHeld: boolean) => HealthTrouble | undefined;
   readonly mailRelay: (options: RelayOptions) => (port: number) => Promise<Emulator>;
   /** Starts the operator's port and the alarms, and returns the listener for the public port. */
   readonly attach: (host: HostParts, cleanup: AsyncDisposableStack) => Promise<RequestListener>;
@@ -80,9 +77,7 @@ export async function prepareServerMode(
     findTrouble: (figures, isSendingHeld) => {
       if (disk.state() === "full") return "disk-full";
       if (isSendingHeld) return "sending-held";
-      const isMailOverdue = figures.some(
-        ({ name, state }) => name === "OldestUnsentMailAge" && state === "ALARM",
-      );
+      const isMailOverdue = figures.some(({ name, state }) => name === "OldestUnsentMailAge" && state === "ALARM");
       if (smtp.isFailing() || isMailOverdue) return "mail-failing";
       return disk.state() === "low" ? "disk-low" : undefined;
     },
@@ -97,10 +92,7 @@ export async function prepareServerMode(
         clock.at(clock.now() + alarmCheckMs, checkAlarms);
       };
       clock.at(clock.now() + alarmCheckMs, checkAlarms);
-      return withDiskGuard(
-        disk,
-        withFileProxy({ storeUrl: host.endpoints.s3, publicUrl }, host.gateway),
-      );
+      return withDiskGuard(disk, withFileProxy({ storeUrl: host.endpoints.s3, publicUrl }, host.gateway));
     },
     [Symbol.dispose]: smtp.close,
   };

@@ -3,12 +3,7 @@ import * as z from "zod";
 import { StartFailure } from "../../errors.ts";
 import { readSealSettings } from "../data-folder/seal-folder.ts";
 import { readOwnAlliance } from "../own-alliance.ts";
-import {
-  endpointVariables,
-  readHelpLine,
-  readOperatorSettings,
-  readTrustedProxies,
-} from "../settings.ts";
+import { endpointVariables, readHelpLine, readOperatorSettings, readTrustedProxies } from "../settings.ts";
 
 type Variables = Readonly<Record<string, string | undefined>>;
 
@@ -49,13 +44,10 @@ export function readServerSettings(env: Variables): ServerSettings {
   const url = readPublicUrl(env["PUBLIC_URL"] ?? "");
   const mailFrom = readSender(env["MAIL_FROM"] ?? "");
   if (readTrustedProxies(env) === "" && !isLoopback(url)) {
-    throw new StartFailure(
-      "TRUSTED_PROXIES is missing: set it to the proxy's addresses, such as 127.0.0.1,::1",
-    );
+    throw new StartFailure("TRUSTED_PROXIES is missing: set it to the proxy's addresses, such as 127.0.0.1,::1");
   }
   const external = refusedEndpoints.find((name) => (env[name] ?? "") !== "");
-  if (external !== undefined)
-    throw new StartFailure(`${external} cannot be used with SMTP_URL: unset one of them`);
+  if (external !== undefined) throw new StartFailure(`${external} cannot be used with SMTP_URL: unset one of them`);
   // The host reads these later, when it has already written to the data folder.
   readHelpLine(env);
   readOperatorSettings(env);
@@ -63,9 +55,7 @@ export function readServerSettings(env: Variables): ServerSettings {
   readSealSettings(env);
   readAddress(env, "ADMIN_EMAIL");
   const hasPublicName = url.hostname.includes(".") && isIP(url.hostname) === 0;
-  const clientName = hasPublicName
-    ? url.hostname
-    : mailFrom.slice(mailFrom.lastIndexOf("@") + 1, -1);
+  const clientName = hasPublicName ? url.hostname : mailFrom.slice(mailFrom.lastIndexOf("@") + 1, -1);
   return {
     publicUrl: url.origin,
     mailFrom,
@@ -74,11 +64,9 @@ export function readServerSettings(env: Variables): ServerSettings {
   };
 }
 
-const isLoopback = ({ hostname }: URL): boolean =>
-  /^(?:localhost|127(?:\.\d{1,3}){3}|\[::1\])$/iu.test(hostname);
+const isLoopback = ({ hostname }: URL): boolean => /^(?:localhost|127(?:\.\d{1,3}){3}|\[::1\])$/iu.test(hostname);
 
-const hasOnlyAuthority = ({ pathname, search, hash }: URL): boolean =>
-  ["", "/"].includes(pathname + search + hash);
+const hasOnlyAuthority = ({ pathname, search, hash }: URL): boolean => ["", "/"].includes(pathname + search + hash);
 
 function readPublicUrl(text: string): URL {
   const url = URL.parse(text);
@@ -96,8 +84,7 @@ function readSmtpUrl(text: string): Omit<SmtpSettings, "clientName"> {
     "SMTP_URL is malformed: it must read smtp://USER:PASSWORD@HOST:PORT or smtps://…, with special characters percent-encoded",
   );
   const url = URL.parse(text);
-  if (!url || !/^smtps?:$/u.test(url.protocol) || url.hostname === "" || !hasOnlyAuthority(url))
-    throw malformed;
+  if (!url || !/^smtps?:$/u.test(url.protocol) || url.hostname === "" || !hasOnlyAuthority(url)) throw malformed;
   const decode = (part: string) => {
     try {
       return decodeURIComponent(part);
@@ -112,8 +99,7 @@ function readSmtpUrl(text: string): Omit<SmtpSettings, "clientName"> {
     port: url.port === "" ? defaultPort : Number(url.port),
     hasImplicitTls,
     isLoopback: isLoopback(url),
-    auth:
-      url.username === "" ? undefined : { user: decode(url.username), pass: decode(url.password) },
+    auth: url.username === "" ? undefined : { user: decode(url.username), pass: decode(url.password) },
   };
 }
 

@@ -114,16 +114,10 @@ const senderTrouble =
   /\b(?:sender|sending|relay|quota|limit|exceed|rate\b|too many|polic|spam|block|blacklist|auth|suspend)/iu;
 
 /** A server may delay its refusal of the sender until `RCPT TO`, so the command alone proves nothing. */
-function refusesRecipient(
-  command: string,
-  response: string,
-  enhancedCode: string | undefined,
-): boolean {
+function refusesRecipient(command: string, response: string, enhancedCode: string | undefined): boolean {
   const isAtRecipient = command === "RCPT TO";
   if (enhancedCode !== undefined && enhancedCode !== "5.0.0")
-    return (
-      badAddressCodes.has(enhancedCode) || (isAtRecipient && badMailboxCodes.has(enhancedCode))
-    );
+    return badAddressCodes.has(enhancedCode) || (isAtRecipient && badMailboxCodes.has(enhancedCode));
   // RFC 5321's codes for a bad mailbox also serve for policy, so only the words tell them apart.
   const words = response.split(/\s+/u).filter((word) => !word.includes("@"));
   return isAtRecipient && /^55[0136]/u.test(response) && !senderTrouble.test(words.join(" "));

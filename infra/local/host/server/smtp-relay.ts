@@ -24,11 +24,7 @@ const maxRememberedMails = 10_000;
  * Serves SES's SendEmail by handing each email to the SMTP server, and stores nothing. It answers
  * only after that server has, so an email stays in the product's outbox until it is accepted.
  */
-export function startSmtpRelay(
-  smtp: SmtpClient,
-  options: RelayOptions,
-  port: number,
-): Promise<Emulator> {
+export function startSmtpRelay(smtp: SmtpClient, options: RelayOptions, port: number): Promise<Emulator> {
   const { access, clock, enqueue } = options;
   const scheduleRetry = createRetryScheduler(clock, () => {
     enqueue("SweepDeadlines", JSON.stringify({ only: "outbox" }));
@@ -44,8 +40,7 @@ export function startSmtpRelay(
       raw: completeMessage(mail, messageId, startedAt),
     });
     const staysQueued = failure !== undefined && failure.kind !== "rejected";
-    if (staysQueued || clock.now() - startedAt > slowReplyMs)
-      scheduleRetry(mail.mailId ?? messageId);
+    if (staysQueued || clock.now() - startedAt > slowReplyMs) scheduleRetry(mail.mailId ?? messageId);
     if (!failure) return messageId;
     const message = `the mail server ${failure.reason}`;
     console.error(`suy-ton: an email was not sent: ${message}`);
@@ -53,8 +48,7 @@ export function startSmtpRelay(
     if (failure.kind === "deferred") throw new Refusal("MessageRejected", message);
     if (failure.kind !== "rejected") throw new Refusal("ServiceUnavailable", message, 503);
     // Like SES, which accepts such an email and then reports a bounce.
-    if (mail.mailId !== undefined)
-      enqueue("RecordBounce", JSON.stringify(toSqsEvent({ mailId: mail.mailId })));
+    if (mail.mailId !== undefined) enqueue("RecordBounce", JSON.stringify(toSqsEvent({ mailId: mail.mailId })));
     return messageId;
   };
 

@@ -1,7 +1,4 @@
 import { getAward, type AwardCode } from "../../../../schemas/catalogue/awards.ts";
-import { waitForEmailedLink } from "../mailbox.ts";
-import type { DossierFile } from "../sample-documents.ts";
-import { submitSelfScores } from "../score.ts";
 import {
   type BrowserPage,
   signedInBrowser,
@@ -12,6 +9,9 @@ import {
   hasPendingUploads,
   type Wait,
 } from "../browser.ts";
+import { waitForEmailedLink } from "../mailbox.ts";
+import type { DossierFile } from "../sample-documents.ts";
+import { submitSelfScores } from "../score.ts";
 
 /** The data that a simulated officer enters and uploads for one nomination. */
 export type NominationInput = {
@@ -45,19 +45,14 @@ export const demoNominationId = (season: string, award: string, name: string): s
   stableId("n", `${season} ${award} ${name}`);
 
 /** Creates a draft nomination through the pages, fills in its text and returns its id. */
-export const draftNomination = async (
-  baseUrl: string,
-  nomination: NominationInput,
-): Promise<string> => {
+export const draftNomination = async (baseUrl: string, nomination: NominationInput): Promise<string> => {
   const officer = await signedInBrowser(baseUrl, nomination.officer);
   const { season, award, person } = nomination;
   const id = demoNominationId(season, award, nomination.name);
   const start = await officer.open(`/nominations/new?season=${season}&award=${award}`);
   const started = await officer.send(start, postsTo(start, "/nominations/new"), {
     id,
-    ...(person
-      ? { who: "person", personName: person.name, position: person.position }
-      : { who: "unit" }),
+    ...(person ? { who: "person", personName: person.name, position: person.position } : { who: "unit" }),
   });
   if (started.status >= 400) throw new Error(`Starting nomination ${id} failed: ${started.text}`);
   const details = `/nominations/${id}/details`;
@@ -71,19 +66,14 @@ export const draftNomination = async (
   });
   if (report) await saveDetails(officer, figures, report.figures);
   const { officer: address, scoredAs } = nomination;
-  if (scoredAs !== undefined)
-    await submitSelfScores(baseUrl, id, { officer: address, nominee: scoredAs });
+  if (scoredAs !== undefined) await submitSelfScores(baseUrl, id, { officer: address, nominee: scoredAs });
   return id;
 };
 
 const reportTexts = ({ about, methods }: Report) => ({ about, methods });
 
 /** Saves one part of the details, and returns the page of the next part. */
-const saveDetails = async (
-  officer: SimulatedBrowser,
-  page: BrowserPage,
-  fields: Readonly<Record<string, string>>,
-) => {
+const saveDetails = async (officer: SimulatedBrowser, page: BrowserPage, fields: Readonly<Record<string, string>>) => {
   const saved = await officer.send(page, postsTo(page, new URL(page.url).pathname), fields);
   if (saved.status >= 400) throw new Error(`Saving the nomination details failed: ${saved.text}`);
   return saved;
@@ -93,11 +83,7 @@ const saveDetails = async (
  * Completes a dossier: the unit's head confirms the generated documents, and the officer uploads
  * the rest.
  */
-export const completeDossier = async (
-  baseUrl: string,
-  id: string,
-  nomination: NominationInput,
-): Promise<void> => {
+export const completeDossier = async (baseUrl: string, id: string, nomination: NominationInput): Promise<void> => {
   await confirmByHead(baseUrl, id, nomination);
   await uploadAndWaitForChecks(baseUrl, id, nomination.officer, nomination.files);
 };
@@ -122,24 +108,17 @@ export const requestHeadConfirmation = async (
 };
 
 /** Has the unit's head confirm the generated report and letter, if the dossier has them. */
-export const confirmByHead = async (
-  baseUrl: string,
-  id: string,
-  nomination: NominationInput,
-): Promise<void> => {
+export const confirmByHead = async (baseUrl: string, id: string, nomination: NominationInput): Promise<void> => {
   const link = await requestHeadConfirmation(baseUrl, id, nomination);
   if (link === undefined) return;
   const head = createBrowser(baseUrl);
   const report = await head.open(link);
   const confirmed = await head.send(report, postsTo(report, link), { consent: "yes" });
-  if (!confirmed.text.includes("Đã xác nhận"))
-    throw new Error(`Confirming the report failed: ${confirmed.text}`);
+  if (!confirmed.text.includes("Đã xác nhận")) throw new Error(`Confirming the report failed: ${confirmed.text}`);
 };
 
 /** Uploads a dossier's missing files and waits until they have been checked. */
-export const uploadAndWaitForChecks = async (
-  ...dossier: Parameters<typeof uploadFiles>
-): Promise<void> => {
+export const uploadAndWaitForChecks = async (...dossier: Parameters<typeof uploadFiles>): Promise<void> => {
   await uploadFiles(...dossier);
   await waitForFileChecks(...dossier);
 };
@@ -172,9 +151,7 @@ export const waitForFileChecks = async (
       const page = await browser.open(`/nominations/${id}/files`);
       if (hasPendingUploads(page)) return undefined;
       const { text } = page;
-      return (
-        requestedFiles(page, files).every(({ fileName }) => text.includes(fileName)) || undefined
-      );
+      return requestedFiles(page, files).every(({ fileName }) => text.includes(fileName)) || undefined;
     },
     intervalMs,
     timeoutMs,
@@ -190,9 +167,7 @@ const requestedFiles = (page: BrowserPage, files: readonly DossierFile[]) =>
 
 /** A returned document has a second form, which replaces it. */
 const findUploadForm = ({ forms }: BrowserPage, { slot }: Pick<DossierFile, "slot">) =>
-  forms.findLast(
-    ({ multipart, fields }) => multipart && (fields.get("key") ?? "").includes(`/${slot}/`),
-  );
+  forms.findLast(({ multipart, fields }) => multipart && (fields.get("key") ?? "").includes(`/${slot}/`));
 
 const uploadFile = async (browser: SimulatedBrowser, page: BrowserPage, file: DossierFile) => {
   if (page.text.includes(file.fileName)) return;
@@ -201,8 +176,7 @@ const uploadFile = async (browser: SimulatedBrowser, page: BrowserPage, file: Do
   form.fields.set("x-amz-meta-name", encodeURIComponent(file.fileName));
   form.fields.set("success_action_redirect", ""); // Skip the redirect: the page is loaded once, after the last upload.
   const sent = await browser.upload(form, file);
-  if (sent.status >= 400)
-    throw new Error(`S3 rejected the upload of ${file.fileName}: ${sent.text}`);
+  if (sent.status >= 400) throw new Error(`S3 rejected the upload of ${file.fileName}: ${sent.text}`);
 };
 
 /**

@@ -1,5 +1,5 @@
-import { fetchEmailsTo } from "../mailbox.ts";
 import { type Form, signedInBrowser, pollUntil, createBrowser } from "../browser.ts";
+import { fetchEmailsTo } from "../mailbox.ts";
 
 /** The objection form's fields: who objects, and on what grounds. */
 type ObjectionInput = {
@@ -15,11 +15,7 @@ const postsTo = (path: string) => (form: Form) => new URL(form.action).pathname 
  * Files a public objection to a published nominee and confirms it with the emailed code.
  * Idempotent.
  */
-export const fileObjection = async (
-  baseUrl: string,
-  id: string,
-  objection: ObjectionInput,
-): Promise<void> => {
+export const fileObjection = async (baseUrl: string, id: string, objection: ObjectionInput): Promise<void> => {
   const browser = createBrowser(baseUrl);
   const path = `/nominees/${id}`;
   const form = await pollUntil("the published nominee", async () => {
@@ -48,11 +44,8 @@ export const answerObjection = async (
   const page = await browser.open(path);
   if (!page.forms.some(postsTo(path))) return;
   const answered = await browser.send(page, postsTo(path), answer);
-  if (answered.status >= 400)
-    throw new Error(`Answering the objection to ${id} failed: ${answered.text}`);
+  if (answered.status >= 400) throw new Error(`Answering the objection to ${id} failed: ${answered.text}`);
 };
 
 const fetchEmailedCodes = async (baseUrl: string, address: string): Promise<string[]> =>
-  (await fetchEmailsTo(baseUrl, address)).flatMap(
-    ({ text }) => /\d{4}-\d{4}/.exec(text)?.[0] ?? [],
-  );
+  (await fetchEmailsTo(baseUrl, address)).flatMap(({ text }) => /\d{4}-\d{4}/.exec(text)?.[0] ?? []);

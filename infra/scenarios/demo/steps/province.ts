@@ -1,12 +1,7 @@
 import type { AwardCode } from "../../../../schemas/catalogue/awards.ts";
 import { type BrowserPage, type Form, pollUntil, type SimulatedBrowser } from "../browser.ts";
 import { requiredSampleDocuments } from "../sample-documents.ts";
-import {
-  completeDossier,
-  draftNomination,
-  type NominationInput,
-  submitNomination,
-} from "./nominate.ts";
+import { completeDossier, draftNomination, type NominationInput, submitNomination } from "./nominate.ts";
 import { createSampleScan, drawSubmission, sendAsScan, uploadForSubmission } from "./submission.ts";
 
 type Values = Parameters<SimulatedBrowser["send"]>[2];
@@ -65,9 +60,7 @@ export async function recordMeeting(
   { season, bloc, date, present, ranking }: MeetingResult,
 ): Promise<string> {
   const form = await pollUntil(`the nominees of ${bloc}`, async () => {
-    const page = expectAccepted(
-      await leader.open(`/meetings/new?season=${season}&cluster=${bloc}`),
-    );
+    const page = expectAccepted(await leader.open(`/meetings/new?season=${season}&cluster=${bloc}`));
     return ranking.every((id) => page.forms.some(hasField(`rank-${id}`))) ? page : undefined;
   });
   const draft = await leader.send(form, hasField("present"), {

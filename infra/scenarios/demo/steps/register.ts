@@ -1,7 +1,7 @@
+import { signedInBrowser, type SimulatedBrowser, createBrowser } from "../browser.ts";
 import { demoUsers } from "../demo-users.ts";
 import { waitForEmailedLink } from "../mailbox.ts";
 import type { DemoNominee } from "../nominees.ts";
-import { signedInBrowser, type SimulatedBrowser, createBrowser } from "../browser.ts";
 
 /** Opens the suggested registration campaign as the desk, which emails each alliance a link. */
 export const openRegistration = async (baseUrl: string): Promise<void> => {
@@ -36,12 +36,7 @@ export const signPledgeAsOfficer = async (
 };
 
 /** Signs a pledge with `figures` as its first targets. Does nothing if it is already signed. */
-const signPledge = async (
-  unit: SimulatedBrowser,
-  path: string,
-  position: string,
-  figures: readonly string[],
-) => {
+const signPledge = async (unit: SimulatedBrowser, path: string, position: string, figures: readonly string[]) => {
   const page = await unit.open(path);
   const form = ({ fields }: { readonly fields: URLSearchParams }) => fields.has("position");
   if (!page.forms.some(form)) return;

@@ -1,7 +1,5 @@
 import { parse } from "node-html-parser";
 import * as z from "zod";
-import { demoUsers } from "../demo-users.ts";
-import { waitForEmailedLink } from "../mailbox.ts";
 import {
   type Form,
   type BrowserPage,
@@ -10,6 +8,8 @@ import {
   type SimulatedBrowser,
   createBrowser,
 } from "../browser.ts";
+import { demoUsers } from "../demo-users.ts";
+import { waitForEmailedLink } from "../mailbox.ts";
 
 type ReviewAnswer =
   | {
@@ -36,11 +36,7 @@ const findRowLink = ({ html }: BrowserPage, searchText: string): string | undefi
     ?.getAttribute("href");
 
 /** Waits until a review that matches `searchText` is on a reviewer's list, and returns its path. */
-export const waitForReviewPath = (
-  baseUrl: string,
-  address: string,
-  searchText: string,
-): Promise<string> =>
+export const waitForReviewPath = (baseUrl: string, address: string, searchText: string): Promise<string> =>
   pollUntil(
     `${searchText} on the list of ${address}`,
     async () => findRowLink(await openReviews(baseUrl, address), searchText),
@@ -85,27 +81,19 @@ const OpenNominations = z.object({
 const isAnswered = async (baseUrl: string, address: string, nominee: string): Promise<boolean> => {
   const [name = ""] = nominee.split(", ");
   const desk = await signedInBrowser(baseUrl, demoUsers.desk);
-  const list = await desk.download(
-    `/api/v1/nominations?list=open&name=${encodeURIComponent(name)}`,
-  );
+  const list = await desk.download(`/api/v1/nominations?list=open&name=${encodeURIComponent(name)}`);
   const { items } = OpenNominations.parse(JSON.parse(Buffer.from(list).toString("utf8")));
   const stage = address === demoUsers.desk ? "appraisal" : "province-review";
   return (
     items.length > 0 &&
-    items.every(
-      (item) => item.state === "returned" || (item.state === "in-stage" && item.stage !== stage),
-    )
+    items.every((item) => item.state === "returned" || (item.state === "in-stage" && item.stage !== stage))
   );
 };
 
 /**
  * Answers the review at `path` and returns the next page. Does nothing if it was already answered.
  */
-export const reviewByLink = async (
-  baseUrl: string,
-  path: string,
-  answer: ReviewAnswer,
-): Promise<BrowserPage> => {
+export const reviewByLink = async (baseUrl: string, path: string, answer: ReviewAnswer): Promise<BrowserPage> => {
   const reviewer = createBrowser(baseUrl);
   return submitAnswer(reviewer, await reviewer.open(path), answer);
 };
@@ -116,8 +104,7 @@ const submitAnswer = async (
   answer: ReviewAnswer,
 ): Promise<BrowserPage> => {
   const form = page.forms.find(
-    ({ action, fields: shown }) =>
-      new URL(action).pathname === new URL(page.url).pathname && shown.has("why-text"),
+    ({ action, fields: shown }) => new URL(action).pathname === new URL(page.url).pathname && shown.has("why-text"),
   );
   if (!form) return page;
   const fields =
@@ -162,9 +149,7 @@ export const reviewAll = async (
       const fields = { consent: "yes", ...(answer.score !== undefined && { score: answer.score }) };
       const { status, text } = await reviewer.send(page, (one) => one === form, fields);
       if (status >= 400) throw new Error(`Approving “${page.title}” failed: ${text}`);
-      remaining -=
-        form.fields.getAll("approve").length -
-        Number(/Còn (\d+) hồ sơ chưa ghi/u.exec(text)?.[1] ?? 0);
+      remaining -= form.fields.getAll("approve").length - Number(/Còn (\d+) hồ sơ chưa ghi/u.exec(text)?.[1] ?? 0);
     }
     for (const next of listHrefs(page, "a[rel=next]")) await approvePage(next);
   };
@@ -174,8 +159,7 @@ export const reviewAll = async (
       async () => {
         const queue = await openReviews(baseUrl, address);
         const tables = listHrefs(queue, ".queue tbody a");
-        for (const path of tables.length > 0 ? tables : listHrefs(queue, "ul.tasks a"))
-          await approvePage(path);
+        for (const path of tables.length > 0 ? tables : listHrefs(queue, "ul.tasks a")) await approvePage(path);
         return remaining < before ? true : undefined;
       },
       pollIntervalMs,

@@ -1,25 +1,16 @@
-import { waitForEmailedLink } from "../mailbox.ts";
 import { signedInBrowser, pollUntil, createBrowser } from "../browser.ts";
+import { waitForEmailedLink } from "../mailbox.ts";
 
 /** Signs a decision through the link in the email that contains `searchText`. */
-export const signByMail = async (
-  baseUrl: string,
-  address: string,
-  searchText: string,
-): Promise<void> =>
+export const signByMail = async (baseUrl: string, address: string, searchText: string): Promise<void> =>
   signByLink(baseUrl, await waitForEmailedLink(baseUrl, address, "sign", searchText));
 
 /** Signs the decision at a signing link. Does nothing if it is already signed. */
 export const signByLink = async (baseUrl: string, link: string): Promise<void> => {
   const chairman = createBrowser(baseUrl);
   const page = await chairman.open(link);
-  const isSignForm = ({
-    method,
-    fields,
-  }: {
-    readonly method: string;
-    readonly fields: URLSearchParams;
-  }) => method === "POST" && fields.has("nonce");
+  const isSignForm = ({ method, fields }: { readonly method: string; readonly fields: URLSearchParams }) =>
+    method === "POST" && fields.has("nonce");
   if (!page.forms.some(isSignForm)) return;
   const signed = await chairman.send(page, isSignForm, { action: "sign" });
   if (signed.status >= 400) throw new Error(`Signing the decision failed: ${signed.text}`);
@@ -29,12 +20,7 @@ export const signByLink = async (baseUrl: string, link: string): Promise<void> =
  * Drafts the decision, as the desk, for all nominations of a season and award that are awaiting
  * one.
  */
-export const draftDecision = async (
-  baseUrl: string,
-  address: string,
-  season: string,
-  award: string,
-): Promise<void> => {
+export const draftDecision = async (baseUrl: string, address: string, season: string, award: string): Promise<void> => {
   const desk = await signedInBrowser(baseUrl, address);
   const isDraftForm = ({ fields }: { readonly fields: URLSearchParams }) =>
     fields.get("season") === season && fields.get("award") === award && fields.has("decision");
@@ -43,6 +29,5 @@ export const draftDecision = async (
     return decisions.forms.some(isDraftForm) ? decisions : undefined;
   });
   const drafted = await desk.send(page, isDraftForm);
-  if (drafted.status >= 400)
-    throw new Error(`Drafting the ${award} decision of ${season} failed: ${drafted.text}`);
+  if (drafted.status >= 400) throw new Error(`Drafting the ${award} decision of ${season} failed: ${drafted.text}`);
 };

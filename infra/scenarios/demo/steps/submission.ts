@@ -1,11 +1,5 @@
 import { degrees, PDFDocument, rgb } from "pdf-lib";
-import {
-  type BrowserPage,
-  createBrowser,
-  pollUntil,
-  type SimulatedBrowser,
-  type Wait,
-} from "../browser.ts";
+import { type BrowserPage, createBrowser, pollUntil, type SimulatedBrowser, type Wait } from "../browser.ts";
 import { waitForEmailedLink } from "../mailbox.ts";
 
 /** What a reviewer types, and how many appraised dossiers the list must hold. */
@@ -104,10 +98,7 @@ export const sendAsScan = async (
 };
 
 /** Packs the parts of a sent proposal's bundle that are still missing, and returns all their URLs. */
-export const packBundle = async (
-  reviewer: SimulatedBrowser,
-  page: BrowserPage,
-): Promise<string[]> => {
+export const packBundle = async (reviewer: SimulatedBrowser, page: BrowserPage): Promise<string[]> => {
   const form = page.forms.find(({ fields }) => fields.has("part"));
   if (!form) return page.links.map(({ href }) => href).filter((url) => url.includes("=bundle-"));
   const packed = await reviewer.send(page, (one) => one === form);
@@ -119,8 +110,7 @@ export const packBundle = async (
  * `granted` and `refused` hold nomination ids, and `award-{id}` another award than proposed. A State
  * award needs its `issuer`.
  */
-type AnswerInput = Readonly<Record<string, string | readonly string[]>> &
-  Readonly<Record<"date" | "number", string>>;
+type AnswerInput = Readonly<Record<string, string | readonly string[]>> & Readonly<Record<"date" | "number", string>>;
 
 /** Uploads a sample scan of a grantor's answer to a sent proposal, and records the answer. */
 export const recordAnswer = async (

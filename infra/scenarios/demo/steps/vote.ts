@@ -1,5 +1,5 @@
-import { waitForEmailedLink } from "../mailbox.ts";
 import { signedInBrowser, stableId, pollUntil, createBrowser } from "../browser.ts";
+import { waitForEmailedLink } from "../mailbox.ts";
 
 export type SessionPlan = {
   /** By default it derives from the season, body and title. */
@@ -21,9 +21,7 @@ export type SessionPlan = {
   readonly time: string;
   readonly note: string;
   /** The meeting fields of the form, which the minutes print. */
-  readonly meeting?: Readonly<
-    Partial<Record<"meetingForm" | "meetingPlace" | "secretary", string>>
-  >;
+  readonly meeting?: Readonly<Partial<Record<"meetingForm" | "meetingPlace" | "secretary", string>>>;
 };
 
 export const demoSessionId = (season: string, body: SessionPlan["body"], title: string): string =>
@@ -67,8 +65,7 @@ export const closeSession = async (baseUrl: string, opener: string, id: string):
   const page = await browser.open(path);
   const form = page.forms.find(({ action }) => new URL(action).pathname === path);
   const closed = form && (await browser.send(page, (one) => one === form));
-  if (closed && closed.status >= 500)
-    throw new Error(`Closing session ${id} failed: ${closed.text}`);
+  if (closed && closed.status >= 500) throw new Error(`Closing session ${id} failed: ${closed.text}`);
 };
 
 /** Returns a voter's choice for a nominee name. */
@@ -81,11 +78,7 @@ export const castByMail = async (
   title: string,
   chooseVote: ChooseVote,
 ): Promise<void> => {
-  await castByLink(
-    baseUrl,
-    await waitForEmailedLink(baseUrl, address, "ballot", title),
-    chooseVote,
-  );
+  await castByLink(baseUrl, await waitForEmailedLink(baseUrl, address, "ballot", title), chooseVote);
 };
 
 /** Agrees to each group, and answers on the exceptions and on the nominees outside the groups. */
@@ -101,11 +94,7 @@ function fillBallot(html: string, chooseVote: ChooseVote): Record<string, string
 }
 
 /** Casts the ballot at a link. Returns false if it was already cast. */
-export const castByLink = async (
-  baseUrl: string,
-  link: string,
-  chooseVote: ChooseVote,
-): Promise<boolean> => {
+export const castByLink = async (baseUrl: string, link: string, chooseVote: ChooseVote): Promise<boolean> => {
   const voter = createBrowser(baseUrl);
   const ballot = await voter.open(link);
   const form = ballot.forms.find(({ action }) => action === baseUrl + link);
@@ -113,8 +102,7 @@ export const castByLink = async (
   if (!form || !ballot.html.includes('value="review"')) return false;
   const choices = { step: "review", ...fillBallot(ballot.html, chooseVote) };
   const review = await voter.send(ballot, (candidate) => candidate === form, choices);
-  if (review.status !== 200)
-    throw new Error(`Submitting the choices on “${ballot.title}” failed: ${review.text}`);
+  if (review.status !== 200) throw new Error(`Submitting the choices on “${ballot.title}” failed: ${review.text}`);
   const cast = await voter.send(review, ({ action }) => action === baseUrl + link, {
     step: "cast",
   });

@@ -4,11 +4,11 @@ import { SweepDeadlinesOutput } from "../../../../schemas/runtime/steps.ts";
 import { stableId } from "../../demo/browser.ts";
 import { demoUsers } from "../../demo/demo-users.ts";
 import { waitForEmailedLink } from "../../demo/mailbox.ts";
-import { pause } from "../fault-proxies.ts";
-import { listFiredAlarms, watchAlarms } from "./naming.ts";
-import { only } from "../scenes.ts";
-import { ensure, type DisruptionKind } from "../disruption.ts";
 import { waitingPerFunction } from "../disrupted-host.ts";
+import { ensure, type DisruptionKind } from "../disruption.ts";
+import { pause } from "../fault-proxies.ts";
+import { only } from "../scenes.ts";
+import { listFiredAlarms, watchAlarms } from "./naming.ts";
 import { requestPage } from "./user-actions.ts";
 
 /** The parent process sends the SIGKILL. `play` runs in the next process, right after its start. */
@@ -50,14 +50,10 @@ const sweepStepFails: DisruptionKind = {
     using fault = new DisposableStack();
     fault.use(
       disrupted.beginFault("states", (body) =>
-        body.includes("statusFilter")
-          ? { status: 400, error: "AccessDeniedException" }
-          : { forward: body },
+        body.includes("statusFilter") ? { status: 400, error: "AccessDeniedException" } : { forward: body },
       ),
     );
-    const { looked } = SweepDeadlinesOutput.parse(
-      await disrupted.host.invoke("SweepDeadlines", {}),
-    );
+    const { looked } = SweepDeadlinesOutput.parse(await disrupted.host.invoke("SweepDeadlines", {}));
     ensure(looked > 0, "the sweep stopped at the failed step");
     return fired("SweepFailures");
   },

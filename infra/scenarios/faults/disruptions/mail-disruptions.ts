@@ -1,10 +1,10 @@
 import * as z from "zod";
 import { pollUntil } from "../../demo/browser.ts";
 import { demoReviewerFor, demoUsers } from "../../demo/demo-users.ts";
-import type { Fault } from "../fault-proxies.ts";
-import { findOnDesk, signInAgain, watchAlarms } from "./naming.ts";
-import { only, readScript } from "../scenes.ts";
 import { ensure, type DisruptionKind } from "../disruption.ts";
+import type { Fault } from "../fault-proxies.ts";
+import { only, readScript } from "../scenes.ts";
+import { findOnDesk, signInAgain, watchAlarms } from "./naming.ts";
 import { bystander, countDelivered, remindReviewer, requestPage } from "./user-actions.ts";
 
 const SendEmail = z.looseObject({ Destination: z.object({ ToAddresses: z.tuple([z.string()]) }) });
@@ -28,31 +28,29 @@ const feedbackCases = [
 ] as const;
 
 /** SES accepts a reminder and reports its failure later. The desk must be able to send it again. */
-const feedbackDisruptions = feedbackCases.map(
-  ([what, prefix, province, notice]): DisruptionKind => ({
-    service: "ses",
-    what,
-    timing: "before",
-    fitsScene: only("provinceReviews"),
-    play: async ({ disrupted }) => {
-      const { host } = disrupted;
-      const reviewer = demoReviewerFor(province);
-      ensure((await findOnDesk(host, notice)).length === 0, "the desk named it beforehand");
-      using fault = new DisposableStack();
-      fault.use(disrupted.beginFault("ses", readdress(reviewer, prefix)));
-      await remindReviewer(host, province);
-      fault.dispose();
-      const namedBy = await pollUntil("the desk's page to name it", async () => {
-        const found = await findOnDesk(host, notice);
-        return found.length > 0 ? found : undefined;
-      });
-      const delivered = await countDelivered(host, reviewer);
-      await remindReviewer(host, province);
-      ensure((await countDelivered(host, reviewer)) > delivered, "it could not be sent again");
-      return namedBy;
-    },
-  }),
-);
+const feedbackDisruptions = feedbackCases.map(([what, prefix, province, notice]): DisruptionKind => ({
+  service: "ses",
+  what,
+  timing: "before",
+  fitsScene: only("provinceReviews"),
+  play: async ({ disrupted }) => {
+    const { host } = disrupted;
+    const reviewer = demoReviewerFor(province);
+    ensure((await findOnDesk(host, notice)).length === 0, "the desk named it beforehand");
+    using fault = new DisposableStack();
+    fault.use(disrupted.beginFault("ses", readdress(reviewer, prefix)));
+    await remindReviewer(host, province);
+    fault.dispose();
+    const namedBy = await pollUntil("the desk's page to name it", async () => {
+      const found = await findOnDesk(host, notice);
+      return found.length > 0 ? found : undefined;
+    });
+    const delivered = await countDelivered(host, reviewer);
+    await remindReviewer(host, province);
+    ensure((await countDelivered(host, reviewer)) > delivered, "it could not be sent again");
+    return namedBy;
+  },
+}));
 
 /** SES refuses the first invitation of a vote. The others must leave at once, and that one later. */
 const oneRefused: DisruptionKind = {
@@ -62,8 +60,7 @@ const oneRefused: DisruptionKind = {
   fitsScene: only("councilVoteOpens"),
   play: async ({ disrupted, playScene }) => {
     const { host } = disrupted;
-    const countPerMember = () =>
-      Promise.all(demoUsers.council.map((member) => countDelivered(host, member)));
+    const countPerMember = () => Promise.all(demoUsers.council.map((member) => countDelivered(host, member)));
     const before = await countPerMember();
     const countUninvited = async () =>
       (await countPerMember()).filter((count, index) => count === before[index]).length;
@@ -103,10 +100,7 @@ const neverDelivered: DisruptionKind = {
     await playScene();
     await host.clock.advance(seconds * 1_000);
     fault.dispose();
-    const namedBy = [
-      ...fired("SilentVotes"),
-      ...(await findOnDesk(host, "hầu như chưa ai bỏ phiếu")),
-    ];
+    const namedBy = [...fired("SilentVotes"), ...(await findOnDesk(host, "hầu như chưa ai bỏ phiếu"))];
     // The leader follows the warning's advice. The later scenes vote by these links.
     const path = `/sessions/${(await readScript()).sessions[0] ?? ""}/remind`;
     const leader = await signInAgain(host, demoUsers.voters["Gia Lai"]);
@@ -144,9 +138,4 @@ const flood: DisruptionKind = {
   },
 };
 
-export const mailDisruptions: readonly DisruptionKind[] = [
-  ...feedbackDisruptions,
-  oneRefused,
-  neverDelivered,
-  flood,
-];
+export const mailDisruptions: readonly DisruptionKind[] = [...feedbackDisruptions, oneRefused, neverDelivered, flood];

@@ -1,6 +1,6 @@
+import type { Host } from "../../../local/host/host.ts";
 import { closeBrowsers, signedInBrowser, type SimulatedBrowser } from "../../demo/browser.ts";
 import { demoUsers } from "../../demo/demo-users.ts";
-import type { Host } from "../../../local/host/host.ts";
 
 /** Lists those of the given alarms that have fired, at any time since the host started. */
 export const listFiredAlarms = (host: Pick<Host, "figures">, ...names: string[]): string[] =>

@@ -3,17 +3,17 @@ import { join } from "node:path";
 import { makeBackup } from "../../../local/host/backup/make-backup.ts";
 import { replaceArgument, restoreBackup } from "../../../local/host/backup/restore-backup.ts";
 import { writeSendingState } from "../../../local/host/backup/sending-state.ts";
+import { startHost, type Host } from "../../../local/host/host.ts";
 import { createBrowser, pollUntil } from "../../demo/browser.ts";
 import { demoReviewerFor, demoUsers } from "../../demo/demo-users.ts";
-import { completeDossier, draftNomination, submitNomination } from "../../demo/steps/nominate.ts";
 import { buildNominationInput, readDemoNominees } from "../../demo/nominees.ts";
-import { reviewByMail } from "../../demo/steps/reviews.ts";
 import { readSampleDossier } from "../../demo/sample-documents.ts";
+import { completeDossier, draftNomination, submitNomination } from "../../demo/steps/nominate.ts";
+import { reviewByMail } from "../../demo/steps/reviews.ts";
 import { draftDecision, signByMail } from "../../demo/steps/sign.ts";
-import { startHost, type Host } from "../../../local/host/host.ts";
-import { findOnDesk, listFiredAlarms } from "./naming.ts";
-import { only } from "../scenes.ts";
 import { ensure, type DisruptionKind } from "../disruption.ts";
+import { only } from "../scenes.ts";
+import { findOnDesk, listFiredAlarms } from "./naming.ts";
 import { bystander, remindReviewer, requestPage } from "./user-actions.ts";
 
 /* Both disruptions work on a copy beside the season's folder, so the season's checks stay the same. */
@@ -104,8 +104,7 @@ const tablesRestored: DisruptionKind = {
       500,
     );
     await issueAnotherDecision(copy);
-    const readDecision = async (number: number) =>
-      (await createBrowser(copy.url).open(`/verify/${number}/2022`)).text;
+    const readDecision = async (number: number) => (await createBrowser(copy.url).open(`/verify/${number}/2022`)).text;
     const [first, second] = [await readDecision(1), await readDecision(2)];
     ensure(second.includes(laterAwardee), "the next decision did not get number 2");
     const isGenuine = first.includes("do Liên minh HTX Việt Nam ban hành");

@@ -2,11 +2,11 @@ import { setTimeout as sleep } from "node:timers/promises";
 import * as z from "zod";
 import { ServiceError } from "../../../local/aws-call.ts";
 import type { Host } from "../../../local/host/host.ts";
-import { faultableServices, pause, type Fault, type FaultableService } from "../fault-proxies.ts";
-import { watchAlarms } from "./naming.ts";
-import { only } from "../scenes.ts";
-import { ensure, type DisruptionContext, type DisruptionKind } from "../disruption.ts";
 import { faultTimeoutSeconds } from "../disrupted-host.ts";
+import { ensure, type DisruptionContext, type DisruptionKind } from "../disruption.ts";
+import { faultableServices, pause, type Fault, type FaultableService } from "../fault-proxies.ts";
+import { only } from "../scenes.ts";
+import { watchAlarms } from "./naming.ts";
 import { bystander, requestPage } from "./user-actions.ts";
 
 /*
@@ -15,8 +15,7 @@ import { bystander, requestPage } from "./user-actions.ts";
  */
 
 const openPublicPage = async (host: Host) => (await requestPage(host, "/verify/9/2022")).status;
-const requestCode = async (host: Host) =>
-  (await requestPage(host, "/sign-in", { email: bystander })).status;
+const requestCode = async (host: Host) => (await requestPage(host, "/sign-in", { email: bystander })).status;
 
 /** No page depends on Step Functions alone. The `Errors` alarm reports a sweep that timed out. */
 const runSweep = async (host: Host) => {
@@ -65,11 +64,7 @@ const playFault = async (
 
 const usesS3 = only("dossiers", "resubmission", "provinceSubmission", "councilBallots", "signing");
 
-const serviceDisruption = (
-  service: FaultableService,
-  what: string,
-  fault: Fault,
-): DisruptionKind => ({
+const serviceDisruption = (service: FaultableService, what: string, fault: Fault): DisruptionKind => ({
   service,
   what,
   timing: "during",
@@ -129,8 +124,7 @@ const writesConflict: DisruptionKind = {
         const { data: write } = Write.safeParse(JSON.parse(body.toString()));
         if (write) writes += 1;
         if (!write || writes % 2 === 0) return { forward: body };
-        if (!("TransactItems" in write))
-          return { status: 400, error: "TransactionConflictException" };
+        if (!("TransactItems" in write)) return { status: 400, error: "TransactionConflictException" };
         const CancellationReasons = write.TransactItems.map(() => ({
           Code: "TransactionConflict",
         }));
@@ -176,14 +170,10 @@ export const serviceDisruptions: readonly DisruptionKind[] = [
     serviceDisruption(service, "paused", pause),
     serviceDisruption(service, "refused", () => "drop"),
     serviceDisruption(service, "throttled", () =>
-      service === "s3"
-        ? { status: 503, error: "SlowDown" }
-        : { status: 400, error: "ThrottlingException" },
+      service === "s3" ? { status: 503, error: "SlowDown" } : { status: 400, error: "ThrottlingException" },
     ),
   ]),
-  ...retryableErrors.map(([service, error, status]) =>
-    serviceDisruption(service, error, () => ({ status, error })),
-  ),
+  ...retryableErrors.map(([service, error, status]) => serviceDisruption(service, error, () => ({ status, error }))),
   writesConflict,
   clockMoved,
   lambdaTimesOut,

@@ -1,7 +1,7 @@
-import { demoUsers } from "../../demo/demo-users.ts";
-import { demoNominationId } from "../../demo/steps/nominate.ts";
-import { readDemoNominees } from "../../demo/nominees.ts";
 import type { Host } from "../../../local/host/host.ts";
+import { demoUsers } from "../../demo/demo-users.ts";
+import { readDemoNominees } from "../../demo/nominees.ts";
+import { demoNominationId } from "../../demo/steps/nominate.ts";
 import { signInAgain } from "./naming.ts";
 
 /** A registered person who has no part in the season. */
@@ -19,9 +19,7 @@ export const requestPage = async ({ url }: Host, path: string, form?: Record<str
 
 /** Presses the desk's remind button for a dossier that waits for its province's reviewer. */
 export const remindReviewer = async (host: Host, province: string): Promise<void> => {
-  const nominee = readDemoNominees().find(
-    (one) => one.kind === "cooperative" && one.province === province,
-  );
+  const nominee = readDemoNominees().find((one) => one.kind === "cooperative" && one.province === province);
   const id = demoNominationId("co-thi-dua-2022", "FLAG_VCA", nominee?.name ?? "");
   const desk = await signInAgain(host, demoUsers.desk);
   const page = await desk.open(`/nominations/${id}`);

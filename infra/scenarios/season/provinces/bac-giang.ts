@@ -3,14 +3,7 @@ import { castByMail, openSession } from "../../demo/steps/vote.ts";
 import { allianceUsers } from "../clusters.ts";
 import { loadRegistry } from "../season-registry.ts";
 import { compareFigures, type ProvinceCase, published } from "./figures.ts";
-import {
-  countPublicAwards,
-  isAward,
-  readBlocs,
-  readConfirmedAwards,
-  readCount,
-  readUnits,
-} from "./read-pages.ts";
+import { countPublicAwards, isAward, readBlocs, readConfirmedAwards, readCount, readUnits } from "./read-pages.ts";
 import {
   allianceIdOf,
   answerProposal,
@@ -30,15 +23,10 @@ const figures = published.bacGiang;
 const blocName = "Khối thi đua các HTX";
 const title = `Bình xét thi đua năm ${year}`;
 
-const cooperatives = sampleUnits(
-  province,
-  "cooperative",
-  figures.cooperatives.value - figures.creditFunds.value,
-);
+const cooperatives = sampleUnits(province, "cooperative", figures.cooperatives.value - figures.creditFunds.value);
 const members = cooperatives.slice(0, figures.members.value);
 const nominees = members.slice(0, figures.nominees.value);
-const isMember = (unit: { readonly name: string }) =>
-  members.some(({ name }) => name === unit.name);
+const isMember = (unit: { readonly name: string }) => members.some(({ name }) => name === unit.name);
 
 /** Assumed: the nominees, by number, whom each voter opposes. They get 9, 9, 8, 8 and 5 votes. */
 const opposed: Readonly<Record<number, readonly number[]>> = {
@@ -96,9 +84,7 @@ async function importRegistry(baseUrl: string): Promise<void> {
     ...sampleUnits(province, "union", figures.unions.value),
   ]);
   // The source does not name the recipients of the national flags.
-  const recipients = (await readUnits(reviewer))
-    .filter(isMember)
-    .slice(-figures.nationalFlags.value);
+  const recipients = (await readUnits(reviewer)).filter(isMember).slice(-figures.nationalFlags.value);
   await loadRegistry(baseUrl, {
     pastAwards: recipients.map(({ id, name }) => ({
       organisationId: id,
@@ -137,8 +123,7 @@ async function readFigures(baseUrl: string, sessionId: string) {
   const blocs = await readBlocs(reviewer, year);
   const awards = await readConfirmedAwards(reviewer, units.filter(isMember));
   let nationalFlags = 0;
-  for (const { id } of units.filter(isMember))
-    nationalFlags += await countPublicAwards(reviewer, id, "FLAG_VCA");
+  for (const { id } of units.filter(isMember)) nationalFlags += await countPublicAwards(reviewer, id, "FLAG_VCA");
   return compareFigures(figures, {
     cooperatives: countKind(unitKinds.cooperative) + countKind(unitKinds.creditFund),
     creditFunds: countKind(unitKinds.creditFund),

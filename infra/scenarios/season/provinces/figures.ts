@@ -8,8 +8,7 @@ const figureOf = <Value extends z.ZodType>(value: Value) =>
     z.strictObject({ label: z.string(), value, source: z.string() }),
     z.strictObject({ label: z.string(), value, assumed: z.literal(true) }),
   ]);
-const counts = <const Key extends string>(...keys: [Key, ...Key[]]) =>
-  z.record(z.enum(keys), figureOf(z.int()));
+const counts = <const Key extends string>(...keys: [Key, ...Key[]]) => z.record(z.enum(keys), figureOf(z.int()));
 const Count = figureOf(z.int());
 
 const FiguresFile = z.object({
@@ -93,15 +92,9 @@ export function formatComparisons({ cases, exact }: Compared): string[] {
   const labelWidth = Math.max(...all.map(({ label }) => label.length)) + 2;
   const valueWidth = Math.max(8, ...all.map(({ expected }) => String(expected).length));
   const formatRow = (label: string, values: readonly Value[], note: string) =>
-    [label.padEnd(labelWidth), ...values.map((one) => String(one).padStart(valueWidth)), note].join(
-      "  ",
-    );
+    [label.padEnd(labelWidth), ...values.map((one) => String(one).padStart(valueWidth)), note].join("  ");
   const formatFigure = ({ label, expected, product, source = "assumed" }: Comparison) =>
-    formatRow(
-      `  ${label}`,
-      [expected, product],
-      expected === product ? source : `${source}  DIFFERS`,
-    );
+    formatRow(`  ${label}`, [expected, product], expected === product ? source : `${source}  DIFFERS`);
   return [
     ...cases.flatMap(({ title, figures }) => [
       "",

@@ -1,14 +1,7 @@
 import { signedInBrowser } from "../../demo/browser.ts";
 import { postForm, recordMeeting, sendProposal } from "../../demo/steps/province.ts";
 import { compareFigures, type ProvinceCase, published } from "./figures.ts";
-import {
-  isAward,
-  readBlocs,
-  readConfirmedAwards,
-  readCount,
-  readProposedCount,
-  readUnits,
-} from "./read-pages.ts";
+import { isAward, readBlocs, readConfirmedAwards, readCount, readProposedCount, readUnits } from "./read-pages.ts";
 import {
   allianceIdOf,
   answerProposal,
@@ -120,8 +113,7 @@ async function readFigures(baseUrl: string, proposalUrl: string) {
   const countAtRank = (code: "FLAG_PROVINCE" | "MERIT_PROVINCE", rank: number) =>
     awards
       .filter(isAward(code, year))
-      .filter(({ awardee }) => winners.some((one) => one.name === awardee && one.rank === rank))
-      .length;
+      .filter(({ awardee }) => winners.some((one) => one.name === awardee && one.rank === rank)).length;
   const proposal = await reviewer.open(proposalUrl);
   return compareFigures(figures, {
     blocs: shown.length,

@@ -42,10 +42,10 @@ export async function readBlocs(reviewer: SimulatedBrowser, year: number): Promi
     leader: title?.querySelector(".facts")?.textContent ?? "",
     members: Number(pledged?.textContent.split("/")[1]),
     dossiers: Number(dossiers?.textContent),
-    winners: Array.from(
-      (result?.innerHTML ?? "").matchAll(/<div>(\d+)\. ([^<]+) <span/gu),
-      ([, rank, name = ""]) => ({ rank: Number(rank), name }),
-    ),
+    winners: Array.from((result?.innerHTML ?? "").matchAll(/<div>(\d+)\. ([^<]+) <span/gu), ([, rank, name = ""]) => ({
+      rank: Number(rank),
+      name,
+    })),
   }));
 }
 
@@ -97,5 +97,4 @@ export function readCount({ text, title }: BrowserPage, pattern: RegExp): number
   return Number(count);
 }
 
-export const readProposedCount = (submission: BrowserPage): number =>
-  readCount(submission, /: (\d+) hồ sơ/u);
+export const readProposedCount = (submission: BrowserPage): number => readCount(submission, /: (\d+) hồ sơ/u);

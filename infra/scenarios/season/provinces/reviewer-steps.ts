@@ -1,18 +1,7 @@
 import type { AwardCode } from "../../../../schemas/catalogue/awards.ts";
-import {
-  type BrowserPage,
-  type Form,
-  pollUntil,
-  signedInBrowser,
-  type SimulatedBrowser,
-} from "../../demo/browser.ts";
+import { type BrowserPage, type Form, pollUntil, signedInBrowser, type SimulatedBrowser } from "../../demo/browser.ts";
 import { forEachConcurrently } from "../../demo/scenario.ts";
-import {
-  expectAccepted,
-  hasField,
-  postForm,
-  submitSampleDossier,
-} from "../../demo/steps/province.ts";
+import { expectAccepted, hasField, postForm, submitSampleDossier } from "../../demo/steps/province.ts";
 import { reviewAll } from "../../demo/steps/reviews.ts";
 import { recordAnswer } from "../../demo/steps/submission.ts";
 import { allianceUsers, inventedName, nationalUsers, slugify } from "../clusters.ts";
@@ -75,8 +64,7 @@ export async function uploadUnits(
 export async function commitUnits(reviewer: SimulatedBrowser, preview: BrowserPage): Promise<void> {
   let progress = await reviewer.send(preview, hasField("reason"), { reason: "Dữ liệu mẫu" });
   // Each load of the page continues a long import.
-  while (!expectAccepted(progress).title.includes("Đã ghi danh sách"))
-    progress = await reviewer.open(progress.url);
+  while (!expectAccepted(progress).title.includes("Đã ghi danh sách")) progress = await reviewer.open(progress.url);
 }
 
 export async function importUnits(...upload: Parameters<typeof uploadUnits>): Promise<void> {
@@ -142,15 +130,12 @@ export async function answerProposal(
 export async function confirmAwards(baseUrl: string, email: string = nationalUsers.desk) {
   const user = await signedInBrowser(baseUrl, email);
   const findWaiting = async () =>
-    (await user.open("/earlier-awards")).links.find(({ href }) =>
-      /\/earlier-awards\/[\w-]+$/u.test(href),
-    );
+    (await user.open("/earlier-awards")).links.find(({ href }) => /\/earlier-awards\/[\w-]+$/u.test(href));
   // Another person has just recorded them, so the list may lag.
   await pollUntil("an award to confirm", findWaiting);
   for (let waiting = await findWaiting(); waiting; waiting = await findWaiting()) {
     const page = await user.open(waiting.href);
-    const isConfirmForm = ({ action, fields }: Form) =>
-      action === page.url && !fields.has("reason");
+    const isConfirmForm = ({ action, fields }: Form) => action === page.url && !fields.has("reason");
     expectAccepted(await user.send(page, isConfirmForm, { action: "confirm" }));
   }
 }

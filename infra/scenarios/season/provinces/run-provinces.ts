@@ -70,8 +70,7 @@ export async function runProvinces(run: ProvincesRun): Promise<ProvincesResult> 
     await loadRegistry(host.url, registry);
     const scenario = createScenarioContext(host.url, progress);
     const played = [];
-    for (const { title, play: playCase } of run.cases)
-      played.push({ title, read: await playCase(scenario) });
+    for (const { title, play: playCase } of run.cases) played.push({ title, read: await playCase(scenario) });
     const { failed } = await host.count();
     const cases: ComparedCase[] = [];
     for (const { title, read } of played) cases.push({ title, figures: await read() });

@@ -97,6 +97,5 @@ async function holdCouncilVote(baseUrl: string): Promise<void> {
     time: "17:00",
     note: "",
   });
-  for (const member of nationalUsers.council)
-    await castByMail(baseUrl, member, title, () => "agree");
+  for (const member of nationalUsers.council) await castByMail(baseUrl, member, title, () => "agree");
 }

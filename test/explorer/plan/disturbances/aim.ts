@@ -39,8 +39,7 @@ function disturb(world: World, chooser: Chooser, scope: string, records: Waiting
       const moves = plan(aim);
       if (!moves) continue;
       const { id, kind } = aim.waiting;
-      for (const key of [id, scope, `${kind} ${name}`, `run ${name}`])
-        aimed.set(key, (aimed.get(key) ?? 0) + 1);
+      for (const key of [id, scope, `${kind} ${name}`, `run ${name}`]) aimed.set(key, (aimed.get(key) ?? 0) + 1);
       return moves.map((move, index) => (index === 0 ? { ...move, disturbance: name } : move));
     }
   return [];

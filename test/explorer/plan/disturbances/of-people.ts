@@ -1,3 +1,4 @@
+import { byId } from "../../chooser.ts";
 import { inventName, inventAddress } from "../../forms/answers.ts";
 import type { Move } from "../../moves/step.ts";
 import { currentRoles, findByAddress, allianceOf } from "../../world/directory.ts";
@@ -5,7 +6,6 @@ import { national } from "../../world/registry.ts";
 import { administrator, send, task, visit } from "../scenes.ts";
 import type { Waiting } from "../waiting.ts";
 import { type Aim, approval, type Disturbances } from "./target.ts";
-import { byId } from "../../chooser.ts";
 
 /** A meeting record is left for further disturbances. */
 const taskKinds: Partial<Record<Waiting["kind"], string>> = {
@@ -49,13 +49,8 @@ function choosePerson({ world, chooser, person }: Aim) {
 
 /** Half of the time an address that got emails but is no account's, such as a replaced one. */
 function chooseFreeAddress({ world, chooser }: Aim): string {
-  const free = [...new Set(world.emails.map(({ to }) => to))].filter(
-    (to) => !findByAddress(world, to),
-  );
-  return (
-    chooser.pick("address", chooser.chance("known address", 0.5) ? free : []) ??
-    inventAddress(chooser)
-  );
+  const free = [...new Set(world.emails.map(({ to }) => to))].filter((to) => !findByAddress(world, to));
+  return chooser.pick("address", chooser.chance("known address", 0.5) ? free : []) ?? inventAddress(chooser);
 }
 
 export const ofPeople: Disturbances = {
@@ -100,12 +95,7 @@ export const ofPeople: Disturbances = {
         ({ role, organisationId }) => role === "officer" && organisationId === aim.unitId,
       );
       const handOver = seat && ofPeople["hand over a seat"]![1]({ ...aim, seat });
-      return (
-        Array.isArray(handOver) && [
-          ...handOver,
-          send(aim.reviewer, "/registry/sheet", { file: [] }),
-        ]
-      );
+      return Array.isArray(handOver) && [...handOver, send(aim.reviewer, "/registry/sheet", { file: [] })];
     },
   ],
   "erase contact data": [
@@ -114,8 +104,7 @@ export const ofPeople: Disturbances = {
       const { person } = aim;
       const path = "/registry/personal-data";
       // Without the handover, or its approval, the erasure must be refused.
-      const handOver =
-        aim.chooser.chance("handed over", 0.8) && ofPeople["hand over a seat"]![1](aim);
+      const handOver = aim.chooser.chance("handed over", 0.8) && ofPeople["hand over a seat"]![1](aim);
       return (
         person && [
           ...(Array.isArray(handOver) ? handOver : []),

@@ -10,8 +10,7 @@ const ballot = { move: "email", link: "/ballot/{link}", isDutiful: true } as con
 
 /** A voter follows their invitation to a form other than the ballot. */
 const besideBallot = ({ waiting, person }: Aim, path: string): Move[] | false | undefined =>
-  waiting.kind === "session" &&
-  person && [{ ...ballot, to: person.email, goal: `${ballot.link}/${path}` }];
+  waiting.kind === "session" && person && [{ ...ballot, to: person.email, goal: `${ballot.link}/${path}` }];
 
 const manage =
   (act: string) =>
@@ -70,14 +69,12 @@ export const ofRecords: Disturbances = {
   ],
   "freeze or lift": [
     2,
-    ({ nomination }) =>
-      nomination?.state === "in-stage" && [send(desk, `/desk/nominations/${nomination.id}/freeze`)],
+    ({ nomination }) => nomination?.state === "in-stage" && [send(desk, `/desk/nominations/${nomination.id}/freeze`)],
   ],
   reassign: [
     4,
     ({ waiting, nomination }) =>
-      isInReview(waiting) &&
-      nomination && [send(desk, `/desk/nominations/${nomination.id}/reassign`)],
+      isInReview(waiting) && nomination && [send(desk, `/desk/nominations/${nomination.id}/reassign`)],
   ],
   "extend a vote": [5, manage("extend")],
   "remind the voters": [3, manage("remind")],
@@ -86,9 +83,7 @@ export const ofRecords: Disturbances = {
     1,
     ({ waiting: { kind, id, nominationIds, unitIds }, organiser }) =>
       kind === "session" && [
-        ...nominationIds.map((one, index) =>
-          send(`officer@${unitIds[index]}`, `/nominations/${one}/withdraw`),
-        ),
+        ...nominationIds.map((one, index) => send(`officer@${unitIds[index]}`, `/nominations/${one}/withdraw`)),
         send(organiser, `/sessions/${id}/close`),
       ],
   ],
@@ -128,9 +123,7 @@ export const ofRecords: Disturbances = {
     ({ waiting: { kind, id }, nomination }) =>
       kind === "draft" &&
       nomination?.writing &&
-      ["details", "confirm"].map((part) =>
-        send(nomination.writing?.personId, `/nominations/${id}/${part}`),
-      ),
+      ["details", "confirm"].map((part) => send(nomination.writing?.personId, `/nominations/${id}/${part}`)),
   ],
   "name a deputy": [5, (aim) => besideBallot(aim, "deputy")],
   "ask the unit from a ballot": [
@@ -157,12 +150,7 @@ export const ofRecords: Disturbances = {
     ({ waiting: { kind, id } }) =>
       kind === "decision"
         ? [visit(desk, `/decisions/${id}`, { goal: "/decisions/{id}/remind" })]
-        : kind === "nomination" && [
-            visit(desk, `/nominations/${id}`, { goal: "/desk/nominations/{id}/remind" }),
-          ],
+        : kind === "nomination" && [visit(desk, `/nominations/${id}`, { goal: "/desk/nominations/{id}/remind" })],
   ],
-  "let days pass": [
-    1.5,
-    ({ chooser }) => [{ move: "wait", hours: 24 * chooser.integer("days", 3, 12) }],
-  ],
+  "let days pass": [1.5, ({ chooser }) => [{ move: "wait", hours: 24 * chooser.integer("days", 3, 12) }]],
 };

@@ -27,8 +27,7 @@ export const ofRegistry: Disturbances = {
       const votes = [...world.records.all("session"), ...world.records.all("meeting")];
       // A bloc that has voted refuses the move, so that is seldom tried.
       const hasVoted = votes.some(({ clusterId }) => clusterId === own?.id);
-      if (nomination?.award !== "FLAG_PROVINCE" || (hasVoted && chooser.chance("voted", 0.85)))
-        return false;
+      if (nomination?.award !== "FLAG_PROVINCE" || (hasVoted && chooser.chance("voted", 0.85))) return false;
       const members = own?.members.filter((id) => id !== unitId) ?? [];
       const joins = chooser.order("bloc", joinAnyBloc(world, unitId, allianceId)).slice(0, 2);
       const leaves = own ? [send(reviewer, `/blocs/${world.year}/${own.id}`, { members })] : [];
@@ -45,10 +44,7 @@ export const ofRegistry: Disturbances = {
       return group && [send(organiser, path, { leader, deputy: [""] }), approval];
     },
   ],
-  "enter a regulation": [
-    1,
-    ({ isProvincial }) => !isProvincial && [send(desk, "/registry/regulations/new"), approval],
-  ],
+  "enter a regulation": [1, ({ isProvincial }) => !isProvincial && [send(desk, "/registry/regulations/new"), approval]],
   "replace a scale": [
     2,
     (aim) => {
@@ -56,14 +52,8 @@ export const ofRegistry: Disturbances = {
       return group && [uploadScale(aim.world, aim.organiser, group.id)];
     },
   ],
-  "upload a staff list": [
-    1.5,
-    () => [send(administrator, "/registry/sheet", { file: [] }), approval],
-  ],
-  "upload a list of units": [
-    1,
-    ({ reviewer }) => [send(reviewer, "/registry/sheet", { file: [] })],
-  ],
+  "upload a staff list": [1.5, () => [send(administrator, "/registry/sheet", { file: [] }), approval]],
+  "upload a list of units": [1, ({ reviewer }) => [send(reviewer, "/registry/sheet", { file: [] })]],
   "rename a unit": [
     1,
     ({ world, unitId, reviewer, chooser }) => [
@@ -78,9 +68,7 @@ export const ofRegistry: Disturbances = {
     1,
     ({ world, allianceId }) => [
       send(desk, `/registry/organisations/${allianceId}`, {
-        name: [
-          `Liên minh HTX thành phố ${world.records.find("organisation", allianceId)?.province}`,
-        ],
+        name: [`Liên minh HTX thành phố ${world.records.find("organisation", allianceId)?.province}`],
       }),
     ],
   ],
@@ -88,12 +76,8 @@ export const ofRegistry: Disturbances = {
     2,
     ({ world, chooser, unitId, reviewer, day }) => {
       // A unit cannot end while one of its dossiers is under way.
-      const busy = listWaiting(world).flatMap(({ kind, unitIds }) =>
-        kind === "nomination" ? unitIds : [],
-      );
-      const units = chooser.order("units", unitsOf(world, unitId), byId, ({ id }) =>
-        id === unitId ? 100 : 1,
-      );
+      const busy = listWaiting(world).flatMap(({ kind, unitIds }) => (kind === "nomination" ? unitIds : []));
+      const units = chooser.order("units", unitsOf(world, unitId), byId, ({ id }) => (id === unitId ? 100 : 1));
       const ending = units.find(({ id }) => !busy.includes(id));
       const heir = units.find((unit) => unit !== ending);
       const fields = { until: day(chooser.integer("until", -1, 0)), heir: [heir?.name ?? ""] };

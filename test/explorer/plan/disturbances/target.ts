@@ -16,10 +16,7 @@ export function aimAt(world: World, chooser: Chooser, waiting: Waiting) {
     : chooser.pick("others", [officer, reviewer]);
   const person = findPerson(world, who);
   const seat = currentRoles(world).find(({ personId }) => personId === person?.id);
-  const nomination = world.records.find(
-    "nomination",
-    chooser.pick("nomination", waiting.nominationIds),
-  );
+  const nomination = world.records.find("nomination", chooser.pick("nomination", waiting.nominationIds));
   const isProvincial = world.records.find("season", waiting.seasonId)?.allianceId !== undefined;
   const day = (days: number) => [formatShortDate(world.today(days))];
   return {

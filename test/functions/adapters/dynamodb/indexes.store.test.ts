@@ -3,13 +3,10 @@ import * as z from "zod";
 import { buildLeaveWrite } from "../../../../functions/adapters/dynamodb/indexes/tracked-lists.ts";
 import { keys } from "../../../../functions/adapters/dynamodb/keys.ts";
 import { claimUniqueValues } from "../../../../functions/adapters/dynamodb/migrations/claim-unique-values.ts";
-import { findPeopleByEmail } from "../../../../functions/adapters/dynamodb/registry/people-by-email.ts";
 import { buildUnitNameWrites } from "../../../../functions/adapters/dynamodb/registry/organisation-writes.ts";
+import { findPeopleByEmail } from "../../../../functions/adapters/dynamodb/registry/people-by-email.ts";
 import { buildPersonWrites } from "../../../../functions/adapters/dynamodb/registry/registry-writes.ts";
-import {
-  dynamoWorkTable,
-  type WorkTable,
-} from "../../../../functions/adapters/dynamodb/work-table.ts";
+import { dynamoWorkTable, type WorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
 import { StaleWrite } from "../../../../functions/platform/pure/errors.ts";
 import { withRequestCache } from "../../../../functions/platform/request-cache.ts";
 import { Organisation } from "../../../../schemas/registry/registry.ts";
@@ -83,15 +80,12 @@ describe("a tracked list", () => {
   });
 
   it("refuses a partition that is not tracked", async () => {
-    await expect(table.queryTracked(Named, { ...list, partition: "ABOUT#a" })).rejects.toThrow(
-      "not tracked",
-    );
+    await expect(table.queryTracked(Named, { ...list, partition: "ABOUT#a" })).rejects.toThrow("not tracked");
   });
 });
 
 describe("claims", () => {
-  const person = (id: string, email = "chung@example.org") =>
-    buildPersonWrites({ id, name: "Y Mai", email });
+  const person = (id: string, email = "chung@example.org") => buildPersonWrites({ id, name: "Y Mai", email });
   const unit = (id: string, until?: string) =>
     buildUnitNameWrites(
       Organisation.parse({

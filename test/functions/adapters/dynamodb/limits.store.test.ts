@@ -10,13 +10,10 @@ import {
 } from "@aws-sdk/lib-dynamodb";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import * as z from "zod";
-import {
-  dynamoWorkTable,
-  type WorkTable,
-} from "../../../../functions/adapters/dynamodb/work-table.ts";
+import { dynamoWorkTable, type WorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
 import { InvalidInput } from "../../../../functions/platform/pure/errors.ts";
-import { startEmbeddedStores } from "../../../support/embedded-stores.ts";
 import { withRequestCache } from "../../../../functions/platform/request-cache.ts";
+import { startEmbeddedStores } from "../../../support/embedded-stores.ts";
 
 let stores: Awaited<ReturnType<typeof startEmbeddedStores>>;
 let client: DynamoDBDocumentClient;
@@ -34,12 +31,10 @@ afterAll(() => stores.close());
 const Key = { PK: "p", SK: "s" };
 /** Text of this many bytes, in fewer characters. */
 const text = (bytes: number) => "ế".repeat(Math.floor(bytes / 3)) + "x".repeat(bytes % 3);
-const manyKeys = (count: number) =>
-  Array.from({ length: count }, (_, n) => ({ ...Key, SK: `${n}` }));
+const manyKeys = (count: number) => Array.from({ length: count }, (_, n) => ({ ...Key, SK: `${n}` }));
 
 describe("the embedded database", () => {
-  const put = (fields: object) =>
-    client.send(new PutCommand({ TableName, Item: { ...Key, ...fields } }));
+  const put = (fields: object) => client.send(new PutCommand({ TableName, Item: { ...Key, ...fields } }));
   const putAll = (items: object[]) =>
     client.send(
       new TransactWriteCommand({
@@ -52,12 +47,9 @@ describe("the embedded database", () => {
     UpdateExpression,
     ExpressionAttributeValues: { ":v": value },
   });
-  const update = (expression: string, value: unknown) =>
-    client.send(new UpdateCommand(change(expression, value)));
+  const update = (expression: string, value: unknown) => client.send(new UpdateCommand(change(expression, value)));
   const transact = (expression: string, value: unknown) =>
-    client.send(
-      new TransactWriteCommand({ TransactItems: [{ Update: change(expression, value) }] }),
-    );
+    client.send(new TransactWriteCommand({ TransactItems: [{ Update: change(expression, value) }] }));
   const getAll = (Keys: (typeof Key)[]) =>
     client.send(new BatchGetCommand({ RequestItems: { [TableName]: { Keys } } }));
   const query = (condition: string, p: string, s: string, ExclusiveStartKey?: typeof Key) =>

@@ -2,8 +2,7 @@ import { expect, it } from "vitest";
 import { decodeCursor, encodeCursor } from "../../../../functions/adapters/dynamodb/list-cursor.ts";
 
 const key = { PK: "NOMINATION#n-1", SK: "HEAD", duePK: "DUE#NOMINATIONS", dueSK: "2022-10-10#n-1" };
-const read = (cursor: string | undefined) =>
-  decodeCursor(cursor, { duePK: "DUE#NOMINATIONS" }, ["dueSK", "PK", "SK"]);
+const read = (cursor: string | undefined) => decodeCursor(cursor, { duePK: "DUE#NOMINATIONS" }, ["dueSK", "PK", "SK"]);
 
 it("round-trips the last key of a page", () => {
   expect(read(encodeCursor(key))).toEqual(key);
@@ -13,9 +12,7 @@ it("round-trips the last key of a page", () => {
 
 it("round-trips a key of the base table", () => {
   const tableKey = { PK: "NOMINATION#n-1", SK: "EVENT#1" };
-  expect(decodeCursor(encodeCursor(tableKey), { PK: tableKey.PK }, ["SK", "PK", "SK"])).toEqual(
-    tableKey,
-  );
+  expect(decodeCursor(encodeCursor(tableKey), { PK: tableKey.PK }, ["SK", "PK", "SK"])).toEqual(tableKey);
 });
 
 it.each([

@@ -3,10 +3,7 @@ import {
   dynamoPendingHeads,
   buildChainHeadWrite,
 } from "../../../../functions/adapters/dynamodb/nominations/dynamo-pending-heads.ts";
-import {
-  dynamoWorkTable,
-  type WorkTable,
-} from "../../../../functions/adapters/dynamodb/work-table.ts";
+import { dynamoWorkTable, type WorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
 import type { ChainHead } from "../../../../schemas/audit/checkpoint.ts";
 import { anId } from "../../../support/a-session.ts";
 import { startEmbeddedStores } from "../../../support/embedded-stores.ts";

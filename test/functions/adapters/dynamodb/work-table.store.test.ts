@@ -1,12 +1,9 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { encodeCursor } from "../../../../functions/adapters/dynamodb/list-cursor.ts";
 import * as z from "zod";
-import {
-  dynamoWorkTable,
-  type WorkTable,
-} from "../../../../functions/adapters/dynamodb/work-table.ts";
-import { withRequestCache } from "../../../../functions/platform/request-cache.ts";
+import { encodeCursor } from "../../../../functions/adapters/dynamodb/list-cursor.ts";
+import { dynamoWorkTable, type WorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
 import { StaleWrite } from "../../../../functions/platform/pure/errors.ts";
+import { withRequestCache } from "../../../../functions/platform/request-cache.ts";
 import { startEmbeddedStores, type DatabaseInterceptor } from "../../../support/embedded-stores.ts";
 
 const TestItem = z.object({ says: z.string(), version: z.int() });
@@ -61,9 +58,7 @@ describe("the concurrent transactions of one request", () => {
     ]);
   const createAll = async (names: readonly string[], total: string) => {
     operations = [];
-    const results = await withRequestCache(() =>
-      Promise.allSettled(names.map((name) => create(name, total))),
-    );
+    const results = await withRequestCache(() => Promise.allSettled(names.map((name) => create(name, total))));
     return results.map((result): unknown => (result.status === "rejected" ? result.reason : "ok"));
   };
 
@@ -75,11 +70,7 @@ describe("the concurrent transactions of one request", () => {
 
   it("fail only for the one whose condition fails", async () => {
     await create("b2", "sum b");
-    expect(await createAll(["b1", "b2", "b3"], "sum b")).toEqual([
-      "ok",
-      expect.any(StaleWrite),
-      "ok",
-    ]);
+    expect(await createAll(["b1", "b2", "b3"], "sum b")).toEqual(["ok", expect.any(StaleWrite), "ok"]);
     expect((await getItem("sum b"))?.version).toBe(3);
   });
 
@@ -185,9 +176,7 @@ describe("the work table", () => {
       keyOf("valid"),
     ];
     expect(await table.getMany(TestItem, keys)).toEqual([{ says: "valid", version: 1 }]);
-    expect(
-      await table.queryAll(TestItem, { partition: "valid", prefix: "z", throughPrefix: "9" }),
-    ).toEqual([]);
+    expect(await table.queryAll(TestItem, { partition: "valid", prefix: "z", throughPrefix: "9" })).toEqual([]);
   });
 
   it("recognises its own write after a lost response", async () => {
@@ -210,9 +199,7 @@ describe("the work table", () => {
     await table.write([{ put: { ...keyOf("gone"), says: "x", version: 1 } }]);
     operations = [];
     await table.write([{ remove: keyOf("gone"), when: "present" }]);
-    await expect(table.write([{ remove: keyOf("gone"), when: "present" }])).rejects.toThrow(
-      StaleWrite,
-    );
+    await expect(table.write([{ remove: keyOf("gone"), when: "present" }])).rejects.toThrow(StaleWrite);
     expect(operations).toEqual(["TransactWriteItems", "TransactWriteItems"]);
   });
 });

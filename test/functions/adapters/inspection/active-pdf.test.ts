@@ -30,31 +30,15 @@ describe("rejects a PDF with active content and names the feature", () => {
       },
       ["JavaScript", "OpenAction"],
     ],
-    [
-      "a Launch action",
-      catalog("/OpenAction << /S /Launch /F (a.exe) >>"),
-      ["Launch", "OpenAction"],
-    ],
-    [
-      "a URI opened on load",
-      catalog("/OpenAction << /S /URI /URI (https://a.example) >>"),
-      ["OpenAction"],
-    ],
-    [
-      "a SubmitForm action",
-      catalog("/OpenAction << /S /SubmitForm >>"),
-      ["OpenAction", "SubmitForm"],
-    ],
+    ["a Launch action", catalog("/OpenAction << /S /Launch /F (a.exe) >>"), ["Launch", "OpenAction"]],
+    ["a URI opened on load", catalog("/OpenAction << /S /URI /URI (https://a.example) >>"), ["OpenAction"]],
+    ["a SubmitForm action", catalog("/OpenAction << /S /SubmitForm >>"), ["OpenAction", "SubmitForm"]],
     [
       "a Launch action chained to a GoTo action",
       catalog("/OpenAction << /S /GoTo /D [3 0 R /Fit] /Next << /S /Launch >> >>"),
       ["Launch", "OpenAction"],
     ],
-    [
-      "an action with duplicate /S keys",
-      catalog("/OpenAction << /S /URI /S /GoTo >>"),
-      ["OpenAction"],
-    ],
+    ["an action with duplicate /S keys", catalog("/OpenAction << /S /URI /S /GoTo >>"), ["OpenAction"]],
     ["additional actions", catalog("/AA << /WC << /S /URI /URI (https://a.example) >> >>"), ["AA"]],
     [
       "a script after a field format",
@@ -63,11 +47,7 @@ describe("rejects a PDF with active content and names the feature", () => {
     ],
     ["a file link to another host", page("/A << /S /URI /URI (file://host/a) >>"), ["URI"]],
     ["named scripts", catalog("/Names << /JavaScript 9 0 R >>"), ["JavaScript"]],
-    [
-      "embedded files",
-      catalog("/Names << /EmbeddedFiles << /Names [(a) 4 0 R] >> >>"),
-      ["EmbeddedFile"],
-    ],
+    ["embedded files", catalog("/Names << /EmbeddedFiles << /Names [(a) 4 0 R] >> >>"), ["EmbeddedFile"]],
     ["an XFA form", catalog("/AcroForm << /XFA [(a) 4 0 R] >>"), ["XFA"]],
     ["a hex-escaped name", catalog("/A#63roForm << /#58F#41 4 0 R >>"), ["XFA"]],
     ["rich media", page("/Subtype /RichMedia /RichMediaContent << /A 1 >>"), ["RichMedia"]],
@@ -78,11 +58,7 @@ describe("rejects a PDF with active content and names the feature", () => {
     ],
     ["a link to a script", page("/A << /S /URI /URI (java\\163cript:alert(1)) >>"), ["URI"]],
     ["a link to a network share", page("/A << /S /GoToR /F (\\\\\\\\a\\\\b) >>"), ["GoToR"]],
-    [
-      "an external stream",
-      { 4: makeStream("/F (http://a.example)", Buffer.alloc(2)) },
-      ["ExternalStream"],
-    ],
+    ["an external stream", { 4: makeStream("/F (http://a.example)", Buffer.alloc(2)) }, ["ExternalStream"]],
     ["an unreferenced object", { 44: "<< /S /Launch >>" }, ["Launch"]],
     [
       "a script in an object stream",
@@ -121,11 +97,7 @@ describe("rejects a PDF that cannot be fully inspected", () => {
     ["a password", makePdf({}, "/Encrypt << /Filter /Standard >>"), { reason: "encrypted" }],
     ["excessive nesting", makePdf({ 4: deep }), { reason: "damaged", details: ["nesting"] }],
     ["no pages", makePdf({ 2: "<< /Type /Pages /Kids [] /Count 9 >>" }), { details: ["no-pages"] }],
-    [
-      "a cyclic page tree",
-      makePdf({ 2: "<< /Type /Pages /Kids [3 0 R 2 0 R] >>" }),
-      { details: ["page-tree"] },
-    ],
+    ["a cyclic page tree", makePdf({ 2: "<< /Type /Pages /Kids [3 0 R 2 0 R] >>" }), { details: ["page-tree"] }],
     [
       "an object stream with an unsupported filter",
       makePdf({
@@ -167,14 +139,8 @@ describe("rejects a PDF that cannot be fully inspected", () => {
   });
 
   it("an object hidden behind a fake endstream keyword", async () => {
-    const trap = Buffer.from(
-      "x endstream endobj 7 0 obj << /S /Launch >> endobj 9 0 obj <<>> stream",
-    );
-    const body = Buffer.concat([
-      Buffer.from("<< /Length 5 0 R >>\nstream\n"),
-      trap,
-      Buffer.from("\nendstream"),
-    ]);
+    const trap = Buffer.from("x endstream endobj 7 0 obj << /S /Launch >> endobj 9 0 obj <<>> stream");
+    const body = Buffer.concat([Buffer.from("<< /Length 5 0 R >>\nstream\n"), trap, Buffer.from("\nendstream")]);
     expect(await inspect(makePdf({ 4: body, 5: String(trap.length) }))).toMatchObject({
       reason: "active-content",
     });
@@ -190,11 +156,7 @@ describe("rejects a PDF that exceeds resource limits", () => {
       { 4: makeStream("/Type /ObjStm /N 1 /First 4 /Filter /FlateDecode", zeros) },
       { reason: "decompression-bomb" },
     ],
-    [
-      "a bomb as a page's content",
-      { 4: makeStream("/Filter /FlateDecode", zeros) },
-      { reason: "decompression-bomb" },
-    ],
+    ["a bomb as a page's content", { 4: makeStream("/Filter /FlateDecode", zeros) }, { reason: "decompression-bomb" }],
     [
       "stacked Flate filters",
       { 4: makeStream("/Filter [/FlateDecode /FlateDecode]", deflateSync(zeros)) },

@@ -11,8 +11,7 @@ import { type PdfObjectBodies, makePdf, makeStream } from "./make-pdf.ts";
 const inspect = (bytes: Uint8Array) => inspectFile({ bytes, declaredType: mediaTypes.pdf });
 
 const data = deflateSync('{"number":5}');
-const embeddedFileDict = (subtype: string) =>
-  `/Type /EmbeddedFile /Subtype ${subtype} /Filter /FlateDecode`;
+const embeddedFileDict = (subtype: string) => `/Type /EmbeddedFile /Subtype ${subtype} /Filter /FlateDecode`;
 const json = embeddedFileDict("/application#2Fjson");
 const catalogWithFiles = (names: string) =>
   `<< /Type /Catalog /Pages 2 0 R /AF [4 0 R] /Names << /EmbeddedFiles << /Names [${names}] >> >> >>`;
@@ -64,20 +63,11 @@ describe("rejects a PDF that embeds anything else", () => {
     ["an executable declared as JSON", { 5: makeStream(json, deflateSync("MZ\u0090")) }],
     ["HTML declared as JSON", { 5: makeStream(json, deflateSync("<script>1</script>")) }],
     ["invalid UTF-8", { 5: makeStream(json, deflateSync(Buffer.from('{"\xff":1}', "latin1"))) }],
-    [
-      "more than 1 MiB of data",
-      { 5: makeStream(json, deflateSync(`{"a":"${"a".repeat(2 ** 20)}"}`)) },
-    ],
+    ["more than 1 MiB of data", { 5: makeStream(json, deflateSync(`{"a":"${"a".repeat(2 ** 20)}"}`)) }],
     ["an AFRelationship other than Data", { 4: fileSpec("a.json", "/AFRelationship /Source") }],
     ["no AFRelationship", { 4: fileSpec("a.json", "") }],
-    [
-      "a duplicate AFRelationship",
-      { 4: fileSpec("a.json", "/AFRelationship /Data /AFRelationship /Source") },
-    ],
-    [
-      "an extra platform-specific file name",
-      { 4: fileSpec("a.json", "/AFRelationship /Data /DOS (a.exe)") },
-    ],
+    ["a duplicate AFRelationship", { 4: fileSpec("a.json", "/AFRelationship /Data /AFRelationship /Source") }],
+    ["an extra platform-specific file name", { 4: fileSpec("a.json", "/AFRelationship /Data /DOS (a.exe)") }],
     [
       "a second stream",
       {
@@ -96,10 +86,7 @@ describe("rejects a PDF that embeds anything else", () => {
       "a nested name tree",
       { 1: catalogWithFiles("(a.json) 4 0 R").replace("<< /Names [", "<< /Kids [6 0 R] /Names [") },
     ],
-    [
-      "a file hidden in a page",
-      { 3: `<< /Type /Page /Parent 2 0 R /AF [${fileSpec("a.json")}] >>` },
-    ],
+    ["a file hidden in a page", { 3: `<< /Type /Page /Parent 2 0 R /AF [${fileSpec("a.json")}] >>` }],
   ])("%s", async (_what, bodies) => {
     expect(await inspect(makePdf({ ...attached, ...bodies }))).toEqual({
       outcome: "refused",

@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -7,8 +8,8 @@ import { constants, deflateRawSync, deflateSync } from "node:zlib";
 import { afterAll, describe, expect, it } from "vitest";
 import * as z from "zod";
 import { FileInspection } from "../../../../schemas/files/inspection.ts";
-import { makePdf, makeObjectStream, makeStream } from "./make-pdf.ts";
 import { makePng } from "./make-images.ts";
+import { makePdf, makeObjectStream, makeStream } from "./make-pdf.ts";
 import { makeZip, wordParts } from "./make-zip.ts";
 
 const megabyte = 2 ** 20;
@@ -33,40 +34,30 @@ const bombs: Readonly<Record<string, () => Buffer>> = {
     makeZip(wordParts([{ name: "word/a.emf", data: "", packed: tenGigabytes(), size: 1 }])),
   "ten gigabytes in a Word part that is read": () =>
     makeZip(wordParts([{ name: "word/a.xml", data: "", packed: tenGigabytes(), size: 1 }])),
-  "a Word file of many million tags": () =>
-    makeZip(wordParts([uncompressedPart(repeat("<a/>", 4_500_000))])),
+  "a Word file of many million tags": () => makeZip(wordParts([uncompressedPart(repeat("<a/>", 4_500_000))])),
   "a Word file of one endless tag": () =>
     makeZip(wordParts([uncompressedPart(`<Relationship ${repeat("b=", 9 * megabyte)}/>`)])),
   "a Word file of one endless word": () =>
     makeZip(wordParts([uncompressedPart(`<fldSimple ${repeat("b", 18 * megabyte)}/>`)])),
   "a PDF of nine million numbers": () => makePdf({ 8: `[${repeat("1 ", 9 * megabyte)}]` }),
-  "a PDF of two million dictionaries": () =>
-    makePdf({ 8: `[${repeat("<</a[]>>", 2 * megabyte)}]` }),
+  "a PDF of two million dictionaries": () => makePdf({ 8: `[${repeat("<</a[]>>", 2 * megabyte)}]` }),
   "an object stream of many objects": () => {
-    const objects = Object.fromEntries(
-      Array.from({ length: 400_000 }, (_, index) => [index + 9, "()"]),
-    );
+    const objects = Object.fromEntries(Array.from({ length: 400_000 }, (_, index) => [index + 9, "()"]));
     return makePdf({ 8: makeObjectStream(objects) });
   },
   "a PDF with a thousand bombs": () => {
     const zeros = makeStream("/Filter /FlateDecode", deflateSync(Buffer.alloc(3 * megabyte)));
-    return makePdf(
-      Object.fromEntries(Array.from({ length: 1000 }, (_, index) => [index + 9, zeros])),
-    );
+    return makePdf(Object.fromEntries(Array.from({ length: 1000 }, (_, index) => [index + 9, zeros])));
   },
   "a PDF with one number defined a million times": () => {
     const head = makePdf({ 1: "<< /Type /Catalog /Pages 2 0 R /OpenAction 9 0 R >>" });
     const many = repeat("9 0 obj<</S/GoTo/Next 9 0 R>>endobj\n", 500_000);
     return Buffer.concat([head.subarray(0, 15), Buffer.from(many), head.subarray(15)]);
   },
-  "19 MB of opening brackets": () =>
-    Buffer.from(`%PDF-1.7\n1 0 obj ${repeat("[", 19 * megabyte)}%%EOF`),
-  "19 MB of opening strings": () =>
-    Buffer.from(`%PDF-1.7\n1 0 obj ${repeat("(", 19 * megabyte)}%%EOF`),
-  "19 MB of object headers": () =>
-    Buffer.from(`%PDF-1.7\n${repeat("1 0 obj\n", 2 * megabyte)}%%EOF`),
-  "19 MB of unterminated streams": () =>
-    Buffer.from(`%PDF-1.7\n${repeat("1 0 obj<<>>stream ", megabyte)}%%EOF`),
+  "19 MB of opening brackets": () => Buffer.from(`%PDF-1.7\n1 0 obj ${repeat("[", 19 * megabyte)}%%EOF`),
+  "19 MB of opening strings": () => Buffer.from(`%PDF-1.7\n1 0 obj ${repeat("(", 19 * megabyte)}%%EOF`),
+  "19 MB of object headers": () => Buffer.from(`%PDF-1.7\n${repeat("1 0 obj\n", 2 * megabyte)}%%EOF`),
+  "19 MB of unterminated streams": () => Buffer.from(`%PDF-1.7\n${repeat("1 0 obj<<>>stream ", megabyte)}%%EOF`),
   "a PNG of 64 million pixels": () => makePng(8000, 8000),
   "a PNG with more data than it declares": () => makePng(100, 100, Buffer.alloc(300 * megabyte)),
 };

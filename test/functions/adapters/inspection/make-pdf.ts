@@ -27,9 +27,7 @@ export const makePdf = (bodies: PdfObjectBodies = {}, trailer = ""): Buffer => {
     pieces.push(Buffer.from(`${number} 0 obj\n`), Buffer.from(body), Buffer.from("\nendobj\n"));
   }
   const start = length();
-  const rows = [...offsets].map(
-    ([number, offset]) => `${number} 1\n${String(offset).padStart(10, "0")} 00000 n \n`,
-  );
+  const rows = [...offsets].map(([number, offset]) => `${number} 1\n${String(offset).padStart(10, "0")} 00000 n \n`);
   pieces.push(
     Buffer.from(`xref\n0 1\n0000000000 65535 f \n${rows.join("")}`),
     Buffer.from(`trailer\n<< /Size 100 /Root 1 0 R ${trailer} >>\nstartxref\n${start}\n%%EOF\n`),
@@ -46,10 +44,7 @@ export const makeStream = (dictionary: string, data: Buffer): Buffer =>
   ]);
 
 /** Builds the body of a compressed PDF object stream that contains `objects`. */
-export const makeObjectStream = (
-  objects: Readonly<Record<number, string>>,
-  extraEntries = "",
-): Buffer => {
+export const makeObjectStream = (objects: Readonly<Record<number, string>>, extraEntries = ""): Buffer => {
   const parts = Object.entries(objects);
   let offset = 0;
   const heads = parts.map(([number, text]) => {

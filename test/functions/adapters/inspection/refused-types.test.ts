@@ -2,8 +2,8 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { inspectFile } from "../../../../functions/adapters/inspection/inspect-file.ts";
 import { FileInspection, mediaTypes } from "../../../../schemas/files/inspection.ts";
-import { makePdf } from "./make-pdf.ts";
 import { makeJpeg, makePng } from "./make-images.ts";
+import { makePdf } from "./make-pdf.ts";
 import { makeZip, wordParts } from "./make-zip.ts";
 
 const inspect = (bytes: Uint8Array | string, declaredType: string) =>
@@ -15,11 +15,7 @@ const refused = (reason: string, ...details: string[]) => ({
 });
 
 const oleFile = (name: string) =>
-  Buffer.concat([
-    Buffer.from("d0cf11e0a1b11ae1", "hex"),
-    Buffer.alloc(512),
-    Buffer.from(name, "utf16le"),
-  ]);
+  Buffer.concat([Buffer.from("d0cf11e0a1b11ae1", "hex"), Buffer.alloc(512), Buffer.from(name, "utf16le")]);
 const html = "\n<!DOCTYPE html><html><script>alert(1)</script></html>";
 const svg = '<?xml version="1.0"?><svg xmlns="http://www.w3.org/2000/svg" onload="alert(1)"/>';
 
@@ -35,12 +31,7 @@ describe("file type detection by content", () => {
     ["Word 97", oleFile("WordDocument"), "application/msword", refused("legacy-word")],
     ["Word 97 named .docx", oleFile("WordDocument"), mediaTypes.docx, refused("legacy-word")],
     ["Word with a password", oleFile("EncryptedPackage"), mediaTypes.docx, refused("encrypted")],
-    [
-      "a PDF after HTML",
-      `x${html}${makePdf().toString("latin1")}`,
-      "",
-      refused("polyglot", "trailing-data"),
-    ],
+    ["a PDF after HTML", `x${html}${makePdf().toString("latin1")}`, "", refused("polyglot", "trailing-data")],
     ["a ZIP", makeZip([{ name: "a.txt", data: "a" }]), "", refused("unknown-type", "zip")],
     [
       "a spreadsheet",
@@ -54,16 +45,12 @@ describe("file type detection by content", () => {
 
   it("rejects an oversized file before reading it", async () => {
     const limits = { bytes: 10 };
-    expect(await inspectFile({ bytes: makePdf(), declaredType: "", limits })).toEqual(
-      refused("too-large"),
-    );
+    expect(await inspectFile({ bytes: makePdf(), declaredType: "", limits })).toEqual(refused("too-large"));
   });
 
   it("rejects a file whose inspection times out", async () => {
     const limits = { milliseconds: 0 };
-    expect(await inspectFile({ bytes: makePng(9, 9), declaredType: "", limits })).toEqual(
-      refused("timed-out"),
-    );
+    expect(await inspectFile({ bytes: makePng(9, 9), declaredType: "", limits })).toEqual(refused("timed-out"));
   });
 });
 
@@ -73,29 +60,13 @@ describe("rejects a polyglot file", () => {
 
   it.each([
     ["a ZIP after a PDF", Buffer.concat([pdf, zip]), refused("polyglot", "zip")],
-    [
-      "HTML after a PDF",
-      Buffer.concat([pdf, Buffer.from(html)]),
-      refused("polyglot", "trailing-data"),
-    ],
+    ["HTML after a PDF", Buffer.concat([pdf, Buffer.from(html)]), refused("polyglot", "trailing-data")],
     ["a ZIP after a JPEG", Buffer.concat([makeJpeg(), zip]), refused("polyglot", "zip")],
     ["a PDF after a JPEG", Buffer.concat([makeJpeg(), pdf]), refused("polyglot", "pdf")],
-    [
-      "HTML after a JPEG",
-      Buffer.concat([makeJpeg(), Buffer.from(html)]),
-      refused("polyglot", "trailing-data"),
-    ],
-    [
-      "HTML after a PNG",
-      Buffer.concat([makePng(3, 3), Buffer.from(html)]),
-      refused("polyglot", "trailing-data"),
-    ],
+    ["HTML after a JPEG", Buffer.concat([makeJpeg(), Buffer.from(html)]), refused("polyglot", "trailing-data")],
+    ["HTML after a PNG", Buffer.concat([makePng(3, 3), Buffer.from(html)]), refused("polyglot", "trailing-data")],
     ["a ZIP after a PNG", Buffer.concat([makePng(3, 3), zip]), refused("polyglot", "zip")],
-    [
-      "a Word file before other bytes",
-      Buffer.concat([makeZip(wordParts()), pdf]),
-      refused("polyglot", "pdf"),
-    ],
+    ["a Word file before other bytes", Buffer.concat([makeZip(wordParts()), pdf]), refused("polyglot", "pdf")],
     [
       "a Word file before a long tail",
       Buffer.concat([makeZip(wordParts()), Buffer.alloc(2000, "x")]),

@@ -3,17 +3,9 @@ import { deflateRawSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
 import { inspectFile } from "../../../../functions/adapters/inspection/inspect-file.ts";
 import { mediaTypes } from "../../../../schemas/files/inspection.ts";
-import {
-  wordDocumentXml,
-  makeZip,
-  type ZipEntry,
-  relationshipsEntry,
-  wordMainType,
-  wordParts,
-} from "./make-zip.ts";
+import { wordDocumentXml, makeZip, type ZipEntry, relationshipsEntry, wordMainType, wordParts } from "./make-zip.ts";
 
-const inspect = (parts: readonly ZipEntry[]) =>
-  inspectFile({ bytes: makeZip(parts), declaredType: mediaTypes.docx });
+const inspect = (parts: readonly ZipEntry[]) => inspectFile({ bytes: makeZip(parts), declaredType: mediaTypes.docx });
 const refused = (reason: string, ...details: string[]) => ({
   outcome: "refused",
   reason,
@@ -24,11 +16,8 @@ const refused = (reason: string, ...details: string[]) => ({
 const localRecordOf = (zip: Buffer) => zip.subarray(0, zip.indexOf("PK\x01\x02"));
 
 const withRelationship = (type: string, target: string, mode = ' TargetMode="External"') =>
-  wordParts([
-    relationshipsEntry(`<Relationship Id="r1" Type="http://x/${type}" Target="${target}"${mode}/>`),
-  ]);
-const withBody = (xml: string) =>
-  wordParts([{ name: "word/document.xml", data: wordDocumentXml(xml) }]);
+  wordParts([relationshipsEntry(`<Relationship Id="r1" Type="http://x/${type}" Target="${target}"${mode}/>`)]);
+const withBody = (xml: string) => wordParts([{ name: "word/document.xml", data: wordDocumentXml(xml) }]);
 const fieldChar = (kind: string) => `<w:r><w:fldChar w:fldCharType="${kind}"/></w:r>`;
 const instrText = (text: string) => `<w:r><w:instrText>${text}</w:instrText></w:r>`;
 
@@ -69,21 +58,13 @@ describe("rejects a Word file that runs code or fetches external content", () =>
       withRelationship("attachedTemplate", "&#x68;ttp://a.example", " TargetMode='&#69;xternal'"),
       refused("external-link", "attachedTemplate"),
     ],
-    [
-      "an external image",
-      withRelationship("image", "http://a.example/p.png"),
-      refused("external-link", "image"),
-    ],
+    ["an external image", withRelationship("image", "http://a.example/p.png"), refused("external-link", "image")],
     [
       "a link to a network share",
       withRelationship("hyperlink", "file://///host/a"),
       refused("external-link", "hyperlink"),
     ],
-    [
-      "a link to a program",
-      withRelationship("hyperlink", "file:///C:/a.exe"),
-      refused("external-link", "hyperlink"),
-    ],
+    ["a link to a program", withRelationship("hyperlink", "file:///C:/a.exe"), refused("external-link", "hyperlink")],
     [
       "a link to a protocol handler",
       withRelationship("hyperlink", "ms-msdt:/id"),
@@ -94,11 +75,7 @@ describe("rejects a Word file that runs code or fetches external content", () =>
       withBody(`<w:fldSimple w:instr='INCLUDEPICTURE "http://a.example/p" \\d'/>`),
       refused("active-content", "INCLUDEPICTURE"),
     ],
-    [
-      "an OLE object",
-      withRelationship("oleObject", "embeddings/o.bin", ""),
-      refused("active-content", "OLE"),
-    ],
+    ["an OLE object", withRelationship("oleObject", "embeddings/o.bin", ""), refused("active-content", "OLE")],
     [
       "an embedded file",
       wordParts([{ name: "word/embeddings/a.xlsx", data: "x" }]),
@@ -129,11 +106,7 @@ describe("rejects a Word file that runs code or fetches external content", () =>
     [
       "a field whose name is computed by a nested field",
       withBody(
-        fieldChar("begin") +
-          fieldChar("begin") +
-          instrText(" QUOTE 68 68 69 ") +
-          fieldChar("end") +
-          fieldChar("end"),
+        fieldChar("begin") + fieldChar("begin") + instrText(" QUOTE 68 68 69 ") + fieldChar("end") + fieldChar("end"),
       ),
       refused("active-content", "field"),
     ],
@@ -144,9 +117,7 @@ describe("rejects a Word file that runs code or fetches external content", () =>
     ],
     [
       "a part in another encoding",
-      wordParts([
-        { name: "word/document.xml", data: '<?xml version="1.0" encoding="UTF-7"?><a/>' },
-      ]),
+      wordParts([{ name: "word/document.xml", data: '<?xml version="1.0" encoding="UTF-7"?><a/>' }]),
       refused("damaged", "encoding"),
     ],
   ])("%s", async (_what, parts, outcome) => {
@@ -183,11 +154,7 @@ describe("rejects a malicious ZIP", () => {
       wordParts([{ name: "word/a.xml", ...bomb }]),
       refused("decompression-bomb", "size"),
     ],
-    [
-      "duplicate part names",
-      [...wordParts(), { name: "word/Document.xml", data: "x" }],
-      refused("damaged", "zip"),
-    ],
+    ["duplicate part names", [...wordParts(), { name: "word/Document.xml", data: "x" }], refused("damaged", "zip")],
   ])("%s", async (_what, parts, outcome) => {
     expect(await inspect(parts)).toEqual(outcome);
   });
@@ -219,9 +186,7 @@ describe("rejects a malicious ZIP", () => {
     const end = bytes.length - 22;
     bytes.writeUInt32LE(own, end + 16);
     bytes.writeUInt32LE(within, bytes.lastIndexOf("PK\x01\x02") + 42);
-    expect(await inspectFile({ bytes, declaredType: "" })).toEqual(
-      refused("decompression-bomb", "overlap"),
-    );
+    expect(await inspectFile({ bytes, declaredType: "" })).toEqual(refused("decompression-bomb", "overlap"));
   });
 
   it("entries that are each within the size limit but exceed it together", async () => {
@@ -230,8 +195,7 @@ describe("rejects a malicious ZIP", () => {
       data: randomBytes(10_000),
     }));
     const bytes = makeZip(wordParts(parts));
-    const within = (inflatedBytes: number) =>
-      inspectFile({ bytes, declaredType: "", limits: { inflatedBytes } });
+    const within = (inflatedBytes: number) => inspectFile({ bytes, declaredType: "", limits: { inflatedBytes } });
     expect(await within(60_000)).toMatchObject({ outcome: "accepted" });
     expect(await within(45_000)).toEqual(refused("decompression-bomb", "size"));
   });

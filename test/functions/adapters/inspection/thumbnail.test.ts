@@ -10,9 +10,7 @@ import { makeJpeg, makePng } from "./make-images.ts";
 const photo = jpeg.encode({
   width: 320,
   height: 240,
-  data: Uint8Array.from({ length: 320 * 240 * 4 }, (_, index) =>
-    index % 1280 < 640 && index < 1280 * 120 ? 0 : 255,
-  ),
+  data: Uint8Array.from({ length: 320 * 240 * 4 }, (_, index) => (index % 1280 < 640 && index < 1280 * 120 ? 0 : 255)),
 }).data;
 
 const withExifBlock = (image: Buffer, tiff: Uint8Array): Buffer => {
@@ -21,11 +19,7 @@ const withExifBlock = (image: Buffer, tiff: Uint8Array): Buffer => {
   return Buffer.concat([image.subarray(0, 2), header, tiff, image.subarray(2)]);
 };
 
-const withExif = (
-  image: Buffer,
-  orientation: number,
-  preview: Buffer = Buffer.alloc(0),
-): Buffer => {
+const withExif = (image: Buffer, orientation: number, preview: Buffer = Buffer.alloc(0)): Buffer => {
   const uint16s = [
     [0x4d_4d, 42, 0, 8],
     [1, 0x01_12, 3, 0, 1, orientation, 0, 0, 26],
@@ -38,9 +32,7 @@ const withExif = (
 const darkCorner = (thumbnail: Thumbnail | undefined): string | undefined => {
   const { data, width, height } = jpeg.decode(Buffer.from(thumbnail!.url.split(",")[1]!, "base64"));
   const corners = [0, width - 1, (height - 1) * width, height * width - 1];
-  return ["top left", "top right", "bottom left", "bottom right"][
-    corners.findIndex((pixel) => data[pixel * 4]! < 64)
-  ];
+  return ["top left", "top right", "bottom left", "bottom right"][corners.findIndex((pixel) => data[pixel * 4]! < 64)];
 };
 
 describe("a thumbnail", () => {
@@ -70,13 +62,10 @@ describe("a thumbnail", () => {
 
   it("gets a valid orientation from any Exif block", () => {
     fc.assert(
-      fc.property(
-        fc.array(fc.constantFrom(0, 0, 0, 1, 3, 8, 0x12, 0x49, 0xff), { size: "medium" }),
-        (tiff) => {
-          const { orientation } = readExif(withExifBlock(photo, Uint8Array.from(tiff)));
-          expect([1, 2, 3, 4, 5, 6, 7, 8]).toContain(orientation);
-        },
-      ),
+      fc.property(fc.array(fc.constantFrom(0, 0, 0, 1, 3, 8, 0x12, 0x49, 0xff), { size: "medium" }), (tiff) => {
+        const { orientation } = readExif(withExifBlock(photo, Uint8Array.from(tiff)));
+        expect([1, 2, 3, 4, 5, 6, 7, 8]).toContain(orientation);
+      }),
       { seed: 1 },
     );
   });

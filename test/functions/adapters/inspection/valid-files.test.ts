@@ -3,8 +3,8 @@ import { PDFDocument } from "pdf-lib";
 import { describe, expect, it } from "vitest";
 import { inspectFile } from "../../../../functions/adapters/inspection/inspect-file.ts";
 import { FileInspection, mediaTypes } from "../../../../schemas/files/inspection.ts";
-import { makePdf, makeObjectStream, makeStream } from "./make-pdf.ts";
 import { makeJpeg, makePng } from "./make-images.ts";
+import { makePdf, makeObjectStream, makeStream } from "./make-pdf.ts";
 import { makeZip, wordParts } from "./make-zip.ts";
 
 const inspect = (bytes: Uint8Array, declaredType: string) => inspectFile({ bytes, declaredType });

@@ -30,21 +30,19 @@ it("joins runs, keeps figures apart and marks bold paragraphs and list items", (
 it("keeps a table's cells and spans, and flattens a nested table", () => {
   const nested = table(cell(paragraph(run("120"))), cell(paragraph(run("35"))));
   const merged = cell(`<w:tcPr><w:gridSpan w:val="2"/></w:tcPr>${paragraph(run("Năm"))}`);
-  expect(read(table(merged, cell("<w:p/>"), cell(nested)) + paragraph(run("Hết")))?.blocks).toEqual(
-    [
-      {
-        kind: "table",
-        rows: [
-          [
-            { text: "Năm", span: 2 },
-            { text: "", span: 1 },
-            { text: "120\n35", span: 1 },
-          ],
+  expect(read(table(merged, cell("<w:p/>"), cell(nested)) + paragraph(run("Hết")))?.blocks).toEqual([
+    {
+      kind: "table",
+      rows: [
+        [
+          { text: "Năm", span: 2 },
+          { text: "", span: 1 },
+          { text: "120\n35", span: 1 },
         ],
-      },
-      { kind: "paragraph", text: "Hết", isBold: false },
-    ],
-  );
+      ],
+    },
+    { kind: "paragraph", text: "Hết", isBold: false },
+  ]);
 });
 
 it("leaves out what Word does not show", () => {

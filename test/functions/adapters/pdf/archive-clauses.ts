@@ -48,33 +48,27 @@ export const pdfAChecks: Readonly<Record<string, (pdf: ParsedPdf) => boolean>> =
     /^%PDF-1\.[0-7]\n%[\x80-\xff]{4}/u.test(bytes.subarray(0, 20).toString("latin1")),
   "6.1.3 identifier": ({ trailer }) => arrayItems(trailer.get("ID")).length === 2,
   "6.1.3 not encrypted": ({ trailer }) => !hasPath(trailer, "Encrypt"),
-  "6.1.3 no data after EOF": ({ bytes }) =>
-    /%%EOF\s?$/u.test(bytes.subarray(-8).toString("latin1")),
+  "6.1.3 no data after EOF": ({ bytes }) => /%%EOF\s?$/u.test(bytes.subarray(-8).toString("latin1")),
   "6.1.7 streams are internal and Flate-compressed": ({ objects }) =>
     objects.every(
       (entry) =>
         !entry.isStream() ||
-        (!hasPath(entry, "F") &&
-          (!hasPath(entry, "Filter") || entry.get("Filter").asName() === "FlateDecode")),
+        (!hasPath(entry, "F") && (!hasPath(entry, "Filter") || entry.get("Filter").asName() === "FlateDecode")),
     ),
   "6.2.3 output intent with a profile": ({ catalog }) => {
     const intent = catalog.get("OutputIntents", 0);
     if (intent.isNull() || intent.get("S").asName() !== "GTS_PDFA1") return false;
     const profile = intent.get("DestOutputProfile");
     const icc = Buffer.from(profile.readStream().asUint8Array());
-    const isRgb =
-      icc.toString("latin1", 12, 20) === "mntrRGB " && profile.get("N").asNumber() === 3;
+    const isRgb = icc.toString("latin1", 12, 20) === "mntrRGB " && profile.get("N").asNumber() === 3;
     return isRgb && icc.readUInt32BE(0) === icc.length && icc.toString("latin1", 36, 40) === "acsp";
   },
   "6.2.4 no colours but grey and RGB": ({ pages }) =>
     pages.every((page) => !/\s(k|K|cs|CS|sc|SC|scn|SCN)\s/u.test(readPageContent(page))),
   "6.2.10 transparency groups declare a colour space": ({ pages }) =>
-    pages.every(
-      (page) => hasPath(page, "Group") && page.get("Group", "CS").asName() === "DeviceRGB",
-    ),
+    pages.every((page) => hasPath(page, "Group") && page.get("Group", "CS").asName() === "DeviceRGB"),
   "6.2.11.4 fonts embedded": (pdf) =>
-    fontDescriptors(pdf).length > 0 &&
-    fontDescriptors(pdf).every((entry) => hasPath(entry, "FontFile2")),
+    fontDescriptors(pdf).length > 0 && fontDescriptors(pdf).every((entry) => hasPath(entry, "FontFile2")),
   "6.2.11.5 widths as in the font": (pdf) =>
     pdf.objects
       .filter((entry) => entry.isDictionary() && hasPath(entry, "CIDToGIDMap"))
@@ -87,16 +81,12 @@ export const pdfAChecks: Readonly<Record<string, (pdf: ParsedPdf) => boolean>> =
             !entry.isArray() ||
             arrayItems(entry).every(
               (width, offset) =>
-                Math.abs(
-                  width.asNumber() - advance((widths[index - 1]?.asNumber() ?? 0) + offset),
-                ) < 1,
+                Math.abs(width.asNumber() - advance((widths[index - 1]?.asNumber() ?? 0) + offset)) < 1,
             ),
         );
       }),
   "6.2.11.7 every glyph maps to Unicode": ({ objects, pages }) => {
-    const fonts = objects.filter(
-      (entry) => entry.isDictionary() && hasPath(entry, "DescendantFonts"),
-    );
+    const fonts = objects.filter((entry) => entry.isDictionary() && hasPath(entry, "DescendantFonts"));
     if (!fonts.every((font) => hasPath(font, "ToUnicode"))) return false;
     const known = new Set(
       fonts.flatMap((font) =>
@@ -110,17 +100,13 @@ export const pdfAChecks: Readonly<Record<string, (pdf: ParsedPdf) => boolean>> =
       ),
     );
     const shown = pages.flatMap((page) =>
-      [...readPageContent(page).matchAll(/<([0-9a-f]{4,})>/gu)].flatMap(
-        ([, hex]) => hex!.match(/.{4}/gu) ?? [],
-      ),
+      [...readPageContent(page).matchAll(/<([0-9a-f]{4,})>/gu)].flatMap(([, hex]) => hex!.match(/.{4}/gu) ?? []),
     );
     return shown.length > 0 && shown.every((code) => known.has(code) && code !== "0000");
   },
   "6.3 annotations are printable and have an appearance": (pdf) =>
     objectsOfType(pdf, "Annot").every(
-      (entry) =>
-        (entry.get("F").asNumber() & 0x27) === 4 &&
-        (hasPath(entry, "AP", "N") || isInvisible(entry)),
+      (entry) => (entry.get("F").asNumber() & 0x27) === 4 && (hasPath(entry, "AP", "N") || isInvisible(entry)),
     ),
   "6.4 no dynamic forms": ({ catalog }) =>
     !hasPath(catalog, "AcroForm", "XFA") && !hasPath(catalog, "AcroForm", "NeedAppearances"),
@@ -135,10 +121,8 @@ export const pdfAChecks: Readonly<Record<string, (pdf: ParsedPdf) => boolean>> =
       xmp.includes(`>${trailer.get("Info", key).asString()}<`),
     ),
   "6.6.4 declares part 3, level A": ({ xmp }) =>
-    xmp.includes("<pdfaid:part>3</pdfaid:part>") &&
-    xmp.includes("<pdfaid:conformance>A</pdfaid:conformance>"),
-  "6.7.2 marked": ({ catalog }) =>
-    hasPath(catalog, "MarkInfo") && catalog.get("MarkInfo", "Marked").asBoolean(),
+    xmp.includes("<pdfaid:part>3</pdfaid:part>") && xmp.includes("<pdfaid:conformance>A</pdfaid:conformance>"),
+  "6.7.2 marked": ({ catalog }) => hasPath(catalog, "MarkInfo") && catalog.get("MarkInfo", "Marked").asBoolean(),
   "6.7.2 nothing painted is unmarked": ({ pages }) =>
     pages.every((page) => !/\b(Tj|TJ|S|f|Do|B)\b/u.test(unmarkedContent(readPageContent(page)))),
   "6.7.3 every MCID has a structure element": ({ catalog, pages }) => {
@@ -146,8 +130,7 @@ export const pdfAChecks: Readonly<Record<string, (pdf: ParsedPdf) => boolean>> =
     return pages.every((page) => {
       const marks = [...readPageContent(page).matchAll(/MCID (\d+)/gu)].map(([, id]) => Number(id));
       const position = numbers.findIndex(
-        (entry, index) =>
-          index % 2 === 0 && entry.asNumber() === page.get("StructParents").asNumber(),
+        (entry, index) => index % 2 === 0 && entry.asNumber() === page.get("StructParents").asNumber(),
       );
       const parents = arrayItems(numbers[position + 1]!);
       return marks.length === parents.length && parents.every((parent) => hasPath(parent, "S"));
@@ -161,14 +144,10 @@ export const pdfAChecks: Readonly<Record<string, (pdf: ParsedPdf) => boolean>> =
       .filter((entry) => entry.get("S").asName() === "TR")
       .every((row) => {
         const cells = arrayItems(row.get("K"));
-        return (
-          cells.length > 1 && cells.every((cell) => ["TD", "TH"].includes(cell.get("S").asName()))
-        );
+        return cells.length > 1 && cells.every((cell) => ["TD", "TH"].includes(cell.get("S").asName()));
       }),
   "6.7.3 figures have alt text": (pdf) =>
-    structureElements(pdf).every(
-      (entry) => entry.get("S").asName() !== "Figure" || hasPath(entry, "Alt"),
-    ),
+    structureElements(pdf).every((entry) => entry.get("S").asName() !== "Figure" || hasPath(entry, "Alt")),
   "6.7.4 language": ({ catalog }) => catalog.get("Lang").asString() === "vi-VN",
   "6.8 attachments declare their type and relationship": (pdf) => {
     const files = objectsOfType(pdf, "Filespec");

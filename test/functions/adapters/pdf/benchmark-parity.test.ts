@@ -19,11 +19,6 @@ it.each([
   ["one page", { ...flagDecision(), mode: "configured" } as const],
   ["a list", { ...medalDecision(40), mode: "configured" } as const],
   ["a long list", { ...medalDecision(419), mode: "configured" } as const],
-])(
-  "the PDFKit benchmark baseline draws the same characters and page count for %s",
-  async (_, decision) => {
-    expect(summariseText(await renderDecisionWithPdfkit(decision))).toEqual(
-      summariseText(await drawDecision(decision)),
-    );
-  },
-);
+])("the PDFKit benchmark baseline draws the same characters and page count for %s", async (_, decision) => {
+  expect(summariseText(await renderDecisionWithPdfkit(decision))).toEqual(summariseText(await drawDecision(decision)));
+});

@@ -1,4 +1,5 @@
 // @module-tag full
+
 import * as mupdf from "mupdf";
 import { describe, expect, it } from "vitest";
 import { drawCertificates } from "../../../../functions/adapters/pdf/draw-certificates.ts";
@@ -63,14 +64,9 @@ describe("certificates", () => {
     "for %s fit a 200-character name inside the border without overlap",
     async (award) => {
       const content = sampleCertificates(award, { signature: deputy });
-      const [, page] = renderPages(await drawCertificates(content), 72) as [
-        RenderedPage,
-        RenderedPage,
-      ];
+      const [, page] = renderPages(await drawCertificates(content), 72) as [RenderedPage, RenderedPage];
       const letters = page.letters.filter(({ text, size }) => text.trim() !== "" && size > 9);
-      expect(stripWhitespace(letters.map(({ text }) => text).join(""))).toContain(
-        stripWhitespace(longName),
-      );
+      expect(stripWhitespace(letters.map(({ text }) => text).join(""))).toContain(stripWhitespace(longName));
       for (const { left, right, top, bottom } of letters) {
         expect(left).toBeGreaterThan(inside.left + 2);
         expect(right).toBeLessThan(inside.right - 2);

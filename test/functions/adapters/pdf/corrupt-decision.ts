@@ -22,8 +22,7 @@ export const corruptions = {
   "crossed out": { content: (content) => `${content} 0 g 0 0 600 850 re f` },
   "with ink under the seal": prependOperators("q 0 g 0 0 600 850 re f Q"),
   "with longer rules": {
-    content: (content) =>
-      content.replaceAll(/(\S+) (\S+) l S/gu, (_, x, y) => `${Number(x) + 90} ${y} l S`),
+    content: (content) => content.replaceAll(/(\S+) (\S+) l S/gu, (_, x, y) => `${Number(x) + 90} ${y} l S`),
   },
   "with larger letters": {
     content: (content) => content.replaceAll(/(\S+) Tf/gu, (_, size) => `${Number(size) * 1.3} Tf`),
@@ -47,10 +46,7 @@ export const corruptions = {
 } as const satisfies Record<string, Corruption>;
 
 /** Returns a copy of a PDF with a layout defect applied. */
-export const corruptDecision = async (
-  pdf: Uint8Array,
-  corruption: Corruption,
-): Promise<Uint8Array> => {
+export const corruptDecision = async (pdf: Uint8Array, corruption: Corruption): Promise<Uint8Array> => {
   const document = await PDFDocument.load(pdf, { updateMetadata: false });
   const { content, document: change } = corruption;
   change?.(document);

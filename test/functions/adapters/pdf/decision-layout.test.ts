@@ -1,19 +1,15 @@
 // @module-tag full
+
 import * as mupdf from "mupdf";
 import { beforeAll, describe, expect, it } from "vitest";
 import { drawDecision } from "../../../../functions/adapters/pdf/draw-decision.ts";
 import type { DecisionDocument } from "../../../../schemas/documents/document.ts";
-import {
-  findTypographyFaults,
-  appendixRules,
-  firstPageRules,
-  lastPageRules,
-} from "./decree-typography.ts";
+import { corruptDecision, corruptions } from "./corrupt-decision.ts";
 import { findSignaturePage, layoutRules } from "./decree-layout.ts";
+import { findTypographyFaults, appendixRules, firstPageRules, lastPageRules } from "./decree-typography.ts";
 import { findLine, bodyLines } from "./page-measurements.ts";
 import { renderPages, wholePage, type RenderedPage } from "./render-pages.ts";
 import { flagDecision, medalDecision } from "./sample-decisions.ts";
-import { corruptDecision, corruptions } from "./corrupt-decision.ts";
 
 const [article, ...rest] = flagDecision().articles as [DecisionDocument["articles"][0]];
 const decisionListing = (names: readonly string[]) =>
@@ -23,9 +19,7 @@ const long = "Hợp tác xã nông nghiệp công nghệ cao và dịch vụ t�
 /** One sample of each decision layout. */
 const decisions: Readonly<Record<string, DecisionDocument>> = {
   "one awardee": decisionListing(["Hợp tác xã đan len Quý Anh"]),
-  "twenty awardees in the text": decisionListing(
-    Array.from({ length: 20 }, (_, index) => `Hợp tác xã ${index}`),
-  ),
+  "twenty awardees in the text": decisionListing(Array.from({ length: 20 }, (_, index) => `Hợp tác xã ${index}`)),
   "names of 200 characters": decisionListing([long, "Ẫ".repeat(200), long]),
   "419 in a list, KT.": medalDecision(419),
   "a draft": flagDecision({ mode: "draft", number: null, date: null }),
@@ -40,19 +34,13 @@ describe.each(Object.entries(decisions))("%s: conforms to Decree 30/2020", (_, d
     pages = renderPages(await drawDecision(decision), 120);
   });
 
-  it.each(firstPageRules(decision.authority))(
-    "$clause: $what is set in $cut at $sizes points",
-    (component) => {
-      expect(findTypographyFaults(pages[0]!, component)).toEqual([]);
-    },
-  );
+  it.each(firstPageRules(decision.authority))("$clause: $what is set in $cut at $sizes points", (component) => {
+    expect(findTypographyFaults(pages[0]!, component)).toEqual([]);
+  });
 
-  it.each(signatureRules(decision))(
-    "$clause: $what is set in $cut at $sizes points",
-    (component) => {
-      expect(findTypographyFaults(findSignaturePage(pages), component)).toEqual([]);
-    },
-  );
+  it.each(signatureRules(decision))("$clause: $what is set in $cut at $sizes points", (component) => {
+    expect(findTypographyFaults(findSignaturePage(pages), component)).toEqual([]);
+  });
 
   it.each(layoutRules)("$clause: $what is within its range", ({ measure, min, max }) => {
     const measured = measure(pages);
@@ -153,9 +141,10 @@ describe("the layout checks", () => {
 });
 
 const allCheckNames = (decision: DecisionDocument) => [
-  ...[...firstPageRules(decision.authority), ...signatureRules(decision), ...appendixRules].flatMap(
-    (check) => [`size of ${check.what}`, `cut of ${check.what}`],
-  ),
+  ...[...firstPageRules(decision.authority), ...signatureRules(decision), ...appendixRules].flatMap((check) => [
+    `size of ${check.what}`,
+    `cut of ${check.what}`,
+  ]),
   ...layoutRules.map(({ what }) => what),
 ];
 

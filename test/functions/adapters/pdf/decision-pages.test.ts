@@ -1,12 +1,13 @@
 // @module-tag full
+
 import * as mupdf from "mupdf";
 import { create } from "qrcode";
 import { describe, expect, it } from "vitest";
 import { drawDecision } from "../../../../functions/adapters/pdf/draw-decision.ts";
+import { signatureBlock } from "../../../../functions/decisions/sign/signer.rules.ts";
 import type { DecisionDocument } from "../../../../schemas/documents/document.ts";
 import { renderPages, wholePage, type RenderedPage } from "./render-pages.ts";
 import { flagDecision, medalDecision } from "./sample-decisions.ts";
-import { signatureBlock } from "../../../../functions/decisions/sign/signer.rules.ts";
 
 const long = "Hợp tác xã nông nghiệp công nghệ cao và dịch vụ tổng hợp ".repeat(5).slice(0, 200);
 const unbroken = "Ẫ".repeat(200);
@@ -59,13 +60,7 @@ describe("decisions of every length", () => {
   it("numbers pages from the second, and numbers the appendix separately", async () => {
     const pages = renderPages(await drawDecision(medalDecision(60)), 60);
     const numbers = pages.map(({ lines }) => lines.filter(({ top }) => top < 17));
-    expect(numbers.map((found) => found.map(({ text }) => text.trim()))).toEqual([
-      [],
-      [],
-      ["2"],
-      ["3"],
-      ["4"],
-    ]);
+    expect(numbers.map((found) => found.map(({ text }) => text.trim()))).toEqual([[], [], ["2"], ["3"], ["4"]]);
     for (const { left, right } of numbers.flat()) expect((left + right) / 2).toBeCloseTo(111, 0);
   });
 
@@ -98,13 +93,9 @@ describe("decisions of every length", () => {
   it("prints markup, formulas and unsupported characters as plain text", async () => {
     const name = '=HYPERLINK("x") <script>alert(1)</script> (\\) 合 \u0000\u202e😀';
     const [page] = renderPages(
-      await drawDecision(
-        flagDecision({ articles: [{ paragraphs: ["Tặng:"], awardees: [{ name }] }] }),
-      ),
+      await drawDecision(flagDecision({ articles: [{ paragraphs: ["Tặng:"], awardees: [{ name }] }] })),
     );
-    expect(textOf(page ? [page] : [])).toContain(
-      '1. =HYPERLINK("x") <script>alert(1)</script> (\\) 合 □',
-    );
+    expect(textOf(page ? [page] : [])).toContain('1. =HYPERLINK("x") <script>alert(1)</script> (\\) 合 □');
   });
 });
 
@@ -188,17 +179,14 @@ describe("the organisation's own seal and signature images", () => {
     expect(signature.right - seal.right).toBeCloseTo(32, 0);
   });
 
-  it.each(["deputy", "acting"] as const)(
-    "leaves out the chairman's signature for the capacity %s",
-    async (signsAs) => {
-      const seal = solidPng([1, 0, 0]);
-      const signature = signatureBlock("FLAG_VCA", { name: "Trần Thị Bình", signsAs });
-      const decision = flagDecision({ mode: "configured", signature });
-      const pdf = await drawDecision(decision, { seal, signature: solidPng([0, 0, 1]) });
-      expect(Buffer.compare(pdf, await drawDecision(decision, { seal }))).toBe(0);
-      expect(renderPages(pdf).at(-1)!.bounds(wholePage, "red")).toBeDefined();
-    },
-  );
+  it.each(["deputy", "acting"] as const)("leaves out the chairman's signature for the capacity %s", async (signsAs) => {
+    const seal = solidPng([1, 0, 0]);
+    const signature = signatureBlock("FLAG_VCA", { name: "Trần Thị Bình", signsAs });
+    const decision = flagDecision({ mode: "configured", signature });
+    const pdf = await drawDecision(decision, { seal, signature: solidPng([0, 0, 1]) });
+    expect(Buffer.compare(pdf, await drawDecision(decision, { seal }))).toBe(0);
+    expect(renderPages(pdf).at(-1)!.bounds(wholePage, "red")).toBeDefined();
+  });
 });
 
 describe("the QR code", () => {

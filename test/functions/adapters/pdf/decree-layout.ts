@@ -1,11 +1,4 @@
-import {
-  findLine,
-  centreX,
-  findUnderline,
-  bodyLines,
-  widthOf,
-  type Line,
-} from "./page-measurements.ts";
+import { findLine, centreX, findUnderline, bodyLines, widthOf, type Line } from "./page-measurements.ts";
 import { wholePage, type Area, type RenderedPage } from "./render-pages.ts";
 
 /**
@@ -49,10 +42,8 @@ const firstPage = ([page]: Pages): RenderedPage => page!;
  * Picks the first two pages and the last. Rasterising a long appendix takes seconds;
  * decision-pages.test.ts does it once, at low resolution.
  */
-const samplePages = (pages: Pages) =>
-  pages.filter((_, index) => index < 2 || index === pages.length - 1);
-const inkBounds = (page: RenderedPage): Area =>
-  page.bounds({ ...wholePage, top: 19, bottom: 283 })!;
+const samplePages = (pages: Pages) => pages.filter((_, index) => index < 2 || index === pages.length - 1);
+const inkBounds = (page: RenderedPage): Area => page.bounds({ ...wholePage, top: 19, bottom: 283 })!;
 const centreOffset = (a: Area, b: Area) => centreX(a) - centreX(b);
 
 /**
@@ -95,24 +86,12 @@ const fontSizeOf = ({ top, bottom }: Line) => (bottom - top) / 1.107;
 
 /** Layout rules from Decree 30/2020 that apply to every decision, whatever its length. */
 export const layoutRules: readonly LayoutRule[] = [
-  distanceRule("I.1", "khổ giấy: rộng", [210, 210], (pages) =>
-    pages.map(({ sheet }) => sheet.width),
-  ),
-  distanceRule("I.1", "khổ giấy: cao", [297, 297], (pages) =>
-    pages.map(({ sheet }) => sheet.height),
-  ),
-  distanceRule("I.3", "lề trên", [20, 25], (pages) =>
-    samplePages(pages).map((page) => inkBounds(page).top),
-  ),
-  distanceRule("I.3", "lề dưới", [20, 277], (pages) =>
-    samplePages(pages).map((page) => 297 - inkBounds(page).bottom),
-  ),
-  distanceRule("I.3", "lề trái", [30, 35], (pages) =>
-    samplePages(pages).map((page) => inkBounds(page).left),
-  ),
-  distanceRule("I.3", "lề phải", [15, 20], (pages) =>
-    samplePages(pages).map((page) => 210 - inkBounds(page).right),
-  ),
+  distanceRule("I.1", "khổ giấy: rộng", [210, 210], (pages) => pages.map(({ sheet }) => sheet.width)),
+  distanceRule("I.1", "khổ giấy: cao", [297, 297], (pages) => pages.map(({ sheet }) => sheet.height)),
+  distanceRule("I.3", "lề trên", [20, 25], (pages) => samplePages(pages).map((page) => inkBounds(page).top)),
+  distanceRule("I.3", "lề dưới", [20, 277], (pages) => samplePages(pages).map((page) => 297 - inkBounds(page).bottom)),
+  distanceRule("I.3", "lề trái", [30, 35], (pages) => samplePages(pages).map((page) => inkBounds(page).left)),
+  distanceRule("I.3", "lề phải", [15, 20], (pages) => samplePages(pages).map((page) => 210 - inkBounds(page).right)),
   distanceRule("I.7", "trang 1 không hiện số", [0, 0], (pages) => [
     firstPage(pages).inkIn({ ...wholePage, bottom: 19 }),
   ]),
@@ -122,12 +101,7 @@ export const layoutRules: readonly LayoutRule[] = [
   distanceRule("II.1", "Tiêu ngữ giữa, dưới Quốc hiệu", [0, 0], (pages) => [
     centreOffset(findLine(firstPage(pages), "Độc lập"), findLine(firstPage(pages), "CỘNG HÒA")),
   ]),
-  ratioRule(
-    "II.1",
-    "kẻ dưới Tiêu ngữ: dài bằng dòng chữ (lần)",
-    [1 - ratioTolerance, 1 + ratioTolerance],
-    motto.share,
-  ),
+  ratioRule("II.1", "kẻ dưới Tiêu ngữ: dài bằng dòng chữ (lần)", [1 - ratioTolerance, 1 + ratioTolerance], motto.share),
   distanceRule("II.1", "kẻ dưới Tiêu ngữ: cân đối", [0, 0], motto.offset),
   distanceRule("II.2", "tên cơ quan ở bên trái", [30, 105], (pages) => [
     centreX(findLine(firstPage(pages), "LIÊN MINH")),
@@ -138,21 +112,13 @@ export const layoutRules: readonly LayoutRule[] = [
   ratioRule("II.2", "kẻ dưới tên cơ quan (lần)", [1 / 3, 1 / 2], issuer.share),
   distanceRule("II.2", "kẻ dưới tên cơ quan: cân đối", [0, 0], issuer.offset),
   distanceRule("II.3", "số, ký hiệu giữa, dưới tên cơ quan", [0, 0], (pages) => [
-    centreOffset(
-      findLine(firstPage(pages), "Số:"),
-      findLine(firstPage(pages), "HỢP TÁC XÃ VIỆT NAM"),
-    ),
+    centreOffset(findLine(firstPage(pages), "Số:"), findLine(firstPage(pages), "HỢP TÁC XÃ VIỆT NAM")),
   ]),
   distanceRule("II.4", "địa danh giữa, dưới Quốc hiệu", [0, 0], (pages) => [
-    centreOffset(
-      findLine(firstPage(pages), "Hà Nội, ngày"),
-      findLine(firstPage(pages), "CỘNG HÒA"),
-    ),
+    centreOffset(findLine(firstPage(pages), "Hà Nội, ngày"), findLine(firstPage(pages), "CỘNG HÒA")),
   ]),
   distanceRule("II.4", "địa danh cùng hàng với số", [0, 0.5], (pages) => [
-    Math.abs(
-      findLine(firstPage(pages), "Hà Nội, ngày").bottom - findLine(firstPage(pages), "Số:").bottom,
-    ),
+    Math.abs(findLine(firstPage(pages), "Hà Nội, ngày").bottom - findLine(firstPage(pages), "Số:").bottom),
   ]),
   distanceRule("II.5", "tên loại ở giữa", [111, 111], (pages) => [
     centreX({ ...findLine(firstPage(pages), "QUYẾT ĐỊNH") }),

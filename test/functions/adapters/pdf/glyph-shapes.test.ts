@@ -24,8 +24,7 @@ const cellPixels = ({ pixels, width }: GreyBitmap, index: number): Uint8Array =>
   const top = corner.top + Math.floor(index / columnCount) * cell;
   const darkness = new Uint8Array(cell * cell);
   for (let y = 0; y < cell; y++)
-    for (let x = 0; x < cell; x++)
-      darkness[y * cell + x] = 255 - (pixels[(top + y) * width + left + x] ?? 255);
+    for (let x = 0; x < cell; x++) darkness[y * cell + x] = 255 - (pixels[(top + y) * width + left + x] ?? 255);
   return darkness;
 };
 
@@ -58,24 +57,16 @@ const renderGlyphs = async (style: "regular" | "bold" | "italic" | "boldItalic")
 };
 
 describe("every Vietnamese letter has a distinct glyph", () => {
-  it.each(["regular", "bold", "italic", "boldItalic"] as const)(
-    "in the %s style",
-    async (style) => {
-      const shapes = await renderGlyphs(style);
-      const absent = shapes.get(missing)!;
-      const alike = vietnameseLetters.flatMap((letter) => {
-        const variants = letters.filter(
-          (other) => other !== letter && baseLetter(other) === baseLetter(letter),
-        );
-        return [
-          ...variants.map((other) => [other, shapes.get(other)!] as const),
-          ["□", absent] as const,
-        ]
-          .filter(([, shape]) => difference(shapes.get(letter)!, shape) < minDifference)
-          .map(([other]) => `${letter} looks like ${other}`);
-      });
-      expect(alike).toEqual([]);
-      expect(difference(absent, new Uint8Array(absent.length))).toBeGreaterThan(10);
-    },
-  );
+  it.each(["regular", "bold", "italic", "boldItalic"] as const)("in the %s style", async (style) => {
+    const shapes = await renderGlyphs(style);
+    const absent = shapes.get(missing)!;
+    const alike = vietnameseLetters.flatMap((letter) => {
+      const variants = letters.filter((other) => other !== letter && baseLetter(other) === baseLetter(letter));
+      return [...variants.map((other) => [other, shapes.get(other)!] as const), ["□", absent] as const]
+        .filter(([, shape]) => difference(shapes.get(letter)!, shape) < minDifference)
+        .map(([other]) => `${letter} looks like ${other}`);
+    });
+    expect(alike).toEqual([]);
+    expect(difference(absent, new Uint8Array(absent.length))).toBeGreaterThan(10);
+  });
 });

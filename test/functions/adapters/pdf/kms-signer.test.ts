@@ -1,7 +1,7 @@
-import { KMSClient } from "@aws-sdk/client-kms";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { KMSClient } from "@aws-sdk/client-kms";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { drawDecision } from "../../../../functions/adapters/pdf/draw-decision.ts";
 import { verifyPdfSignature } from "../../../../functions/adapters/signature/check-signature.ts";

@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
-import { tmpdir } from "node:os";
 import { mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { brotliCompressSync, constants } from "node:zlib";
 import { parseFont } from "../../../../functions/adapters/pdf/drawing/type-face.ts";
@@ -102,16 +102,13 @@ const rows = Object.entries(scripts).map(([script, { files, characters }]) => {
     name,
     file: join(packages, "@expo-google-fonts", path),
   }));
-  const codePoints = [
-    ...fonts.map(({ file }) => listCodePoints(file)).reduce((a, b) => a.intersection(b)),
-  ]
+  const codePoints = [...fonts.map(({ file }) => listCodePoints(file)).reduce((a, b) => a.intersection(b))]
     .filter((codePoint) => characters.test(String.fromCodePoint(codePoint)))
     .filter((codePoint) => !/\p{C}/u.test(String.fromCodePoint(codePoint)))
     .filter((codePoint) => !covered.has(codePoint))
     .toSorted((a, b) => a - b);
   for (const codePoint of codePoints) covered.add(codePoint);
-  for (const { name, file } of fonts)
-    writeCompressed(`${name}.ttf`, subsetFont(name, file, codePoints));
+  for (const { name, file } of fonts) writeCompressed(`${name}.ttf`, subsetFont(name, file, codePoints));
   return `  ${script}: String.raw\`${toCharacterClass(codePoints)}\`,`;
 });
 

@@ -4,8 +4,7 @@ import type { MinutesDocument } from "../../../../schemas/documents/minutes-docu
 import { clusterMinutes, councilMinutes, tiedMinutes } from "../../../support/sample-minutes.ts";
 import { renderPages, wholePage, type RenderedPage } from "./render-pages.ts";
 
-const renderMinutes = async (minutes: MinutesDocument) =>
-  renderPages(await drawMinutes(minutes), 60);
+const renderMinutes = async (minutes: MinutesDocument) => renderPages(await drawMinutes(minutes), 60);
 
 /** Returns all text without whitespace, because cells and lines can wrap anywhere. */
 const compactText = (pages: readonly RenderedPage[]) =>
@@ -41,8 +40,7 @@ describe("printed minutes", () => {
     const nominees = minutes.rounds.flatMap(({ lists }) => lists.flatMap((list) => list.nominees));
     expect(nominees).toHaveLength(60);
     const expectedTexts = [...members, ...nominees.map(({ name }) => name), ...minutes.result];
-    for (const entry of expectedTexts)
-      expect(text).toContain(stripWhitespace(entry).replace(/[.;]$/u, ""));
+    for (const entry of expectedTexts) expect(text).toContain(stripWhitespace(entry).replace(/[.;]$/u, ""));
     for (const { needed, basis } of nominees) expect(text).toContain(`${needed}/${basis}`);
     expect(text).toMatch(/kýxácnhận\.\/\./u);
   });
@@ -72,9 +70,7 @@ describe("printed minutes", () => {
   });
 
   it("keep names and reasons of any length inside their cells", async () => {
-    const long = "Hợp tác xã nông nghiệp công nghệ cao và dịch vụ tổng hợp "
-      .repeat(5)
-      .slice(0, 190);
+    const long = "Hợp tác xã nông nghiệp công nghệ cao và dịch vụ tổng hợp ".repeat(5).slice(0, 190);
     const cluster = clusterMinutes();
     const full = await renderMinutes({
       ...cluster,

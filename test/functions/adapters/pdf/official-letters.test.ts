@@ -102,10 +102,7 @@ describe("the return notice", () => {
       expect(text).toContain(part);
     }
     expect(text).not.toContain("MẪU");
-    const [first, second] = [
-      sampleReturnNotice("province-review"),
-      sampleReturnNotice("province-review"),
-    ];
+    const [first, second] = [sampleReturnNotice("province-review"), sampleReturnNotice("province-review")];
     expect(Buffer.compare(await drawLetter(first), await drawLetter(second))).toBe(0);
   });
 

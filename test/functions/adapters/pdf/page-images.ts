@@ -10,9 +10,7 @@ export type GreyBitmap = {
 const dotsPerInch = 72;
 
 /** Renders every page of a PDF in greyscale at 72 dpi, as both pixels and PNG. */
-export const renderPageBitmaps = (
-  pdf: Uint8Array,
-): (GreyBitmap & { readonly png: Uint8Array })[] => {
+export const renderPageBitmaps = (pdf: Uint8Array): (GreyBitmap & { readonly png: Uint8Array })[] => {
   const document = mupdf.Document.openDocument(pdf, "application/pdf");
   const scale = mupdf.Matrix.scale(dotsPerInch / 72, dotsPerInch / 72);
   return Array.from({ length: document.countPages() }, (_, index) => {
@@ -23,8 +21,7 @@ export const renderPageBitmaps = (
 };
 
 /** Decodes a stored PNG snapshot into a greyscale bitmap. */
-export const decodeSnapshot = (png: Uint8Array): GreyBitmap =>
-  toBitmap(new mupdf.Image(png).toPixmap());
+export const decodeSnapshot = (png: Uint8Array): GreyBitmap => toBitmap(new mupdf.Image(png).toPixmap());
 
 /** About the size of a diacritic at this resolution, so that a missing one is detected. */
 const cellPx = 4;
@@ -39,9 +36,7 @@ export const largestDifference = (a: GreyBitmap, b: GreyBitmap): number => {
   const sums = new Float64Array(columnCount * Math.ceil(a.height / cellPx));
   a.pixels.forEach((value, index) => {
     const [x, y] = [index % a.width, Math.floor(index / a.width)];
-    sums[Math.floor(y / cellPx) * columnCount + Math.floor(x / cellPx)]! += Math.abs(
-      value - (b.pixels[index] ?? 0),
-    );
+    sums[Math.floor(y / cellPx) * columnCount + Math.floor(x / cellPx)]! += Math.abs(value - (b.pixels[index] ?? 0));
   });
   return Math.max(...sums) / 255;
 };

@@ -41,9 +41,7 @@ export const findUnderline = (page: RenderedPage, line: Area): Area => {
  * article (`Điều`).
  */
 export const bodyLines = (pages: readonly RenderedPage[]): readonly (readonly Line[])[] => {
-  const lines = pages.map((page) =>
-    page.lines.filter(({ top, bottom }) => top > 19 && bottom < 280),
-  );
+  const lines = pages.map((page) => page.lines.filter(({ top, bottom }) => top > 19 && bottom < 280));
   const all = lines.flat();
   const first = all.findIndex(({ text }) => text.trim().startsWith("Căn cứ"));
   const last = all.findIndex(({ text }) => text.trim().endsWith("./."));

@@ -6,8 +6,8 @@ import { drawDecision } from "../../../../functions/adapters/pdf/draw-decision.t
 import { signPdf } from "../../../../functions/adapters/signature/kms-decision-signer.ts";
 import { DecisionDocument } from "../../../../schemas/documents/document.ts";
 import { pdfAChecks, findPdfAViolations } from "./archive-clauses.ts";
-import { openPdf } from "./pdf-objects.ts";
 import { createInMemorySigner } from "./in-memory-signer.ts";
+import { openPdf } from "./pdf-objects.ts";
 import { medalDecision } from "./sample-decisions.ts";
 import { templates } from "./templates.ts";
 
@@ -43,10 +43,8 @@ const violations: Readonly<Record<string, (document: PDFDocument) => unknown>> =
   "6.2.4 no colours but grey and RGB": (document) => {
     rewriteFirstPage(document, (text) => text.replace("EMC", "0 0 0 1 k EMC"));
   },
-  "6.2.10 transparency groups declare a colour space": (document) =>
-    document.getPage(0).node.delete(name("Group")),
-  "6.2.11.4 fonts embedded": (document) =>
-    dictsWithKey(document, "FontFile2")[0]!.delete(name("FontFile2")),
+  "6.2.10 transparency groups declare a colour space": (document) => document.getPage(0).node.delete(name("Group")),
+  "6.2.11.4 fonts embedded": (document) => dictsWithKey(document, "FontFile2")[0]!.delete(name("FontFile2")),
   "6.2.11.5 widths as in the font": (document) => {
     const widths = dictsWithKey(document, "W")
       .find((entry) => entry.has(name("CIDToGIDMap")))!

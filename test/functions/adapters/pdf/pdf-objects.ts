@@ -12,17 +12,13 @@ export type ParsedPdf = {
 };
 
 /** Returns whether a PDF object has a value at the given key path. */
-export const hasPath = (object: mupdf.PDFObject, ...path: string[]) =>
-  !object.get(...path).isNull();
+export const hasPath = (object: mupdf.PDFObject, ...path: string[]) => !object.get(...path).isNull();
 /** Returns the entries of a PDF array, or an empty list for any other object. */
 export const arrayItems = (array: mupdf.PDFObject) =>
   Array.from({ length: array.isArray() ? array.length : 0 }, (_, index) => array.get(index));
 /** Returns all dictionaries with the given `/Type`. */
 export const objectsOfType = ({ objects }: ParsedPdf, type: string) =>
-  objects.filter(
-    (entry) =>
-      entry.isDictionary() && hasPath(entry, "Type") && entry.get("Type").asName() === type,
-  );
+  objects.filter((entry) => entry.isDictionary() && hasPath(entry, "Type") && entry.get("Type").asName() === type);
 /** Returns a page's decoded content streams as one string. */
 export const readPageContent = (page: mupdf.PDFObject) => {
   const content = page.get("Contents");
@@ -40,8 +36,7 @@ export const fontDescriptors = (pdf: ParsedPdf) => objectsOfType(pdf, "FontDescr
 /** Returns the elements of a PDF's structure tree. */
 export const structureElements = (pdf: ParsedPdf) =>
   pdf.objects.filter(
-    (entry) =>
-      entry.isDictionary() && hasPath(entry, "S") && hasPath(entry, "P") && hasPath(entry, "K"),
+    (entry) => entry.isDictionary() && hasPath(entry, "S") && hasPath(entry, "P") && hasPath(entry, "K"),
   );
 
 /** Returns a lookup of glyph advance widths in a TrueType file, in thousandths of an em. */
@@ -56,8 +51,7 @@ export const readGlyphAdvances = (file: Buffer) => {
     return file.readUInt32BE(recordOffset + 8);
   };
   const [head, hmtx] = [tableOffset("head"), tableOffset("hmtx")];
-  return (glyph: number) =>
-    (file.readUInt16BE(hmtx + 4 * glyph) * 1000) / file.readUInt16BE(head + 18);
+  return (glyph: number) => (file.readUInt16BE(hmtx + 4 * glyph) * 1000) / file.readUInt16BE(head + 18);
 };
 
 /** Opens a PDF with MuPDF for object-level access. */
@@ -72,9 +66,7 @@ export const readPdf = (file: Uint8Array): ParsedPdf => {
   const document = openPdf(file);
   const trailer = document.getTrailer();
   const catalog = trailer.get("Root");
-  const objects = Array.from({ length: document.countObjects() - 1 }, (_, index) =>
-    document.newIndirect(index + 1),
-  );
+  const objects = Array.from({ length: document.countObjects() - 1 }, (_, index) => document.newIndirect(index + 1));
   return {
     bytes: Buffer.from(file),
     trailer,

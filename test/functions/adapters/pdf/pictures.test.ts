@@ -19,9 +19,7 @@ describe("visual snapshots of every template", () => {
     const files = readdirSync(folder).filter((file) => file.replace(/-\d+\.png$/u, "") === name);
     expect(files).toHaveLength(pages.length);
     pages.forEach((page, index) => {
-      expect(largestDifference(page, loadSnapshot(`${name}-${index + 1}.png`))).toBeLessThan(
-        tolerance,
-      );
+      expect(largestDifference(page, loadSnapshot(`${name}-${index + 1}.png`))).toBeLessThan(tolerance);
     });
   });
 
@@ -34,11 +32,7 @@ describe("visual snapshots of every template", () => {
     const { signature } = flagDecision();
     const name = signature.name.replace(right, wrong);
     expect(name).not.toBe(signature.name);
-    const [page] = renderPageBitmaps(
-      await drawDecision(flagDecision({ signature: { ...signature, name } })),
-    );
-    expect(largestDifference(page!, loadSnapshot("decision-flag-1.png"))).toBeGreaterThan(
-      3 * tolerance,
-    );
+    const [page] = renderPageBitmaps(await drawDecision(flagDecision({ signature: { ...signature, name } })));
+    expect(largestDifference(page!, loadSnapshot("decision-flag-1.png"))).toBeGreaterThan(3 * tolerance);
   });
 });

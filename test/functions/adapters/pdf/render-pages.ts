@@ -36,9 +36,7 @@ export type RenderedPage = ReturnType<typeof renderPage>;
 /** Renders every page of a PDF with MuPDF, which is independent of the code that wrote it. */
 export const renderPages = (pdf: Uint8Array, dotsPerInch = 100): RenderedPage[] => {
   const document = mupdf.Document.openDocument(pdf, "application/pdf");
-  return Array.from({ length: document.countPages() }, (_, index) =>
-    renderPage(document.loadPage(index), dotsPerInch),
-  );
+  return Array.from({ length: document.countPages() }, (_, index) => renderPage(document.loadPage(index), dotsPerInch));
 };
 
 const renderPage = (page: mupdf.Page, dotsPerInch: number) => {
@@ -49,11 +47,7 @@ const renderPage = (page: mupdf.Page, dotsPerInch: number) => {
   let letters: RenderedChar[] | undefined;
   let lines: (Area & { text: string })[] | undefined;
 
-  const scan = (
-    area: Area,
-    onPixel: (x: number, y: number, darkness: number) => void,
-    ink: Ink,
-  ) => {
+  const scan = (area: Area, onPixel: (x: number, y: number, darkness: number) => void, ink: Ink) => {
     const { pixels, width, height, stride } = picture();
     const [x1, x2] = [Math.floor(area.left * pixelsPerMm), Math.ceil(area.right * pixelsPerMm)];
     const [y1, y2] = [Math.floor(area.top * pixelsPerMm), Math.ceil(area.bottom * pixelsPerMm)];

@@ -1,19 +1,20 @@
 // @module-tag full
-import * as mupdf from "mupdf";
+
 import { execFile } from "node:child_process";
 import { createHash } from "node:crypto";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
+import * as mupdf from "mupdf";
 import { describe, expect, it } from "vitest";
 import { drawDecision } from "../../../../functions/adapters/pdf/draw-decision.ts";
 import { drawMinutes } from "../../../../functions/adapters/pdf/draw-minutes.ts";
 import { bundleForLambda } from "../../../../infra/aws/lambda-bundles.ts";
+import { fontsFolder } from "../../../../infra/installation.ts";
 import { councilMinutes } from "../../../support/sample-minutes.ts";
 import { flagDecision, medalDecision, vietnameseLetters } from "./sample-decisions.ts";
 import { templates } from "./templates.ts";
-import { fontsFolder } from "../../../../infra/installation.ts";
 
 const run = promisify(execFile);
 const sha256 = (bytes: Uint8Array) => createHash("sha256").update(bytes).digest("hex");

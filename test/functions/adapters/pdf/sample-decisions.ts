@@ -47,18 +47,7 @@ export const flagDecision = (overrides: Partial<DecisionDocument> = {}): Decisio
 
 const familyNames = ["Nguyễn", "Trần", "Lê", "Phạm", "Hoàng", "Huỳnh", "Vũ", "Võ", "Đặng", "Bùi"];
 const middleNames = ["Văn", "Thị", "Hữu", "Ngọc", "Đức", "Thị Thúy", "Quốc", "Minh", "Xuân"];
-const givenNames = [
-  "Anh",
-  "Bằng",
-  "Cường",
-  "Dũng",
-  "Hiếu",
-  "Khuê",
-  "Lượng",
-  "Mỹ",
-  "Nghĩa",
-  "Quỳnh",
-];
+const givenNames = ["Anh", "Bằng", "Cường", "Dũng", "Hiếu", "Khuê", "Lượng", "Mỹ", "Nghĩa", "Quỳnh"];
 const provinces = ["Đắk Lắk", "Kon Tum", "Gia Lai", "Lâm Đồng", "Đắk Nông", "Thừa Thiên Huế"];
 const pick = (list: readonly string[], index: number) => list[index % list.length] ?? "";
 
@@ -83,8 +72,7 @@ export const medalDecision = (count: number): DecisionDocument =>
     ],
     signature: { instead: "KT. CHỦ TỊCH", title: "PHÓ CHỦ TỊCH", name: "Trần Thị Thử Nghiệm" },
     appendix: {
-      title:
-        "Danh sách cá nhân được tặng Kỷ niệm chương “Vì sự nghiệp phát triển hợp tác xã Việt Nam”",
+      title: "Danh sách cá nhân được tặng Kỷ niệm chương “Vì sự nghiệp phát triển hợp tác xã Việt Nam”",
       decidedBy: "Chủ tịch Liên minh Hợp tác xã Việt Nam",
       columns: { name: "Họ và tên" },
       rows: Array.from({ length: count }, (_, index) => ({

@@ -1,6 +1,6 @@
+import { buildAchievementReport } from "../../../../functions/nominations/letters/achievement-report.rules.ts";
 import { buildReturnNotice } from "../../../../functions/nominations/letters/return-notice.rules.ts";
 import { buildSubmissionLetter } from "../../../../functions/nominations/letters/submission-letter.rules.ts";
-import { buildAchievementReport } from "../../../../functions/nominations/letters/achievement-report.rules.ts";
 import type { StageName } from "../../../../schemas/catalogue/stages.ts";
 import { LetterDocument } from "../../../../schemas/documents/letter-document.ts";
 import type { StageRecord } from "../../../../schemas/nominations/stage.ts";
@@ -107,5 +107,4 @@ export const returnNoticeInput = (stage: StageName): Parameters<typeof buildRetu
 export const sampleReturnNotice = (
   stage: StageName,
   overrides: Partial<ReturnType<typeof returnNoticeInput>> = {},
-): LetterDocument =>
-  LetterDocument.parse(buildReturnNotice({ ...returnNoticeInput(stage), ...overrides }));
+): LetterDocument => LetterDocument.parse(buildReturnNotice({ ...returnNoticeInput(stage), ...overrides }));

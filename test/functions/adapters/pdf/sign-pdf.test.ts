@@ -188,10 +188,7 @@ describe("input without a valid signature", () => {
 
 describe("the sample certificate", () => {
   it("depends only on the key", async () => {
-    const [first, second] = await Promise.all([
-      getSampleCertificate({ ...signer }),
-      getSampleCertificate(signer),
-    ]);
+    const [first, second] = await Promise.all([getSampleCertificate({ ...signer }), getSampleCertificate(signer)]);
     expect(Buffer.compare(first, second)).toBe(0);
     expect(Buffer.compare(first, await getSampleCertificate(createInMemorySigner()))).not.toBe(0);
   });

@@ -1,7 +1,7 @@
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { fontsFolder } from "../../../../infra/installation.ts";
 import { renderPageBitmaps } from "./page-images.ts";
 import { templates } from "./templates.ts";
-import { fontsFolder } from "../../../../infra/installation.ts";
 
 /**
  * Regenerates the reference pictures: `node test/functions/adapters/pdf/take-pictures.ts`. Look at

@@ -2,12 +2,12 @@ import { drawCertificates } from "../../../../functions/adapters/pdf/draw-certif
 import { drawDecision } from "../../../../functions/adapters/pdf/draw-decision.ts";
 import { drawLetter } from "../../../../functions/adapters/pdf/draw-letter.ts";
 import { drawMinutes } from "../../../../functions/adapters/pdf/draw-minutes.ts";
-import { councilMinutes, hallMinutes, tiedMinutes } from "../../../support/sample-minutes.ts";
-import { sampleCertificates } from "./sample-certificates.ts";
-import { sampleReturnNotice, sampleReport, sampleSubmission } from "./sample-letters.ts";
-import { flagDecision, medalDecision } from "./sample-decisions.ts";
 import { drawSubmission } from "../../../../functions/adapters/pdf/draw-submission.ts";
 import { aSubmissionDocument } from "../../../support/a-submission.ts";
+import { councilMinutes, hallMinutes, tiedMinutes } from "../../../support/sample-minutes.ts";
+import { sampleCertificates } from "./sample-certificates.ts";
+import { flagDecision, medalDecision } from "./sample-decisions.ts";
+import { sampleReturnNotice, sampleReport, sampleSubmission } from "./sample-letters.ts";
 
 /**
  * Renders one sample of each document template. Add a new template here to include it in the shared

@@ -1,13 +1,14 @@
 // @module-tag full
-import * as mupdf from "mupdf";
+
 import { readFileSync } from "node:fs";
+import * as mupdf from "mupdf";
 import { describe, expect, it } from "vitest";
 import { drawDecision } from "../../../../functions/adapters/pdf/draw-decision.ts";
-import { drawPages, paginate } from "../../../../functions/adapters/pdf/layout/draw-pages.ts";
 import { fullWidth } from "../../../../functions/adapters/pdf/drawing/measures.ts";
-import { createPdfBuilder } from "../../../../functions/adapters/pdf/file/pdf-builder.ts";
-import { layoutText } from "../../../../functions/adapters/pdf/layout/text-block.ts";
 import type { FontStyle } from "../../../../functions/adapters/pdf/drawing/type-face.ts";
+import { createPdfBuilder } from "../../../../functions/adapters/pdf/file/pdf-builder.ts";
+import { drawPages, paginate } from "../../../../functions/adapters/pdf/layout/draw-pages.ts";
+import { layoutText } from "../../../../functions/adapters/pdf/layout/text-block.ts";
 import { renderPages, type RenderedChar, type RenderedPage } from "./render-pages.ts";
 import { flagDecision, vietnameseLetters } from "./sample-decisions.ts";
 
@@ -55,9 +56,7 @@ describe("every Vietnamese letter, in rendered pixels", () => {
         date: null,
         data: style,
       });
-      const pieces = vietnameseLetters.flatMap((text) =>
-        layoutText([{ text, style, size }], fullWidth, { gap: 10 }),
-      );
+      const pieces = vietnameseLetters.flatMap((text) => layoutText([{ text, style, size }], fullWidth, { gap: 10 }));
       drawPages(document, "configured", paginate(pieces));
       const expected = inkOfOriginal(style, size);
 

@@ -5,23 +5,16 @@ import { join } from "node:path";
 import { PDFDocument } from "pdf-lib";
 import { describe, expect, it } from "vitest";
 import { drawSubmission } from "../../../../functions/adapters/pdf/draw-submission.ts";
+import { findByteRanges } from "../../../../functions/adapters/signature/check-signature.ts";
 import { checkSignedCopy } from "../../../../functions/adapters/signature/check-signed-copy.ts";
 import { addSignaturePlaceholder } from "../../../../functions/adapters/signature/signature-placeholder.ts";
-import {
-  aCertificate,
-  aKey,
-  anRsaKey,
-  certificatesToPem,
-  privateKeyToPem,
-} from "../../../support/a-certificate.ts";
+import { aCertificate, aKey, anRsaKey, certificatesToPem, privateKeyToPem } from "../../../support/a-certificate.ts";
 import { aSubmissionDocument, signAsProvince } from "../../../support/a-submission.ts";
-import { findByteRanges } from "../../../../functions/adapters/signature/check-signature.ts";
 
 const at = "2026-02-05T03:00:00.000Z";
 const drawn = Uint8Array.from(await drawSubmission(aSubmissionDocument()));
 const check = (signed: Uint8Array) => checkSignedCopy({ signed, drawn, at });
-const outcomeOf = async (signed: Promise<Uint8Array> | Uint8Array) =>
-  (await check(await signed)).outcome;
+const outcomeOf = async (signed: Promise<Uint8Array> | Uint8Array) => (await check(await signed)).outcome;
 
 const edit = async (pdf: Uint8Array, change: (document: PDFDocument) => void, append = false) => {
   const document = await PDFDocument.load(pdf, { forIncrementalUpdate: append });
@@ -80,22 +73,12 @@ describe("a signed copy of a drawn document", () => {
   });
 
   it.each([
-    [
-      "a small signature field",
-      { Subtype: "Widget", FT: "Sig", Rect: [330, 200, 520, 290] },
-      "verified",
-    ],
-    [
-      "a signature field over the text",
-      { Subtype: "Widget", FT: "Sig", Rect: [0, 0, 595, 600] },
-      "other-document",
-    ],
+    ["a small signature field", { Subtype: "Widget", FT: "Sig", Rect: [330, 200, 520, 290] }, "verified"],
+    ["a signature field over the text", { Subtype: "Widget", FT: "Sig", Rect: [0, 0, 595, 600] }, "other-document"],
     ["a note", { Subtype: "FreeText", Rect: [90, 300, 200, 320] }, "other-document"],
   ])("with %s", async (_what, annotation, outcome) => {
     const annotated = await edit(drawn, (document) => {
-      document
-        .getPage(0)
-        .node.addAnnot(document.context.register(document.context.obj(annotation)));
+      document.getPage(0).node.addAnnot(document.context.register(document.context.obj(annotation)));
     });
     expect(await outcomeOf(signAsProvince(annotated))).toBe(outcome);
   });

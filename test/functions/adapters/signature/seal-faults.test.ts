@@ -1,20 +1,14 @@
 import { describe, expect, it } from "vitest";
 import type { SealFiles } from "../../../../functions/adapters/signature/s3-seal.ts";
 import { validateSealFiles } from "../../../../functions/adapters/signature/validate-seal.ts";
-import {
-  aCertificate,
-  anRsaKey,
-  certificatesToPem,
-  type TestCertificate,
-} from "../../../support/a-certificate.ts";
+import { aCertificateChain } from "../../../support/a-certificate-chain.ts";
+import { aCertificate, anRsaKey, certificatesToPem, type TestCertificate } from "../../../support/a-certificate.ts";
 import { aPicture, aSealPicture, aSignaturePicture } from "../../../support/a-picture.ts";
 import { timestampCertificates } from "../../../support/a-time-authority.ts";
-import { aCertificateChain } from "../../../support/a-certificate-chain.ts";
 
 const { root, middle, own } = aCertificateChain();
 
-const pem = (...chain: readonly TestCertificate[]) =>
-  Buffer.from(certificatesToPem(...chain.map(({ der }) => der)));
+const pem = (...chain: readonly TestCertificate[]) => Buffer.from(certificatesToPem(...chain.map(({ der }) => der)));
 
 const transparent = () => [200, 16, 30, 0] as const;
 
@@ -27,13 +21,9 @@ const validFiles: SealFiles = {
 
 const at = new Date("2024-05-01T00:00:00Z");
 
-const spki = ({ publicKey }: Pick<TestCertificate, "publicKey">) =>
-  publicKey.export({ type: "spki", format: "der" });
+const spki = ({ publicKey }: Pick<TestCertificate, "publicKey">) => publicKey.export({ type: "spki", format: "der" });
 
-const findFaults = (
-  change: Partial<SealFiles> = {},
-  options: { at?: Date; key?: TestCertificate } = {},
-) =>
+const findFaults = (change: Partial<SealFiles> = {}, options: { at?: Date; key?: TestCertificate } = {}) =>
   validateSealFiles(
     { ...validFiles, ...change },
     { publicKey: spki(options.key ?? own), at: options.at ?? at, hasTimeAuthority: true },
@@ -46,9 +36,7 @@ describe("a valid seal configuration", () => {
 
   it("may omit the signature image, and the timestamp roots when no authority is configured", () => {
     const files = { ...validFiles, signature: undefined, timeRoots: undefined };
-    expect(validateSealFiles(files, { publicKey: spki(own), at, hasTimeAuthority: false })).toEqual(
-      [],
-    );
+    expect(validateSealFiles(files, { publicKey: spki(own), at, hasTimeAuthority: false })).toEqual([]);
   });
 
   it("may list its issuer certificates in any order", () => {
@@ -62,51 +50,19 @@ describe("an invalid seal configuration", () => {
     pem(aCertificate({ name: "A", by: middle, key, ...overrides }), middle, root);
   const otherKeyPair = { ...own, ...key };
   it.each<[string, () => string[], string]>([
-    [
-      "has no certificate",
-      () => findFaults({ certificate: undefined }),
-      "certificate.pem is missing",
-    ],
-    [
-      "has an empty certificate file",
-      () => findFaults({ certificate: Buffer.from("") }),
-      "contains no certificate",
-    ],
+    ["has no certificate", () => findFaults({ certificate: undefined }), "certificate.pem is missing"],
+    ["has an empty certificate file", () => findFaults({ certificate: Buffer.from("") }), "contains no certificate"],
     [
       "has a damaged certificate",
       () => findFaults({ certificate: Buffer.from(certificatesToPem(own.der.subarray(0, 90))) }),
       "cannot be read",
     ],
-    [
-      "is for another key",
-      () => findFaults({}, { key: otherKeyPair }),
-      "does not match the signing key",
-    ],
-    [
-      "lacks the root",
-      () => findFaults({ certificate: pem(own, middle) }),
-      "does not include a root",
-    ],
-    [
-      "lacks the intermediate certificate",
-      () => findFaults({ certificate: pem(own, root) }),
-      "is not trusted",
-    ],
-    [
-      "is self-signed",
-      () => findFaults({ certificate: chainWith({ by: undefined }) }),
-      "is not trusted",
-    ],
-    [
-      "has expired",
-      () => findFaults({}, { at: new Date("2041-01-01T00:00:00Z") }),
-      "expired at 2040-01-01",
-    ],
-    [
-      "is not valid yet",
-      () => findFaults({}, { at: new Date("2019-01-01T00:00:00Z") }),
-      "only from",
-    ],
+    ["is for another key", () => findFaults({}, { key: otherKeyPair }), "does not match the signing key"],
+    ["lacks the root", () => findFaults({ certificate: pem(own, middle) }), "does not include a root"],
+    ["lacks the intermediate certificate", () => findFaults({ certificate: pem(own, root) }), "is not trusted"],
+    ["is self-signed", () => findFaults({ certificate: chainWith({ by: undefined }) }), "is not trusted"],
+    ["has expired", () => findFaults({}, { at: new Date("2041-01-01T00:00:00Z") }), "expired at 2040-01-01"],
+    ["is not valid yet", () => findFaults({}, { at: new Date("2019-01-01T00:00:00Z") }), "only from"],
     [
       "has the wrong key usage",
       () => findFaults({ certificate: chainWith({ use: 0x20 }) }, { key: otherKeyPair }),
@@ -115,11 +71,7 @@ describe("an invalid seal configuration", () => {
     ["has no seal", () => findFaults({ seal: undefined }), "seal.png is missing"],
     ["has an SVG seal", () => findFaults({ seal: Buffer.from("<svg/>") }), "is not a PNG"],
     ["is not round", () => findFaults({ seal: aPicture(426, 300, transparent) }), "36 × 36 mm"],
-    [
-      "has a low-resolution seal",
-      () => findFaults({ seal: aSealPicture(100) }),
-      "between 284 and 1700",
-    ],
+    ["has a low-resolution seal", () => findFaults({ seal: aSealPicture(100) }), "between 284 and 1700"],
     [
       "has a white background",
       () => findFaults({ seal: aPicture(426, 426, () => [255, 255, 255, 255]) }),

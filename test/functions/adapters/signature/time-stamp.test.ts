@@ -117,9 +117,7 @@ describe("timestamp validation", () => {
     ["of 100 kilobytes", () => Buffer.alloc(100_000), "too large"],
   ])("rejects a response %s", async (_what, respond, expectedCause) => {
     const { stamp, requestCount } = await startAuthority(respond);
-    const failure: unknown = await stamp(new Uint8Array(256), new Date()).catch(
-      (error: unknown) => error,
-    );
+    const failure: unknown = await stamp(new Uint8Array(256), new Date()).catch((error: unknown) => error);
     expect(failure).toMatchObject({ name: "Unavailable" });
     expect(String((failure as Error).cause)).toContain(expectedCause);
     expect(requestCount()).toBe(fastRetryRules.maxAttempts);
@@ -133,11 +131,7 @@ describe("an unresponsive timestamp authority", () => {
     const { stamp, requestCount } = await startSilentAuthority();
     const signed = await signPdf({ pdf, signer, time: stamp, at: now(), ...signatureInfo });
     const { valid, coversWholeFile, ...found } = await verifyPdfSignature(signed);
-    expect([valid, coversWholeFile, requestCount()]).toEqual([
-      true,
-      true,
-      fastRetryRules.maxAttempts,
-    ]);
+    expect([valid, coversWholeFile, requestCount()]).toEqual([true, true, fastRetryRules.maxAttempts]);
     expect(found.stamp).toBeUndefined();
     expect(found.reason).toBe(
       `${signatureInfo.reason}; không có dấu thời gian vì cơ quan cấp dấu thời gian không trả lời`,

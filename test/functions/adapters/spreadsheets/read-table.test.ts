@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { utils, write, type WorkBook } from "@e965/xlsx";
 import { strToU8, zipSync } from "fflate";
 import { describe, expect, it } from "vitest";
@@ -15,10 +16,7 @@ const read = async (file: Uint8Array | string) => {
 const writeXlsx = (book: WorkBook, options = {}): Uint8Array =>
   new Uint8Array(write(book, { type: "array", compression: true, ...options }) as ArrayBuffer);
 
-const buildWorkbook = (
-  cells: Record<string, unknown>,
-  overrides: Partial<WorkBook> = {},
-): WorkBook => ({
+const buildWorkbook = (cells: Record<string, unknown>, overrides: Partial<WorkBook> = {}): WorkBook => ({
   SheetNames: ["Danh sách", "Khác"],
   Sheets: { "Danh sách": { "!ref": "A1:H20", ...cells }, Khác: utils.aoa_to_sheet([["khác"]]) },
   ...overrides,
@@ -62,9 +60,7 @@ describe("an uploaded spreadsheet", () => {
   it("counts dates from 1904 where the workbook does", async () => {
     const cells = { A1: { t: "n", v: 44925, z: "dd/mm/yyyy" } };
     const file = writeXlsx(buildWorkbook(cells, { Workbook: { WBProps: { date1904: true } } }));
-    expect(await read(file)).toMatchObject([
-      { cells: [{ text: "31/12/2026", day: "2026-12-31" }] },
-    ]);
+    expect(await read(file)).toMatchObject([{ cells: [{ text: "31/12/2026", day: "2026-12-31" }] }]);
   });
 
   it("round-trips through writeWorkbook, including special characters", async () => {
@@ -90,26 +86,19 @@ describe("an uploaded spreadsheet", () => {
     const text = 'Tên;Nơi\r\n;\r\n"HTX ""A""; B";"Đắk\nLắk"\r\n';
     expect(await read(`\uFEFF${text}`)).toEqual(rows);
     expect(await read("a;b;")).toEqual([{ number: 1, cells: ["a", "b", ""] }]);
-    expect(await read(text.replaceAll(/(Tên|\r\n);/g, "$1\t").replace(`";"`, `"\t"`))).toEqual(
-      rows,
-    );
+    expect(await read(text.replaceAll(/(Tên|\r\n);/g, "$1\t").replace(`";"`, `"\t"`))).toEqual(rows);
     expect(await read(Buffer.from(`\uFEFF${text}`, "utf16le"))).toEqual(rows);
   });
 
   const sheet = (xml: string) =>
     zipSync({
-      "xl/workbook.xml": strToU8(
-        '<x:workbook><x:sheets><x:sheet r:id="a"/></x:sheets></x:workbook>',
-      ),
+      "xl/workbook.xml": strToU8('<x:workbook><x:sheets><x:sheet r:id="a"/></x:sheets></x:workbook>'),
       "xl/_rels/workbook.xml.rels": strToU8('<R><Relationship Id="a" Target="/xl/s.xml"/></R>'),
       "xl/s.xml": strToU8(`<x:sheetData>${xml}</x:sheetData>`),
     });
 
   it("may have a million empty rows and namespace-prefixed tags", async () => {
-    const empty = Array.from(
-      { length: 1_000_000 },
-      (_, index) => `<x:row r="${index + 2}" s="1"/>`,
-    );
+    const empty = Array.from({ length: 1_000_000 }, (_, index) => `<x:row r="${index + 2}" s="1"/>`);
     const first = '<x:row r="1"><x:c r="A1" t="str"><x:f>B1</x:f><x:v>a</x:v></x:c></x:row>';
     expect(await read(sheet(first + empty.join("")))).toEqual([{ number: 1, cells: ["a"] }]);
   });
@@ -121,13 +110,7 @@ describe("an uploaded spreadsheet", () => {
     ["not-a-table", zipSync({ "word/document.xml": strToU8("<a/>") })],
     ["ods", writeXlsx(buildWorkbook({}), { bookType: "ods" })],
     ["encoding", Buffer.concat([strToU8("Nguyễn"), Uint8Array.of(0xc0)])],
-    [
-      "password",
-      Buffer.concat([
-        Buffer.from("d0cf11e0a1b11ae1", "hex"),
-        Buffer.from("EncryptedPackage", "utf16le"),
-      ]),
-    ],
+    ["password", Buffer.concat([Buffer.from("d0cf11e0a1b11ae1", "hex"), Buffer.from("EncryptedPackage", "utf16le")])],
     ["damaged", sheet("<row><c><v>1</v></row>")],
     ["quote", strToU8('a;"b')],
     ["old", Buffer.from("d0cf11e0a1b11ae100", "hex")],

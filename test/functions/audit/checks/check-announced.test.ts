@@ -2,10 +2,10 @@ import { describe, expect, it } from "vitest";
 import { sha256Hex } from "../../../../functions/adapters/dynamodb/keys.ts";
 import { checkAnnouncedResults } from "../../../../functions/audit/checks/check-announced.rules.ts";
 import type { NominationRecord } from "../../../../functions/audit/checks/check-nominations.rules.ts";
-import { genesisHash, chainEvents } from "../../../../schemas/values/audit-chain.ts";
 import { buildAnnouncement } from "../../../../functions/votes/results/announcement.rules.ts";
 import type { NewEvent } from "../../../../schemas/nominations/event.ts";
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import { genesisHash, chainEvents } from "../../../../schemas/values/audit-chain.ts";
 import { aCountedSession } from "../../../support/a-counted-session.ts";
 import { anId } from "../../../support/a-session.ts";
 
@@ -36,11 +36,7 @@ const differences = (events: readonly NewEvent[], checkedSession = session) => {
     award: "FLAG_VCA",
     nominee: { name: "HTX số 1" },
   } as Nomination;
-  const chain = chainEvents(
-    { id: nomination.id, eventCount: 0, chainHead: genesisHash },
-    events,
-    sha256Hex,
-  );
+  const chain = chainEvents({ id: nomination.id, eventCount: 0, chainHead: genesisHash }, events, sha256Hex);
   const record: NominationRecord = {
     nomination,
     events: chain,
@@ -60,9 +56,7 @@ describe("checkAnnounced", () => {
       results: [{ ...result, candidates: [waiting, ...others] }],
     };
     const { event } = buildAnnouncement(undecidedSession, waiting)!;
-    expect(
-      differences([submitted, { ...event, at: session.closesAt, actor }], undecidedSession),
-    ).toEqual([]);
+    expect(differences([submitted, { ...event, at: session.closesAt, actor }], undecidedSession)).toEqual([]);
     expect(differences([submitted], undecidedSession)).toEqual([]);
     expect(differences([submitted, resultEvent], undecidedSession)).not.toEqual([]);
   });
@@ -159,9 +153,9 @@ describe("checkAnnounced", () => {
     expect(differences([submitted], held)).toEqual([
       "HTX số 1: held back as frozen, but the chain records no freeze at that time",
     ]);
-    expect(
-      differences([submitted, freezeEvent("frozen", result.countedAt), resultEvent], held),
-    ).toEqual(["HTX số 1: the chain records a result, but none was decided"]);
+    expect(differences([submitted, freezeEvent("frozen", result.countedAt), resultEvent], held)).toEqual([
+      "HTX số 1: the chain records a result, but none was decided",
+    ]);
   });
 
   it("detects a result for a nominee who was frozen before the count", () => {
@@ -171,9 +165,7 @@ describe("checkAnnounced", () => {
     const lifted = freezeEvent("unfrozen", "2022-10-12T01:00:00.000Z");
     expect(differences([submitted, freezeEvent("frozen", early), lifted, resultEvent])).toEqual([]);
     // With equal timestamps, the freeze may have come after the count.
-    expect(differences([submitted, freezeEvent("frozen", result.countedAt), resultEvent])).toEqual(
-      [],
-    );
+    expect(differences([submitted, freezeEvent("frozen", result.countedAt), resultEvent])).toEqual([]);
   });
 
   it("detects a withdrawn outcome without a withdrawal event", () => {

@@ -1,9 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { sha256Hex } from "../../../../functions/adapters/dynamodb/keys.ts";
-import {
-  checkBallotBox,
-  type BoxContents,
-} from "../../../../functions/audit/checks/check-ballot-box.rules.ts";
+import { checkBallotBox, type BoxContents } from "../../../../functions/audit/checks/check-ballot-box.rules.ts";
 import { aCountedSession } from "../../../support/a-counted-session.ts";
 import { anId } from "../../../support/a-session.ts";
 
@@ -18,17 +15,9 @@ describe("checkBallotBox", () => {
   });
 
   it.each([
-    [
-      "it is open",
-      box({ state: "open" }),
-      "state of the box: the record says open, but it is closed",
-    ],
+    ["it is open", box({ state: "open" }), "state of the box: the record says open, but it is closed"],
     ["its count differs", box({ cast: 6 }), "voter markers: the record says 6, but it is 5"],
-    [
-      "its member count differs",
-      box({ members: 7 }),
-      "members who may vote: the record says 7, but it is 6",
-    ],
+    ["its member count differs", box({ members: 7 }), "members who may vote: the record says 7, but it is 6"],
     [
       "a ballot is missing",
       { sealed: 4, ballots: ballots.slice(1) },
@@ -54,11 +43,7 @@ describe("checkBallotBox", () => {
       { markers: ["voter-6", "voter-2", "voter-3", "voter-4", "voter-5"] },
       "the nominees on the ballots differ from those the marked voters may vote on",
     ],
-    [
-      "a marker is stored under the wrong key",
-      { inPlace: 4 },
-      "1 voter markers are stored under another person's key",
-    ],
+    ["a marker is stored under the wrong key", { inPlace: 4 }, "1 voter markers are stored under another person's key"],
     [
       "a ballot is stored under another id",
       { misplaced: 1 },
@@ -101,9 +86,7 @@ describe("checkBallotBox", () => {
     const check = (checked: typeof session) =>
       checkBallotBox(checked, result, { ...found, ballots: mixed }, sha256Hex).differences;
     expect(check({ ...session, withdrawn })).toEqual([]);
-    expect(check(session)).toContain(
-      "the nominees on the ballots differ from those the marked voters may vote on",
-    );
+    expect(check(session)).toContain("the nominees on the ballots differ from those the marked voters may vote on");
   });
 
   it("detects a moved marker from the ballots' answers when an older result has no voter digest", () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { sha256Hex } from "../../../../functions/adapters/dynamodb/keys.ts";
 import { deriveEntryCode } from "../../../../functions/adapters/crypto/encrypt-ballot.ts";
+import { sha256Hex } from "../../../../functions/adapters/dynamodb/keys.ts";
 import { checkCount } from "../../../../functions/audit/checks/check-count.rules.ts";
 import type { CandidateResult, SessionResult } from "../../../../schemas/votes/session.ts";
 import { aCountedSession, withResultDigest } from "../../../support/a-counted-session.ts";
@@ -25,21 +25,15 @@ describe("checkCount", () => {
     expect(differences(result, ballots.toReversed())).toEqual([]);
   });
 
-  it.each([
-    "agree",
-    "disagree",
-    "returned",
-    "abstain",
-    "recused",
-    "absent",
-    "basis",
-    "needed",
-  ] as const)("detects a change to `%s`", (figure) => {
-    const found = differences(forged({ [figure]: first![figure] + 1 }));
-    expect(found).toContain(
-      `HTX số 1, ${figure}: the record says ${first![figure] + 1}, but it is ${first![figure]}`,
-    );
-  });
+  it.each(["agree", "disagree", "returned", "abstain", "recused", "absent", "basis", "needed"] as const)(
+    "detects a change to `%s`",
+    (figure) => {
+      const found = differences(forged({ [figure]: first![figure] + 1 }));
+      expect(found).toContain(
+        `HTX số 1, ${figure}: the record says ${first![figure] + 1}, but it is ${first![figure]}`,
+      );
+    },
+  );
 
   it("does not reveal the counts of a recount without a quorum", () => {
     const found = differences(result, ballots.slice(0, 2));
@@ -66,9 +60,7 @@ describe("checkCount", () => {
 
   it("detects a published vote that was changed, duplicated or omitted", () => {
     const { entries } = first!;
-    const flipped = entries.map((entry, index) =>
-      index === 0 ? { ...entry, choice: "disagree" as const } : entry,
-    );
+    const flipped = entries.map((entry, index) => (index === 0 ? { ...entry, choice: "disagree" as const } : entry));
     expect(differences(forged({ entries: flipped }))).toEqual([
       "HTX số 1: 1 published votes are on no ballot",
       "HTX số 1: 1 votes on ballots were not published",
@@ -88,13 +80,9 @@ describe("checkCount", () => {
   });
 
   it("detects a removed, added or altered ballot", () => {
-    expect(differences(result, ballots.slice(1))).toContain(
-      "present: the record says 5, but it is 4",
-    );
+    expect(differences(result, ballots.slice(1))).toContain("present: the record says 5, but it is 4");
     const extraBallot = { ...ballots[1]!, receipt: "FFFFFFFFFFFFFFFF" };
-    expect(differences(result, [...ballots, extraBallot])).toContain(
-      "HTX số 1: 1 votes on ballots were not published",
-    );
+    expect(differences(result, [...ballots, extraBallot])).toContain("HTX số 1: 1 votes on ballots were not published");
     const altered = { ...ballots[1]!, receipt: "FFFFFFFFFFFFFFFF" };
     expect(differences(result, [ballots[0]!, altered, ...ballots.slice(2)])).toEqual([
       "HTX số 1: 1 published votes are on no ballot",
@@ -106,9 +94,7 @@ describe("checkCount", () => {
 
   it("detects a digest that does not match the result", () => {
     const found = differences({ ...result, digest: "a".repeat(64) });
-    expect(found).toEqual([
-      `digest: the record says ${"a".repeat(64)}, but it is ${result.digest}`,
-    ]);
+    expect(found).toEqual([`digest: the record says ${"a".repeat(64)}, but it is ${result.digest}`]);
   });
 
   it("excludes a nominee withdrawn before the count, as the original count did", () => {
@@ -120,12 +106,10 @@ describe("checkCount", () => {
   it("leaves a frozen nominee waiting, as the original count did, and recounts the rest", () => {
     const { rank: _rank, ...frozen } = { ...first!, outcome: "waiting", why: "frozen" } as const;
     const [, ...others] = result.candidates;
-    expect(differences(withResultDigest({ ...result, candidates: [frozen, ...others] }))).toEqual(
-      [],
-    );
+    expect(differences(withResultDigest({ ...result, candidates: [frozen, ...others] }))).toEqual([]);
     const waiting = { ...frozen, why: "no-quorum" } as const;
-    expect(
-      differences(withResultDigest({ ...result, candidates: [waiting, ...others] })),
-    ).toContain("HTX số 1, why: the record says no-quorum, but it is passed");
+    expect(differences(withResultDigest({ ...result, candidates: [waiting, ...others] }))).toContain(
+      "HTX số 1, why: the record says no-quorum, but it is passed",
+    );
   });
 });

@@ -1,8 +1,8 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { keys } from "../../../../functions/adapters/dynamodb/keys.ts";
-import { startDecidedSeason } from "../decided-season-fixture.ts";
-import { anId } from "../../../support/a-session.ts";
 import { signingSeat } from "../../../../functions/decisions/sign/signature-work.rules.ts";
+import { anId } from "../../../support/a-session.ts";
+import { startDecidedSeason } from "../decided-season-fixture.ts";
 
 let season: Awaited<ReturnType<typeof startDecidedSeason>>;
 
@@ -19,9 +19,7 @@ describe("verification of an untouched season", () => {
     "passes for %s",
     async (subject) => {
       const output = await season.verify(subject);
-      expect(
-        "checks" in output && output.checks.filter((check) => check.differences.length > 0),
-      ).toEqual([]);
+      expect("checks" in output && output.checks.filter((check) => check.differences.length > 0)).toEqual([]);
       expect(output.outcome).toBe("fits");
     },
   );
@@ -52,8 +50,6 @@ describe("tampering with a deciding role", () => {
       const approval = item["approval"] as object;
       return { ...item, approval: { ...approval, personId: "admin" } };
     });
-    expect(await season.findDifferences()).toContain(
-      "admin did not hold the seat according to the log",
-    );
+    expect(await season.findDifferences()).toContain("admin did not hold the seat according to the log");
   });
 });

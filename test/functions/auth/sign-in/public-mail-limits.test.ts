@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { requestSignInCode } from "../../../../functions/auth/sign-in/request-sign-in-code.ts";
 import { publicMailLimits } from "../../../../functions/auth/sign-in/sign-in.rules.ts";
@@ -14,10 +15,7 @@ beforeEach(async () => {
 afterEach(() => deps.close());
 
 const requestCode = (email: string, network: string) =>
-  requestSignInCode(
-    deps,
-    aPageRequest({ method: "POST", form: new URLSearchParams({ email }), network }),
-  );
+  requestSignInCode(deps, aPageRequest({ method: "POST", form: new URLSearchParams({ email }), network }));
 
 it("limits one client's emails to strangers, also in a burst, and no other client's", async () => {
   const lines = captureLog();

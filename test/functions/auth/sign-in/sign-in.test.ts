@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import type { Reply } from "../../../../functions/platform/reply.ts";
-import type { ParsedRequest } from "../../../../functions/platform/request.ts";
-import { requestSignInCode } from "../../../../functions/auth/sign-in/request-sign-in-code.ts";
 import { enterCode } from "../../../../functions/auth/sign-in/enter-code.ts";
+import { requestSignInCode } from "../../../../functions/auth/sign-in/request-sign-in-code.ts";
 import { signInWithPasskey } from "../../../../functions/auth/sign-in/sign-in-with-passkey.ts";
 import { signOut } from "../../../../functions/auth/sign-in/sign-out.ts";
 import { createCsrfToken } from "../../../../functions/platform/http/authentication.ts";
+import type { Reply } from "../../../../functions/platform/reply.ts";
+import type { ParsedRequest } from "../../../../functions/platform/request.ts";
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { aPageRequest, aViewer } from "../../../support/a-request.ts";
 import { anAuthenticator } from "../../../support/an-authenticator.ts";
@@ -32,14 +32,8 @@ const routes = {
 
 /** Simulates a browser that keeps its cookies between requests. */
 const aBrowser = (cookies: Record<string, string> = {}) => {
-  const send = async (
-    path: keyof typeof routes,
-    overrides: Partial<ParsedRequest>,
-  ): Promise<Reply> => {
-    const reply = await routes[path](
-      deps,
-      aPageRequest({ path, cookies: { ...cookies }, ...overrides }),
-    );
+  const send = async (path: keyof typeof routes, overrides: Partial<ParsedRequest>): Promise<Reply> => {
+    const reply = await routes[path](deps, aPageRequest({ path, cookies: { ...cookies }, ...overrides }));
     for (const { name, value } of reply.cookies ?? []) cookies[name] = value;
     return reply;
   };
@@ -50,8 +44,7 @@ const aBrowser = (cookies: Record<string, string> = {}) => {
     post,
     get: (path: keyof typeof routes, query: Record<string, string> = {}) =>
       send(path, { query: new URLSearchParams(query) }),
-    requestCode: (email: string, to = "/desk", network?: string) =>
-      post("/sign-in", { email, to }, network),
+    requestCode: (email: string, to = "/desk", network?: string) => post("/sign-in", { email, to }, network),
     enter: (code: string) => post("/sign-in/code", { code }),
     signedInPersonId: async () => (await deps.webSessions.find(cookies["session"] ?? ""))?.personId,
   };
@@ -74,18 +67,13 @@ describe("an emailed sign-in code", () => {
     expect((await browser.enter(code)).status).toBe(422);
   });
 
-  it.each(["12345678", "1234 5678", " 1234–5678 ", "1234.5678"])(
-    "is accepted in the format %s",
-    async (formInput) => {
-      const browser = aBrowser();
-      await browser.requestCode(lan);
-      const digits = mailedCodes()[0]!.replace("-", "");
-      const written = formInput
-        .replace("1234", digits.slice(0, 4))
-        .replace("5678", digits.slice(4));
-      expect((await browser.enter(written)).status).toBe(303);
-    },
-  );
+  it.each(["12345678", "1234 5678", " 1234–5678 ", "1234.5678"])("is accepted in the format %s", async (formInput) => {
+    const browser = aBrowser();
+    await browser.requestCode(lan);
+    const digits = mailedCodes()[0]!.replace("-", "");
+    const written = formInput.replace("1234", digits.slice(0, 4)).replace("5678", digits.slice(4));
+    expect((await browser.enter(written)).status).toBe(303);
+  });
 
   it("does not work in another browser, which is shown what to do", async () => {
     const browser = aBrowser();
@@ -161,11 +149,7 @@ describe("an emailed sign-in code", () => {
     const [code = ""] = mailedCodes();
     const replies = await Promise.all([browser.enter(code), browser.enter(code)]);
     replies.push(await browser.enter(code));
-    expect(replies.map(({ headers }) => headers?.["location"])).toEqual([
-      "/desk",
-      "/desk",
-      "/desk",
-    ]);
+    expect(replies.map(({ headers }) => headers?.["location"])).toEqual(["/desk", "/desk", "/desk"]);
     expect(await browser.signedInPersonId()).toBe("lan");
     expect((await browser.enter("0000-0000")).status).toBe(422);
 
@@ -254,8 +238,7 @@ describe("an attacker who guesses codes", () => {
   it("is limited to twenty attempts an hour, even concurrent ones", async () => {
     const browser = aBrowser();
     await browser.requestCode(lan);
-    const guess = async (_: unknown, index: number) =>
-      (await browser.enter(`0000-00${index + 10}`)).status;
+    const guess = async (_: unknown, index: number) => (await browser.enter(`0000-00${index + 10}`)).status;
     const answers = await Promise.all(Array.from({ length: 30 }, guess));
     for (let index = 0; index < 25; index += 1) answers.push(await guess(undefined, index + 30));
     expect(answers.filter((status) => status === 422)).toHaveLength(20);
@@ -270,16 +253,14 @@ describe("an attacker who guesses codes", () => {
     await ownersBrowser.requestCode(lan);
     await ownersBrowser.enter(mailedCodes()[0]!);
     const asked: number[] = [];
-    for (let index = 0; index < 16; index += 1)
-      asked.push((await aBrowser().requestCode(lan)).status);
+    for (let index = 0; index < 16; index += 1) asked.push((await aBrowser().requestCode(lan)).status);
     expect(asked.filter((status) => status === 200)).toHaveLength(12);
     expect(deps.mails).toHaveLength(13);
     // A new browser on another network still works, until the limit across all networks is reached.
     const elsewhere = (network: string) => aBrowser().requestCode(lan, "/", network);
     expect((await elsewhere("198.51.100.7")).status).toBe(200);
     const crowd = [];
-    for (let index = 0; index < 95; index += 1)
-      crowd.push((await elsewhere(`2001:db8:${index}`)).status);
+    for (let index = 0; index < 95; index += 1) crowd.push((await elsewhere(`2001:db8:${index}`)).status);
     expect(crowd.filter((status) => status === 200)).toHaveLength(86);
     expect((await ownersBrowser.requestCode(lan)).status).toBe(200);
     expect((await ownersBrowser.enter(mailedCodes().at(-1)!)).status).toBe(303);
@@ -296,8 +277,7 @@ describe("an attacker who guesses codes", () => {
 });
 
 describe("a passkey", () => {
-  const extractChallenge = ({ body }: Reply) =>
-    /name="challenge" value="([^"]+)"/.exec(String(body))![1]!;
+  const extractChallenge = ({ body }: Reply) => /name="challenge" value="([^"]+)"/.exec(String(body))![1]!;
   const registerPasskey = async (personId: string) => {
     const phone = anAuthenticator();
     const owner = { personId, name: "Điện thoại" };

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from "vitest";
-import { createCsrfToken } from "../../../../functions/platform/http/authentication.ts";
 import { signOut } from "../../../../functions/auth/sign-in/sign-out.ts";
+import { createCsrfToken } from "../../../../functions/platform/http/authentication.ts";
 import { aViewer, aPageRequest } from "../../../support/a-request.ts";
 import { stubDeps } from "../../../support/stub-deps.ts";
 

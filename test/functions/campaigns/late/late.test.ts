@@ -1,14 +1,14 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { buildPledgeInvitations } from "../../../../functions/campaigns/pledge-invitations.ts";
 import { admitLate } from "../../../../functions/campaigns/late/admit-late.ts";
-import { showDossier } from "../../../../functions/tracking/show-dossier.ts";
-import { startNomination } from "../../../../functions/nominations/start/start-nomination.ts";
+import { buildPledgeInvitations } from "../../../../functions/campaigns/pledge-invitations.ts";
 import { loadSubmissionBlockers } from "../../../../functions/nominations/eligibility/submission-blockers.ts";
+import { startNomination } from "../../../../functions/nominations/start/start-nomination.ts";
 import { setSeasonDays } from "../../../../functions/registry/season/set-season-days.ts";
+import { showDossier } from "../../../../functions/tracking/show-dossier.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { signedInAs } from "../../../support/sample-registry.ts";
 import { parsePage } from "../../../support/page-reader.ts";
+import { signedInAs } from "../../../support/sample-registry.ts";
 import { storedFixture, type StoredFixture } from "../../../support/stored-fixture.ts";
 import { setUpCampaign, registrationForm } from "../campaign-fixture.ts";
 
@@ -21,9 +21,7 @@ afterEach(() => deps.close());
 const start = async (fields: Readonly<Record<string, string>> = {}) => {
   const form = new URLSearchParams(fields);
   const method = form.size > 0 ? "POST" : "GET";
-  return parsePage(
-    await startNomination(deps, aSignedInRequest(signedInAs("hoa"), { method, form })),
-  );
+  return parsePage(await startNomination(deps, aSignedInRequest(signedInAs("hoa"), { method, form })));
 };
 const nominateForFlag = (number: number, overrides: Readonly<Record<string, string>> = {}) =>
   start({
@@ -46,9 +44,7 @@ describe("a season whose campaign has a registration", () => {
     expect(first.links.filter(({ href }) => href.includes("nam-2022&award=FLAG"))).toEqual([]);
     expect((await nominateForFlag(2)).alerts.join()).toContain("chưa ký giao ước thi đua năm 2022");
     const draft = await deps.nominations.find(anId("n", 1));
-    expect((await loadSubmissionBlockers(deps, draft!)).obstacles).toMatchObject([
-      { kind: "not-pledged" },
-    ]);
+    expect((await loadSubmissionBlockers(deps, draft!)).obstacles).toMatchObject([{ kind: "not-pledged" }]);
     const draftPage = await showPage(draft!.id);
     expect(draftPage.text).toContain("chỉ nộp được khi đơn vị đã ký giao ước");
     expect(draftPage.links.map(({ href }) => href)).toContain(registrationPath);
@@ -71,9 +67,7 @@ describe("a season whose campaign has a registration", () => {
         ...setting,
       });
       const request = { method: "POST", params: { season: "nam-2022" }, form } as const;
-      expect(
-        (await setSeasonDays(deps, aSignedInRequest(signedInAs("desk"), request))).status,
-      ).toBe(303);
+      expect((await setSeasonDays(deps, aSignedInRequest(signedInAs("desk"), request))).status).toBe(303);
     }
     expect((await nominateForFlag(1)).status).toBe(303);
     const draft = await deps.nominations.find(anId("n", 1));
@@ -105,9 +99,7 @@ describe("a season whose campaign has a registration", () => {
     expect((await admit({})).status).toBe(303);
     expect((await admit({ reason: "Khác" })).status).toBe(303);
     expect(deps.mails.filter(({ kind }) => kind === "pledge-admitted")).toHaveLength(1);
-    expect((await nominateForFlag(1)).alerts.join()).toContain(
-      "được đăng ký thi đua năm 2022 muộn",
-    );
+    expect((await nominateForFlag(1)).alerts.join()).toContain("được đăng ký thi đua năm 2022 muộn");
     expect((await register("hoa", "htx-po-ko")).text).toContain("Bão lụt");
     await register("hoa", "htx-po-ko", registrationForm);
     await register("hoa", "htx-po-ko", { ...registrationForm, "figure-0": "1" });
@@ -122,7 +114,5 @@ describe("a season whose campaign has a registration", () => {
 it("does not remind alliances that have already signed", async () => {
   const { year, byLink } = await setUpCampaign(deps);
   await byLink("an-kon-tum", registrationForm);
-  expect(await buildPledgeInvitations(deps, year, { name: "d20220224", again: true })).toHaveLength(
-    4,
-  );
+  expect(await buildPledgeInvitations(deps, year, { name: "d20220224", again: true })).toHaveLength(4);
 });

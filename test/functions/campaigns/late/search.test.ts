@@ -12,10 +12,7 @@ it("admits a unit found by the middle of its name, through the link that widens 
   const { year } = await setUpCampaign(deps);
   const send = async (request: Parameters<typeof aSignedInRequest>[1]) =>
     parsePage(
-      await admitLate(
-        deps,
-        aSignedInRequest(signedInAs("desk"), { ...request, params: { campaign: year.id } }),
-      ),
+      await admitLate(deps, aSignedInRequest(signedInAs("desk"), { ...request, params: { campaign: year.id } })),
     );
   const byEnd = await send({ query: new URLSearchParams({ q: "htx po" }) });
   expect(byEnd.html).not.toContain("htx-po-ko");

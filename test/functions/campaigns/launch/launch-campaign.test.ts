@@ -3,8 +3,8 @@ import { launchCampaign } from "../../../../functions/campaigns/launch/launch-ca
 import { showRegistered } from "../../../../functions/campaigns/register/show-registered.ts";
 import { showRegistry } from "../../../../functions/registry/show/show-registry.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
-import { signedInAs } from "../../../support/sample-registry.ts";
 import { parsePage } from "../../../support/page-reader.ts";
+import { signedInAs } from "../../../support/sample-registry.ts";
 import { storedFixture, type StoredFixture } from "../../../support/stored-fixture.ts";
 
 let deps: StoredFixture;
@@ -67,9 +67,7 @@ describe("opening the registration of a campaign", () => {
     const toClusters = "/registry?year=2023#clusters";
     expect(early.links.map(({ href }) => href)).toContain(toClusters);
     const query = new URLSearchParams("year=2023");
-    const registry = parsePage(
-      await showRegistry(deps, aSignedInRequest(signedInAs("desk"), { query })),
-    );
+    const registry = parsePage(await showRegistry(deps, aSignedInRequest(signedInAs("desk"), { query })));
     expect(registry.links.map(({ href }) => href)).toContain("/registry/clusters/2023/new");
     expect(await deps.registry.listCampaignYears()).toEqual([]);
     expect(deps.mails).toEqual([]);
@@ -83,9 +81,7 @@ describe("opening the registration of a campaign", () => {
     await launch(form);
     deps.setNow("2022-03-02T02:00:00.000Z");
     const extended = { ...form, until: "2022-03-31" };
-    expect([await launch(extended), await launch(extended)].map(({ status }) => status)).toEqual([
-      303, 303,
-    ]);
+    expect([await launch(extended), await launch(extended)].map(({ status }) => status)).toEqual([303, 303]);
     expect(await deps.registry.listCampaignYears()).toMatchObject([{ until: "2022-03-31" }]);
     expect(deps.mails.map(({ subject }) => subject.startsWith("Nhắc"))).toEqual([
       false,

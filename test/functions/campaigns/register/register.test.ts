@@ -3,12 +3,12 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { readSpreadsheet } from "../../../../functions/adapters/spreadsheets/read-table.ts";
 import { writeWorkbook } from "../../../../functions/adapters/spreadsheets/write-workbook.ts";
 import { downloadRegistered } from "../../../../functions/campaigns/register/download-registered.ts";
-import { showRegistered } from "../../../../functions/campaigns/register/show-registered.ts";
 import { parsePledgeForm } from "../../../../functions/campaigns/register/register.rules.ts";
+import { showRegistered } from "../../../../functions/campaigns/register/show-registered.ts";
 import { listNominations } from "../../../../functions/nominations/list/list-nominations.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
-import { signedInAs } from "../../../support/sample-registry.ts";
 import { parsePage } from "../../../support/page-reader.ts";
+import { signedInAs } from "../../../support/sample-registry.ts";
 import { storedFixture, type StoredFixture } from "../../../support/stored-fixture.ts";
 import { setUpCampaign, registrationForm } from "../campaign-fixture.ts";
 
@@ -21,12 +21,7 @@ beforeEach(async () => {
 afterEach(() => deps.close());
 
 const showList = async (who: string, query = "") =>
-  parsePage(
-    await showRegistered(
-      deps,
-      aSignedInRequest(signedInAs(who), { query: new URLSearchParams(query) }),
-    ),
-  );
+  parsePage(await showRegistered(deps, aSignedInRequest(signedInAs(who), { query: new URLSearchParams(query) })));
 
 describe("registering for a campaign", () => {
   it("registers through an emailed link with a single form, and counts a resubmission once", async () => {
@@ -45,14 +40,11 @@ describe("registering for a campaign", () => {
       signed: { name: "An kon-tum", position: "Giám đốc", at: "2022-01-10T02:00:00.000Z" },
     });
     expect((await campaign.byLink("an-kon-tum")).text).toContain("2.500 triệu đồng");
-    expect(await deps.registry.listPledgeSums(campaign.year)).toEqual([
-      { allianceId: "lm-kon-tum", pledged: 1 },
-    ]);
+    expect(await deps.registry.listPledgeSums(campaign.year)).toEqual([{ allianceId: "lm-kon-tum", pledged: 1 }]);
   });
 
   it("links a cooperative to the form from its home page, and allows changes until the deadline", async () => {
-    const home = async () =>
-      parsePage(await listNominations(deps, aSignedInRequest(signedInAs("hoa"))));
+    const home = async () => parsePage(await listNominations(deps, aSignedInRequest(signedInAs("hoa"))));
     const registrationPath = `/campaigns/${campaign.year.id}/units/htx-po-ko`;
     expect((await home()).links).toContainEqual({
       text: "Đăng ký thi đua",
@@ -88,9 +80,7 @@ describe("registering for a campaign", () => {
     const page = await campaign.byLink("an-kon-tum", prefilled);
     expect([page.status, page.html]).toEqual([422, expect.stringContaining('value="Giám đốc"')]);
     expect(await campaign.findPledge("lm-kon-tum")).toBeUndefined();
-    expect((await campaign.byLink("an-kon-tum", { ...prefilled, consent: "yes" })).status).toBe(
-      303,
-    );
+    expect((await campaign.byLink("an-kon-tum", { ...prefilled, consent: "yes" })).status).toBe(303);
   });
 
   it("is hidden from users of other units", async () => {

@@ -1,19 +1,17 @@
 // @module-tag full
+
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { amendDecision } from "../../../../functions/decisions/amend/amend-decision.ts";
-import {
-  startAmendment,
-  type AmendmentInput,
-} from "../../../../functions/decisions/amend/start-amendment.ts";
-import { cancelUnsignedDecision } from "../../../../functions/decisions/record/end-decision.ts";
-import { showDecision } from "../../../../functions/decisions/record/show-decision.ts";
+import { startAmendment, type AmendmentInput } from "../../../../functions/decisions/amend/start-amendment.ts";
 import { issueDecision } from "../../../../functions/decisions/issue/issue-decision.ts";
 import { publishDecision } from "../../../../functions/decisions/issue/publish-decision.ts";
+import { cancelUnsignedDecision } from "../../../../functions/decisions/record/end-decision.ts";
+import { showDecision } from "../../../../functions/decisions/record/show-decision.ts";
 import { verifyDecision } from "../../../../functions/decisions/verify/verify-decision.ts";
 import { listNominations } from "../../../../functions/nominations/list/list-nominations.ts";
-import { formatDecisionNumber } from "../../../../schemas/rules/decisions/decision-number.rules.ts";
 import type { Decision } from "../../../../schemas/decision.ts";
+import { formatDecisionNumber } from "../../../../schemas/rules/decisions/decision-number.rules.ts";
 import { aViewer, aPageRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { withEveryFault } from "../../../support/fault-injection.ts";
@@ -34,10 +32,7 @@ const createPublishedDecision = async (nominees = 2): Promise<Decision> => {
   await publishDecision(deps, { decisionId: id });
   return deps.getDecision(id);
 };
-const aRevocation = (
-  original: Decision,
-  overrides: Partial<AmendmentInput> = {},
-): AmendmentInput => ({
+const aRevocation = (original: Decision, overrides: Partial<AmendmentInput> = {}): AmendmentInput => ({
   id: newId(),
   original: original.id,
   act: "revoke",
@@ -66,12 +61,9 @@ const completeAmendment = async (amendment: AmendmentInput) => {
   await publishDecision(deps, { decisionId: amendment.id });
   return deps.getDecision(amendment.id);
 };
-const loadEventKinds = async (id: string) =>
-  (await deps.nominations.listEvents(id)).map(({ kind }) => kind);
+const loadEventKinds = async (id: string) => (await deps.nominations.listEvents(id)).map(({ kind }) => kind);
 const loadAwards = async ({ awardees }: Decision) =>
-  (await deps.registry.listPastAwards("htx-quy-anh")).filter(
-    ({ nominee }) => nominee === awardees[0]!.nominee.name,
-  );
+  (await deps.registry.listPastAwards("htx-quy-anh")).filter(({ nominee }) => nominee === awardees[0]!.nominee.name);
 
 describe("amending an issued decision", () => {
   it("revokes one award with a separate decision and leaves the issued file unchanged", async () => {
@@ -86,9 +78,7 @@ describe("amending an issued decision", () => {
     const [revokedId, remainingId] = original.awardees.map(({ nominationId }) => nominationId);
     expect((await loadEventKinds(revokedId!)).at(-1)).toBe("revoked");
     expect((await loadEventKinds(remainingId!)).at(-1)).toBe("decided");
-    expect(await loadAwards(original)).toMatchObject([
-      { revokedBy: expect.stringContaining("10/11/2022") },
-    ]);
+    expect(await loadAwards(original)).toMatchObject([{ revokedBy: expect.stringContaining("10/11/2022") }]);
   });
 
   it("corrects a name, which the registry and later amendments then use", async () => {
@@ -193,8 +183,7 @@ describe("the pages of an amended decision", () => {
     const reply = await verifyDecision(deps, aPageRequest({ path, params, wantsJson: json }));
     return { json: String(reply.body), page: parse(String(reply.body)) };
   };
-  const links = (page: ReturnType<typeof parse>) =>
-    page.querySelectorAll("a").map((link) => link.getAttribute("href"));
+  const links = (page: ReturnType<typeof parse>) => page.querySelectorAll("a").map((link) => link.getAttribute("href"));
 
   it("show the current status publicly and link the two decisions to each other", async () => {
     const old = await openVerifyPage(original);
@@ -234,9 +223,7 @@ describe("the pages of an amended decision", () => {
     const number = (one: Decision) => formatDecisionNumber(one.number ?? 0);
     const revoked = await loadRowText(original);
     expect(revoked).toContain("Khen thưởng đã bị thu hồi");
-    expect(revoked).toContain(
-      `Đã bị thu hồi bởi Quyết định số ${number(revoking)} ngày 10/11/2022`,
-    );
+    expect(revoked).toContain(`Đã bị thu hồi bởi Quyết định số ${number(revoking)} ngày 10/11/2022`);
     expect(revoked).not.toContain("Đã có quyết định khen thưởng");
     const misspelled = await createPublishedDecision(1);
     const correcting = await completeAmendment(aNameCorrection(misspelled));
@@ -250,14 +237,9 @@ describe("the pages of an amended decision", () => {
       showDecision(deps, { ...aPageRequest({ params: { id } }, viewer), viewer });
     const { body } = await visit(original.id);
     expect(links(parse(String(body)))).toEqual(
-      expect.arrayContaining([
-        `/decisions/${revoking.id}`,
-        `/decisions/${original.id}/amend/correct`,
-      ]),
+      expect.arrayContaining([`/decisions/${revoking.id}`, `/decisions/${original.id}/amend/correct`]),
     );
-    expect(links(parse(String((await visit(revoking.id)).body)))).toContain(
-      `/decisions/${original.id}`,
-    );
+    expect(links(parse(String((await visit(revoking.id)).body)))).toContain(`/decisions/${original.id}`);
     await expect(visit("d-0000000000000000")).rejects.toMatchObject({ name: "NotFound" });
   });
 });
@@ -266,10 +248,7 @@ describe("the amendment form", () => {
   const viewer = aViewer("desk");
   const post = async (decision: Decision, act: string, fields: [string, string][]) => {
     const form = new URLSearchParams(fields);
-    const request = aPageRequest(
-      { params: { id: decision.id, act }, method: "POST", form },
-      viewer,
-    );
+    const request = aPageRequest({ params: { id: decision.id, act }, method: "POST", form }, viewer);
     const reply = await amendDecision(deps, { ...request, viewer });
     return { ...reply, page: parse(String(reply.body)) };
   };
@@ -288,9 +267,12 @@ describe("the amendment form", () => {
       ["reason", "ngắn"],
     ]);
     expect(wrong.status).toBe(422);
-    expect(wrong.page.querySelectorAll("#errors a").map((one) => one.getAttribute("href"))).toEqual(
-      ["#nominee-0", "#reason", "#basis", "#askedBy"],
-    );
+    expect(wrong.page.querySelectorAll("#errors a").map((one) => one.getAttribute("href"))).toEqual([
+      "#nominee-0",
+      "#reason",
+      "#basis",
+      "#askedBy",
+    ]);
     expect(wrong.page.querySelector("#to-0")?.getAttribute("value")).toBe("<b>HTX</b>");
   });
 
@@ -329,9 +311,6 @@ describe("the amendment form", () => {
       ["action", "send"],
       ...justification,
     ]);
-    expect([other.status, String(other.body)]).toEqual([
-      409,
-      expect.stringContaining("Thanh tra Liên minh"),
-    ]);
+    expect([other.status, String(other.body)]).toEqual([409, expect.stringContaining("Thanh tra Liên minh")]);
   });
 });

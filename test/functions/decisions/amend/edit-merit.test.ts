@@ -4,13 +4,13 @@ import { editMerit } from "../../../../functions/decisions/amend/edit-merit.ts";
 import { buildCertificatesDocument } from "../../../../functions/decisions/document/certificates-document.rules.ts";
 import { composeDecision } from "../../../../functions/decisions/document/compose-decision.ts";
 import { draftDecisionForGroup } from "../../../../functions/decisions/draft/draft-decision.ts";
+import { cancelUnsignedDecision } from "../../../../functions/decisions/record/end-decision.ts";
 import { requestSignature } from "../../../../functions/decisions/sign/request-signature.ts";
 import { signDecision } from "../../../../functions/decisions/sign/sign-decision.ts";
 import type { Decision } from "../../../../schemas/decision.ts";
 import { aSignedInRequest, aViewer, linkRequestBuilder } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { decisionFixture } from "../decision-fixture.ts";
-import { cancelUnsignedDecision } from "../../../../functions/decisions/record/end-decision.ts";
 
 const own = "Tạo việc làm cho 120 lao động";
 const standard = "Đã có thành tích xuất sắc đột xuất trong công tác";
@@ -22,11 +22,7 @@ describe("the merit line of a decision", () => {
   });
   afterAll(() => deps.close());
 
-  const edit = (
-    { id, awardees }: Decision,
-    form: Record<string, string>,
-    viewer = aViewer("desk"),
-  ) =>
+  const edit = ({ id, awardees }: Decision, form: Record<string, string>, viewer = aViewer("desk")) =>
     editMerit(
       deps,
       aSignedInRequest(viewer, {

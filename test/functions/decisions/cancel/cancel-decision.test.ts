@@ -1,18 +1,18 @@
-import type { ExecutionRef } from "../../../../functions/ports/workflows.ts";
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { loadNominationsAwaitingDraft } from "../../../../functions/decisions/draft/awaiting-draft.ts";
 import { draftDecisionForGroup } from "../../../../functions/decisions/draft/draft-decision.ts";
 import { listDecisions } from "../../../../functions/decisions/draft/list-decisions.ts";
 import { startDecision } from "../../../../functions/decisions/draft/start-decision.ts";
-import { loadNominationsAwaitingDraft } from "../../../../functions/decisions/draft/awaiting-draft.ts";
+import { issueDecision } from "../../../../functions/decisions/issue/issue-decision.ts";
 import { cancelUnsignedDecision } from "../../../../functions/decisions/record/end-decision.ts";
 import { showDecision } from "../../../../functions/decisions/record/show-decision.ts";
-import { issueDecision } from "../../../../functions/decisions/issue/issue-decision.ts";
 import { approveDecision } from "../../../../functions/decisions/sign/approve-decision.ts";
 import { escalateSignature } from "../../../../functions/decisions/sign/escalate-signature.ts";
 import { requestSignature } from "../../../../functions/decisions/sign/request-signature.ts";
 import { signDecision } from "../../../../functions/decisions/sign/sign-decision.ts";
 import { reconcileDecisions } from "../../../../functions/jobs/reconcile-workflows.ts";
+import type { ExecutionRef } from "../../../../functions/ports/workflows.ts";
 import { aViewer, aPageRequest, aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { withEveryFault } from "../../../support/fault-injection.ts";
@@ -45,10 +45,7 @@ describe("cancelling a decision", () => {
     const resumption = { token: `token of ${id}`, result: { outcome: "cancelled" } };
     expect(deps.resumed).toContainEqual(resumption);
     const page = await signDecision(deps, { ...aPageRequest(), token });
-    expect([page.status, String(page.body)]).toEqual([
-      410,
-      expect.stringContaining("Việc này đã được hủy"),
-    ]);
+    expect([page.status, String(page.body)]).toEqual([410, expect.stringContaining("Việc này đã được hủy")]);
     await expect(issueDecision(deps, { decisionId: id })).rejects.toThrow("not signed");
     const late = { decisionId: id, taskToken: "later" };
     expect(await requestSignature(deps, late)).toEqual({ parked: false });
@@ -120,9 +117,7 @@ describe("cancelling a decision", () => {
       awardees: [{ nominationId: voted.id, nominee, organisationName: "HTX", province }],
     });
     const findUndecided = async () =>
-      (await loadNominationsAwaitingDraft(deps, "dot-xuat")).items.find(
-        (one) => one.nomination.id === voted.id,
-      );
+      (await loadNominationsAwaitingDraft(deps, "dot-xuat")).items.find((one) => one.nomination.id === voted.id);
     expect(await findUndecided()).toBeUndefined();
     await cancel(anId("d", 900));
     expect((await findUndecided())?.before?.id).toBe(anId("d", 900));
@@ -166,8 +161,7 @@ describe("the decision recovery sweep", () => {
     const started: { id: string; run: number }[] = [];
     const executions = {
       ...deps.executions,
-      getStatus: (_machine: string, { runs = 1 }: ExecutionRef) =>
-        Promise.resolve(getRunStatus(runs)),
+      getStatus: (_machine: string, { runs = 1 }: ExecutionRef) => Promise.resolve(getRunStatus(runs)),
       startDecision: ({ id, runs = 1 }: ExecutionRef) => {
         started.push({ id, run: runs });
         return Promise.resolve();

@@ -34,8 +34,7 @@ async function issueAndMove(awardees: number, rewrite: (paper: IssuedDocument) =
   return {
     digest: async () => endedDecisionDigest(await deps.getDecision(id), deps.hasher),
     page: async () => parsePage(await showDecision(deps, request)).text,
-    certificates: async () =>
-      String((await printCertificates({ ...deps, drawCertificates }, request)).body),
+    certificates: async () => String((await printCertificates({ ...deps, drawCertificates }, request)).body),
   };
 }
 
@@ -55,10 +54,7 @@ it.each([
     expect(text).not.toContain("xã Mới");
   }
   expect(await digest()).toBe(before);
-  const verified = await verifyDecision(
-    deps,
-    aPageRequest({ params: { number: "1", year: "2022" } }),
-  );
+  const verified = await verifyDecision(deps, aPageRequest({ params: { number: "1", year: "2022" } }));
   expect(parsePage(verified).text).toContain("Quyết định này do Liên minh HTX Việt Nam ban hành");
 });
 

@@ -4,6 +4,7 @@ import { keys } from "../../../../functions/adapters/dynamodb/keys.ts";
 import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
 import { drawCertificates } from "../../../../functions/adapters/pdf/draw-certificates.ts";
 import { printCertificates } from "../../../../functions/decisions/certificates/print-certificates.ts";
+import { buildCertificatesDocument } from "../../../../functions/decisions/document/certificates-document.rules.ts";
 import { issueDecision } from "../../../../functions/decisions/issue/issue-decision.ts";
 import { publishDecision } from "../../../../functions/decisions/issue/publish-decision.ts";
 import { showDecision } from "../../../../functions/decisions/record/show-decision.ts";
@@ -15,7 +16,6 @@ import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { aViewer, aPageRequest } from "../../../support/a-request.ts";
 import { stubDeps } from "../../../support/stub-deps.ts";
 import { anApproval, decisionFixture } from "../decision-fixture.ts";
-import { buildCertificatesDocument } from "../../../../functions/decisions/document/certificates-document.rules.ts";
 
 const officer: Viewer = {
   person: { id: "hoa", name: "Hoa", email: "hoa@quyanh.example" },
@@ -75,9 +75,7 @@ describe("printing certificates", () => {
   });
 
   it("gives the desk all certificates in one file", async () => {
-    const pages = extractPageTexts(
-      await requestPdf(`/decisions/${decision.id}/certificates.pdf`, desk),
-    );
+    const pages = extractPageTexts(await requestPdf(`/decisions/${decision.id}/certificates.pdf`, desk));
     expect(pages).toHaveLength(2);
     for (const [index, { nominee }] of decision.awardees.entries()) {
       expect(pages[index]).toContain(nominee.name);
@@ -88,9 +86,7 @@ describe("printing certificates", () => {
     const before = extractPageTexts(await requestPdf(certificatePath(0), officer));
     const unit = (await deps.registry.findOrganisation("htx-quy-anh"))!;
     deps.setNow("2022-11-11T03:00:00.000Z");
-    await deps.importRegistryFile(
-      RegistryFile.parse({ organisations: [{ ...unit, place: "xã Một" }] }),
-    );
+    await deps.importRegistryFile(RegistryFile.parse({ organisations: [{ ...unit, place: "xã Một" }] }));
     deps.setNow("2022-11-12T03:00:00.000Z");
     await deps.registry.saveEdit(
       { organisations: [{ ...unit, name: "HTX Tên Mới", place: "xã Hai" }] },
@@ -132,9 +128,7 @@ describe("printing certificates", () => {
         ...amendment,
         act: "correct",
         nominationIds: [second!.nominationId],
-        changes: [
-          { nominationId: second!.nominationId, part: "name", from: "x", to: "HTX Tên đã sửa" },
-        ],
+        changes: [{ nominationId: second!.nominationId, part: "name", from: "x", to: "HTX Tên đã sửa" }],
       },
       { ...amendment, act: "revoke", changes: [] },
     ];
@@ -176,11 +170,7 @@ describe("printing certificates", () => {
       );
     const seats = [{ ...officer.seats[0], role: "reviewer", organisationId: "lm-lam-dong" }];
     expect(await readNames(officer)).toEqual(["HTX số", "HTX số"]);
-    expect((await readNames({ ...officer, seats })).toSorted()).toEqual([
-      "HTX số",
-      "HTX số",
-      "htx-gan",
-    ]);
+    expect((await readNames({ ...officer, seats })).toSorted()).toEqual(["HTX số", "HTX số", "htx-gan"]);
   });
 
   it.each([

@@ -7,17 +7,11 @@ it.each([
   ["HTX An Bình", "Cần Thơ", "thành phố Cần Thơ"],
   ["HTX An Bình", "TP. Hồ Chí Minh", "thành phố Hồ Chí Minh"],
   ["Liên minh HTX thành phố Hồ Chí Minh", "TP. Hồ Chí Minh", undefined],
-])(
-  "places %s of %s, which has no address, in a decision without localities",
-  (name, province, place) => {
-    const nominee = { kind: "collective", name, organisationId: "unit" };
-    const [line] = formatAwardeeLines(
-      { awardees: [{ nominee, organisationName: name, province }] },
-      [],
-    );
-    expect(line.place).toBe(place);
-  },
-);
+])("places %s of %s, which has no address, in a decision without localities", (name, province, place) => {
+  const nominee = { kind: "collective", name, organisationId: "unit" };
+  const [line] = formatAwardeeLines({ awardees: [{ nominee, organisationName: name, province }] }, []);
+  expect(line.place).toBe(place);
+});
 
 it.each([
   [undefined, "tỉnh Sơn La", "tỉnh Sơn La"],
@@ -35,9 +29,7 @@ it.each([
   const nominee = { kind: "collective", name: "HTX Mận Sơn La", organisationId: "unit" };
   const awardees = [{ nominee, organisationName: nominee.name, province: "key" }];
   const units = [{ id: "unit", name: nominee.name, place }];
-  expect(formatAwardeeLines({ awardees, localities: { key: locality } }, units)[0].place).toBe(
-    printed,
-  );
+  expect(formatAwardeeLines({ awardees, localities: { key: locality } }, units)[0].place).toBe(printed);
   expect(formatAwardeeLines({ awardees }, units)[0].place).toBe(place ?? "tỉnh key");
 });
 

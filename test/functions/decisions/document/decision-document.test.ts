@@ -3,26 +3,19 @@ import {
   buildDecisionDocument,
   type DecisionFacts,
 } from "../../../../functions/decisions/document/decision-document.rules.ts";
-import { formatOfficialDate } from "../../../../schemas/values/dates.ts";
-import {
-  formatAwardeeCount,
-  formatAwardeeKinds,
-} from "../../../../functions/nominations/letters/grant.rules.ts";
 import type { CouncilResult } from "../../../../functions/nominations/letters/bases.rules.ts";
+import { citeRegulation } from "../../../../functions/nominations/letters/bases.rules.ts";
+import { formatAwardeeCount, formatAwardeeKinds } from "../../../../functions/nominations/letters/grant.rules.ts";
 import type { AwardCode } from "../../../../schemas/catalogue/awards.ts";
 import type { SigningCapacity } from "../../../../schemas/catalogue/documents/signing-capacities.ts";
 import type { Awardee, Decision } from "../../../../schemas/decision.ts";
 import { DecisionDocument } from "../../../../schemas/documents/document.ts";
 import type { SeasonKind } from "../../../../schemas/registry/registry.ts";
+import { formatOfficialDate } from "../../../../schemas/values/dates.ts";
 import type { VoteRegulation } from "../../../../schemas/votes/vote-regulation.ts";
 import { anId } from "../../../support/a-session.ts";
-import { citeRegulation } from "../../../../functions/nominations/letters/bases.rules.ts";
 
-const awardee = (
-  index: number,
-  overrides: Partial<Awardee["nominee"]> = {},
-  province = "Kon Tum",
-) => ({
+const awardee = (index: number, overrides: Partial<Awardee["nominee"]> = {}, province = "Kon Tum") => ({
   nominationId: anId("n", index),
   nominee: {
     kind: "collective" as const,
@@ -123,11 +116,7 @@ describe("the text of a decision", () => {
   });
 
   it.each<[AwardCode, SeasonKind, string]>([
-    [
-      "FLAG_VCA",
-      "annual",
-      "Về việc tặng Cờ thi đua của Ban Chấp hành Liên minh Hợp tác xã Việt Nam năm 2022",
-    ],
+    ["FLAG_VCA", "annual", "Về việc tặng Cờ thi đua của Ban Chấp hành Liên minh Hợp tác xã Việt Nam năm 2022"],
     ["MERIT_CHAIR", "ad-hoc", "Về việc tặng Bằng khen của Chủ tịch Liên minh Hợp tác xã Việt Nam"],
     ["WORKER_ADV", "annual", "Về việc tặng danh hiệu “Lao động tiên tiến” năm 2022"],
     ["MEDAL_COOP", "annual", "Về việc tặng Kỷ niệm chương “Vì sự nghiệp phát triển hợp tác xã”"],
@@ -144,9 +133,7 @@ describe("the text of a decision", () => {
     expect(six.articles[0]?.paragraphs[0]).toMatch(/cho 06 tập thể đã có .*, gồm:$/);
     expect(six.articles[0]?.awardees).toHaveLength(6);
     expect(six.appendix).toBeUndefined();
-    expect(seven.articles[0]?.paragraphs[0]).toMatch(
-      /cho 07 tập thể .*\(có danh sách kèm theo\)\.$/,
-    );
+    expect(seven.articles[0]?.paragraphs[0]).toMatch(/cho 07 tập thể .*\(có danh sách kèm theo\)\.$/);
     expect(seven.articles[0]?.awardees).toBeUndefined();
     expect(seven.appendix?.rows).toHaveLength(7);
     expect(seven.articles).toHaveLength(3);
@@ -207,10 +194,7 @@ describe("the text of a decision", () => {
       "tập thể, cá nhân",
     ]);
     expect(formatAwardeeCount(both, "en")).toBe("1 collective and 2 individuals");
-    expect([formatAwardeeCount([person(1)]), formatAwardeeKinds([person(1)])]).toEqual([
-      "01 cá nhân",
-      "cá nhân",
-    ]);
+    expect([formatAwardeeCount([person(1)]), formatAwardeeKinds([person(1)])]).toEqual(["01 cá nhân", "cá nhân"]);
   });
 
   it("fits 419 awardees with names of 200 characters", () => {
@@ -246,9 +230,7 @@ describe("the legal bases of a decision", () => {
       "Căn cứ kết quả bỏ phiếu của Hội đồng Thi đua - Khen thưởng ngày 05 tháng 01 năm 2023",
       "Theo đề nghị của Trưởng Ban Tổ chức cán bộ",
     ]);
-    expect(decisionLegalBases("2019-11-18", council)[3]).toContain(
-      "số 429/QĐ-LMHTXVN ngày 18 tháng 11",
-    );
+    expect(decisionLegalBases("2019-11-18", council)[3]).toContain("số 429/QĐ-LMHTXVN ngày 18 tháng 11");
   });
 
   it("cites by number a manually entered regulation that applied to the vote", () => {
@@ -287,9 +269,7 @@ it.each([
   "Ban hành Quy chế bình xét",
   "Quy chế bình xét",
 ])("cites an entered regulation with its date and the subject %s", (subject) => {
-  expect(
-    citeRegulation({ number: "45/QĐ-LMHTXVN", issuer: "Liên minh", date: "2026-11-05", subject }),
-  ).toBe(
+  expect(citeRegulation({ number: "45/QĐ-LMHTXVN", issuer: "Liên minh", date: "2026-11-05", subject })).toBe(
     "Căn cứ Quyết định số 45/QĐ-LMHTXVN ngày 05 tháng 11 năm 2026 của Liên minh về việc ban hành Quy chế bình xét",
   );
 });

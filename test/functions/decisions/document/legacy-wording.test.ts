@@ -85,8 +85,6 @@ describe("a decision signed under data format 1 or 2", () => {
           });
           hash.update(canonicalJson(document));
         }
-    expect(hash.digest("hex")).toBe(
-      "25855caca78e05db7d9db4f19ee2a41e530973d3c95c9ddd6d8e9eb0dfa1f662",
-    );
+    expect(hash.digest("hex")).toBe("25855caca78e05db7d9db4f19ee2a41e530973d3c95c9ddd6d8e9eb0dfa1f662");
   });
 });

@@ -6,9 +6,9 @@ import { fingerprintDraft } from "../../../../functions/decisions/sign/draft-fin
 import { requestSignature } from "../../../../functions/decisions/sign/request-signature.ts";
 import { signDecision } from "../../../../functions/decisions/sign/sign-decision.ts";
 import { editOrganisation } from "../../../../functions/registry/organisations/edit-organisation.ts";
+import { showRegistry } from "../../../../functions/registry/show/show-registry.ts";
 import { aSignedInRequest, aViewer, linkRequestBuilder } from "../../../support/a-request.ts";
 import { decisionFixture } from "../decision-fixture.ts";
-import { showRegistry } from "../../../../functions/registry/show/show-registry.ts";
 
 let deps: Awaited<ReturnType<typeof decisionFixture>>;
 beforeAll(async () => {
@@ -63,9 +63,7 @@ it("warns of a district and of unconfirmed laws, and keeps the signed province a
   expect(fingerprintDraft(paper, deps.hasher).digest).toBe(signed.approval.draft);
   expect(await readPage(signed)).toContain("xã An Lạc, tỉnh Lâm Đồng");
   expect(await readPage(signed)).not.toContain("368/2026");
-  expect(await readPage(await deps.draft([await deps.nominate()]))).toContain(
-    "xã An Lạc, thành phố Lâm Đồng",
-  );
+  expect(await readPage(await deps.draft([await deps.nominate()]))).toContain("xã An Lạc, thành phố Lâm Đồng");
 });
 
 it("refuses an alliance's name without a rank or of another province, and its own reviewer", async () => {

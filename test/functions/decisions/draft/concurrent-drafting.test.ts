@@ -1,10 +1,11 @@
 // @module-tag full
+
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { draftDecisionForGroup } from "../../../../functions/decisions/draft/draft-decision.ts";
 import { draftDecisions } from "../../../../functions/decisions/draft/draft-decisions.ts";
 import { anId } from "../../../support/a-session.ts";
-import { runInterleavings } from "../../../support/interleavings.ts";
 import { freezeAsDesk } from "../../../support/freezing.ts";
+import { runInterleavings } from "../../../support/interleavings.ts";
 import type { StoredFixture } from "../../../support/stored-fixture.ts";
 import { agreeTo, voteFixture } from "../../votes/vote-fixture.ts";
 import { decisionFixture } from "../decision-fixture.ts";
@@ -34,11 +35,7 @@ describe("decisions drafted concurrently at the desk", () => {
   });
   afterEach(() => deps.close());
 
-  const nominate = async () => [
-    (await deps.nominate()).id,
-    (await deps.nominate()).id,
-    (await deps.nominate()).id,
-  ];
+  const nominate = async () => [(await deps.nominate()).id, (await deps.nominate()).id, (await deps.nominate()).id];
   const gatherTask =
     (number: number) =>
     (own: typeof deps): Promise<unknown> =>
@@ -50,28 +47,18 @@ describe("decisions drafted concurrently at the desk", () => {
       });
 
   it("become one decision with all nominations when the same form is submitted twice", async () => {
-    const found = await runInterleavings(
-      deps,
-      interleavings,
-      nominate,
-      [gatherTask(1), gatherTask(1)],
-      (ids) => loadMemberships(deps, "dot-xuat", ids),
+    const found = await runInterleavings(deps, interleavings, nominate, [gatherTask(1), gatherTask(1)], (ids) =>
+      loadMemberships(deps, "dot-xuat", ids),
     );
     const list = anId("d", 901);
     expect(found).toEqual(forEveryRun([1, 2, 3].map(() => ({ says: list, on: [list] }))));
   });
 
   it("share no nomination when two users draft them", async () => {
-    const found = await runInterleavings(
-      deps,
-      interleavings,
-      nominate,
-      [gatherTask(1), gatherTask(2)],
-      async (ids) => {
-        const lists = await loadMemberships(deps, "dot-xuat", ids);
-        return lists.every(({ says, on }) => on.length === 1 && on[0] === says);
-      },
-    );
+    const found = await runInterleavings(deps, interleavings, nominate, [gatherTask(1), gatherTask(2)], async (ids) => {
+      const lists = await loadMemberships(deps, "dot-xuat", ids);
+      return lists.every(({ says, on }) => on.length === 1 && on[0] === says);
+    });
     expect(found).toEqual(forEveryRun(true));
   });
 });
@@ -93,8 +80,7 @@ describe("decisions drafted from a council's vote", () => {
       await deps.nominate(index + 1, province, { route });
     await deps.open(1, {}, "council");
     await deps.steps.invite({ sessionId, round: 1, taskToken: "parked" });
-    for (const { personId } of (await deps.loadSession(1)).electorate)
-      await deps.cast(personId, agreeTo(1, 2));
+    for (const { personId } of (await deps.loadSession(1)).electorate) await deps.cast(personId, agreeTo(1, 2));
     deps.setNow("2022-10-16T10:00:00.000Z");
     await deps.steps.tally({ sessionId, round: 1 });
     await deps.steps.announce({ sessionId });

@@ -1,15 +1,12 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import {
-  draftDecision,
-  draftDecisionForGroup,
-} from "../../../../functions/decisions/draft/draft-decision.ts";
-import { listDecisions } from "../../../../functions/decisions/draft/list-decisions.ts";
 import { loadNominationsAwaitingDraft } from "../../../../functions/decisions/draft/awaiting-draft.ts";
+import { draftDecision, draftDecisionForGroup } from "../../../../functions/decisions/draft/draft-decision.ts";
+import { listDecisions } from "../../../../functions/decisions/draft/list-decisions.ts";
 import { issueDecision } from "../../../../functions/decisions/issue/issue-decision.ts";
 import { publishDecision } from "../../../../functions/decisions/issue/publish-decision.ts";
-import type { Viewer } from "../../../../functions/platform/pure/page-context.ts";
 import { openStage } from "../../../../functions/nominations/stages/open-stage.ts";
+import type { Viewer } from "../../../../functions/platform/pure/page-context.ts";
 import { aViewer, aPageRequest, aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { withEveryFault } from "../../../support/fault-injection.ts";
@@ -43,13 +40,10 @@ describe("drafting a decision at the desk", () => {
       openStage(deps, { nominationId: id, current: 0, visit: 1, taskToken: "open" });
     const dailyMails = () => deps.mails.filter(({ kind }) => kind === "daily");
     const council = [{ name: "decision" as const }, { name: "council-vote" as const }];
-    await open(
-      await deps.nominate({ route: council.map((one) => ({ ...one, secondsToAnswer: 1 })) }),
-    );
+    await open(await deps.nominate({ route: council.map((one) => ({ ...one, secondsToAnswer: 1 })) }));
     expect(dailyMails()).toEqual([]);
     const waiting = { due: "2022-11-30T16:59:59.999Z" };
-    for (const nomination of [await deps.nominate(waiting), await deps.nominate(waiting)])
-      await open(nomination);
+    for (const nomination of [await deps.nominate(waiting), await deps.nominate(waiting)]) await open(nomination);
     expect(dailyMails().map(({ to }) => to.personId)).toEqual(["desk"]);
     expect(dailyMails()[0]?.text).toMatch(/có 1 việc[^]*https:\/\/suyton\.example\/\s/u);
   });
@@ -64,9 +58,7 @@ describe("drafting a decision at the desk", () => {
       "Lập quyết định cho 01 tập thể",
     ]);
     const sent = Object.fromEntries(
-      forms[0]!
-        .querySelectorAll("input")
-        .map((input) => [input.getAttribute("name")!, input.getAttribute("value")!]),
+      forms[0]!.querySelectorAll("input").map((input) => [input.getAttribute("name")!, input.getAttribute("value")!]),
     );
     expect(sent).toMatchObject({ season: "dot-xuat", award: "FLAG_VCA", nonce: "n0nce" });
 
@@ -74,10 +66,7 @@ describe("drafting a decision at the desk", () => {
       expect((await post(sent)).headers?.["location"]).toBe("/decisions?result=drafted");
     }
     const decision = await deps.getDecision(sent["decision"]!);
-    expect(decision.awardees.map(({ nominationId }) => nominationId).sort()).toEqual([
-      first.id,
-      second.id,
-    ]);
+    expect(decision.awardees.map(({ nominationId }) => nominationId).sort()).toEqual([first.id, second.id]);
     expect(deps.started.filter(({ id }) => id === decision.id)).toHaveLength(1);
     const kinds = (await deps.nominations.listEvents(first.id)).map(({ kind }) => kind);
     expect(kinds).toEqual(["stage-opened", "decision-drafted"]);
@@ -95,9 +84,7 @@ describe("drafting a decision at the desk", () => {
     const after = page.querySelector("input[name=after]")?.getAttribute("value") ?? "";
     const id = newId();
     await post({ ...fields(id), after });
-    const awardeeIds = (await deps.getDecision(id)).awardees.map(
-      ({ nominationId }) => nominationId,
-    );
+    const awardeeIds = (await deps.getDecision(id)).awardees.map(({ nominationId }) => nominationId);
     expect([awardeeIds.includes(first.id), awardeeIds.includes(second.id)]).toEqual([false, true]);
   });
 
@@ -107,9 +94,7 @@ describe("drafting a decision at the desk", () => {
     await Promise.all(ids.map((id) => post(fields(id))));
     const decisions = await Promise.all(ids.map((id) => deps.decisions.find(id)));
     const honoured = decisions.flatMap((one) => one?.awardees ?? []);
-    expect(honoured.map(({ nominationId }) => nominationId).sort()).toEqual(
-      nominations.map(({ id }) => id),
-    );
+    expect(honoured.map(({ nominationId }) => nominationId).sort()).toEqual(nominations.map(({ id }) => id));
   });
 
   it("skips a nomination claimed by another draft until that claim expires", async () => {
@@ -192,9 +177,7 @@ describe("drafting a decision at the desk", () => {
     expect(page.querySelectorAll("table")).toHaveLength(1);
     expect(rows[0]).toMatch(/Chờ Chủ tịch ký, quá hạn.*Hạn ký: thứ Năm, 24\/11\/2022/u);
     expect(rows.at(-1)).toMatch(/Đã công bố.*Ngày ký: .*01\/QĐ-LMHTXVN/u);
-    expect(page.querySelector("tbody tr:last-child a")?.getAttribute("href")).toBe(
-      `/decisions/${id}`,
-    );
+    expect(page.querySelector("tbody tr:last-child a")?.getAttribute("href")).toBe(`/decisions/${id}`);
     expect(overdue.state).toBe("waiting");
   });
 });

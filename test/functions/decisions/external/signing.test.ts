@@ -1,10 +1,7 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { findDateError } from "../../../../functions/decisions/external/check-copy.ts";
-import {
-  isSecondPerson,
-  type SigningDecision,
-} from "../../../../functions/decisions/external/signing.rules.ts";
 import { legalTermsOn } from "../../../../functions/decisions/document/legal-terms.rules.ts";
+import { findDateError } from "../../../../functions/decisions/external/check-copy.ts";
+import { isSecondPerson, type SigningDecision } from "../../../../functions/decisions/external/signing.rules.ts";
 import { issueDecision } from "../../../../functions/decisions/issue/issue-decision.ts";
 import { escalateSignature } from "../../../../functions/decisions/sign/escalate-signature.ts";
 import { requestSignature } from "../../../../functions/decisions/sign/request-signature.ts";
@@ -18,9 +15,7 @@ afterEach(() => deps.close());
 
 it("a decision that still waits when the mode becomes external goes to the office, and stays there", async () => {
   const { id: decisionId } = await deps.createApproved();
-  await expect(issueDecision({ ...deps, mode: "external" }, { decisionId })).rejects.toThrow(
-    "waits for the office",
-  );
+  await expect(issueDecision({ ...deps, mode: "external" }, { decisionId })).rejects.toThrow("waits for the office");
   expect(await requestSignature(deps, { decisionId, taskToken: "next" })).toEqual({ parked: true });
   expect(await escalateSignature(deps, { decisionId })).toMatchObject({ outcome: "waiting" });
   await expect(issueDecision(deps, { decisionId })).rejects.toThrow("no confirmed copy");

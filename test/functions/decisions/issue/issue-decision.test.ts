@@ -1,8 +1,9 @@
 // @module-tag full
+
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { decisionArchiveFolder } from "../../../../functions/decisions/archive/signed-file.ts";
 import { issueDecision } from "../../../../functions/decisions/issue/issue-decision.ts";
 import { digestAuditChains } from "../../../../functions/decisions/record/listed-nominations.ts";
-import { decisionArchiveFolder } from "../../../../functions/decisions/archive/signed-file.ts";
 import { withEveryFault } from "../../../support/fault-injection.ts";
 import { decisionFixture } from "../decision-fixture.ts";
 
@@ -24,14 +25,11 @@ describe("issuing a decision", () => {
     const issue = (decisionId: string) => issueDecision(deps, { decisionId });
     const outcomes = await Promise.allSettled([...ids, ...ids].map(issue));
     for (const outcome of outcomes) {
-      if (outcome.status === "rejected")
-        expect(outcome.reason).toMatchObject({ name: "StaleWrite" });
+      if (outcome.status === "rejected") expect(outcome.reason).toMatchObject({ name: "StaleWrite" });
     }
     for (const id of ids) await issue(id);
     const issued = await Promise.all(ids.map(deps.getDecision));
-    expect(issued.map(({ number }) => number).sort((one, two) => one! - two!)).toEqual([
-      1, 2, 3, 4, 5, 6, 7, 8,
-    ]);
+    expect(issued.map(({ number }) => number).sort((one, two) => one! - two!)).toEqual([1, 2, 3, 4, 5, 6, 7, 8]);
     expect(issued.map(({ state }) => state)).toEqual(ids.map(() => "issued"));
     expect(deps.kept.size).toBe(8);
   });
@@ -47,9 +45,7 @@ describe("issuing a decision", () => {
         const { number = 0, file, state } = await deps.getDecision(id);
         expect([state, number]).toEqual(["issued", last + 1]);
         expect(deps.kept.size).toBe(files + 1);
-        expect(file?.sha256).toBe(
-          deps.kept.get(`${decisionArchiveFolder(number, 2022)}/${id}.pdf`)?.file.sha256,
-        );
+        expect(file?.sha256).toBe(deps.kept.get(`${decisionArchiveFolder(number, 2022)}/${id}.pdf`)?.file.sha256);
       },
     );
     expect(faults).toBeGreaterThan(20);

@@ -19,8 +19,7 @@ describe("publishing a decision", () => {
     return deps.getDecision(id);
   };
   const publish = (decisionId: string) => publishDecision(deps, { decisionId });
-  const loadEventKinds = async (id: string) =>
-    (await deps.nominations.listEvents(id)).map(({ kind }) => kind);
+  const loadEventKinds = async (id: string) => (await deps.nominations.listEvents(id)).map(({ kind }) => kind);
 
   it("gives every nomination the number and resumes its workflow, once", async () => {
     const decision = await createIssuedDecision();
@@ -34,9 +33,7 @@ describe("publishing a decision", () => {
         decisionId: decision.id,
         decisionNumber: number,
       });
-      const decided = (await deps.nominations.listEvents(nominationId)).filter(
-        ({ kind }) => kind === "decided",
-      );
+      const decided = (await deps.nominations.listEvents(nominationId)).filter(({ kind }) => kind === "decided");
       expect(decided).toHaveLength(1);
       expect(decided[0]).toMatchObject({
         facts: { number },
@@ -61,10 +58,7 @@ describe("publishing a decision", () => {
 
   it("does not lose a nomination whose stage is not open yet", async () => {
     const decision = await createIssuedDecision();
-    const [first, second] = decision.awardees.map(({ nominationId }) => nominationId) as [
-      string,
-      string,
-    ];
+    const [first, second] = decision.awardees.map(({ nominationId }) => nominationId) as [string, string];
     const late = (await deps.nominations.find(second))!;
     const elsewhere = await deps.nominations.save({
       before: late,
@@ -110,9 +104,7 @@ describe("publishing a decision", () => {
           expect(deps.resumed.map(({ token }) => token)).toContain(`token of ${nominationId}`);
         }
         const formattedNumber = formatDecisionNumber(number!);
-        expect(deps.mails.filter(({ subject }) => subject.includes(formattedNumber))).toHaveLength(
-          2,
-        );
+        expect(deps.mails.filter(({ subject }) => subject.includes(formattedNumber))).toHaveLength(2);
       },
     );
     expect(faults).toBeGreaterThan(10);

@@ -1,14 +1,14 @@
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { verifyArchive } from "../../../../functions/audit/verify/verify-archive.ts";
+import { composeDecision } from "../../../../functions/decisions/document/compose-decision.ts";
 import { issueDecision } from "../../../../functions/decisions/issue/issue-decision.ts";
 import { loadDecisionVerification } from "../../../../functions/decisions/verify/verification.ts";
 import { verifyDecision } from "../../../../functions/decisions/verify/verify-decision.ts";
-import { aPageRequest } from "../../../support/a-request.ts";
-import { anApproval, decisionFixture } from "../decision-fixture.ts";
-import { composeDecision } from "../../../../functions/decisions/document/compose-decision.ts";
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
+import { aPageRequest } from "../../../support/a-request.ts";
 import { sampleRegistry } from "../../../support/sample-registry.ts";
+import { anApproval, decisionFixture } from "../decision-fixture.ts";
 
 let deps: Awaited<ReturnType<typeof decisionFixture>>;
 beforeEach(async () => {
@@ -86,15 +86,11 @@ describe("after the tables are put back to an earlier time", () => {
       return composeDecision(deps, await deps.getDecision(draft.id), options);
     };
     const unit = sampleRegistry.organisations.find(({ id }) => id === "htx-quy-anh");
-    await deps.importRegistryFile(
-      RegistryFile.parse({ organisations: [{ ...unit, place: "xã Tà Nung" }] }),
-    );
+    await deps.importRegistryFile(RegistryFile.parse({ organisations: [{ ...unit, place: "xã Tà Nung" }] }));
     const restoreTables = deps.keepTables();
     const first = await issueAndRebuildDraft();
     restoreTables();
-    expect(await issueAndRebuildDraft({ localities: { "Lâm Đồng": "tỉnh Lâm Đồng" } })).toEqual(
-      first,
-    );
+    expect(await issueAndRebuildDraft({ localities: { "Lâm Đồng": "tỉnh Lâm Đồng" } })).toEqual(first);
   });
 
   it("a claimed number without a file is skipped, and is not called unissued", async () => {
@@ -109,9 +105,7 @@ describe("after the tables are put back to an earlier time", () => {
     const { number, date } = await issueNew();
     const second = await deps.createApproved();
     await deps.decisions.save({ ...second, state: "numbered", number: number!, date: date! });
-    await expect(issueDecision(deps, { decisionId: second.id })).rejects.toThrow(
-      "belongs to another",
-    );
+    await expect(issueDecision(deps, { decisionId: second.id })).rejects.toThrow("belongs to another");
     expect(deps.kept.size).toBe(1);
   });
 });

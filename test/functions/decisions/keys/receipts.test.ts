@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from "vitest";
-import { countDueWarnings } from "../../../../functions/decisions/keys/certificate-work.rules.ts";
 import { issueDecision } from "../../../../functions/decisions/issue/issue-decision.ts";
+import { countDueWarnings } from "../../../../functions/decisions/keys/certificate-work.rules.ts";
 import { loadDecisionVerification } from "../../../../functions/decisions/verify/verification.ts";
 import { decisionFixture } from "../decision-fixture.ts";
 

@@ -19,16 +19,9 @@ it("reminds the chairman once a day up to the limit, and again after the email b
     return (await remindSigner(deps, request)).headers?.["location"]?.split("=")[1];
   };
   const mails = () => deps.mails.filter(({ kind }) => kind === "sign-asked");
-  expect([await pressRemind(), await pressRemind(), mails().length]).toEqual([
-    "reminded",
-    "before",
-    1,
-  ]);
+  expect([await pressRemind(), await pressRemind(), mails().length]).toEqual(["reminded", "before", 1]);
   const query = new URLSearchParams({ said: "before" });
-  const page = await showDecision(
-    deps,
-    aSignedInRequest(aViewer("desk"), { params: { id }, query }),
-  );
+  const page = await showDecision(deps, aSignedInRequest(aViewer("desk"), { params: { id }, query }));
   expect(parsePage(page).text).toContain("Hôm nay đã nhắc rồi");
   await deps.mailRecords.markBounced(mails()[0]!.id);
   expect([await pressRemind(), mails().length]).toEqual(["reminded", 2]);

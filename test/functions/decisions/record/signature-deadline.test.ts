@@ -1,16 +1,16 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { alignSignatureDeadline } from "../../../../functions/decisions/sign/align-signature-deadline.ts";
-import { buildSignatureRequestEmails } from "../../../../functions/decisions/sign/ask-signer.ts";
 import { draftDecisionForGroup } from "../../../../functions/decisions/draft/draft-decision.ts";
 import { listDecisions } from "../../../../functions/decisions/draft/list-decisions.ts";
 import { cancelUnsignedDecision } from "../../../../functions/decisions/record/end-decision.ts";
 import { remindSigner } from "../../../../functions/decisions/record/remind-signer.ts";
 import { showDecision } from "../../../../functions/decisions/record/show-decision.ts";
+import { alignSignatureDeadline } from "../../../../functions/decisions/sign/align-signature-deadline.ts";
+import { buildSignatureRequestEmails } from "../../../../functions/decisions/sign/ask-signer.ts";
 import { escalateSignature } from "../../../../functions/decisions/sign/escalate-signature.ts";
 import { requestSignature } from "../../../../functions/decisions/sign/request-signature.ts";
 import { signDecision } from "../../../../functions/decisions/sign/sign-decision.ts";
-import { showDesk } from "../../../../functions/desk/board/show-desk.ts";
 import { freezeNomination } from "../../../../functions/desk/actions/freeze/freeze-nomination.ts";
+import { showDesk } from "../../../../functions/desk/board/show-desk.ts";
 import { showDossier } from "../../../../functions/tracking/show-dossier.ts";
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { aPageRequest, aSignedInRequest } from "../../../support/a-request.ts";
@@ -39,8 +39,7 @@ afterEach(() => deps.close());
 
 const decision = async () => (await deps.decisions.find(id))!;
 const request = (recordId = id) => aSignedInRequest(desk, { params: { id: recordId } });
-const readTrace = async (number: number) =>
-  parsePage(await showDossier(deps, request(anId("n", number))));
+const readTrace = async (number: number) => parsePage(await showDossier(deps, request(anId("n", number))));
 
 /** Checks that the desk's pages, the chairman's page and his next email name the same day. */
 const expectDeadlineEverywhere = async (day: string) => {
@@ -110,10 +109,7 @@ it("reports that no reminder was sent when nobody can sign", async () => {
   const before = await decision();
   const form = new URLSearchParams({ form: String(before.version) });
   const reply = await remindSigner(vacant, { ...request(), form });
-  expect([reply.headers, await decision()]).toEqual([
-    { location: `/decisions/${id}?said=unheld` },
-    before,
-  ]);
+  expect([reply.headers, await decision()]).toEqual([{ location: `/decisions/${id}?said=unheld` }, before]);
   const query = new URLSearchParams("said=unheld");
   const page = parsePage(await showDecision(vacant, { ...request(), query }));
   expect(page.text).toContain("Chưa gửi thư nhắc cho ai");
@@ -122,8 +118,8 @@ it("reports that no reminder was sent when nobody can sign", async () => {
 it("offers no reminder while every signer has a conflict of interest", async () => {
   deps.setNow("2022-10-25T03:00:00.000Z");
   const listOffers = async () =>
-    [await showDossier(deps, request(anId("n", 1))), await showDesk(deps, request())].map(
-      ({ body }) => String(body).includes(`action="/decisions/${id}/remind"`),
+    [await showDossier(deps, request(anId("n", 1))), await showDesk(deps, request())].map(({ body }) =>
+      String(body).includes(`action="/decisions/${id}/remind"`),
     );
   expect(await listOffers()).toEqual([true, true]);
 

@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { issueDecision } from "../../../../functions/decisions/issue/issue-decision.ts";
 import { requestSignature } from "../../../../functions/decisions/sign/request-signature.ts";
@@ -39,10 +40,7 @@ const createWaitingDecision = async () => {
   return { id, first: listed[0]!, page, form: new URLSearchParams({ action: "sign", shown }) };
 };
 const withdraw = ({ id }: Nomination, method: "GET" | "POST" = "POST") =>
-  withdrawNomination(
-    deps,
-    aSignedInRequest(officer, { method, params: { id }, path: `/nominations/${id}/withdraw` }),
-  );
+  withdrawNomination(deps, aSignedInRequest(officer, { method, params: { id }, path: `/nominations/${id}/withdraw` }));
 
 describe("a withdrawal racing with the signature", () => {
   it("lets exactly one succeed, in either order", async () => {
@@ -54,8 +52,7 @@ describe("a withdrawal racing with the signature", () => {
       ]);
       const decision = await deps.getDecision(id);
       const honoured =
-        decision.state === "approved" &&
-        decision.awardees.some(({ nominationId }) => nominationId === first.id);
+        decision.state === "approved" && decision.awardees.some(({ nominationId }) => nominationId === first.id);
       const { ending } = (await deps.nominations.find(first.id))!;
       expect([honoured, ending, withdrawn.status, signed.status]).toEqual(
         honoured ? [true, undefined, 409, 303] : [false, "withdrawn", 303, 409],
@@ -68,10 +65,10 @@ describe("a withdrawal racing with the signature", () => {
     expect((await page(form)).status).toBe(303);
     for (const method of ["GET", "POST"] as const) {
       const reply = await withdraw(first, method);
-      expect([
-        reply.status,
-        String(reply.body).includes("Chủ tịch đã đồng ý ban hành quyết định"),
-      ]).toEqual([409, true]);
+      expect([reply.status, String(reply.body).includes("Chủ tịch đã đồng ý ban hành quyết định")]).toEqual([
+        409,
+        true,
+      ]);
     }
     expect((await deps.nominations.find(first.id))?.state).toBe("in-stage");
   });
@@ -92,9 +89,7 @@ describe("a freeze racing with the numbering of a signed decision", () => {
       await page(form);
       const [, frozen] = await Promise.all([
         issueDecision(deps, { decisionId: id }),
-        new Promise((resolve) => setTimeout(resolve, delay)).then(() =>
-          freezeAsDesk(deps, first.id),
-        ),
+        new Promise((resolve) => setTimeout(resolve, delay)).then(() => freezeAsDesk(deps, first.id)),
       ]);
       const { number, cancelled } = await deps.getDecision(id);
       expect([frozen.outcome, number === undefined, cancelled?.why]).toEqual(

@@ -50,10 +50,7 @@ it("requires the chairman's passkey when he has one, and binds the assertion to 
     phone.authenticate(first.challenge, "https://elsewhere.example"),
   ]) {
     const refused = await first.page({ ...first.form, proof });
-    expect([refused.status, refused.page.textContent.includes("Cần khóa truy cập")]).toEqual([
-      409,
-      true,
-    ]);
+    expect([refused.status, refused.page.textContent.includes("Cần khóa truy cập")]).toEqual([409, true]);
   }
   // A form rendered before the passkey was added cannot bypass it.
   expect((await beforePasskey.page(beforePasskey.form)).status).toBe(409);

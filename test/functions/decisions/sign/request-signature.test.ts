@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { resolveLink } from "../../../../functions/auth/resolve-link.ts";
 import { escalateSignature } from "../../../../functions/decisions/sign/escalate-signature.ts";
 import { requestSignature } from "../../../../functions/decisions/sign/request-signature.ts";
-import { resolveLink } from "../../../../functions/auth/resolve-link.ts";
 import { addSeconds } from "../../../../schemas/values/dates.ts";
 import { withEveryFault } from "../../../support/fault-injection.ts";
-import { decisionFixture } from "../decision-fixture.ts";
 import { runWorkSource } from "../../../support/work-sources.ts";
+import { decisionFixture } from "../decision-fixture.ts";
 
 describe("requesting a signature", () => {
   let deps: Awaited<ReturnType<typeof decisionFixture>>;
@@ -14,8 +14,7 @@ describe("requesting a signature", () => {
   });
   afterAll(() => deps.close());
 
-  const request = (decisionId: string, taskToken = "token") =>
-    requestSignature(deps, { decisionId, taskToken });
+  const request = (decisionId: string, taskToken = "token") => requestSignature(deps, { decisionId, taskToken });
   const mailsAbout = (id: string) => deps.mails.filter((mail) => mail.id.includes(id));
 
   it("stores the newest task token and emails only one link when repeated", async () => {

@@ -1,14 +1,14 @@
-import { StaleWrite } from "../../../../functions/platform/pure/errors.ts";
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { buildSignatureRequestEmails } from "../../../../functions/decisions/sign/ask-signer.ts";
 import { requestSignature } from "../../../../functions/decisions/sign/request-signature.ts";
+import { showAwardeeDossier } from "../../../../functions/decisions/sign/show-awardee-dossier.ts";
 import { showDraft } from "../../../../functions/decisions/sign/show-draft.ts";
 import { signDecision } from "../../../../functions/decisions/sign/sign-decision.ts";
+import { StaleWrite } from "../../../../functions/platform/pure/errors.ts";
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import { decisionFixture } from "../decision-fixture.ts";
-import { showAwardeeDossier } from "../../../../functions/decisions/sign/show-awardee-dossier.ts";
 
 type Fields = Record<string, string> | [string, string][];
 
@@ -61,8 +61,7 @@ describe("the chairman's signing link", () => {
     onTestFinished(() => {
       save.mockRestore();
     });
-    for (let attempt = 0; attempt < 20; attempt += 1)
-      save.mockRejectedValueOnce(new StaleWrite("Changed"));
+    for (let attempt = 0; attempt < 20; attempt += 1) save.mockRejectedValueOnce(new StaleWrite("Changed"));
     await expect(openLink({ action: "sign", shown })).rejects.toThrow(StaleWrite);
     expect((await deps.getDecision(id)).state).toBe("waiting");
   });
@@ -144,13 +143,9 @@ describe("the chairman's signing link", () => {
     });
     const { page, text } = await openLink();
     expect(page.querySelector("h1")?.textContent).toBe("Đã ghi nhận ý kiến đồng ý ban hành");
-    expect(text).toContain(
-      "Nguyễn Văn Ký được ghi nhận qua liên kết lúc 10:00, thứ Năm, 10/11/2022",
-    );
+    expect(text).toContain("Nguyễn Văn Ký được ghi nhận qua liên kết lúc 10:00, thứ Năm, 10/11/2022");
     expect(page.querySelectorAll("form[action^='/sign']")).toEqual([]);
-    expect(page.querySelector("meta[http-equiv=refresh]")?.getAttribute("content")).toBe(
-      `30; url=/sign/${token}`,
-    );
+    expect(page.querySelector("meta[http-equiv=refresh]")?.getAttribute("content")).toBe(`30; url=/sign/${token}`);
     expect((await fetchDraftPdf()).headers?.["location"]).toBe(`/sign/${token}`);
   });
 
@@ -167,9 +162,7 @@ describe("the chairman's signing link", () => {
     } as const;
     await registry.handOverSeat({ ...own, until: "2022-11-09" }, instead, deputy);
     expect((await openLink({ action: "sign" })).status).toBe(410);
-    await deps.mailer.send(
-      ...(await buildSignatureRequestEmails(deps, await deps.getDecision(id), true)),
-    );
+    await deps.mailer.send(...(await buildSignatureRequestEmails(deps, await deps.getDecision(id), true)));
     expect(deps.mails.at(-1)?.to.email).toBe(deputy.email);
     token = deps.signToken();
     const { page } = await openLink();

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { resolveLink } from "../../../../functions/auth/resolve-link.ts";
 import { requestSignature } from "../../../../functions/decisions/sign/request-signature.ts";
 import { showPendingSignatures } from "../../../../functions/decisions/sign/to-sign.ts";
-import { resolveLink } from "../../../../functions/auth/resolve-link.ts";
 import type { Viewer } from "../../../../functions/platform/pure/page-context.ts";
 import type { Decision } from "../../../../schemas/decision.ts";
 import { aViewer, aSignedInRequest } from "../../../support/a-request.ts";
@@ -22,16 +22,10 @@ beforeAll(async () => {
 afterAll(() => deps.close());
 
 const showPage = async (query = "", viewer = chairman) =>
-  parsePage(
-    await showPendingSignatures(
-      deps,
-      aSignedInRequest(viewer, { query: new URLSearchParams(query) }),
-    ),
-  );
+  parsePage(await showPendingSignatures(deps, aSignedInRequest(viewer, { query: new URLSearchParams(query) })));
 const requestNewLink = async (id: string, viewer = chairman) => {
   const form = new URLSearchParams({ decision: id });
-  return (await showPendingSignatures(deps, aSignedInRequest(viewer, { method: "POST", form })))
-    .headers?.["location"];
+  return (await showPendingSignatures(deps, aSignedInRequest(viewer, { method: "POST", form }))).headers?.["location"];
 };
 
 it("shows a signed-in chairman what is waiting, since when, and where the link was sent, but not the link", async () => {

@@ -1,14 +1,14 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { signDecision } from "../../../../functions/decisions/sign/sign-decision.ts";
-import { requestSignature } from "../../../../functions/decisions/sign/request-signature.ts";
 import { respellAwardees } from "../../../../functions/decisions/amend/respell-awardees.ts";
-import { findSigningObstacles } from "../../../../functions/decisions/document/spelling.rules.ts";
 import { composeDecision } from "../../../../functions/decisions/document/compose-decision.ts";
+import { findSigningObstacles } from "../../../../functions/decisions/document/spelling.rules.ts";
 import {
   fingerprintDraft,
   serializeDraftFingerprint,
 } from "../../../../functions/decisions/sign/draft-fingerprint.rules.ts";
+import { requestSignature } from "../../../../functions/decisions/sign/request-signature.ts";
+import { signDecision } from "../../../../functions/decisions/sign/sign-decision.ts";
 import type { Amendment } from "../../../../schemas/decision.ts";
 import { aSignedInRequest, aViewer, linkRequestBuilder } from "../../../support/a-request.ts";
 import { decisionFixture } from "../decision-fixture.ts";
@@ -58,10 +58,7 @@ it("a name that cannot be printed blocks the signature until the desk respells i
   expect((await respell("HTX Sao Mai (星)")).status).toBe(303);
   expect((await respell("HTX Sao Mai (星)")).status).toBe(303);
   const late = await respell("HTX Sao Mai (lúa)");
-  expect([late.status, String(late.body)]).toEqual([
-    409,
-    expect.stringMatching(/Mai \(星\).*Mai \(lúa\)/u),
-  ]);
+  expect([late.status, String(late.body)]).toEqual([409, expect.stringMatching(/Mai \(星\).*Mai \(lúa\)/u)]);
 
   const page = parse(String((await open()).body));
   expect(page.textContent).toContain("HTX Sao Mai (星)");

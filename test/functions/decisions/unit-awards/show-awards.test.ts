@@ -1,15 +1,15 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { showAwards } from "../../../../functions/decisions/unit-awards/show-awards.ts";
 import { buildQrCode } from "../../../../functions/adapters/pdf/drawing/qr-code.ts";
 import { indexOlderDecisions } from "../../../../functions/audit/index-older-decisions.ts";
 import { issueDecision } from "../../../../functions/decisions/issue/issue-decision.ts";
+import { showAwards } from "../../../../functions/decisions/unit-awards/show-awards.ts";
 import { loadDecisionVerification } from "../../../../functions/decisions/verify/verification.ts";
 import type { IssuedDocument } from "../../../../schemas/decision.ts";
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
-import { anApproval, decisionFixture } from "../decision-fixture.ts";
 import { aPageRequest } from "../../../support/a-request.ts";
 import { registryInMemory } from "../../../support/registry-in-memory.ts";
+import { anApproval, decisionFixture } from "../decision-fixture.ts";
 
 const cooperative = { kind: "cooperative", province: "Kon Tum", from: "2010-01-01" } as const;
 const registryFile = RegistryFile.parse({
@@ -97,9 +97,7 @@ describe("the public awards page of a unit", () => {
 
   it("links to decisions that can be verified here and counts only signed awards", async () => {
     const page = await showPage("htx-moi");
-    expect(page.querySelectorAll("tbody a").map((link) => link.getAttribute("href"))).toEqual([
-      "/verify/1/2022",
-    ]);
+    expect(page.querySelectorAll("tbody a").map((link) => link.getAttribute("href"))).toEqual(["/verify/1/2022"]);
     expect(page.textContent).toContain("được khen thưởng 1 lần");
     expect(page.querySelectorAll("[aria-labelledby=unsigned] tbody tr")).toHaveLength(2);
     expect(page.textContent).toContain("Đã bị thu hồi theo Quyết định số 80/QĐ-LMHTXVN");

@@ -1,10 +1,10 @@
-import { parse } from "node-html-parser";
 import { createHash } from "node:crypto";
+import { parse } from "node-html-parser";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { assetPaths } from "../../../../functions/platform/assets/paths.ts";
 import { issueDecision } from "../../../../functions/decisions/issue/issue-decision.ts";
 import { compareUploadedFile } from "../../../../functions/decisions/verify/compare-file.ts";
 import { verifyDecision } from "../../../../functions/decisions/verify/verify-decision.ts";
+import { assetPaths } from "../../../../functions/platform/assets/paths.ts";
 import type { Reply } from "../../../../functions/platform/reply.ts";
 import { maxFormUploadBytes, parseUploadedFile } from "../../../../functions/platform/request.ts";
 import type { Decision } from "../../../../schemas/decision.ts";
@@ -53,10 +53,7 @@ const get = (url: string, headers: Readonly<Record<string, string>>) => {
   const [path = "", query = ""] = url.split("?");
   const [, , number, year] = path.split("/");
   const params: Record<string, string> = number === undefined ? {} : { number, year: year ?? "" };
-  return verifyDecision(
-    deps,
-    aPageRequest({ path: url, params, query: new URLSearchParams(query), headers }),
-  );
+  return verifyDecision(deps, aPageRequest({ path: url, params, query: new URLSearchParams(query), headers }));
 };
 const getHtml = async (url: string, headers: Readonly<Record<string, string>>) =>
   String((await get(url, headers)).body);
@@ -69,18 +66,13 @@ const getNotice = async (
   headers: Readonly<Record<string, string>> = sameOriginHeaders,
 ): Promise<string> => {
   const reply = await get(url, headers);
-  return reply.status === 303
-    ? getNotice(reply.headers!["location"]!, headers)
-    : extractNotice(reply);
+  return reply.status === 303 ? getNotice(reply.headers!["location"]!, headers) : extractNotice(reply);
 };
 /**
  * Uploads a file without JavaScript and returns the resulting notice. `params` defaults to the
  * first decision; pass `{}` to search all decisions.
  */
-const uploadAndGetNotice = async (
-  file: Uint8Array,
-  params: Record<string, string> = firstDecisionParams(),
-) => {
+const uploadAndGetNotice = async (file: Uint8Array, params: Record<string, string> = firstDecisionParams()) => {
   const reply = await upload(file, params);
   return reply.status === 303 ? getNotice(reply.headers!["location"]!) : extractNotice(reply);
 };
@@ -106,9 +98,7 @@ describe("comparing a visitor's file with the issued decision", () => {
 
   it("rejects a file with content appended after the signature, and reports that", async () => {
     const shadow = Buffer.concat([bytes, Buffer.from("\n5 0 obj <<>> endobj\n%%EOF\n")]);
-    expect(await uploadAndGetNotice(shadow)).toContain(
-      "alert: Không phải tệp đã ban hành: có nội dung thêm vào",
-    );
+    expect(await uploadAndGetNotice(shadow)).toContain("alert: Không phải tệp đã ban hành: có nội dung thêm vào");
   });
 
   it("recognises the file of another decision", async () => {
@@ -141,19 +131,14 @@ describe("comparing a visitor's file with the issued decision", () => {
   it("falls back to a plain form upload when the script's digest is not trusted", async () => {
     const sha256 = createHash("sha256").update(bytes).digest("hex");
     const scripts = async (headers: Record<string, string>) =>
-      (await getHtml(`/verify/${first.number}/2022?file=${sha256}`, headers)).includes(
-        assetPaths.compare,
-      );
+      (await getHtml(`/verify/${first.number}/2022?file=${sha256}`, headers)).includes(assetPaths.compare);
     expect([await scripts(sameOriginHeaders), await scripts({})]).toEqual([true, false]);
   });
 
   it("returns a client error for a missing, oversized or malformed upload", async () => {
     expect((await upload(undefined, firstDecisionParams())).status).toBe(422);
     const large = await upload(Buffer.alloc(maxFormUploadBytes + 1), firstDecisionParams());
-    expect([large.status, String(large.body)]).toEqual([
-      413,
-      expect.stringContaining("lớn hơn 4 MB"),
-    ]);
+    expect([large.status, String(large.body)]).toEqual([413, expect.stringContaining("lớn hơn 4 MB")]);
     const malformed = { ...(await buildMultipartEvent(bytes)), body: "AAAA" };
     await expect(parseUploadedFile(malformed)).rejects.toMatchObject({ name: "InvalidInput" });
   });
@@ -163,16 +148,13 @@ describe("comparing a visitor's file with the issued decision", () => {
     ["another site", { "sec-fetch-site": "cross-site" }],
     ["a neighbouring site", { "sec-fetch-site": "same-site" }],
     ["a browser without Sec-Fetch-Site", {}],
-  ])(
-    "ignores a digest in a URL opened from %s, even that of the issued file",
-    async (_by, from) => {
-      const sha256 = createHash("sha256").update(bytes).digest("hex");
-      for (const url of [`/verify/${first.number}/2022`, "/verify"]) {
-        for (const query of [`file=${sha256}`, `file=${"a".repeat(64)}&start=${sha256}`])
-          expect(await getNotice(`${url}?${query}`, from)).toBe("status: Chưa so tệp nào");
-      }
-    },
-  );
+  ])("ignores a digest in a URL opened from %s, even that of the issued file", async (_by, from) => {
+    const sha256 = createHash("sha256").update(bytes).digest("hex");
+    for (const url of [`/verify/${first.number}/2022`, "/verify"]) {
+      for (const query of [`file=${sha256}`, `file=${"a".repeat(64)}&start=${sha256}`])
+        expect(await getNotice(`${url}?${query}`, from)).toBe("status: Chưa so tệp nào");
+    }
+  });
 
   it("compares nothing when the URL has no valid digest", async () => {
     const page = await getNotice(`/verify/${first.number}/2022?file=<script>`);

@@ -116,9 +116,7 @@ describe("uploading a document that is not a decision", () => {
       ...one,
       nominee: { ...one.nominee, name: "HTX Kẻ Khác" },
     }));
-    const text = await upload(
-      await indexed(deps.drawCertificates)(certificates({ ...decision, awardees })),
-    );
+    const text = await upload(await indexed(deps.drawCertificates)(certificates({ ...decision, awardees })));
     expect(text).toContain("không khớp với quyết định đã ký");
     expect(text).not.toContain("Kẻ Khác");
   });
@@ -128,16 +126,13 @@ describe("uploading a document that is not a decision", () => {
     ["BÁO CÁO THÀNH TÍCH", "báo cáo thành tích"],
     ["THÔNG BÁO", "thông báo"],
     ["CÔNG VĂN", "văn bản"],
-  ])(
-    "names the kind of a %s and nothing of its content, also before it is on record",
-    async (kind, name) => {
-      const older = await upload(await deps.drawLetter(aLetter(kind)));
-      expect(older).toContain(`Tệp tự ghi là ${name};`);
-      const text = await upload(await indexed(deps.drawLetter)(aLetter(kind)));
-      expect(text).toContain(`Đúng là tệp do hệ thống lập: ${name}`);
-      expect(older + text).not.toMatch(/không công khai|HTX Kín|giả/u);
-    },
-  );
+  ])("names the kind of a %s and nothing of its content, also before it is on record", async (kind, name) => {
+    const older = await upload(await deps.drawLetter(aLetter(kind)));
+    expect(older).toContain(`Tệp tự ghi là ${name};`);
+    const text = await upload(await indexed(deps.drawLetter)(aLetter(kind)));
+    expect(text).toContain(`Đúng là tệp do hệ thống lập: ${name}`);
+    expect(older + text).not.toMatch(/không công khai|HTX Kín|giả/u);
+  });
 
   it("denies only that a province's decision is a national one", async () => {
     expect(await upload(await indexed(deps.drawLetter)(aLetter("QUYẾT ĐỊNH")))).toContain(
@@ -162,8 +157,7 @@ describe("uploading a document that is not a decision", () => {
 });
 
 describe("a number without a year", () => {
-  const search = (number: string) =>
-    get(`/verify?${new URLSearchParams({ number, year: "" }).toString()}`);
+  const search = (number: string) => get(`/verify?${new URLSearchParams({ number, year: "" }).toString()}`);
 
   it("leads to the only decision that has it", async () => {
     expect((await search("Số: 2/QĐ-LMHTXVN")).headers?.["location"]).toBe("/verify/2/2022");
@@ -171,12 +165,7 @@ describe("a number without a year", () => {
   });
 
   it("offers the years if several have it", async () => {
-    const links = parse(String((await search("01/QĐ-LMHTXVN")).body)).querySelectorAll(
-      "main .acts a.button",
-    );
-    expect(links.map((link) => link.getAttribute("href"))).toEqual([
-      "/verify/1/2023",
-      "/verify/1/2022",
-    ]);
+    const links = parse(String((await search("01/QĐ-LMHTXVN")).body)).querySelectorAll("main .acts a.button");
+    expect(links.map((link) => link.getAttribute("href"))).toEqual(["/verify/1/2023", "/verify/1/2022"]);
   });
 });

@@ -1,14 +1,14 @@
 import { afterEach, expect, it } from "vitest";
 import { remindHolder } from "../../../../functions/desk/actions/remind-holder.ts";
+import { nominationFormId } from "../../../../functions/nominations/stages/desk-actions.rules.ts";
 import { showDossier } from "../../../../functions/tracking/show-dossier.ts";
+import { sendDigestToHolders } from "../../../../functions/work/digest/send-digest.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
 import { signedInAs } from "../../../support/sample-registry.ts";
 import type { StoredFixture } from "../../../support/stored-fixture.ts";
 import { voteFixture } from "../../votes/vote-fixture.ts";
-import { nominationFormId } from "../../../../functions/nominations/stages/desk-actions.rules.ts";
-import { sendDigestToHolders } from "../../../../functions/work/digest/send-digest.ts";
 
 let deps: StoredFixture;
 afterEach(() => deps.close());
@@ -26,8 +26,7 @@ const pressRemind = async (day: number, number = 1) => {
   );
   return new URL(reply.headers?.["location"] ?? "", "http://x").searchParams.get("said");
 };
-const countMailsTo = (personId: string) =>
-  deps.mails.filter(({ to }) => to.personId === personId).length;
+const countMailsTo = (personId: string) => deps.mails.filter(({ to }) => to.personId === personId).length;
 
 it("counts reminders by hand and automatic ones together, and tells the desk when none is left", async () => {
   const fixture = await deskFixture();
@@ -42,10 +41,7 @@ it("counts reminders by hand and automatic ones together, and tells the desk whe
   expect(outcomes).toEqual(["reminded", "reminded", "enough"]);
   expect(countMailsTo("lan"), "the request and three reminders").toBe(4);
   const query = new URLSearchParams({ said: "enough" });
-  const page = await showDossier(
-    deps,
-    aSignedInRequest(signedInAs("desk"), { params: { id }, query }),
-  );
+  const page = await showDossier(deps, aSignedInRequest(signedInAs("desk"), { params: { id }, query }));
   expect(String(page.body)).toContain("đã hết 3 lượt nhắc");
   expect(String(page.body)).not.toContain(`${id}/remind`);
 });

@@ -34,9 +34,7 @@ it("gives the stand-in the seat on the chosen dates only, once", async () => {
   expect([(await post("lan")).status, (await post("lan")).status]).toEqual([303, 303]);
   const days = ["2022-10-11", "2022-10-12", "2022-10-20", "2022-10-21"];
   const holders = await Promise.all(days.map(holdersOn));
-  expect(holders.map((emails) => emails.filter((one) => one === absence.email).length)).toEqual([
-    0, 1, 1, 0,
-  ]);
+  expect(holders.map((emails) => emails.filter((one) => one === absence.email).length)).toEqual([0, 1, 1, 0]);
   expect(await registryFormDriver(deps).seatLogDifferences()).toEqual([]);
 
   deps.setNow("2022-10-13T03:00:00.000Z");

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { showDecision } from "../../../../functions/decisions/record/show-decision.ts";
 import { requestSignature } from "../../../../functions/decisions/sign/request-signature.ts";
-import { recordBounce } from "../../../../functions/jobs/email/record-bounce.ts";
 import { showDesk } from "../../../../functions/desk/board/show-desk.ts";
+import { recordBounce } from "../../../../functions/jobs/email/record-bounce.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { decisionFixture } from "../../decisions/decision-fixture.ts";
 

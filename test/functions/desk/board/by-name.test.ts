@@ -9,8 +9,8 @@ import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
-import { signedInAs } from "../../../support/sample-registry.ts";
 import { cloneRecords } from "../../../support/many-records.ts";
+import { signedInAs } from "../../../support/sample-registry.ts";
 
 let deps: Awaited<ReturnType<typeof deskFixture>>;
 const bulkCount = 600;
@@ -46,9 +46,7 @@ const searchBoard = async (query: string) => {
 
 it("finds a nominee by the end of its name on the first page, although hundreds are due earlier", async () => {
   for (const name of ["nam yang", "HTX Nông nghiệp Nam Yang"])
-    expect((await searchBoard(`name=${encodeURIComponent(name)}`)).names).toEqual([
-      "Hợp tác xã Nông nghiệp Nam Yang",
-    ]);
+    expect((await searchBoard(`name=${encodeURIComponent(name)}`)).names).toEqual(["Hợp tác xã Nông nghiệp Nam Yang"]);
 });
 
 it("lists every match of a common name exactly once across pages", async () => {
@@ -64,10 +62,7 @@ it("lists every match of a common name exactly once across pages", async () => {
 it("finds a nomination that predates the name index after the next registry load, but not a closed one", async () => {
   const table = dynamoWorkTable(localConfig.tables.work);
   const row = keys.nominated((await deps.nomination(2)).seasonId, anId("n", 2));
-  await table.write([
-    { remove: keys.registryLayout() },
-    { at: row, set: { queuePK: "BEFORE", queueSK: "BEFORE" } },
-  ]);
+  await table.write([{ remove: keys.registryLayout() }, { at: row, set: { queuePK: "BEFORE", queueSK: "BEFORE" } }]);
   expect((await searchBoard("name=nam+yang")).names).toEqual([]);
   await deps.importRegistryFile(RegistryFile.parse({}));
   expect((await searchBoard("name=nam+yang")).names).toHaveLength(1);

@@ -31,15 +31,11 @@ describe("the desk’s list as a spreadsheet", () => {
 
   it("has a row for each nomination, in the order of the board", async () => {
     const names = (await downloadRows("")).map(([name]) => name);
-    const page = String(
-      (await showDesk(deps, aSignedInRequest(await viewer(), { path: "/desk" }))).body,
-    );
+    const page = String((await showDesk(deps, aSignedInRequest(await viewer(), { path: "/desk" }))).body);
     const shown = ["HTX Đăk La", "HTX Quý Anh", "HTX Diên Hồng"].toSorted(
       (one, other) => page.indexOf(`>${one}<`) - page.indexOf(`>${other}<`),
     );
-    expect(names.filter((name) => typeof name === "string" && name.startsWith("HTX"))).toEqual(
-      shown,
-    );
+    expect(names.filter((name) => typeof name === "string" && name.startsWith("HTX"))).toEqual(shown);
     expect(page).toContain('href="/desk/sheet.xlsx"');
   });
 

@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { showDesk } from "../../../../functions/desk/board/show-desk.ts";
 import { mapInBatches } from "../../../../functions/platform/pure/map-in-batches.ts";

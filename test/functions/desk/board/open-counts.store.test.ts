@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { keys } from "../../../../functions/adapters/dynamodb/keys.ts";
 import { countOpenNominations } from "../../../../functions/adapters/dynamodb/migrations/count-open-nominations.ts";
@@ -18,8 +19,7 @@ let deps: Awaited<ReturnType<typeof homeFixture>>;
 let conflictsLeft = 0;
 
 const injectConflicts: DatabaseInterceptor = (send) => async (operation, input) => {
-  const updatesCounters =
-    operation === "TransactWriteItems" && JSON.stringify(input).includes("OPEN-COUNTS");
+  const updatesCounters = operation === "TransactWriteItems" && JSON.stringify(input).includes("OPEN-COUNTS");
   if (!updatesCounters || conflictsLeft === 0) return send(operation, input);
   conflictsLeft -= 1;
   const __type = "com.amazonaws.dynamodb.v20120810#TransactionCanceledException";
@@ -56,11 +56,7 @@ async function storeAsFormat6() {
   return one;
 }
 
-async function recount(
-  seen: readonly Nomination[],
-  seconds: number,
-  meanwhile?: () => Promise<unknown>,
-) {
+async function recount(seen: readonly Nomination[], seconds: number, meanwhile?: () => Promise<unknown>) {
   const now = addSeconds(deps.clock.now(), seconds);
   const run = await deps.waitingCounts.beginRecount(now);
   run.add(seen, { isFirst: true, isLast: true });
@@ -73,13 +69,8 @@ it("follows an extension, a merger and the end, and the sweep removes the zeros"
     due: "2022-11-01T16:59:59.999Z",
   });
   const merged = await change(extended, { allianceId: "lm-gia-lai" });
-  expect(await deps.nominations.countOpen()).toMatchObject([
-    { allianceId: "lm-gia-lai", due: "2022-11-01", count: 1 },
-  ]);
-  expect([await listQueue(), await listQueue("lm-gia-lai")]).toMatchObject([
-    [],
-    [{ id: merged.id }],
-  ]);
+  expect(await deps.nominations.countOpen()).toMatchObject([{ allianceId: "lm-gia-lai", due: "2022-11-01", count: 1 }]);
+  expect([await listQueue(), await listQueue("lm-gia-lai")]).toMatchObject([[], [{ id: merged.id }]]);
   await change(merged, { state: "closed", ending: "withdrawn" });
   await recount([], 0);
   expect([...(await loadCountRows(table())).values()].map((row) => row.counters)).toEqual([{}, {}]);

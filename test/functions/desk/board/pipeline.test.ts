@@ -22,9 +22,7 @@ afterAll(() => deps.close());
 
 async function openBoard(href = "/desk") {
   const query = new URL(href, "http://suyton.example").searchParams;
-  return parse(
-    String((await showDesk(deps, aSignedInRequest(signedInAs("admin"), { query }))).body),
-  );
+  return parse(String((await showDesk(deps, aSignedInRequest(signedInAs("admin"), { query }))).body));
 }
 
 it("counts each stage, and each count filters the board to as many nominations", async () => {
@@ -39,17 +37,13 @@ it("counts each stage, and each count filters the board to as many nominations",
     "0 Chủ tịch ký",
   ]);
   for (const link of links) {
-    const listed = (await openBoard(link.getAttribute("href"))).querySelectorAll(
-      'main a[href^="/nominations/"]',
-    );
+    const listed = (await openBoard(link.getAttribute("href"))).querySelectorAll('main a[href^="/nominations/"]');
     expect(listed).toHaveLength(Number.parseInt(link.textContent, 10));
   }
 });
 
 it("shows a late holder's phone to the desk, and not to the cooperative", async () => {
-  expect((await openBoard()).querySelector('.stalls [href^="tel:"]')?.textContent).toBe(
-    "0912 345 678",
-  );
+  expect((await openBoard()).querySelector('.stalls [href^="tel:"]')?.textContent).toBe("0912 345 678");
   const openDossier = async (personId: string) => {
     const request = aSignedInRequest(signedInAs(personId), { params: { id: anId("n", 1) } });
     return String((await showDossier(deps, request)).body);

@@ -23,10 +23,7 @@ describe("a citation", () => {
       "Nghị định số 98/2023/NĐ-CP ngày 31 tháng 12 năm 2023",
       { number: "98", year: 2023, type: "NĐ", issuer: "CP", date: "2023-12-31" },
     ],
-    [
-      "172/LMHTXVN - TCCB ngày 29-3-2021",
-      { number: "172", type: "LMHTXVN", issuer: "TCCB", date: "2021-03-29" },
-    ],
+    ["172/LMHTXVN - TCCB ngày 29-3-2021", { number: "172", type: "LMHTXVN", issuer: "TCCB", date: "2021-03-29" }],
     ["Quyết định 05/QĐ-LMHTXVN", quyetDinh("5", "LMHTXVN")],
     ["178/QĐ-LMHTXVN ngày 31/02/2019", quyetDinh("178", "LMHTXVN")],
     ["178/QĐ-LMHTXVN ngày 08/5/2019".normalize("NFD"), quyetDinh("178", "LMHTXVN", "2019-05-08")],
@@ -43,9 +40,7 @@ describe("a citation", () => {
 
   it("keeps its own date when several are listed in a row", () => {
     const text = "466/QĐ-LMHTXVN, 429/QĐ-LMHTXVN ngày 18/11/2019; 178/QĐ-LMHTXVN ngày 08/5/2019";
-    expect(
-      extractCitations(text).map((cited) => [formatCitationNumber(cited), cited.date]),
-    ).toEqual([
+    expect(extractCitations(text).map((cited) => [formatCitationNumber(cited), cited.date])).toEqual([
       ["466/QĐ-LMHTXVN", undefined],
       ["429/QĐ-LMHTXVN", "2019-11-18"],
       ["178/QĐ-LMHTXVN", "2019-05-08"],
@@ -61,12 +56,7 @@ describe("a citation", () => {
 
 describe("a doubtful citation", () => {
   it.each([
-    [
-      "is not reported when the regulation is in force",
-      "429/QĐ-LMHTXVN ngày 18/11/2019",
-      "2022-10-01",
-      [],
-    ],
+    ["is not reported when the regulation is in force", "429/QĐ-LMHTXVN ngày 18/11/2019", "2022-10-01", []],
     ["is not reported when the regulation is unknown", "999/QĐ-UBND", "2022-10-01", []],
     [
       "names what replaced an expired one",
@@ -79,12 +69,7 @@ describe("a doubtful citation", () => {
         },
       ],
     ],
-    [
-      "is not reported for a day when the old regulation was in force",
-      "466/QĐ-LMHTXVN",
-      "2019-01-01",
-      [],
-    ],
+    ["is not reported for a day when the old regulation was in force", "466/QĐ-LMHTXVN", "2019-01-01", []],
     [
       "gives the correct date of a misdated regulation",
       "429/QĐ-LMHTXVN ngày 18/5/2019",
@@ -96,8 +81,6 @@ describe("a doubtful citation", () => {
   });
 
   it("is reported once, even if cited repeatedly", () => {
-    expect(findDoubtfulCitations("466/QĐ-LMHTXVN và 466/QĐ – LMHTXVN", "2022-10-01")).toHaveLength(
-      1,
-    );
+    expect(findDoubtfulCitations("466/QĐ-LMHTXVN và 466/QĐ – LMHTXVN", "2022-10-01")).toHaveLength(1);
   });
 });

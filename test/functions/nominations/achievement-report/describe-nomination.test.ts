@@ -29,19 +29,14 @@ describe("the text of a nomination", () => {
     const page = await ask("details", { form });
     expect([page.status, page.alerts.length]).toEqual([422, 1]);
     expect(page.alerts[0]).toContain("8001");
-    expect(page.labelled("Trong năm, đơn vị làm được việc gì nổi bật?")?.textContent).toContain(
-      "a".repeat(8001),
-    );
+    expect(page.labelled("Trong năm, đơn vị làm được việc gì nổi bật?")?.textContent).toContain("a".repeat(8001));
     expect(await read()).toMatchObject({ achievements: "", earlierAwards: "Bằng khen 2019" });
   });
 
   it("names a character that cannot be printed at its field", async () => {
     const { ask, read } = await officerRoutes();
     const before = await read();
-    for (const form of [
-      { achievements: "Được mùa 🌾" },
-      { part: "awards", nomineeName: "HTX 🌾" },
-    ]) {
+    for (const form of [{ achievements: "Được mùa 🌾" }, { part: "awards", nomineeName: "HTX 🌾" }]) {
       const page = await ask("details", { form });
       expect(page.status).toBe(422);
       expect(page.alerts.join().match(/U\+1F33E/gu)).toHaveLength(1);

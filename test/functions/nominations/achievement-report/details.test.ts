@@ -1,9 +1,6 @@
 import { describe as suite, expect, it } from "vitest";
 import { applyDetailChanges } from "../../../../functions/nominations/achievement-report/details.rules.ts";
-import {
-  getNominationDetails,
-  editableFields,
-} from "../../../../functions/nominations/dossier/editing.rules.ts";
+import { getNominationDetails, editableFields } from "../../../../functions/nominations/dossier/editing.rules.ts";
 import { aDraft } from "../../../support/a-nomination.ts";
 
 const by = { actor: { kind: "system" }, at: "2022-10-04T02:00:00.000Z" } as const;
@@ -35,9 +32,7 @@ suite("an officer's form input", () => {
   });
 
   it("never leaves a dossier without a name", () => {
-    expect(
-      applyDetailChanges(aDraft(), { ...formInput, nomineeName: "" }, by)?.after.nominee.name,
-    ).toBe("HTX Pô Kô");
+    expect(applyDetailChanges(aDraft(), { ...formInput, nomineeName: "" }, by)?.after.nominee.name).toBe("HTX Pô Kô");
   });
 
   it("cannot rename a returned nominee unless the return was about the text", () => {

@@ -3,9 +3,7 @@ import { formatDoubt } from "../../../../functions/nominations/achievement-repor
 import { findDoubts } from "../../../../functions/nominations/achievement-report/doubts.rules.ts";
 
 const findWarnings = (achievements: string) =>
-  findDoubts({ achievements, earlierAwards: "" }, "2022-10-01").map((doubt) =>
-    formatDoubt(doubt, "vi"),
-  );
+  findDoubts({ achievements, earlierAwards: "" }, "2022-10-01").map((doubt) => formatDoubt(doubt, "vi"));
 
 describe("a typical mistake from real reports", () => {
   it.each([

@@ -12,8 +12,7 @@ describe("the merit line of a nomination", () => {
     await ask("details", { form: { merit: "tạo việc làm cho 120 lao động." } });
     await ask("details", { form: { achievements: "Xuất 18 tấn." } });
     expect((await read()).merit).toBe(merit);
-    for (const route of ["details", "show", "submit"] as const)
-      expect((await ask(route)).html).toContain(merit);
+    for (const route of ["details", "show", "submit"] as const) expect((await ask(route)).html).toContain(merit);
     await ask("details", { form: { merit: "" } });
     expect(await read()).not.toHaveProperty("merit");
   });

@@ -72,19 +72,13 @@ describe("an uploaded file", () => {
     ["FAILED", "not-scanned"],
     ["ACCESS_DENIED", "not-scanned"],
     ["an unknown future verdict", "not-scanned"],
-  ] as const)(
-    "is refused without inspection when the malware scan reports %s",
-    async (verdict, reason) => {
-      const { put, check, files, inspections } = await setUp();
-      put(uploadKey("minutes"), "a.pdf");
-      const scanEvent = { ...uploadEvent(uploadKey("minutes")), verdict };
-      expect([await check(scanEvent), await check(scanEvent)]).toEqual([
-        { outcome: "refused" },
-        { outcome: "refused" },
-      ]);
-      expect([await files(), inspections()]).toMatchObject([[{ state: "refused", reason }], 0]);
-    },
-  );
+  ] as const)("is refused without inspection when the malware scan reports %s", async (verdict, reason) => {
+    const { put, check, files, inspections } = await setUp();
+    put(uploadKey("minutes"), "a.pdf");
+    const scanEvent = { ...uploadEvent(uploadKey("minutes")), verdict };
+    expect([await check(scanEvent), await check(scanEvent)]).toEqual([{ outcome: "refused" }, { outcome: "refused" }]);
+    expect([await files(), inspections()]).toMatchObject([[{ state: "refused", reason }], 0]);
+  });
 
   it("is inspected when the malware scan finds it clean", async () => {
     const { put, check } = await setUp();
@@ -105,20 +99,13 @@ describe("an uploaded file", () => {
     put(uploadKey("minutes"), "a.pdf");
     await check(uploadEvent(uploadKey("minutes")));
     await check(uploadEvent(uploadKey("minutes")));
-    expect([(await files()).length, await kinds(), inspections()]).toEqual([
-      1,
-      ["file-accepted"],
-      1,
-    ]);
+    expect([(await files()).length, await kinds(), inspections()]).toEqual([1, ["file-accepted"], 1]);
   });
 
   it("is recorded once for two concurrent notifications", async () => {
     const { put, check, files, kinds } = await setUp();
     put(uploadKey("minutes"), "a.pdf");
-    await Promise.all([
-      check(uploadEvent(uploadKey("minutes"))),
-      check(uploadEvent(uploadKey("minutes"))),
-    ]);
+    await Promise.all([check(uploadEvent(uploadKey("minutes"))), check(uploadEvent(uploadKey("minutes")))]);
     expect([(await files()).length, await kinds()]).toEqual([1, ["file-accepted"]]);
   });
 
@@ -153,10 +140,7 @@ describe("an uploaded file", () => {
       inspector: () => Promise.resolve({ outcome: "refused", reason: "damaged" }),
     });
     await refusing(uploadEvent(uploadKey("minutes", 2)));
-    expect((await files()).filter(({ removed }) => !removed).map(({ name }) => name)).toEqual([
-      "good.pdf",
-      "bad.pdf",
-    ]);
+    expect((await files()).filter(({ removed }) => !removed).map(({ name }) => name)).toEqual(["good.pdf", "bad.pdf"]);
   });
 
   it("is refused as the eleventh evidence file, and the first ten stay", async () => {

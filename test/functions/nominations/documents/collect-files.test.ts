@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { NotFound } from "../../../../functions/platform/pure/errors.ts";
 import { describeFileRefusal } from "../../../../functions/nominations/documents/refusals.messages.ts";
+import { NotFound } from "../../../../functions/platform/pure/errors.ts";
 import type { DossierFile } from "../../../../schemas/files/dossier.ts";
 import { anAcceptedFile } from "../../../support/a-nomination.ts";
 import { anId } from "../../../support/a-session.ts";
@@ -32,9 +32,7 @@ describe("the documents page of a dossier", () => {
     const { ask, fill } = await officerRoutes();
     const checking = await ask("files", { query: "sent=minutes&had=0&look=1" });
     expect(checking.statuses.join()).toContain("Đang kiểm tra");
-    expect(checking.html).toContain(
-      `2; url=/nominations/${id}/files?sent=minutes&amp;had=0&amp;look=2`,
-    );
+    expect(checking.html).toContain(`2; url=/nominations/${id}/files?sent=minutes&amp;had=0&amp;look=2`);
     expect(checking.forms.filter((form) => form.hasAttribute("data-upload"))).toEqual([]);
     const slow = await ask("files", { query: "sent=minutes&had=0&look=10" });
     expect(slow.html).not.toContain("http-equiv");
@@ -67,9 +65,7 @@ describe("the documents page of a dossier", () => {
   });
 
   it("names the active content for which a file was refused", () => {
-    expect(describeFileRefusal("active-content", "en", ["JavaScript"]).why).toContain(
-      "(JavaScript).",
-    );
+    expect(describeFileRefusal("active-content", "en", ["JavaScript"]).why).toContain("(JavaScript).");
   });
 
   it("ends in the resubmission after a return", async () => {
@@ -93,10 +89,7 @@ describe("the documents page of a dossier", () => {
     const files = [anAcceptedFile(id, "minutes", { receivedAt: "2022-10-06T02:00:00.000Z" })];
     await nominations.save({ before: returned, after: returned, events: [], files });
     const corrected = await ask("files");
-    expect([corrected.buttons.at(-1), corrected.hidden("seen")]).toEqual([
-      "Nộp lại",
-      String((await read()).version),
-    ]);
+    expect([corrected.buttons.at(-1), corrected.hidden("seen")]).toEqual(["Nộp lại", String((await read()).version)]);
   });
 
   it("removes a file once and retains it for earlier versions", async () => {

@@ -1,22 +1,16 @@
 import { describe, expect, it } from "vitest";
-import {
-  currentFiles,
-  filesOfVersion,
-} from "../../../../functions/nominations/documents/file-order.rules.ts";
-import {
-  hashDossier,
-  buildSubmission,
-} from "../../../../functions/nominations/submit/submission.rules.ts";
-import { checkFile } from "../../../../functions/nominations/documents/check-file.ts";
-import { inspectFile } from "../../../../functions/adapters/inspection/inspect-file.ts";
 import { sha256Hex } from "../../../../functions/adapters/dynamodb/keys.ts";
+import { inspectFile } from "../../../../functions/adapters/inspection/inspect-file.ts";
+import { checkFile } from "../../../../functions/nominations/documents/check-file.ts";
+import { currentFiles, filesOfVersion } from "../../../../functions/nominations/documents/file-order.rules.ts";
+import { insertIntoSlot } from "../../../../functions/nominations/documents/pages.rules.ts";
+import { hashDossier, buildSubmission } from "../../../../functions/nominations/submit/submission.rules.ts";
 import { canonicalJson } from "../../../../schemas/values/audit-chain.ts";
 import { anAcceptedFile } from "../../../support/a-nomination.ts";
 import { anId } from "../../../support/a-session.ts";
-import { draftId as id, officerRoutes } from "../../../support/officer-routes.ts";
 import { filesInMemory, officerFixture } from "../../../support/officer-fixture.ts";
+import { draftId as id, officerRoutes } from "../../../support/officer-routes.ts";
 import { makePng } from "../../adapters/inspection/make-images.ts";
-import { insertIntoSlot } from "../../../../functions/nominations/documents/pages.rules.ts";
 
 type Upload = {
   readonly slot?: string;
@@ -36,10 +30,7 @@ const setUpDossier = async () => {
     inspector: inspectFile,
   });
   let uploads = 0;
-  const upload = async (
-    name: string,
-    { slot = "minutes", form, suffix = "", bytes }: Upload = {},
-  ) => {
+  const upload = async (name: string, { slot = "minutes", form, suffix = "", bytes }: Upload = {}) => {
     uploads += 1;
     const key = `incoming/${id}/${slot}/${anId("f", form ?? 100 + uploads)}${suffix}`;
     store.uploads.set(`${key} v${uploads}`, { name, bytes: bytes ?? makePng(uploads, 2) });
@@ -78,8 +69,7 @@ describe("a document of several pages", () => {
     async (order) => {
       const { upload, names } = await setUpDossier();
       await upload("first.png");
-      for (const index of order.split(""))
-        await upload(`${index}.png`, { form: 1, suffix: `/${index}` });
+      for (const index of order.split("")) await upload(`${index}.png`, { form: 1, suffix: `/${index}` });
       expect(await names()).toEqual(["first.png", "0.png", "1.png", "2.png"]);
     },
   );
@@ -125,10 +115,7 @@ describe("a document of several pages", () => {
     };
     await nominations.save({ before, after, events: [] });
     const { html } = await ask("files");
-    expect(html.match(/(?<=\/minutes\/f-\w{16})[^"\w][^"]*|(?<=\/minutes\/f-\w{16})"/g)).toEqual([
-      '"',
-      "/replace/all",
-    ]);
+    expect(html.match(/(?<=\/minutes\/f-\w{16})[^"\w][^"]*|(?<=\/minutes\/f-\w{16})"/g)).toEqual(['"', "/replace/all"]);
   });
 
   it("is not shown as complete while a page of the batch is refused or unchecked", async () => {
@@ -153,9 +140,7 @@ describe("a document of several pages", () => {
       expect((await ask("files", { form: { move, to } })).status).toBe(303);
     }
     expect(await names()).toEqual(["1.png", "3.png", "2.png"]);
-    expect(
-      (await nominations.listEvents(id)).filter(({ kind }) => kind === "file-moved"),
-    ).toHaveLength(1);
+    expect((await nominations.listEvents(id)).filter(({ kind }) => kind === "file-moved")).toHaveLength(1);
   });
 
   it("turns a photo once per press without changing its bytes, and turns it back", async () => {
@@ -178,9 +163,7 @@ describe("a document of several pages", () => {
     expect(await upload("21.png")).toBe("refused");
     expect(await upload("41.png", { slot: "evidence" })).toBe("refused");
     expect((await ask("files")).alerts.join()).toMatch(/20 tệp cho một giấy.*Hồ sơ đã đủ 40 tệp/s);
-    expect(await upload("new.png", { suffix: `/replace/${(await pages())[0]!.id}` })).toBe(
-      "accepted",
-    );
+    expect(await upload("new.png", { suffix: `/replace/${(await pages())[0]!.id}` })).toBe("accepted");
     expect(await pages()).toHaveLength(40);
   });
 });
@@ -207,9 +190,7 @@ describe("a submitted version", () => {
     const files = filesOfVersion(dossier, await nominations.listFiles(id));
     expect(files.map(({ name }) => name)).toEqual(["2.png", "1.png"]);
     expect(hashDossier({ ...dossier, files }, sha256Hex)).toBe(dossier.hash);
-    expect(hashDossier({ ...dossier, files, fileIds: [first, second] }, sha256Hex)).not.toBe(
-      dossier.hash,
-    );
+    expect(hashDossier({ ...dossier, files, fileIds: [first, second] }, sha256Hex)).not.toBe(dossier.hash);
   });
 
   it("keeps its hash when it was hashed without a page order", () => {
@@ -222,9 +203,7 @@ describe("a submitted version", () => {
       earlierAwards: "",
       files: [{ id: file.id, slot: file.slot, sha256: file.sha256 }],
     };
-    expect(hashDossier({ ...sealed, fileIds: [file.id] }, sha256Hex)).toBe(
-      sha256Hex(canonicalJson(sealed)),
-    );
+    expect(hashDossier({ ...sealed, fileIds: [file.id] }, sha256Hex)).toBe(sha256Hex(canonicalJson(sealed)));
   });
 });
 
@@ -236,7 +215,8 @@ it("orders pages by when they were sent, whichever check ends first", () => {
     }),
   );
   for (const replaces of [undefined, "all"])
-    expect(
-      currentFiles(insertIntoSlot([second!], first!, replaces)).map(({ name }) => name),
-    ).toEqual(["1.jpg", "2.jpg"]);
+    expect(currentFiles(insertIntoSlot([second!], first!, replaces)).map(({ name }) => name)).toEqual([
+      "1.jpg",
+      "2.jpg",
+    ]);
 });

@@ -1,8 +1,5 @@
 import { describe, expect, it } from "vitest";
-import {
-  buildChecklist,
-  findDossierGaps,
-} from "../../../../functions/nominations/dossier/checklist.rules.ts";
+import { buildChecklist, findDossierGaps } from "../../../../functions/nominations/dossier/checklist.rules.ts";
 import type { DossierFile } from "../../../../schemas/files/dossier.ts";
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import { aDraft, anAcceptedFile, requiredFlagSlots } from "../../../support/a-nomination.ts";
@@ -58,17 +55,12 @@ describe("the checklist", () => {
     expect(slotState(flagDraft, [removed], "minutes")).toBe("missing");
     expect(slotState(flagDraft, [aRefusedFile("minutes")], "minutes")).toBe("refused");
     expect(
-      findDossierGaps(
-        buildChecklist({ nomination: flagDraft, files: [removed, aRefusedFile("minutes")] }),
-      ),
+      findDossierGaps(buildChecklist({ nomination: flagDraft, files: [removed, aRefusedFile("minutes")] })),
     ).toContainEqual({ kind: "slot", slot: "minutes" });
   });
 
   it("keeps an accepted document when its replacement is refused", () => {
-    const files = [
-      ...requiredFlagSlots.map((slot) => anAcceptedFile(flagDraft.id, slot)),
-      aRefusedFile("minutes"),
-    ];
+    const files = [...requiredFlagSlots.map((slot) => anAcceptedFile(flagDraft.id, slot)), aRefusedFile("minutes")];
     expect(slotState(flagDraft, files, "minutes")).toBe("refused");
     expect(findDossierGaps(buildChecklist({ nomination: flagDraft, files }))).toEqual([]);
   });

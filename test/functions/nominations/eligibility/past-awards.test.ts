@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
-import { loadPastAwards } from "../../../../functions/nominations/eligibility/past-awards.ts";
-import { selectNomineeAwards } from "../../../../schemas/rules/award-history.rules.ts";
 import { checkEligibility } from "../../../../functions/nominations/eligibility/eligibility.rules.ts";
 import {
   formatPastAwards,
   findRevokedAwardLines,
 } from "../../../../functions/nominations/eligibility/new-nomination.rules.ts";
+import { loadPastAwards } from "../../../../functions/nominations/eligibility/past-awards.ts";
 import { formatObstacle } from "../../../../functions/nominations/eligibility/start.messages.ts";
 import { parseVietnamDateTime } from "../../../../functions/votes/session/open/session-form.rules.ts";
+import { selectNomineeAwards } from "../../../../schemas/rules/award-history.rules.ts";
 import { registryInMemory } from "../../../support/registry-in-memory.ts";
 
 const aPastAward = (award: string, nominee: string, year: number) => ({

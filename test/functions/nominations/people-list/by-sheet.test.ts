@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { readSpreadsheet } from "../../../../functions/adapters/spreadsheets/read-table.ts";
@@ -7,8 +8,8 @@ import { listNominations } from "../../../../functions/nominations/list/list-nom
 import { aDraft } from "../../../support/a-nomination.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { signedInAs } from "../../../support/sample-registry.ts";
 import { parsePage } from "../../../support/page-reader.ts";
+import { signedInAs } from "../../../support/sample-registry.ts";
 import { storedFixture, type StoredFixture } from "../../../support/stored-fixture.ts";
 import { aPerson, peopleListDriver } from "./people-list-fixture.ts";
 
@@ -162,10 +163,7 @@ describe("nominating people from a spreadsheet", () => {
   });
 
   it("revalidates the list when the drafts are created", async () => {
-    const [one, other] = [
-      await lists.upload("hoa", [aPerson(1)]),
-      await lists.upload("hoa", [aPerson(1)]),
-    ];
+    const [one, other] = [await lists.upload("hoa", [aPerson(1)]), await lists.upload("hoa", [aPerson(1)])];
     await lists.request("hoa", one.location, {});
     await lists.request("hoa", one.location);
     const late = await lists.request("hoa", other.location, {});
@@ -234,8 +232,7 @@ describe("nominating people from a spreadsheet", () => {
       ...deps,
       nominations: {
         ...deps.nominations,
-        save: (change) =>
-          (remainingSaves -= 1) < 0 ? Promise.reject(new Error("away")) : save(change),
+        save: (change) => ((remainingSaves -= 1) < 0 ? Promise.reject(new Error("away")) : save(change)),
       },
     });
     await expect(failing.request("hoa", location)).rejects.toThrow("away");

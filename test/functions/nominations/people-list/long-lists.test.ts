@@ -1,16 +1,17 @@
 // @module-tag full
-import * as z from "zod";
+
 import { afterAll, beforeAll, expect, it } from "vitest";
+import * as z from "zod";
+import { retainPeopleLists } from "../../../../functions/adapters/dynamodb/migrations/retain-people-lists.ts";
+import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
 import { withRequestCache } from "../../../../functions/platform/request-cache.ts";
+import { localConfig } from "../../../../infra/local/host/local-config.ts";
 import { getAward } from "../../../../schemas/catalogue/awards.ts";
 import { anAcceptedFile } from "../../../support/a-nomination.ts";
 import { inProcessReadMeter } from "../../../support/read-meter.ts";
+import { scanFromStart } from "../../../support/scan-from-start.ts";
 import { storedFixture, type StoredFixture } from "../../../support/stored-fixture.ts";
 import { aPerson, peopleListDriver } from "./people-list-fixture.ts";
-import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
-import { retainPeopleLists } from "../../../../functions/adapters/dynamodb/migrations/retain-people-lists.ts";
-import { localConfig } from "../../../../infra/local/host/local-config.ts";
-import { scanFromStart } from "../../../support/scan-from-start.ts";
 
 const meter = inProcessReadMeter();
 let deps: StoredFixture;
@@ -37,12 +38,8 @@ const measureSubmission = async (season: string, people: number) => {
 };
 
 it("a long list costs no more database work per person than a short one", async () => {
-  const [few, many] = [
-    await measureSubmission("dot-xuat", 12),
-    await measureSubmission("nam-2022", 72),
-  ];
-  for (const metric of ["requests", "items"] as const)
-    expect(many[metric] / 72).toBeLessThan((1.2 * few[metric]) / 12);
+  const [few, many] = [await measureSubmission("dot-xuat", 12), await measureSubmission("nam-2022", 72)];
+  for (const metric of ["requests", "items"] as const) expect(many[metric] / 72).toBeLessThan((1.2 * few[metric]) / 12);
 });
 
 it("a list with nominations never expires, also one of an earlier release", async () => {

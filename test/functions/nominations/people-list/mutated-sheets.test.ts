@@ -1,18 +1,14 @@
 // @module-tag full
+
 import fc from "fast-check";
 import { strToU8, unzipSync, zipSync } from "fflate";
 import { parse } from "node-html-parser";
 import { expect, it } from "vitest";
 import { peopleSheetText } from "../../../../functions/nominations/people-list/people-list.messages.ts";
 import { peopleColumns } from "../../../../functions/nominations/people-list/people-sheet.rules.ts";
-import { stubDeps } from "../../../support/stub-deps.ts";
 import { officerFixture } from "../../../support/officer-fixture.ts";
-import {
-  aPerson,
-  peopleListDriver,
-  type PersonRow,
-  buildPeopleWorkbook,
-} from "./people-list-fixture.ts";
+import { stubDeps } from "../../../support/stub-deps.ts";
+import { aPerson, peopleListDriver, type PersonRow, buildPeopleWorkbook } from "./people-list-fixture.ts";
 
 /** Set `SHEETS=10000` for a longer manual run. */
 const numRuns = Number(process.env["SHEETS"] ?? 300);
@@ -63,10 +59,8 @@ it("accepts a sheet with one arbitrary cell, or names that cell in the error", a
       const address = `${"ABCDEF"[peopleColumns.indexOf(fuzzedColumn)]}${at + 2}`;
       const named = rows.map((row) => row.querySelector("th")?.textContent);
       // Of two duplicate rows, the later one is reported.
-      const duplicate =
-        fuzzedColumn === "nomineeName" && cell === people[3]?.nomineeName ? ["A5"] : [];
-      if (page.status !== 303)
-        expect([address, ...duplicate]).toEqual(expect.arrayContaining(named));
+      const duplicate = fuzzedColumn === "nomineeName" && cell === people[3]?.nomineeName ? ["A5"] : [];
+      if (page.status !== 303) expect([address, ...duplicate]).toEqual(expect.arrayContaining(named));
       if (page.status !== 303) expect(named).not.toEqual([]);
     }),
     { numRuns, seed: 419 },
@@ -113,9 +107,7 @@ it("accepts a corrupted file as far as it is readable, or rejects it", async () 
   const sent = fc.oneof(
     fc.tuple(fc.constantFrom(...intactFiles), corruptions).map(([one, all]) => corrupt(one, all)),
     // Re-zipped, so that the archive itself is valid and only its content is corrupt.
-    fc
-      .tuple(part, corruptions)
-      .map(([name, all]) => zipSync({ ...parts, [name]: corrupt(parts[name]!, all) })),
+    fc.tuple(part, corruptions).map(([name, all]) => zipSync({ ...parts, [name]: corrupt(parts[name]!, all) })),
   );
   const property = fc.asyncProperty(sent, async (file) => {
     await uploadAndCheck(file);

@@ -1,21 +1,19 @@
 import { readSpreadsheet } from "../../../../functions/adapters/spreadsheets/read-table.ts";
 import { writeWorkbook } from "../../../../functions/adapters/spreadsheets/write-workbook.ts";
-import { peopleSheetText } from "../../../../functions/nominations/people-list/people-list.messages.ts";
 import { nominatePeople } from "../../../../functions/nominations/people-list/nominate-people.ts";
-import { peopleColumns } from "../../../../functions/nominations/people-list/people-sheet.rules.ts";
+import { peopleSheetText } from "../../../../functions/nominations/people-list/people-list.messages.ts";
 import { nominationIdForRow } from "../../../../functions/nominations/people-list/people-list.rules.ts";
+import { peopleColumns } from "../../../../functions/nominations/people-list/people-sheet.rules.ts";
 import { uploadPeopleList } from "../../../../functions/nominations/people-list/upload-people-list.ts";
 import type { Deps } from "../../../../functions/ports/deps.ts";
 import type { NominationDetails } from "../../../../schemas/nominations/nomination.ts";
 import { anAcceptedFile } from "../../../support/a-nomination.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
-import { signedInAs } from "../../../support/sample-registry.ts";
 import { parsePage } from "../../../support/page-reader.ts";
+import { signedInAs } from "../../../support/sample-registry.ts";
 
 /** A spreadsheet row. Omitted fields become empty cells. */
-export type PersonRow = Partial<
-  Record<keyof NominationDetails | "merit" | "whichPerson", string | number>
->;
+export type PersonRow = Partial<Record<keyof NominationDetails | "merit" | "whichPerson", string | number>>;
 
 /** Builds a valid row. Each `number` gives a different person. */
 export const aPerson = (number: number): PersonRow => ({
@@ -78,16 +76,12 @@ export const peopleListDriver = (stored: Omit<Deps, "makeWorkbook" | "readTable"
       const id = path.split("/").at(-1) ?? "";
       await lists.request(who, path, {});
       await lists.request(who, path);
-      const documents = (["submission-letter", "achievement-report"] as const).map((slot) =>
-        anAcceptedFile(id, slot),
-      );
+      const documents = (["submission-letter", "achievement-report"] as const).map((slot) => anAcceptedFile(id, slot));
       await deps.peopleLists.save((await deps.peopleLists.find(id))!, documents);
       await lists.request(who, path, {});
       await lists.request(who, path);
       const all = await deps.peopleLists.listPeople(id);
-      return deps.nominations.findMany(
-        all.map((one) => nominationIdForRow(deps.hasher, { id }, one)),
-      );
+      return deps.nominations.findMany(all.map((one) => nominationIdForRow(deps.hasher, { id }, one)));
     },
   };
   return lists;

@@ -1,13 +1,13 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { listNominations } from "../../../../functions/nominations/list/list-nominations.ts";
-import { collectListFiles } from "../../../../functions/nominations/documents/collect-list-files.ts";
 import { checkFile } from "../../../../functions/nominations/documents/check-file.ts";
+import { collectListFiles } from "../../../../functions/nominations/documents/collect-list-files.ts";
+import { listNominations } from "../../../../functions/nominations/list/list-nominations.ts";
 import type { Slot } from "../../../../schemas/catalogue/documents/slots.ts";
 import { anAcceptedFile } from "../../../support/a-nomination.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
-import { signedInAs } from "../../../support/sample-registry.ts";
 import { officerFixture } from "../../../support/officer-fixture.ts";
 import { parsePage } from "../../../support/page-reader.ts";
+import { signedInAs } from "../../../support/sample-registry.ts";
 import { storedFixture, type StoredFixture } from "../../../support/stored-fixture.ts";
 import { aPerson, peopleListDriver } from "./people-list-fixture.ts";
 
@@ -66,9 +66,7 @@ describe("submitting a people list", () => {
   it("submits all drafts together, with shared documents and a single receipt email", async () => {
     const { path, id, drafts } = await createDrafts(30);
     expect((await lists.request("hoa", path)).text).toContain("Tờ trình; Báo cáo thành tích");
-    expect(await overviewLinks()).toEqual([
-      [expect.stringMatching(/^Danh sách của .* khác$/), path],
-    ]);
+    expect(await overviewLinks()).toEqual([[expect.stringMatching(/^Danh sách của .* khác$/), path]]);
     await lists.request("hoa", path, {});
     expect((await lists.request("hoa", path)).headings[0]).toBe("Đã lập 30 hồ sơ");
 
@@ -76,13 +74,8 @@ describe("submitting a people list", () => {
     const [one, ...others] = drafts;
     const own = anAcceptedFile(one!.id, "achievement-report");
     await deps.nominations.save({ before: one!, after: one!, events: [], files: [own] });
-    const receiving = (["submission-letter", "achievement-report"] as const).map((slot) =>
-      receiveUpload(id, slot),
-    );
-    expect(await Promise.all(receiving)).toEqual([
-      { outcome: "accepted" },
-      { outcome: "accepted" },
-    ]);
+    const receiving = (["submission-letter", "achievement-report"] as const).map((slot) => receiveUpload(id, slot));
+    expect(await Promise.all(receiving)).toEqual([{ outcome: "accepted" }, { outcome: "accepted" }]);
     expect(await receiveUpload(id, "submission-letter")).toEqual({ outcome: "accepted" });
     const documentIds = (await deps.peopleLists.listFiles(id)).map((file) => file.id);
     expect(documentIds).toHaveLength(2);
@@ -93,11 +86,8 @@ describe("submitting a people list", () => {
     expect([deps.started.length, receipts().length]).toEqual([30, 1]);
     expect(await overviewLinks()).toHaveLength(1);
     expect(receipts()[0]?.text).toContain(path);
-    const dossiers = await Promise.all(
-      others.map((each) => deps.nominations.findDossier(each.id, 1)),
-    );
-    for (const dossier of dossiers)
-      expect(dossier?.fileIds.toSorted()).toEqual(documentIds.toSorted());
+    const dossiers = await Promise.all(others.map((each) => deps.nominations.findDossier(each.id, 1)));
+    for (const dossier of dossiers) expect(dossier?.fileIds.toSorted()).toEqual(documentIds.toSorted());
     expect((await deps.nominations.findDossier(one!.id, 1))?.fileIds).toContain(own.id);
 
     // The list is closed, so later uploads must go to an individual dossier.
@@ -116,8 +106,7 @@ describe("submitting a people list", () => {
         ...deps,
         nominations: {
           ...deps.nominations,
-          save: (change) =>
-            (remainingSaves -= 1) < 0 ? Promise.reject(new Error("away")) : save(change),
+          save: (change) => ((remainingSaves -= 1) < 0 ? Promise.reject(new Error("away")) : save(change)),
         },
       });
       await expect(failing.request("hoa", path)).rejects.toThrow("away");
@@ -125,8 +114,7 @@ describe("submitting a people list", () => {
     await Promise.all([1, 2, 3].map(() => lists.request("hoa", path)));
     expect((await lists.request("hoa", path)).headings[0]).toBe("Đã nộp 40 hồ sơ");
     const kinds = await Promise.all(drafts.map((each) => deps.nominations.listEvents(each.id)));
-    for (const events of kinds)
-      expect(events.filter(({ kind }) => kind === "submitted")).toHaveLength(1);
+    for (const events of kinds) expect(events.filter(({ kind }) => kind === "submitted")).toHaveLength(1);
     expect([deps.started.length, receipts().length]).toEqual([40, 1]);
   });
 

@@ -1,12 +1,6 @@
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
-import {
-  checkListRows,
-  createUnitFinder,
-} from "../../../../functions/nominations/commendation/check-list.rules.ts";
-import {
-  formatListLines,
-  parseListLines,
-} from "../../../../functions/nominations/commendation/list-sheet.rules.ts";
+import { checkListRows, createUnitFinder } from "../../../../functions/nominations/commendation/check-list.rules.ts";
+import { formatListLines, parseListLines } from "../../../../functions/nominations/commendation/list-sheet.rules.ts";
 import { buildCommendationDocuments } from "../../../../functions/nominations/province-submission/draw/commendation-document.rules.ts";
 import { loadTasks } from "../../../../functions/work/records/load-tasks.ts";
 import { Organisation } from "../../../../schemas/registry/registry.ts";
@@ -21,9 +15,7 @@ const units = [
   { id: "sen", name: "HTX Hương Sen", registrationNumber: "0123456789", place: "xã An Lạc" },
   { id: "hoa-1", name: "HTX Hòa Bình" },
   { id: "hoa-2", name: "HTX Hoa Bính" },
-].map((unit) =>
-  Organisation.parse({ ...unit, kind: "cooperative", province: "Bình Sơn", from: "2010-01-01" }),
-);
+].map((unit) => Organisation.parse({ ...unit, kind: "cooperative", province: "Bình Sơn", from: "2010-01-01" }));
 const findUnits = createUnitFinder(units);
 const parse = (text: string) => parseListLines(text, (name) => findUnits(name).length > 0, String)!;
 const check = (text: string) => checkListRows(parse(text), findUnits);
@@ -33,10 +25,7 @@ const an = { kind: "individual", name: "Lê An", position: "Giám đốc", organ
 it.each([
   ["1. hợp tác xã hương sen", { nominee: sen }],
   ["HTX Huong Sen; giảm chi phí; tăng lãi.", { nominee: sen, merit: "Giảm chi phí; tăng lãi" }],
-  [
-    "HTX Hương Sen; Giảm phí; tăng lãi; nộp thuế",
-    { nominee: sen, merit: "Giảm phí; tăng lãi; nộp thuế" },
-  ],
+  ["HTX Hương Sen; Giảm phí; tăng lãi; nộp thuế", { nominee: sen, merit: "Giảm phí; tăng lãi; nộp thuế" }],
   ["HTX Hương Sen; HTX Hương Sen; ; Tăng lãi", { nominee: sen, merit: "Tăng lãi" }],
   ["HTX Hương Sen; xã An Lạc; ; ", { nominee: sen }],
   ["sen; Tăng lãi", { nominee: sen, merit: "Tăng lãi" }],
@@ -57,9 +46,7 @@ it.each([
   ["HTX Hương Sen; Dẫn đầu 🏆", "unprintable"],
   ["Lê Bình; HTX Hương Sen; Kế toán", "repeated"],
 ])("names the line and the fault of %j", (line, problem) => {
-  expect(check(`Lê Bình; HTX Hương Sen; Kế toán\n\n${line}`).faults).toMatchObject([
-    { cell: "3", problem },
-  ]);
+  expect(check(`Lê Bình; HTX Hương Sen; Kế toán\n\n${line}`).faults).toMatchObject([{ cell: "3", problem }]);
 });
 
 it("tells two people of one name apart by their position", () => {
@@ -103,16 +90,11 @@ const { decision, certificates } = buildCommendationDocuments({
 });
 
 it("is not taken for the national decision of the same number when someone verifies the file", () => {
-  expect([decision, certificates].map(describeDocumentData)).toEqual([
-    { kind: "letter" },
-    { kind: "letter" },
-  ]);
+  expect([decision, certificates].map(describeDocumentData)).toEqual([{ kind: "letter" }, { kind: "letter" }]);
 });
 
 it("writes a place within a sentence as the registry has it", () => {
-  expect(decision.articles[0]?.awardees).toEqual([
-    { name: sen.name, place: "xã An Lạc, tỉnh Bình Sơn" },
-  ]);
+  expect(decision.articles[0]?.awardees).toEqual([{ name: sen.name, place: "xã An Lạc, tỉnh Bình Sơn" }]);
 });
 
 let deps: SubmissionFixture;
@@ -136,10 +118,7 @@ it("reads a person without a merit line whose row begins like a signature block"
 
 it("shows what it read before drawing, if a column was not understood", async () => {
   const reply = await upload("Người được khen,Đơn vị\nY Hòa,HTX Pô Kô\n");
-  expect([reply.status, String(reply.body)]).toEqual([
-    200,
-    expect.stringContaining("Người được khen"),
-  ]);
+  expect([reply.status, String(reply.body)]).toEqual([200, expect.stringContaining("Người được khen")]);
 });
 
 it("refuses a decision dated before the year of its awards", async () => {
@@ -193,9 +172,7 @@ it("cites the alliance's own rules, which are entered once", async () => {
     await deps.request("lan", address, { fields: { ...heading, lines: "HTX Pô Kô", ...more } });
     return drawn.mock.lastCall![0].bases;
   };
-  expect((await drawBases("21", { statute: `Căn cứ ${statute};` })).at(-2)).toBe(
-    `Căn cứ ${statute}`,
-  );
+  expect((await drawBases("21", { statute: `Căn cứ ${statute};` })).at(-2)).toBe(`Căn cứ ${statute}`);
   expect(String((await deps.request("lan", address)).body)).toContain(`value="${statute}"`);
   expect(await drawBases("22", {})).toContain(`Căn cứ ${statute}`);
   expect((await drawBases("23", { statute: "" })).join()).not.toContain("Quy chế");
@@ -204,9 +181,7 @@ it("cites the alliance's own rules, which are entered once", async () => {
 it("asks which person is meant, where the unit has namesakes and the position does not tell", async () => {
   const draw = async (lines: string, number = "31") => {
     const fields = { number, date: "10/10/2022", signer: "Trần Bình", signsAs: "own", lines };
-    const page = parsePage(
-      await deps.request("lan", `?commend=${aProvincialSeason().id}`, { fields }),
-    );
+    const page = parsePage(await deps.request("lan", `?commend=${aProvincialSeason().id}`, { fields }));
     const id = page.location?.split("/").at(-1);
     const entries = id === undefined ? [] : (await deps.submissions.find(id))!.entries;
     return { ...page, id, people: entries.map(({ name, nominee }) => [name, nominee?.namesake]) };

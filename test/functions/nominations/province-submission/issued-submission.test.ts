@@ -62,8 +62,7 @@ const request = (overrides: Parameters<typeof aPageRequest>[0], store = submissi
       backUrl: "/",
     },
   );
-const click = (store = submissions) =>
-  request({ method: "POST", form: new URLSearchParams("how=scan") }, store);
+const click = (store = submissions) => request({ method: "POST", form: new URLSearchParams("how=scan") }, store);
 
 it("says that nothing is left to do only if no other dossier waits", async () => {
   await click();
@@ -124,8 +123,7 @@ it("keeps the facts of its day when its alliance, unit and reviewer are edited",
 
 it("is not issued while a page is being checked", async () => {
   const remove = deps.uploadInbox.add(`incoming/${id}/minutes/${anId("f", 2)}`, "trang-2.jpg");
-  const post = (fields: Record<string, string>) =>
-    request({ method: "POST", form: new URLSearchParams(fields) });
+  const post = (fields: Record<string, string>) => request({ method: "POST", form: new URLSearchParams(fields) });
   const { status, body } = await post({ how: "scan" });
   expect([status, body]).toEqual([409, expect.stringContaining("trang-2.jpg")]);
   await post({ remove });

@@ -13,18 +13,12 @@ it.each<[Facts["award"], Partial<Facts>, string[]]>([
   ["FLAG_GOVERNMENT", { history: [won("FLAG_PROVINCE", 2025)] }, []],
   ["MERIT_PM", { history: [won("MERIT_PROVINCE", 2021)] }, ["too-soon"]],
   ["MERIT_PM", { history: [won("MERIT_PROVINCE", 2020), won("MERIT_PROVINCE", 2024)] }, []],
-  [
-    "MERIT_PM",
-    { history: [{ ...won("MERIT_CHAIR", 2015), revokedBy: "9" }] },
-    ["no-previous-award"],
-  ],
+  ["MERIT_PM", { history: [{ ...won("MERIT_CHAIR", 2015), revokedBy: "9" }] }, ["no-previous-award"]],
   ["LABOUR_ORDER_3", { history: [won("MERIT_PM", 2020)], unitSince: "2016-01-01" }, ["too-young"]],
   ["LABOUR_ORDER_1", { history: [won("LABOUR_ORDER_3", 2010)] }, ["no-previous-award"]],
 ])("warns of %s with %j as %j", (award, facts, expected) => {
   const defaults = { year: 2025, isRanked: false, history: [], unitSince: "2000-01-01" };
-  expect(
-    listLegalWarnings({ ...defaults, award, nominee: { kind: "collective" }, ...facts }),
-  ).toEqual(expected);
+  expect(listLegalWarnings({ ...defaults, award, nominee: { kind: "collective" }, ...facts })).toEqual(expected);
 });
 
 it("still counts a unit with a province's award as a first-time national nominee", () => {

@@ -1,6 +1,9 @@
 // @module-tag full
+
 import { unzipSync } from "fflate";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
+import { discardUpload } from "../../../../functions/nominations/documents/pending/pending-uploads.ts";
+import { findRepeatedProposal } from "../../../../functions/nominations/province-submission/draw/find-repeated.ts";
 import { packBundle } from "../../../../functions/reports/bundle/pack-next-part.ts";
 import { loadTasks } from "../../../../functions/work/records/load-tasks.ts";
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
@@ -11,8 +14,6 @@ import { anId } from "../../../support/a-session.ts";
 import { sampleRegistry, signedInAs } from "../../../support/sample-registry.ts";
 import { sampleCriteria } from "../scores/scale-fixture.ts";
 import { type SubmissionFixture, submissionFixture } from "./submission-fixture.ts";
-import { findRepeatedProposal } from "../../../../functions/nominations/province-submission/draw/find-repeated.ts";
-import { discardUpload } from "../../../../functions/nominations/documents/pending/pending-uploads.ts";
 
 let deps: SubmissionFixture;
 beforeAll(async () => {
@@ -25,15 +26,10 @@ const send = (person: string, id: string) => deps.request(person, id, { fields: 
 const answerFields = (granted: string) => ({
   fields: { number: "614/QĐ", date: "10/10/2022", issuer: "Cơ quan mẫu", granted },
 });
-const listKinds = async (person: string) =>
-  (await loadTasks(deps, signedInAs(person))).rows.map(({ kind }) => kind);
-const aTeam = (number: number) =>
-  ({ kind: "collective", name: `Tổ ${number}`, organisationId: "htx-po-ko" }) as const;
+const listKinds = async (person: string) => (await loadTasks(deps, signedInAs(person))).rows.map(({ kind }) => kind);
+const aTeam = (number: number) => ({ kind: "collective", name: `Tổ ${number}`, organisationId: "htx-po-ko" }) as const;
 const sendProposal = async (number: number, contents?: readonly Uint8Array[]) => {
-  const nomination = await deps.saveAtDispatch(
-    { id: anId("n", number), nominee: aTeam(number) },
-    contents,
-  );
+  const nomination = await deps.saveAtDispatch({ id: anId("n", number), nominee: aTeam(number) }, contents);
   const id = await deps.drawProposal("lan", nomination, { number: String(number), addressee });
   await send("lan", id);
   return { id, nomination };
@@ -52,20 +48,15 @@ it("lets the desk propose a State award, and lists the answer in its period", as
   const id = await deps.drawProposal("desk", nomination, { number: "1", addressee: "Thủ tướng" });
   await expect(send("lan", id)).rejects.toMatchObject({ name: "NotFound" });
   await send("desk", id);
-  expect((await deps.nominations.find(nomination.id))?.provinceSubmission?.number).toBe(
-    "01/TTr-LMHTXVN",
-  );
+  expect((await deps.nominations.find(nomination.id))?.provinceSubmission?.number).toBe("01/TTr-LMHTXVN");
   expect([await listKinds("desk"), await listKinds("lan")]).toEqual([["answer"], []]);
   expect(String((await deps.request("desk", id)).body)).not.toContain('value="Thủ tướng"');
   await deps.uploadScan(id, "evidence");
   await deps.request("desk", id, answerFields(nomination.id));
   expect(await listKinds("desk")).toEqual([]);
-  const listUntil = (until: string) =>
-    deps.submissions.listAnswersByDate(nationalAllianceId, "2022-07-01", until);
+  const listUntil = (until: string) => deps.submissions.listAnswersByDate(nationalAllianceId, "2022-07-01", until);
   expect(await listUntil("2022-10-09")).toEqual([]);
-  expect(await listUntil("2022-10-10")).toMatchObject([
-    { outcomes: [{ granted: { award: "LABOUR_ORDER_3" } }] },
-  ]);
+  expect(await listUntil("2022-10-10")).toMatchObject([{ outcomes: [{ granted: { award: "LABOUR_ORDER_3" } }] }]);
 });
 
 it("does not send a dossier that was put on hold after the drawing", async () => {
@@ -150,10 +141,7 @@ it("splits a bundle by size, with every file in exactly one part", async () => {
   const parts = await deps.submissions.listBundleParts(id);
   const folder = "ho-so/001-to-4";
   expect(parts.map(({ key }) => Object.keys(unzipSync(deps.objects.get(key)!)))).toEqual([
-    [
-      "to-trinh-1.png",
-      ...["01", "02"].map((order) => `${folder}/${order}-tai-lieu-minh-chung.png`),
-    ],
+    ["to-trinh-1.png", ...["01", "02"].map((order) => `${folder}/${order}-tai-lieu-minh-chung.png`)],
     [`${folder}/03-tai-lieu-minh-chung.png`],
   ]);
 });
@@ -189,9 +177,7 @@ it("lets the successor of a merged alliance find and answer its proposal", async
   const { id, nomination } = await sendProposal(6);
   const predecessor = sampleRegistry.organisations.find((one) => one.id === "lm-kon-tum")!;
   const successor = { ...predecessor, id: "lm-moi", predecessors: [predecessor.id] };
-  await deps.importRegistryFile(
-    RegistryFile.parse({ organisations: [{ ...successor, province: "Tỉnh Mới" }] }),
-  );
+  await deps.importRegistryFile(RegistryFile.parse({ organisations: [{ ...successor, province: "Tỉnh Mới" }] }));
   const { person, seats } = signedInAs("binh");
   const heir = {
     person,

@@ -24,9 +24,7 @@ it("names the issuer in full, and the deputy who signs for the chairman", () => 
 it("lists each nominee under their award, with their own or the standard merit line", () => {
   const [flag, certificate] = aSubmissionDocument().appendix.sections;
   expect(flag?.rows[0]?.merit).toBe("Dẫn đầu phong trào thi đua Khối hợp tác xã năm 2025");
-  expect(certificate?.rows[0]?.unit).toBe(
-    "Giám đốc, HTX Nông nghiệp Hương Sen, xã An Lạc, tỉnh Bình Sơn",
-  );
+  expect(certificate?.rows[0]?.unit).toBe("Giám đốc, HTX Nông nghiệp Hương Sen, xã An Lạc, tỉnh Bình Sơn");
   expect(certificate?.rows[0]?.merit).toMatch(/^Đã .* năm 2025$/u);
 });
 

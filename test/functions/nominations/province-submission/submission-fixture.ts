@@ -24,10 +24,7 @@ const sha256 = (bytes: Uint8Array) => createHash("sha256").update(bytes).digest(
 /** Serves the submission pages on the embedded table, with Kon Tum's own season and files in memory. */
 export async function submissionFixture() {
   const objects = new Map<string, Uint8Array>();
-  const adapters: Pick<
-    Deps,
-    "drawSubmission" | "files" | "makeWorkbook" | "packFiles" | "readTable"
-  > = {
+  const adapters: Pick<Deps, "drawSubmission" | "files" | "makeWorkbook" | "packFiles" | "readTable"> = {
     files: {
       ...filesInMemory(),
       save: (ownerId, fileId, bytes) => {
@@ -39,9 +36,7 @@ export async function submissionFixture() {
       computeHash: ({ key }) => Promise.resolve(sha256(objects.get(key)!)),
     },
     drawSubmission: async (content) =>
-      (await import("../../../../functions/adapters/pdf/draw-submission.ts")).drawSubmission(
-        content,
-      ),
+      (await import("../../../../functions/adapters/pdf/draw-submission.ts")).drawSubmission(content),
     makeWorkbook: writeWorkbook,
     packFiles: (entries) => Promise.resolve(packFiles(entries)),
     readTable: readSpreadsheet,
@@ -62,9 +57,7 @@ export async function submissionFixture() {
         method: posted ? "POST" : "GET",
         path: "/submissions",
         form,
-        ...(address.startsWith("t-")
-          ? { params: { id: address } }
-          : { query: new URLSearchParams(address) }),
+        ...(address.startsWith("t-") ? { params: { id: address } } : { query: new URLSearchParams(address) }),
         ...(bytes && {
           readUpload: () => Promise.resolve({ outcome: "read", bytes, fields: form }),
         }),

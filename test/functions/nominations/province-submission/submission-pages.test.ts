@@ -10,9 +10,9 @@ import { aDraft } from "../../../support/a-nomination.ts";
 import { aPageRequest } from "../../../support/a-request.ts";
 import { parsePage } from "../../../support/page-reader.ts";
 import { registryInMemory } from "../../../support/registry-in-memory.ts";
+import { renderComponent } from "../../../support/render-component.tsx";
 import { sampleRegistry } from "../../../support/sample-registry.ts";
 import { stubDeps } from "../../../support/stub-deps.ts";
-import { renderComponent } from "../../../support/render-component.tsx";
 
 const routeOf = (owner: "cooperative" | "provincial-alliance") =>
   planStageRoute({ award: "FLAG_VCA", season: "annual", owner });

@@ -1,8 +1,8 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { dynamoSubmissions } from "../../../../functions/adapters/dynamodb/nominations/dynamo-submissions.ts";
 import { keys } from "../../../../functions/adapters/dynamodb/keys.ts";
 import { indexUnsubmitted } from "../../../../functions/adapters/dynamodb/migrations/index-unsubmitted.ts";
+import { dynamoSubmissions } from "../../../../functions/adapters/dynamodb/nominations/dynamo-submissions.ts";
 import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
 import { prepareSubmission } from "../../../../functions/nominations/province-submission/prepare-submission.ts";
 import { planStageRoute } from "../../../../functions/nominations/stages/routes.rules.ts";
@@ -18,8 +18,7 @@ import { storedFixture, type StoredFixture } from "../../../support/stored-fixtu
 let deps: StoredFixture;
 let nomination: Nomination;
 const table = () => dynamoWorkTable(localConfig.tables.work);
-const listUnsubmitted = async () =>
-  (await dynamoSubmissions(table()).listUnsubmitted(nomination.allianceId)).items;
+const listUnsubmitted = async () => (await dynamoSubmissions(table()).listUnsubmitted(nomination.allianceId)).items;
 const change = async (fields: Partial<Nomination>) => {
   const after = { ...nomination, ...fields };
   nomination = await deps.nominations.save({ before: nomination, after, events: [] });

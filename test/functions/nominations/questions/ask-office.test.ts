@@ -1,23 +1,19 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { recordBounce } from "../../../../functions/jobs/email/record-bounce.ts";
 import { dynamoMailRecords } from "../../../../functions/adapters/dynamodb/messaging/dynamo-mail-records.ts";
 import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
+import { recordBounce } from "../../../../functions/jobs/email/record-bounce.ts";
 import { refreshQueuedEmail } from "../../../../functions/jobs/email/refresh-queued-email.ts";
 import { answerForOffice } from "../../../../functions/nominations/questions/answer-for-office.ts";
 import { askByReview } from "../../../../functions/nominations/questions/ask-by-review.ts";
+import { reviewDossier } from "../../../../functions/nominations/review/serve-review.ts";
 import { handleQuestionsPage } from "../../../../functions/tracking/questions/handle-questions-page.ts";
 import { showDossier } from "../../../../functions/tracking/show-dossier.ts";
-import { reviewDossier } from "../../../../functions/nominations/review/serve-review.ts";
 import { localConfig } from "../../../../infra/local/host/local-config.ts";
-import {
-  aReviewRequest,
-  aSignedInRequest,
-  linkRequestBuilder,
-} from "../../../support/a-request.ts";
+import { aReviewRequest, aSignedInRequest, linkRequestBuilder } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
-import { signedInAs } from "../../../support/sample-registry.ts";
 import { parsePage } from "../../../support/page-reader.ts";
+import { signedInAs } from "../../../support/sample-registry.ts";
 
 let deps: Awaited<ReturnType<typeof deskFixture>>;
 beforeEach(async () => {
@@ -32,9 +28,7 @@ const taxOffice = { office: "Chi cục Thuế Đăk Hà", email: "vanthu@thue.ex
 const ask = async (fields: Readonly<Record<string, string>> = {}) => {
   const formInput = { question: "Có nợ thuế không?", until: dayAfter(14), ...taxOffice, ...fields };
   const token = deps.tokens("lan")[0] ?? "";
-  return parsePage(
-    await askByReview(deps, aReviewRequest(token, { whom: "office", ...formInput })),
-  );
+  return parsePage(await askByReview(deps, aReviewRequest(token, { whom: "office", ...formInput })));
 };
 const officeMails = () => deps.mails.filter(({ kind }) => kind === "office-asked");
 const answer = async (fields?: Readonly<Record<string, string>>, index = 0) => {
@@ -43,11 +37,8 @@ const answer = async (fields?: Readonly<Record<string, string>>, index = 0) => {
 };
 const signer = { name: "Trần Văn Thuế", position: "Phó Chi cục trưởng" };
 const nominationText = async (who: string) =>
-  parsePage(
-    await showDossier(deps, aSignedInRequest(signedInAs(who), { params: { id: anId("n", 1) } })),
-  ).text;
-const reviewText = async () =>
-  parsePage(await reviewDossier(deps, aReviewRequest(deps.tokens("lan")[0] ?? ""))).text;
+  parsePage(await showDossier(deps, aSignedInRequest(signedInAs(who), { params: { id: anId("n", 1) } }))).text;
+const reviewText = async () => parsePage(await reviewDossier(deps, aReviewRequest(deps.tokens("lan")[0] ?? ""))).text;
 
 describe("a question to another office", () => {
   it("is asked once and answered once through links, without pausing the review deadline", async () => {
@@ -58,18 +49,10 @@ describe("a question to another office", () => {
     expect(await reviewText()).toContain("Chưa trả lời, còn trong hạn");
 
     expect((await answer()).text).toContain("Có nợ thuế không?");
-    expect((await answer({ verdict: "against", ...signer })).alerts.join()).toContain(
-      "Ghi nội dung không thống nhất",
-    );
+    expect((await answer({ verdict: "against", ...signer })).alerts.join()).toContain("Ghi nội dung không thống nhất");
     await answer({ verdict: "against", what: "Còn nợ 35 triệu đồng.", ...signer });
-    expect((await answer({ verdict: "clear", ...signer })).text).toMatch(
-      /không được ghi.*Còn nợ 35 triệu đồng\./u,
-    );
-    for (const text of [
-      await reviewText(),
-      await nominationText("hoa"),
-      await nominationText("desk"),
-    ]) {
+    expect((await answer({ verdict: "clear", ...signer })).text).toMatch(/không được ghi.*Còn nợ 35 triệu đồng\./u);
+    for (const text of [await reviewText(), await nominationText("hoa"), await nominationText("desk")]) {
       expect(text).toContain("Còn nợ 35 triệu đồng.");
       expect(text).toContain("Trần Văn Thuế, Phó Chi cục trưởng, Chi cục Thuế Đăk Hà");
       expect(text).not.toContain("Thống nhất");
@@ -95,14 +78,10 @@ describe("a question to another office", () => {
   it("queues a reminder for two working days before the deadline, and drops it once answered", async () => {
     await ask({ until: "2022-10-24" });
     await ask({ until: "2022-10-12", email: "khac@thue.example" });
-    const mails = await dynamoMailRecords(dynamoWorkTable(localConfig.tables.work)).listBySubject(
-      anId("n", 1),
-    );
+    const mails = await dynamoMailRecords(dynamoWorkTable(localConfig.tables.work)).listBySubject(anId("n", 1));
     const waiting = mails.filter(({ state }) => state === "pending").map((one) => one.waiting);
     const reminders = waiting.filter((one) => one?.notBefore !== undefined);
-    expect(reminders).toMatchObject([
-      { notBefore: "2022-10-20T01:00:00.000Z", to: { email: taxOffice.email } },
-    ]);
+    expect(reminders).toMatchObject([{ notBefore: "2022-10-20T01:00:00.000Z", to: { email: taxOffice.email } }]);
     expect(await refreshQueuedEmail(deps, reminders[0]!)).toBeDefined();
     await answer({ verdict: "clear", ...signer });
     expect(await refreshQueuedEmail(deps, reminders[0]!)).toBeUndefined();

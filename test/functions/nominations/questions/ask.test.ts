@@ -1,20 +1,16 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { sendReminders as remindAll } from "../../../../functions/desk/actions/remind.ts";
-import { answerQuestionsByLink } from "../../../../functions/tracking/questions/answer-by-link.ts";
 import { askByReview } from "../../../../functions/nominations/questions/ask-by-review.ts";
+import { reviewDossier } from "../../../../functions/nominations/review/serve-review.ts";
+import { answerQuestionsByLink } from "../../../../functions/tracking/questions/answer-by-link.ts";
 import { handleQuestionsPage } from "../../../../functions/tracking/questions/handle-questions-page.ts";
 import { showDossier } from "../../../../functions/tracking/show-dossier.ts";
-import { reviewDossier } from "../../../../functions/nominations/review/serve-review.ts";
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
-import {
-  aReviewRequest,
-  aSignedInRequest,
-  linkRequestBuilder,
-} from "../../../support/a-request.ts";
+import { aReviewRequest, aSignedInRequest, linkRequestBuilder } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
-import { sampleRegistry, signedInAs } from "../../../support/sample-registry.ts";
 import { parsePage } from "../../../support/page-reader.ts";
+import { sampleRegistry, signedInAs } from "../../../support/sample-registry.ts";
 
 let deps: Awaited<ReturnType<typeof deskFixture>>;
 beforeEach(async () => {
@@ -35,9 +31,7 @@ const answer = async (fields?: Readonly<Record<string, string>>) =>
     ),
   );
 const showPageAs = async (who: string) =>
-  parsePage(
-    await showDossier(deps, aSignedInRequest(signedInAs(who), { params: { id: anId("n", 1) } })),
-  );
+  parsePage(await showDossier(deps, aSignedInRequest(signedInAs(who), { params: { id: anId("n", 1) } })));
 
 describe("a question to the unit", () => {
   it("is asked and answered through links, without moving the nomination", async () => {
@@ -51,16 +45,10 @@ describe("a question to the unit", () => {
     await answer({ to: "1", "answer-1": "3,5 tỷ." });
     expect((await answer({ to: "1", "answer-1": "3,5 tỷ." })).status).toBe(303);
     const late = await answer({ to: "1", "answer-1": "3 tỷ." });
-    expect([late.status, late.text]).toEqual([
-      409,
-      expect.stringMatching(/không được ghi.*3 tỷ\..*3,5 tỷ\./u),
-    ]);
+    expect([late.status, late.text]).toEqual([409, expect.stringMatching(/không được ghi.*3 tỷ\..*3,5 tỷ\./u)]);
     const notices = deps.mails.filter(({ kind }) => kind === "question-answered");
-    expect(notices.map(({ to, text }) => [to.personId, text.includes("3,5 tỷ.")])).toEqual([
-      ["lan", true],
-    ]);
-    for (const who of ["hoa", "lan", "desk"])
-      expect((await showPageAs(who)).text).toContain("3,5 tỷ.");
+    expect(notices.map(({ to, text }) => [to.personId, text.includes("3,5 tỷ.")])).toEqual([["lan", true]]);
+    for (const who of ["hoa", "lan", "desk"]) expect((await showPageAs(who)).text).toContain("3,5 tỷ.");
     const { state, holder, due, visit, dossierHash } = before;
     expect(await deps.nomination(1)).toMatchObject({ state, holder, due, visit, dossierHash });
 
@@ -97,10 +85,7 @@ describe("a question to the unit", () => {
     const remind = async () => remindAll(deps, [await deps.nomination(1)], deskSeat);
     await ask({ question });
     await remind();
-    expect(questionMails().map(({ subject }) => subject.slice(0, 12))).toEqual([
-      "Có câu hỏi v",
-      "Nhắc: có câu",
-    ]);
+    expect(questionMails().map(({ subject }) => subject.slice(0, 12))).toEqual(["Có câu hỏi v", "Nhắc: có câu"]);
     await answer({ to: "1", "answer-1": "3,5 tỷ." });
     await remind();
     expect(questionMails()).toHaveLength(2);

@@ -1,15 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { drawLetter } from "../../../../functions/adapters/pdf/draw-letter.ts";
-import type { Viewer } from "../../../../functions/platform/pure/page-context.ts";
 import { printReturnNotice } from "../../../../functions/nominations/letters/print-return-notice.ts";
-import {
-  type NamedRecord,
-  withFormerFacts,
-} from "../../../../schemas/rules/registry/former-facts.rules.ts";
+import type { Viewer } from "../../../../functions/platform/pure/page-context.ts";
 import type { StageRecord } from "../../../../schemas/nominations/stage.ts";
+import { type NamedRecord, withFormerFacts } from "../../../../schemas/rules/registry/former-facts.rules.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
-import { signedInAs } from "../../../support/sample-registry.ts";
 import { draftId as id, officerRoutes } from "../../../support/officer-routes.ts";
+import { signedInAs } from "../../../support/sample-registry.ts";
 
 const nominationPath = `/nominations/${id}`;
 
@@ -41,16 +38,10 @@ describe("the notice of return", () => {
       holder: { role: "officer", organisationId: "htx-po-ko" },
       returnReasons: [{ slot: "minutes", reason: "Thiếu chữ ký" }],
     });
-  const requestNotice = async (
-    stageSeq: string,
-    by: Viewer = signedInAs("hoa"),
-    renamedAt?: string,
-  ) => {
+  const requestNotice = async (stageSeq: string, by: Viewer = signedInAs("hoa"), renamedAt?: string) => {
     const deps = await setUpReturned();
     const rename = <Named extends NamedRecord>(record: Named | undefined) =>
-      record && renamedAt !== undefined
-        ? withFormerFacts({ ...record, name: "Tên Mới" }, record, renamedAt)
-        : record;
+      record && renamedAt !== undefined ? withFormerFacts({ ...record, name: "Tên Mới" }, record, renamedAt) : record;
     const registry = {
       ...deps.registry,
       findOrganisation: async (unit: string) => rename(await deps.registry.findOrganisation(unit)),
@@ -58,8 +49,7 @@ describe("the notice of return", () => {
     };
     const nominations = {
       ...deps.nominations,
-      findStage: (_id: string, number: number) =>
-        Promise.resolve(stages[number] as StageRecord | undefined),
+      findStage: (_id: string, number: number) => Promise.resolve(stages[number] as StageRecord | undefined),
       findDossier: () =>
         Promise.resolve({
           nominationId: id,
@@ -90,19 +80,15 @@ describe("the notice of return", () => {
   });
 
   it("keeps the names of the day of the return", async () => {
-    const renameAt = async (time: string) =>
-      Buffer.from((await requestNotice("2", undefined, time)).body);
+    const renameAt = async (time: string) => Buffer.from((await requestNotice("2", undefined, time)).body);
     const original = Buffer.from((await requestNotice("2")).body);
     expect(original.equals(await renameAt("2022-10-06T03:00:00.000Z"))).toBe(true);
     expect(original.equals(await renameAt("2022-10-04T03:00:00.000Z"))).toBe(false);
   });
 
-  it.each(["1", "3", "0", "-1", "999", "x", ""])(
-    "is not found for stage sequence number «%s»",
-    async (stageSeq) => {
-      await expect(requestNotice(stageSeq)).rejects.toMatchObject({ name: "NotFound" });
-    },
-  );
+  it.each(["1", "3", "0", "-1", "999", "x", ""])("is not found for stage sequence number «%s»", async (stageSeq) => {
+    await expect(requestNotice(stageSeq)).rejects.toMatchObject({ name: "NotFound" });
+  });
 
   it("is not found for another unit", async () => {
     await expect(requestNotice("2", signedInAs("khac"))).rejects.toMatchObject({

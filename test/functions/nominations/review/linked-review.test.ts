@@ -1,15 +1,15 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { NotFound } from "../../../../functions/platform/pure/errors.ts";
 import { answerLinkedReview } from "../../../../functions/nominations/review/answer-linked-review.ts";
 import { redirectReviewedFile } from "../../../../functions/nominations/review/files/redirect-reviewed-file.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/serve-review.ts";
-import { showPendingReviews } from "../../../../functions/work/home/show-waiting.ts";
 import { buildReviewPath } from "../../../../functions/nominations/stages/waiting.rules.ts";
+import { NotFound } from "../../../../functions/platform/pure/errors.ts";
+import { sendDigestNow } from "../../../../functions/work/digest/send-digest.ts";
+import { showPendingReviews } from "../../../../functions/work/home/show-waiting.ts";
 import { linkTokenPlaceholder } from "../../../../schemas/messaging/mail.ts";
 import { aReviewRequest, linkRequestBuilder } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
-import { sendDigestNow } from "../../../../functions/work/digest/send-digest.ts";
 
 let deps: Awaited<ReturnType<typeof deskFixture>>;
 beforeEach(async () => {
@@ -23,10 +23,7 @@ const request = linkRequestBuilder("review");
 const approve = { answer: "approve" };
 const newestToken = () => deps.mailedTokens("review", "lan").at(-1)!;
 const pathOf = async (number: number) => buildReviewPath(await deps.nomination(number));
-const outcomes = async () => [
-  (await deps.stage(1)).answer?.outcome,
-  (await deps.stage(2)).answer?.outcome,
-];
+const outcomes = async () => [(await deps.stage(1)).answer?.outcome, (await deps.stage(2)).answer?.outcome];
 const openFile = (token: string, number: number) =>
   redirectReviewedFile(deps, request(token, undefined, { file: anId("f", number) }));
 
@@ -60,12 +57,8 @@ describe("a link to one dossier, as the first release emailed it", () => {
   it("redirects to its review and its files", async () => {
     const review = `/review/${token}/${await pathOf(2)}`;
     expect((await showPendingReviews(deps, request(token))).headers?.["location"]).toBe(review);
-    expect((await reviewDossier(deps, aReviewRequest(`${token}/${await pathOf(2)}`))).status).toBe(
-      200,
-    );
-    expect((await openFile(token, 2)).headers?.["location"]).toBe(
-      `${review}/files/${anId("f", 2)}`,
-    );
+    expect((await reviewDossier(deps, aReviewRequest(`${token}/${await pathOf(2)}`))).status).toBe(200);
+    expect((await openFile(token, 2)).headers?.["location"]).toBe(`${review}/files/${anId("f", 2)}`);
   });
 
   it.each([

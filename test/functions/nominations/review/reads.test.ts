@@ -1,14 +1,14 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { withRequestCache } from "../../../../functions/platform/request-cache.ts";
 import { askByReview } from "../../../../functions/nominations/questions/ask-by-review.ts";
-import { reviewDossier } from "../../../../functions/nominations/review/serve-review.ts";
 import { reviewTable } from "../../../../functions/nominations/review/list/review-list.ts";
+import { reviewDossier } from "../../../../functions/nominations/review/serve-review.ts";
 import { openStage } from "../../../../functions/nominations/stages/open-stage.ts";
+import { withRequestCache } from "../../../../functions/platform/request-cache.ts";
 import { showPendingReviews } from "../../../../functions/work/home/show-waiting.ts";
 import { aReviewRequest } from "../../../support/a-request.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
-import { inProcessReadMeter } from "../../../support/read-meter.ts";
 import { pageReadBudget } from "../../../support/read-budget.ts";
+import { inProcessReadMeter } from "../../../support/read-meter.ts";
 import { peopleListDriver } from "../people-list/people-list-fixture.ts";
 
 const meter = inProcessReadMeter();
@@ -34,10 +34,7 @@ it.each<[string, () => Promise<unknown>]>([
   ["the list of pending reviews", () => showPendingReviews(deps, aReviewRequest(token))],
   ["a review", () => reviewDossier(deps, aReviewRequest(review))],
   ["a review of many people", () => reviewTable(deps, aReviewRequest(list))],
-  [
-    "a province's table",
-    () => reviewTable(deps, aReviewRequest(`${token}/reviewer_lm-kon-tum_lm-kon-tum`)),
-  ],
+  ["a province's table", () => reviewTable(deps, aReviewRequest(`${token}/reviewer_lm-kon-tum_lm-kon-tum`))],
   ["a question to the unit", () => openQuestionForm("unit")],
   ["a question to an office", () => openQuestionForm("office")],
 ])("loads %s within the budget of database requests", async (_page, loadPage) => {

@@ -1,9 +1,9 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { recordAnswerAndResume } from "../../../../functions/nominations/stages/answer-stage.ts";
 import { diffLines } from "../../../../functions/nominations/dossier/view/resubmission.rules.ts";
-import { reviewDossier } from "../../../../functions/nominations/review/serve-review.ts";
 import { toStageOutcome } from "../../../../functions/nominations/review/review.rules.ts";
+import { reviewDossier } from "../../../../functions/nominations/review/serve-review.ts";
+import { recordAnswerAndResume } from "../../../../functions/nominations/stages/answer-stage.ts";
 import { awaitRevision } from "../../../../functions/nominations/stages/await-revision.ts";
 import { openStage } from "../../../../functions/nominations/stages/open-stage.ts";
 import { buildSubmission } from "../../../../functions/nominations/submit/submission.rules.ts";

@@ -30,8 +30,7 @@ const missDeadline = async () => {
   if (wait.outcome !== "waiting") throw new Error(`The stage ended early: ${wait.outcome}`);
   return () => timeOutAt(new Date(Date.parse(missedAt) + wait.seconds * 1000).toISOString());
 };
-const textOf = (body: string | Uint8Array) =>
-  parse(String(body)).textContent.replaceAll(/\s+/g, " ");
+const textOf = (body: string | Uint8Array) => parse(String(body)).textContent.replaceAll(/\s+/g, " ");
 
 beforeAll(async () => {
   deps = await deskFixture();
@@ -83,9 +82,7 @@ describe("a review through an emailed link", () => {
     expect(textOf(again.body)).toContain("Ban Tổ chức cán bộ thẩm định");
     expect(String(again.body)).not.toContain('name="answer"');
     expect(await deps.kinds(number)).toEqual(["stage-opened", "stage-approved"]);
-    expect(deps.resumed).toEqual([
-      { token: `token of ${anId("n", number)}`, result: { outcome: "advanced" } },
-    ]);
+    expect(deps.resumed).toEqual([{ token: `token of ${anId("n", number)}`, result: { outcome: "advanced" } }]);
   });
 
   it("records one of two concurrent answers and shows it to the other request", async () => {
@@ -106,10 +103,7 @@ describe("a review through an emailed link", () => {
 
   it("stays consistent with the workflow when the answer races with the timeout", async () => {
     const lapse = await missDeadline();
-    const [reply] = await Promise.all([
-      openReview({ answer: "approve" }),
-      lapse().catch(() => undefined),
-    ]);
+    const [reply] = await Promise.all([openReview({ answer: "approve" }), lapse().catch(() => undefined)]);
     const { answer } = await deps.stage(number);
     expect(await lapse()).toEqual(answer);
     expect(reply.status).toBe(answer?.outcome === "advanced" ? 303 : 410);
@@ -250,9 +244,7 @@ describe("a review through an emailed link", () => {
     const reply = await openReview({ answer, [name]: "Thiếu chữ ký 🏆" });
     const page = parse(String(reply.body));
     expect(reply.status).toBe(422);
-    expect(page.querySelectorAll("#errors a").map((link) => link.getAttribute("href"))).toEqual([
-      `#${name}`,
-    ]);
+    expect(page.querySelectorAll("#errors a").map((link) => link.getAttribute("href"))).toEqual([`#${name}`]);
     expect(page.querySelector("#errors")?.textContent).toMatch(/Không in được ký tự .*🏆/u);
     expect(page.querySelector(`#${name}`)?.textContent.trim()).toBe("Thiếu chữ ký 🏆");
   });
@@ -269,10 +261,7 @@ describe("a review through an emailed link", () => {
       "why-minutes": "Thiếu chữ ký.",
       "why-text": "Ghi số liệu năm 2021.",
     });
-    const reasons = [
-      { reason: "Ghi số liệu năm 2021." },
-      { slot: "minutes", reason: "Thiếu chữ ký." },
-    ];
+    const reasons = [{ reason: "Ghi số liệu năm 2021." }, { slot: "minutes", reason: "Thiếu chữ ký." }];
     expect((await deps.stage(number)).answer).toEqual({ outcome: "returned", reasons });
     expect((await deps.nomination(number)).returnReasons).toEqual(reasons);
     const recordedText = textOf((await openReview()).body);

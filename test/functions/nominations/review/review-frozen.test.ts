@@ -47,9 +47,7 @@ describe("a review of a frozen nomination", () => {
     expect(status).toBe(200);
     expect(text).toContain("Hồ sơ đang tạm dừng xét");
     expect(text).not.toContain(secretNote);
-    const values = page
-      .querySelectorAll("input[name=answer]")
-      .map((one) => one.getAttribute("value"));
+    const values = page.querySelectorAll("input[name=answer]").map((one) => one.getAttribute("value"));
     expect(values).toEqual(["return", "reject"]);
   });
 
@@ -77,10 +75,7 @@ describe("a review of a frozen nomination", () => {
       },
     };
     const racingDeps = { ...deps, nominations: slow };
-    const reply = await reviewDossier(
-      racingDeps,
-      aReviewRequest(token, { answer: "approve", score: "91" }),
-    );
+    const reply = await reviewDossier(racingDeps, aReviewRequest(token, { answer: "approve", score: "91" }));
     expect(reply.status).toBe(409);
     expect(String(reply.body)).toContain("91");
     expect(await deps.kinds(number)).toEqual(["stage-opened", "frozen"]);
@@ -89,10 +84,7 @@ describe("a review of a frozen nomination", () => {
   it("can be withdrawn as usual", async () => {
     await freeze();
     const withdraw = () => withdrawDossier(deps, anId("n", number), officer);
-    expect([(await withdraw()).outcome, (await withdraw()).outcome]).toEqual([
-      "withdrawn",
-      "already",
-    ]);
+    expect([(await withdraw()).outcome, (await withdraw()).outcome]).toEqual(["withdrawn", "already"]);
     expect(isFrozen(await deps.nomination(number))).toBe(false);
   });
 

@@ -1,11 +1,12 @@
 // @module-tag full
+
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openReviewedFile } from "../../../../functions/nominations/review/files/open-reviewed-file.ts";
-import { reviewDossier } from "../../../../functions/nominations/review/serve-review.ts";
 import { reviewTable } from "../../../../functions/nominations/review/list/review-list.ts";
-import { buildReviewPath } from "../../../../functions/nominations/stages/waiting.rules.ts";
+import { reviewDossier } from "../../../../functions/nominations/review/serve-review.ts";
 import { closeNomination } from "../../../../functions/nominations/stages/close-nomination.ts";
 import { openStage } from "../../../../functions/nominations/stages/open-stage.ts";
+import { buildReviewPath } from "../../../../functions/nominations/stages/waiting.rules.ts";
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import { aReviewRequest } from "../../../support/a-request.ts";
 import { officerFixture } from "../../../support/officer-fixture.ts";
@@ -34,11 +35,8 @@ const openStages = async (stageSeq: number) => {
 const openList = async (token: string, fields?: [string, string][]) =>
   parsePage(await reviewTable(deps, aReviewRequest(`${token}/${submitted[0]?.listId}`, fields)));
 const loadReviewPath = async (id: string) => buildReviewPath((await deps.nominations.find(id))!);
-const openSingleReview = async (
-  token: string,
-  reviewPath: string,
-  fields?: Record<string, string>,
-) => parsePage(await reviewDossier(deps, aReviewRequest(`${token}/${reviewPath}`, fields)));
+const openSingleReview = async (token: string, reviewPath: string, fields?: Record<string, string>) =>
+  parsePage(await reviewDossier(deps, aReviewRequest(`${token}/${reviewPath}`, fields)));
 const tickedFields = (page: { readonly forms: ReturnType<typeof parsePage>["forms"] }) =>
   page.forms
     .flatMap((form) => form.querySelectorAll("input[name=approve]"))
@@ -63,10 +61,7 @@ describe("a people list, answered with the fields of earlier releases", () => {
     expect(await openReviewedFile({ ...deps, files }, opened)).toMatchObject({ status: 303 });
     expect([tickedFields(page).length, page.buttons.length]).toEqual([people, 1]);
     expect((await openList(token, [])).alerts.join()).toContain("ít nhất một hồ sơ");
-    const asServed: [string, string][] = [
-      ...tickedFields(page),
-      ["consentAsked", page.hidden("consentAsked")],
-    ];
+    const asServed: [string, string][] = [...tickedFields(page), ["consentAsked", page.hidden("consentAsked")]];
     const unticked = await openList(token, asServed);
     expect([unticked.status, tickedFields(unticked).length]).toEqual([422, people]);
     expect(unticked.alerts.join()).toContain("Đánh dấu ô xác nhận");
@@ -80,10 +75,7 @@ describe("a people list, answered with the fields of earlier releases", () => {
     expect(twice.map(({ status }) => status)).toEqual([303, 303]);
     expect(deps.resumed).toHaveLength(people - 2);
     const later = await openList(token);
-    expect([later.headings[0], tickedFields(later)]).toEqual([
-      expect.stringContaining(": 2 hồ sơ chờ"),
-      [one, other],
-    ]);
+    expect([later.headings[0], tickedFields(later)]).toEqual([expect.stringContaining(": 2 hồ sơ chờ"), [one, other]]);
 
     // Unticked nominees are reviewed individually, through the same link.
     const first = await loadReviewPath(one![1]);
@@ -128,14 +120,12 @@ describe("a people list, answered with the fields of earlier releases", () => {
 
   it("opens neither a nomination outside the list nor a resubmitted dossier", async () => {
     const token = deps.mailedTokens("review").at(-1) ?? "";
-    await expect(
-      openSingleReview(token, `n-0000000000000000/1-${"a".repeat(64)}`),
-    ).rejects.toMatchObject({
+    await expect(openSingleReview(token, `n-0000000000000000/1-${"a".repeat(64)}`)).rejects.toMatchObject({
       name: "NotFound",
     });
     await expect(openList("a".repeat(43))).rejects.toMatchObject({ name: "NotFound" });
-    const [id = ""] = (await openList(token)).forms[0]!.querySelectorAll("input[name=approve]").map(
-      (box) => box.getAttribute("value"),
+    const [id = ""] = (await openList(token)).forms[0]!.querySelectorAll("input[name=approve]").map((box) =>
+      box.getAttribute("value"),
     );
     const one = (await deps.nominations.find(id))!;
     const reviewPath = await loadReviewPath(id);

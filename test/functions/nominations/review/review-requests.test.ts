@@ -1,15 +1,15 @@
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
-import { withRequestCache } from "../../../../functions/platform/request-cache.ts";
+import { listFilesIfAny } from "../../../../functions/nominations/dossier/change-draft.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/serve-review.ts";
 import { closeNomination } from "../../../../functions/nominations/stages/close-nomination.ts";
 import { openStage } from "../../../../functions/nominations/stages/open-stage.ts";
-import { listFilesIfAny } from "../../../../functions/nominations/dossier/change-draft.ts";
+import { withRequestCache } from "../../../../functions/platform/request-cache.ts";
 import { createStallRecorder } from "../../../../functions/work/stalls/scan-stalls.ts";
-import { addSeconds } from "../../../../schemas/values/dates.ts";
 import type { EventKind } from "../../../../schemas/nominations/event.ts";
+import { addSeconds } from "../../../../schemas/values/dates.ts";
 import { aDraft, anAcceptedFile } from "../../../support/a-nomination.ts";
-import { anId } from "../../../support/a-session.ts";
 import { aReviewRequest } from "../../../support/a-request.ts";
+import { anId } from "../../../support/a-session.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
 import { inProcessReadMeter } from "../../../support/read-meter.ts";
 
@@ -74,9 +74,7 @@ it("opening a stage is one transaction if the holder was already notified today"
 
 it("closing a nomination writes it and its email in one transaction", async () => {
   const outcome = { outcome: "advanced" } as const;
-  const ended = await countOperations(() =>
-    closeNomination(deps, { nominationId: anId("n", 5), outcome }),
-  );
+  const ended = await countOperations(() => closeNomination(deps, { nominationId: anId("n", 5), outcome }));
   expect(ended.writes).toEqual(["TransactWriteItems"]);
   expect(deps.mails.filter(({ about }) => about.includes(anId("n", 5)))).toHaveLength(1);
 });

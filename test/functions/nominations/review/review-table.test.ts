@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { reviewTable } from "../../../../functions/nominations/review/list/review-list.ts";
@@ -67,16 +68,12 @@ it("approves all but those held back, once, and leads to the next province", asy
 
   const form: Fields = [...served, ...agree, ["hold", anId("n", 2)]];
   for (const { location } of [await open(form), await open(form)])
-    expect(location).toContain(
-      `${tableOf("lm-lam-dong")}?approved=1&kept=${tableOf("lm-kon-tum")}`,
-    );
+    expect(location).toContain(`${tableOf("lm-lam-dong")}?approved=1&kept=${tableOf("lm-kon-tum")}`);
   const next = await open(undefined, {
     path: tableOf("lm-lam-dong"),
     query: `approved=1&kept=${tableOf("lm-kon-tum")}`,
   });
-  expect(
-    next.root.querySelector(`main a[href$="/${tableOf("lm-kon-tum")}"]`)?.textContent,
-  ).toContain("vừa để lại");
+  expect(next.root.querySelector(`main a[href$="/${tableOf("lm-kon-tum")}"]`)?.textContent).toContain("vừa để lại");
   expect(await answersOf(1, 2, 3)).toEqual([true, false, false]);
   expect(await deps.nomination(1)).toMatchObject({ appraisedScore: 90 });
 });
@@ -122,21 +119,15 @@ it("offers again what the time budget did not reach", async () => {
 it("shows a dossier that arrives behind a long list on the first page, and pages the list", async () => {
   for (let number = 1; number <= 62; number += 1) await atDesk(number, { listId: anId("l", 1) });
   await atDesk(63);
-  const queue = parse(
-    String((await showPendingReviews(deps, aReviewRequest(tokenOf("desk")))).body),
-  );
+  const queue = parse(String((await showPendingReviews(deps, aReviewRequest(tokenOf("desk")))).body));
   expect(queue.querySelector(".queue tbody strong")?.textContent).toBe("63");
   expect(queue.textContent).toContain("HTX Số 63");
   await sendDigestNow(deps, signedInAs("desk").person, "again");
-  expect(deps.mails.findLast(({ to }) => to.personId === "desk")?.text).toMatch(
-    /Có 63 hồ sơ.*chỉ nêu\smột\sphần/su,
-  );
+  expect(deps.mails.findLast(({ to }) => to.personId === "desk")?.text).toMatch(/Có 63 hồ sơ.*chỉ nêu\smột\sphần/su);
   const first = await open();
   expect(first.text).toMatch(/Kon Tum: 63 hồ sơ chờ ý kiến.*HTX Số 63/su);
   const { location } = await open([...first.served, ...agree]);
-  expect((await open(undefined, { query: location.split("?")[1] })).text).toContain(
-    "3 hồ sơ xét theo danh sách",
-  );
+  expect((await open(undefined, { query: location.split("?")[1] })).text).toContain("3 hồ sơ xét theo danh sách");
   expect(deps.resumed).toHaveLength(60);
 }, 120_000);
 

@@ -34,13 +34,8 @@ it("saves nothing that was typed for another scale, and shows all of it again", 
     "evidence-thanh-lap-moi": "Sổ đăng ký",
   };
   const page = await open({ ...typed, scale });
-  expect([page.status, page.text]).toEqual([
-    409,
-    expect.stringMatching(/đã khác.*25; Sổ đăng ký/su),
-  ]);
+  expect([page.status, page.text]).toEqual([409, expect.stringMatching(/đã khác.*25; Sổ đăng ký/su)]);
   expect(page.html).toContain('value="38"');
   expect((await deps.nominations.find(id))?.scoreSheet).toBeUndefined();
-  expect((await open({ ...typed, "points-von": "25", scale: page.hidden("scale") })).status).toBe(
-    303,
-  );
+  expect((await open({ ...typed, "points-von": "25", scale: page.hidden("scale") })).status).toBe(303);
 });

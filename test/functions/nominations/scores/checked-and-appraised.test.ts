@@ -1,16 +1,16 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { refreshQueuedEmail } from "../../../../functions/jobs/email/refresh-queued-email.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/serve-review.ts";
 import { checkScores } from "../../../../functions/nominations/scores/check-scores.ts";
 import { openScoredFile } from "../../../../functions/nominations/scores/open-scored-file.ts";
-import { pickCrossChecker } from "../../../../functions/nominations/scores/scores.rules.ts";
-import { refreshQueuedEmail } from "../../../../functions/jobs/email/refresh-queued-email.ts";
 import { buildScoreCheckMails } from "../../../../functions/nominations/scores/score-check-mails.ts";
+import { pickCrossChecker } from "../../../../functions/nominations/scores/scores.rules.ts";
 import { openStage } from "../../../../functions/nominations/stages/open-stage.ts";
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import { aReviewRequest, linkRequestBuilder } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { stubDeps } from "../../../support/stub-deps.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
+import { stubDeps } from "../../../support/stub-deps.ts";
 import { sampleCriteria } from "./scale-fixture.ts";
 
 let deps: Awaited<ReturnType<typeof deskFixture>>;
@@ -32,11 +32,7 @@ const scoredNomination: Partial<Nomination> = {
     check: { allianceId: "lm-gia-lai", due: "2022-10-17T16:59:59.999Z" },
   },
 };
-const pointsForm = (
-  first: string,
-  second: string,
-  extraFields: Readonly<Record<string, string>> = {},
-) => ({
+const pointsForm = (first: string, second: string, extraFields: Readonly<Record<string, string>> = {}) => ({
   "points-thanh-lap-moi": first,
   "points-cung-co": second,
   ...extraFields,
@@ -85,9 +81,7 @@ it("another alliance cross-checks by link, the appraiser starts from its points,
   const why = { "reason-thanh-lap-moi": "Chỉ 54 HTX có đăng ký" };
   expect((await crossCheck(1, pointsForm("45", "40", why))).status).toBe(303);
   expect((await crossCheck(1, pointsForm("45", "40", why))).page).not.toContain("không được ghi");
-  expect((await crossCheck(1, pointsForm("60", "40"))).page).toMatch(
-    /không được ghi.*Đã ghi kết quả kiểm tra chéo/su,
-  );
+  expect((await crossCheck(1, pointsForm("60", "40"))).page).toMatch(/không được ghi.*Đã ghi kết quả kiểm tra chéo/su);
 
   await advanceToAppraisal(1);
   expect((await appraise(1)).page).toMatch(/name="points-thanh-lap-moi"[^>]*value="45"/);

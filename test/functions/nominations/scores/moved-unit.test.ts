@@ -3,13 +3,7 @@ import { loadSubmissionBlockers } from "../../../../functions/nominations/eligib
 import { scoreSelf } from "../../../../functions/nominations/scores/score-self.ts";
 import { routes } from "../../../../schemas/routes/routes.ts";
 import { aDraft } from "../../../support/a-nomination.ts";
-import {
-  aBloc,
-  blocFixture,
-  type BlocFixture,
-  blocSeason,
-  range,
-} from "../../../support/bloc-fixture.ts";
+import { aBloc, blocFixture, type BlocFixture, blocSeason, range } from "../../../support/bloc-fixture.ts";
 import { sampleCriteria } from "./scale-fixture.ts";
 
 const draft = aDraft({ seasonId: blocSeason.id, award: "FLAG_PROVINCE", ownerId: "mau-5" });

@@ -21,8 +21,7 @@ it.each([
     { actor: { kind: "system" }, facts: {} },
   );
   await deps.nominations.save({ after: draft, events: [] });
-  const request = (fields?: Record<string, string>) =>
-    deps.request(officer, "/", fields, { id: draft.id });
+  const request = (fields?: Record<string, string>) => deps.request(officer, "/", fields, { id: draft.id });
   expect(parsePage(await scoreSelf(deps, request())).text).toContain(`trong ${group} sẽ kiểm tra`);
   await scoreSelf(deps, request({ "points-thanh-lap-moi": "60", "points-cung-co": "35" }));
   const { text } = parsePage(await showDossier(deps, request()));

@@ -4,10 +4,10 @@ import { hashDossier } from "../../../../functions/nominations/submit/submission
 import { submitDossier } from "../../../../functions/nominations/submit/submit-dossier.ts";
 import { anAcceptedFile, aDraft, requiredFlagSlots } from "../../../support/a-nomination.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
+import { parsePage } from "../../../support/page-reader.ts";
 import { signedInAs } from "../../../support/sample-registry.ts";
 import { storedFixture } from "../../../support/stored-fixture.ts";
 import { seedScale } from "./scale-fixture.ts";
-import { parsePage } from "../../../support/page-reader.ts";
 
 let deps: Awaited<ReturnType<typeof storedFixture>>;
 beforeAll(async () => {
@@ -25,10 +25,7 @@ const submit = async () =>
   });
 const score = async (fields: Readonly<Record<string, string>>) => {
   const form = new URLSearchParams(fields);
-  const reply = await scoreSelf(
-    deps,
-    aSignedInRequest(signedInAs("hoa"), { params: { id }, method: "POST", form }),
-  );
+  const reply = await scoreSelf(deps, aSignedInRequest(signedInAs("hoa"), { params: { id }, method: "POST", form }));
   return { status: reply.status, page: String(reply.body) };
 };
 

@@ -3,8 +3,8 @@ import { determineNextHolder } from "../../../../functions/nominations/stages/ne
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
 import type { StageName } from "../../../../schemas/catalogue/stages.ts";
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
-import type { Seat } from "../../../../schemas/registry/registry.ts";
 import type { StageRecord } from "../../../../schemas/nominations/stage.ts";
+import type { Seat } from "../../../../schemas/registry/registry.ts";
 import { aDraft } from "../../../support/a-nomination.ts";
 import { nominationsInMemory } from "../../../support/officer-fixture.ts";
 import { registryInMemory } from "../../../support/registry-in-memory.ts";

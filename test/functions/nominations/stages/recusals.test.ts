@@ -1,10 +1,11 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { showDesk } from "../../../../functions/desk/board/show-desk.ts";
 import { reassignStage } from "../../../../functions/desk/actions/reassign-stage.ts";
 import { remindHolder } from "../../../../functions/desk/actions/remind-holder.ts";
+import { showDesk } from "../../../../functions/desk/board/show-desk.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/serve-review.ts";
-import { loadRecusalCheck } from "../../../../functions/nominations/stages/recusals.ts";
+import { nominationFormId } from "../../../../functions/nominations/stages/desk-actions.rules.ts";
 import { openStage } from "../../../../functions/nominations/stages/open-stage.ts";
+import { loadRecusalCheck } from "../../../../functions/nominations/stages/recusals.ts";
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import type { RoleName } from "../../../../schemas/registry/registry.ts";
@@ -12,15 +13,12 @@ import { aReviewRequest, aSignedInRequest } from "../../../support/a-request.ts"
 import { anId } from "../../../support/a-session.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
 import { signedInAs } from "../../../support/sample-registry.ts";
-import { nominationFormId } from "../../../../functions/nominations/stages/desk-actions.rules.ts";
 
 let deps: Awaited<ReturnType<typeof deskFixture>>;
 
 const desk = signedInAs("desk");
 const grantRole = (personId: string, role: RoleName, organisationId: string) =>
-  deps.importRegistryFile(
-    RegistryFile.parse({ roles: [{ personId, role, organisationId, from: "2020-01-01" }] }),
-  );
+  deps.importRegistryFile(RegistryFile.parse({ roles: [{ personId, role, organisationId, from: "2020-01-01" }] }));
 /** Hands Lan's seat over to `personId`. */
 const replaceLanWith = async (personId: string) => {
   const [lanSeat] = await deps.registry.listSeatsByPerson("lan", "2022-10-10");
@@ -30,14 +28,12 @@ const replaceLanWith = async (personId: string) => {
     (await deps.registry.findPerson(personId))!,
   );
 };
-const recipientsOf = (kind: string) =>
-  deps.mails.filter((mail) => mail.kind === kind).map(({ to }) => to.personId);
+const recipientsOf = (kind: string) => deps.mails.filter((mail) => mail.kind === kind).map(({ to }) => to.personId);
 const approve = async (personId: string, extraFields: Record<string, string> = {}) => {
   const token = deps.tokens(personId).at(-1) ?? "";
   return reviewDossier(deps, aReviewRequest(token, { answer: "approve", ...extraFields }));
 };
-const renderBoard = async () =>
-  String((await showDesk(deps, aSignedInRequest(desk, { path: "/desk" }))).body);
+const renderBoard = async () => String((await showDesk(deps, aSignedInRequest(desk, { path: "/desk" }))).body);
 const reassignRoute = {
   params: { id: anId("n", 1) },
   path: `/desk/nominations/${anId("n", 1)}/reassign`,
@@ -108,14 +104,10 @@ describe("a review with a conflict of interest", () => {
 
   it("goes to the desk while the seat is vacant", async () => {
     const [lanSeat] = await deps.registry.listSeatsByPerson("lan", "2022-10-10");
-    await deps.importRegistryFile(
-      RegistryFile.parse({ roles: [{ ...lanSeat!, until: "2022-10-09" }] }),
-    );
+    await deps.importRegistryFile(RegistryFile.parse({ roles: [{ ...lanSeat!, until: "2022-10-09" }] }));
     await deps.nominate(1);
     expect([recipientsOf("daily"), recipientsOf("review-recused")]).toEqual([[], ["desk"]]);
-    expect(deps.mails.find(({ kind }) => kind === "review-recused")?.subject).toContain(
-      "Chưa có người thẩm định",
-    );
+    expect(deps.mails.find(({ kind }) => kind === "review-recused")?.subject).toContain("Chưa có người thẩm định");
     expect(await renderBoard()).toContain("Chưa có ai giữ vai trò này");
     expect(await renderBoard()).not.toContain("Không được tự thẩm định");
   });

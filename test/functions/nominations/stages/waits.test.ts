@@ -79,10 +79,7 @@ describe("the waiting steps of a nomination's workflow", () => {
         const officer = { role: "officer", organisationId: "htx-po-ko", personId: "hoa" } as const;
         const link = { subjectId: anId("n", number), occasion: 1, email: "hoa@poko.example" };
         const expires = "2023-01-01T00:00:00.000Z";
-        questions.set(
-          number,
-          await fixture.tokenOf({ purpose: "question", ...officer, ...link, expires }),
-        );
+        questions.set(number, await fixture.tokenOf({ purpose: "question", ...officer, ...link, expires }));
         return number;
       },
       (faulty, number) =>
@@ -96,9 +93,7 @@ describe("the waiting steps of a nomination's workflow", () => {
         const nomination = await fixture.nomination(number);
         expect(nomination).toMatchObject({ state: "returned", visit: 2 });
         expect(nomination.holder).toEqual({ role: "officer", organisationId: "htx-po-ko" });
-        expect(mailsAbout(number, "returned")).toMatchObject([
-          { text: expect.stringContaining("Thiếu chữ ký") },
-        ]);
+        expect(mailsAbout(number, "returned")).toMatchObject([{ text: expect.stringContaining("Thiếu chữ ký") }]);
         expect((await fixture.links.find(questions.get(number) ?? ""))?.void).toBe("new-version");
       },
     );

@@ -4,11 +4,11 @@ import {
   findCompetences,
   findSharedCompetenceObstacle,
 } from "../../../../functions/nominations/eligibility/competence.rules.ts";
-import { startNomination } from "../../../../functions/nominations/start/start-nomination.ts";
 import { loadSubmissionBlockers } from "../../../../functions/nominations/eligibility/submission-blockers.ts";
+import { startNomination } from "../../../../functions/nominations/start/start-nomination.ts";
 import { withRequestCache } from "../../../../functions/platform/request-cache.ts";
-import { LegalChange } from "../../../../schemas/law/legal-register.ts";
 import { nationalAwardCodes } from "../../../../schemas/catalogue/awards.ts";
+import { LegalChange } from "../../../../schemas/law/legal-register.ts";
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { OrganisationKind, type Season } from "../../../../schemas/registry/registry.ts";
 import { aDraft } from "../../../support/a-nomination.ts";
@@ -42,9 +42,7 @@ describe("who grants an award", () => {
     const proposals = OrganisationKind.options.flatMap((kind) =>
       nationalAwardCodes.map((award) => ({ season: {}, award, owner: { kind } })),
     );
-    expect(proposals.filter((item) => findCompetences(item, "2026-01-05").length === 0)).toEqual(
-      [],
-    );
+    expect(proposals.filter((item) => findCompetences(item, "2026-01-05").length === 0)).toEqual([]);
     expect(
       proposals
         .filter((item) => competenceObstacles(item, "2026-01-05").length > 0)
@@ -110,11 +108,7 @@ describe("a cooperative's officer", () => {
   it("cannot start one by form or by spreadsheet", async () => {
     const { deps, request } = await fixture();
     const single = await request(form, "POST");
-    const sheet = await peopleListDriver(deps).upload(
-      "hoa",
-      [aPerson(1)],
-      new URLSearchParams(selection),
-    );
+    const sheet = await peopleListDriver(deps).upload("hoa", [aPerson(1)], new URLSearchParams(selection));
     for (const page of [single, sheet]) {
       expect(page.status).toBe(422);
       expect(page.text).toContain(explanation);

@@ -27,18 +27,8 @@ describe("the eligibility of a proposal", () => {
   it.each([
     ["on the first day of the season", proposal, "2022-09-01", []],
     ["on the last day of the season", proposal, "2022-12-15", []],
-    [
-      "the day before it opens",
-      proposal,
-      "2022-08-31",
-      [{ kind: "season-not-open", opens: "2022-09-01" }],
-    ],
-    [
-      "the day after it closes",
-      proposal,
-      "2022-12-16",
-      [{ kind: "season-closed", closes: "2022-12-15" }],
-    ],
+    ["the day before it opens", proposal, "2022-08-31", [{ kind: "season-not-open", opens: "2022-09-01" }]],
+    ["the day after it closes", proposal, "2022-12-16", [{ kind: "season-closed", closes: "2022-12-15" }]],
     [
       "under a campaign that has ended",
       { ...proposal, campaign: { from: "2016-01-01", until: "2020-12-31" } },
@@ -112,24 +102,19 @@ describe("the eligibility of a proposal", () => {
     ["a year in between missing", [2018, 2019, 2021], [2020]],
     ["three years long ago", [2015, 2016, 2017], [2019, 2020, 2021]],
     ["nothing on record", [], [2019, 2020, 2021]],
-  ])(
-    "for the sector's Emulation Fighter title, given grassroots titles: %s",
-    (_which, awardedYears, missing) => {
-      const pastAwards = awardedYears.map((year) => ({
-        ...pastMedal,
-        award: "FIGHTER_BASE",
-        year,
-      }));
-      const sector = { ...proposal, award: "FIGHTER_SECTOR" as const };
-      const years = { kind: "years-missing", award: "FIGHTER_BASE", years: missing };
-      const day = "2022-10-01";
-      expect(checkEligibility({ ...sector, pastAwards }, day)).toEqual(
-        missing.length > 0 ? [years] : [],
-      );
-      // Revoked awards do not count, and no history is required before a nominee is chosen.
-      const revoked = pastAwards.map((one) => ({ ...one, revokedBy: "9/QĐ" }));
-      expect(checkEligibility({ ...sector, pastAwards: revoked }, day)).toHaveLength(1);
-      expect(checkEligibility({ ...sector, pastAwards: undefined }, day)).toEqual([]);
-    },
-  );
+  ])("for the sector's Emulation Fighter title, given grassroots titles: %s", (_which, awardedYears, missing) => {
+    const pastAwards = awardedYears.map((year) => ({
+      ...pastMedal,
+      award: "FIGHTER_BASE",
+      year,
+    }));
+    const sector = { ...proposal, award: "FIGHTER_SECTOR" as const };
+    const years = { kind: "years-missing", award: "FIGHTER_BASE", years: missing };
+    const day = "2022-10-01";
+    expect(checkEligibility({ ...sector, pastAwards }, day)).toEqual(missing.length > 0 ? [years] : []);
+    // Revoked awards do not count, and no history is required before a nominee is chosen.
+    const revoked = pastAwards.map((one) => ({ ...one, revokedBy: "9/QĐ" }));
+    expect(checkEligibility({ ...sector, pastAwards: revoked }, day)).toHaveLength(1);
+    expect(checkEligibility({ ...sector, pastAwards: undefined }, day)).toEqual([]);
+  });
 });

@@ -4,8 +4,8 @@ import { submitNomination } from "../../../../functions/nominations/submit/submi
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
-import { sampleRegistry, signedInAs } from "../../../support/sample-registry.ts";
 import { parsePage } from "../../../support/page-reader.ts";
+import { sampleRegistry, signedInAs } from "../../../support/sample-registry.ts";
 import { type StoredFixture, storedFixture } from "../../../support/stored-fixture.ts";
 
 let deps: StoredFixture;
@@ -52,10 +52,7 @@ it("a dissolved cooperative cannot start or submit a nomination, and is told why
       form: new URLSearchParams(),
     }),
   );
-  const draft = await submitNomination(
-    deps,
-    aSignedInRequest(signedInAs("hoa"), { params: { id } }),
-  );
+  const draft = await submitNomination(deps, aSignedInRequest(signedInAs("hoa"), { params: { id } }));
   expect(submitted.status).not.toBe(303);
   expect(parsePage(draft).text).toContain(reason);
 });

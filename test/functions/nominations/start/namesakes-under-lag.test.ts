@@ -30,8 +30,7 @@ const nominate = (number: number, position: string) =>
       seat,
     }),
   );
-const loadMarks = async () =>
-  (await deps.nominations.listAllByOwner(owner.id)).map(({ nominee }) => nominee.namesake);
+const loadMarks = async () => (await deps.nominations.listAllByOwner(owner.id)).map(({ nominee }) => nominee.namesake);
 
 it("tells a person from a namesake whom the index does not show yet", async () => {
   await nominate(1, "Giám đốc");
@@ -51,9 +50,7 @@ it("makes one draft of a form that is sent twice at once", async () => {
 });
 
 it("tells a person from a namesake whom a list has just nominated", async () => {
-  const people = [
-    { row: 2, nomineeName: name, position: "Giám đốc", achievements: "", earlierAwards: "" },
-  ];
+  const people = [{ row: 2, nomineeName: name, position: "Giám đốc", achievements: "", earlierAwards: "" }];
   const list = {
     id: anId("l", 1),
     seasonId: season.id,

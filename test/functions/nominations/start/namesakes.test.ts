@@ -1,8 +1,10 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { withdrawNomination } from "../../../../functions/desk/actions/withdraw-nomination.ts";
 import { loadPastAwards } from "../../../../functions/nominations/eligibility/past-awards.ts";
 import { startNomination } from "../../../../functions/nominations/start/start-nomination.ts";
 import { submitNomination } from "../../../../functions/nominations/submit/submit-nomination.ts";
 import { parseDeclaredAward } from "../../../../functions/registry/earlier-awards/entry-form.rules.ts";
+import { openSessionRoute } from "../../../../functions/votes/session/open/open-session.ts";
 import { distinguishNamesakes } from "../../../../schemas/rules/registry/namesakes.rules.ts";
 import { aBallotRequest, aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
@@ -10,8 +12,6 @@ import { parsePage } from "../../../support/page-reader.ts";
 import { signedInAs } from "../../../support/sample-registry.ts";
 import { voteFixture } from "../../votes/vote-fixture.ts";
 import { aPerson, peopleListDriver } from "../people-list/people-list-fixture.ts";
-import { withdrawNomination } from "../../../../functions/desk/actions/withdraw-nomination.ts";
-import { openSessionRoute } from "../../../../functions/votes/session/open/open-session.ts";
 
 const name = "Nguyễn Văn Hùng";
 const organisationId = "htx-po-ko";
@@ -30,8 +30,7 @@ describe("people of one name in one unit", () => {
     const request = aSignedInRequest(signedInAs("hoa"), { method: "POST", form });
     return parsePage(await startNomination(deps, request));
   };
-  const markOf = async (number: number) =>
-    (await deps.nominations.find(anId("n", number)))?.nominee.namesake;
+  const markOf = async (number: number) => (await deps.nominations.find(anId("n", number)))?.nominee.namesake;
   const submit = (number: number, position: string) =>
     deps.nominate(number, "kon-tum", {
       award: "MERIT_CHAIR",
@@ -57,12 +56,7 @@ describe("people of one name in one unit", () => {
     await start(2, "MERIT_CHAIR", "Thủ kho");
     await start(3, "MEDAL_COOP", "thủ kho");
     await start(4, "MEDAL_COOP", "Giám đốc");
-    expect(await Promise.all([1, 2, 3, 4].map(markOf))).toEqual([
-      undefined,
-      "Thủ kho",
-      "Thủ kho",
-      undefined,
-    ]);
+    expect(await Promise.all([1, 2, 3, 4].map(markOf))).toEqual([undefined, "Thủ kho", "Thủ kho", undefined]);
   });
 
   it("are asked about while the first is a draft, because a later draft cannot change its person", async () => {
@@ -122,9 +116,7 @@ describe("people of one name in one unit", () => {
       return (await deps.peopleLists.listPeople(listId))[0]?.namesake;
     };
     for (const unclear of ["", "Lái xe"])
-      expect((await upload(unclear)).text).toMatch(
-        /F2.*“Người đầu tiên”, “Thủ kho”, “Người khác”/u,
-      );
+      expect((await upload(unclear)).text).toMatch(/F2.*“Người đầu tiên”, “Thủ kho”, “Người khác”/u);
     expect((await upload("thủ kho")).text).toContain("2020");
     expect((await upload("Người khác", "Thủ kho")).text).toContain("hãy ghi rõ hơn");
     expect(await draftedMark("nguoi dau tien", "Giám đốc")).toBeUndefined();
@@ -137,12 +129,8 @@ describe("people of one name in one unit", () => {
     const query = new URLSearchParams({ season: "nam-2022", body: "council" });
     const opening = await openSessionRoute(deps, aSignedInRequest(signedInAs("desk"), { query }));
     const params = { id: anId("n", 2) };
-    const withdrawal = await withdrawNomination(
-      deps,
-      aSignedInRequest(signedInAs("hoa"), { params }),
-    );
-    for (const reply of [opening, withdrawal])
-      expect(parsePage(reply).text).toContain(`${name} (Thủ kho)`);
+    const withdrawal = await withdrawNomination(deps, aSignedInRequest(signedInAs("hoa"), { params }));
+    for (const reply of [opening, withdrawal]) expect(parsePage(reply).text).toContain(`${name} (Thủ kho)`);
   });
 
   it("have their positions among those kept back from a vote", async () => {
@@ -150,9 +138,7 @@ describe("people of one name in one unit", () => {
     await submit(2, "Thủ kho");
     deps.setNow("2022-10-10T03:00:00.000Z");
     await deps.open(1, { nominations: [anId("n", 1)], keptReason: "Chờ xác minh" }, "council");
-    expect((await deps.loadSession(1)).keptBack?.nominees).toMatchObject([
-      { name: `${name} (Thủ kho)` },
-    ]);
+    expect((await deps.loadSession(1)).keptBack?.nominees).toMatchObject([{ name: `${name} (Thủ kho)` }]);
   });
 
   it("have their positions on the ballot", async () => {
@@ -160,9 +146,7 @@ describe("people of one name in one unit", () => {
     await submit(2, "Thủ kho");
     await deps.open(1, {}, "council");
     await deps.steps.invite({ sessionId: anId("s", 1), round: 1, taskToken: "one" });
-    const { text } = parsePage(
-      await deps.ballotRoute(aBallotRequest(deps.ballotToken("council-1"))),
-    );
+    const { text } = parsePage(await deps.ballotRoute(aBallotRequest(deps.ballotToken("council-1"))));
     expect(text).toContain(`${name} (Giám đốc)`);
     expect(text).toContain(`${name} (Thủ kho)`);
     expect(deps.mails.at(-1)?.text).toContain(`${name} (Thủ kho) (Kon Tum)`);

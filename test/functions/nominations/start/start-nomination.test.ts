@@ -1,16 +1,16 @@
 import { describe, expect, it } from "vitest";
 import { startNomination } from "../../../../functions/nominations/start/start-nomination.ts";
+import { awardCodes } from "../../../../schemas/catalogue/awards.ts";
+import { awardConditionsOn } from "../../../../schemas/catalogue/awards/conditions.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
-import { awardConditionsOn } from "../../../../schemas/catalogue/awards/conditions.ts";
 import { officerFixture } from "../../../support/officer-fixture.ts";
-import { registryInMemory } from "../../../support/registry-in-memory.ts";
-import { sampleRegistry, signedInAs } from "../../../support/sample-registry.ts";
 import { officerRoutes } from "../../../support/officer-routes.ts";
 import { parsePage } from "../../../support/page-reader.ts";
+import { registryInMemory } from "../../../support/registry-in-memory.ts";
+import { sampleRegistry, signedInAs } from "../../../support/sample-registry.ts";
 import { seedScale } from "../scores/scale-fixture.ts";
-import { awardCodes } from "../../../../schemas/catalogue/awards.ts";
 
 const startForm = {
   id: anId("n", 7),
@@ -25,9 +25,7 @@ describe("starting a nomination", () => {
   it("offers the awards of an open season, and leaves out a closed one", async () => {
     const { ask, setNow } = await officerRoutes();
     const open = await ask("start");
-    expect(open.links.map(({ href }) => href)).toContain(
-      "/nominations/new?season=nam-2022&award=FLAG_VCA",
-    );
+    expect(open.links.map(({ href }) => href)).toContain("/nominations/new?season=nam-2022&award=FLAG_VCA");
     setNow("2022-12-16T02:00:00.000Z");
     const closed = await ask("start");
     expect(closed.links.filter(({ href }) => href.includes("award="))).toEqual([]);
@@ -55,16 +53,11 @@ describe("starting a nomination", () => {
       { text: "Bằng khen của Chủ tịch", href: "/nominations/new?award=MERIT_CHAIR" },
     ]);
     expect(tasks).toContain("Cờ thi đuaDẫn đầu cụm thi đua, được cụm bình xét, suy tôn.");
-    expect((await start("award=FLAG_VCA")).html).toContain(
-      'hidden" name="season" value="nam-2022"',
-    );
+    expect((await start("award=FLAG_VCA")).html).toContain('hidden" name="season" value="nam-2022"');
 
     const { season: _unchosen, ...form } = startForm;
     const refused = await start("award=MERIT_CHAIR", form);
-    expect([refused.status, refused.labelled("Họ và tên")?.getAttribute("value")]).toEqual([
-      422,
-      form.personName,
-    ]);
+    expect([refused.status, refused.labelled("Họ và tên")?.getAttribute("value")]).toEqual([422, form.personName]);
     expect(refused.alerts.join()).toContain("Chọn đợt xét");
     const nameless = await start("award=MERIT_CHAIR", {
       ...form,
@@ -92,9 +85,7 @@ describe("starting a nomination", () => {
     const deps = await deskFixture();
     await seedScale(deps);
     const query = new URLSearchParams("season=nam-2022&award=FLAG_VCA");
-    const { html } = parsePage(
-      await startNomination(deps, aSignedInRequest(signedInAs("hoa"), { query })),
-    );
+    const { html } = parsePage(await startNomination(deps, aSignedInRequest(signedInAs("hoa"), { query })));
     expect(html).toContain("<li>Biên bản bình xét của đơn vị</li>");
     expect(html).not.toContain("<li>Bảng chấm điểm</li>");
     expect(html).toContain("theo thang của cụm");
@@ -103,13 +94,8 @@ describe("starting a nomination", () => {
 
   it("creates one draft per form, even if it is resubmitted", async () => {
     const { ask, nominations } = await officerRoutes();
-    const both = await Promise.all([
-      ask("start", { form: startForm }),
-      ask("start", { form: startForm }),
-    ]);
-    expect(both.map(({ location }) => location)).toEqual(
-      [1, 2].map(() => `/nominations/${startForm.id}`),
-    );
+    const both = await Promise.all([ask("start", { form: startForm }), ask("start", { form: startForm })]);
+    expect(both.map(({ location }) => location)).toEqual([1, 2].map(() => `/nominations/${startForm.id}`));
     expect((await nominations.listByOwner("htx-po-ko")).items).toHaveLength(2);
     expect(await nominations.find(startForm.id)).toMatchObject({
       state: "draft",
@@ -138,11 +124,7 @@ describe("starting a nomination", () => {
     ["no nominee was chosen", { who: "" }, "Chọn đề nghị cho ai"],
     ["the name is empty", { personName: "  " }, "Điền tên"],
     ["the position is empty", { position: "" }, "Điền chức vụ"],
-    [
-      "the medal was granted before",
-      { award: "MEDAL_COOP", personName: "Nguyễn Thị Hoa" },
-      "đã được tặng năm 2019",
-    ],
+    ["the medal was granted before", { award: "MEDAL_COOP", personName: "Nguyễn Thị Hoa" }, "đã được tặng năm 2019"],
   ])("shows a field error when %s", async (_when, overrides, message) => {
     const { ask, nominations } = await officerRoutes();
     const page = await ask("start", { form: { ...startForm, ...overrides } });
@@ -155,7 +137,5 @@ describe("starting a nomination", () => {
 
 it.each(["2022-10-10", "2024-01-01", "2026-12-28"])("no two awards read alike on %s", (day) => {
   for (const language of ["vi", "en"] as const)
-    expect(new Set(awardCodes.map((award) => awardConditionsOn(award, day)[language])).size).toBe(
-      awardCodes.length,
-    );
+    expect(new Set(awardCodes.map((award) => awardConditionsOn(award, day)[language])).size).toBe(awardCodes.length);
 });

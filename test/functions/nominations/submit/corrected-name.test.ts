@@ -61,11 +61,8 @@ it("refuses a returned dossier that is renamed to another's nominee", async () =
   });
 });
 
-it.each(["HTX Pô Cô", "HTX Pô Kô"])(
-  "resubmits a nominee's only certificate as %s",
-  async (name) => {
-    const { nominate, resubmitAs } = await start();
-    await nominate(1, "MERIT_BCH", "HTX Pô Cô");
-    expect((await resubmitAs(1, name)).outcome).toBe("submitted");
-  },
-);
+it.each(["HTX Pô Cô", "HTX Pô Kô"])("resubmits a nominee's only certificate as %s", async (name) => {
+  const { nominate, resubmitAs } = await start();
+  await nominate(1, "MERIT_BCH", "HTX Pô Cô");
+  expect((await resubmitAs(1, name)).outcome).toBe("submitted");
+});

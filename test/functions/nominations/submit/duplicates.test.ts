@@ -32,10 +32,7 @@ async function submit(number: number) {
   const { id, version } = await deps.nomination(number);
   const form = new URLSearchParams({ seen: String(version) });
   return parsePage(
-    await submitNomination(
-      deps,
-      aSignedInRequest(signedInAs("hoa"), { params: { id }, method: "POST", form }),
-    ),
+    await submitNomination(deps, aSignedInRequest(signedInAs("hoa"), { params: { id }, method: "POST", form })),
   );
 }
 
@@ -78,34 +75,26 @@ it.each<[Partial<Nomination>, number]>([
 it("keeps namesakes apart", async () => {
   const person = { ...nominee, kind: "individual", name: "A Lưới", position: "Thủ kho" } as const;
   const namesake = { ...person, position: "Kế toán", namesake: "Kế toán" };
-  await draft(
-    ...[person, namesake, namesake].map((one) => ({ award: "MERIT_CHAIR" as const, nominee: one })),
-  );
-  expect([await submit(1), await submit(2), await submit(3)].map(({ status }) => status)).toEqual([
-    303, 303, 422,
-  ]);
+  await draft(...[person, namesake, namesake].map((one) => ({ award: "MERIT_CHAIR" as const, nominee: one })));
+  expect([await submit(1), await submit(2), await submit(3)].map(({ status }) => status)).toEqual([303, 303, 422]);
 });
 
 it.each([
   ["A Lưới", "MERIT_CHAIR", true],
   ["A Lưới", "MEDAL_COOP", false],
   ["Y Lụa", "MERIT_CHAIR", false],
-] as const)(
-  "points a namesake's draft to the dossier of %s for %s: %s",
-  async (name, award, isShown) => {
-    const person = { ...nominee, kind: "individual", name, position: "Kế toán" } as const;
-    const position = "Kế toán trưởng";
-    const namesake = { ...person, name: "A Lưới", position, namesake: position };
-    await draft({ award, nominee: person }, { award: "MERIT_CHAIR", nominee: namesake });
-    const request = aSignedInRequest(signedInAs("hoa"), { params: { id: anId("n", 2) } });
-    const { links } = parsePage(await showDossier(deps, request));
-    expect(links.some(({ href }) => href === linkToFirst.href)).toBe(isShown);
-  },
-);
+] as const)("points a namesake's draft to the dossier of %s for %s: %s", async (name, award, isShown) => {
+  const person = { ...nominee, kind: "individual", name, position: "Kế toán" } as const;
+  const position = "Kế toán trưởng";
+  const namesake = { ...person, name: "A Lưới", position, namesake: position };
+  await draft({ award, nominee: person }, { award: "MERIT_CHAIR", nominee: namesake });
+  const request = aSignedInRequest(signedInAs("hoa"), { params: { id: anId("n", 2) } });
+  const { links } = parsePage(await showDossier(deps, request));
+  expect(links.some(({ href }) => href === linkToFirst.href)).toBe(isShown);
+});
 
 it("knows a unit by its former name, and tells its team from it", () => {
-  const keyOf = (name: string) =>
-    nomineeKey({ ...nominee, name }, { name: "HTX Mới", calledBefore: ["HTX Cũ"] });
+  const keyOf = (name: string) => nomineeKey({ ...nominee, name }, { name: "HTX Mới", calledBefore: ["HTX Cũ"] });
   expect(keyOf("HTX Cũ")).toBe(keyOf("HTX Mới"));
   expect(keyOf("Tổ 1")).not.toBe(keyOf("HTX Mới"));
 });

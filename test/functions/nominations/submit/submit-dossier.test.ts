@@ -6,8 +6,8 @@ import { submitDossier } from "../../../../functions/nominations/submit/submit-d
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import { aDraft, requiredFlagSlots } from "../../../support/a-nomination.ts";
 import { anId } from "../../../support/a-session.ts";
-import { signedInAs } from "../../../support/sample-registry.ts";
 import { officerFixture } from "../../../support/officer-fixture.ts";
+import { signedInAs } from "../../../support/sample-registry.ts";
 
 const id = anId("n", 1);
 const seat = signedInAs("hoa").seats[0]!;
@@ -96,16 +96,9 @@ describe("submitting a dossier", () => {
     await fill(id, ...requiredFlagSlots);
     const { version } = await read();
     const outcomes = await Promise.all([submit(version), submit(version)]);
-    expect(outcomes.map(({ outcome }) => outcome).sort()).toEqual([
-      "changed-meanwhile",
-      "submitted",
-    ]);
+    expect(outcomes.map(({ outcome }) => outcome).sort()).toEqual(["changed-meanwhile", "submitted"]);
     expect((await submit(version)).outcome).toBe("already");
-    expect([(await read()).dossierVersion, mails.length, await kinds()]).toEqual([
-      1,
-      1,
-      ["submitted"],
-    ]);
+    expect([(await read()).dossierVersion, mails.length, await kinds()]).toEqual([1, 1, ["submitted"]]);
   });
 
   it("is refused while the nominee has another certificate of merit under way", async () => {
@@ -187,10 +180,7 @@ describe("withdrawing a dossier", () => {
     expect((await withdraw()).outcome).toBe("withdrawn");
     expect((await withdraw()).outcome).toBe("already");
     expect(await read()).toMatchObject({ state: "closed", ending: "withdrawn" });
-    expect([started.map(({ id: one }) => one), await kinds()]).toEqual([
-      [],
-      ["withdrawn", "closed"],
-    ]);
+    expect([started.map(({ id: one }) => one), await kinds()]).toEqual([[], ["withdrawn", "closed"]]);
   });
 
   it("answers the open stage, so that it can no longer be acted on", async () => {

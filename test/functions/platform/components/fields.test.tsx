@@ -16,9 +16,7 @@ const errors = [
 describe("a form field", () => {
   it("preserves its input and is linked to its hint and error", () => {
     expect(
-      renderComponent(
-        <TextField name="name" label="Tên" hint="Đầy đủ" value={`"Pô" <Kô>`} errors={errors} />,
-      ),
+      renderComponent(<TextField name="name" label="Tên" hint="Đầy đủ" value={`"Pô" <Kô>`} errors={errors} />),
     ).toBe(
       '<div class="field wrong"><label for="name">Tên</label><p class="hint" id="name-hint">Đầy đủ</p>' +
         '<p class="field-error" id="name-error"><span class="hidden">Lỗi: </span>Ghi tên, ví dụ HTX Pô Kô</p>' +
@@ -27,9 +25,7 @@ describe("a form field", () => {
   });
 
   it("omits ARIA attributes without an error or hint, and marks itself optional", () => {
-    expect(
-      renderComponent(<TextField name="name" label="Name" optional />, { language: "en" }),
-    ).toBe(
+    expect(renderComponent(<TextField name="name" label="Name" optional />, { language: "en" })).toBe(
       '<div class="field"><label for="name">Name<span class="optional"> (optional)</span></label><input class="w-full" id="name" name="name" type="text" value=""/></div>',
     );
   });
@@ -66,9 +62,7 @@ describe("a form field", () => {
       { value: "kt", label: "Kon Tum" },
       { value: "gl", label: "Gia Lai" },
     ];
-    expect(
-      renderComponent(<SelectField name="p" label="Tỉnh" options={options} value="gl" />),
-    ).toContain(
+    expect(renderComponent(<SelectField name="p" label="Tỉnh" options={options} value="gl" />)).toContain(
       '<option value="kt">Kon Tum</option><option value="gl" selected="">Gia Lai</option>',
     );
     expect(renderComponent(<CheckboxField name="s" label="Đúng" checked />)).toContain(

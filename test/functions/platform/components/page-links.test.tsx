@@ -7,9 +7,7 @@ const linksOn = (path: string, next?: string, parameter = "after") => {
     language: "en",
     path,
   });
-  return [...markup.matchAll(/href="([^"]*)"/g)].map(([, href = ""]) =>
-    href.replaceAll("&amp;", "&"),
-  );
+  return [...markup.matchAll(/href="([^"]*)"/g)].map(([, href = ""]) => href.replaceAll("&amp;", "&"));
 };
 
 it("renders nothing for a list that fits on one page", () => {

@@ -1,9 +1,9 @@
 import type { Child } from "hono/jsx";
 import { describe, expect, it } from "vitest";
-import { ConfirmStep } from "../../../../functions/platform/components/forms/confirm-step.tsx";
 import { DataTable } from "../../../../functions/platform/components/data-table.tsx";
-import { ErrorSummary } from "../../../../functions/platform/components/forms/field.tsx";
 import { FileRow } from "../../../../functions/platform/components/documents/file-list.tsx";
+import { ConfirmStep } from "../../../../functions/platform/components/forms/confirm-step.tsx";
+import { ErrorSummary } from "../../../../functions/platform/components/forms/field.tsx";
 import { StageTrack } from "../../../../functions/platform/components/stage-track.tsx";
 import { StateTag } from "../../../../functions/platform/components/state-tag.tsx";
 import { SummaryList } from "../../../../functions/platform/components/summary-list.tsx";
@@ -42,9 +42,7 @@ describe("UI components", () => {
         ]}
       />,
     );
-    expect(list).toContain(
-      '<a href="/a" class="task-title" aria-describedby="task-0">Tờ trình</a>',
-    );
+    expect(list).toContain('<a href="/a" class="task-title" aria-describedby="task-0">Tờ trình</a>');
     expect(list).toContain('<span class="task-title">Gửi</span>');
     expect(list).toMatch(/Cần sửa.*Chưa tới lượt/s);
   });
@@ -59,9 +57,7 @@ describe("UI components", () => {
 
   it("give each change link a distinct name for screen readers", () => {
     const change = { href: "/x", label: "Sửa" };
-    expect(
-      renderComponent(<SummaryList rows={[{ label: "Tên", value: "HTX Pô Kô", change }]} />),
-    ).toBe(
+    expect(renderComponent(<SummaryList rows={[{ label: "Tên", value: "HTX Pô Kô", change }]} />)).toBe(
       '<dl class="summary"><div><dt>Tên</dt><dd>HTX Pô Kô</dd><dd class="change"><a href="/x">Sửa<span class="hidden"> – Tên</span></a></dd></div></dl>',
     );
   });
@@ -84,11 +80,7 @@ describe("UI components", () => {
   });
 
   it("post earlier input and the CSRF token with a button that names the action", () => {
-    expect(
-      renderComponent(
-        <ConfirmStep action="/x" submitLabel="Trả lại hồ sơ" values={{ a: ["1", "2"] }} />,
-      ),
-    ).toBe(
+    expect(renderComponent(<ConfirmStep action="/x" submitLabel="Trả lại hồ sơ" values={{ a: ["1", "2"] }} />)).toBe(
       '<form class="confirm" method="post" action="/x"><input type="hidden" name="nonce" value="n0nce"/><input type="hidden" name="a" value="1"/><input type="hidden" name="a" value="2"/><div class="acts"><button class="button primary" type="submit">Trả lại hồ sơ</button></div></form>',
     );
   });
@@ -96,20 +88,11 @@ describe("UI components", () => {
   it.each([
     [
       "a timeline",
-      <Timeline
-        items={[{ at: "2022-10-12T03:00:00.000Z", title: hostile, by: hostile, detail: hostile }]}
-      />,
+      <Timeline items={[{ at: "2022-10-12T03:00:00.000Z", title: hostile, by: hostile, detail: hostile }]} />,
     ],
     ["a file", <FileRow name={hostile} slot={hostile} href={`/files?name=${hostile}`} bytes={1} />],
     ["an error", <ErrorSummary errors={[{ field: hostile, message: hostile }]} />],
-    [
-      "a table",
-      <DataTable
-        caption={hostile}
-        columns={[{ key: "a", title: hostile }]}
-        rows={[{ a: hostile }]}
-      />,
-    ],
+    ["a table", <DataTable caption={hostile} columns={[{ key: "a", title: hostile }]} rows={[{ a: hostile }]} />],
   ])("escape scripts and markup in %s", (_what, markup) => {
     expect(renderComponent(markup)).not.toContain("<script");
     expect(renderComponent(markup)).toContain("&lt;script&gt;");

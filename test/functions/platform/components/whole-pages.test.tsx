@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
+import { LinkProblemPage } from "../../../../functions/auth/link-problem.page.tsx";
 import { Layout } from "../../../../functions/platform/components/layout.tsx";
 import { ProblemPage, type Problem } from "../../../../functions/platform/problem.page.tsx";
 import { HomePage } from "../../../../functions/platform/site/home.page.tsx";
-import { LinkProblemPage } from "../../../../functions/auth/link-problem.page.tsx";
 import { LinkVoidReason } from "../../../../schemas/auth/link.ts";
 import { aViewer, aPageRequest } from "../../../support/a-request.ts";
 import { renderComponent } from "../../../support/render-component.tsx";
@@ -35,23 +35,17 @@ describe("every page", () => {
   });
 
   it("has a sign-out form with a CSRF token and a language switch", () => {
-    expect(page).toContain(
-      '<form method="post" action="/sign-out"><input type="hidden" name="nonce" value="n0nce"/>',
-    );
+    expect(page).toContain('<form method="post" action="/sign-out"><input type="hidden" name="nonce" value="n0nce"/>');
     expect(page).toContain('name="to" value="/review/abc?x=&quot;"');
   });
 
   it("warns that the seal and signature are samples only in mock mode", () => {
     expect(page).toContain("không có giá trị pháp lý");
-    expect(renderComponent(<Layout title="x" />, pageContext)).not.toContain(
-      "không có giá trị pháp lý",
-    );
+    expect(renderComponent(<Layout title="x" />, pageContext)).not.toContain("không có giá trị pháp lý");
   });
 
   it("shows the help line in the footer if one is configured", () => {
-    expect(
-      countHelpLinks(renderComponent(<Layout title="x" />, { ...pageContext, helpLine })),
-    ).toBe(1);
+    expect(countHelpLinks(renderComponent(<Layout title="x" />, { ...pageContext, helpLine }))).toBe(1);
     expect(page).not.toContain("tel:");
   });
 
@@ -61,9 +55,7 @@ describe("every page", () => {
     ["1900 1234 8:00-17:00", "19001234"],
     ["+84 24 1234 5678", "+842412345678"],
   ])("dials only the first number of %s", (line, number) => {
-    expect(renderComponent(<Layout title="x" />, { ...pageContext, helpLine: line })).toContain(
-      `href="tel:${number}"`,
-    );
+    expect(renderComponent(<Layout title="x" />, { ...pageContext, helpLine: line })).toContain(`href="tel:${number}"`);
   });
 
   it("has no inline scripts, inline styles or external resources", () => {
@@ -74,9 +66,7 @@ describe("every page", () => {
 describe("the home page", () => {
   it("offers sign-in and decision verification", () => {
     const page = renderComponent(<HomePage />, aPageRequest().pageContext);
-    expect(page).toMatch(
-      /<form method="post" action="\/sign-in">.*name="email".*Gửi mã đăng nhập/s,
-    );
+    expect(page).toMatch(/<form method="post" action="\/sign-in">.*name="email".*Gửi mã đăng nhập/s);
     expect(page).not.toContain("/_local");
     expect(page).toContain('<form method="get" action="/verify">');
     expect(page).toMatch(/name="number".*name="year"/s);
@@ -94,32 +84,22 @@ describe("the home page", () => {
 });
 
 describe("an error page", () => {
-  const problems: Problem[] = [
-    "invalid-input",
-    "forbidden",
-    "not-found",
-    "stale",
-    "unavailable",
-    "unexpected",
-  ];
+  const problems: Problem[] = ["invalid-input", "forbidden", "not-found", "stale", "unavailable", "unexpected"];
 
-  it.each(problems)(
-    "for %s explains what happened, what was saved and whom to contact",
-    (problem) => {
-      for (const language of ["vi", "en"] as const) {
-        const page = renderComponent(<ProblemPage problem={problem} />, { language, helpLine });
-        expect(page).toMatch(/<h1>.{10,}<\/h1><p class="lead">.{10,}<\/p>/);
-        expect(page).toMatch(language === "vi" ? /hãy hỏi Ban Tổ chức/ : /ask the Organisation/);
-        expect(countHelpLinks(page)).toBe(2);
-        // The hash in an asset's name may contain any digits.
-        const content = page
-          .replaceAll(/<svg.*?<\/svg>/g, "")
-          .replaceAll(/"\/assets\/[^"]+"/g, "")
-          .replaceAll(/tel:\d+|024 1234 5678/g, "");
-        expect(content).not.toMatch(/token|execution|status|[45]\d\d/i);
-      }
-    },
-  );
+  it.each(problems)("for %s explains what happened, what was saved and whom to contact", (problem) => {
+    for (const language of ["vi", "en"] as const) {
+      const page = renderComponent(<ProblemPage problem={problem} />, { language, helpLine });
+      expect(page).toMatch(/<h1>.{10,}<\/h1><p class="lead">.{10,}<\/p>/);
+      expect(page).toMatch(language === "vi" ? /hãy hỏi Ban Tổ chức/ : /ask the Organisation/);
+      expect(countHelpLinks(page)).toBe(2);
+      // The hash in an asset's name may contain any digits.
+      const content = page
+        .replaceAll(/<svg.*?<\/svg>/g, "")
+        .replaceAll(/"\/assets\/[^"]+"/g, "")
+        .replaceAll(/tel:\d+|024 1234 5678/g, "");
+      expect(content).not.toMatch(/token|execution|status|[45]\d\d/i);
+    }
+  });
 
   it.each([...LinkVoidReason.options, "expired" as const])(
     "for a dead link (%s) gives the reason and says that nothing changed",
@@ -129,13 +109,11 @@ describe("an error page", () => {
       const page = renderComponent(<LinkProblemPage why={why} contact={contact} />, pageContext);
       expect(page).toContain("không làm thay đổi gì");
       expect(page).toContain("bà &lt;Hoa&gt;, Liên minh");
-      expect(page.includes("xin đường dẫn mới</a>")).toBe(
-        ["expired", "resent", "new-version"].includes(why),
-      );
+      expect(page.includes("xin đường dẫn mới</a>")).toBe(["expired", "resent", "new-version"].includes(why));
       expect(countHelpLinks(page)).toBe(2);
-      expect(
-        renderComponent(<LinkProblemPage why={why} contact={undefined} />, pageContext),
-      ).toContain("Ban Tổ chức cán bộ");
+      expect(renderComponent(<LinkProblemPage why={why} contact={undefined} />, pageContext)).toContain(
+        "Ban Tổ chức cán bộ",
+      );
     },
   );
 });

@@ -4,8 +4,8 @@ import { Form, FormFields, FormProblems } from "../../../../functions/platform/f
 import { defineForm, type FormState } from "../../../../functions/platform/forms/form.rules.ts";
 import { htmlReply } from "../../../../functions/platform/reply.ts";
 import { Slug } from "../../../../schemas/primitives.ts";
-import { parsePage } from "../../../support/page-reader.ts";
 import { aPageRequest } from "../../../support/a-request.ts";
+import { parsePage } from "../../../support/page-reader.ts";
 
 const options = [
   { value: "a", label: "Một" },
@@ -27,8 +27,7 @@ const sample = defineForm(
 );
 
 const valid = { code: "ab", sum: "3,2 tỷ", day: "5/3/2022", kind: "a", action: "sign" };
-const post = (changes: Record<string, string> = {}) =>
-  new URLSearchParams({ ...valid, ...changes });
+const post = (changes: Record<string, string> = {}) => new URLSearchParams({ ...valid, ...changes });
 
 const render = async (form: FormState) =>
   parsePage(

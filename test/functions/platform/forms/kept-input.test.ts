@@ -36,24 +36,16 @@ const post = async (handler: ReturnType<typeof page>, headers: Record<string, st
   return {
     ...shown,
     cookies,
-    sent: Object.fromEntries(
-      hidden.map(({ attributes }) => [attributes["name"] ?? "", attributes["value"]]),
-    ),
+    sent: Object.fromEntries(hidden.map(({ attributes }) => [attributes["name"] ?? "", attributes["value"]])),
   };
 };
 
-const failing = (error: Error) =>
-  page({ name: "fail", for: "link", run: () => Promise.reject(error) });
+const failing = (error: Error) => page({ name: "fail", for: "link", run: () => Promise.reject(error) });
 
 describe("a submission that was not recorded", () => {
   it("can be sent again unchanged after a 503, and its draft stays", async () => {
     const result = await post(failing(new Unavailable("busy")));
-    expect([result.status, result.buttons, result.sent, result.cookies]).toEqual([
-      503,
-      ["Gửi lại"],
-      fields,
-      [],
-    ]);
+    expect([result.status, result.buttons, result.sent, result.cookies]).toEqual([503, ["Gửi lại"], fields, []]);
     expect(result.text).toContain(fields.reason);
   });
 
@@ -97,14 +89,10 @@ it("confirms a draft on success, and hides its id from the handler", async () =>
     page({
       name: "save",
       for: "link",
-      run: ({ form }) =>
-        Promise.resolve(form.has("draftId") ? { status: 400, body: "" } : seeOther("/")),
+      run: ({ form }) => Promise.resolve(form.has("draftId") ? { status: 400, body: "" } : seeOther("/")),
     }),
   );
-  expect([result.status, result.cookies]).toEqual([
-    303,
-    ["draft-sent=a-b; Path=/; Max-Age=86400; SameSite=Lax"],
-  ]);
+  expect([result.status, result.cookies]).toEqual([303, ["draft-sent=a-b; Path=/; Max-Age=86400; SameSite=Lax"]]);
 });
 
 it("keeps the text fields of a multipart form after the session has ended or a failure", async () => {

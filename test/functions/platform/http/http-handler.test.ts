@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { createCsrfToken } from "../../../../functions/platform/http/authentication.ts";
 import { httpHandler } from "../../../../functions/platform/http/http-handler.ts";
 import { page } from "../../../../functions/platform/page.ts";
 import { NotFound, Unavailable } from "../../../../functions/platform/pure/errors.ts";
 import type { Reply } from "../../../../functions/platform/reply.ts";
-import { createCsrfToken } from "../../../../functions/platform/http/authentication.ts";
+import { anHtmlReply } from "../../../support/a-request.ts";
 import { captureLog, type LogLine } from "../../../support/captured-log.ts";
 import { lambdaContext, anHttpEvent } from "../an-http-event.ts";
-import { anHtmlReply } from "../../../support/a-request.ts";
 import { usePageTable } from "../page-table.ts";
 
 usePageTable();
@@ -30,11 +30,7 @@ describe("security headers", () => {
   it.each([
     ["a page", 200, () => publicPage(ok)],
     ["an error page", 500, () => publicPage(() => Promise.reject(new Error("broken")))],
-    [
-      "the redirect to sign in",
-      303,
-      () => page({ name: "test", for: "anyone-signed-in", run: ok }),
-    ],
+    ["the redirect to sign in", 303, () => page({ name: "test", for: "anyone-signed-in", run: ok })],
   ])("are exactly these on %s", async (_what, status, makeHandler) => {
     const { statusCode, headers = {} } = await makeHandler()(get, lambdaContext);
     const {
@@ -42,9 +38,7 @@ describe("security headers", () => {
       "content-type": _type,
       location: _location,
       ...others
-    } = Object.fromEntries(
-      Object.entries(headers).map(([name, value]) => [name.toLowerCase(), value]),
-    );
+    } = Object.fromEntries(Object.entries(headers).map(([name, value]) => [name.toLowerCase(), value]));
     expect(statusCode).toBe(status);
     expect(String(policy).split("; ").sort()).toEqual([
       "base-uri 'none'",
@@ -111,10 +105,7 @@ describe("the log", () => {
     const cause = Object.assign(new Error("socket hang up"), { code: "ECONNRESET" });
     const handler = publicPage(() => Promise.reject(new Unavailable("table", { cause })));
     const id = "n-0123456789abcdef";
-    await handler(
-      anHttpEvent("GET", `/nominations/${id}`, { pathParameters: { id } }),
-      lambdaContext,
-    );
+    await handler(anHttpEvent("GET", `/nominations/${id}`, { pathParameters: { id } }), lambdaContext);
     expect(lines).toMatchObject([
       {
         level: "ERROR",

@@ -1,11 +1,8 @@
 import { gunzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
+import { isValidCsrfToken, createCsrfToken } from "../../../../functions/platform/http/authentication.ts";
 import { toHttpResponse } from "../../../../functions/platform/http/http-response.ts";
 import { downloadReply } from "../../../../functions/platform/reply.ts";
-import {
-  isValidCsrfToken,
-  createCsrfToken,
-} from "../../../../functions/platform/http/authentication.ts";
 import { anHtmlReply } from "../../../support/a-request.ts";
 
 const browser = { headers: { "accept-encoding": "gzip, deflate, br" } };
@@ -27,10 +24,7 @@ describe("toHttpResponse", () => {
 
   it("does not compress files", () => {
     const file = Buffer.from(longText);
-    const { body, headers } = toHttpResponse(
-      downloadReply(file, "application/pdf", "a.pdf"),
-      browser,
-    );
+    const { body, headers } = toHttpResponse(downloadReply(file, "application/pdf", "a.pdf"), browser);
     expect(headers).not.toHaveProperty("content-encoding");
     expect(body).toBe(file.toString("base64"));
   });

@@ -15,21 +15,18 @@ const refuse = () => Promise.reject(new NotFound("Nothing is here"));
 it.each([
   ["session", page({ name: "own", for: "everyone", run: refuse })],
   ["link", page({ name: "own", for: "link", run: refuse })],
-])(
-  "a page with a %s names the chosen province on its error page, after one request",
-  async (_, handler) => {
-    const alliance = { name: "Liên minh HTX tỉnh Mẫu", province: "Mẫu", helpLine: "0262 123 4567" };
-    await providers.ownAlliance.get().save(alliance);
-    const event = {
-      ...anHttpEvent("GET", "/"),
-      cookies: [`session=${token}.lan`],
-      pathParameters: { link: token },
-    };
-    const { requests } = await meter.measure(async () => {
-      const { statusCode, body } = await handler(event, lambdaContext);
-      expect(statusCode).toBe(404);
-      expect(body).toMatch(/Liên minh HTX tỉnh Mẫu.*0262 123 4567/u);
-    });
-    expect(requests).toBe(1);
-  },
-);
+])("a page with a %s names the chosen province on its error page, after one request", async (_, handler) => {
+  const alliance = { name: "Liên minh HTX tỉnh Mẫu", province: "Mẫu", helpLine: "0262 123 4567" };
+  await providers.ownAlliance.get().save(alliance);
+  const event = {
+    ...anHttpEvent("GET", "/"),
+    cookies: [`session=${token}.lan`],
+    pathParameters: { link: token },
+  };
+  const { requests } = await meter.measure(async () => {
+    const { statusCode, body } = await handler(event, lambdaContext);
+    expect(statusCode).toBe(404);
+    expect(body).toMatch(/Liên minh HTX tỉnh Mẫu.*0262 123 4567/u);
+  });
+  expect(requests).toBe(1);
+});

@@ -1,6 +1,6 @@
 import { afterEach, expect, it, vi } from "vitest";
-import { parseHttpEvent } from "../../../../functions/platform/request.ts";
 import { findVisitorAddress } from "../../../../functions/platform/http/visitor-address.ts";
+import { parseHttpEvent } from "../../../../functions/platform/request.ts";
 import { checkSettings, sampleSettings } from "../../../../infra/aws/settings.ts";
 import { readTrustedProxies } from "../../../../infra/local/host/settings.ts";
 import { anHttpEvent } from "../an-http-event.ts";

@@ -1,9 +1,5 @@
 import { expect, it } from "vitest";
-import {
-  comparePersonNames,
-  compareUnitNames,
-  toUnitSortKey,
-} from "../../../../schemas/values/name-order.ts";
+import { comparePersonNames, compareUnitNames, toUnitSortKey } from "../../../../schemas/values/name-order.ts";
 import { matchesSearch } from "../../../../schemas/values/normalise-text.ts";
 
 const units = [
@@ -24,8 +20,7 @@ const units = [
 ];
 
 it("orders units by the Vietnamese alphabet, in memory and in an index", () => {
-  const byKey = (a: string, b: string) =>
-    `${toUnitSortKey(a)}#z` < `${toUnitSortKey(b)}#a` ? -1 : 1;
+  const byKey = (a: string, b: string) => (`${toUnitSortKey(a)}#z` < `${toUnitSortKey(b)}#a` ? -1 : 1);
   expect(units.toReversed().toSorted(compareUnitNames)).toEqual(units);
   expect(units.toReversed().toSorted(byKey)).toEqual(units);
 });

@@ -1,4 +1,6 @@
 import { describe, expect, it } from "vitest";
+import { Line } from "../../../../schemas/primitives.ts";
+import { selectNomineeAwards } from "../../../../schemas/rules/award-history.rules.ts";
 import { convertLegacyFont, detectLegacyFont } from "../../../../schemas/values/legacy-fonts.ts";
 import {
   idForName,
@@ -6,8 +8,6 @@ import {
   normaliseForSearch,
   normaliseRegistrationNumber,
 } from "../../../../schemas/values/normalise-text.ts";
-import { Line } from "../../../../schemas/primitives.ts";
-import { selectNomineeAwards } from "../../../../schemas/rules/award-history.rules.ts";
 
 describe("names", () => {
   it.each([
@@ -48,24 +48,19 @@ describe("names", () => {
       nominee,
       year: 2019,
     }));
-    expect(selectNomineeAwards({ kind: "individual", name: "Tô Thị Thúy" }, awards, [])).toEqual([
-      awards[0],
-    ]);
+    expect(selectNomineeAwards({ kind: "individual", name: "Tô Thị Thúy" }, awards, [])).toEqual([awards[0]]);
   });
 
   it("searches without accents, apostrophes and look-alikes", () => {
     expect(normaliseForSearch(" H’Ƀăn  Ðắk Lắk")).toBe("h ban dak lak");
   });
 
-  it.each([
-    "0101234567",
-    "101234567",
-    "MST: 0101 234 567",
-    "Mã số thuế 0101-234-567",
-    "mst0101234567",
-  ])("reads the registration number %s", (number) => {
-    expect(normaliseRegistrationNumber(number)).toBe("101234567");
-  });
+  it.each(["0101234567", "101234567", "MST: 0101 234 567", "Mã số thuế 0101-234-567", "mst0101234567"])(
+    "reads the registration number %s",
+    (number) => {
+      expect(normaliseRegistrationNumber(number)).toBe("101234567");
+    },
+  );
 });
 
 describe("legacy fonts", () => {

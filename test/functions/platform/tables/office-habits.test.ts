@@ -1,13 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { peopleTable } from "../../../../functions/nominations/people-list/people-sheet.rules.ts";
-import {
-  parseScaleSheet,
-  scaleTable,
-} from "../../../../functions/registry/season/scale/scale-sheet.rules.ts";
 import { cooperativesTable } from "../../../../functions/registry/import/cooperatives-table.rules.ts";
 import { readSheetRows } from "../../../../functions/registry/import/read-sheet.rules.ts";
 import { buildSheetContext } from "../../../../functions/registry/import/sheet-lookups.rules.ts";
 import { registryMessages } from "../../../../functions/registry/registry.messages.ts";
+import { parseScaleSheet, scaleTable } from "../../../../functions/registry/season/scale/scale-sheet.rules.ts";
 import shipped from "../../../../schemas/data/registry.json" with { type: "json" };
 import { isRegistrationNumber } from "../../../../schemas/rules/registry/duplicate-unit.rules.ts";
 import { aSheet, uploadTable, writeSheets } from "./upload-table.ts";
@@ -20,9 +17,7 @@ const xlsx = (rows: unknown[][]) => writeSheets({ A: aSheet(rows) });
 const read = async (rows: unknown[][]) => {
   const table = await uploadTable(xlsx(rows), peopleTable);
   if (table.outcome === "cells") return table.cells.map(({ cell, fault }) => `${cell} ${fault}`);
-  return table.outcome === "read"
-    ? table.rows.map(({ text }) => peopleTable.needed.map(text))
-    : table;
+  return table.outcome === "read" ? table.rows.map(({ text }) => peopleTable.needed.map(text)) : table;
 };
 
 describe("a list of people", () => {
@@ -59,9 +54,7 @@ describe("a list of people", () => {
   });
 
   it("keeps the lines of a cell", async () => {
-    expect(await read([heads, [ha[0], ha[1], "Một\r\nHai"]])).toEqual([
-      [ha[0], ha[1], "Một\r\nHai"],
-    ]);
+    expect(await read([heads, [ha[0], ha[1], "Một\r\nHai"]])).toEqual([[ha[0], ha[1], "Một\r\nHai"]]);
   });
 
   it("joins a name over three columns with one heading", async () => {
@@ -108,10 +101,7 @@ it("keeps a criterion that is named like a total", async () => {
 });
 
 it("refuses a criterion that the report cannot print", async () => {
-  const table = await uploadTable(
-    "Tiêu chí;ĐVT;Nguồn;Điểm tối đa\nĐúng hạn ✅;Lần;Sổ;100",
-    scaleTable,
-  );
+  const table = await uploadTable("Tiêu chí;ĐVT;Nguồn;Điểm tối đa\nĐúng hạn ✅;Lần;Sổ;100", scaleTable);
   expect(table.outcome === "read" && parseScaleSheet(table.rows)).toMatchObject({
     wrong: [{ cell: "A2", problem: "unprintable" }],
   });

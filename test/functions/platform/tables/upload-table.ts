@@ -1,17 +1,13 @@
 import { utils, write, type WorkBook, type WorkSheet } from "@e965/xlsx";
 import { readSpreadsheet } from "../../../../functions/adapters/spreadsheets/read-table.ts";
-import type { TableSpec } from "../../../../functions/platform/pure/tables/rows-by-header.ts";
 import { readUploadedTable } from "../../../../functions/platform/http/uploaded-table.ts";
+import type { TableSpec } from "../../../../functions/platform/pure/tables/rows-by-header.ts";
 
 /** Reads a file as an upload of the given kind of table. */
-export const uploadTable = <Column extends string>(
-  file: Uint8Array | string,
-  spec: TableSpec<Column>,
-) =>
+export const uploadTable = <Column extends string>(file: Uint8Array | string, spec: TableSpec<Column>) =>
   readUploadedTable(
     { readTable: readSpreadsheet },
-    () =>
-      Promise.resolve({ outcome: "read", bytes: Buffer.from(file), fields: new URLSearchParams() }),
+    () => Promise.resolve({ outcome: "read", bytes: Buffer.from(file), fields: new URLSearchParams() }),
     spec,
   );
 
@@ -22,10 +18,7 @@ export const aSheet = (rows: readonly unknown[][], merges: readonly string[] = [
 });
 
 /** Writes worksheets with an independent library. */
-export const writeSheets = (
-  sheets: Record<string, WorkSheet>,
-  more: Partial<WorkBook> = {},
-): Buffer =>
+export const writeSheets = (sheets: Record<string, WorkSheet>, more: Partial<WorkBook> = {}): Buffer =>
   write(
     { SheetNames: Object.keys(sheets), Sheets: sheets, ...more },
     { type: "buffer", bookSST: true, compression: true },

@@ -33,17 +33,8 @@ describe("the header", () => {
     ["merged over two columns", xlsx([[heads[0], null, ...heads.slice(1)], ...split], ["A1:B1"])],
     ["left empty by a CSV export", csv([[heads[0]!, "", ...heads.slice(1)], ...split])],
     ["in two headings", xlsx([["Họ đệm", "Tên", ...heads.slice(1)], ...split])],
-    [
-      "in two rows",
-      xlsx(
-        [[heads[0], null, ...heads.slice(1)], ["Họ", "Tên"], ...split],
-        ["A1:B1", "C1:C2", "D1:D2"],
-      ),
-    ],
-    [
-      "in two rows of a CSV file",
-      csv([[heads[0]!, "", ...heads.slice(1)], ["Họ lót", "Tên", "", ""], ...split]),
-    ],
+    ["in two rows", xlsx([[heads[0], null, ...heads.slice(1)], ["Họ", "Tên"], ...split], ["A1:B1", "C1:C2", "D1:D2"])],
+    ["in two rows of a CSV file", csv([[heads[0]!, "", ...heads.slice(1)], ["Họ lót", "Tên", "", ""], ...split])],
   ])("joins a name %s", async (_, file) => {
     expect(await read(file)).toEqual({ rows: people, notes: { "joined-columns": ["A", "B"] } });
   });
@@ -79,9 +70,9 @@ describe("the header", () => {
       [...tuyen, "Giấy khen", 2019],
     ];
     const table = await uploadTable(xlsx(rows, ["A1:A2", "D1:E1"]), peopleTable);
-    expect(table.outcome === "read" && table.rows.map(({ text }) => text("earlierAwards"))).toEqual(
-      ["Giấy khen, 2019"],
-    );
+    expect(table.outcome === "read" && table.rows.map(({ text }) => text("earlierAwards"))).toEqual([
+      "Giấy khen, 2019",
+    ]);
   });
 
   it("is refused with the column that is missing, hidden or there twice", async () => {
@@ -140,10 +131,7 @@ describe("the rows", () => {
   });
 
   it("share a cell that is merged downwards, and are one record under a merged name", async () => {
-    const file = xlsx(
-      [heads, tuyen, [null, null, "Giải nhất"], [cong[0], null, cong[2]]],
-      ["A2:A3", "B2:B4"],
-    );
+    const file = xlsx([heads, tuyen, [null, null, "Giải nhất"], [cong[0], null, cong[2]]], ["A2:A3", "B2:B4"]);
     expect(await read(file)).toMatchObject({
       rows: [
         [tuyen[0], tuyen[1], `${tuyen[2]}\nGiải nhất`],
@@ -156,12 +144,7 @@ describe("the rows", () => {
     const gap = Array.from({ length: 26 }, () => null);
     const rows = [heads, [{ t: "e", v: 0x2a }, "a", "#REF!"], [{ t: "s", v: "x" }]];
     const file = xlsx(rows.map((row) => [...gap, ...row]));
-    const edited = editPart(
-      file,
-      "xl/worksheets/sheet1.xml",
-      /<c r="AA3".*?<\/c>/u,
-      '<c r="AA3"><f>A1</f><v/></c>',
-    );
+    const edited = editPart(file, "xl/worksheets/sheet1.xml", /<c r="AA3".*?<\/c>/u, '<c r="AA3"><f>A1</f><v/></c>');
     expect(await read(edited)).toMatchObject({
       cells: [
         { cell: "AA2", found: "#N/A", fault: "error" },
@@ -193,12 +176,7 @@ describe("the rows", () => {
 describe("the sheet", () => {
   const [list, other] = [aSheet([heads, ...people]), aSheet([heads, ["Lê Ẩn", "a", "b"]])];
   const openOn = (file: Uint8Array, tab: number) =>
-    editPart(
-      file,
-      "xl/workbook.xml",
-      "<sheets>",
-      `<bookViews><workbookView activeTab="${tab}"/></bookViews><sheets>`,
-    );
+    editPart(file, "xl/workbook.xml", "<sheets>", `<bookViews><workbookView activeTab="${tab}"/></bookViews><sheets>`);
 
   it("is a visible one with the header", async () => {
     const sheets = { Cũ: other, Bìa: aSheet([["Bìa"]]), DS: list, Sheet4: aSheet([]) };
@@ -220,12 +198,9 @@ describe("the sheet", () => {
 });
 
 describe("a CSV file", () => {
-  const titled = (separator: string) =>
-    `DANH SÁCH, ĐỢT 1; NĂM 2022\r\n${csv([heads, ...people], separator)}`;
+  const titled = (separator: string) => `DANH SÁCH, ĐỢT 1; NĂM 2022\r\n${csv([heads, ...people], separator)}`;
   const utf16 = Buffer.from(titled("\t"), "utf16le");
-  const bytes1258 = new TextDecoder("windows-1258").decode(
-    Uint8Array.from({ length: 256 }, (_, byte) => byte),
-  );
+  const bytes1258 = new TextDecoder("windows-1258").decode(Uint8Array.from({ length: 256 }, (_, byte) => byte));
   const windows1258 = Uint8Array.from(
     titled(";")
       .normalize("NFD")
@@ -237,9 +212,7 @@ describe("a CSV file", () => {
   );
 
   it.each([
-    ...[",", ";", "\t", "|", ", "].map(
-      (separator) => [`"${separator}"`, titled(separator)] as const,
-    ),
+    ...[",", ";", "\t", "|", ", "].map((separator) => [`"${separator}"`, titled(separator)] as const),
     ["a declared separator", `\uFEFFsep=~\r\n${titled("~")}`],
     ["UTF-16 without a mark", utf16],
     ["big-endian UTF-16", Buffer.concat([Buffer.of(0xfe, 0xff), Buffer.from(utf16).swap16()])],
@@ -296,7 +269,5 @@ it("reads a registry file as Notepad saves it", () => {
   const utf16 = Buffer.from(text, "utf16le");
   for (const bytes of [Buffer.from(text), utf16, utf16.subarray(2), Buffer.from(utf16).swap16()])
     expect(parseJsonFile(decodeUnicode(bytes))).toEqual({ name: "Liên minh" });
-  expect(() => parseJsonFile(decodeUnicode(Buffer.from(text.slice(1), "latin1")))).toThrow(
-    "Line 2",
-  );
+  expect(() => parseJsonFile(decodeUnicode(Buffer.from(text.slice(1), "latin1")))).toThrow("Line 2");
 });

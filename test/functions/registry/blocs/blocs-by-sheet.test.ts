@@ -1,13 +1,8 @@
 // @module-tag full
+
 import { afterEach, expect, it } from "vitest";
-import {
-  aBloc,
-  blocFixture,
-  type BlocFixture,
-  range,
-  unitName,
-} from "../../../support/bloc-fixture.ts";
 import { anId } from "../../../support/a-session.ts";
+import { aBloc, blocFixture, type BlocFixture, range, unitName } from "../../../support/bloc-fixture.ts";
 import { parsePage } from "../../../support/page-reader.ts";
 import { registrySheetDriver, type RegistrySheetRow } from "../import/registry-sheet-fixture.ts";
 

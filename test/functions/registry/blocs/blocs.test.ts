@@ -1,16 +1,13 @@
 import { afterEach, expect, it } from "vitest";
 import { moveBlocs } from "../../../../functions/jobs/mergers/move-blocs.ts";
 import { createClusterReassigner } from "../../../../functions/jobs/mergers/reassign-to-cluster.ts";
-import {
-  assignScoreChecker,
-  loadScoringScale,
-} from "../../../../functions/nominations/scores/scoring-scale.ts";
 import { buildScoreCheckMails } from "../../../../functions/nominations/scores/score-check-mails.ts";
+import { assignScoreChecker, loadScoringScale } from "../../../../functions/nominations/scores/scoring-scale.ts";
 import { NotFound } from "../../../../functions/platform/pure/errors.ts";
 import { withRequestCache } from "../../../../functions/platform/request-cache.ts";
-import { showBlocs } from "../../../../functions/registry/blocs/show-blocs.ts";
 import { copyBlocs } from "../../../../functions/registry/blocs/copy-blocs.ts";
 import { editBloc } from "../../../../functions/registry/blocs/edit-bloc.ts";
+import { showBlocs } from "../../../../functions/registry/blocs/show-blocs.ts";
 import { editCluster } from "../../../../functions/registry/clusters/edit-cluster.ts";
 import { editScale } from "../../../../functions/registry/season/scale/edit-scale.ts";
 import { findStageWork } from "../../../../functions/work/kinds.rules.ts";
@@ -18,13 +15,7 @@ import { loadDossiers } from "../../../../functions/work/records/load-dossiers.t
 import { loadTasks } from "../../../../functions/work/records/load-tasks.ts";
 import { passOnIfSilent } from "../../../../functions/work/reminders/pass-on.ts";
 import { normaliseForSearch } from "../../../../schemas/values/normalise-text.ts";
-import {
-  aBloc,
-  blocFixture,
-  type BlocFixture,
-  range,
-  unitName,
-} from "../../../support/bloc-fixture.ts";
+import { aBloc, blocFixture, type BlocFixture, range, unitName } from "../../../support/bloc-fixture.ts";
 import { parsePage } from "../../../support/page-reader.ts";
 import { inProcessReadMeter } from "../../../support/read-meter.ts";
 import { fillServedForm } from "../../../support/served-form.ts";
@@ -94,9 +85,7 @@ it("shows twenty blocs with their pledges, dossiers and state within the read bu
   const texts: string[] = [];
   for (const who of ["lan", "can-bo-6"]) {
     const { requests } = await meter.measure(async () =>
-      texts.push(
-        parsePage(await withRequestCache(() => showBlocs(deps, deps.request(who, "/blocs")))).text,
-      ),
+      texts.push(parsePage(await withRequestCache(() => showBlocs(deps, deps.request(who, "/blocs")))).text),
     );
     // The session lookup is the twelfth.
     expect(requests, who).toBeLessThanOrEqual(11);
@@ -107,9 +96,7 @@ it("shows twenty blocs with their pledges, dossiers and state within the read bu
   expect(texts[0]).toContain("chưa thuộc khối nào: HTX mẫu 81");
   expect(texts[1]).toContain("Khối thi đua số 2");
   expect(texts[1]).not.toMatch(/số 1 |Mở phiên|mẫu 81/u);
-  await expect(showBlocs(deps, deps.request("binh", "/blocs?alliance=lm-kon-tum"))).rejects.toThrow(
-    NotFound,
-  );
+  await expect(showBlocs(deps, deps.request("binh", "/blocs?alliance=lm-kon-tum"))).rejects.toThrow(NotFound);
 });
 
 it("offers a bloc that is too small for a secret ballot only the meeting", async () => {
@@ -158,8 +145,7 @@ it("copies last year's blocs once, without the units that have ended", async () 
   deps = await blocFixture({ blocs: twoBlocs });
   const ended = { ...(await deps.registry.findOrganisation("mau-1"))!, until: "2022-06-30" };
   await deps.registry.saveEdit({ organisations: [ended] }, { kind: "corrected", ...system });
-  for (const who of ["binh", "lan", "lan"])
-    await copyBlocs(deps, deps.request(who, "/blocs", { year: "2023" }));
+  for (const who of ["binh", "lan", "lan"]) await copyBlocs(deps, deps.request(who, "/blocs", { year: "2023" }));
   expect(await listBlocs(2023)).toEqual([
     aBloc(1, range(2, 5), { year: 2023, leader: "lm-kon-tum" }),
     { ...twoBlocs[1], year: 2023 },
@@ -169,21 +155,15 @@ it("copies last year's blocs once, without the units that have ended", async () 
 
 it("scores on the scale that the bloc's leader uploads, checked by the next unit", async () => {
   deps = await blocFixture({ blocs: twoBlocs });
-  await deps.registry.saveScale(
-    { clusterId: "tay-nguyen", year: 2022, criteria: [criterion] },
-    system,
-  );
+  await deps.registry.saveScale({ clusterId: "tay-nguyen", year: 2022, criteria: [criterion] }, system);
   const [own, other] = [await deps.nominate(2), await deps.nominate(7)];
-  const bytes = Buffer.from(
-    "Tiêu chí;Đơn vị tính;Nguồn số liệu;Điểm tối đa\nViệc làm;người;Sổ;100",
-  );
+  const bytes = Buffer.from("Tiêu chí;Đơn vị tính;Nguồn số liệu;Điểm tối đa\nViệc làm;người;Sổ;100");
   const upload = (who: string) =>
     editScale(deps, {
       ...deps.request(who, "/scale", {}, { year: "2022", cluster: first }),
       readUpload: () => Promise.resolve({ outcome: "read", bytes, fields: new URLSearchParams() }),
     });
-  for (const who of ["can-bo-2", "can-bo-6", "binh", "desk"])
-    await expect(upload(who), who).rejects.toThrow(NotFound);
+  for (const who of ["can-bo-2", "can-bo-6", "binh", "desk"]) await expect(upload(who), who).rejects.toThrow(NotFound);
   expect((await upload("can-bo-1")).status).toBe(303);
 
   expect((await loadScoringScale(deps, own))?.criteria[0]?.name).toBe("Việc làm");
@@ -239,9 +219,7 @@ it("moves blocs and their locked scales to the successor of a merged alliance", 
   expect(await deps.registry.listClusters(2022, "lm-gia-lai")).toMatchObject([
     { id: first, leader: "lm-gia-lai", name: "Khối thi đua số 1 (Kon Tum)" },
   ]);
-  expect(await deps.registry.listScales(2022, "lm-gia-lai")).toMatchObject([
-    { criteria: [criterion], used: true },
-  ]);
+  expect(await deps.registry.listScales(2022, "lm-gia-lai")).toMatchObject([{ criteria: [criterion], used: true }]);
 });
 
 it("adds a typed unit only if its accents fit", async () => {

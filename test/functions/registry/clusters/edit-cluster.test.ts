@@ -48,10 +48,7 @@ describe("the clusters of a year", () => {
       [clusterForm("Cụm hai", "lam-dong", "lam-dong", "gia-lai"), "Liên minh HTX tỉnh Gia Lai"],
       [clusterForm("Cụm hai", "gia-lai", "lam-dong", "dak-nong"), "Chọn cụm trưởng trong số"],
       [clusterForm("Cụm hai", "lam-dong", "lam-dong"), "ít nhất hai thành viên"],
-      [
-        [...clusterForm("Cụm hai", "lam-dong", "lam-dong", "dak-nong"), ["deputy", "lm-lam-dong"]],
-        "khác cụm trưởng",
-      ],
+      [[...clusterForm("Cụm hai", "lam-dong", "lam-dong", "dak-nong"), ["deputy", "lm-lam-dong"]], "khác cụm trưởng"],
     ];
     for (const [fields, message] of cases) {
       const reply = await requestCluster("2023", "new", fields);
@@ -85,7 +82,7 @@ it("offers a city's alliance among the provinces', not before them", async () =>
   );
   const merger = await mergeAlliances(deps, aSignedInRequest(signedInAs("admin")));
   for (const { body } of [await requestCluster("2023", "new"), merger])
-    expect(
-      [...String(body).matchAll(/name="members" value="([^"]+)"/gu)].map(([, id]) => id).join(),
-    ).toContain("lm-gia-lai,lm-hai-phong,lm-kon-tum");
+    expect([...String(body).matchAll(/name="members" value="([^"]+)"/gu)].map(([, id]) => id).join()).toContain(
+      "lm-gia-lai,lm-hai-phong,lm-kon-tum",
+    );
 });

@@ -12,12 +12,9 @@ import { aNominationAtDispatch, aProvincialSeason } from "../../../support/a-pro
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { parsePage } from "../../../support/page-reader.ts";
-import { scanFromStart } from "../../../support/scan-from-start.ts";
 import { signedInAs } from "../../../support/sample-registry.ts";
-import {
-  type SubmissionFixture,
-  submissionFixture,
-} from "../../nominations/province-submission/submission-fixture.ts";
+import { scanFromStart } from "../../../support/scan-from-start.ts";
+import { type SubmissionFixture, submissionFixture } from "../../nominations/province-submission/submission-fixture.ts";
 
 let deps: SubmissionFixture;
 beforeEach(async () => {
@@ -37,9 +34,7 @@ const answer = (id: string, fields: Record<string, string>) =>
 const refuse = (id: string) => answer(id, { action: "refuse", reason: "Đánh dấu nhầm tên này" });
 
 const listEntryIds = async (submissionId: string) =>
-  (await deps.submissions.listAnswers(submissionId))[0]!.outcomes.map(
-    ({ granted }) => granted!.earlierAwardId,
-  );
+  (await deps.submissions.listAnswers(submissionId))[0]!.outcomes.map(({ granted }) => granted!.earlierAwardId);
 
 /** Signs a list of three people, and returns the ids of their entries. */
 async function commendThree() {
@@ -129,9 +124,7 @@ it("no longer shows a nomination as granted once its entry is refused", async ()
   expect(page.text).toContain(voided);
   expect(page.text).not.toContain("Xin chúc mừng");
   expect(page.links.map(({ href }) => href)).toContain(`/earlier-awards/${entryId}`);
-  expect((await loadTasks(deps, signedInAs("hoa"))).sent).toMatchObject([
-    { voidedGrantId: entryId },
-  ]);
+  expect((await loadTasks(deps, signedInAs("hoa"))).sent).toMatchObject([{ voidedGrantId: entryId }]);
   expect(parsePage(await deps.request("lan", id)).text).toContain(voided);
 });
 
@@ -141,8 +134,7 @@ it("follows the refusals of data format 5", async () => {
   for (const id of [first, entryId])
     await deps.earlierAwards.save({ ...(await deps.earlierAwards.find(id))!, state: "refused" });
   const table = dynamoWorkTable(localConfig.tables.work);
-  for (let run = 0; run < 2; run += 1)
-    await followAnswers({ clock: deps.clock, table, scanner: scanFromStart() });
+  for (let run = 0; run < 2; run += 1) await followAnswers({ clock: deps.clock, table, scanner: scanFromStart() });
   expect(await listAsked()).toEqual([expect.toBeOneOf(others)]);
   expect((await deps.nominations.find(nomination.id))?.voidedGrantId).toBe(entryId);
 });

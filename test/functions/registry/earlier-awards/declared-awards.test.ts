@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { describeNomination } from "../../../../functions/nominations/achievement-report/describe-nomination.ts";
+import { addCheckedFile } from "../../../../functions/nominations/documents/files.rules.ts";
 import { listDeclaredAwards } from "../../../../functions/nominations/eligibility/declared-awards.rules.ts";
 import { startNomination } from "../../../../functions/nominations/start/start-nomination.ts";
-import { enterAward } from "../../../../functions/registry/earlier-awards/enter-award.ts";
 import type { ParsedRequest } from "../../../../functions/platform/request.ts";
-import { addCheckedFile } from "../../../../functions/nominations/documents/files.rules.ts";
+import { enterAward } from "../../../../functions/registry/earlier-awards/enter-award.ts";
 import { anAcceptedFile } from "../../../support/a-nomination.ts";
 import { aBallotRequest, aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
@@ -20,8 +20,7 @@ afterEach(() => deps.close());
 
 const id = anId("n", 1);
 const line = "Bằng khen của UBND tỉnh, 2019, 178/QĐ-UBND ngày 08/5/2020";
-const asOfficer = (overrides: Partial<ParsedRequest>) =>
-  aSignedInRequest(signedInAs("hoa"), overrides);
+const asOfficer = (overrides: Partial<ParsedRequest>) => aSignedInRequest(signedInAs("hoa"), overrides);
 const post = (fields: Record<string, string>, params = {}) =>
   asOfficer({ method: "POST", params, form: new URLSearchParams(fields) });
 const entry = {
@@ -44,30 +43,17 @@ const enter = (unit: string, who = "hoa") =>
 
 it("tells declared lines from recorded awards by year and title or number", () => {
   const recorded = [{ award: "MERIT_CHAIR", year: 2018, citation: "12/QĐ-LM, 2019-01-05" }];
-  const text = [
-    "- Bằng khen, năm 2018, số 12/QĐ-LM",
-    "Giấy khen 2018",
-    "Bằng khen, 2017, 12/QĐ-LM",
-    "",
-    "Không",
-  ];
+  const text = ["- Bằng khen, năm 2018, số 12/QĐ-LM", "Giấy khen 2018", "Bằng khen, 2017, 12/QĐ-LM", "", "Không"];
   expect(listDeclaredAwards(text.join("\n"), recorded)).toEqual([text[1], text[2]]);
 });
 
 it("carries a dossier's line into the confirmable entry, and offers an entry to the dossier", async () => {
   await startNomination(deps, post({ id, season: "nam-2022", award: "FLAG_VCA", who: "unit" }));
-  const saved = await describeNomination(
-    deps,
-    post({ part: "awards", earlierAwards: line, prove: "yes" }, { id }),
-  );
-  const { pathname, searchParams: query } = new URL(
-    saved.headers?.["location"] ?? "",
-    "http://localhost",
-  );
+  const saved = await describeNomination(deps, post({ part: "awards", earlierAwards: line, prove: "yes" }, { id }));
+  const { pathname, searchParams: query } = new URL(saved.headers?.["location"] ?? "", "http://localhost");
   expect(pathname).toBe("/units/htx-po-ko/earlier-awards");
   const { body } = await enterAward(deps, asOfficer({ params: { unit: "htx-po-ko" }, query }));
-  for (const value of [entry.otherAward, entry.year, entry.number])
-    expect(body).toContain(`value="${value}"`);
+  for (const value of [entry.otherAward, entry.year, entry.number]) expect(body).toContain(`value="${value}"`);
 
   await enter("htx-po-ko");
   const part = asOfficer({ params: { id }, query: new URLSearchParams({ part: "awards" }) });
@@ -78,8 +64,7 @@ it("adds an award that is entered from a dossier to that dossier, once", async (
   await startNomination(deps, post({ id, season: "nam-2022", award: "FLAG_VCA", who: "unit" }));
   await describeNomination(deps, post({ part: "awards", earlierAwards: `Cũ\n${line}` }, { id }));
   const fields = { ...entry, id: anId("e", 1), issuer: "UBND tỉnh", nomination: id };
-  const send = (changes = {}) =>
-    enterAward(deps, post({ ...fields, ...changes }, { unit: "htx-po-ko" }));
+  const send = (changes = {}) => enterAward(deps, post({ ...fields, ...changes }, { unit: "htx-po-ko" }));
   const stored = async () => (await deps.nominations.find(id))!.earlierAwards.split("\n");
   expect((await send({ year: "19" })).body).toContain(`name="nomination" value="${id}"`);
   for (const reply of [await send(), await send()])
@@ -103,9 +88,7 @@ it("shows on the ballot what a dossier declares and what waits for confirmation"
   await deps.earlierAwards.save({ ...draft, state: "waiting", sent: draft.entered });
   await deps.open(1);
   await deps.steps.invite({ sessionId: anId("s", 1), round: 1, taskToken: "one" });
-  const { text } = parsePage(
-    await deps.ballotRoute(aBallotRequest(deps.ballotToken("an-gia-lai"))),
-  );
+  const { text } = parsePage(await deps.ballotRoute(aBallotRequest(deps.ballotToken("an-gia-lai"))));
   expect(text).toContain(
     "Chưa được xác nhận: Giấy khen của Sở, 2017; Bằng khen của UBND tỉnh, 2019, 178/QĐ-UBND của UBND tỉnh, ngày 08/05/2020",
   );
@@ -123,22 +106,15 @@ it("offers an award that the alliance recorded apart from the self-declared ones
   expect(page.text).not.toMatch(/Tự khai|Gửi bản chụp/u);
 
   const { name, value } = page.labelled("Bằng khen của UBND tỉnh")!.attributes;
-  await describeNomination(
-    deps,
-    post({ part: "awards", earlierAwards: "", [name!]: value! }, { id }),
-  );
+  await describeNomination(deps, post({ part: "awards", earlierAwards: "", [name!]: value! }, { id }));
   expect((await deps.nominations.find(id))?.earlierAwards).toBe(value);
   expect(parsePage(await describeNomination(deps, part)).text).not.toContain("Tự khai");
 });
 
-const startDraft = () =>
-  startNomination(deps, post({ id, season: "nam-2022", award: "FLAG_VCA", who: "unit" }));
+const startDraft = () => startNomination(deps, post({ id, season: "nam-2022", award: "FLAG_VCA", who: "unit" }));
 const readAwardsPart = async () =>
   parsePage(
-    await describeNomination(
-      deps,
-      asOfficer({ params: { id }, query: new URLSearchParams({ part: "awards" }) }),
-    ),
+    await describeNomination(deps, asOfficer({ params: { id }, query: new URLSearchParams({ part: "awards" }) })),
   );
 
 it.each([
@@ -146,8 +122,7 @@ it.each([
   ["after", [startDraft, () => enter("htx-po-ko")]],
 ])("ticks an award that was added on the unit's page %s the draft began", async (_when, steps) => {
   for (const step of steps) await step();
-  const isTicked = async () =>
-    (await readAwardsPart()).labelled("Bằng khen của UBND tỉnh")?.hasAttribute("checked");
+  const isTicked = async () => (await readAwardsPart()).labelled("Bằng khen của UBND tỉnh")?.hasAttribute("checked");
   expect(await isTicked()).toBe(true);
   await describeNomination(deps, post({ part: "awards", earlierAwards: "" }, { id }));
   expect(await isTicked()).toBe(false);

@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { sweepDeadlines } from "../../../../functions/jobs/sweep-deadlines.ts";
 import { sha256Hex } from "../../../../functions/adapters/dynamodb/keys.ts";
 import { checkEarlierAwards } from "../../../../functions/audit/checks/check-entries.rules.ts";
-import { loadPastAwards } from "../../../../functions/nominations/eligibility/past-awards.ts";
-import { checkEligibility } from "../../../../functions/nominations/eligibility/eligibility.rules.ts";
+import { sweepDeadlines } from "../../../../functions/jobs/sweep-deadlines.ts";
 import { addToEarlierAward } from "../../../../functions/nominations/documents/earlier-award-scan.ts";
-import { listEarlierAwardsToConfirm } from "../../../../functions/registry/earlier-awards/earlier-awards-to-confirm.ts";
+import { checkEligibility } from "../../../../functions/nominations/eligibility/eligibility.rules.ts";
+import { loadPastAwards } from "../../../../functions/nominations/eligibility/past-awards.ts";
 import { answerEntry } from "../../../../functions/registry/earlier-awards/answer-entry.ts";
+import { listEarlierAwardsToConfirm } from "../../../../functions/registry/earlier-awards/earlier-awards-to-confirm.ts";
 import { enterAward } from "../../../../functions/registry/earlier-awards/enter-award.ts";
 import { loadEntry } from "../../../../functions/registry/earlier-awards/load-entries.ts";
 import { showHome } from "../../../../functions/work/home/show-home.ts";
@@ -38,12 +38,7 @@ const enter = async (number: number, fields: Fields = {}, who = "hoa", unit = "h
     date: "05/01/2022",
     issuer: "Giám đốc HTX",
   };
-  return parsePage(
-    await enterAward(
-      deps,
-      request(who, { unit }, { id: anId("e", number), ...defaults, ...fields }),
-    ),
-  );
+  return parsePage(await enterAward(deps, request(who, { unit }, { id: anId("e", number), ...defaults, ...fields })));
 };
 const act = async (number: number, who: string, action: string, reason = "") =>
   parsePage(await answerEntry(deps, request(who, { id: anId("e", number) }, { action, reason })));
@@ -60,8 +55,7 @@ const obstacles = async (award: AwardCode, organisationId = "htx-po-ko") => {
   const input = { season, campaign: { from: "2022-01-01" }, award, nominee, pastAwards };
   return checkEligibility(input, "2022-10-10").map(({ kind }) => kind);
 };
-const waitingFor = async (who: string) =>
-  (await listEarlierAwardsToConfirm(deps, signedInAs(who))).length;
+const waitingFor = async (who: string) => (await listEarlierAwardsToConfirm(deps, signedInAs(who))).length;
 
 it("counts three years for the sector's title only when all are confirmed", async () => {
   await send(1, { year: "2019" });
@@ -74,14 +68,7 @@ it("counts three years for the sector's title only when all are confirmed", asyn
   await act(3, "lan", "confirm");
   expect(await obstacles("FIGHTER_SECTOR")).toEqual([]);
   expect(await waitingFor("lan")).toBe(0);
-  expect(deps.mails.map(({ to }) => to.personId)).toEqual([
-    "lan",
-    "lan",
-    "lan",
-    "hoa",
-    "hoa",
-    "hoa",
-  ]);
+  expect(deps.mails.map(({ to }) => to.personId)).toEqual(["lan", "lan", "lan", "hoa", "hoa", "hoa"]);
 });
 
 it("confirms an entry only when the box is ticked", async () => {
@@ -123,12 +110,10 @@ it("is confirmed neither by its author, its awardee, its unit nor another provin
   await send(1, {}, "lan");
   await send(2, { name: "Y Lan" });
   await send(3, { year: "2020" }, "desk", "lm-kon-tum");
-  for (const number of [1, 2, 3])
-    await expect(act(number, "lan", "confirm")).rejects.toThrow("may not confirm");
+  for (const number of [1, 2, 3]) await expect(act(number, "lan", "confirm")).rejects.toThrow("may not confirm");
   await expect(act(3, "desk", "refuse", "Sai")).rejects.toThrow("may not confirm");
   await expect(act(1, "hoa", "confirm")).rejects.toThrow("may not confirm");
-  for (const who of ["binh", "khac"])
-    await expect(act(1, who, "confirm")).rejects.toThrow("not found");
+  for (const who of ["binh", "khac"]) await expect(act(1, who, "confirm")).rejects.toThrow("not found");
   await expect(enter(4, {}, "khac")).rejects.toThrow("not found");
   expect(deps.mails.map(({ to }) => to.personId)).toEqual(["desk", "desk", "admin"]);
 });
@@ -176,9 +161,7 @@ it("refuses duplicates, but not a second certificate by another decision", async
   expect((await enter(2, { award: "MERIT_CHAIR" })).status).toBe(303);
   expect((await enter(3, { award: "MERIT_CHAIR" })).status).toBe(303);
   await send(4, { award: "MEDAL_COOP" });
-  await deps.registry.recordAwards([
-    { organisationId: "htx-po-ko", award: "MEDAL_COOP", nominee: person, year: 2022 },
-  ]);
+  await deps.registry.recordAwards([{ organisationId: "htx-po-ko", award: "MEDAL_COOP", nominee: person, year: 2022 }]);
   expect([(await act(4, "lan", "confirm")).status, await stateOf(4)]).toEqual([409, "waiting"]);
 });
 

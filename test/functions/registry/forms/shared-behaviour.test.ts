@@ -4,13 +4,13 @@ import { registerUnit } from "../../../../functions/campaigns/register/register-
 import type { SignedInRequest } from "../../../../functions/platform/page.ts";
 import type { Reply } from "../../../../functions/platform/reply.ts";
 import { editCluster } from "../../../../functions/registry/clusters/edit-cluster.ts";
-import { correctPerson } from "../../../../functions/registry/people/correct-person.ts";
 import { joinForm, toJoinRequest } from "../../../../functions/registry/join/join.rules.ts";
 import { mergeAlliances } from "../../../../functions/registry/merge/merge-alliances.ts";
 import { editOrganisation } from "../../../../functions/registry/organisations/edit-organisation.ts";
-import { enterRegulation } from "../../../../functions/registry/vote-regulations/enter-regulation.ts";
+import { correctPerson } from "../../../../functions/registry/people/correct-person.ts";
 import { openSeason } from "../../../../functions/registry/season/open-season.ts";
 import { setSeasonDays } from "../../../../functions/registry/season/set-season-days.ts";
+import { enterRegulation } from "../../../../functions/registry/vote-regulations/enter-regulation.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { parsePage } from "../../../support/page-reader.ts";
 import { signedInAs } from "../../../support/sample-registry.ts";
@@ -71,8 +71,7 @@ describe.each([
     open: () => openTab(setSeasonDays, "desk", { season: "nam-2022" }),
     name: "closes",
     versions: ["05/03/2027", "06/04/2027"],
-    load: async () =>
-      (await deps.registry.findSeason("nam-2022"))?.closes.split("-").toReversed().join("/"),
+    load: async () => (await deps.registry.findSeason("nam-2022"))?.closes.split("-").toReversed().join("/"),
   },
 ] as const)("editing $what", ({ open, name, versions: [first, second], load }) => {
   it("in two tabs shows both versions, and saves the second on the next press", async () => {
@@ -107,10 +106,7 @@ describe("a pledge in two tabs", () => {
     const { one, two, load } = await openTabs();
     await one.send({ ...pledge, "figure-0": "111", "figure-1": "7" });
     const conflict = await two.send({ ...pledge, "figure-0": "222" });
-    expect([conflict.status, conflict.statuses.join()]).toEqual([
-      409,
-      expect.stringMatching(/111.*222/u),
-    ]);
+    expect([conflict.status, conflict.statuses.join()]).toEqual([409, expect.stringMatching(/111.*222/u)]);
     expect((await two.send()).status).toBe(422);
     expect((await load())?.version).toBe(1);
     expect((await two.send({ consent: "yes" })).status).toBe(303);

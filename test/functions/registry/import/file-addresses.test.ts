@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { buildPersonWrites } from "../../../../functions/adapters/dynamodb/registry/registry-writes.ts";
 import { forceClaims } from "../../../../functions/adapters/dynamodb/indexes/claims.ts";
+import { buildPersonWrites } from "../../../../functions/adapters/dynamodb/registry/registry-writes.ts";
 import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
 import { correctPerson } from "../../../../functions/registry/people/correct-person.ts";
 import { localConfig } from "../../../../infra/local/host/local-config.ts";
@@ -21,8 +21,7 @@ beforeEach(async () => {
 afterEach(() => deps.close());
 
 const person = (id: string, email: string = shared): Person => ({ id, name: "Y Mai", email });
-const load = (...people: Person[]): Promise<void> =>
-  deps.importRegistryFile(RegistryFile.parse({ people }));
+const load = (...people: Person[]): Promise<void> => deps.importRegistryFile(RegistryFile.parse({ people }));
 const listHolders = async (email: string = shared): Promise<string[]> =>
   (await deps.registrySheets.findPeopleByEmail([email])).map(({ id }) => id);
 
@@ -30,12 +29,10 @@ it("refuses a file that gives a person's address to another id, and writes nothi
   await deps.holdIndexes();
   await load(person("mot"));
   const logHead = await deps.seatChanges.getLogHead();
-  await expect(load(person("ba", other), person("hai", "Chung@example.org"))).rejects.toMatchObject(
-    {
-      name: "InvalidInput",
-      message: expect.stringMatching(/"hai".+"mot"/u) as string,
-    },
-  );
+  await expect(load(person("ba", other), person("hai", "Chung@example.org"))).rejects.toMatchObject({
+    name: "InvalidInput",
+    message: expect.stringMatching(/"hai".+"mot"/u) as string,
+  });
   expect([await listHolders(), await listHolders(other)]).toEqual([["mot"], []]);
   expect(await deps.seatChanges.getLogHead()).toEqual(logHead);
 });
@@ -62,9 +59,7 @@ it("passes an address on if the file also changes the holder's", async () => {
 
 it("loads people who have shared an address since an earlier release, but adds no third", async () => {
   const pair = [person("mot"), person("hai")];
-  await dynamoWorkTable(localConfig.tables.work).write(
-    forceClaims(pair.flatMap(buildPersonWrites)),
-  );
+  await dynamoWorkTable(localConfig.tables.work).write(forceClaims(pair.flatMap(buildPersonWrites)));
   await load(...pair);
   await load(person("mot", shared.toUpperCase()));
   expect(await listHolders()).toEqual(["hai", "mot"]);
@@ -74,10 +69,7 @@ it("loads people who have shared an address since an earlier release, but adds n
 it("loads a file again after the pages gave one of its addresses to somebody else", async () => {
   const { name, email } = signedInAs("hoa").person;
   const form = new URLSearchParams({ name, email: other, reason: "Đổi hộp thư" });
-  await correctPerson(
-    deps,
-    aSignedInRequest(signedInAs("admin"), { method: "POST", params: { person: "hoa" }, form }),
-  );
+  await correctPerson(deps, aSignedInRequest(signedInAs("admin"), { method: "POST", params: { person: "hoa" }, form }));
   await load(person("hai", email));
   await deps.importRegistryFile(sampleRegistry);
   expect([await listHolders(email), await listHolders(other)]).toEqual([["hai"], ["hoa"]]);

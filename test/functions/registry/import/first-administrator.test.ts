@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { loadRegistry } from "../../../../functions/registry/import/load-registry.ts";
 import { enterCode } from "../../../../functions/auth/sign-in/enter-code.ts";
+import { loadRegistry } from "../../../../functions/registry/import/load-registry.ts";
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { aPageRequest } from "../../../support/a-request.ts";
 import { sampleRegistry } from "../../../support/sample-registry.ts";
@@ -13,8 +13,7 @@ beforeEach(async () => {
 });
 afterEach(() => deps.close());
 
-const appoint = (firstAdministrator: string) =>
-  loadRegistry(deps, { ...RegistryFile.parse({}), firstAdministrator });
+const appoint = (firstAdministrator: string) => loadRegistry(deps, { ...RegistryFile.parse({}), firstAdministrator });
 const administrators = async () =>
   (await deps.registry.listHoldersByRole("administrator", deps.clock.now().slice(0, 10))).map(
     ({ person }) => person.email,
@@ -22,10 +21,7 @@ const administrators = async () =>
 const openSignInLink = (method: "GET" | "POST") => {
   const code = /code=([\w-]{43})\s/.exec(deps.mails[0]?.text ?? "")?.[1] ?? "";
   const fields = new URLSearchParams({ code });
-  return enterCode(
-    deps,
-    aPageRequest({ method, path: "/sign-in/code", query: fields, form: fields }),
-  );
+  return enterCode(deps, aPageRequest({ method, path: "/sign-in/code", query: fields, form: fields }));
 };
 
 it("signs the first administrator in through a single-use emailed link, in any browser", async () => {

@@ -14,18 +14,12 @@ it("applies a part that fills its transaction without the rows of middle names",
   const changes = Array.from({ length: 24 }, (_, index) => ({
     organisations: [],
     people: [{ id: `p-${index}`, name: "Lê Bích Thu Hà", email: `ha${index}@htx.example` }],
-    roles: [
-      { role: "officer", organisationId: "htx-po-ko", personId: `p-${index}`, from: "2022-01-01" },
-    ],
+    roles: [{ role: "officer", organisationId: "htx-po-ko", personId: `p-${index}`, from: "2022-01-01" }],
     mails: [],
   }));
   const id = anId("u", 1);
   const stored = deflateRawSync(JSON.stringify(changes)).toString("base64");
-  await table.write([
-    { put: { ...keys.sheetPart(id, 0), at: deps.clock.now(), state: "waiting", changes: stored } },
-  ]);
+  await table.write([{ put: { ...keys.sheetPart(id, 0), at: deps.clock.now(), state: "waiting", changes: stored } }]);
   expect(await applyPendingSheetParts(table, id)).toBe(1);
-  expect(
-    (await deps.registry.searchHolders("Bích", "2022-10-10", { role: "officer" })).holders,
-  ).toHaveLength(24);
+  expect((await deps.registry.searchHolders("Bích", "2022-10-10", { role: "officer" })).holders).toHaveLength(24);
 });

@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { editOrganisation } from "../../../../functions/registry/organisations/edit-organisation.ts";
@@ -70,9 +71,9 @@ describe("a province's list of cooperatives as a spreadsheet", () => {
       emails: "hoa@poko.example; lua@namyang.example",
     });
     // Uploading the same rows again, without the new unit's id, changes nothing.
-    expect(
-      summaryCounts((await lists.review("lan", (await lists.upload("lan", changed)).path)).page),
-    ).toEqual([0, 0, 0, 4, 0]);
+    expect(summaryCounts((await lists.review("lan", (await lists.upload("lan", changed)).path)).page)).toEqual([
+      0, 0, 0, 4, 0,
+    ]);
   });
 
   it("keeps units with similar names apart, and points out those that no number decides", async () => {
@@ -205,9 +206,7 @@ describe("a province's list of cooperatives as a spreadsheet", () => {
   it("is written to its end while another province's import is still unwritten", async () => {
     const other = await lists.upload("lan", [namYang]);
     await lists.review("lan", other.path, reason);
-    const own = await lists.upload("binh", [
-      { ...namYang, province: "Gia Lai", officers: "", emails: "" },
-    ]);
+    const own = await lists.upload("binh", [{ ...namYang, province: "Gia Lai", officers: "", emails: "" }]);
     const before = await lists.download("binh");
     expect((await lists.review("binh", own.path, reason)).status).toBe(303);
     expect((await lists.review("binh", own.path)).page).toContain("Đã ghi danh sách");

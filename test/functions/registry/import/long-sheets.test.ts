@@ -1,11 +1,7 @@
 import { expect, it } from "vitest";
 import { sha256Hex } from "../../../../functions/adapters/dynamodb/keys.ts";
 import { validateSheet } from "../../../../functions/registry/import/check-sheet.rules.ts";
-import {
-  readSheetRows,
-  sheetColumns,
-  type SheetRow,
-} from "../../../../functions/registry/import/read-sheet.rules.ts";
+import { readSheetRows, sheetColumns, type SheetRow } from "../../../../functions/registry/import/read-sheet.rules.ts";
 import { planSheetBlocs } from "../../../../functions/registry/import/sheet-blocs.rules.ts";
 import { registryMessages } from "../../../../functions/registry/registry.messages.ts";
 import { countNormalisations } from "../../../support/count-normalisations.ts";
@@ -50,10 +46,7 @@ const withAccents = (index: number) =>
     .replaceAll(/\d/gu, (digit) => `b${"áàảãạắằẳẵặ".charAt(Number(digit))}`);
 
 it.each([
-  [
-    "one name and many numbers",
-    (index: number) => ({ name: "HTX Mẫu", number: `${1000 + index}` }),
-  ],
+  ["one name and many numbers", (index: number) => ({ name: "HTX Mẫu", number: `${1000 + index}` })],
   ["names that differ only in accents", (index: number) => ({ name: `HTX ${withAccents(index)}` })],
 ])("checks ten times the rows with %s in about ten times the work", (_what, cells) => {
   const [few = 0, many = 0] = [40, 400].map((length) =>

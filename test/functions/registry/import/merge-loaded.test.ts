@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { editCluster } from "../../../../functions/registry/clusters/edit-cluster.ts";
-import { handOverRole } from "../../../../functions/registry/seats/hand-over/hand-over-role.ts";
 import { editOrganisation } from "../../../../functions/registry/organisations/edit-organisation.ts";
+import { handOverRole } from "../../../../functions/registry/seats/hand-over/hand-over-role.ts";
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { sampleRegistry, signedInAs } from "../../../support/sample-registry.ts";
@@ -71,11 +71,7 @@ describe("reloading a changed registry file", () => {
       expect((await route(request)).status).toBe(303);
     };
     const ended = { name: "HTX Tên Mới", place: "", until: "2022-10-09", reason: "Giải thể" };
-    await send(
-      (input) => editOrganisation(deps, input),
-      { organisation: "htx-khac" },
-      new URLSearchParams(ended),
-    );
+    await send((input) => editOrganisation(deps, input), { organisation: "htx-khac" }, new URLSearchParams(ended));
     const form = new URLSearchParams({ name: cluster!.name, leader: "lm-kon-tum" });
     for (const member of cluster!.members) form.append("members", member);
     await send((input) => editCluster(deps, input), { year: "2022", cluster: cluster!.id }, form);

@@ -120,32 +120,21 @@ it("corrects a stored tax code that lacks its leading zero", async () => {
 
 it("loads a CSV file without an Email column", async () => {
   await load(withoutEmail.map((row) => row.join(",")).join("\n"));
-  expect((await readNewUnits()).map(({ phone }) => phone)).toEqual([
-    "0912 345 678",
-    "0987 654 321",
-    "0260 386 2111",
-  ]);
+  expect((await readNewUnits()).map(({ phone }) => phone)).toEqual(["0912 345 678", "0987 654 321", "0260 386 2111"]);
 });
 
 it("takes the same list again with a new email, and offers a new name under the same tax code as a renaming", async () => {
   await load(list);
   await load(`${list}mai@rangdong.example`);
   expect(await readNewUnits()).toHaveLength(4);
-  expect(await readNewUnits()).toContainEqual(
-    expect.objectContaining({ name: "Rạng Đông", officers: "Trần Thị Mai" }),
-  );
-  expect(await load(list.replace("Nam Yang;", "Bắc Yang;"))).toContain(
-    "Tên: HTX Nam Yang → HTX Bắc Yang",
-  );
+  expect(await readNewUnits()).toContainEqual(expect.objectContaining({ name: "Rạng Đông", officers: "Trần Thị Mai" }));
+  expect(await load(list.replace("Nam Yang;", "Bắc Yang;"))).toContain("Tên: HTX Nam Yang → HTX Bắc Yang");
   expect(await load(list)).toContain("Tên: vẫn là HTX Bắc Yang");
   expect(await readNewUnits()).toHaveLength(4);
 });
 
 it("makes no unit of a heading, and asks the desk for the province", async () => {
-  const heading = await lists.upload(
-    "lan",
-    Buffer.from(`${header}\n;Lĩnh vực nông nghiệp\n${body}`),
-  );
+  const heading = await lists.upload("lan", Buffer.from(`${header}\n;Lĩnh vực nông nghiệp\n${body}`));
   expect(heading.page).toContain("Hàng này chỉ có một tên");
   expect((await lists.upload("desk", Buffer.from(list))).page).toContain("Bảng không ghi tỉnh");
   const { path } = await lists.upload("desk", Buffer.from(list), { for: "Kon Tum" });
@@ -165,9 +154,5 @@ it("keeps a unit's contact when a form lacks its fields, and removes it when the
     return [unit?.place, unit?.representative, unit?.phone];
   };
   expect(await correct({ place: "xã Mới" })).toEqual(["xã Mới", "Trần Thị Mai", "0987 654 321"]);
-  expect(await correct({ representative: "", phone: "" })).toEqual([
-    undefined,
-    undefined,
-    undefined,
-  ]);
+  expect(await correct({ representative: "", phone: "" })).toEqual([undefined, undefined, undefined]);
 });

@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { editOrganisation } from "../../../../functions/registry/organisations/edit-organisation.ts";
@@ -22,16 +23,11 @@ const second = "HTX Tân Lập;Ea Kar;;Lê Văn Tín;;tin@eakar.example";
 const numbered = first.replace(";;", ";6100000001;");
 const bySystem = { actor: { kind: "system" }, facts: {} } as const;
 
-const toFile = (rows: string) =>
-  Buffer.from(`Tên HTX;Địa chỉ;Mã số thuế;Người đại diện;Điện thoại;Email\n${rows}`);
+const toFile = (rows: string) => Buffer.from(`Tên HTX;Địa chỉ;Mã số thuế;Người đại diện;Điện thoại;Email\n${rows}`);
 
 /** Imports rows, and returns the text of their preview. */
 async function load(rows: Parameters<typeof lists.upload>[1] | string, answers = {}) {
-  const { path, page } = await lists.upload(
-    "lan",
-    typeof rows === "string" ? toFile(rows) : rows,
-    answers,
-  );
+  const { path, page } = await lists.upload("lan", typeof rows === "string" ? toFile(rows) : rows, answers);
   expect(path, parse(page).textContent).not.toBe("");
   const preview = await lists.review("lan", path);
   await lists.review("lan", path, "Rà soát danh sách");
@@ -45,10 +41,8 @@ async function readQuestion(rows: string, answers = {}): Promise<string> {
   return parse(page).querySelector("input[type=radio]")!.getAttribute("name")!;
 }
 
-const listUnits = async () =>
-  (await lists.download("lan")).filter(({ id }) => String(id).startsWith("o-"));
-const listAccess = async () =>
-  (await listUnits()).map(({ place, emails = "" }) => `${place}: ${emails}`).toSorted();
+const listUnits = async () => (await lists.download("lan")).filter(({ id }) => String(id).startsWith("o-"));
+const listAccess = async () => (await listUnits()).map(({ place, emails = "" }) => `${place}: ${emails}`).toSorted();
 const findLua = async () => (await deps.registry.findPersonByEmail("lua@tanlap.example"))!;
 const today = () => toLocalDate(deps.clock.now());
 
@@ -56,9 +50,7 @@ async function editUnit(fields: Record<string, string>) {
   const [unit] = await listUnits();
   const form = new URLSearchParams({ name: "HTX Tân Lập", reason: "Theo công văn", ...fields });
   const request = { method: "POST", params: { organisation: String(unit?.id) }, form } as const;
-  expect((await editOrganisation(deps, aSignedInRequest(signedInAs("lan"), request))).status).toBe(
-    303,
-  );
+  expect((await editOrganisation(deps, aSignedInRequest(signedInAs("lan"), request))).status).toBe(303);
 }
 
 async function dismissLua() {
@@ -71,12 +63,8 @@ describe("a row with a stored unit's name", () => {
   it("becomes a second unit if the uploader says so, and each list then finds its own", async () => {
     await load(first);
     await load(second, { [await readQuestion(second)]: "distinct" });
-    expect(await listAccess()).toEqual([
-      "Ea Kar: tin@eakar.example",
-      "Krông Pắc: lua@tanlap.example",
-    ]);
-    for (const rows of [first, second, `${second}\n${first}`])
-      expect(await load(rows)).toContain("không có gì để ghi");
+    expect(await listAccess()).toEqual(["Ea Kar: tin@eakar.example", "Krông Pắc: lua@tanlap.example"]);
+    for (const rows of [first, second, `${second}\n${first}`]) expect(await load(rows)).toContain("không có gì để ghi");
   });
 
   it("corrects the unit if the uploader says so, and the answer fits no other row", async () => {
@@ -105,17 +93,12 @@ describe("a row with a stored unit's name", () => {
     await load("HTX Nông nghiệp Tân Kỳ;Ea Kar;;;;");
     expect(await load("Hop tac xa nong nghiep Tan Ky;Ea Kar;;;;")).toContain("Tên viết khác");
     expect(await listUnits()).toMatchObject([{ name: "HTX Nông nghiệp Tân Kỳ" }]);
-    expect(await load("HTX NN Tân Kì;Ea Kar;;;;")).toContain(
-      "“HTX NN Tân Kì” và “HTX Nông nghiệp Tân Kỳ”",
-    );
+    expect(await load("HTX NN Tân Kì;Ea Kar;;;;")).toContain("“HTX NN Tân Kì” và “HTX Nông nghiệp Tân Kỳ”");
   });
 
   it("gives the alliance no officer", async () => {
     const alliance = await deps.registry.findAllianceByProvince("Kon Tum", today());
-    const { page } = await lists.upload(
-      "lan",
-      toFile(`${alliance?.name};;;A Tín;;tin@eakar.example`),
-    );
+    const { page } = await lists.upload("lan", toFile(`${alliance?.name};;;A Tín;;tin@eakar.example`));
     expect(page).toContain("không thêm hay sửa được Liên minh");
   });
 });
@@ -137,10 +120,7 @@ describe.each(["name", "tax code", "id"])("an old list that finds its unit by %s
   it("skips a corrected address, a dismissed officer and erased contact data", async () => {
     const person = await findLua();
     const correct = (email: string) =>
-      deps.registry.saveEdit(
-        { people: [{ ...person, email }] },
-        { ...bySystem, kind: "corrected" },
-      );
+      deps.registry.saveEdit({ people: [{ ...person, email }] }, { ...bySystem, kind: "corrected" });
     await correct("moi@tanlap.example");
     await expectSkipped("địa chỉ thư đã được thay");
     await correct(person.email);
@@ -177,10 +157,7 @@ it("is outdated if a new officer's address changes after the preview", async () 
   await load(first);
   const { path } = await lists.upload("lan", toFile(first.replace("Tân Lập", "Ea Phê")));
   const person = { ...(await findLua()), email: "moi@tanlap.example" };
-  await deps.registry.saveEdit(
-    { people: [person] },
-    { ...bySystem, kind: "corrected", facts: { person: person.id } },
-  );
+  await deps.registry.saveEdit({ people: [person] }, { ...bySystem, kind: "corrected", facts: { person: person.id } });
   expect((await lists.review("lan", path, "Rà soát")).status).toBe(409);
 });
 
@@ -192,15 +169,10 @@ it("keeps a sheet's correction when an old registry file is loaded again", async
 });
 
 it("names every new officer of a long list, page by page", async () => {
-  const rows = Array.from(
-    { length: 201 },
-    (_, index) => `HTX Số ${index};;;Y Lụa;;y${index}@htx.example`,
-  );
+  const rows = Array.from({ length: 201 }, (_, index) => `HTX Số ${index};;;Y Lụa;;y${index}@htx.example`);
   const { path } = await lists.upload("lan", toFile(rows.join("\n")));
   const { page } = await lists.review("lan", path);
   expect(page.match(/@htx\.example/gu)).toHaveLength(200);
   expect(page).toContain("?after=1");
-  expect((await lists.review("lan", path, undefined, "after=1")).page).toContain(
-    "y200@htx.example",
-  );
+  expect((await lists.review("lan", path, undefined, "after=1")).page).toContain("y200@htx.example");
 });

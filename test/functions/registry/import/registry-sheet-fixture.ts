@@ -1,13 +1,10 @@
 import { readSpreadsheet } from "../../../../functions/adapters/spreadsheets/read-table.ts";
 import { writeWorkbook } from "../../../../functions/adapters/spreadsheets/write-workbook.ts";
-import {
-  sheetColumns,
-  type SheetColumn,
-} from "../../../../functions/registry/import/read-sheet.rules.ts";
-import { cooperativeSheetText } from "../../../../functions/registry/import/workbook.messages.ts";
-import { uploadSheet } from "../../../../functions/registry/import/upload-sheet.ts";
-import { commitSheet } from "../../../../functions/registry/import/commit-sheet.ts";
 import type { Deps } from "../../../../functions/ports/deps.ts";
+import { commitSheet } from "../../../../functions/registry/import/commit-sheet.ts";
+import { sheetColumns, type SheetColumn } from "../../../../functions/registry/import/read-sheet.rules.ts";
+import { uploadSheet } from "../../../../functions/registry/import/upload-sheet.ts";
+import { cooperativeSheetText } from "../../../../functions/registry/import/workbook.messages.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { signedInAs } from "../../../support/sample-registry.ts";
 
@@ -38,27 +35,18 @@ export const registrySheetDriver = (stored: Omit<Deps, "makeWorkbook" | "readTab
     page: (who: string) => uploadSheet(deps, buildRequest(who, "/registry/sheet")),
     /** Downloads the spreadsheet and returns its rows without the header. */
     download: async (who: string, query = "") => {
-      const reply = await uploadSheet(
-        deps,
-        buildRequest(who, `/registry/sheet.xlsx?${query}`, query),
-      );
+      const reply = await uploadSheet(deps, buildRequest(who, `/registry/sheet.xlsx?${query}`, query));
       const table = await readSpreadsheet(Buffer.from(reply.body));
       if (table.outcome !== "read") throw new Error(table.outcome);
       const [, ...rows] = table.rows;
       return rows.map(({ cells }): RegistrySheetRow =>
         Object.fromEntries(
-          sheetColumns.flatMap((column, index) =>
-            cells[index] === undefined ? [] : [[column, cells[index]]],
-          ),
+          sheetColumns.flatMap((column, index) => (cells[index] === undefined ? [] : [[column, cells[index]]])),
         ),
       );
     },
     /** Uploads a file. Returns the path of its preview, or the page with the errors. */
-    upload: async (
-      who: string,
-      file: readonly RegistrySheetRow[] | Uint8Array,
-      input: Record<string, string> = {},
-    ) => {
+    upload: async (who: string, file: readonly RegistrySheetRow[] | Uint8Array, input: Record<string, string> = {}) => {
       const bytes = file instanceof Uint8Array ? file : await buildWorkbook(file);
       const fields = new URLSearchParams(input);
       const reply = await uploadSheet(deps, {

@@ -2,12 +2,12 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import { indexPartitions } from "../../../../functions/adapters/dynamodb/index-partitions.ts";
 import { keys } from "../../../../functions/adapters/dynamodb/keys.ts";
 import { buildSeatKey } from "../../../../functions/adapters/dynamodb/registry/registry-writes.ts";
+import { searchSeatsByName } from "../../../../functions/adapters/dynamodb/seats/search-seats.ts";
 import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
 import { localConfig } from "../../../../infra/local/host/local-config.ts";
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { signedInAs } from "../../../support/sample-registry.ts";
 import { storedFixture } from "../../../support/stored-fixture.ts";
-import { searchSeatsByName } from "../../../../functions/adapters/dynamodb/seats/search-seats.ts";
 
 let deps: Awaited<ReturnType<typeof storedFixture>>;
 beforeEach(async () => {
@@ -63,12 +63,7 @@ it("a name and a number indexed by the earlier spelling rules are found in any s
     },
   ]);
   const find = async () => [
-    (
-      await deps.registry.listSimilarUnits(
-        { name: "Hợp tác xã Đồng H'Ra", province: "Kon Tum" },
-        day,
-      )
-    )[0]?.id,
+    (await deps.registry.listSimilarUnits({ name: "Hợp tác xã Đồng H'Ra", province: "Kon Tum" }, day))[0]?.id,
     (
       await deps.registry.listSimilarUnits(
         { name: "Khác", province: "Kon Tum", registrationNumber: "MST: 101234567" },

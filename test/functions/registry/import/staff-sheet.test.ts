@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, expect, it, onTestFinished } from "vitest";
 import { appointPerson } from "../../../../functions/registry/seats/appoint/appoint-person.ts";
@@ -27,8 +28,7 @@ const northernCluster = [
 ];
 const bySystem = { actor: { kind: "system" }, facts: {} } as const;
 
-const upload = (...rows: string[]) =>
-  lists.upload("admin", Buffer.from([header, ...rows].join("\n")));
+const upload = (...rows: string[]) => lists.upload("admin", Buffer.from([header, ...rows].join("\n")));
 const textOf = ({ page }: { page: string }) => parse(page).querySelector("main")!.textContent;
 const countEvents = async () => (await deps.seatChanges.getLogHead()).version;
 const today = () => toLocalDate(deps.clock.now());
@@ -55,11 +55,7 @@ it("makes the log entries, affiliations and proposals of the forms, and nothing 
     );
   }
   const readOutcome = async ({ registry, seatChanges }: typeof deps) => ({
-    log: (await seatChanges.listEvents()).map(({ kind, actor, facts }) => [
-      kind,
-      actor,
-      { ...facts, proposal: "" },
-    ]),
+    log: (await seatChanges.listEvents()).map(({ kind, actor, facts }) => [kind, actor, { ...facts, proposal: "" }]),
     ties: (await registry.findPersonByEmail("mai@daklak.example"))?.ties,
     proposed: (await seatChanges.listPending()).map(({ to }) => to.name),
   });
@@ -116,16 +112,12 @@ it("names the cell of each row that a form would refuse, and writes nothing", as
 
 it("takes staff only from an administrator, and never as a unit's officers", async () => {
   for (const who of ["lan", "desk"])
-    expect((await lists.upload(who, Buffer.from(`${header}\n${mai}`))).page).toContain(
-      "Chỉ người quản trị",
-    );
+    expect((await lists.upload(who, Buffer.from(`${header}\n${mai}`))).page).toContain("Chỉ người quản trị");
   await expect(lists.review("desk", (await upload(mai)).path, reason)).rejects.toMatchObject({
     name: "NotFound",
   });
   const unit = { name: "HTX Mới", officers: "A Ba", emails: "ba@lm.example" };
-  expect((await lists.upload("lan", [{ ...unit, role: "Người thẩm định" }])).page).toContain(
-    "cần danh sách cán bộ",
-  );
+  expect((await lists.upload("lan", [{ ...unit, role: "Người thẩm định" }])).page).toContain("cần danh sách cán bộ");
   expect((await lists.upload("lan", [{ ...unit, role: "Chủ tịch" }])).status).toBe(303);
 });
 
@@ -142,9 +134,7 @@ it("undoes no ending, correction of an address or change of a cluster", async ()
   const people = [{ ...person, email: "moi@daklak.example" }];
   await deps.registry.saveEdit({ people }, { ...bySystem, kind: "corrected" });
   const before = await countEvents();
-  expect(await load(mai, ";Đắk Nông;;;;Tây Nguyên")).toMatch(
-    /địa chỉ thư đã được thay.*vẫn là Cụm Bắc/su,
-  );
+  expect(await load(mai, ";Đắk Nông;;;;Tây Nguyên")).toMatch(/địa chỉ thư đã được thay.*vẫn là Cụm Bắc/su);
   expect(await countEvents()).toBe(before);
 });
 

@@ -1,15 +1,15 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { enterCode } from "../../../../functions/auth/sign-in/enter-code.ts";
+import { requestSignInCode } from "../../../../functions/auth/sign-in/request-sign-in-code.ts";
 import { sweepDeadlines } from "../../../../functions/jobs/sweep-deadlines.ts";
-import type { Reply } from "../../../../functions/platform/reply.ts";
-import { createDraftNomination } from "../../../../functions/nominations/start/create-draft.ts";
 import { loadSubmissionBlockers } from "../../../../functions/nominations/eligibility/submission-blockers.ts";
+import { createDraftNomination } from "../../../../functions/nominations/start/create-draft.ts";
+import type { Reply } from "../../../../functions/platform/reply.ts";
 import { answerJoinRequestAsManager } from "../../../../functions/registry/join/answer-as-manager.ts";
 import { answerJoinRequestByLink } from "../../../../functions/registry/join/answer-join-request-by-link.ts";
 import { requestToJoin } from "../../../../functions/registry/join/request-to-join.ts";
 import { verifyJoinCode } from "../../../../functions/registry/join/verify-join-code.ts";
 import { listOrganisations } from "../../../../functions/registry/organisations/list-organisations.ts";
-import { requestSignInCode } from "../../../../functions/auth/sign-in/request-sign-in-code.ts";
-import { enterCode } from "../../../../functions/auth/sign-in/enter-code.ts";
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { addSeconds } from "../../../../schemas/values/dates.ts";
 import { aPageRequest, aSignedInRequest, linkRequestBuilder } from "../../../support/a-request.ts";
@@ -52,17 +52,13 @@ const aBrowser = () => {
   return {
     requestToJoin: async (form: JoinForm = {}) =>
       storeCookies(await requestToJoin(deps, aPageRequest(post({ ...namYang, ...form })))),
-    enter: async (code: string) =>
-      storeCookies(await verifyJoinCode(deps, aPageRequest(post({ code })))),
-    signIn: async (email: string) =>
-      storeCookies(await requestSignInCode(deps, aPageRequest(post({ email })))),
-    enterToSignIn: async (code: string) =>
-      storeCookies(await enterCode(deps, aPageRequest(post({ code })))),
+    enter: async (code: string) => storeCookies(await verifyJoinCode(deps, aPageRequest(post({ code })))),
+    signIn: async (email: string) => storeCookies(await requestSignInCode(deps, aPageRequest(post({ email })))),
+    enterToSignIn: async (code: string) => storeCookies(await enterCode(deps, aPageRequest(post({ code })))),
     signedInPersonId: async () => (await deps.webSessions.find(cookies["session"] ?? ""))?.personId,
   };
 };
-const lastCode = () =>
-  deps.mails.flatMap(({ text }) => /\d{4}-\d{4}/.exec(text)?.[0] ?? []).at(-1) ?? "";
+const lastCode = () => deps.mails.flatMap(({ text }) => /\d{4}-\d{4}/.exec(text)?.[0] ?? []).at(-1) ?? "";
 
 /**
  * Submits a join request and verifies the email address. Returns the reply, the person's id and the
@@ -82,11 +78,8 @@ const loadUnit = async (personId: string) => {
 
 /** Merges `fields` over the prefilled fields of the rendered form, as a browser would post them. */
 const withPrefilledFields = (fields: Record<string, string>, body: Reply["body"]) => {
-  const value = (name: string) =>
-    new RegExp(`name="${name}"[^>]*? value="([^"]*)"`).exec(String(body))?.[1] ?? "";
-  const shown = Object.fromEntries(
-    ["seen", "name", "registrationNumber", "place"].map((name) => [name, value(name)]),
-  );
+  const value = (name: string) => new RegExp(`name="${name}"[^>]*? value="([^"]*)"`).exec(String(body))?.[1] ?? "";
+  const shown = Object.fromEntries(["seen", "name", "registrationNumber", "place"].map((name) => [name, value(name)]));
   return { ...shown, ...fields };
 };
 const unitLinkRequest = linkRequestBuilder("unit");
@@ -107,8 +100,7 @@ const openAsManager = async (unit: string, who: string, fields?: Record<string, 
   const shown = await visit();
   return fields ? visit(withPrefilledFields(fields, shown.body)) : shown;
 };
-const reviewersAsked = () =>
-  deps.mails.filter(({ kind }) => kind === "unit-asked").map(({ to }) => to.personId);
+const reviewersAsked = () => deps.mails.filter(({ kind }) => kind === "unit-asked").map(({ to }) => to.personId);
 const unitTokens = (personId: string) => deps.mailedTokens("unit", personId);
 
 /** Starts a draft for the unit as its officer. */
@@ -133,9 +125,7 @@ describe("a cooperative that is not listed", () => {
     expect([reply.status, reply.headers?.["location"]]).toEqual([303, "/nominations"]);
     expect((await deps.registry.findPerson(person))?.email).toBe(mai);
     expect(reviewersAsked()).toEqual(["lan"]);
-    expect(
-      (await deps.registry.listOrganisations("Kon Tum", "2022-10-10")).map(({ id }) => id),
-    ).not.toContain(unit.id);
+    expect((await deps.registry.listOrganisations("Kon Tum", "2022-10-10")).map(({ id }) => id)).not.toContain(unit.id);
     await startDraft(unit.id, person);
     expect(await obstacleKinds()).toEqual(["unit-unconfirmed"]);
 
@@ -146,19 +136,12 @@ describe("a cooperative that is not listed", () => {
     expect((await loadUnit(person)).joining?.answer).toBeUndefined();
     const confirm = { answer: "confirmed", name: "Hợp tác xã Nông nghiệp Nam Yang" };
     expect((await submitByLink(token, confirm)).status).toBe(303);
-    expect((await submitByLink(token, { answer: "refused", reason: "Không đúng" })).status).toBe(
-      303,
-    );
+    expect((await submitByLink(token, { answer: "refused", reason: "Không đúng" })).status).toBe(303);
 
     expect(await obstacleKinds()).toEqual([]);
     expect((await deps.nomination(7)).nominee.name).toBe("Hợp tác xã Nông nghiệp Nam Yang");
     expect(
-      (
-        await deps.registry.listSeatHolders(
-          { role: "officer", organisationId: unit.id },
-          "2022-10-10",
-        )
-      ).length,
+      (await deps.registry.listSeatHolders({ role: "officer", organisationId: unit.id }, "2022-10-10")).length,
     ).toBe(1);
     expect((await deps.seatChanges.listEvents()).at(-1)).toMatchObject({
       kind: "added",
@@ -174,16 +157,12 @@ describe("a cooperative that is not listed", () => {
     await startDraft(unit.id, person);
     const reason = "Hợp tác xã này thuộc tỉnh Gia Lai.";
     expect((await submitByLink(unitTokens("lan")[0]!, { answer: "refused" })).status).toBe(422);
-    expect((await submitByLink(unitTokens("lan")[0]!, { answer: "refused", reason })).status).toBe(
-      303,
-    );
+    expect((await submitByLink(unitTokens("lan")[0]!, { answer: "refused", reason })).status).toBe(303);
     expect(deps.mails.at(-1)?.text).toContain(reason);
     const again = await join({ province: "Gia Lai" });
     expect([again.person, again.unit.id]).toEqual([person, unit.id]);
     expect(reviewersAsked()).toEqual(["lan", "binh"]);
-    expect(
-      (await answerJoinRequestByLink(deps, unitLinkRequest(unitTokens("lan")[0]!))).status,
-    ).toBe(410);
+    expect((await answerJoinRequestByLink(deps, unitLinkRequest(unitTokens("lan")[0]!))).status).toBe(410);
     expect(await obstacleKinds()).toEqual(["unit-unconfirmed"]);
     await submitByLink(unitTokens("binh")[0]!, { answer: "confirmed" });
     expect(await obstacleKinds()).toEqual([]);
@@ -193,22 +172,19 @@ describe("a cooperative that is not listed", () => {
     });
   });
 
-  it.each(["refused", "confirmed"])(
-    "tells the applicant's successor that it was %s",
-    async (answer) => {
-      const { person, unit } = await join();
-      const seat = { role: "officer", organisationId: unit.id };
-      const roles = [
-        { ...seat, personId: person, from: "2022-10-10", until: "2022-10-10" },
-        { ...seat, personId: "hoa", from: "2022-10-11" },
-      ];
-      await deps.importRegistryFile(RegistryFile.parse({ roles }));
-      deps.setNow("2022-10-11T03:00:00.000Z");
-      await openAsManager(unit.id, "lan", { answer, reason: "Thiếu mã số." });
-      const told = deps.mails.filter(({ kind }) => kind === "unit-answered");
-      expect(told.map(({ to }) => to.personId)).toEqual(["hoa"]);
-    },
-  );
+  it.each(["refused", "confirmed"])("tells the applicant's successor that it was %s", async (answer) => {
+    const { person, unit } = await join();
+    const seat = { role: "officer", organisationId: unit.id };
+    const roles = [
+      { ...seat, personId: person, from: "2022-10-10", until: "2022-10-10" },
+      { ...seat, personId: "hoa", from: "2022-10-11" },
+    ];
+    await deps.importRegistryFile(RegistryFile.parse({ roles }));
+    deps.setNow("2022-10-11T03:00:00.000Z");
+    await openAsManager(unit.id, "lan", { answer, reason: "Thiếu mã số." });
+    const told = deps.mails.filter(({ kind }) => kind === "unit-answered");
+    expect(told.map(({ to }) => to.personId)).toEqual(["hoa"]);
+  });
 
   it("is not duplicated if it is already registered: the applicant becomes its officer", async () => {
     const { person, unit } = await join({ unit: "hop tac xa PO KO", registrationNumber: "" });
@@ -222,10 +198,7 @@ describe("a cooperative that is not listed", () => {
       expect.objectContaining({ name: "HTX Pô Kô", organisationId: "htx-po-ko" }),
     ]);
     expect(await loadUnit(person)).toMatchObject({ id: "htx-po-ko", name: "HTX Pô Kô" });
-    expect(deps.mails.map(({ to, kind }) => [to.personId, kind])).toContainEqual([
-      "hoa",
-      "seat-changed",
-    ]);
+    expect(deps.mails.map(({ to, kind }) => [to.personId, kind])).toContainEqual(["hoa", "seat-changed"]);
     // An existing officer is simply signed in.
     await join({ unit: "HTX Pô Kô", registrationNumber: "" });
     expect(reviewersAsked()).toEqual(["lan"]);
@@ -299,11 +272,7 @@ describe("a cooperative that is not listed", () => {
       String((await listOrganisations(deps, aSignedInRequest(signedInAs(who)))).body).includes(
         `/registry/requests/${unit.id}`,
       );
-    expect([await list("lan"), await list("binh"), await list("desk")]).toEqual([
-      true,
-      false,
-      true,
-    ]);
+    expect([await list("lan"), await list("binh"), await list("desk")]).toEqual([true, false, true]);
     await expect(openAsManager(unit.id, "binh")).rejects.toMatchObject({ name: "NotFound" });
     for (const now of ["2022-10-12T03:00", "2022-10-12T05:00", "2022-10-14T03:00"]) {
       deps.setNow(`${now}:00.000Z`);
@@ -391,8 +360,7 @@ describe("abuse of join requests", () => {
     const bad = { unit: "HTX https://evil.example", province: "Atlantis", phone: "gọi tôi" };
     const reply = await aBrowser().requestToJoin(bad);
     expect(reply.status).toBe(422);
-    for (const text of Object.values(bad))
-      if (text !== "Atlantis") expect(reply.body).toContain(text);
+    for (const text of Object.values(bad)) if (text !== "Atlantis") expect(reply.body).toContain(text);
     for (let index = 0; index < 30; index += 1) {
       expect(await deps.webSessions.tryConsumeRateLimit("requests of Kon Tum", 30)).toBe(true);
     }

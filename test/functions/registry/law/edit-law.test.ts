@@ -4,23 +4,20 @@ import { checkLegalChanges } from "../../../../functions/audit/checks/check-entr
 import { composeDecision } from "../../../../functions/decisions/document/compose-decision.ts";
 import { legalTermsOn } from "../../../../functions/decisions/document/legal-terms.rules.ts";
 import { approveDecision } from "../../../../functions/decisions/sign/approve-decision.ts";
+import { findDoubts } from "../../../../functions/nominations/achievement-report/doubts.rules.ts";
 import { competenceObstacles } from "../../../../functions/nominations/eligibility/competence.rules.ts";
 import { editLaw } from "../../../../functions/registry/law/edit-law.ts";
 import { editSeasonCompetence } from "../../../../functions/registry/law/edit-season-competence.ts";
-import { showLaw } from "../../../../functions/registry/law/show-law.ts";
-import type { Decision } from "../../../../schemas/decision.ts";
-import {
-  buildLegalRegister,
-  catalogueRegister,
-} from "../../../../schemas/law/legal-register.rules.ts";
 import { legalRowForm } from "../../../../functions/registry/law/law-form.rules.ts";
 import { planLegalEdit } from "../../../../functions/registry/law/law.rules.ts";
+import { showLaw } from "../../../../functions/registry/law/show-law.ts";
+import type { Decision } from "../../../../schemas/decision.ts";
+import { buildLegalRegister, catalogueRegister } from "../../../../schemas/law/legal-register.rules.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { parsePage } from "../../../support/page-reader.ts";
 import { signedInAs } from "../../../support/sample-registry.ts";
 import { anApproval, decisionFixture } from "../../decisions/decision-fixture.ts";
-import { findDoubts } from "../../../../functions/nominations/achievement-report/doubts.rules.ts";
 
 let deps: Awaited<ReturnType<typeof decisionFixture>>;
 beforeEach(async () => {
@@ -76,17 +73,11 @@ it("shows overlapping and impossible values at the field and keeps the input", a
   expect(overlap.html).toContain('value="3.000.000"');
   const inside = { ...salary, from: "01/01/2025", until: "31/01/2025", supersede: "yes" };
   expect((await post("salary", anId("r", 1), inside)).html).toContain('id="from-error"');
-  expect((await post("salary", anId("r", 1), { ...salary, until: "30/06/2027" })).html).toContain(
-    'id="until-error"',
-  );
-  expect((await post("salary", anId("r", 1), { ...salary, dong: "3" })).html).toContain(
-    'id="dong-error"',
-  );
+  expect((await post("salary", anId("r", 1), { ...salary, until: "30/06/2027" })).html).toContain('id="until-error"');
+  expect((await post("salary", anId("r", 1), { ...salary, dong: "3" })).html).toContain('id="dong-error"');
   const multiple = { awards: "MEDAL_COOP", from: "01/10/2026" };
   for (const individual of ["", "0", "0,65", "-1"])
-    expect((await post("multiple", anId("r", 1), { ...multiple, individual })).html).toContain(
-      'id="individual-error"',
-    );
+    expect((await post("multiple", anId("r", 1), { ...multiple, individual })).html).toContain('id="individual-error"');
   expect((await post("basis", anId("r", 1), decree)).html).toContain('id="number-error"');
   expect(await deps.registry.listLegalChanges()).toEqual([]);
 });
@@ -112,10 +103,7 @@ it("applies a salary and a multiple from their first day, once, and logs them", 
     ),
   ).toEqual([undefined, 1_520_000, 1_520_000]);
 
-  const [changes, events] = [
-    await deps.registry.listLegalChanges(),
-    await deps.seatChanges.listEvents(),
-  ];
+  const [changes, events] = [await deps.registry.listLegalChanges(), await deps.seatChanges.listEvents()];
   expect(changes).toHaveLength(2);
   expect(checkLegalChanges(changes, events)).toMatchObject([{ differences: [] }]);
   expect(checkLegalChanges(changes.slice(0, 1), events)[0]?.differences).toHaveLength(1);
@@ -138,8 +126,7 @@ it("cites the texts of 2026 once they are confirmed, but not in what was signed 
     await approveDecision(deps, draft, anApproval(deps.clock.now()));
     return deps.getDecision(draft.id);
   };
-  const list = async () =>
-    parsePage(await showLaw(deps, aSignedInRequest(signedInAs("admin")))).text;
+  const list = async () => parsePage(await showLaw(deps, aSignedInRequest(signedInAs("admin")))).text;
   const before = await sign();
   const printed = await basesOf(before);
   expect(printed).not.toMatch(/368|năm 2026/u);
@@ -168,9 +155,7 @@ it("cites the texts of 2026 once they are confirmed, but not in what was signed 
   const text = { achievements: "Theo Nghị định 152/2025/NĐ-CP", earlierAwards: "" };
   const changes = await deps.registry.listLegalChanges();
   expect(
-    ["2026-09-30", "2026-10-01", "2026-10-02"].map(
-      (day) => findDoubts(text, day, undefined, changes).length,
-    ),
+    ["2026-09-30", "2026-10-01", "2026-10-02"].map((day) => findDoubts(text, day, undefined, changes).length),
   ).toEqual([0, 1, 1]);
   expect(await basesOf(before)).toBe(printed);
   expect(await basesOf(await deps.draft([await deps.nominate()]))).toContain("368/2026");
@@ -207,8 +192,5 @@ it("opens a director's title to cooperatives from a day, or for one season", asy
     const season = (await deps.registry.findSeason(stored.id))!;
     return competenceObstacles({ ...proposal, season }, "2026-12-20").length;
   };
-  expect([
-    await setException({ openToCooperatives: "FIGHTER_BASE" }),
-    await setException({}),
-  ]).toEqual([0, 1]);
+  expect([await setException({ openToCooperatives: "FIGHTER_BASE" }), await setException({})]).toEqual([0, 1]);
 });

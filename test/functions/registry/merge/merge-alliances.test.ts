@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { mergeAlliances } from "../../../../functions/registry/merge/merge-alliances.ts";
 import { undoMerger } from "../../../../functions/registry/merge/undo-merger.ts";
-import { isInForce } from "../../../../schemas/values/dates.ts";
 import { showSeatLog } from "../../../../functions/registry/seats/log/show-seat-log.ts";
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
+import { isInForce } from "../../../../schemas/values/dates.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId, aSession, aVoter } from "../../../support/a-session.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
@@ -33,10 +33,7 @@ const post = async (
   const form = new URLSearchParams({ ...mergerForm, ...fields });
   for (const id of members) form.append("members", id);
   const path = "/registry/mergers/new";
-  const reply = await mergeAlliances(
-    deps,
-    aSignedInRequest(signedInAs(who), { method: "POST", path, form }),
-  );
+  const reply = await mergeAlliances(deps, aSignedInRequest(signedInAs(who), { method: "POST", path, form }));
   return { ...reply, text: String(reply.body) };
 };
 const findMerger = async () =>
@@ -45,9 +42,7 @@ const findMerger = async () =>
 describe("a merger of alliances", () => {
   it("previews the consequences without changing anything", async () => {
     await deps.nominate(1, { seasonId: "nam-2022" });
-    await deps.sessions.save(
-      aSession(undefined, { electorate: [{ ...aVoter(1), organisationId: "lm-kon-tum" }] }),
-    );
+    await deps.sessions.save(aSession(undefined, { electorate: [{ ...aVoter(1), organisationId: "lm-kon-tum" }] }));
     const { status, text } = await post();
     expect(status).toBe(200);
     expect(text).toMatch(/Hợp tác xã, đơn vị chuyển theo<\/dt><dd>4</);
@@ -83,9 +78,7 @@ describe("a merger of alliances", () => {
       "Liên minh HTX tỉnh Gia Lai; Liên minh HTX tỉnh Kon Tum → Liên minh HTX tỉnh Gia Lai",
     );
     // A registry file that predates the merger does not restore the old alliances.
-    await deps.importRegistryFile(
-      RegistryFile.parse({ organisations: sampleRegistry.organisations }),
-    );
+    await deps.importRegistryFile(RegistryFile.parse({ organisations: sampleRegistry.organisations }));
     expect(await deps.registry.findOrganisation("lm-kon-tum")).toMatchObject({
       until: "2022-10-31",
     });
@@ -122,9 +115,7 @@ describe("an approved merger", () => {
   });
 
   it("can be undone before its effective date, with a reason and a second approval", async () => {
-    const before = sampleRegistry.organisations.filter(
-      ({ kind }) => kind === "provincial-alliance",
-    );
+    const before = sampleRegistry.organisations.filter(({ kind }) => kind === "provincial-alliance");
     const form = aSignedInRequest(signedInAs("admin"), { path: "/registry/mergers/new" });
     expect(String((await mergeAlliances(deps, form)).body)).toContain(
       'href="/registry/mergers/lien-minh-htx-gia-lai-2022-11-01"',
@@ -160,9 +151,7 @@ describe("an approved merger", () => {
   it("is final from its effective date, even with a pending proposal to undo it", async () => {
     await undo({ reason });
     deps.setNow("2022-11-01T03:00:00.000Z");
-    expect(String((await seats.openProposal("chu-tich")).body)).toContain(
-      "Đề nghị không còn hiệu lực",
-    );
+    expect(String((await seats.openProposal("chu-tich")).body)).toContain("Đề nghị không còn hiệu lực");
     await seats.answer("chu-tich", "agreed");
     await expect(undo()).rejects.toMatchObject({ name: "NotFound" });
     expect(await activeAllianceIds("2022-11-02")).toHaveLength(4);
@@ -205,13 +194,9 @@ it("shows field errors and preserves the form input", async () => {
     "Không thể sáp nhập một liên minh với liên minh đã thay nó",
   );
   expect(await postInvalid({ lead: "lm-moi" })).toContain("Chọn một trong các liên minh sáp nhập");
-  expect(await postInvalid({ name: "liên minh  mới" })).toContain(
-    "Đã có liên minh khác mang tên này",
-  );
+  expect(await postInvalid({ name: "liên minh  mới" })).toContain("Đã có liên minh khác mang tên này");
   expect(await postInvalid({ province: "Đắk Lắk" })).toContain("Tỉnh này đã có liên minh khác");
-  expect(await postInvalid({ from: "2022-09-15" })).toContain(
-    "Đến ngày 20/09/2022 liên minh cũ vẫn",
-  );
+  expect(await postInvalid({ from: "2022-09-15" })).toContain("Đến ngày 20/09/2022 liên minh cũ vẫn");
   expect(await postInvalid({ from: "2025-01-01" })).toContain("trong vòng một năm tới");
   expect((await post({ from: "2022-09-21" })).text).toContain("Xem lại trước khi sáp nhập");
 });

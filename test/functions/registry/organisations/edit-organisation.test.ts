@@ -24,12 +24,7 @@ const requestOrganisation = (fields?: Record<string, string>, organisation = "ne
   );
 const searchList = async (query: string, who = "lan") =>
   String(
-    (
-      await listOrganisations(
-        deps,
-        aSignedInRequest(signedInAs(who), { query: new URLSearchParams(query) }),
-      )
-    ).body,
+    (await listOrganisations(deps, aSignedInRequest(signedInAs(who), { query: new URLSearchParams(query) }))).body,
   );
 const namYang = { kind: "cooperative", name: "HTX Nam Yang", province: "Kon Tum", place: "" };
 
@@ -116,15 +111,11 @@ describe("a provincial reviewer managing the province's cooperatives", () => {
     const names = ["HTX Dương Kỳ nông nghiệp", "Hợp tác xã Đại Lộc", "HTX Ea Kar"];
     for (const name of names.toReversed()) await requestOrganisation({ ...namYang, name });
     expect((await searchList("")).match(new RegExp(names.join("|"), "gu"))).toEqual(names);
-    for (const query of ["htx+nong+nghiep", "duong+ki"])
-      expect(await searchList(`q=${query}`)).toContain(names[0]);
+    for (const query of ["htx+nong+nghiep", "duong+ki"]) expect(await searchList(`q=${query}`)).toContain(names[0]);
   });
 
   it("corrects one, with a reason that is logged", async () => {
-    expect(
-      (await requestOrganisation({ name: "HTX Pô Kô mới", place: "", until: "" }, "htx-po-ko"))
-        .status,
-    ).toBe(422);
+    expect((await requestOrganisation({ name: "HTX Pô Kô mới", place: "", until: "" }, "htx-po-ko")).status).toBe(422);
     const fields = { name: "HTX Pô Kô mới", place: "", until: "", reason: "Đổi tên" };
     expect((await requestOrganisation(fields, "htx-po-ko")).status).toBe(303);
     expect(await deps.registry.findOrganisation("htx-po-ko")).toMatchObject({
@@ -141,10 +132,7 @@ describe("a provincial reviewer managing the province's cooperatives", () => {
     const loadAwards = (name: string) =>
       loadPastAwards(deps, { kind: "collective", organisationId: "htx-po-ko", name });
     const before = await loadAwards("HTX Pô Kô");
-    expect(before.map(({ award, nominee }) => [award, nominee])).toContainEqual([
-      "MERIT_BCH",
-      "HTX Pô Kô",
-    ]);
+    expect(before.map(({ award, nominee }) => [award, nominee])).toContainEqual(["MERIT_BCH", "HTX Pô Kô"]);
     for (const name of ["HTX Pô Kô mới", "HTX Pô Kô xanh"])
       await requestOrganisation({ name, place: "", until: "", reason: "Đổi tên" }, "htx-po-ko");
     expect(await loadAwards("HTX Pô Kô xanh")).toEqual(before);
@@ -153,8 +141,7 @@ describe("a provincial reviewer managing the province's cooperatives", () => {
   it("passes a merged cooperative's awards to its successor, until the merger is corrected", async () => {
     const added = await requestOrganisation({ ...namYang, registrationNumber: "6100 123 456" });
     const heir = added.headers?.["location"]?.match(/o-[0-9a-f]+/)?.[0] ?? "";
-    const awards = () =>
-      loadPastAwards(deps, { kind: "collective", organisationId: heir, name: "HTX Nam Yang" });
+    const awards = () => loadPastAwards(deps, { kind: "collective", organisationId: heir, name: "HTX Nam Yang" });
     const ending = { name: "HTX Pô Kô", place: "", until: "2022-10-31", reason: "Sáp nhập" };
     for (const wrong of [{ heir: "HTX Không có" }, { heir: "HTX Pô Kô" }, { heir, until: "" }])
       expect((await requestOrganisation({ ...ending, ...wrong }, "htx-po-ko")).status).toBe(422);
@@ -162,9 +149,7 @@ describe("a provincial reviewer managing the province's cooperatives", () => {
       expect((await requestOrganisation({ ...ending, heir: named }, "htx-po-ko")).status).toBe(303);
       expect(await awards()).toMatchObject([{ nominee: "HTX Pô Kô" }]);
     }
-    expect(String((await requestOrganisation(undefined, "htx-po-ko")).body)).toContain(
-      'value="HTX Nam Yang"',
-    );
+    expect(String((await requestOrganisation(undefined, "htx-po-ko")).body)).toContain('value="HTX Nam Yang"');
     await requestOrganisation({ ...ending, until: "" }, "htx-po-ko");
     expect(await awards()).toEqual([]);
   });
@@ -172,12 +157,8 @@ describe("a provincial reviewer managing the province's cooperatives", () => {
   it("cannot end one with dossiers in progress", async () => {
     const fields = { name: "HTX Pô Kô", place: "", until: "2022-10-31", reason: "Giải thể" };
     await deps.nominate(1, { ownerId: "htx-po-ko" });
-    expect(String((await requestOrganisation(fields, "htx-po-ko")).body)).toContain(
-      "còn hồ sơ đang xét",
-    );
-    expect((await requestOrganisation({ ...fields, name: "HTX khác" }, "htx-khac")).status).toBe(
-      303,
-    );
+    expect(String((await requestOrganisation(fields, "htx-po-ko")).body)).toContain("còn hồ sơ đang xét");
+    expect((await requestOrganisation({ ...fields, name: "HTX khác" }, "htx-khac")).status).toBe(303);
   });
 
   it("cannot see or edit another province's cooperative, or edit an alliance", async () => {

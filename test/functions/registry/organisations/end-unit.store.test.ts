@@ -37,18 +37,12 @@ function endUnit(using = deps) {
     reason: "Giải thể",
   });
   const params = { organisation: unitId };
-  return editOrganisation(
-    using,
-    aSignedInRequest(signedInAs("lan"), { method: "POST", params, form }),
-  );
+  return editOrganisation(using, aSignedInRequest(signedInAs("lan"), { method: "POST", params, form }));
 }
 
 /** Lets another request finish between a request's checks and its write. */
 const overtakenBy =
-  <Args extends unknown[], Result>(
-    other: () => Promise<unknown>,
-    write: (...args: Args) => Promise<Result>,
-  ) =>
+  <Args extends unknown[], Result>(other: () => Promise<unknown>, write: (...args: Args) => Promise<Result>) =>
   async (...args: Args) => {
     await withRequestCache(other);
     return write(...args);

@@ -7,8 +7,8 @@ import { listOrganisations } from "../../../../functions/registry/organisations/
 import { localConfig } from "../../../../infra/local/host/local-config.ts";
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
-import { signedInAs } from "../../../support/sample-registry.ts";
 import { inProcessReadMeter } from "../../../support/read-meter.ts";
+import { signedInAs } from "../../../support/sample-registry.ts";
 import { storedFixture } from "../../../support/stored-fixture.ts";
 
 let deps: Awaited<ReturnType<typeof storedFixture>>;
@@ -19,8 +19,7 @@ const applicants = Array.from({ length: 300 }, (_, index) => ({
   name: `HTX ${index}`,
   province: index % 10 === 5 ? "Kon Tum" : "Gia Lai",
 }));
-const namesIn = (province: string) =>
-  applicants.filter((one) => one.province === province).map(({ name }) => name);
+const namesIn = (province: string) => applicants.filter((one) => one.province === province).map(({ name }) => name);
 
 beforeAll(async () => {
   deps = await storedFixture(undefined, meter.through);
@@ -88,10 +87,7 @@ it("moves a pending request to the successor province", async () => {
 it("finds requests that predate the per-province index after the next registry load", async () => {
   const table = dynamoWorkTable(localConfig.tables.work);
   const oldIndexKeys = { placePK: "BEFORE", placeSK: "BEFORE" };
-  await table.write([
-    { remove: keys.registryLayout() },
-    { at: keys.organisation("o-5"), set: oldIndexKeys },
-  ]);
+  await table.write([{ remove: keys.registryLayout() }, { at: keys.organisation("o-5"), set: oldIndexKeys }]);
   expect(await applicantsSeenBy("lan")).not.toContain("HTX 5");
   await deps.importRegistryFile(RegistryFile.parse({}));
   expect(await applicantsSeenBy("lan")).toEqual(namesIn("Kon Tum"));

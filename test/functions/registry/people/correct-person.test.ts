@@ -2,9 +2,9 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { sha256Hex } from "../../../../functions/adapters/dynamodb/keys.ts";
 import { checkSeats } from "../../../../functions/audit/checks/check-seats.rules.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/serve-review.ts";
-import { answerProposal } from "../../../../functions/registry/second-approval/answer-proposal.ts";
 import { correctPerson } from "../../../../functions/registry/people/correct-person.ts";
 import { showSeatLog } from "../../../../functions/registry/seats/log/show-seat-log.ts";
+import { answerProposal } from "../../../../functions/registry/second-approval/answer-proposal.ts";
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
 import { aReviewRequest, aSeatRequest, aSignedInRequest } from "../../../support/a-request.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
@@ -53,9 +53,7 @@ describe("correcting a person's email address", () => {
     expect(staleReply.status).toBe(410);
     const [, next = "", ...others] = deps.tokens("lan");
     expect(others).toEqual([]);
-    expect((await reviewDossier(deps, aReviewRequest(next, { answer: "approve" }))).status).toBe(
-      303,
-    );
+    expect((await reviewDossier(deps, aReviewRequest(next, { answer: "approve" }))).status).toBe(303);
   });
 
   it("survives reloading a registry file whose entry is unchanged", async () => {
@@ -63,9 +61,7 @@ describe("correcting a person's email address", () => {
     const file = { ...sampleRegistry, seasons: sampleRegistry.seasons.slice(1) };
     await deps.importRegistryFile({ ...file, roles: file.roles.slice(1) });
     expect(await deps.registry.findPerson("lan")).toMatchObject({ name: "Y Lan Anh" });
-    const editedPeople = file.people.map((one) =>
-      one.id === "lan" ? { ...one, name: "Lan Hai" } : one,
-    );
+    const editedPeople = file.people.map((one) => (one.id === "lan" ? { ...one, name: "Lan Hai" } : one));
     await deps.importRegistryFile({ ...file, people: editedPeople });
     expect(await deps.registry.findPerson("lan")).toMatchObject({ name: "Lan Hai" });
   });
@@ -100,9 +96,7 @@ describe("the record of a decision-maker or voter", () => {
     const approvalMails = deps.mails.filter(({ kind }) => kind === "seat-proposed");
     // The council's chair is asked too, because the chairman's address may be the mistake.
     expect(approvalMails.map(({ to }) => to.personId)).toEqual(["chu-tich", "council-1"]);
-    expect(approvalMails[0]?.text.replaceAll(/\s+/g, " ")).toContain(
-      "Sửa thành: Nguyễn Văn Ký, ky@",
-    );
+    expect(approvalMails[0]?.text.replaceAll(/\s+/g, " ")).toContain("Sửa thành: Nguyễn Văn Ký, ky@");
     const token = deps.mailedTokens("seat", "chu-tich")[0] ?? "";
     await answerProposal(deps, aSeatRequest(token, { answer: "agreed" }));
     expect(await deps.registry.findPerson("chu-tich")).toMatchObject(next);
@@ -115,12 +109,7 @@ describe("the record of a decision-maker or voter", () => {
     const seat = { role: "chairman", organisationId: nationalAllianceId } as const;
     const [held] = await deps.registry.listSeatHolders(seat, today());
     const decider = { ...held!.role, email: held!.person.email };
-    const checks = checkSeats(
-      { events, end: await deps.seatChanges.getLogHead() },
-      [decider],
-      today(),
-      sha256Hex,
-    );
+    const checks = checkSeats({ events, end: await deps.seatChanges.getLogHead() }, [decider], today(), sha256Hex);
     expect(checks.flatMap(({ differences }) => differences).join()).not.toContain("chairman");
   });
 

@@ -1,9 +1,6 @@
 import { afterEach, expect, it } from "vitest";
 import { resolveLink } from "../../../../functions/auth/resolve-link.ts";
-import {
-  followUpOnCorrection,
-  saveCorrection,
-} from "../../../../functions/registry/people/correct-record.ts";
+import { followUpOnCorrection, saveCorrection } from "../../../../functions/registry/people/correct-record.ts";
 import { castBallot } from "../../../../functions/votes/ballot/cast-ballot.ts";
 import { nameDeputy } from "../../../../functions/votes/ballot/deputy/give-mandate.ts";
 import { inviteVoters } from "../../../../functions/votes/session/open/invite-voters.ts";
@@ -14,8 +11,7 @@ let deps: BlocFixture;
 afterEach(() => deps.close());
 
 const loadSession = async () => (await deps.sessions.find(deps.sessionId))!;
-const kindsSentTo = (email: string) =>
-  deps.mails.filter(({ to }) => to.email === email).map(({ kind }) => kind);
+const kindsSentTo = (email: string) => deps.mails.filter(({ to }) => to.email === email).map(({ kind }) => kind);
 
 const openVote = async () => {
   deps = await blocFixture({

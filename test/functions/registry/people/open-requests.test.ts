@@ -24,9 +24,7 @@ async function start() {
   await deps.nominations.save({
     before,
     after: { ...before, scoreSheet: { at, lines, check: { allianceId: "mau-2", due } } },
-    events: [
-      { kind: "question-asked", at, actor: { kind: "system" }, facts: { question: "Số liệu?" } },
-    ],
+    events: [{ kind: "question-asked", at, actor: { kind: "system" }, facts: { question: "Số liệu?" } }],
   });
   for (const [unit, purpose] of [
     [1, "question"],

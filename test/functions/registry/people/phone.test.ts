@@ -13,8 +13,7 @@ it("keeps a phone number through other edits and registry files, until it is rem
   const forms = registryFormDriver(deps);
   const administrator = { id: "quan-tri-moi", name: "Lê Văn Trị", email: "tri@lm.example" };
   await forms.loadSeat("administrator", administrator, { from: "2021-01-01" });
-  const correct = (change: Parameters<typeof forms.correct>[2]) =>
-    forms.correct(administrator.id, "hoa", change);
+  const correct = (change: Parameters<typeof forms.correct>[2]) => forms.correct(administrator.id, "hoa", change);
   const readPerson = async () => (await deps.registry.findPerson("hoa"))!;
 
   expect((await correct({ phone: "gọi sau" })).status).toBe(422);

@@ -29,9 +29,7 @@ const defaultTemplateId = async () => {
 
 /** Returns the rendered form's fields as a browser would post them, with overrides applied. */
 const loadFormFields = async (overrides: Record<string, string> = {}, like?: string) => {
-  const form = parse(String((await requestForm(undefined, "desk", like)).body)).querySelector(
-    "form.confirm",
-  );
+  const form = parse(String((await requestForm(undefined, "desk", like)).body)).querySelector("form.confirm");
   const fields = new URLSearchParams();
   for (const input of form?.querySelectorAll("input") ?? []) {
     const [name = "", type] = [input.getAttribute("name"), input.getAttribute("type")];
@@ -43,9 +41,9 @@ const loadFormFields = async (overrides: Record<string, string> = {}, like?: str
 
 describe("opening a season", () => {
   it("is prefilled from the latest annual season, ignoring other kinds", async () => {
-    expect(
-      String((await requestForm(undefined, "desk", await defaultTemplateId())).body),
-    ).toContain("theo đợt “Năm 2022”");
+    expect(String((await requestForm(undefined, "desk", await defaultTemplateId())).body)).toContain(
+      "theo đợt “Năm 2022”",
+    );
   });
 
   it("opens only one season when the user goes back and resubmits, even for the first season", async () => {

@@ -57,9 +57,7 @@ const post = async (fields: Record<string, string>, season?: string, who = "lan"
 
 it("opens one season for a form that is sent twice, in the province's list only", async () => {
   expect([(await post({})).status, (await post({})).status]).toEqual([303, 303]);
-  expect(await deps.registry.listSeasons("lm-kon-tum")).toMatchObject([
-    { id, meritsPerCluster: 2 },
-  ]);
+  expect(await deps.registry.listSeasons("lm-kon-tum")).toMatchObject([{ id, meritsPerCluster: 2 }]);
   expect(await deps.registry.listSeasons()).toEqual([]);
   expect((await post({}, undefined, "binh")).status, "the same name elsewhere").toBe(303);
 });
@@ -91,8 +89,7 @@ it("starts the edit form with the season's own name and days", async () => {
   await post({ opens: "2022-11-01" });
   const request = aSignedInRequest(signedInAs("lan"), { params: { season: id } });
   const { html } = parsePage(await editProvinceSeason(deps, request));
-  for (const value of ["Năm 2022", "01/11/2022", "15/12/2022"])
-    expect(html).toContain(`value="${value}"`);
+  for (const value of ["Năm 2022", "01/11/2022", "15/12/2022"]) expect(html).toContain(`value="${value}"`);
 });
 
 it("moves recent seasons to the successor of a merged alliance", async () => {
@@ -108,10 +105,7 @@ it("moves recent seasons to the successor of a merged alliance", async () => {
 
 it.each([
   ["a national award in a province's season", aProvincialSeason({ awards: ["FLAG_VCA"] })],
-  [
-    "a province's award in a national season",
-    { ...sampleRegistry.seasons[0], awards: ["COMMENDATION"] },
-  ],
+  ["a province's award in a national season", { ...sampleRegistry.seasons[0], awards: ["COMMENDATION"] }],
   ["a national season without a campaign", { ...sampleRegistry.seasons[0], campaignId: undefined }],
 ])("refuses a registry file with %s", (_what, season) => {
   expect(RegistryFile.safeParse({ seasons: [season] }).success).toBe(false);

@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { setSeasonDays } from "../../../../functions/registry/season/set-season-days.ts";
-import { aSignedInRequest } from "../../../support/a-request.ts";
-import { signedInAs } from "../../../support/sample-registry.ts";
-import { parsePage } from "../../../support/page-reader.ts";
-import { storedFixture } from "../../../support/stored-fixture.ts";
 import { showRegistry } from "../../../../functions/registry/show/show-registry.ts";
+import { aSignedInRequest } from "../../../support/a-request.ts";
+import { parsePage } from "../../../support/page-reader.ts";
+import { signedInAs } from "../../../support/sample-registry.ts";
+import { storedFixture } from "../../../support/stored-fixture.ts";
 
 let deps: Awaited<ReturnType<typeof storedFixture>>;
 beforeAll(async () => {
@@ -29,9 +29,7 @@ it("extends a season with a reason, and extends its campaign to match", async ()
   expect((await requestDays()).labelled("Nhận hồ sơ từ ngày"), "it has begun").toBeUndefined();
   const extension = { opens: "2022-11-01", closes: "2026-01-15", reason: "Các tỉnh đề nghị" };
   // Resubmitting the form is idempotent.
-  expect([(await requestDays(extension)).status, (await requestDays(extension)).status]).toEqual([
-    303, 303,
-  ]);
+  expect([(await requestDays(extension)).status, (await requestDays(extension)).status]).toEqual([303, 303]);
   expect(await deps.registry.findSeason("nam-2022")).toMatchObject({
     opens: "2022-01-01",
     closes: "2026-01-15",
@@ -50,13 +48,9 @@ it("sets the publication period of nominees, even for a closed season", async ()
   const shown = { closes: "2022-09-30", reason: "Theo nghị định" };
   const wrong = await requestDays({ ...shown, published: "mười" }, "desk", closedSeason.id);
   expect([wrong.status, wrong.alerts.join()]).toEqual([422, expect.stringContaining("1 đến 30")]);
-  expect((await requestDays({ ...shown, published: "10" }, "desk", closedSeason.id)).status).toBe(
-    303,
-  );
+  expect((await requestDays({ ...shown, published: "10" }, "desk", closedSeason.id)).status).toBe(303);
   expect(await deps.registry.findSeason(closedSeason.id)).toMatchObject({ daysPublished: 10 });
-  expect((await requestDays({ ...shown, published: "" }, "desk", closedSeason.id)).status).toBe(
-    303,
-  );
+  expect((await requestDays({ ...shown, published: "" }, "desk", closedSeason.id)).status).toBe(303);
   expect((await deps.registry.findSeason(closedSeason.id))?.daysPublished).toBeUndefined();
 });
 
@@ -87,8 +81,7 @@ it("confirms a change of the pledge setting by name", async () => {
       pledge,
     });
     const query = new URLSearchParams(location.split("?")[1]);
-    return parsePage(await showRegistry(deps, aSignedInRequest(signedInAs("desk"), { query })))
-      .text;
+    return parsePage(await showRegistry(deps, aSignedInRequest(signedInAs("desk"), { query }))).text;
   };
   expect(await confirm("optional")).toContain("đợt xét: không bắt buộc ký giao ước");
   expect(await confirm("required")).toContain("đợt xét: bắt buộc ký giao ước");

@@ -3,10 +3,10 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { keys } from "../../../../functions/adapters/dynamodb/keys.ts";
 import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
 import { Unavailable } from "../../../../functions/platform/pure/errors.ts";
-import { showRegistry } from "../../../../functions/registry/show/show-registry.ts";
 import type { Deps } from "../../../../functions/ports/deps.ts";
-import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
+import { showRegistry } from "../../../../functions/registry/show/show-registry.ts";
 import { localConfig } from "../../../../infra/local/host/local-config.ts";
+import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
 import { type Mail, MailRecord } from "../../../../schemas/messaging/mail.ts";
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
@@ -24,8 +24,7 @@ const takeoverForm = {
   email: "ai@elsewhere.example",
   signsAs: "own",
 };
-const recipientsOf = (kind: string) =>
-  deps.mails.filter((mail) => mail.kind === kind).map(({ to }) => to.email);
+const recipientsOf = (kind: string) => deps.mails.filter((mail) => mail.kind === kind).map(({ to }) => to.email);
 const addSecondAdministrator = () =>
   deps.importRegistryFile(
     RegistryFile.parse({
@@ -55,10 +54,7 @@ describe("handing over a decision-making seat", () => {
     expect(seats.approversAsked()).toEqual(["chu-tich"]);
     expect(deps.mails.filter(({ to }) => to.email === takeoverForm.email)).toEqual([]);
     const [path = "", query] = (reply.headers?.["location"] ?? "").split(/[?#]/);
-    const page = await showRegistry(
-      deps,
-      aSignedInRequest(admin, { path, query: new URLSearchParams(query) }),
-    );
+    const page = await showRegistry(deps, aSignedInRequest(admin, { path, query: new URLSearchParams(query) }));
     expect(String(page.body)).toContain("Chưa có gì thay đổi");
     expect(String(page.body)).toContain("từ Nguyễn Văn Ký sang Ai đó, ai@elsewhere.example");
   });
@@ -112,9 +108,7 @@ describe("handing over a decision-making seat", () => {
     const [holder] = await seats.holders("chairman");
     const page = String((await seats.openProposal("admin-2")).body);
     expect(page).toContain(holder === "chu-tich" ? "Không được đồng ý" : "vai trò đã chuyển");
-    const answers = (await deps.seatChanges.listEvents()).filter(
-      ({ kind }) => kind === "refused" || kind === "passed",
-    );
+    const answers = (await deps.seatChanges.listEvents()).filter(({ kind }) => kind === "refused" || kind === "passed");
     expect(answers).toHaveLength(1);
   });
 
@@ -187,10 +181,7 @@ describe("handing over a decision-making seat", () => {
     await expect(crashing.answer("chu-tich", "agreed")).rejects.toMatchObject({
       name: "Unavailable",
     });
-    expect(written.flat().map(({ to }) => to.email)).toEqual([
-      "chutich@vca.example",
-      takeoverForm.email,
-    ]);
+    expect(written.flat().map(({ to }) => to.email)).toEqual(["chutich@vca.example", takeoverForm.email]);
     const table = dynamoWorkTable(localConfig.tables.work);
     const ids = written.flat().map(({ id }) => keys.mail(id));
     const records = await table.getMany(MailRecord, ids);

@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { answerProposal } from "../../../../functions/registry/second-approval/answer-proposal.ts";
+import { actorFromSeat } from "../../../../functions/platform/pure/permissions.ts";
 import { saveCorrection } from "../../../../functions/registry/people/correct-record.ts";
 import { handOverSeat } from "../../../../functions/registry/seats/hand-over/hand-over-seat.ts";
+import { answerProposal } from "../../../../functions/registry/second-approval/answer-proposal.ts";
 import { showRegistry } from "../../../../functions/registry/show/show-registry.ts";
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
-import { actorFromSeat } from "../../../../functions/platform/pure/permissions.ts";
 import { aSeatRequest, aSignedInRequest } from "../../../support/a-request.ts";
 import { anAuthenticator } from "../../../support/an-authenticator.ts";
 import { signedInAs } from "../../../support/sample-registry.ts";
@@ -30,8 +30,7 @@ const approveFirst = (personId: string) =>
 describe("a proposal for the chairman's seat lapses when", () => {
   const changes: Record<string, () => Promise<unknown>> = {
     "the administrator changes the address": () => forms.correct("admin", "hoa", proposersAddress),
-    "a provincial reviewer changes the address": () =>
-      forms.correct("lan", "hoa", proposersAddress),
+    "a provincial reviewer changes the address": () => forms.correct("lan", "hoa", proposersAddress),
     "the name changes": () => forms.correct("admin", "hoa", { name: "Trần Khác" }),
     "the address changes and changes back": async () => {
       await forms.correct("admin", "hoa", proposersAddress);
@@ -40,9 +39,7 @@ describe("a proposal for the chairman's seat lapses when", () => {
     "a registry file changes the address": () =>
       deps.importRegistryFile(RegistryFile.parse({ people: [{ ...hoa, ...proposersAddress }] })),
     "a registry file renames the leaver": () =>
-      deps.importRegistryFile(
-        RegistryFile.parse({ people: [{ ...signedInAs("chu-tich").person, name: "Tên Khác" }] }),
-      ),
+      deps.importRegistryFile(RegistryFile.parse({ people: [{ ...signedInAs("chu-tich").person, name: "Tên Khác" }] })),
   };
   it.each(Object.entries(changes))("%s after the page was shown", async (_name, change) => {
     await proposeHoa();
@@ -58,11 +55,7 @@ describe("a proposal for the chairman's seat lapses when", () => {
   it("a newcomer is registered and their address is then changed", async () => {
     await forms.handOver("admin", "chairman", "chu-tich", newcomer);
     await forms.appoint("lan", "officer", newcomer, "htx-kon-tum");
-    await forms.correct(
-      "lan",
-      (await deps.registry.findPersonByEmail(newcomer.email))!.id,
-      proposersAddress,
-    );
+    await forms.correct("lan", (await deps.registry.findPersonByEmail(newcomer.email))!.id, proposersAddress);
     await forms.answer("chu-tich", "agreed");
     expect(await forms.holders("chairman")).toEqual(["chu-tich"]);
   });
@@ -107,9 +100,7 @@ it("the approver is warned when the address is the proposer's own mailbox", asyn
 it("a passkey added under another address is removed when the person takes a seat", async () => {
   const addPasskey = async (name: string) => {
     const credential = anAuthenticator().register("Y2hhbGxlbmdl");
-    expect(
-      await deps.passkeys.register({ personId: "hoa", name }, credential, "Y2hhbGxlbmdl"),
-    ).toBe(true);
+    expect(await deps.passkeys.register({ personId: "hoa", name }, credential, "Y2hhbGxlbmdl")).toBe(true);
   };
   await forms.correct("admin", "hoa", proposersAddress);
   await addPasskey("planted");
@@ -142,9 +133,7 @@ describe("a correction", () => {
     await forms.handOver("admin", "chairman", "chu-tich", signedInAs("council-2").person);
     await forms.answer("chu-tich", "agreed");
     await approveFirst("council-3");
-    expect(await deps.registry.findPerson("council-2")).toMatchObject(
-      signedInAs("council-2").person,
-    );
+    expect(await deps.registry.findPerson("council-2")).toMatchObject(signedInAs("council-2").person);
   });
 
   it("needs approval for a seat that has not begun", async () => {

@@ -43,18 +43,14 @@ const post = (who: string, params: Record<string, string>, fields: Record<string
 
 const correct = (who: string, person: string, email = newcomer.email) =>
   correctPerson(deps, post(who, { person }, { name: deps.viewer(person).person.name, email }));
-const end = (unit: number, from: string) =>
-  endRole(deps, post("lan", officer(unit), { from, until: "09/10/2022" }));
+const end = (unit: number, from: string) => endRole(deps, post("lan", officer(unit), { from, until: "09/10/2022" }));
 const handOver = (unit: number, from: string) =>
   handOverRole(deps, post("admin", officer(unit), { from, ...newcomer }));
-const appoint = (unit: number) =>
-  appointPerson(deps, post("lan", officer(unit), { role: "officer", ...newcomer }));
+const appoint = (unit: number) => appointPerson(deps, post("lan", officer(unit), { role: "officer", ...newcomer }));
 
 const emailOf = async (id: string) => (await deps.registry.findPerson(id))?.email;
 const officersOf = async (unit: number) =>
-  (await deps.registry.listHoldersByOrganisation(`mau-${unit}`, "2022-10-10")).map(
-    ({ person }) => person.id,
-  );
+  (await deps.registry.listHoldersByOrganisation(`mau-${unit}`, "2022-10-10")).map(({ person }) => person.id);
 const ballotsSentTo = (email: string) =>
   deps.mails.filter(({ to, link }) => to.email === email && link?.purpose === "ballot").length;
 
@@ -62,17 +58,12 @@ it("changes a voter's address only once a second person has approved, as an urge
   await openVote();
   const { headers } = await correct("lan", "can-bo-2");
   expect(headers?.["location"]).toBe("/registry/organisations/mau-2?said=proposed");
-  expect([await emailOf("can-bo-2"), ballotsSentTo(newcomer.email)]).toEqual([
-    "can-bo-2@mau.example",
-    0,
-  ]);
+  expect([await emailOf("can-bo-2"), ballotsSentTo(newcomer.email)]).toEqual(["can-bo-2@mau.example", 0]);
   expect(seats.approversAsked().toSorted()).toEqual(["admin", "can-bo-2", "desk"]);
   expect(deps.mails.at(-1)?.subject).toMatch(/^Gấp: /u);
   const home = parsePage(await showHome(deps, deps.request("desk", "/")));
   expect(home.text).toContain("Gấp: đang bỏ phiếu");
-  expect(parsePage(await seats.openProposal("desk")).text).toContain(
-    "Bình xét Cờ thi đua năm 2022",
-  );
+  expect(parsePage(await seats.openProposal("desk")).text).toContain("Bình xét Cờ thi đua năm 2022");
 
   await seats.answer("desk", "agreed");
   expect([await emailOf("can-bo-2"), ballotsSentTo(newcomer.email)]).toEqual([newcomer.email, 1]);
@@ -146,10 +137,7 @@ it("shows every member who changed which voters in the 30 days before", async ()
   await deps.openVote("lan", [1]);
 
   const ballot = await castBallot(deps, aBallotRequest(deps.mailedTokens("ballot", "pho-3")[0]!));
-  const session = await showSession(
-    deps,
-    deps.request("can-bo-1", "/", undefined, { id: deps.sessionId }),
-  );
+  const session = await showSession(deps, deps.request("can-bo-1", "/", undefined, { id: deps.sessionId }));
   for (const { text } of [parsePage(ballot), parsePage(session)]) {
     expect(text).toContain("Người can-bo-2: đổi địa chỉ thư, 10/10/2022, do Y Lan ghi");
     expect(text).toContain("Người pho-3: một cán bộ khác của đơn vị thôi giữ vai trò");
@@ -185,9 +173,7 @@ it("shows the changes during the vote, also to a member who has voted, under the
 
   const session = await loadSession();
   expect(session.voterChanges).toHaveLength(4);
-  expect(sessionOpeningDigest(session, deps.hasher)).toBe(
-    sessionOpeningDigest(opened, deps.hasher),
-  );
+  expect(sessionOpeningDigest(session, deps.hasher)).toBe(sessionOpeningDigest(opened, deps.hasher));
 });
 
 it("lists the changes of a session that an earlier release opened, at the next sweep", async () => {

@@ -40,9 +40,7 @@ describe("a chairman whom the proposer appointed", () => {
     ["2022-11-09", "hoa"],
   ])("may approve from the 30th day: on %s, %s is asked", async (day, approver) => {
     deps.setNow(`${day}T03:00:00.000Z`);
-    expect(await approversFor(() => forms.handOver("admin", "chairman", "hoa", newcomer))).toEqual([
-      approver,
-    ]);
+    expect(await approversFor(() => forms.handOver("admin", "chairman", "hoa", newcomer))).toEqual([approver]);
   });
 });
 
@@ -57,9 +55,7 @@ it("the successor to one of the proposer's own seats cannot be the second approv
 it("a recent appointment by the proposer also disqualifies the person's older seat", async () => {
   await forms.appoint("admin", "desk", signedInAs("council-1").person);
   await forms.answer("desk", "agreed");
-  expect(await approversFor(() => forms.appoint("admin", "administrator", hoa))).toEqual([
-    "chu-tich",
-  ]);
+  expect(await approversFor(() => forms.appoint("admin", "administrator", hoa))).toEqual(["chu-tich"]);
 });
 
 describe("a chairman whose address the proposer changed", () => {

@@ -4,9 +4,7 @@ import { storedFixture } from "../../../support/stored-fixture.ts";
 
 let deps: Awaited<ReturnType<typeof storedFixture>>;
 const rename = (id: string, name: string) =>
-  deps.importRegistryFile(
-    RegistryFile.parse({ people: [{ id, name, email: `${id}@htx.example` }] }),
-  );
+  deps.importRegistryFile(RegistryFile.parse({ people: [{ id, name, email: `${id}@htx.example` }] }));
 beforeAll(async () => {
   deps = await storedFixture();
   await rename("hoa", "Nguyễn Thị Bích Thu Hà");

@@ -45,27 +45,14 @@ describe("the registry's pages", () => {
     ]);
   });
 
-  it.each(["/registry", "/registry?year=2022"])(
-    "have each released anchor once at %s",
-    async (url) => {
-      const page = await open(url);
-      for (const id of [
-        "roles",
-        "clusters",
-        "seasons",
-        "campaigns",
-        "regulations",
-        "power",
-        "setup",
-      ])
-        expect(page.querySelectorAll(`#${id}`), id).toHaveLength(1);
-    },
-  );
+  it.each(["/registry", "/registry?year=2022"])("have each released anchor once at %s", async (url) => {
+    const page = await open(url);
+    for (const id of ["roles", "clusters", "seasons", "campaigns", "regulations", "power", "setup"])
+      expect(page.querySelectorAll(`#${id}`), id).toHaveLength(1);
+  });
 
   it("show the seasons and clusters of the year in the URL", async () => {
-    expect((await textsOf("/registry?year=2022", "tbody th")).join()).toMatch(
-      /Năm 2022.*Tây Nguyên/,
-    );
+    expect((await textsOf("/registry?year=2022", "tbody th")).join()).toMatch(/Năm 2022.*Tây Nguyên/);
     expect(await textsOf("/registry?year=2021", "tbody th")).toEqual([]);
   });
 
@@ -84,28 +71,16 @@ describe("the registry's pages", () => {
   it("find a unit by any words of its name, and an officer by its start or in any order", async () => {
     const person = { id: "nhung", name: "H’Nhung Niê Kđăm", email: "n@quyanh.example" };
     const role = { role: "officer", organisationId: "htx-quy-anh", personId: "nhung" };
-    await deps.importRegistryFile(
-      RegistryFile.parse({ people: [person], roles: [{ ...role, from: "2020-01-01" }] }),
-    );
+    await deps.importRegistryFile(RegistryFile.parse({ people: [person], roles: [{ ...role, from: "2020-01-01" }] }));
     for (const search of ["dan len", "Hợp tác xã Quý Anh", "anh quí", "đan le"]) {
-      expect(await textsOf(`/registry?q=${search}&anywhere=yes`, ".tasks a"), search).toEqual([
-        "HTX đan len Quý Anh",
-      ]);
+      expect(await textsOf(`/registry?q=${search}&anywhere=yes`, ".tasks a"), search).toEqual(["HTX đan len Quý Anh"]);
     }
-    for (const search of [
-      "h'nhung",
-      "Bà H'Nhung Niê",
-      "kdam h'nhung",
-      "nie kdam",
-      "dan len&anywhere",
-    ]) {
+    for (const search of ["h'nhung", "Bà H'Nhung Niê", "kdam h'nhung", "nie kdam", "dan len&anywhere"]) {
       expect(await textsOf(`/registry?q=${search}`, "tbody tr"), search).toContainEqual(
         expect.stringContaining(person.name),
       );
     }
-    expect(await textsOf("/registry?q=lien minh kon tum", ".tasks a")).toContain(
-      "Các đơn vị ở Kon Tum",
-    );
+    expect(await textsOf("/registry?q=lien minh kon tum", ".tasks a")).toContain("Các đơn vị ở Kon Tum");
   });
 
   it("lead from the names that end with a search to those that contain it", async () => {
@@ -113,10 +88,7 @@ describe("the registry's pages", () => {
     const other = { ...unit, id: "htx-xanh", name: "HTX Quý Anh Xanh" };
     await deps.importRegistryFile(RegistryFile.parse({ organisations: [other] }));
     const link = (await open("/registry?q=quy anh")).querySelector("a[href*=anywhere]");
-    expect(await textsOf(link?.getAttribute("href") ?? "", ".tasks a")).toEqual([
-      unit.name,
-      other.name,
-    ]);
+    expect(await textsOf(link?.getAttribute("href") ?? "", ".tasks a")).toEqual([unit.name, other.name]);
     expect(await textsOf("/registry?q=dan len", "a[href*=anywhere]")).toHaveLength(1);
   });
 
@@ -174,13 +146,9 @@ describe("the setup checklist", () => {
     deps = await storedFixture(RegistryFile.parse({ organisations, clusters, people, campaigns }));
   });
   const appoint = (role: string, organisationId: string, personId: string, until?: string) =>
-    deps.importRegistryFile(
-      RegistryFile.parse({ roles: [{ role, organisationId, personId, from, until }] }),
-    );
+    deps.importRegistryFile(RegistryFile.parse({ roles: [{ role, organisationId, personId, from, until }] }));
   const step = async (title: string) =>
-    (await textsOf("/registry", "section[aria-labelledby=setup] li")).find((text) =>
-      text.startsWith(title),
-    );
+    (await textsOf("/registry", "section[aria-labelledby=setup] li")).find((text) => text.startsWith(title));
 
   it("calls clusters done only when they can vote this year and leave out no working province", async () => {
     expect(await step("Cụm")).toContain("Còn thiếu người ở: Liên minh HTX tỉnh Lâm Đồng");
@@ -211,9 +179,7 @@ describe("the setup checklist", () => {
   });
 
   it("calls the season done only while it takes dossiers", async () => {
-    await deps.importRegistryFile(
-      RegistryFile.parse({ seasons: [{ ...seasons[0], opens: "2022-11-01" }] }),
-    );
+    await deps.importRegistryFile(RegistryFile.parse({ seasons: [{ ...seasons[0], opens: "2022-11-01" }] }));
     expect(await step("Mở nhận")).toContain("từ 01/11/2022 mới nhận hồ sơ");
     deps.setNow("2022-11-01T03:00:00.000Z");
     expect(await step("Mở nhận")).toContain("Đã xong");

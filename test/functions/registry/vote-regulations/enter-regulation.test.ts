@@ -1,13 +1,13 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { showSeatLog } from "../../../../functions/registry/seats/log/show-seat-log.ts";
 import { enterRegulation } from "../../../../functions/registry/vote-regulations/enter-regulation.ts";
-import { withdrawRegulation } from "../../../../functions/registry/vote-regulations/withdraw-regulation.ts";
 import { simulateRegulation } from "../../../../functions/registry/vote-regulations/simulate-regulation.ts";
+import { withdrawRegulation } from "../../../../functions/registry/vote-regulations/withdraw-regulation.ts";
 import { printMinutes } from "../../../../functions/votes/minutes/print-minutes.ts";
 import type { MinutesDocument } from "../../../../schemas/documents/minutes-document.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
-import { anId, aSession } from "../../../support/a-session.ts";
 import { aSessionWithResults, type Vote } from "../../../support/a-session-with-results.ts";
+import { anId, aSession } from "../../../support/a-session.ts";
 import { signedInAs } from "../../../support/sample-registry.ts";
 import { agreeTo, voteFixture } from "../../votes/vote-fixture.ts";
 import { seatChangeDriver } from "../seat-change-fixture.ts";
@@ -50,10 +50,7 @@ const post = async (
 ) => {
   const form = new URLSearchParams({ ...regulationForm, ...fields });
   const path = "/registry/regulations/new";
-  const reply = await enterRegulation(
-    deps,
-    aSignedInRequest(signedInAs(who), { method: "POST", path, form }),
-  );
+  const reply = await enterRegulation(deps, aSignedInRequest(signedInAs(who), { method: "POST", path, form }));
   return { ...reply, text: String(reply.body) };
 };
 const withdraw = async (regulation: string, reason = "Hoãn đến năm sau") => {
@@ -100,17 +97,11 @@ describe("a manually entered regulation", () => {
     expect((await post({ step: "propose", percent: "80" })).status).toBe(303);
     expect(seats.approversAsked()).toEqual(["desk"]);
     expect(await deps.registry.listRegulations()).toEqual([]);
-    expect(String((await seats.openProposal("desk")).body)).toContain(
-      "Không có kết quả nào khác, trong 1",
-    );
+    expect(String((await seats.openProposal("desk")).body)).toContain("Không có kết quả nào khác, trong 1");
     await seats.answer("desk", "agreed");
     await seats.answer("desk", "refused");
-    expect(await deps.registry.listRegulations()).toMatchObject([
-      { number: regulationForm.number },
-    ]);
-    expect(deps.mails.filter(({ subject }) => subject.startsWith("Đã được đồng ý"))).toHaveLength(
-      1,
-    );
+    expect(await deps.registry.listRegulations()).toMatchObject([{ number: regulationForm.number }]);
+    expect(deps.mails.filter(({ subject }) => subject.startsWith("Đã được đồng ý"))).toHaveLength(1);
 
     deps.setNow("2022-10-21T11:00:00.000Z");
     await deps.nominate(2, "kon-tum");
@@ -138,9 +129,7 @@ describe("a manually entered regulation", () => {
       );
     }
     const cited = "Quyết định số 45/QĐ-LMHTXVN";
-    const [before, after] = documents.map(({ bases, threshold }) =>
-      [...bases, ...threshold].join(),
-    );
+    const [before, after] = documents.map(({ bases, threshold }) => [...bases, ...threshold].join());
     expect(before).not.toContain(cited);
     expect(after).toContain(`Căn cứ ${cited} của Liên minh Hợp tác xã Việt Nam`);
     expect(after).toContain(`theo ${cited}`);
@@ -179,14 +168,10 @@ describe("a manually entered regulation", () => {
     await propose();
     await seats.answer("desk", "refused");
     expect(await withdraw(await propose())).toMatchObject({ status: 303 });
-    expect(String((await seats.openProposal("desk")).body)).toContain(
-      "Quy tắc bỏ phiếu vẫn như cũ",
-    );
+    expect(String((await seats.openProposal("desk")).body)).toContain("Quy tắc bỏ phiếu vẫn như cũ");
     await propose();
     await seats.answer("desk", "agreed");
-    expect((await deps.registry.listRegulations()).map(({ number }) => number)).toContain(
-      again.number,
-    );
+    expect((await deps.registry.listRegulations()).map(({ number }) => number)).toContain(again.number);
     expect(await withdraw("55-qd-lmhtxvn")).toMatchObject({ status: 303 });
   });
 
@@ -197,9 +182,7 @@ describe("a manually entered regulation", () => {
     expect(first).not.toBe(second);
     await seats.answer("desk", "agreed");
     expect(await deps.registry.listRegulations()).toHaveLength(2);
-    expect((await post({ number: "53", from: "2022-12-01" })).text).toContain(
-      "văn bản 52/QĐ-LMHTXVN quy định khác",
-    );
+    expect((await post({ number: "53", from: "2022-12-01" })).text).toContain("văn bản 52/QĐ-LMHTXVN quy định khác");
   });
 });
 

@@ -2,8 +2,8 @@ import { expect, it } from "vitest";
 import { findResultDifferences } from "../../../../functions/registry/vote-regulations/rule-simulation.rules.ts";
 import type { Session } from "../../../../schemas/votes/session.ts";
 import type { RuleChange, VoteRegulation } from "../../../../schemas/votes/vote-regulation.ts";
-import { aSession } from "../../../support/a-session.ts";
 import { aSessionWithResults, type Vote } from "../../../support/a-session-with-results.ts";
+import { aSession } from "../../../support/a-session.ts";
 
 const aRegulation = (changes: RuleChange): VoteRegulation => ({
   id: "45-qd",
@@ -40,15 +40,11 @@ it("a stricter threshold drops a narrow winner, and a lower one admits a narrow 
   expect(describeDifferences(session, { passing: "majority" })).toEqual([
     ["HTX số 3", "not-chosen: below-threshold", "chosen: passed"],
   ]);
-  expect(
-    describeDifferences(session, { passing: { percent: 80 }, quorum: { parts: 1, of: 1 } }),
-  ).toEqual([]);
+  expect(describeDifferences(session, { passing: { percent: 80 }, quorum: { parts: 1, of: 1 } })).toEqual([]);
 });
 
 it("a higher quorum leaves a result undecided that fewer voters had decided", () => {
-  const few = aSessionWithResults(aSession({ nominees: 1 }), [
-    { votes: [[yes], [yes], [yes], [yes], undefined] },
-  ]);
+  const few = aSessionWithResults(aSession({ nominees: 1 }), [{ votes: [[yes], [yes], [yes], [yes], undefined] }]);
   expect(describeDifferences(few, { quorum: { parts: 90, of: 100 } })).toEqual([
     ["HTX số 1", "chosen: passed", "waiting: no-quorum"],
   ]);
@@ -66,10 +62,7 @@ it("a tie goes to the chair when fewer rounds are allowed, and later rounds are 
     ["HTX số 2", "chosen: passed", "not-chosen: tie-at-last-place"],
   ]);
   // The chair's decision on the same tie still applies.
-  const chaired = aSessionWithResults(aSession({}, { flagPlaces: 1 }), [
-    { votes: unanimous },
-    { votes: unanimous },
-  ]);
+  const chaired = aSessionWithResults(aSession({}, { flagPlaces: 1 }), [{ votes: unanimous }, { votes: unanimous }]);
   const [first] = chaired.candidates;
   const chairDecision = {
     by: "an",
@@ -78,7 +71,5 @@ it("a tie goes to the chair when fewer rounds are allowed, and later rounds are 
     reason: "Lần đầu.",
     chosen: [first?.nominationId ?? ""],
   };
-  expect(describeDifferences({ ...chaired, chairDecision }, { passing: { percent: 90 } })).toEqual(
-    [],
-  );
+  expect(describeDifferences({ ...chaired, chairDecision }, { passing: { percent: 90 } })).toEqual([]);
 });

@@ -24,8 +24,7 @@ beforeAll(async () => {
 });
 afterAll(() => deps.close());
 
-const loadDestination = () =>
-  loadUploadDestination(deps, { nominationId: deps.sessionId, slot: "minutes" });
+const loadDestination = () => loadUploadDestination(deps, { nominationId: deps.sessionId, slot: "minutes" });
 
 async function listFiles() {
   const entries = nominees.map((unit) => ({ nominationId: anId("n", unit), name: "" }));

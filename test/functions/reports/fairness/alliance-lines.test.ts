@@ -4,9 +4,7 @@ import { resolveAllianceLineages } from "../../../../functions/reports/fairness/
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 
 const { organisations } = RegistryFile.parse(
-  JSON.parse(
-    readFileSync(new URL("../../../../schemas/data/registry.json", import.meta.url), "utf8"),
-  ),
+  JSON.parse(readFileSync(new URL("../../../../schemas/data/registry.json", import.meta.url), "utf8")),
 );
 const alliances = organisations.filter(({ kind }) => kind === "provincial-alliance");
 const before = resolveAllianceLineages(alliances, "2025-06-30");

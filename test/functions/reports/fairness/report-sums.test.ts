@@ -4,9 +4,9 @@ import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-ta
 import { buildFairnessReport } from "../../../../functions/reports/fairness/fairness-report.rules.ts";
 import { parseFairnessPeriod } from "../../../../functions/reports/fairness/period.rules.ts";
 import { loadFairnessData } from "../../../../functions/reports/fairness/show-report.ts";
-import { awardSumKey } from "../../../../schemas/rules/fairness-sums.rules.ts";
 import { localConfig } from "../../../../infra/local/host/local-config.ts";
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
+import { awardSumKey } from "../../../../schemas/rules/fairness-sums.rules.ts";
 import { anId } from "../../../support/a-session.ts";
 import { agreeTo, voteFixture } from "../../votes/vote-fixture.ts";
 
@@ -67,9 +67,7 @@ it("keeps the totals up to date without double counting", async () => {
         chosenFirstTime: 0,
       },
     ],
-    awards: expect.arrayContaining([
-      { year: 2021, award: "FLAG_VCA", province: "Kon Tum", awarded: 1 },
-    ]),
+    awards: expect.arrayContaining([{ year: 2021, award: "FLAG_VCA", province: "Kon Tum", awarded: 1 }]),
   });
 });
 
@@ -81,10 +79,7 @@ it("compares self-assessed with appraised scores by province", async () => {
   await appraised(3, "gia-lai", 80, 83);
   await deps.nominate(4, "dak-lak", { appraisedScore: 70 });
   const { ownScores } = buildFairnessReport(
-    await loadFairnessData(
-      deps,
-      parseFairnessPeriod(new URLSearchParams("from=2022&to=2022"), 2022),
-    ),
+    await loadFairnessData(deps, parseFairnessPeriod(new URLSearchParams("from=2022&to=2022"), 2022)),
   );
   expect(ownScores).toMatchObject([
     { line: { province: "Kon Tum" }, scored: 2, own: 97.5, appraised: 89, over: 8.5 },

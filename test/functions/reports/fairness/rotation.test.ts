@@ -1,9 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import {
-  computeRotation,
-  type AwardWin,
-} from "../../../../functions/reports/fairness/rotation.rules.ts";
+import { computeRotation, type AwardWin } from "../../../../functions/reports/fairness/rotation.rules.ts";
 
 /**
  * Parses winners by year. "a . b" means that a won in the first year, no one in the second and b in
@@ -12,30 +9,17 @@ import {
 const winsOf = (years: string, first = 2018): AwardWin[] =>
   years
     .split(" ")
-    .flatMap((winners, at) =>
-      Array.from(winners.replace(".", ""), (member) => ({ year: first + at, member })),
-    );
+    .flatMap((winners, at) => Array.from(winners.replace(".", ""), (member) => ({ year: first + at, member })));
 const years = (text: string, first = 2018) => text.split(" ").map((_, at) => first + at);
-const rotationFor = (members: string, wins: string) =>
-  computeRotation(Array.from(members), years(wins), winsOf(wins));
+const rotationFor = (members: string, wins: string) => computeRotation(Array.from(members), years(wins), winsOf(wins));
 
 describe("rotation of awards among members", () => {
   it.each([
     ["one after the other", "abc", "a b c", { count: 2, of: 2, strict: true }],
     ["a second turn in another order", "abc", "a b c c a b", { count: 5, of: 5, strict: true }],
-    [
-      "two a year, the turn ending within a year",
-      "abc",
-      "ab ca b",
-      { count: 2, of: 2, strict: true },
-    ],
+    ["two a year, the turn ending within a year", "abc", "ab ca b", { count: 2, of: 2, strict: true }],
     ["one twice while others wait", "abc", "a a b", { count: 1, of: 2, strict: false }],
-    [
-      "again in a year that leaves somebody out",
-      "abcd",
-      "a ab c",
-      { count: 1, of: 2, strict: false },
-    ],
+    ["again in a year that leaves somebody out", "abcd", "a ab c", { count: 1, of: 2, strict: false }],
     ["years without any do not count", "abc", "a . b . c", { count: 2, of: 2, strict: true }],
     ["too short to say", "abc", "a b", { count: 1, of: 1, strict: undefined }],
     ["nothing at all", "abc", ". .", { count: 0, of: 0, strict: undefined }],
@@ -60,11 +44,7 @@ describe("rest periods and winning streaks", () => {
   });
 
   it("uses years before the period for comparison without counting them", () => {
-    const found = computeRotation(
-      ["a", "b"],
-      [2020],
-      [...winsOf("a", 2019), ...winsOf("ab", 2020)],
-    );
+    const found = computeRotation(["a", "b"], [2020], [...winsOf("a", 2019), ...winsOf("ab", 2020)]);
     expect(found).toMatchObject({ awards: 2, rested: { count: 1, of: 2 } });
     expect(found.rows).toEqual([
       { member: "a", counts: [1] },
@@ -88,15 +68,10 @@ describe("for any history of wins", () => {
     fc.assert(
       fc.property(
         arbitraryWins.chain((wins) =>
-          fc.tuple(
-            fc.constant(wins),
-            fc.shuffledSubarray(wins, { minLength: wins.length, maxLength: wins.length }),
-          ),
+          fc.tuple(fc.constant(wins), fc.shuffledSubarray(wins, { minLength: wins.length, maxLength: wins.length })),
         ),
         ([wins, shuffled]) => {
-          expect(computeRotation(members, period, shuffled)).toEqual(
-            computeRotation(members, period, wins),
-          );
+          expect(computeRotation(members, period, shuffled)).toEqual(computeRotation(members, period, wins));
         },
       ),
     );
@@ -119,9 +94,7 @@ describe("for any history of wins", () => {
         );
         expect(renamed.turns).toEqual(found.turns);
         expect(renamed.rested).toEqual(found.rested);
-        expect(renamed.longestRun.members).toEqual(
-          found.longestRun.members.map((member) => `${member}'`),
-        );
+        expect(renamed.longestRun.members).toEqual(found.longestRun.members.map((member) => `${member}'`));
       }),
     );
   });

@@ -1,24 +1,11 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import {
-  selectNomineeAwards,
-  classifyNominee,
-} from "../../../../schemas/rules/award-history.rules.ts";
 import { groupProvincesByResult } from "../../../../functions/reports/fairness/provinces.rules.ts";
-import {
-  exceedsShare,
-  toRoundedPercent,
-  computeShares,
-} from "../../../../functions/reports/fairness/shares.rules.ts";
-import {
-  nominationSumDeltas,
-  aggregateNominations,
-} from "../../../../schemas/rules/fairness-sums.rules.ts";
+import { exceedsShare, toRoundedPercent, computeShares } from "../../../../functions/reports/fairness/shares.rules.ts";
 import { cooperativeShare } from "../../../../schemas/catalogue/reports/fairness-rules.ts";
-import type {
-  NominationEnding,
-  ReportedNomination,
-} from "../../../../schemas/nominations/nomination.ts";
+import type { NominationEnding, ReportedNomination } from "../../../../schemas/nominations/nomination.ts";
+import { selectNomineeAwards, classifyNominee } from "../../../../schemas/rules/award-history.rules.ts";
+import { nominationSumDeltas, aggregateNominations } from "../../../../schemas/rules/fairness-sums.rules.ts";
 import { anId } from "../../../support/a-session.ts";
 
 describe("rounded percentages", () => {
@@ -45,13 +32,9 @@ const arbitraryNominee = fc.record({
   allianceId: fc.constantFrom("lm-kon-tum", "lm-gia-lai"),
 });
 
-type NomineeTraits = NonNullable<ReportedNomination["standing"]> &
-  Pick<ReportedNomination, "allianceId" | "ending">;
+type NomineeTraits = NonNullable<ReportedNomination["standing"]> & Pick<ReportedNomination, "allianceId" | "ending">;
 
-const sent = (
-  { firstTime, cooperative, ending, allianceId }: NomineeTraits,
-  at: number,
-): ReportedNomination => ({
+const sent = ({ firstTime, cooperative, ending, allianceId }: NomineeTraits, at: number): ReportedNomination => ({
   id: anId("n", at),
   seasonId: "nam-2022",
   award: "FLAG_VCA",
@@ -88,10 +71,7 @@ describe("shares", () => {
       fc.property(fc.array(fc.tuple(arbitraryNominee, arbitraryNominee)), (all) => {
         const changes = all.flatMap(([before, after], at) => {
           const first = sent(before, at);
-          return [
-            ...nominationSumDeltas(undefined, first),
-            ...nominationSumDeltas(first, sent(after, at)),
-          ];
+          return [...nominationSumDeltas(undefined, first), ...nominationSumDeltas(first, sent(after, at))];
         });
         const end = all.map(([, after], at) => sent(after, at));
         expect(computeShares(changes)).toEqual(computeShares(aggregateNominations(end)));
@@ -148,9 +128,7 @@ describe("provinces", () => {
       [sent("a"), sent("b"), sent("b", 0), sent("c", 0), sent(undefined)],
       [{ member: "a" }],
     );
-    expect(found.neverChosen.map(({ id, nominated, ended }) => [id, nominated, ended])).toEqual([
-      ["b", 2, 1],
-    ]);
+    expect(found.neverChosen.map(({ id, nominated, ended }) => [id, nominated, ended])).toEqual([["b", 2, 1]]);
     expect(found.neverNominated.map(({ id }) => id)).toEqual(["d"]);
     expect(found.others.map(({ id, won }) => [id, won])).toEqual([
       ["a", 1],

@@ -2,10 +2,7 @@ import { read, utils } from "@e965/xlsx";
 import { describe, expect, it } from "vitest";
 import { buildFairnessReport } from "../../../../functions/reports/fairness/fairness-report.rules.ts";
 import { parseFairnessPeriod } from "../../../../functions/reports/fairness/period.rules.ts";
-import {
-  loadFairnessData,
-  showFairnessReport,
-} from "../../../../functions/reports/fairness/show-report.ts";
+import { loadFairnessData, showFairnessReport } from "../../../../functions/reports/fairness/show-report.ts";
 import type { Language } from "../../../../schemas/primitives.ts";
 import type { RoleName } from "../../../../schemas/registry/registry.ts";
 import { aViewer, aPageRequest } from "../../../support/a-request.ts";
@@ -27,25 +24,19 @@ const requestReport = (
   const request = aPageRequest({ path, query: new URLSearchParams(query), language }, viewer);
   return showFairnessReport(deps, { ...request, viewer });
 };
-const renderReport = async (...given: Parameters<typeof requestReport>) =>
-  parsePage(await requestReport(...given));
+const renderReport = async (...given: Parameters<typeof requestReport>) => parsePage(await requestReport(...given));
 
 describe("access to the fairness report", () => {
-  it.each<RoleName>(["desk", "administrator", "council-chair", "chairman"])(
-    "allows %s",
-    async (role) => {
-      expect((await requestReport("", { role })).status).toBe(200);
-    },
-  );
+  it.each<RoleName>(["desk", "administrator", "council-chair", "chairman"])("allows %s", async (role) => {
+    expect((await requestReport("", { role })).status).toBe(200);
+  });
 });
 
 describe("a five-year report", () => {
   it("shows how flags rotated within a cluster, with a summary", async () => {
     const { text, html } = await renderReport();
     expect(text).toContain("Cụm thi đua Liên minh HTX 5 tỉnh Tây Nguyên");
-    expect(text).toContain(
-      "4 trên 5 khen thưởng về tỉnh không có khen thưởng nào trong 3 năm trước đó.",
-    );
+    expect(text).toContain("4 trên 5 khen thưởng về tỉnh không có khen thưởng nào trong 3 năm trước đó.");
     expect(text).toContain("Dài nhất là 2 năm liền: Lâm Đồng.");
     expect(text).toContain("Không theo lượt chặt chẽ: 3 trên 4 năm so được là giữ lượt.");
     expect(html).toMatch(/<th scope="row">Gia Lai<\/th><td>0<\/td><td><strong class="won">1</);
@@ -58,9 +49,7 @@ describe("a five-year report", () => {
     );
     expect(links.map(({ href }) => href)).toContain("/sessions/s-0000000000000001");
     const row = /HTX Nam Yang.*?<\/tr>/su.exec((await renderReport()).html)?.[0] ?? "";
-    expect(row.match(/class="number">(\d+)/g)).toEqual(
-      [97, 1, 3, 2].map((figure) => `class="number">${figure}`),
-    );
+    expect(row.match(/class="number">(\d+)/g)).toEqual([97, 1, 3, 2].map((figure) => `class="number">${figure}`));
   });
 
   it("counts first-time nominees and cooperatives, and cites the source of the 70 % threshold", async () => {
@@ -135,9 +124,7 @@ describe("sparse data", () => {
   ])("falls back to the defaults for %j", async (query) => {
     const { status, labelled, html } = await renderReport(query);
     expect(status).toBe(200);
-    expect(labelled("Danh hiệu")?.querySelector("[selected]")?.getAttribute("value")).toBe(
-      "FLAG_VCA",
-    );
+    expect(labelled("Danh hiệu")?.querySelector("[selected]")?.getAttribute("value")).toBe("FLAG_VCA");
     expect(html).not.toContain("<script>");
   });
 });
@@ -157,8 +144,7 @@ describe("the spreadsheet export", () => {
       "Tỷ lệ",
       "Tỉnh, thành phố",
     ]);
-    const rows = (name: string) =>
-      utils.sheet_to_json<unknown[]>(book.Sheets[name]!, { header: 1 });
+    const rows = (name: string) => utils.sheet_to_json<unknown[]>(book.Sheets[name]!, { header: 1 });
     expect(rows("Luân phiên")).toContainEqual([
       "Cụm thi đua Liên minh HTX 5 tỉnh Tây Nguyên",
       "Lâm Đồng",

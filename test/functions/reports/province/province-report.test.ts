@@ -3,14 +3,7 @@ import { writeDocument } from "../../../../functions/adapters/office/write-docum
 import { InvalidInput, NotFound } from "../../../../functions/platform/pure/errors.ts";
 import { withRequestCache } from "../../../../functions/platform/request-cache.ts";
 import { downloadProvinceReport } from "../../../../functions/reports/province/download-province-report.ts";
-import {
-  aBloc,
-  blocFixture,
-  type BlocFixture,
-  blocSeason,
-  range,
-  unitName,
-} from "../../../support/bloc-fixture.ts";
+import { aBloc, blocFixture, type BlocFixture, blocSeason, range, unitName } from "../../../support/bloc-fixture.ts";
 import { inProcessReadMeter } from "../../../support/read-meter.ts";
 import { storeAnsweredSubmission } from "../../../support/stored-answer.ts";
 import { listParagraphs } from "../results/results-fixture.ts";
@@ -24,8 +17,7 @@ const paper = {
   year: 2022,
   answeredOn: "2022-10-03",
 };
-const unit = (number: number) =>
-  ({ name: unitName(number), kind: "collective", unit: `mau-${number}` }) as const;
+const unit = (number: number) => ({ name: unitName(number), kind: "collective", unit: `mau-${number}` }) as const;
 const person = (name: string) =>
   ({
     name,
@@ -71,11 +63,11 @@ beforeAll(async () => {
     { ...unit(3), award: "MERIT_PROVINCE", answer: "refused" },
     { ...unit(4), award: "MERIT_PROVINCE" },
   ]);
-  const { outcomes } = await storeAnsweredSubmission(
-    deps,
-    { ...paper, number: 2, kind: "decision" },
-    [person("Ghi Nhầm"), person("An Thị Yến"), person("Vũ Văn Ân")],
-  );
+  const { outcomes } = await storeAnsweredSubmission(deps, { ...paper, number: 2, kind: "decision" }, [
+    person("Ghi Nhầm"),
+    person("An Thị Yến"),
+    person("Vũ Văn Ân"),
+  ]);
   const mistaken = (await deps.earlierAwards.find(outcomes[0]!.granted!.earlierAwardId))!;
   await deps.earlierAwards.save({ ...mistaken, state: "refused" });
   await storeAnsweredSubmission(deps, { ...paper, number: 3, year: 2021 }, [
@@ -105,17 +97,13 @@ it("reports the year's blocs, pledges, proposals and grants", async () => {
   ]);
   const cells = text.join("|");
   expect(cells).toContain("Khối thi đua số 2|Liên minh HTX tỉnh Kon Tum|4|1|Cộng||16|3");
-  expect(cells).toContain(
-    "tỉnh Kon Tum|2|1|0|0|01 trường hợp được tặng hình thức khác|Cộng|4|2|1|1",
-  );
+  expect(cells).toContain("tỉnh Kon Tum|2|1|0|0|01 trường hợp được tặng hình thức khác|Cộng|4|2|1|1");
   expect(cells).toMatch(/Vũ Văn Ân\|HTX mẫu 01.*An Thị Yến/u);
   expect(cells).not.toMatch(/Ghi Nhầm|Hợp tác xã Việt Nam|LMHTXVN/iu);
 });
 
 it("shows another province none of it", async () => {
-  expect((await read("binh", "year=2022")).join("|")).toMatch(
-    /Gia Lai không chia khối.*chưa có đề nghị/u,
-  );
+  expect((await read("binh", "year=2022")).join("|")).toMatch(/Gia Lai không chia khối.*chưa có đề nghị/u);
   await expect(download("binh", "alliance=lm-kon-tum")).rejects.toThrow(NotFound);
 });
 

@@ -9,13 +9,7 @@ import { GrantSum } from "../../../../schemas/report-sums.ts";
 import { successorsOn } from "../../../../schemas/rules/registry/successors.rules.ts";
 import { anId } from "../../../support/a-session.ts";
 import type { StoredFixture } from "../../../support/stored-fixture.ts";
-import {
-  fixtureFor2021,
-  grant,
-  nominations,
-  readDocxParagraphs,
-  requestResults,
-} from "./results-fixture.ts";
+import { fixtureFor2021, grant, nominations, readDocxParagraphs, requestResults } from "./results-fixture.ts";
 
 describe("a report whose awards are amended", () => {
   let deps: StoredFixture;
@@ -59,17 +53,14 @@ describe("a report whose awards are amended", () => {
   it("says on the page, in the sheet and in the Word file what changed after the period", async () => {
     await amend(0, "2021-06-30", { act: "revoke", changes: [] });
     deps.setNow("2021-07-05T02:00:00.000Z");
-    for (const text of await readAllForms("year=2021&part=H1"))
-      expect(text).not.toContain("Thay đổi");
+    for (const text of await readAllForms("year=2021&part=H1")) expect(text).not.toContain("Thay đổi");
 
     await amend(1, "2021-09-01", { act: "revoke", changes: [] });
     const change = { nominationId: anId("n", 1), part: "name", from: "Lê A", to: "Lê Á" } as const;
     await amend(2, "2022-01-10", { act: "correct", changes: [change] });
     deps.setNow("2022-01-20T02:00:00.000Z");
     for (const text of await readAllForms("year=2021&part=H1")) {
-      expect(text).toContain(
-        "kỳ có 2 khen thưởng; sau đó 1 khen thưởng bị thu hồi, nên báo cáo này tính 1.",
-      );
+      expect(text).toContain("kỳ có 2 khen thưởng; sau đó 1 khen thưởng bị thu hồi, nên báo cáo này tính 1.");
       expect(text).toContain(
         "Quyết định số 03/QĐ-LMHTXVN, đối với Quyết định số 01/QĐ-LMHTXVN, ngày 04/05/2021: Người thứ 1.",
       );
@@ -105,9 +96,7 @@ describe("a report across a merger of provinces from two clusters", () => {
     { id: "a", name: "Tây Nguyên", year: 2025, members: ["kon-tum"], leader: "kon-tum" },
     { id: "b", name: "Duyên hải", year: 2025, members: ["quang-ngai"], leader: "quang-ngai" },
   ];
-  const after = before.map((cluster) =>
-    clusterAfterMergers(cluster, successorsOn(alliances, "2025-07-01")),
-  );
+  const after = before.map((cluster) => clusterAfterMergers(cluster, successorsOn(alliances, "2025-07-01")));
   const granted = [
     { half: "2025-H1", province: "Kon Tum", collective: 1 },
     { half: "2025-H1", province: "Quảng Ngãi", collective: 2 },
@@ -128,18 +117,13 @@ describe("a report across a merger of provinces from two clusters", () => {
   it.each([
     ["before", before],
     ["after", after],
-  ])(
-    "counts each award under one cluster in every period, %s the sweep moves the members",
-    (_, clusters) => {
-      const counts = (part: "H1" | "H2" | "year") =>
-        Object.fromEntries(
-          report(part, clusters).clusters.map(({ name = "", collectives }) => [name, collectives]),
-        );
-      expect(counts("H1")).toEqual({ "Tây Nguyên": 1, "Duyên hải": 2 });
-      expect(counts("H2")).toEqual({ "Duyên hải": 4 });
-      expect(counts("year")).toEqual({ "Tây Nguyên": 1, "Duyên hải": 6 });
-    },
-  );
+  ])("counts each award under one cluster in every period, %s the sweep moves the members", (_, clusters) => {
+    const counts = (part: "H1" | "H2" | "year") =>
+      Object.fromEntries(report(part, clusters).clusters.map(({ name = "", collectives }) => [name, collectives]));
+    expect(counts("H1")).toEqual({ "Tây Nguyên": 1, "Duyên hải": 2 });
+    expect(counts("H2")).toEqual({ "Duyên hải": 4 });
+    expect(counts("year")).toEqual({ "Tây Nguyên": 1, "Duyên hải": 6 });
+  });
 
   it("names the merger", () => {
     expect(report("H1", after).changes).toEqual([

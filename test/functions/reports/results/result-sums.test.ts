@@ -2,12 +2,12 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import { keys } from "../../../../functions/adapters/dynamodb/keys.ts";
 import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
 import { recordAnswerAndResume } from "../../../../functions/nominations/stages/answer-stage.ts";
-import { grantSumKey } from "../../../../schemas/rules/result-sums.rules.ts";
-import { loadResultsReport } from "../../../../functions/reports/results/show-results.ts";
 import { formatResultsProse } from "../../../../functions/reports/results/results-prose.rules.ts";
+import { loadResultsReport } from "../../../../functions/reports/results/show-results.ts";
 import { localConfig } from "../../../../infra/local/host/local-config.ts";
 import type { StageOutcome } from "../../../../schemas/nominations/nomination.ts";
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
+import { grantSumKey } from "../../../../schemas/rules/result-sums.rules.ts";
 import { anId } from "../../../support/a-session.ts";
 import { voteFixture } from "../../votes/vote-fixture.ts";
 
@@ -43,9 +43,7 @@ it("counts each stage's first answer, its return reasons and its duration", asyn
   await answer(4, { outcome: "withdrawn" });
 
   const results = await loadResultsReport(deps, { year: 2022, part: "H2" });
-  expect(results.stages).toEqual([
-    { stage: "cluster-vote", dealtWith: 3, returned: 2, late: 1, days: 3.3 },
-  ]);
+  expect(results.stages).toEqual([{ stage: "cluster-vote", dealtWith: 3, returned: 2, late: 1, days: 3.3 }]);
   expect(formatResultsProse(results).slice(1)).toEqual([
     "- Có 02 lượt hồ sơ được trả lại để bổ sung; nội dung cần bổ sung: Biên bản bình xét của đơn vị (02 lượt); Nội dung khác (01 lượt).",
     "- Thời gian giải quyết bình quân mỗi hồ sơ: Cụm thi đua bình xét, suy tôn: 3,3 ngày làm việc.",

@@ -5,10 +5,7 @@ import { writeWorkbook } from "../../../../functions/adapters/spreadsheets/write
 import type { Reply } from "../../../../functions/platform/reply.ts";
 import { showResults } from "../../../../functions/reports/results/show-results.ts";
 import { loadGroupsOf2021 } from "../../../../infra/scenarios/season/clusters.ts";
-import {
-  type PlannedNomination,
-  planSeason,
-} from "../../../../infra/scenarios/season/plan-season.ts";
+import { type PlannedNomination, planSeason } from "../../../../infra/scenarios/season/plan-season.ts";
 import { buildSeasonRegistry } from "../../../../infra/scenarios/season/season-registry.ts";
 import { publishedAwardCounts } from "../../../../schemas/catalogue/reports/published-award-counts.ts";
 import type { Decision } from "../../../../schemas/decision.ts";
@@ -27,9 +24,7 @@ const plan = planSeason(publishedAwardCounts[0]!.granted, division);
  */
 export const fixtureFor2021 = async (): Promise<StoredFixture> => {
   const known = RegistryFile.parse(
-    JSON.parse(
-      readFileSync(new URL("../../../../schemas/data/registry.json", import.meta.url), "utf8"),
-    ),
+    JSON.parse(readFileSync(new URL("../../../../schemas/data/registry.json", import.meta.url), "utf8")),
   );
   const own = RegistryFile.parse(buildSeasonRegistry(plan, division));
   const [round] = own.seasons;

@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { read, utils } from "@e965/xlsx";
 import * as mupdf from "mupdf";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -8,14 +9,7 @@ import type { RoleName } from "../../../../schemas/registry/registry.ts";
 import { anId } from "../../../support/a-session.ts";
 import { parsePage } from "../../../support/page-reader.ts";
 import type { StoredFixture } from "../../../support/stored-fixture.ts";
-import {
-  requestResults,
-  grant,
-  grantAll,
-  nominations,
-  readDocxParagraphs,
-  fixtureFor2021,
-} from "./results-fixture.ts";
+import { requestResults, grant, grantAll, nominations, readDocxParagraphs, fixtureFor2021 } from "./results-fixture.ts";
 
 let deps: StoredFixture;
 beforeAll(async () => {
@@ -45,9 +39,7 @@ describe("the first half of 2021", () => {
   it("reproduces the Alliance's sentences and figures exactly", async () => {
     const reportText = await readDocxParagraphs(deps, "year=2021&part=H1");
     const items = reportText.filter((text) => text.startsWith("+ "));
-    expect(items.map((text) => text.replace(/^\+ | \(đợt xét: .*$/gu, ""))).toEqual(
-      publishedSentences,
-    );
+    expect(items.map((text) => text.replace(/^\+ | \(đợt xét: .*$/gu, ""))).toEqual(publishedSentences);
     expect(reportText).toContain(
       "Trong 6 tháng đầu năm 2021 (tính đến ngày 18 tháng 6 năm 2021), Liên minh Hợp tác xã Việt Nam đã khen thưởng 134 tập thể và 659 cá nhân; 648 khen thưởng là cho các hợp tác xã (chiếm 81,7%).",
     );
@@ -60,19 +52,15 @@ describe("the first half of 2021", () => {
     expect(await inspectFile({ bytes: body, declaredType: "" })).toMatchObject({ type: "docx" });
     const opened = mupdf.Document.openDocument(body, "report.docx");
     const text = opened.loadPage(0).toStructuredText("").asText();
-    for (const line of ["CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM", "/BC-LMHTXVN", "BÁO CÁO"])
-      expect(text).toContain(line);
+    for (const line of ["CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM", "/BC-LMHTXVN", "BÁO CÁO"]) expect(text).toContain(line);
     expect(opened.countPages()).toBeGreaterThan(3);
   });
 
   it("gives the same figures on the page, in the spreadsheet and for the whole year", async () => {
     const { text } = parsePage(await requestResults(deps, "year=2021&part=H1"));
     for (const sentence of publishedSentences) expect(text).toContain(sentence);
-    const book = read(
-      (await requestResults(deps, "year=2021&part=year", { file: "sheet.xlsx" })).body,
-    );
-    const rows = (name: string) =>
-      utils.sheet_to_json<unknown[]>(book.Sheets[name]!, { header: 1 });
+    const book = read((await requestResults(deps, "year=2021&part=year", { file: "sheet.xlsx" })).body);
+    const rows = (name: string) => utils.sheet_to_json<unknown[]>(book.Sheets[name]!, { header: 1 });
     for (const name of book.SheetNames.slice(0, 4))
       expect([name, rows(name).at(-1)?.slice(-3)]).toEqual([name, [134, 659, 793]]);
     expect(rows("Theo tỉnh, thành phố").map(([province]) => province)).toContain("Đắk Lắk");
@@ -114,9 +102,7 @@ describe("other periods", () => {
   it("renders a single award, and drops it once it is revoked", async () => {
     const decision = await grant(deps, [adHocAwardee()], { id: anId("d", 50), date: "2021-07-01" });
     const reportText = async () => (await readDocxParagraphs(deps, "year=2021&part=H2")).join("\n");
-    expect(await reportText()).toMatch(
-      /đã khen thưởng 01 cá nhân; tất cả là khen thưởng cho các hợp/u,
-    );
+    expect(await reportText()).toMatch(/đã khen thưởng 01 cá nhân; tất cả là khen thưởng cho các hợp/u);
     expect(await reportText()).toContain("- Trong đó, khen thưởng đột xuất cho 01 cá nhân.");
     expect(await reportText()).toContain("nhiệm vụ công tác 6 tháng đầu năm 2022");
     const { number, awardees } = decision;
@@ -154,14 +140,11 @@ describe("other periods", () => {
 });
 
 describe("access to the results report", () => {
-  it.each<RoleName>(["desk", "administrator", "council-chair", "chairman"])(
-    "allows %s",
-    async (role) => {
-      const { status, html } = parsePage(await requestResults(deps, "", { role, language: "en" }));
-      expect(status).toBe(200);
-      expect(html).toContain('href="/desk/season"');
-    },
-  );
+  it.each<RoleName>(["desk", "administrator", "council-chair", "chairman"])("allows %s", async (role) => {
+    const { status, html } = parsePage(await requestResults(deps, "", { role, language: "en" }));
+    expect(status).toBe(200);
+    expect(html).toContain('href="/desk/season"');
+  });
   it("rejects an unknown file as not found", async () => {
     await expect(requestResults(deps, "", { file: "report.pdf" })).rejects.toBeInstanceOf(NotFound);
   });

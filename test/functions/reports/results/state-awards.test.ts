@@ -43,8 +43,7 @@ it("writes out the State awards that the Alliance's proposals won in the half-ye
 
 it("fills the statistical form, apart from the Alliance's own totals", async () => {
   const book = read((await requestResults(deps, "year=2022", { file: "sheet.xlsx" })).body);
-  const rows = (name: string) =>
-    utils.sheet_to_json<unknown[]>(book.Sheets[name]!, { header: 1, defval: null });
+  const rows = (name: string) => utils.sheet_to_json<unknown[]>(book.Sheets[name]!, { header: 1, defval: null });
   const line = (code: string) =>
     rows("0702.N BNV-TĐKT")
       .find((row) => row[1] === code)

@@ -1,8 +1,5 @@
 import { describe, expect, it } from "vitest";
-import {
-  forecastLateNominations,
-  type StageHistory,
-} from "../../../../functions/reports/season/forecast.rules.ts";
+import { forecastLateNominations, type StageHistory } from "../../../../functions/reports/season/forecast.rules.ts";
 import { topLateHolders } from "../../../../functions/reports/season/season.rules.ts";
 import type { WaitingCount } from "../../../../schemas/nominations/stage.ts";
 import { simulateHalfYear } from "./half-year.ts";
@@ -29,11 +26,7 @@ describe("the forecast of late dossiers", () => {
   const past = [pastAnswers("slow", 10, 90), pastAnswers("quick", 200, 0)];
 
   it("uses each office's history, gives a range and names the main contributors", () => {
-    const [day] = forecastLateNominations(
-      [waitingAt("slow", 10), waitingAt("quick", 50)],
-      past,
-      "2022-04-05",
-    );
+    const [day] = forecastLateNominations([waitingAt("slow", 10), waitingAt("quick", 50)], past, "2022-04-05");
     expect(day).toMatchObject({ due: "2022-04-12", count: 60 });
     expect(Math.round(day!.expected)).toBeGreaterThanOrEqual(8);
     expect(day!.expected).toBeLessThan(12);
@@ -43,8 +36,7 @@ describe("the forecast of late dossiers", () => {
   });
 
   it("rises each day while no answer arrives", () => {
-    const on = (day: string) =>
-      forecastLateNominations([waitingAt("slow", 10)], past, day)[0]!.expected;
+    const on = (day: string) => forecastLateNominations([waitingAt("slow", 10)], past, day)[0]!.expected;
     const days = ["2022-04-05", "2022-04-07", "2022-04-12", "2022-04-13"].map(on);
     expect(days).toEqual(days.toSorted((one, two) => one - two));
     expect(days.at(-1)).toBe(10);
@@ -74,8 +66,7 @@ describe("the forecast of the first half of 2021", () => {
       return { late: Number(one.late), chance: place.expected / place.count };
     }),
   );
-  const mean = (numbers: readonly number[]) =>
-    numbers.reduce((sum, one) => sum + one, 0) / numbers.length;
+  const mean = (numbers: readonly number[]) => numbers.reduce((sum, one) => sum + one, 0) / numbers.length;
 
   it("has at least 40 % less squared error than predicting that nothing is late", () => {
     const forecastError = mean(predictions.map(({ late, chance }) => (late - chance) ** 2));

@@ -1,12 +1,13 @@
 // @module-tag full
+
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { sweepDeadlines } from "../../../../functions/jobs/sweep-deadlines.ts";
-import { addSeconds } from "../../../../schemas/values/dates.ts";
-import { htmlReply } from "../../../../functions/platform/reply.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/serve-review.ts";
+import { htmlReply } from "../../../../functions/platform/reply.ts";
 import { SeasonPage } from "../../../../functions/reports/season/season.page.tsx";
 import { showSeason } from "../../../../functions/reports/season/show-season.ts";
 import type { RoleName } from "../../../../schemas/registry/registry.ts";
+import { addSeconds } from "../../../../schemas/values/dates.ts";
 import { aViewer, aReviewRequest, aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
@@ -31,9 +32,7 @@ const cells = async (stage: string, query = "") => {
   const request = aSignedInRequest(await viewer(), { query: new URLSearchParams(query) });
   const page = String((await showSeason(deps, request)).body);
   const row = page.split("</tr>").find((one) => one.includes(`<th scope="row">${stage}</th>`));
-  return [...(row ?? "").matchAll(/<td[^>]*class="number"[^>]*>(\d*)<\/td>/g)].map(([, one]) =>
-    Number(one),
-  );
+  return [...(row ?? "").matchAll(/<td[^>]*class="number"[^>]*>(\d*)<\/td>/g)].map(([, one]) => Number(one));
 };
 
 it("shows the number and age of nominations per stage without waiting for a sweep", async () => {
@@ -53,8 +52,7 @@ it("keeps the counters when a sweep takes several runs", async () => {
   }
   let seconds = 0;
   const clock = { now: () => addSeconds("2022-10-10T04:00:00.000Z", (seconds += 1)) };
-  const total = async () =>
-    (await deps.nominations.countOpen()).reduce((sum, { count }) => sum + count, 0);
+  const total = async () => (await deps.nominations.countOpen()).reduce((sum, { count }) => sum + count, 0);
   await sweepDeadlines({ ...deps, clock });
   expect(await total()).toBe(450);
   for (let run = 0; run < 2; run += 1) await sweepDeadlines({ ...deps, clock });
@@ -73,9 +71,7 @@ it("links the desk from a reviewer forecast to be late to that reviewer's dossie
     const { pageContext } = aSignedInRequest(aViewer(role));
     const nameOf = () => ({ name: "Liên minh HTX tỉnh Kon Tum", people: ["Y Lan"] });
     const rest = { at: deps.clock.now(), seasons: [], season: "", backlog: [] };
-    return String(
-      (await htmlReply(pageContext, SeasonPage, { late: [day], nameOf, ...rest })).body,
-    );
+    return String((await htmlReply(pageContext, SeasonPage, { late: [day], nameOf, ...rest })).body);
   };
   expect(await renderAs("desk")).toContain('href="/desk?name=Y+Lan"');
   expect(await renderAs("chairman")).toContain("Y Lan");

@@ -10,11 +10,7 @@ describe("the page of a draft", () => {
     const { ask, fill } = await certificate();
     await fill(id, "minutes");
     const { html, headings, links, forms } = await ask("show");
-    expect(headings.slice(1, 4)).toEqual([
-      "Báo cáo thành tích",
-      "Tờ trình",
-      "Biên bản bình xét của đơn vị",
-    ]);
+    expect(headings.slice(1, 4)).toEqual(["Báo cáo thành tích", "Tờ trình", "Biên bản bình xét của đơn vị"]);
     const returns = forms.flatMap(
       (form) => form.querySelector("[name=success_action_redirect]")?.getAttribute("value") ?? [],
     );
@@ -60,10 +56,7 @@ describe("the page of a draft", () => {
     const { ask, read } = await certificate();
     const long = "A".repeat(201);
     const page = await ask("details", { form: { part: "merit", merit: long } });
-    expect([page.status, page.labelled("Thành tích nổi bật")?.textContent.trim()]).toEqual([
-      422,
-      long,
-    ]);
+    expect([page.status, page.labelled("Thành tích nổi bật")?.textContent.trim()]).toEqual([422, long]);
     expect(page.alerts.join()).toContain("dài 201 ký tự");
     expect((await read()).achievements).toBe("");
   });

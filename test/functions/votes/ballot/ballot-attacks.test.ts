@@ -1,10 +1,10 @@
 import { DynamoDBClient, ScanCommand } from "@aws-sdk/client-dynamodb";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { addSeconds } from "../../../../schemas/values/dates.ts";
-import { canonicalJson } from "../../../../schemas/values/audit-chain.ts";
 import { NotFound } from "../../../../functions/platform/pure/errors.ts";
 import { castBallot } from "../../../../functions/votes/ballot/cast-ballot.ts";
 import { localConfig } from "../../../../infra/local/host/local-config.ts";
+import { canonicalJson } from "../../../../schemas/values/audit-chain.ts";
+import { addSeconds } from "../../../../schemas/values/dates.ts";
 import { aBallotRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { agreeTo, voteFixture } from "../vote-fixture.ts";
@@ -43,9 +43,7 @@ const snapshotBallotTable = async () => {
  */
 const attempt = async (posted: Record<string, string> | [string, string][]) => {
   const before = await snapshotBallotTable();
-  const { status, body } = await deps.ballotRoute(
-    aBallotRequest(deps.ballotToken("an-dak-nong"), posted),
-  );
+  const { status, body } = await deps.ballotRoute(aBallotRequest(deps.ballotToken("an-dak-nong"), posted));
   return { status, body: String(body), unchanged: (await snapshotBallotTable()) === before };
 };
 
@@ -53,9 +51,7 @@ describe("posting a ballot", () => {
   it("records nothing on a GET of the ballot page", async () => {
     const before = await snapshotBallotTable();
     for (let times = 1; times <= 3; times += 1) {
-      expect((await deps.ballotRoute(aBallotRequest(deps.ballotToken("an-dak-nong")))).status).toBe(
-        200,
-      );
+      expect((await deps.ballotRoute(aBallotRequest(deps.ballotToken("an-dak-nong")))).status).toBe(200);
     }
     expect(await snapshotBallotTable()).toBe(before);
   });
@@ -64,11 +60,7 @@ describe("posting a ballot", () => {
     ["without an answer to one nominee", { step: "cast", ...agreeTo(1, 2) }, 422],
     ["with a value that is not offered", fields({ [`choice-${id(3)}`]: "Agree" }), 400],
     ["with an empty value", fields({ [`choice-${id(3)}`]: "" }), 400],
-    [
-      "with two values for one nominee",
-      [...Object.entries(fields()), [`choice-${id(1)}`, "disagree"]],
-      400,
-    ],
+    ["with two values for one nominee", [...Object.entries(fields()), [`choice-${id(1)}`, "disagree"]], 400],
     ["for a nominee who is not on the list", fields(agreeTo(4)), 400],
     ["for more flags than there are places", fields(agreeTo(3)), 422],
     ["with a return that gives no reason", fields({ [`choice-${id(3)}`]: "return" }), 422],
@@ -108,18 +100,13 @@ describe("posting a ballot", () => {
     expect([status, unchanged]).toEqual([200, true]);
     expect(body).toContain("&lt;b&gt;Thiếu&lt;/b&gt; thuế");
     expect(body).toContain(`name="choice-${id(1)}" value="agree"`);
-    expect((await attempt(fields({ step: "edit" }))).body).toContain(
-      `name="choice-${id(3)}" value="disagree" checked`,
-    );
+    expect((await attempt(fields({ step: "edit" }))).body).toContain(`name="choice-${id(3)}" value="disagree" checked`);
   });
 
   it("resends the receipt by email, never shows it on the page and never stores it", async () => {
     const token = deps.ballotToken("an-lam-dong");
     const failingMailer = { ...deps.mailer, sendQueued: () => Promise.resolve(false) };
-    const cast = await castBallot(
-      { ...deps, mailer: failingMailer },
-      aBallotRequest(token, fields()),
-    );
+    const cast = await castBallot({ ...deps, mailer: failingMailer }, aBallotRequest(token, fields()));
     const ballotPath = `/ballot/${token}`;
     expect(cast).toMatchObject({
       status: 303,
@@ -151,9 +138,7 @@ describe("posting a ballot", () => {
     const token = deps.ballotToken("an-lam-dong");
     const nextHour = { ...deps, clock: { now: () => addSeconds(deps.clock.now(), 3_600) } };
     const resend = async () =>
-      (await castBallot(nextHour, aBallotRequest(token, { step: "receipt" }))).headers?.[
-        "location"
-      ];
+      (await castBallot(nextHour, aBallotRequest(token, { step: "receipt" }))).headers?.["location"];
     const before = deps.mails.length;
     deps.engine.mails = false;
     const duringOutage = [await resend(), await resend()];
@@ -166,9 +151,7 @@ describe("posting a ballot", () => {
 
   it("keeps the first ballot when the same link posts again", async () => {
     const token = deps.ballotToken("an-lam-dong");
-    const late = await deps.ballotRoute(
-      aBallotRequest(token, fields({ [`choice-${id(1)}`]: "disagree" })),
-    );
+    const late = await deps.ballotRoute(aBallotRequest(token, fields({ [`choice-${id(1)}`]: "disagree" })));
     expect([late.status, String(late.body)]).toEqual([
       409,
       expect.stringContaining("Ông/bà đã bỏ phiếu trong phiên này"),

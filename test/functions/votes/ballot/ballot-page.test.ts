@@ -1,18 +1,12 @@
 import { gzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
+import { ballotForm } from "../../../../functions/votes/ballot/ballot-form.rules.ts";
 import { BallotPage } from "../../../../functions/votes/ballot/ballot.page.tsx";
-import {
-  type BallotPaper,
-  buildBallotPaper,
-} from "../../../../functions/votes/ballot/ballot.rules.ts";
+import { type BallotPaper, buildBallotPaper } from "../../../../functions/votes/ballot/ballot.rules.ts";
 import { stableId } from "../../../../infra/scenarios/demo/browser.ts";
-import {
-  sampleCooperative,
-  loadGroupsOf2021,
-} from "../../../../infra/scenarios/season/clusters.ts";
+import { sampleCooperative, loadGroupsOf2021 } from "../../../../infra/scenarios/season/clusters.ts";
 import { anId, aCandidate, aSession, aVoter } from "../../../support/a-session.ts";
 import { renderPage } from "../../../support/render-component.tsx";
-import { ballotForm } from "../../../../functions/votes/ballot/ballot-form.rules.ts";
 
 const session = aSession(
   {},
@@ -20,10 +14,7 @@ const session = aSession(
 );
 const voter = aVoter(1, [7]);
 
-type Overrides = { paper?: BallotPaper; posted?: Record<string, string>; path?: string } & Record<
-  string,
-  unknown
->;
+type Overrides = { paper?: BallotPaper; posted?: Record<string, string>; path?: string } & Record<string, unknown>;
 
 const renderBallot = (
   language: "vi" | "en",
@@ -43,18 +34,14 @@ const renderBallot = (
         ? ballotForm(language, paper).parse(new URLSearchParams(posted))
         : ballotForm(language, paper).blank(),
       histories: new Map([
-        [
-          anId("n", 1),
-          [{ organisationId: "htx-1", award: "MERIT_CHAIR", nominee: "HTX số 1", year: 2021 }],
-        ],
+        [anId("n", 1), [{ organisationId: "htx-1", award: "MERIT_CHAIR", nominee: "HTX số 1", year: 2021 }]],
       ]),
       ...overrides,
     },
     { language, path, csrfToken: "a nonce", mock: true },
   );
 
-const captures = (markup: string, pattern: RegExp) =>
-  [...markup.matchAll(pattern)].map(([, group]) => group);
+const captures = (markup: string, pattern: RegExp) => [...markup.matchAll(pattern)].map(([, group]) => group);
 
 it("groups the nominees under their awards, if there are several", () => {
   const awards = ["FLAG_VCA", "MERIT_CHAIR", "FLAG_VCA"] as const;
@@ -173,13 +160,8 @@ describe("the ballot page with sixty nominees", () => {
   });
 
   it("is fully translated into English", () => {
-    const page = renderBallot("en").replace(
-      /HTX số \d+|Tỉnh \d+|Bình xét Cờ[^<]*|Cụm thi đua[^<]*/g,
-      "",
-    );
+    const page = renderBallot("en").replace(/HTX số \d+|Tỉnh \d+|Bình xét Cờ[^<]*|Cụm thi đua[^<]*/g, "");
     const main = page.slice(page.indexOf("<main"), page.indexOf("</main"));
-    expect(main.replace(/<[^>]+>/g, "")).not.toMatch(
-      /[ăâđêôơưạảấầẩẫậắằẳẵặẹẻẽếềểễệỉịọỏốồổỗộớờởỡợụủứừửữựỳỵỷỹ]/i,
-    );
+    expect(main.replace(/<[^>]+>/g, "")).not.toMatch(/[ăâđêôơưạảấầẩẫậắằẳẵặẹẻẽếềểễệỉịọỏốồổỗộớờởỡợụủứừửữựỳỵỷỹ]/i);
   });
 });

@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { takesGroupAnswers } from "../../../../functions/votes/ballot/groups/groups.rules.ts";
 import { loadBallotPaper } from "../../../../functions/votes/ballot/groups/load-ballot-paper.ts";
@@ -55,13 +56,10 @@ afterEach(() => deps.close());
 const send = async (fields?: Record<string, string>) =>
   parsePage(await deps.ballotRoute(aBallotRequest(deps.ballotToken("council-1"), fields)));
 const pairs = (html: string, pattern: RegExp) =>
-  Object.fromEntries(
-    [...html.matchAll(pattern)].map(([, name, value]) => [name!, value!] as const),
-  );
+  Object.fromEntries([...html.matchAll(pattern)].map(([, name, value]) => [name!, value!] as const));
 const checked = (html: string) => pairs(html, /name="([^"]+)" value="(\w+)" checked/gu);
 const hidden = (html: string) => pairs(html, /type="hidden" name="([^"]+)" value="([^"]*)"/gu);
-const errors = (html: string) =>
-  Object.keys(pairs(html, /href="#((?:group|choice|reason)-[^"]+)"/gu)).toSorted();
+const errors = (html: string) => Object.keys(pairs(html, /href="#((?:group|choice|reason)-[^"]+)"/gu)).toSorted();
 
 it("preselects nothing, and asks once for the group and once for each nominee set apart", async () => {
   const { html } = await send();
@@ -81,9 +79,7 @@ it("counts group answers like single ones, and shows the exception first", async
   await deps.steps.tally({ sessionId, round: 1 });
   await deps.steps.announce({ sessionId });
   const { results } = await deps.loadSession(1);
-  expect(results[0]?.candidates.map(({ agree }) => agree)).toEqual(
-    numbers.map((number) => (number === 5 ? 0 : 5)),
-  );
+  expect(results[0]?.candidates.map(({ agree }) => agree)).toEqual(numbers.map((number) => (number === 5 ? 0 : 5)));
   const [unfolded] = (await send()).html.split("<details");
   expect(unfolded).toContain("Được chọn</dt><dd>15<");
   expect(unfolded?.match(/Tổ \d+/gu)).toEqual(["Tổ 5"]);
@@ -109,9 +105,11 @@ it("needs a separate answer for a nominee set apart before or after the form loa
 
 it("opens the folds around an error, and refuses a group answer that is not offered", async () => {
   const { html } = await send({ ...complete, [choice(5)]: "return", step: "review" });
-  expect(
-    [...html.matchAll(/open=""><summary>(?:<strong>)?([^<]+)/gu)].map(([, title]) => title),
-  ).toEqual(["Xem tên, cho ý kiến riêng", "Gia Lai", "Tổ 5"]);
+  expect([...html.matchAll(/open=""><summary>(?:<strong>)?([^<]+)/gu)].map(([, title]) => title)).toEqual([
+    "Xem tên, cho ý kiến riêng",
+    "Gia Lai",
+    "Tổ 5",
+  ]);
   for (const wrong of [{ [group]: "return" }, { "group-FLAG_VCA": "agree" }])
     expect((await send({ ...complete, ...wrong, step: "cast" })).status).toBe(400);
 });
@@ -122,16 +120,8 @@ it("keeps recused and withdrawn nominees out of a group, and groups no short or 
   const withdrawn = [{ nominationId: anId("n", 4), round: 1, at: deps.clock.now() }];
   const paper = await loadBallotPaper(deps, { ...session, withdrawn }, voter);
   expect(paper.groups?.get("MERIT_BCH")).toEqual(session.candidates.slice(4));
-  const others = [
-    { places: 3 },
-    { inCouncil: undefined },
-    { candidates: paper.candidates.slice(4) },
-  ];
-  expect(others.map((other) => takesGroupAnswers({ ...paper, ...other }))).toEqual([
-    false,
-    false,
-    false,
-  ]);
+  const others = [{ places: 3 }, { inCouncil: undefined }, { candidates: paper.candidates.slice(4) }];
+  expect(others.map((other) => takesGroupAnswers({ ...paper, ...other }))).toEqual([false, false, false]);
 });
 
 it("takes a written opinion by group, and reports a misread group as one error", async () => {

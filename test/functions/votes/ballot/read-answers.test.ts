@@ -1,14 +1,12 @@
 import { describe, expect, it } from "vitest";
+import { parseBallotAnswers } from "../../../../functions/votes/ballot/ballot-form.rules.ts";
 import { type BallotPaper } from "../../../../functions/votes/ballot/ballot.rules.ts";
 import { aCandidate, anId } from "../../../support/a-session.ts";
-import { parseBallotAnswers } from "../../../../functions/votes/ballot/ballot-form.rules.ts";
 
 const choices = ["agree", "disagree", "return", "abstain"] as const;
 const fields: [string, string][] = choices.flatMap((choice, index): [string, string][] => [
   [`choice-${anId("n", index + 1)}`, choice],
-  ...(choice === "return"
-    ? [[`reason-${anId("n", index + 1)}`, "Thiếu thuế"] as [string, string]]
-    : []),
+  ...(choice === "return" ? [[`reason-${anId("n", index + 1)}`, "Thiếu thuế"] as [string, string]] : []),
 ]);
 const ballotFor = (numbers: readonly number[]): BallotPaper => ({
   candidates: numbers.map((number) => aCandidate(number, { award: "MERIT_CHAIR" })),
@@ -44,10 +42,7 @@ describe("the answers of a ballot", () => {
         [`reason-${id}`, "Thiếu thuế 🏆"],
       ],
     );
-    expect([outcome, form.errors.map(({ field }) => field)]).toEqual([
-      "incomplete",
-      [`reason-${id}`],
-    ]);
+    expect([outcome, form.errors.map(({ field }) => field)]).toEqual(["incomplete", [`reason-${id}`]]);
     expect(form.errors[0]?.message).toMatch(/^HTX số 1: Không in được ký tự .*🏆/u);
   });
 });

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { Altered, NotFound } from "../../../../functions/platform/pure/errors.ts";
 import { hashDossier } from "../../../../functions/nominations/submit/submission.rules.ts";
+import { Altered, NotFound } from "../../../../functions/platform/pure/errors.ts";
 import { showCandidateDossier } from "../../../../functions/votes/ballot/show-candidate-dossier.ts";
 import type { AcceptedFile } from "../../../../schemas/files/dossier.ts";
 import { aBallotRequest } from "../../../support/a-request.ts";

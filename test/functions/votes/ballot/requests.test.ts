@@ -1,7 +1,14 @@
 // @module-tag full
+
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { refreshQueuedEmail } from "../../../../functions/jobs/email/refresh-queued-email.ts";
+import { keys } from "../../../../functions/adapters/dynamodb/keys.ts";
+import { listOpenQuestions } from "../../../../functions/adapters/dynamodb/migrations/list-open-questions.ts";
+import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
 import { showNomination as describeNomination } from "../../../../functions/api/show-nomination.ts";
+import { startDecision } from "../../../../functions/decisions/draft/start-decision.ts";
+import { requestSignature } from "../../../../functions/decisions/sign/request-signature.ts";
+import { signDecision } from "../../../../functions/decisions/sign/sign-decision.ts";
+import { refreshQueuedEmail } from "../../../../functions/jobs/email/refresh-queued-email.ts";
 import { checkFile } from "../../../../functions/nominations/documents/check-file.ts";
 import { openFile } from "../../../../functions/nominations/documents/open-file.ts";
 import { NotFound } from "../../../../functions/platform/pure/errors.ts";
@@ -9,31 +16,21 @@ import { answerQuestionsByLink } from "../../../../functions/tracking/questions/
 import { showDossier } from "../../../../functions/tracking/show-dossier.ts";
 import { askByBallot } from "../../../../functions/votes/ballot/requests/ask-by-ballot.ts";
 import { loadLateRequests } from "../../../../functions/votes/ballot/requests/late-requests.ts";
+import { findRequestObstacle } from "../../../../functions/votes/ballot/requests/requests.rules.ts";
 import { showCandidateDossier } from "../../../../functions/votes/ballot/show-candidate-dossier.ts";
 import { loadTasks } from "../../../../functions/work/records/load-tasks.ts";
+import { localConfig } from "../../../../infra/local/host/local-config.ts";
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
-import {
-  aBallotRequest,
-  aSignedInRequest,
-  linkRequestBuilder,
-} from "../../../support/a-request.ts";
+import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
+import { addSeconds } from "../../../../schemas/values/dates.ts";
+import { aBallotRequest, aSignedInRequest, linkRequestBuilder } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { captureLog } from "../../../support/captured-log.ts";
 import { filesInMemory } from "../../../support/officer-fixture.ts";
 import { parsePage } from "../../../support/page-reader.ts";
 import { signedInAs } from "../../../support/sample-registry.ts";
-import { agreeTo, voteFixture } from "../vote-fixture.ts";
-import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
-import { addSeconds } from "../../../../schemas/values/dates.ts";
-import { startDecision } from "../../../../functions/decisions/draft/start-decision.ts";
-import { requestSignature } from "../../../../functions/decisions/sign/request-signature.ts";
-import { signDecision } from "../../../../functions/decisions/sign/sign-decision.ts";
-import { findRequestObstacle } from "../../../../functions/votes/ballot/requests/requests.rules.ts";
-import { keys } from "../../../../functions/adapters/dynamodb/keys.ts";
-import { listOpenQuestions } from "../../../../functions/adapters/dynamodb/migrations/list-open-questions.ts";
 import { scanFromStart } from "../../../support/scan-from-start.ts";
-import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
-import { localConfig } from "../../../../infra/local/host/local-config.ts";
+import { agreeTo, voteFixture } from "../vote-fixture.ts";
 
 const id = anId("n", 1);
 const sessionId = anId("s", 1);
@@ -80,8 +77,7 @@ const answer = async (fields?: Record<string, string>, query = "") =>
       query: new URLSearchParams(query),
     }),
   );
-const ballotOf = async (member: string) =>
-  parsePage(await deps.ballotRoute(aBallotRequest(deps.ballotToken(member))));
+const ballotOf = async (member: string) => parsePage(await deps.ballotRoute(aBallotRequest(deps.ballotToken(member))));
 const withoutTokens = (html: string) => html.replaceAll(/[\w-]{43}/g, "");
 
 async function upload(name: string, isReadable = true) {
@@ -110,12 +106,7 @@ describe("the secrecy of a council member's request", () => {
       params: { id },
       viewer: () => Promise.resolve(desk),
     });
-    const shown = [
-      page.html,
-      JSON.stringify(api),
-      (await answer()).html,
-      (await ask("council-1")).html,
-    ];
+    const shown = [page.html, JSON.stringify(api), (await answer()).html, (await ask("council-1")).html];
     for (const one of shown) {
       expect(one).toContain("giấy chứng nhận OCOP");
       expect(one).not.toMatch(/(10|03):47|OCOP <b>\s*</);
@@ -129,16 +120,12 @@ describe("the secrecy of a council member's request", () => {
 
   it("shows the same page and sends the same email, no matter who asked or has voted", async () => {
     await deps.cast("council-1", agreeTo(1));
-    expect((await ballotOf("council-1")).links.map(({ href }) => href).join()).toContain(
-      `${id}/requests`,
-    );
+    expect((await ballotOf("council-1")).links.map(({ href }) => href).join()).toContain(`${id}/requests`);
     expect((await ask("council-1", text)).status).toBe(303);
     const pages = await Promise.all(members.map((member) => ask(member)));
     // These tell the member's own device which draft to erase.
     const draftAttributes = / data-(link-key|obsolete)="[^"]*"/gu;
-    expect(
-      new Set(pages.map(({ html }) => withoutTokens(html).replace(draftAttributes, ""))).size,
-    ).toBe(1);
+    expect(new Set(pages.map(({ html }) => withoutTokens(html).replace(draftAttributes, ""))).size).toBe(1);
 
     const invitation = deps.ballotToken("council-2");
     await answer({ to: "1", "answer-1": "Xin gửi kèm." });
@@ -153,8 +140,7 @@ describe("the secrecy of a council member's request", () => {
 
 describe("a council member's request", () => {
   it("is a task of the unit, with one reminder until it is answered", async () => {
-    const tasks = async () =>
-      (await loadTasks(deps, signedInAs("hoa"))).rows.filter(({ kind }) => kind === "question");
+    const tasks = async () => (await loadTasks(deps, signedInAs("hoa"))).rows.filter(({ kind }) => kind === "question");
     await ask("council-2", text);
     await ask("council-3", "Có bao nhiêu hộ thành viên?");
     expect(await tasks()).toHaveLength(1);
@@ -178,9 +164,9 @@ describe("a council member's request", () => {
     expect(rows.find(({ kind }) => kind === "question")?.deadline).toEqual({ due: closesAt });
     expect((await answer()).text).toContain("20/10/2022");
     const mail = deps.mails.find(({ kind }) => kind === "council-asked")!;
-    expect(
-      (await refreshQueuedEmail(deps, { ...mail, notBefore: deps.clock.now() }))?.subject,
-    ).toMatch(/^Nhắc.*hạn 20\/10\/2022/u);
+    expect((await refreshQueuedEmail(deps, { ...mail, notBefore: deps.clock.now() }))?.subject).toMatch(
+      /^Nhắc.*hạn 20\/10\/2022/u,
+    );
   });
 
   it("is the task of an officer without a link until it is answered, also after an upgrade", async () => {
@@ -189,11 +175,8 @@ describe("a council member's request", () => {
       ...signedInAs("hoa"),
       person: { id: "moi", name: "Người Mới", email: "moi@mau.example" },
     };
-    const tasks = async () =>
-      (await loadTasks(deps, newcomer)).rows.filter(({ kind }) => kind === "question");
-    const expected = [
-      { href: `/nominations/${id}/questions`, deadline: { due: "2022-10-16T10:00:00.000Z" } },
-    ];
+    const tasks = async () => (await loadTasks(deps, newcomer)).rows.filter(({ kind }) => kind === "question");
+    const expected = [{ href: `/nominations/${id}/questions`, deadline: { due: "2022-10-16T10:00:00.000Z" } }];
     expect(await tasks()).toMatchObject(expected);
 
     const table = dynamoWorkTable(localConfig.tables.work);
@@ -217,15 +200,9 @@ describe("a council member's request", () => {
     await ask("council-2", text);
     expect((await answer({ to: "1", "answer-1": "" })).status).toBe(422);
     await upload("ocop.pdf");
-    const remove = deps.uploadInbox.add(
-      `incoming/${id}/evidence/${anId("f", 2)}/answer/1`,
-      "trang-2.jpg",
-    );
+    const remove = deps.uploadInbox.add(`incoming/${id}/evidence/${anId("f", 2)}/answer/1`, "trang-2.jpg");
     const held = await answer({ to: "1", "answer-1": "Xin gửi kèm." });
-    expect([held.status, held.html]).toEqual([
-      409,
-      expect.stringMatching(/trang-2\.jpg.*Xin gửi kèm/su),
-    ]);
+    expect([held.status, held.html]).toEqual([409, expect.stringMatching(/trang-2\.jpg.*Xin gửi kèm/su)]);
     await answer({ remove }, "to=1");
     expect((await answer({ to: "1", "answer-1": "" })).status).toBe(303);
     expect((await ask("council-4")).text).toContain("ocop.pdf");
@@ -240,9 +217,7 @@ describe("a council member's request", () => {
     await answer({ to: "1", remove });
     await upload("hong.pdf", false);
     await upload("ocop.pdf");
-    expect(
-      (await answer(undefined, "to=1&sent=evidence&had=1&look=1&count=2")).alerts.join(),
-    ).toContain("hong.pdf");
+    expect((await answer(undefined, "to=1&sent=evidence&had=1&look=1&count=2")).alerts.join()).toContain("hong.pdf");
     expect((await ask("council-4")).text).not.toContain("ocop.pdf");
     await answer({ to: "1", "answer-1": "Xin gửi kèm." });
 
@@ -269,27 +244,21 @@ describe("a council member's request", () => {
     for (const member of members) await ask(member, `Câu ${members.indexOf(member)}`);
     expect((await ask("council-1", "Câu 0")).status).toBe(303);
     const sixth = await ask("council-1", text);
-    expect([sixth.status, sixth.alerts.join()]).toEqual([
-      409,
-      expect.stringContaining("đã có 5 đề nghị"),
-    ]);
+    expect([sixth.status, sixth.alerts.join()]).toEqual([409, expect.stringContaining("đã có 5 đề nghị")]);
     expect(sixth.labelled("Đơn vị cần bổ sung")?.textContent).toContain(text);
     await answer({ to: "1", "answer-1": "Có." });
     deps.setNow("2022-10-16T10:00:00.000Z");
     const late = await ask("council-1", text);
     expect([late.status, late.alerts.join()]).toEqual([409, expect.stringContaining(text)]);
     expect(late.text).toContain("Phiên đã đóng");
-    expect(await deps.nominations.listRequestCounts(sessionId)).toMatchObject([
-      { asked: 5, open: 4 },
-    ]);
+    expect(await deps.nominations.listRequestCounts(sessionId)).toMatchObject([{ asked: 5, open: 4 }]);
   });
 
   it("is not open to a recused member, or about a nominee who has withdrawn", async () => {
     const session = await deps.loadSession(1);
     const voter = session.electorate[0]!;
     const now = deps.clock.now();
-    const find = (link: object) =>
-      findRequestObstacle({ session, voter, round: 1, ...link }, id, now);
+    const find = (link: object) => findRequestObstacle({ session, voter, round: 1, ...link }, id, now);
     expect([
       find({}),
       find({ voter: { ...voter, recusedFrom: [id] } }),
@@ -304,9 +273,7 @@ describe("a council member's request", () => {
     await deps.steps.invite({ sessionId: anId("s", 2), round: 1, taskToken: "two" });
     expect((await ballotOf("an-gia-lai")).html).not.toContain("/requests");
     const request = aBallotRequest(deps.ballotToken("an-gia-lai"), { request: text });
-    await expect(askByBallot(deps, { ...request, params: { id: other } })).rejects.toThrow(
-      NotFound,
-    );
+    await expect(askByBallot(deps, { ...request, params: { id: other } })).rejects.toThrow(NotFound);
   });
 
   it("reaches the signer if it had no answer at the closing", async () => {

@@ -25,9 +25,9 @@ async function start() {
   await deps.cast(2, [1], () => true);
   const seat = { role: "officer", organisationId: "mau-2" } as const;
   const next = deps.viewer(successor).person;
-  expect(
-    await handOverSeatInSessions(deps, { seat, from: "can-bo-2", next, by: "lan" }),
-  ).toMatchObject([{ outcome: "already-cast" }]);
+  expect(await handOverSeatInSessions(deps, { seat, from: "can-bo-2", next, by: "lan" })).toMatchObject([
+    { outcome: "already-cast" },
+  ]);
 }
 
 const openBallot = async (token = "", fields?: Record<string, string>) =>

@@ -18,9 +18,7 @@ const acts = {
       by: "admin",
     }),
   "a written opinion": async (deps: Fixture) => {
-    expect(await createOpinionFixture(deps).enterAndConfirm(member, agreeTo(1))).toEqual([
-      303, 303,
-    ]);
+    expect(await createOpinionFixture(deps).enterAndConfirm(member, agreeTo(1))).toEqual([303, 303]);
   },
 };
 

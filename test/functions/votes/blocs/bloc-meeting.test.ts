@@ -1,25 +1,20 @@
 // @module-tag full
+
 import { afterEach, expect, it, vi } from "vitest";
 import { withdrawDossier } from "../../../../functions/desk/actions/withdraw-nomination.ts";
 import { loadUploadDestination } from "../../../../functions/nominations/documents/upload-destination.ts";
 import { loadBlocRankings } from "../../../../functions/nominations/province-submission/draw/load-bloc-rankings.ts";
+import { startNomination } from "../../../../functions/nominations/start/start-nomination.ts";
 import { Forbidden, NotFound } from "../../../../functions/platform/pure/errors.ts";
+import { nameStandIn } from "../../../../functions/registry/seats/stand-in/name-stand-in.ts";
 import { answerMeeting } from "../../../../functions/votes/bloc-meeting/answer-meeting.ts";
 import { recordMeeting } from "../../../../functions/votes/bloc-meeting/record-meeting.ts";
 import { loadTasks } from "../../../../functions/work/records/load-tasks.ts";
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { anAcceptedFile } from "../../../support/a-nomination.ts";
-import {
-  aBloc,
-  blocFixture,
-  type BlocFixture,
-  blocSeason,
-  range,
-} from "../../../support/bloc-fixture.ts";
 import { anId } from "../../../support/a-session.ts";
+import { aBloc, blocFixture, type BlocFixture, blocSeason, range } from "../../../support/bloc-fixture.ts";
 import { parsePage } from "../../../support/page-reader.ts";
-import { nameStandIn } from "../../../../functions/registry/seats/stand-in/name-stand-in.ts";
-import { startNomination } from "../../../../functions/nominations/start/start-nomination.ts";
 
 let deps: BlocFixture;
 let id = "";
@@ -53,10 +48,7 @@ async function record(who: string, ranks: readonly string[], more: Record<string
 
 const open = async (who: string, fields?: Record<string, string>) =>
   parsePage(
-    await answerMeeting(
-      { ...deps, files: files as never },
-      deps.request(who, `/meetings/${id}`, fields, { id }),
-    ),
+    await answerMeeting({ ...deps, files: files as never }, deps.request(who, `/meetings/${id}`, fields, { id })),
   );
 
 const act = async (who: string, action: string, fields: Record<string, string> = {}) =>
@@ -67,27 +59,19 @@ const act = async (who: string, action: string, fields: Record<string, string> =
   });
 
 const uploadMinutes = async () =>
-  (await loadUploadDestination(deps, { nominationId: id, slot: "minutes" }))?.addFile(
-    anAcceptedFile(id, "minutes"),
-  );
+  (await loadUploadDestination(deps, { nominationId: id, slot: "minutes" }))?.addFile(anAcceptedFile(id, "minutes"));
 
 const blocTasks = async (who: string) =>
-  (await loadTasks(deps, deps.viewer(who))).rows
-    .map(({ kind }) => kind)
-    .filter((kind) => kind.startsWith("bloc"));
+  (await loadTasks(deps, deps.viewer(who))).rows.map(({ kind }) => kind).filter((kind) => kind.startsWith("bloc"));
 
 it.each([
   [["1", "2", "none"], "chỉ còn có thể được đề nghị Bằng khen"],
-  [
-    range(1, blocSeason.flagsPerCluster + blocSeason.meritsPerCluster!).map(String),
-    "Không còn suất nào",
-  ],
+  [range(1, blocSeason.flagsPerCluster + blocSeason.meritsPerCluster!).map(String), "Không còn suất nào"],
 ])("after the ranks %j, tells the next flag dossier at its start", async (ranks, advice) => {
   await start();
   for (const unit of range(4, ranks.length)) await deps.nominate(unit);
   const path = `/nominations/new?season=${blocSeason.id}&award=FLAG_PROVINCE`;
-  const startForm = async (who: string) =>
-    parsePage(await startNomination(deps, deps.request(who, path))).text;
+  const startForm = async (who: string) => parsePage(await startNomination(deps, deps.request(who, path))).text;
   await record("can-bo-1", ranks);
   await uploadMinutes();
   await act("can-bo-1", "send");
@@ -110,11 +94,11 @@ it("is not sent while a page of its minutes is being checked", async () => {
 
 it("counts a meeting's result once the reviewer confirms it, and tells the members", async () => {
   await start();
-  expect([
-    await blocTasks("can-bo-1"),
-    await blocTasks("can-bo-2"),
-    await blocTasks("lan"),
-  ]).toEqual([["blocSession"], [], []]);
+  expect([await blocTasks("can-bo-1"), await blocTasks("can-bo-2"), await blocTasks("lan")]).toEqual([
+    ["blocSession"],
+    [],
+    [],
+  ]);
   await record("can-bo-1", ["3", "1", "none"]);
   expect((await act("can-bo-1", "send")).text).toContain("Cần gửi biên bản đã ký trước");
   await uploadMinutes();
@@ -207,40 +191,33 @@ it("lets only the other reviewer confirm what a reviewer recorded", async () => 
 it.each([
   ["desk", []],
   ["admin", ["desk"]],
-])(
-  "asks the %s to confirm if the only other reviewer is the author's stand-in",
-  async (second, vacant) => {
-    await start();
-    for (const id of vacant) {
-      const ended = { ...deps.viewer(id).seats[0]!, until: "2022-01-01" };
-      await deps.registry.endSeat(ended, { actor: { kind: "system" }, facts: {} });
-    }
-    const term = { seat: "reviewer@lm-kon-tum", from: "10/10/2022", until: "20/10/2022" };
-    const person = { name: "A Thay", email: "thay@mau.example" };
-    await nameStandIn(deps, deps.request("lan", "/stand-in", { ...term, ...person }));
-    const standIn = (await deps.registry.findPersonByEmail(person.email))!;
-    const viewer = {
-      person: standIn,
-      seats: await deps.registry.listSeatsByPerson(standIn.id, "2022-10-10"),
-    };
-    await record("lan", ["1", "2", "3"]);
-    await uploadMinutes();
-    await act("lan", "send");
-    const confirmation = deps.request("lan", `/meetings/${id}`, { act: "confirm" }, { id });
-    await expect(answerMeeting(deps, { ...confirmation, viewer })).rejects.toThrow(Forbidden);
-    expect((await loadTasks(deps, viewer)).rows.map(({ kind }) => kind)).not.toContain(
-      "blocMeeting",
-    );
-    expect(await blocTasks(second)).toEqual(["blocMeeting"]);
-    expect((await open(second)).text).toContain("Xác nhận kết quả");
-    expect((await act(second, "confirm", { checked: "yes" })).status).toBe(303);
-    expect((await deps.findNomination(1)).blocResult?.rank).toBe(1);
-    const told = deps.mails.findLast(({ id: mailId }) => mailId.startsWith("meeting-confirmed"));
-    expect(told?.text.replaceAll(/\s+/gu, " ")).toContain(
-      `${deps.viewer(second).person.name} đã đối chiếu`,
-    );
-  },
-);
+])("asks the %s to confirm if the only other reviewer is the author's stand-in", async (second, vacant) => {
+  await start();
+  for (const id of vacant) {
+    const ended = { ...deps.viewer(id).seats[0]!, until: "2022-01-01" };
+    await deps.registry.endSeat(ended, { actor: { kind: "system" }, facts: {} });
+  }
+  const term = { seat: "reviewer@lm-kon-tum", from: "10/10/2022", until: "20/10/2022" };
+  const person = { name: "A Thay", email: "thay@mau.example" };
+  await nameStandIn(deps, deps.request("lan", "/stand-in", { ...term, ...person }));
+  const standIn = (await deps.registry.findPersonByEmail(person.email))!;
+  const viewer = {
+    person: standIn,
+    seats: await deps.registry.listSeatsByPerson(standIn.id, "2022-10-10"),
+  };
+  await record("lan", ["1", "2", "3"]);
+  await uploadMinutes();
+  await act("lan", "send");
+  const confirmation = deps.request("lan", `/meetings/${id}`, { act: "confirm" }, { id });
+  await expect(answerMeeting(deps, { ...confirmation, viewer })).rejects.toThrow(Forbidden);
+  expect((await loadTasks(deps, viewer)).rows.map(({ kind }) => kind)).not.toContain("blocMeeting");
+  expect(await blocTasks(second)).toEqual(["blocMeeting"]);
+  expect((await open(second)).text).toContain("Xác nhận kết quả");
+  expect((await act(second, "confirm", { checked: "yes" })).status).toBe(303);
+  expect((await deps.findNomination(1)).blocResult?.rank).toBe(1);
+  const told = deps.mails.findLast(({ id: mailId }) => mailId.startsWith("meeting-confirmed"));
+  expect(told?.text.replaceAll(/\s+/gu, " ")).toContain(`${deps.viewer(second).person.name} đã đối chiếu`);
+});
 
 it("refuses a wrong result at its field, and one that a ballot has overtaken", async () => {
   await start();
@@ -271,8 +248,7 @@ it("can be sent from a page that was loading while its minutes were checked", as
   expect((await open("can-bo-1", { act: "send", seen })).status).toBe(303);
 });
 
-const withdraw = (unit: number) =>
-  withdrawDossier(deps, anId("n", unit), deps.viewer(`can-bo-${unit}`).seats[0]!);
+const withdraw = (unit: number) => withdrawDossier(deps, anId("n", unit), deps.viewer(`can-bo-${unit}`).seats[0]!);
 
 async function sendResult(ranks: readonly string[]) {
   await start();
@@ -384,8 +360,6 @@ it("puts a unit with two stored dossiers on one ballot, once", async () => {
   expect((await deps.openVote("lan", [1, 2, 3])).text).toContain(advice);
   expect((await deps.openVote("lan", [2])).status).toBe(303);
   expect((await deps.openVote("lan", [3], anId("s", 2))).text).toContain(advice);
-  expect((await record("can-bo-1", ["none", "", "4"])).text).toContain(
-    "HTX mẫu 02 đã được đề nghị",
-  );
+  expect((await record("can-bo-1", ["none", "", "4"])).text).toContain("HTX mẫu 02 đã được đề nghị");
   expect((await record("can-bo-1", ["4", "", "none"])).status).toBe(303);
 });

@@ -43,10 +43,7 @@ it("gives a silent bloc vote to its leader and its reviewer, who can remind and 
   expect(await listWarned()).toEqual(["can-bo-1", "lan"]);
   const id = deps.sessionId;
   for (const who of ["can-bo-1", "lan"]) {
-    const { body } = await showSession(
-      deps,
-      deps.request(who, routes.session(id), undefined, { id }),
-    );
+    const { body } = await showSession(deps, deps.request(who, routes.session(id), undefined, { id }));
     expect(body).toContain(routes.sessionRemind(id));
   }
 });
@@ -55,10 +52,7 @@ it("moves the warning to a bloc's new leader", async () => {
   await openSilentVote();
   await listWarned();
   const clusters = [aBloc(1, range(1, 6), { leader: "mau-2" })];
-  await deps.registry.saveEdit(
-    { clusters },
-    { kind: "corrected", actor: { kind: "system" }, facts: {} },
-  );
+  await deps.registry.saveEdit({ clusters }, { kind: "corrected", actor: { kind: "system" }, facts: {} });
   expect(await listWarned()).toEqual(["can-bo-2", "lan"]);
 });
 
@@ -66,13 +60,8 @@ it.each(["organisations", "roles"])(
   "asks the reviewer to open the vote if the leader ends among the %s",
   async (list) => {
     await deps.nominate(3);
-    const row =
-      list === "roles"
-        ? deps.viewer("can-bo-1").seats[0]
-        : await deps.registry.findOrganisation("mau-1");
-    await deps.importRegistryFile(
-      RegistryFile.parse({ [list]: [{ ...row, until: "2022-10-01" }] }),
-    );
+    const row = list === "roles" ? deps.viewer("can-bo-1").seats[0] : await deps.registry.findOrganisation("mau-1");
+    await deps.importRegistryFile(RegistryFile.parse({ [list]: [{ ...row, until: "2022-10-01" }] }));
     await sweepDeadlines(deps);
     const { rows } = await loadTasks(deps, deps.viewer("lan"));
     expect(rows.map(({ kind }) => kind)).toContain("blocSession");
@@ -82,9 +71,7 @@ it.each(["organisations", "roles"])(
 it("does not offer the desk to reassign a submission that only the province can send", async () => {
   const nomination = aNominationAtDispatch({});
   const stage = stageRecordFor(nomination, "review");
-  const roles = [
-    { ...deps.viewer("lan").seats.find(({ role }) => role === "reviewer"), until: "2022-10-01" },
-  ];
+  const roles = [{ ...deps.viewer("lan").seats.find(({ role }) => role === "reviewer"), until: "2022-10-01" }];
   await deps.importRegistryFile(RegistryFile.parse({ roles }));
   const [mail] = await buildNoReviewerAlerts(deps, nomination, stage, "1");
   expect(mail?.text).toContain(routes.nomination(nomination.id));
@@ -113,10 +100,7 @@ it.each([
   const ended = others.map((one) => ({ ...one, until: "2022-10-15" }));
   await deps.importRegistryFile(RegistryFile.parse({ roles: [...roles, ...ended] }));
   const clusters = [aBloc(1, range(1, 6), { allianceId: organisationId })];
-  await deps.registry.saveEdit(
-    { clusters },
-    { kind: "corrected", actor: { kind: "system" }, facts: {} },
-  );
+  await deps.registry.saveEdit({ clusters }, { kind: "corrected", actor: { kind: "system" }, facts: {} });
   for (let sweeps = 0; sweeps < 2; sweeps += 1) await reconcileSessions(deps);
   const [, token = "", ...more] = deps.mailedTokens("chair");
   expect([deps.mails.at(-1)?.to.personId, more]).toEqual([personId, []]);

@@ -1,21 +1,21 @@
 import { afterEach, expect, it, vi } from "vitest";
-import { listVisibleSessions } from "../../../../functions/votes/session/find-session.ts";
-import { loadBlocRankings } from "../../../../functions/nominations/province-submission/draw/load-bloc-rankings.ts";
-import { printMinutes } from "../../../../functions/votes/minutes/print-minutes.ts";
-import { openSessionRoute } from "../../../../functions/votes/session/open/open-session.ts";
-import { handOverSeatInSessions } from "../../../../functions/votes/seats/hand-over-seats.ts";
-import { cancelSessionRoute } from "../../../../functions/votes/session/manage/cancel-session.ts";
-import { resolveVoteRule } from "../../../../functions/votes/session/applicable-rule.rules.ts";
-import { showSession } from "../../../../functions/votes/session/view/show-session.ts";
 import { showSession as apiSession } from "../../../../functions/api/show-session.ts";
+import { loadBlocRankings } from "../../../../functions/nominations/province-submission/draw/load-bloc-rankings.ts";
+import { Forbidden, NotFound } from "../../../../functions/platform/pure/errors.ts";
 import { checkReceipt } from "../../../../functions/votes/ballot/receipts/check-receipt.ts";
+import { printMinutes } from "../../../../functions/votes/minutes/print-minutes.ts";
+import { handOverSeatInSessions } from "../../../../functions/votes/seats/hand-over-seats.ts";
+import { resolveVoteRule } from "../../../../functions/votes/session/applicable-rule.rules.ts";
+import { listVisibleSessions } from "../../../../functions/votes/session/find-session.ts";
+import { cancelSessionRoute } from "../../../../functions/votes/session/manage/cancel-session.ts";
+import { openSessionRoute } from "../../../../functions/votes/session/open/open-session.ts";
+import { showSession } from "../../../../functions/votes/session/view/show-session.ts";
 import { askChair } from "../../../../functions/votes/tie/ask-chair.ts";
 import { decideTie } from "../../../../functions/votes/tie/decide-tie.ts";
-import { Forbidden, NotFound } from "../../../../functions/platform/pure/errors.ts";
 import type { VoteRegulation } from "../../../../schemas/votes/vote-regulation.ts";
 import { linkRequestBuilder } from "../../../support/a-request.ts";
-import { aBloc, blocFixture, type BlocFixture, range } from "../../../support/bloc-fixture.ts";
 import { anId } from "../../../support/a-session.ts";
+import { aBloc, blocFixture, type BlocFixture, range } from "../../../support/bloc-fixture.ts";
 import { parsePage } from "../../../support/page-reader.ts";
 
 let deps: BlocFixture;
@@ -24,14 +24,12 @@ afterEach(() => deps.close());
 const loadSession = async () => (await deps.sessions.find(deps.sessionId))!;
 const blocResults = (units: readonly number[]) =>
   Promise.all(units.map(async (unit) => (await deps.findNomination(unit)).blocResult));
-const sessionRequest = (who: string) =>
-  deps.request(who, "/sessions/x", undefined, { id: deps.sessionId });
+const sessionRequest = (who: string) => deps.request(who, "/sessions/x", undefined, { id: deps.sessionId });
 
 it("ranks for two flags and two certificates in a bloc of twelve that its alliance leads", async () => {
   deps = await blocFixture({ blocs: [aBloc(1, range(1, 12), { leader: "lm-kon-tum" })] });
   const nominees = range(1, 5);
-  for (const [index, score] of [96, 93, 90, 88, 80].entries())
-    await deps.nominate(index + 1, score);
+  for (const [index, score] of [96, 93, 90, 88, 80].entries()) await deps.nominate(index + 1, score);
   expect((await deps.findNomination(1)).holder).toEqual({
     role: "reviewer",
     organisationId: "lm-kon-tum",
@@ -40,21 +38,14 @@ it("ranks for two flags and two certificates in a bloc of twelve that its allian
   const receipts = vi.spyOn(deps.ballotEncryptor, "deriveReceipt");
   // A ballot agrees to at most four.
   const refused: Record<number, number[]> = { 6: [5], 7: [5], 8: [5], 9: [4], 10: [3, 5] };
-  for (const unit of range(1, 10))
-    await deps.cast(unit, nominees, (nominee) => !refused[unit]?.includes(nominee));
+  for (const unit of range(1, 10)) await deps.cast(unit, nominees, (nominee) => !refused[unit]?.includes(nominee));
   expect(await deps.count()).toEqual({ outcome: "final" });
   await deps.announce();
 
   const [result] = (await loadSession()).results;
   expect(result).toMatchObject({ members: 12, present: 10, quorum: 8, quorate: true });
   expect(
-    result?.candidates.map(({ agree, disagree, basis, needed, rank }) => [
-      agree,
-      disagree,
-      basis,
-      needed,
-      rank,
-    ]),
+    result?.candidates.map(({ agree, disagree, basis, needed, rank }) => [agree, disagree, basis, needed, rank]),
   ).toEqual([
     [9, 0, 11, 8, 1],
     [9, 0, 11, 8, 2],
@@ -85,10 +76,7 @@ it("ranks for two flags and two certificates in a bloc of twelve that its allian
   );
   const receipt = String(receipts.mock.results[0]?.value);
   const checked = parsePage(
-    await checkReceipt(
-      deps,
-      deps.request("can-bo-1", "/receipts", { session: deps.sessionId, receipt }),
-    ),
+    await checkReceipt(deps, deps.request("can-bo-1", "/receipts", { session: deps.sessionId, receipt })),
   );
   expect(checked.text).toContain("Không bỏ phiếu (cùng đơn vị)");
   const told = [
@@ -103,11 +91,7 @@ it("ranks for two flags and two certificates in a bloc of twelve that its allian
   ]);
 
   expect(await deps.reportSums.listComparedSessions(2022, 10)).toEqual([]);
-  expect(
-    (await listVisibleSessions(deps, deps.viewer("desk"))).items.flatMap(
-      ({ sessions }) => sessions,
-    ),
-  ).toEqual([]);
+  expect((await listVisibleSessions(deps, deps.viewer("desk"))).items.flatMap(({ sessions }) => sessions)).toEqual([]);
   await deps.nominate(6);
   deps.setNow("2022-10-11T03:00:00.000Z");
   expect((await deps.openVote("lan", [6], anId("s", 2))).text).toContain("đã đề nghị đủ");
@@ -131,9 +115,7 @@ it("lets the reviewer choose between equal ranks, at the last flag and the last 
         deps,
         linkRequestBuilder("chair")(token, {
           reason,
-          ...Object.fromEntries(
-            places.map((place, index) => [`place-${anId("n", index + 1)}`, place]),
-          ),
+          ...Object.fromEntries(places.map((place, index) => [`place-${anId("n", index + 1)}`, place])),
         }),
       ),
     );
@@ -173,16 +155,11 @@ it("gives each unit's one ballot to its longest-serving officer, and nobody two"
     ],
   });
   await deps.nominate(3);
-  expect(
-    parsePage(await openSessionRoute(deps, deps.request("can-bo-1", deps.openPath))).text,
-  ).toContain("Đơn vị không có người bỏ phiếu: HTX kon-tum");
+  expect(parsePage(await openSessionRoute(deps, deps.request("can-bo-1", deps.openPath))).text).toContain(
+    "Đơn vị không có người bỏ phiếu: HTX kon-tum",
+  );
   await deps.openVote("can-bo-1", [3]);
-  expect(
-    (await loadSession()).electorate.map(({ personId, recusedFrom }) => [
-      personId,
-      recusedFrom.length,
-    ]),
-  ).toEqual([
+  expect((await loadSession()).electorate.map(({ personId, recusedFrom }) => [personId, recusedFrom.length])).toEqual([
     ["can-bo-1", 0],
     ["ky-cuu", 0],
     ["can-bo-3", 1],
@@ -192,9 +169,9 @@ it("gives each unit's one ballot to its longest-serving officer, and nobody two"
 
   const seat = { role: "officer", organisationId: "mau-2" } as const;
   const next = deps.viewer("can-bo-2").person;
-  expect(
-    await handOverSeatInSessions(deps, { seat, from: "ky-cuu", next, by: "lan" }),
-  ).toMatchObject([{ outcome: "exchanged" }]);
+  expect(await handOverSeatInSessions(deps, { seat, from: "ky-cuu", next, by: "lan" })).toMatchObject([
+    { outcome: "exchanged" },
+  ]);
 });
 
 it("states the bloc's size in the minutes, although units without a voter do not count", async () => {
@@ -220,9 +197,7 @@ it("holds no ballot in a bloc of three, which could not keep it secret", async (
   const page = await deps.openVote("can-bo-1", [2]);
   expect(page.status).toBe(422);
   expect(page.text).toContain("chỉ còn 2 người bỏ phiếu");
-  expect(page.links.map(({ href }) => href)).toContainEqual(
-    expect.stringContaining("/meetings/new"),
-  );
+  expect(page.links.map(({ href }) => href)).toContainEqual(expect.stringContaining("/meetings/new"));
 });
 
 it("keeps a bloc's vote from other blocs, other provinces and the national lists", async () => {
@@ -257,7 +232,8 @@ it("keeps a bloc's vote from other blocs, other provinces and the national lists
     from: "2022-01-01",
     changes: { quorum: { parts: 1, of: 1 } },
   } as VoteRegulation;
-  expect(
-    resolveVoteRule(await loadSession(), "FLAG_PROVINCE", "2022-10-10", [forAllClusters]).quorum,
-  ).toEqual({ parts: 2, of: 3 });
+  expect(resolveVoteRule(await loadSession(), "FLAG_PROVINCE", "2022-10-10", [forAllClusters]).quorum).toEqual({
+    parts: 2,
+    of: 3,
+  });
 });

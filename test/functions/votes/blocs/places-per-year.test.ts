@@ -7,13 +7,7 @@ import { localConfig } from "../../../../infra/local/host/local-config.ts";
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { stageRecordFor } from "../../../support/a-nomination.ts";
 import { anId } from "../../../support/a-session.ts";
-import {
-  aBloc,
-  blocFixture,
-  type BlocFixture,
-  blocSeason,
-  range,
-} from "../../../support/bloc-fixture.ts";
+import { aBloc, blocFixture, type BlocFixture, blocSeason, range } from "../../../support/bloc-fixture.ts";
 import { scanFromStart } from "../../../support/scan-from-start.ts";
 
 const bloc = aBloc(1, range(1, 6));
@@ -73,8 +67,7 @@ it("counts a vote that was opened in data format 5", async () => {
   await deps.openVote("can-bo-1", range(1, 3));
   const table = dynamoWorkTable(localConfig.tables.work);
   await table.write([{ remove: { PK: `CLUSTER-YEAR#${bloc.id}`, SK: "YEAR#2022" } }]);
-  const loadFlags = async () =>
-    (await loadMeetingChoices(deps, { season: second, bloc })).places.flags;
+  const loadFlags = async () => (await loadMeetingChoices(deps, { season: second, bloc })).places.flags;
   expect(await loadFlags()).toBe(2);
   await listClusterYears({ table, scanner: scanFromStart() });
   expect(await loadFlags()).toBe(0);

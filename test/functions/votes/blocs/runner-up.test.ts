@@ -17,9 +17,7 @@ it("tells a runner-up's officer the certificate that is proposed, not the flag",
   const request = deps.request("can-bo-2", "/nominations", undefined, { id: nomination.id });
   const to = deps.viewer("can-bo-2").person;
   const told = {
-    email: JSON.stringify(
-      nominationFactsBlock({ nomination, season: blocSeason, to, publicUrl: deps.publicUrl }),
-    ),
+    email: JSON.stringify(nominationFactsBlock({ nomination, season: blocSeason, to, publicUrl: deps.publicUrl })),
     list: parsePage(await listNominations(deps, request)).text,
     status: parsePage(await showDossier(deps, request)).text,
   };

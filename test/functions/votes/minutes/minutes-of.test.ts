@@ -1,12 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { MinutesDocument } from "../../../../schemas/documents/minutes-document.ts";
 import { anId } from "../../../support/a-session.ts";
-import {
-  clusterSession,
-  clusterMinutes,
-  councilMinutes,
-  tiedMinutes,
-} from "../../../support/sample-minutes.ts";
+import { clusterSession, clusterMinutes, councilMinutes, tiedMinutes } from "../../../support/sample-minutes.ts";
 
 describe("the minutes of a cluster", () => {
   const minutes = clusterMinutes();
@@ -48,11 +43,7 @@ describe("the minutes of a cluster", () => {
   });
 
   it("rank passing nominees by votes, then score, and note unanimous votes", () => {
-    expect(
-      minutes.rounds[0]?.lists[0]?.nominees.flatMap(({ rank, score }) =>
-        rank ? [[rank, score]] : [],
-      ),
-    ).toEqual([
+    expect(minutes.rounds[0]?.lists[0]?.nominees.flatMap(({ rank, score }) => (rank ? [[rank, score]] : []))).toEqual([
       [1, 96],
       [2, 94],
       [3, 91],
@@ -61,10 +52,7 @@ describe("the minutes of a cluster", () => {
   });
 
   it("leave the secretary's name blank when none was entered", () => {
-    expect(minutes.signatures.map(({ name }) => name)).toEqual([
-      "(ký, ghi rõ họ tên)",
-      "Lê Thị Thúy Lượng",
-    ]);
+    expect(minutes.signatures.map(({ name }) => name)).toEqual(["(ký, ghi rõ họ tên)", "Lê Thị Thúy Lượng"]);
     expect(minutes.coSigners?.map(({ unit }) => unit)).toEqual(
       ["Đắk Lắk", "Đắk Nông", "Kon Tum", "Lâm Đồng"].map((name) => `Liên minh HTX tỉnh ${name}`),
     );
@@ -150,9 +138,7 @@ describe("the minutes of a tie", () => {
 
   it("include the chair's choice in the final result", () => {
     expect(minutes.result[0]).toContain("cho 03 tập thể có số thứ tự 01, 02, 04 trong");
-    expect(minutes.result[1]).toBe(
-      "Không được chọn: 01 tập thể có số thứ tự 03 trong bảng kết quả.",
-    );
+    expect(minutes.result[1]).toBe("Không được chọn: 01 tập thể có số thứ tự 03 trong bảng kết quả.");
     expect(minutes.rounds[1]?.lists[0]?.nominees).toMatchObject([
       { row: 3, name: "HTX đan len Quý Anh" },
       { row: 4, name: "HTX Công bằng Thuận An" },
@@ -176,12 +162,10 @@ describe("the minutes of a council", () => {
   });
 
   it("list each award separately with its own threshold", () => {
-    expect(minutes.rounds[0]?.lists.map(({ award, nominees }) => [award, nominees.length])).toEqual(
-      [
-        ["Bằng khen của Ban Chấp hành Liên minh Hợp tác xã Việt Nam", 3],
-        ["Chiến sỹ thi đua ngành", 3],
-      ],
-    );
+    expect(minutes.rounds[0]?.lists.map(({ award, nominees }) => [award, nominees.length])).toEqual([
+      ["Bằng khen của Ban Chấp hành Liên minh Hợp tác xã Việt Nam", 3],
+      ["Chiến sỹ thi đua ngành", 3],
+    ]);
     expect(minutes.threshold[0]).toMatch(/Việt Nam: xét trên 14 thành viên: cần 08 phiếu đồng ý;/u);
     expect(JSON.stringify(minutes)).not.toMatch(/[×≥]/u);
     expect(minutes.threshold[1]).toContain("từ 90% tổng số thành viên trở lên, theo khoản");
@@ -191,9 +175,7 @@ describe("the minutes of a council", () => {
     const { row } = minutes.rounds[0].lists
       .flatMap(({ nominees }) => nominees)
       .find(({ name }) => name.endsWith("tổng hợp số 6"));
-    expect(minutes.returned).toEqual([
-      { name: `Đối tượng số 0${row}`, reasons: expect.any(Array) },
-    ]);
+    expect(minutes.returned).toEqual([{ name: `Đối tượng số 0${row}`, reasons: expect.any(Array) }]);
     expect(JSON.stringify(minutes.returned)).not.toMatch(/voter-|Nguyễn|Trần/u);
   });
 
@@ -211,8 +193,6 @@ it("name each nominee once, and number the rows through all awards", () => {
     expect(nominees.map(({ row }) => row)).toEqual(nominees.map((_, index) => index + 1));
     const rest = JSON.stringify([round, text, members]);
     // An alliance is also named as a member's unit.
-    expect(nominees.filter(({ name }) => name.startsWith("HTX") && rest.includes(name))).toEqual(
-      [],
-    );
+    expect(nominees.filter(({ name }) => name.startsWith("HTX") && rest.includes(name))).toEqual([]);
   }
 });

@@ -19,8 +19,7 @@ it("gives a bloc's second reading to the desk, not to the first reader's stand-i
   await deps.nominate(1);
   await deps.openVote("lan", [1]);
   await opinions.uploadScan("can-bo-2", "y-kien.pdf");
-  const read = async (who: string) =>
-    (await opinions.submitReading(who, "can-bo-2", agreeTo(1))).status;
+  const read = async (who: string) => (await opinions.submitReading(who, "can-bo-2", agreeTo(1))).status;
 
   expect([await read("lan"), await read(standIn.id)]).toEqual([303, 409]);
   const asked = deps.mails.filter(({ kind }) => kind === "opinion-to-compare");

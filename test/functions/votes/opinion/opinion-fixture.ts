@@ -1,10 +1,10 @@
 import { s3DossierFiles } from "../../../../functions/adapters/s3/s3-dossier-files.ts";
 import { systemRandom } from "../../../../functions/adapters/system.ts";
 import { checkFile } from "../../../../functions/nominations/documents/check-file.ts";
+import type { DossierFileStore } from "../../../../functions/ports/files.ts";
 import { enterOpinionRoute } from "../../../../functions/votes/opinion/enter-opinion.ts";
 import { listOpinions } from "../../../../functions/votes/opinion/list-opinions.ts";
 import { showOwnOpinion } from "../../../../functions/votes/opinion/show-own-opinion.ts";
-import type { DossierFileStore } from "../../../../functions/ports/files.ts";
 import type { FileInspection } from "../../../../schemas/files/inspection.ts";
 import { aBallotRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
@@ -22,17 +22,14 @@ export const createOpinionFixture = (deps: Awaited<ReturnType<typeof voteFixture
     ...s3DossierFiles("dossiers", systemRandom),
     download: (key) => {
       const name = store.get(key);
-      return Promise.resolve(
-        name === undefined ? undefined : { bytes: Buffer.from(name), name, declaredType: "" },
-      );
+      return Promise.resolve(name === undefined ? undefined : { bytes: Buffer.from(name), name, declaredType: "" });
     },
     save: (owner, file, bytes) => {
       const key = `dossiers/${owner}/${file}`;
       store.set(key, Buffer.from(bytes).toString());
       return Promise.resolve({ key, versionId: "checked" });
     },
-    createViewUrl: ({ key, versionId }) =>
-      Promise.resolve(`https://store.example/${key}?versionId=${versionId}`),
+    createViewUrl: ({ key, versionId }) => Promise.resolve(`https://store.example/${key}?versionId=${versionId}`),
   };
 
   const buildRequest = async (
@@ -59,18 +56,8 @@ export const createOpinionFixture = (deps: Awaited<ReturnType<typeof voteFixture
 
   let uploads = 0;
   /** Uploads a scan and runs the file check twice. Returns both outcomes, which should be equal. */
-  const uploadScan = async (
-    member: string,
-    name: string,
-    overrides: Partial<FileInspection> = {},
-    mode?: "add",
-  ) => {
-    const form = await files.createOpinionUploadForm(
-      session,
-      member,
-      "https://suyton.example/back",
-      mode,
-    );
+  const uploadScan = async (member: string, name: string, overrides: Partial<FileInspection> = {}, mode?: "add") => {
+    const form = await files.createOpinionUploadForm(session, member, "https://suyton.example/back", mode);
     const key = form.fields["key"] ?? "";
     store.set(key, name);
     const inspected = {
@@ -93,9 +80,7 @@ export const createOpinionFixture = (deps: Awaited<ReturnType<typeof voteFixture
     return [first.outcome, again.outcome];
   };
   const scanId = async (member: string) =>
-    (await deps.opinionScans.listByMember(session, member)).findLast(
-      ({ state }) => state === "accepted",
-    )?.id ?? "";
+    (await deps.opinionScans.listByMember(session, member)).findLast(({ state }) => state === "accepted")?.id ?? "";
   const submitReading = async (viewer: string, member: string, answers: Record<string, string>) =>
     entryPage(viewer, member, { step: "record", scan: await scanId(member), ...answers });
 
@@ -105,11 +90,9 @@ export const createOpinionFixture = (deps: Awaited<ReturnType<typeof voteFixture
     uploadScan,
     scanId,
     submitReading,
-    list: async (viewer: string) =>
-      String((await listOpinions(deps, await buildRequest(viewer, viewer))).body),
+    list: async (viewer: string) => String((await listOpinions(deps, await buildRequest(viewer, viewer))).body),
     /** Requests the page that shows a member the opinion entered for them. */
-    memberPage: (member: string) =>
-      showOwnOpinion({ ...deps, files }, aBallotRequest(deps.ballotToken(member))),
+    memberPage: (member: string) => showOwnOpinion({ ...deps, files }, aBallotRequest(deps.ballotToken(member))),
     /** Uploads a scan and submits matching first and second readings. Returns both status codes. */
     enterAndConfirm: async (member: string, answers: Record<string, string>) => {
       await uploadScan(member, `${member}.pdf`);

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { NotFound } from "../../../../functions/platform/pure/errors.ts";
-import { showSession } from "../../../../functions/votes/session/view/show-session.ts";
 import { recordReading } from "../../../../functions/votes/opinion/record-reading.ts";
+import { showSession } from "../../../../functions/votes/session/view/show-session.ts";
 import type { BallotAnswer } from "../../../../schemas/votes/ballot-answer.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
@@ -35,9 +35,7 @@ describe("the scan of a written opinion", () => {
     expect(page).not.toContain("choice-");
     expect(page).toContain(`incoming/${session}/an-kon-tum/f-`);
     const refused = ["refused", "refused"];
-    expect(await opinions.uploadScan("an-kon-tum", "y-kien.docx", { type: "docx" })).toEqual(
-      refused,
-    );
+    expect(await opinions.uploadScan("an-kon-tum", "y-kien.docx", { type: "docx" })).toEqual(refused);
     const observed = await opinions.entryPage(leader, "an-kon-tum", undefined, {
       query: "had=0&look=1",
     });
@@ -53,10 +51,7 @@ describe("the scan of a written opinion", () => {
   });
 
   it("is served at its pinned version, and accepted only for members", async () => {
-    expect(await opinions.uploadScan("an-kon-tum", "Ý kiến An.pdf")).toEqual([
-      "accepted",
-      "accepted",
-    ]);
+    expect(await opinions.uploadScan("an-kon-tum", "Ý kiến An.pdf")).toEqual(["accepted", "accepted"]);
     const shown = await opinions.entryPage(leader, "an-kon-tum", undefined, { scan: true });
     expect(shown.status).toBe(303);
     expect(shown.headers?.["location"]).toContain("versionId=checked");
@@ -64,10 +59,7 @@ describe("the scan of a written opinion", () => {
   });
 
   it("holds the first reading while another page is being checked", async () => {
-    const remove = deps.uploadInbox.add(
-      `incoming/${session}/an-kon-tum/${anId("f", 2)}/add`,
-      "trang-2.jpg",
-    );
+    const remove = deps.uploadInbox.add(`incoming/${session}/an-kon-tum/${anId("f", 2)}/add`, "trang-2.jpg");
     const { status, body } = await opinions.submitReading(leader, "an-kon-tum", agreeTo(2));
     expect([status, body]).toEqual([409, expect.stringContaining("trang-2.jpg")]);
     await opinions.entryPage(leader, "an-kon-tum", { remove });
@@ -85,10 +77,7 @@ describe("a written opinion after its first reading", () => {
   ])("records nothing for invalid input: %j", async (fields, status, expectedText) => {
     const scan = await opinions.scanId("an-kon-tum");
     const reply = await opinions.entryPage(leader, "an-kon-tum", { scan, ...fields });
-    expect([reply.status, String(reply.body)]).toEqual([
-      status,
-      expect.stringContaining(expectedText),
-    ]);
+    expect([reply.status, String(reply.body)]).toEqual([status, expect.stringContaining(expectedText)]);
     expect(await opinionOf("an-kon-tum")).toBeUndefined();
   });
 
@@ -181,10 +170,7 @@ describe("two readings", () => {
     expect(await opinionOf("an-kon-tum")).toMatchObject({ ready: expect.any(String) });
     for (const reader of [leader, "desk"]) {
       const late = await opinions.submitReading(reader, "an-kon-tum", agreeTo(2));
-      expect([late.status, String(late.body)]).toEqual([
-        409,
-        expect.stringContaining("Hai người đã đọc giống nhau"),
-      ]);
+      expect([late.status, String(late.body)]).toEqual([409, expect.stringContaining("Hai người đã đọc giống nhau")]);
     }
     expect(await deps.ballotBoxes.find(session, 1)).toMatchObject({ cast: 0 });
   });
@@ -225,15 +211,11 @@ describe("a session's organiser", () => {
     expect(voted).toEqual(notVoted);
     expect(await deps.ballotBoxes.find(session, 1)).toEqual(turnout);
     // Both members get emails of the same kind and subject; only the body differs.
-    const [voterMails, other] = ["an-dak-lak", "an-dak-nong"].map((to) =>
-      mailsTo(to, "opinion-entered"),
-    );
+    const [voterMails, other] = ["an-dak-lak", "an-dak-nong"].map((to) => mailsTo(to, "opinion-entered"));
     // A member who has voted need not vote again over a forged opinion, but is still asked to
     // report it.
     for (const observed of [voterMails, other])
-      expect(observed?.at(-1)?.text.replaceAll(/\s+/gu, " ")).toContain(
-        "không gửi tờ ý kiến nào, xin",
-      );
+      expect(observed?.at(-1)?.text.replaceAll(/\s+/gu, " ")).toContain("không gửi tờ ý kiến nào, xin");
     expect(voterMails?.some(({ text }) => text.includes("ý kiến này vào hòm"))).toBe(false);
     expect(voterMails?.map(({ subject }) => subject)).toEqual(other?.map(({ subject }) => subject));
     expect(voterMails?.map(({ text }) => text.includes("/ballot/"))).toEqual([false, false]);

@@ -1,15 +1,9 @@
 import { describe, expect, it } from "vitest";
-import {
-  findBallotBoxProblem,
-  type OpenedBallotBox,
-} from "../../../../functions/votes/results/check-ballots.rules.ts";
+import { findBallotBoxProblem, type OpenedBallotBox } from "../../../../functions/votes/results/check-ballots.rules.ts";
 import type { Ballot } from "../../../../schemas/ballots/ballot.ts";
 import { anId, aSession, aVoter } from "../../../support/a-session.ts";
 
-const session = aSession(
-  { nominees: 2 },
-  { electorate: [aVoter(1), aVoter(2), aVoter(3, [1])], flagPlaces: 1 },
-);
+const session = aSession({ nominees: 2 }, { electorate: [aVoter(1), aVoter(2), aVoter(3, [1])], flagPlaces: 1 });
 const ballot = (receipt: string, ...agreed: number[]): Ballot => ({
   sessionId: session.id,
   round: 1,
@@ -45,34 +39,22 @@ describe("ballot box validation before a count", () => {
     ["a marker was added", box({ markers: ["voter-1", "voter-2", "voter-3"] })],
     ["a marker was moved to a stranger", box({ markers: ["voter-1", "mallory"] })],
     ["the count was altered", box({}, 3)],
-    [
-      "a ballot comes from another round",
-      box({ ballots: [ballot("A"), { ...ballot("B"), round: 2 }] }),
-    ],
+    ["a ballot comes from another round", box({ ballots: [ballot("A"), { ...ballot("B"), round: 2 }] })],
     [
       "a ballot comes from another session",
       box({ ballots: [ballot("A"), { ...ballot("B"), sessionId: anId("s", 2) }] }),
     ],
-    [
-      "a ballot agrees to more flags than there are",
-      box({ ballots: [ballot("A"), ballot("B", 1, 2)] }),
-    ],
+    ["a ballot agrees to more flags than there are", box({ ballots: [ballot("A"), ballot("B", 1, 2)] })],
     [
       "a ballot answers for a nominee who is not listed",
       box({
-        ballots: [
-          ballot("A"),
-          { ...ballot("B"), answers: [{ nominationId: anId("n", 9), choice: "agree" }] },
-        ],
+        ballots: [ballot("A"), { ...ballot("B"), answers: [{ nominationId: anId("n", 9), choice: "agree" }] }],
       }),
     ],
     [
       "a ballot answers twice for one nominee",
       box({
-        ballots: [
-          ballot("A"),
-          { ...ballot("B"), answers: [ballot("B").answers[0]!, ballot("B").answers[0]!] },
-        ],
+        ballots: [ballot("A"), { ...ballot("B"), answers: [ballot("B").answers[0]!, ballot("B").answers[0]!] }],
       }),
     ],
     [

@@ -1,25 +1,19 @@
 import { describe, expect, it } from "vitest";
+import { toFormInput } from "../../../../functions/platform/forms/form.rules.ts";
+import { finalResults, findFinalTie } from "../../../../functions/votes/results/results.rules.ts";
 import { resolveVoteRule } from "../../../../functions/votes/session/applicable-rule.rules.ts";
 import { remainingFlagPlaces } from "../../../../functions/votes/session/places.rules.ts";
-import { finalResults, findFinalTie } from "../../../../functions/votes/results/results.rules.ts";
-import {
-  freePlacesInRound,
-  roundPlacePools,
-} from "../../../../schemas/rules/votes/rounds.rules.ts";
-import { toFormInput } from "../../../../functions/platform/forms/form.rules.ts";
 import { chairMessages } from "../../../../functions/votes/tie/chair.messages.ts";
 import { tieBreakForm } from "../../../../functions/votes/tie/chair.rules.ts";
+import { freePlacesInRound, roundPlacePools } from "../../../../schemas/rules/votes/rounds.rules.ts";
 import type { Session } from "../../../../schemas/votes/session.ts";
 import type { VoteRule } from "../../../../schemas/votes/vote-rule.ts";
-import { aCandidate, anId, aSession, aVoter } from "../../../support/a-session.ts";
 import { aSessionWithResults, type Vote } from "../../../support/a-session-with-results.ts";
+import { aCandidate, anId, aSession, aVoter } from "../../../support/a-session.ts";
 
 const rule = resolveVoteRule({ body: "cluster" }, "FLAG_VCA", "2022-10-10", []);
 const count = (changes: Partial<VoteRule>, overrides: Partial<Session>, votes: readonly Vote[]) =>
-  aSessionWithResults(
-    aSession({}, { rules: { FLAG_VCA: { ...rule, ...changes } }, ...overrides }),
-    [{ votes }],
-  );
+  aSessionWithResults(aSession({}, { rules: { FLAG_VCA: { ...rule, ...changes } }, ...overrides }), [{ votes }]);
 const yes = "agree";
 const no = "disagree";
 
@@ -83,12 +77,8 @@ describe("one place for an alliance and two for cooperatives", () => {
         offered,
         places: 3,
         pools: roundPlacePools(session, 2),
-      }).parse(
-        toFormInput({ chosen: numbers.map((number) => anId("n", number)), reason: "Bền hơn" }),
-      );
-    expect(choose(1, 2, 3).errors).toEqual([
-      { field: "chosen", message: chairMessages.vi.errors.kinds() },
-    ]);
+      }).parse(toFormInput({ chosen: numbers.map((number) => anId("n", number)), reason: "Bền hơn" }));
+    expect(choose(1, 2, 3).errors).toEqual([{ field: "chosen", message: chairMessages.vi.errors.kinds() }]);
     expect(choose(2, 3, 5).values?.chosen).toHaveLength(3);
   });
 

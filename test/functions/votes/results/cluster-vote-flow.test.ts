@@ -45,8 +45,7 @@ describe("a cluster's vote on flags, end to end", () => {
   });
 
   it("invites each voter once when the step runs twice", async () => {
-    const invite = (taskToken: string) =>
-      deps.steps.invite({ sessionId: anId("s", 1), round: 1, taskToken });
+    const invite = (taskToken: string) => deps.steps.invite({ sessionId: anId("s", 1), round: 1, taskToken });
     expect(await invite("first")).toEqual({ parked: true });
     const tokens = deps.mails.map(({ text }) => text);
     expect(await invite("second")).toEqual({ parked: true });
@@ -103,8 +102,7 @@ describe("a cluster's vote on flags, end to end", () => {
       sessions: {
         ...sessions,
         // The stale session that a concurrent tally would have read.
-        find: () =>
-          Promise.resolve({ ...counted, state: "open", results: [], version: counted.version - 1 }),
+        find: () => Promise.resolve({ ...counted, state: "open", results: [], version: counted.version - 1 }),
       },
     });
     await expect(staleTally({ sessionId: anId("s", 1), round: 1 })).rejects.toThrow(StaleWrite);
@@ -121,14 +119,10 @@ describe("a cluster's vote on flags, end to end", () => {
 
   it("lets a voter find their entries with the emailed receipt", async () => {
     const { results } = await deps.loadSession(1);
-    const mail = deps.mails.find(
-      ({ kind, to }) => kind === "ballot-receipt" && to.personId === "an-kon-tum",
-    );
+    const mail = deps.mails.find(({ kind, to }) => kind === "ballot-receipt" && to.personId === "an-kon-tum");
     const receipt = /[0-9A-Z]{16}/.exec(mail!.text)![0];
     const ownEntries = results[0]!.candidates.map(({ nominationId, entries }) =>
-      entries.find(
-        ({ code }) => code === deps.ballotEncryptor.deriveEntryCode(receipt, nominationId),
-      ),
+      entries.find(({ code }) => code === deps.ballotEncryptor.deriveEntryCode(receipt, nominationId)),
     );
     expect(ownEntries.map((entry) => entry?.choice)).toEqual(["agree", undefined, "agree"]);
     expect(mail!.text).not.toMatch(/đồng ý/i);

@@ -1,19 +1,19 @@
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
+import { deriveEntryCode } from "../../../../functions/adapters/crypto/encrypt-ballot.ts";
 import { sha256Hex } from "../../../../functions/adapters/dynamodb/keys.ts";
 import { drawMinutes } from "../../../../functions/adapters/pdf/draw-minutes.ts";
-import { deriveEntryCode } from "../../../../functions/adapters/crypto/encrypt-ballot.ts";
 import { writeWorkbook } from "../../../../functions/adapters/spreadsheets/write-workbook.ts";
 import { buildFairnessReport } from "../../../../functions/reports/fairness/fairness-report.rules.ts";
 import { FairnessReportPage } from "../../../../functions/reports/fairness/report-fairness.page.tsx";
 import { buildFairnessWorkbook } from "../../../../functions/reports/fairness/report-workbook.rules.ts";
-import { compareVotesWithScores } from "../../../../schemas/rules/votes/votes-and-scores.rules.ts";
-import { SessionPage } from "../../../../functions/votes/session/view/session.page.tsx";
 import { ReceiptStatusPage } from "../../../../functions/votes/ballot/receipts/receipts.page.tsx";
 import { getReceiptStatus } from "../../../../functions/votes/ballot/receipts/receipts.rules.ts";
+import { SessionPage } from "../../../../functions/votes/session/view/session.page.tsx";
 import type { Ballot } from "../../../../schemas/ballots/ballot.ts";
+import { compareVotesWithScores } from "../../../../schemas/rules/votes/votes-and-scores.rules.ts";
 import type { Session } from "../../../../schemas/votes/session.ts";
-import { announceInOrder, sampleCastOrder } from "../announced-in-order.ts";
 import { renderPage } from "../../../support/render-component.tsx";
+import { announceInOrder, sampleCastOrder } from "../announced-in-order.ts";
 
 const pageContext = { language: "vi" as const, path: "/", csrfToken: "nonce", mock: true };
 const reader = { person: { id: "desk", name: "Bàn", email: "desk@vca.example" }, seats: [] };
@@ -73,10 +73,7 @@ const publishedDigests = async (cast: readonly Ballot[], markers: readonly strin
   return outputs.map((bytes) => sha256Hex(Buffer.from(bytes).toString("base64")));
 };
 
-const rotate = <T>(items: readonly T[], offset: number): T[] => [
-  ...items.slice(offset),
-  ...items.slice(0, offset),
-];
+const rotate = <T>(items: readonly T[], offset: number): T[] => [...items.slice(offset), ...items.slice(0, offset)];
 
 it("publishes identical minutes, pages and workbook regardless of casting order", async () => {
   const { ballots, markers } = sampleCastOrder;
@@ -84,9 +81,7 @@ it("publishes identical minutes, pages and workbook regardless of casting order"
   expect(baseline).toHaveLength(4 + ballots.length);
   expect(new Set(baseline).size).toBe(baseline.length);
   for (const offset of [1, 2, 4]) {
-    expect(await publishedDigests(rotate(ballots, offset), rotate(markers, offset + 1))).toEqual(
-      baseline,
-    );
+    expect(await publishedDigests(rotate(ballots, offset), rotate(markers, offset + 1))).toEqual(baseline);
   }
   expect(await publishedDigests([...ballots].reverse(), [...markers].reverse())).toEqual(baseline);
   // Control: changing one answer changes the output, so the comparison is meaningful.

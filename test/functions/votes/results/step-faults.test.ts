@@ -1,4 +1,5 @@
 // @module-tag full
+
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { reconcileNomination } from "../../../../functions/nominations/stages/reconcile-nomination.ts";
 import { announceResult } from "../../../../functions/votes/results/announce-result.ts";
@@ -67,8 +68,7 @@ describe("session steps, when any one call fails before or after taking effect",
     const faults = await withEveryFault(
       deps,
       openNextSession,
-      (faulty, number) =>
-        inviteVoters(faulty, { ...input(number), taskToken: `newest of ${number}` }),
+      (faulty, number) => inviteVoters(faulty, { ...input(number), taskToken: `newest of ${number}` }),
       async (number) => {
         const session = await deps.loadSession(number);
         expect(session.keys).toHaveLength(1);

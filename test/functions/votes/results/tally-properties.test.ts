@@ -1,4 +1,5 @@
 // @module-tag full
+
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { tallyRound } from "../../../../functions/votes/results/tally.rules.ts";
@@ -96,13 +97,10 @@ const referenceTally = ({ rows, nominees, places, taken, round, day }: Vote) => 
     if (gone) return "not-chosen withdrawn";
     if (basis === 0) return "waiting nobody-may-vote";
     const first = day >= "2025-07-01" && women === 7;
-    if (passed && award === "FLAG_VCA")
-      passing.push({ at: index, agree, score: score ?? -1, first });
+    if (passed && award === "FLAG_VCA") passing.push({ at: index, agree, score: score ?? -1, first });
     if (!quorate) return "waiting no-quorum";
     if (passed) return "chosen passed";
-    return returns > 0 && returns * 3 >= basis
-      ? "returned asked-to-supplement"
-      : "not-chosen below-threshold";
+    return returns > 0 && returns * 3 >= basis ? "returned asked-to-supplement" : "not-chosen below-threshold";
   });
   if (places === undefined || !quorate) return outcomes;
   const free = places - taken;
@@ -110,9 +108,7 @@ const referenceTally = ({ rows, nominees, places, taken, round, day }: Vote) => 
   const last = passing[free - 1];
   const next = passing[free];
   const tie = last && last.agree === next?.agree && last.score === next.score;
-  const tied = passing.filter(
-    (entry) => tie && entry.agree === last.agree && entry.score === last.score,
-  );
+  const tied = passing.filter((entry) => tie && entry.agree === last.agree && entry.score === last.score);
   const women = tied.filter(({ first }) => first);
   const others = tied.filter(({ first }) => !first);
   let left = free - passing.findIndex((entry) => tied.includes(entry));
@@ -145,9 +141,7 @@ const firstRound = ({ nominees, taken }: Vote): SessionResult => {
     needed: 0,
     reasons: [],
     entries: [],
-    ...(chosen
-      ? { outcome: "chosen", why: "passed" }
-      : { outcome: "second-round", why: "tie-at-last-place" }),
+    ...(chosen ? { outcome: "chosen", why: "passed" } : { outcome: "second-round", why: "tie-at-last-place" }),
   });
   return {
     round: 1,
@@ -160,9 +154,7 @@ const firstRound = ({ nominees, taken }: Vote): SessionResult => {
     countedAt: "2022-10-16T10:00:00.000Z",
     candidates: [
       ...nominees.map(({ award }, index) => candidateResult(index, award, false)),
-      ...Array.from({ length: taken }, (_, index) =>
-        candidateResult(100 + index, "FLAG_VCA", true),
-      ),
+      ...Array.from({ length: taken }, (_, index) => candidateResult(100 + index, "FLAG_VCA", true)),
     ],
   };
 };

@@ -21,13 +21,7 @@ const ballots = (...patterns: string[]) =>
     }),
   }));
 
-const count = (
-  session: Session,
-  patterns: string[],
-  round = 1,
-  gone: string[] = [],
-  frozen: string[] = [],
-) =>
+const count = (session: Session, patterns: string[], round = 1, gone: string[] = [], frozen: string[] = []) =>
   tallyRound({
     session,
     round,
@@ -45,9 +39,7 @@ const singleNomineeSession = (voters: number) => aSession({ voters }, { candidat
 
 describe("tally", () => {
   it("passes a nominee on strictly more than half of all members, absent ones included", () => {
-    expect(outcomes(singleNomineeSession(6), ["y", "y", "y", "n"])).toEqual([
-      "not-chosen: below-threshold",
-    ]);
+    expect(outcomes(singleNomineeSession(6), ["y", "y", "y", "n"])).toEqual(["not-chosen: below-threshold"]);
     expect(outcomes(singleNomineeSession(6), ["y", "y", "y", "y"])).toEqual(["chosen: passed"]);
   });
 
@@ -79,18 +71,13 @@ describe("tally", () => {
     const short = count(singleNomineeSession(15), Array<string>(9).fill("y"));
     expect(short).toMatchObject({ quorum: 10, present: 9, quorate: false });
     expect(short.candidates).toMatchObject([{ outcome: "waiting", why: "no-quorum" }]);
-    expect(outcomes(singleNomineeSession(15), Array<string>(10).fill("y"))).toEqual([
-      "chosen: passed",
-    ]);
+    expect(outcomes(singleNomineeSession(15), Array<string>(10).fill("y"))).toEqual(["chosen: passed"]);
   });
 
   it("leaves a nominee waiting when every member is recused", () => {
     const electorate = [aVoter(1, [1]), aVoter(2, [1]), aVoter(3, [1])];
     const session = aSession({}, { electorate, candidates: [merit(1), merit(2)] });
-    expect(outcomes(session, ["-y", "-y", "-y"])).toEqual([
-      "waiting: nobody-may-vote",
-      "chosen: passed",
-    ]);
+    expect(outcomes(session, ["-y", "-y", "-y"])).toEqual(["waiting: nobody-may-vote", "chosen: passed"]);
     const all = aSession({}, { electorate, candidates: [merit(1)] });
     expect(count(all, [])).toMatchObject({ mayVote: 0, quorate: false });
     expect(outcomes(all, [])).toEqual(["waiting: nobody-may-vote"]);
@@ -108,24 +95,15 @@ describe("tally", () => {
   });
 
   it("returns a failed nominee when a third of the basis asked for a supplement", () => {
-    expect(outcomes(singleNomineeSession(6), ["r", "r", "n", "n"])).toEqual([
-      "returned: asked-to-supplement",
-    ]);
-    expect(outcomes(singleNomineeSession(6), ["r", "n", "n", "n"])).toEqual([
-      "not-chosen: below-threshold",
-    ]);
-    expect(outcomes(singleNomineeSession(6), ["r", "r", "y", "y", "y", "y"])).toEqual([
-      "chosen: passed",
-    ]);
+    expect(outcomes(singleNomineeSession(6), ["r", "r", "n", "n"])).toEqual(["returned: asked-to-supplement"]);
+    expect(outcomes(singleNomineeSession(6), ["r", "n", "n", "n"])).toEqual(["not-chosen: below-threshold"]);
+    expect(outcomes(singleNomineeSession(6), ["r", "r", "y", "y", "y", "y"])).toEqual(["chosen: passed"]);
   });
 
   it("gives no place to a nominee withdrawn during the vote", () => {
     const session = aSession({ voters: 5, nominees: 2 }, { flagPlaces: 1 });
     const all = Array<string>(5).fill("yy");
-    expect(outcomes(session, all, 1, [anId("n", 1)])).toEqual([
-      "not-chosen: withdrawn",
-      "chosen: passed",
-    ]);
+    expect(outcomes(session, all, 1, [anId("n", 1)])).toEqual(["not-chosen: withdrawn", "chosen: passed"]);
   });
 
   it.each([
@@ -133,22 +111,17 @@ describe("tally", () => {
     ["fails", ["ny", "ny", "ny", "ny", "ny"], "chosen: passed"],
     ["is asked to supplement", ["ry", "ry", "ry", "ry", "ry"], "chosen: passed"],
     ["lacks a quorum", ["yy"], "waiting: no-quorum"],
-  ])(
-    "decides nothing about a frozen nominee that %s, and gives it no place",
-    (_when, patterns, other) => {
-      const session = aSession({ voters: 5, nominees: 2 }, { flagPlaces: 1 });
-      const counted = count(session, patterns, 1, [], [anId("n", 1)]);
-      const actual = counted.candidates.map(({ outcome, why }) => `${outcome}: ${why}`);
-      expect(actual).toEqual(["waiting: frozen", other]);
-      expect(counted.candidates[0]).not.toHaveProperty("rank");
-    },
-  );
+  ])("decides nothing about a frozen nominee that %s, and gives it no place", (_when, patterns, other) => {
+    const session = aSession({ voters: 5, nominees: 2 }, { flagPlaces: 1 });
+    const counted = count(session, patterns, 1, [], [anId("n", 1)]);
+    const actual = counted.candidates.map(({ outcome, why }) => `${outcome}: ${why}`);
+    expect(actual).toEqual(["waiting: frozen", other]);
+    expect(counted.candidates[0]).not.toHaveProperty("rank");
+  });
 
   it("treats a nominee who is both withdrawn and frozen as withdrawn", () => {
     const both = [anId("n", 1)];
-    expect(outcomes(singleNomineeSession(3), ["y", "y", "y"], 1, both, both)).toEqual([
-      "not-chosen: withdrawn",
-    ]);
+    expect(outcomes(singleNomineeSession(3), ["y", "y", "y"], 1, both, both)).toEqual(["not-chosen: withdrawn"]);
   });
 });
 
@@ -168,34 +141,21 @@ describe("places for flags", () => {
   it("are ranked by appraised score when votes are equal", () => {
     const scored = {
       ...three,
-      candidates: [90, 95, 91].map((appraisedScore, index) =>
-        aCandidate(index + 1, { appraisedScore }),
-      ),
+      candidates: [90, 95, 91].map((appraisedScore, index) => aCandidate(index + 1, { appraisedScore })),
     };
-    expect(outcomes(scored, nine("yyy"))).toEqual([
-      "not-chosen: beyond-quota",
-      "chosen: passed",
-      "chosen: passed",
-    ]);
+    expect(outcomes(scored, nine("yyy"))).toEqual(["not-chosen: beyond-quota", "chosen: passed", "chosen: passed"]);
   });
 
   it("go to a second round when nominees tie for the last one", () => {
     const first = count(three, [...nine("yyy"), "ynn"]);
-    expect(first.candidates.map(({ outcome }) => outcome)).toEqual([
-      "chosen",
-      "second-round",
-      "second-round",
-    ]);
+    expect(first.candidates.map(({ outcome }) => outcome)).toEqual(["chosen", "second-round", "second-round"]);
     const after = { ...three, results: [{ ...first, round: 1 }] } as unknown as Session;
     const second = count(after, [...nine("-yy"), "-ny"], 2);
     expect(second.candidates.map(({ name, outcome, why }) => [name, outcome, why])).toEqual([
       ["HTX số 2", "not-chosen", "beyond-quota"],
       ["HTX số 3", "chosen", "passed"],
     ]);
-    expect(outcomes(after, nine("-yy"), 2)).toEqual([
-      "not-chosen: tie-at-last-place",
-      "not-chosen: tie-at-last-place",
-    ]);
+    expect(outcomes(after, nine("-yy"), 2)).toEqual(["not-chosen: tie-at-last-place", "not-chosen: tie-at-last-place"]);
   });
 
   it("do not limit awards without a quota", () => {
@@ -206,10 +166,6 @@ describe("places for flags", () => {
         candidates: [merit(1), merit(2), aCandidate(3)],
       },
     );
-    expect(outcomes(session, ["yyy", "yyy", "yyy"])).toEqual([
-      "chosen: passed",
-      "chosen: passed",
-      "chosen: passed",
-    ]);
+    expect(outcomes(session, ["yyy", "yyy", "yyy"])).toEqual(["chosen: passed", "chosen: passed", "chosen: passed"]);
   });
 });

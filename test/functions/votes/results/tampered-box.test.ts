@@ -2,15 +2,15 @@ import { DynamoDBClient } from "@aws-sdk/client-dynamodb";
 import { DeleteCommand, DynamoDBDocumentClient, PutCommand } from "@aws-sdk/lib-dynamodb";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { boxKeys } from "../../../../functions/adapters/dynamodb/ballots/ballot-table.ts";
-import { countRound } from "../../../../functions/votes/results/count-round.ts";
 import { buildMinutesRound } from "../../../../functions/votes/minutes/minutes-results.rules.ts";
+import { countRound } from "../../../../functions/votes/results/count-round.ts";
 import type { EncryptedBallot } from "../../../../schemas/ballots/ballot-box.ts";
 import type { Session } from "../../../../schemas/votes/session.ts";
 import { createVotedSession } from "../../../bench/voted-session.ts";
-import { stubDeps } from "../../../support/stub-deps.ts";
 import { anId } from "../../../support/a-session.ts";
 import { startEmbeddedStores } from "../../../support/embedded-stores.ts";
 import { realStores } from "../../../support/stored-fixture.ts";
+import { stubDeps } from "../../../support/stub-deps.ts";
 import { seedNominationAtCouncil } from "../../audit/new-nomination.ts";
 
 const voters = 6;
@@ -18,8 +18,7 @@ let stores: Awaited<ReturnType<typeof startEmbeddedStores>>;
 let deps: ReturnType<typeof stubDeps>;
 let sessionCount = 0;
 const client = () => DynamoDBDocumentClient.from(new DynamoDBClient({}));
-const put = (item: object) =>
-  client().send(new PutCommand({ TableName: stores.ballotTableName, Item: { ...item } }));
+const put = (item: object) => client().send(new PutCommand({ TableName: stores.ballotTableName, Item: { ...item } }));
 const remove = (Key: { PK: string; SK: string }) =>
   client().send(new DeleteCommand({ TableName: stores.ballotTableName, Key }));
 
@@ -31,9 +30,7 @@ beforeAll(async () => {
 afterAll(() => stores.close());
 
 /** Has six members vote on two nominees, tampers with the box and then counts the round. */
-const countAfter = async (
-  tamper: (session: Session, ballots: readonly EncryptedBallot[]) => Promise<unknown>,
-) => {
+const countAfter = async (tamper: (session: Session, ballots: readonly EncryptedBallot[]) => Promise<unknown>) => {
   const { id } = await createVotedSession(deps, { number: ++sessionCount, voters, nominees: 2 });
   const session = (await deps.sessions.find(id))!;
   await tamper(session, await deps.ballotBoxes.listBallots(id, 1));
@@ -107,11 +104,7 @@ describe("counting a ballot box", () => {
       ({ id, electorate }) => remove(boxKeys(id, 1).marker(electorate[0]!.personId)),
       { refused: 0, unmatched: 1 },
     ],
-    [
-      "a ballot was added",
-      (votedIn) => putBallot(forgeBallot(votedIn, 1)),
-      { refused: 1, unmatched: 0 },
-    ],
+    ["a ballot was added", (votedIn) => putBallot(forgeBallot(votedIn, 1)), { refused: 1, unmatched: 0 }],
     [
       "all signatures were stripped to imitate the older format",
       async (_own, ballots) => {

@@ -2,11 +2,11 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { dynamoMailRecords } from "../../../../functions/adapters/dynamodb/messaging/dynamo-mail-records.ts";
 import { buildMailItem } from "../../../../functions/adapters/dynamodb/messaging/mail-outbox.ts";
 import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
-import { extendForUnreachedVoters } from "../../../../functions/votes/results/extend-for-unreached.ts";
-import { localConfig } from "../../../../infra/local/host/local-config.ts";
-import { showSession } from "../../../../functions/votes/session/view/show-session.ts";
 import { printMinutes } from "../../../../functions/votes/minutes/print-minutes.ts";
+import { extendForUnreachedVoters } from "../../../../functions/votes/results/extend-for-unreached.ts";
 import { remindVotersRoute } from "../../../../functions/votes/session/manage/remind-voters.ts";
+import { showSession } from "../../../../functions/votes/session/view/show-session.ts";
+import { localConfig } from "../../../../infra/local/host/local-config.ts";
 import type { MinutesDocument } from "../../../../schemas/documents/minutes-document.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
@@ -32,9 +32,7 @@ afterEach(async () => {
 /** Bounces a member's latest invitation. */
 const bounceInvitation = (personId: string) => {
   const invitations = deps.mails.filter(({ kind }) => /^ballot-(asked|extended)$/.test(kind));
-  return deps.mailRecords.markBounced(
-    invitations.findLast(({ to }) => to.personId === personId)!.id,
-  );
+  return deps.mailRecords.markBounced(invitations.findLast(({ to }) => to.personId === personId)!.id);
 };
 const requestAs = async (personId: string, fields?: Record<string, string>) => {
   const person = (await deps.registry.findPerson(personId))!;
@@ -46,8 +44,7 @@ const requestAs = async (personId: string, fields?: Record<string, string>) => {
     ...(fields && { method: "POST" as const, form: new URLSearchParams(fields) }),
   });
 };
-const pageFor = async (personId: string) =>
-  String((await showSession(deps, await requestAs(personId))).body);
+const pageFor = async (personId: string) => String((await showSession(deps, await requestAs(personId))).body);
 
 describe("a session with a bounced invitation at closing time", () => {
   it("is extended automatically, at most twice, and its organiser is told why", async () => {

@@ -76,15 +76,12 @@ describe.each(days)("on %s, under %s", (day, decree) => {
   });
 });
 
-it.each([council, cluster])(
-  "the opening digest of a $body session survives storage and covers its rules",
-  (body) => {
-    const rules = resolveSessionRules(body, [{ award: "FLAG_VCA" }], "2024-05-01", []);
-    const opened = sessionOpeningDigest(aSession({}, { rules }), sha256Hex);
-    expect(sessionOpeningDigest(Session.parse(aSession({}, { rules })), sha256Hex)).toBe(opened);
-    expect(sessionOpeningDigest(aSession(), sha256Hex)).not.toBe(opened);
-  },
-);
+it.each([council, cluster])("the opening digest of a $body session survives storage and covers its rules", (body) => {
+  const rules = resolveSessionRules(body, [{ award: "FLAG_VCA" }], "2024-05-01", []);
+  const opened = sessionOpeningDigest(aSession({}, { rules }), sha256Hex);
+  expect(sessionOpeningDigest(Session.parse(aSession({}, { rules })), sha256Hex)).toBe(opened);
+  expect(sessionOpeningDigest(aSession(), sha256Hex)).not.toBe(opened);
+});
 
 describe("a regulation entered by an administrator", () => {
   const aRegulation = (from: string, changes: VoteRegulation["changes"]): VoteRegulation => ({
@@ -102,8 +99,7 @@ describe("a regulation entered by an administrator", () => {
   const defaults = { quorum: twoThirds, rounds: 2 };
 
   it("overrides the fields it sets from its start date until a later decree replaces it", () => {
-    const ruleOn = (day: string) =>
-      resolveVoteRule(council, "FLAG_VCA", day, [quorumRegulation, thresholdRegulation]);
+    const ruleOn = (day: string) => resolveVoteRule(council, "FLAG_VCA", day, [quorumRegulation, thresholdRegulation]);
     expect(ruleOn("2024-04-30")).toMatchObject({ passing: { percent: 80 }, ...defaults });
     for (const day of ["2024-05-01", "2024-05-02"]) {
       expect(ruleOn(day)).toMatchObject({
@@ -115,9 +111,9 @@ describe("a regulation entered by an administrator", () => {
     }
     expect(ruleOn("2024-06-01")).toMatchObject({ passing: { percent: 90 }, rounds: 1 });
     expect(ruleOn("2025-07-01")).toMatchObject({ passing: { percent: 80 }, ...defaults });
-    expect(
-      resolveVoteRule(council, "MERIT_BCH", "2024-06-01", [thresholdRegulation, quorumRegulation]),
-    ).toMatchObject(defaults);
+    expect(resolveVoteRule(council, "MERIT_BCH", "2024-06-01", [thresholdRegulation, quorumRegulation])).toMatchObject(
+      defaults,
+    );
   });
 
   it("confirms a cluster's threshold and still applies there after a new decree", () => {

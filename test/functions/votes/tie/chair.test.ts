@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
-import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
 import { finalResults } from "../../../../functions/votes/results/results.rules.ts";
 import { decideTie } from "../../../../functions/votes/tie/decide-tie.ts";
+import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
+import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { aBallotRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { freezeAsDesk } from "../../../support/freezing.ts";
@@ -33,8 +33,7 @@ afterEach(async () => {
   await deps.close();
 });
 
-const chairPage = (token: string, fields?: [string, string][]) =>
-  decideTie(deps, aBallotRequest(token, fields));
+const chairPage = (token: string, fields?: [string, string][]) => decideTie(deps, aBallotRequest(token, fields));
 const choiceFields = (numbers: number[], reason: string): [string, string][] => [
   ...numbers.map((number): [string, string] => ["chosen", id(number)]),
   ["reason", reason],
@@ -94,13 +93,8 @@ describe("a tie after two rounds", () => {
     expect((await chairPage(token, choiceFields([1, 2, 3, 5], "Phong trào bền"))).status).toBe(422);
     expect((await chairPage(token, choiceFields([1, 2, 3, 4], "Phong trào bền"))).status).toBe(303);
     await run.resume();
-    const outcomes = finalResults(await deps.loadSession(1)).map(
-      ({ outcome, why }) => `${outcome}: ${why}`,
-    );
-    expect(outcomes).toEqual([
-      ...Array<string>(4).fill("chosen: chair-decided"),
-      "waiting: frozen",
-    ]);
+    const outcomes = finalResults(await deps.loadSession(1)).map(({ outcome, why }) => `${outcome}: ${why}`);
+    expect(outcomes).toEqual([...Array<string>(4).fill("chosen: chair-decided"), "waiting: frozen"]);
     expect(await deps.nominations.find(id(5))).toMatchObject({
       state: "in-stage",
       visit: 1,
@@ -151,9 +145,7 @@ describe("a tie after two rounds", () => {
   it("keeps its deadline through the reminders, and then passes to the next chair", async () => {
     const vice = { id: "pho-hoi-dong", name: "Phó Hội Đồng", email: "pho@hoi-dong.example" };
     const seat = { role: "council-chair", organisationId: nationalAllianceId, from: "2022-10-18" };
-    await deps.importRegistryFile(
-      RegistryFile.parse({ people: [vice], roles: [{ ...seat, personId: vice.id }] }),
-    );
+    await deps.importRegistryFile(RegistryFile.parse({ people: [vice], roles: [{ ...seat, personId: vice.id }] }));
     for (const day of [13, 16, 19]) await run.advanceTo(`2022-10-${day}T01:00:00.000Z`);
     const deadlines = chairRequests().map(({ subject }) => /\d+\/10/u.exec(subject)?.[0]);
     expect(deadlines).toEqual(["14/10", "14/10", "14/10", "24/10"]);
@@ -168,8 +160,6 @@ describe("a tie after two rounds", () => {
       await run.advanceTo(`2022-10-${day}T01:00:00.000Z`);
     }
     expect((await deps.loadSession(1)).state).toBe("tied");
-    expect(
-      (await chairPage(deps.chairToken(), choiceFields([1, 2, 3, 4], "Phong trào bền"))).status,
-    ).toBe(303);
+    expect((await chairPage(deps.chairToken(), choiceFields([1, 2, 3, 4], "Phong trào bền"))).status).toBe(303);
   });
 });

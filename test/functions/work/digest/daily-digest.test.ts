@@ -30,9 +30,7 @@ const sweepAt = async (moment: string) => {
 const openList = async (query = "") => {
   const token = deps.mailedTokens("review", "lan").at(-1) ?? "";
   const request = linkRequestBuilder("review")(token);
-  return parsePage(
-    await showPendingReviews(deps, { ...request, query: new URLSearchParams(query) }),
-  );
+  return parsePage(await showPendingReviews(deps, { ...request, query: new URLSearchParams(query) }));
 };
 const listedNominees = async () =>
   (await openList()).links.flatMap(({ text }) => (text.startsWith("HTX Số") ? [text] : []));
@@ -67,9 +65,7 @@ describe("the daily digest", () => {
     deps.setNow("2022-10-17T17:00:01.000Z");
     await escalateStage(deps, { nominationId: anId("n", 1), visit: 1 });
     await sweepAt("2022-10-18T00:00:00.000Z");
-    expect(lastMailText()).toMatch(
-      /Quá hạn, đề nghị xử lý trước: - HTX Số 1[^-]* – hạn 17\/10\/2022/u,
-    );
+    expect(lastMailText()).toMatch(/Quá hạn, đề nghị xử lý trước: - HTX Số 1[^-]* – hạn 17\/10\/2022/u);
     expect((await openList()).text).toMatch(/hạn 17\/10\/2022\s*Quá hạn/u);
   });
 
@@ -107,11 +103,7 @@ describe("the list of pending reviews", () => {
     const end = await approve(1);
     expect(end).toMatch(/^\/review\/[\w-]{43}\?after=n-/);
     const page = await openList(end.split("?")[1]);
-    expect(page.headings).toEqual([
-      "Đã ghi ý kiến của ông/bà",
-      "Không có việc nào chờ ông/bà",
-      "Đã xong phần ông/bà",
-    ]);
+    expect(page.headings).toEqual(["Đã ghi ý kiến của ông/bà", "Không có việc nào chờ ông/bà", "Đã xong phần ông/bà"]);
   });
 
   it("shows how many reviews are left, and lets the reviewer skip one", async () => {
@@ -135,10 +127,7 @@ describe("the list of pending reviews", () => {
       "Đã xong phần ông/bà",
     ]);
     await approve(3);
-    expect((await openList()).headings).toEqual([
-      "Không có việc nào chờ ông/bà",
-      "Đã xong phần ông/bà",
-    ]);
+    expect((await openList()).headings).toEqual(["Không có việc nào chờ ông/bà", "Đã xong phần ông/bà"]);
   });
 
   it("opens no review of another seat, and is not opened by a single-dossier link", async () => {

@@ -19,9 +19,7 @@ const newsFor = (personId: string): Mail => ({
   mayWait: true,
 });
 
-it("sends no held news to somebody whose last seat has ended meanwhile", async ({
-  onTestFinished,
-}) => {
+it("sends no held news to somebody whose last seat has ended meanwhile", async ({ onTestFinished }) => {
   const deps = await homeFixture();
   onTestFinished(() => deps.close());
   deps.setNow("2022-10-11T01:00:00.000Z");

@@ -39,9 +39,7 @@ it("quotes a few notices, and summarises many with a count, ten names and one li
   expect(digestOf(notices("decided", 3)).text.match(/Toàn văn/gu)).toHaveLength(3);
   const { subject, text } = digestOf(notices("decided", 419), notices("amended", 1));
   expect(subject).toContain("Kết quả (419 tin)");
-  expect(text).toContain(
-    `số 9\n- và 409 trường hợp khác\n\nXem đầy đủ:\n${publicUrl}/nominations\n`,
-  );
+  expect(text).toContain(`số 9\n- và 409 trường hợp khác\n\nXem đầy đủ:\n${publicUrl}/nominations\n`);
   expect(text).toContain("Toàn văn amended");
 });
 
@@ -63,9 +61,7 @@ it.each([
   [true, /Cờ thi đua: 0\/40 được chọn/gu],
   [false, /Chỉ có 3 trên 11 thành viên/gu],
 ])("tells the outcome of each of four long sessions, if quorate is %s", (quorate, outcome) => {
-  const candidates = Array.from({ length: 40 }, (_, index) =>
-    aCandidate(index + 1, { name: longName(index) }),
-  );
+  const candidates = Array.from({ length: 40 }, (_, index) => aCandidate(index + 1, { name: longName(index) }));
   const counted = candidates.map((one) => ({
     ...one,
     agree: 0,

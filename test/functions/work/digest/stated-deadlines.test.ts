@@ -1,11 +1,8 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
+import { sendDigestNow, sendDigestToHolders } from "../../../../functions/work/digest/send-digest.ts";
 import { signedInAs } from "../../../support/sample-registry.ts";
-import {
-  sendDigestNow,
-  sendDigestToHolders,
-} from "../../../../functions/work/digest/send-digest.ts";
-import { homeFixture } from "../home/home-fixture.ts";
 import { runWorkSource } from "../../../support/work-sources.ts";
+import { homeFixture } from "../home/home-fixture.ts";
 
 let deps: Awaited<ReturnType<typeof homeFixture>>;
 beforeEach(async () => {
@@ -21,15 +18,12 @@ const digestSubject = async (personId: string) => {
 it.each([
   ["province-review", "lan"],
   ["cluster-vote", "an-lam-dong"],
-] as const)(
-  "the digest states the deadline of a %s, and calls it missed",
-  async (stage, holder) => {
-    await deps.waitAt(1, stage);
-    expect(await digestSubject(holder)).toMatch(/[,–] hạn 20[/]10[/]2022/u);
-    deps.setNow("2022-10-21T03:00:00.000Z");
-    expect(await digestSubject(holder)).toContain("quá hạn 20/10/2022");
-  },
-);
+] as const)("the digest states the deadline of a %s, and calls it missed", async (stage, holder) => {
+  await deps.waitAt(1, stage);
+  expect(await digestSubject(holder)).toMatch(/[,–] hạn 20[/]10[/]2022/u);
+  deps.setNow("2022-10-21T03:00:00.000Z");
+  expect(await digestSubject(holder)).toContain("quá hạn 20/10/2022");
+});
 
 it("a reminder about one dossier does not repeat the deadline of another", async () => {
   await deps.waitAt(1, "province-review");

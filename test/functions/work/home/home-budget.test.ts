@@ -1,20 +1,21 @@
 // @module-tag full
+
 import { gzipSync } from "node:zlib";
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { withRequestCache } from "../../../../functions/platform/request-cache.ts";
+import { sendDigestNow } from "../../../../functions/work/digest/send-digest.ts";
 import { showHome } from "../../../../functions/work/home/show-home.ts";
 import { showPendingReviews } from "../../../../functions/work/home/show-waiting.ts";
-import { sendDigestNow } from "../../../../functions/work/digest/send-digest.ts";
-import { withRequestCache } from "../../../../functions/platform/request-cache.ts";
+import { createStallRecorder } from "../../../../functions/work/stalls/scan-stalls.ts";
 import { endOfDay } from "../../../../schemas/values/dates.ts";
 import { aDraft } from "../../../support/a-nomination.ts";
 import { aPageRequest, aReviewRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { cloneRecords } from "../../../support/many-records.ts";
-import { inProcessReadMeter } from "../../../support/read-meter.ts";
 import { pageReadBudget } from "../../../support/read-budget.ts";
+import { inProcessReadMeter } from "../../../support/read-meter.ts";
 import { signedInAs } from "../../../support/sample-registry.ts";
 import { homeFixture } from "./home-fixture.ts";
-import { createStallRecorder } from "../../../../functions/work/stalls/scan-stalls.ts";
 
 const meter = inProcessReadMeter();
 let deps: Awaited<ReturnType<typeof homeFixture>>;
@@ -54,16 +55,7 @@ beforeAll(async () => {
 });
 afterAll(() => deps.close());
 
-const people = [
-  "hoa",
-  "lan",
-  "an-lam-dong",
-  "an-gia-lai",
-  "council-1",
-  "desk",
-  "chu-tich",
-  "admin",
-];
+const people = ["hoa", "lan", "an-lam-dong", "an-gia-lai", "council-1", "desk", "chu-tich", "admin"];
 
 const measure = async (personId: string) => {
   let html = "";
@@ -107,9 +99,7 @@ it("the desk's home page and queue stay within the budget when long queues hide 
   await measure("desk");
   await sendDigestNow(deps, signedInAs("desk").person, "again");
   const request = aReviewRequest(deps.mailedTokens("review", "desk").at(-1)!);
-  const { requests } = await meter.measure(() =>
-    withRequestCache(() => showPendingReviews(deps, request)),
-  );
+  const { requests } = await meter.measure(() => withRequestCache(() => showPendingReviews(deps, request)));
   // A link needs no session lookup.
   expect(requests).toBeLessThanOrEqual(pageReadBudget.requests + 1);
 }, 120_000);

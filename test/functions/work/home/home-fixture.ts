@@ -2,6 +2,7 @@ import { startDecision } from "../../../../functions/decisions/draft/start-decis
 import { showHome } from "../../../../functions/work/home/show-home.ts";
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
 import type { StageName } from "../../../../schemas/catalogue/stages.ts";
+import type { EarlierAward } from "../../../../schemas/earlier-awards/earlier-award.ts";
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import type { Seat } from "../../../../schemas/registry/registry.ts";
 import { aNominationInStage, stageRecordFor } from "../../../support/a-nomination.ts";
@@ -12,7 +13,6 @@ import { parsePage } from "../../../support/page-reader.ts";
 import { signedInAs } from "../../../support/sample-registry.ts";
 import { seatChangeDriver } from "../../registry/seat-change-fixture.ts";
 import { voteFixture } from "../../votes/vote-fixture.ts";
-import type { EarlierAward } from "../../../../schemas/earlier-awards/earlier-award.ts";
 
 const desk: Seat = { role: "desk", organisationId: nationalAllianceId };
 const holders: Partial<Record<StageName, Seat>> = {
@@ -43,10 +43,7 @@ export const homeFixture = async (through?: DatabaseInterceptor) => {
         ...overrides,
       });
       const kind = stage.endsWith("-vote") ? "vote" : stage === "decision" ? "signature" : "review";
-      const record = stageRecordFor(
-        nomination,
-        nomination.state === "returned" ? "revision" : kind,
-      );
+      const record = stageRecordFor(nomination, nomination.state === "returned" ? "revision" : kind);
       return deps.nominations.save({ after: nomination, events: [], stage: record });
     },
     /** Opens a session on what waits for the body, and invites its members. */
@@ -54,10 +51,7 @@ export const homeFixture = async (through?: DatabaseInterceptor) => {
       await deps.open(number, {}, body);
       await deps.steps.invite({ sessionId: anId("s", number), round: 1, taskToken: "waits" });
     },
-    applyToJoin: (
-      number: number,
-      { name = `HTX Mới ${number}`, due = "2022-10-17T16:59:59.999Z" } = {},
-    ) =>
+    applyToJoin: (number: number, { name = `HTX Mới ${number}`, due = "2022-10-17T16:59:59.999Z" } = {}) =>
       deps.registry.saveJoinRequest({
         id: `o-${number}`,
         kind: "cooperative",

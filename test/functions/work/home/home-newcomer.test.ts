@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { signedInAs } from "../../../support/sample-registry.ts";
-import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
-import { homeFixture } from "./home-fixture.ts";
 import { sendDigestNow } from "../../../../functions/work/digest/send-digest.ts";
+import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
+import { signedInAs } from "../../../support/sample-registry.ts";
 import { runWorkSource } from "../../../support/work-sources.ts";
+import { homeFixture } from "./home-fixture.ts";
 
 let deps: Awaited<ReturnType<typeof homeFixture>>;
 beforeEach(async () => {
@@ -39,9 +39,7 @@ it("the province's late reminders call the deadline missed", async () => {
   await runWorkSource(deps, "Remind of join requests");
   await runWorkSource(deps, "Remind of earlier awards");
   await sendDigestNow(deps, signedInAs("lan").person);
-  const texts = deps.mails.map(({ subject, text }) =>
-    `${subject} ${text}`.replaceAll(/\s+/gu, " "),
-  );
+  const texts = deps.mails.map(({ subject, text }) => `${subject} ${text}`.replaceAll(/\s+/gu, " "));
   expect(texts.join()).toContain("Cần xác nhận, quá hạn 17/10/2022: HTX Mới 1");
   expect(texts.join()).toContain("trước đây, quá hạn 17/10/2022: HTX Pô Kô");
 });

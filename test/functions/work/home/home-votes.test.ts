@@ -1,7 +1,9 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
+import { castBallot } from "../../../../functions/votes/ballot/cast-ballot.ts";
+import { openOwnBallot } from "../../../../functions/votes/ballot/open-own-ballot.ts";
+import { resendBallotLink } from "../../../../functions/votes/session/manage/resend-ballot-link.ts";
 import { listSessions } from "../../../../functions/votes/session/view/list-sessions.ts";
 import { showSession } from "../../../../functions/votes/session/view/show-session.ts";
-import { resendBallotLink } from "../../../../functions/votes/session/manage/resend-ballot-link.ts";
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { aSignedInRequest, aBallotRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
@@ -10,8 +12,6 @@ import { provinces, sampleRegistry, signedInAs } from "../../../support/sample-r
 import { startSessionWorkflow } from "../../votes/session-machine.ts";
 import { agreeTo } from "../../votes/vote-fixture.ts";
 import { homeFixture } from "./home-fixture.ts";
-import { castBallot } from "../../../../functions/votes/ballot/cast-ballot.ts";
-import { openOwnBallot } from "../../../../functions/votes/ballot/open-own-ballot.ts";
 
 let deps: Awaited<ReturnType<typeof homeFixture>>;
 beforeEach(async () => {
@@ -116,9 +116,7 @@ it("the chair finds a tie to break", async () => {
       }
       await run.resume();
     }
-    expect(await deps.rows("council-1")).toEqual([
-      "Quyết định khi bằng phiếu: Bình xét Cờ thi đua 2022",
-    ]);
+    expect(await deps.rows("council-1")).toEqual(["Quyết định khi bằng phiếu: Bình xét Cờ thi đua 2022"]);
     expect(await deps.rows("council-2")).toEqual([]);
   } finally {
     await run.close();

@@ -1,7 +1,9 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { requestSignInCode } from "../../../../functions/auth/sign-in/request-sign-in-code.ts";
-import { resendOwnLinks } from "../../../../functions/work/home/resend-links.ts";
 import { nameStandIn } from "../../../../functions/registry/seats/stand-in/name-stand-in.ts";
+import { sendDigestNow } from "../../../../functions/work/digest/send-digest.ts";
+import { resendOwnLinks } from "../../../../functions/work/home/resend-links.ts";
+import { createStallRecorder } from "../../../../functions/work/stalls/scan-stalls.ts";
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { endOfDay } from "../../../../schemas/values/dates.ts";
 import { aDraft, stageRecordFor } from "../../../support/a-nomination.ts";
@@ -9,8 +11,6 @@ import { aPageRequest, aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { sampleRegistry, signedInAs } from "../../../support/sample-registry.ts";
 import { homeFixture } from "./home-fixture.ts";
-import { sendDigestNow } from "../../../../functions/work/digest/send-digest.ts";
-import { createStallRecorder } from "../../../../functions/work/stalls/scan-stalls.ts";
 
 let deps: Awaited<ReturnType<typeof homeFixture>>;
 beforeEach(async () => {
@@ -58,10 +58,7 @@ describe("the home page", () => {
 
   it("shows a new officer the open seasons, until they close", async () => {
     const page = await deps.home("khac");
-    expect(page.headings).toEqual([
-      "1 việc chờ ông/bà",
-      "Đang nhận đề nghị khen thưởng: 2 đợt xét",
-    ]);
+    expect(page.headings).toEqual(["1 việc chờ ông/bà", "Đang nhận đề nghị khen thưởng: 2 đợt xét"]);
     expect(page.links[0]).toEqual({ text: "Lập đề nghị", href: "/nominations/new" });
     deps.setNow("2023-01-01T03:00:00.000Z");
     expect(await deps.rows("khac")).toEqual([]);
@@ -136,30 +133,27 @@ describe("the home page", () => {
   it.each([
     ["lan", "lm-kon-tum", true],
     ["binh", "lm-gia-lai", false],
-  ])(
-    "links a dossier that %s of %s appraised only if they may read it",
-    async (personId, organisationId, isLinked) => {
-      const seat = { role: "reviewer", organisationId } as const;
-      const before = await deps.waitAt(1, "province-review", { holder: seat });
-      await deps.nominations.save({
-        before,
-        after: {
-          ...before,
-          state: "returned",
-          holder: { role: "officer", organisationId: before.ownerId },
-        },
-        events: [],
-        stage: {
-          ...stageRecordFor(before, "review"),
-          version: 1,
-          answeredAt: deps.clock.now(),
-          answeredBy: { kind: "person", personId, ...seat },
-        },
-      });
-      const { links } = await deps.home(personId);
-      expect(links.some(({ href }) => href === `/nominations/${before.id}`)).toBe(isLinked);
-    },
-  );
+  ])("links a dossier that %s of %s appraised only if they may read it", async (personId, organisationId, isLinked) => {
+    const seat = { role: "reviewer", organisationId } as const;
+    const before = await deps.waitAt(1, "province-review", { holder: seat });
+    await deps.nominations.save({
+      before,
+      after: {
+        ...before,
+        state: "returned",
+        holder: { role: "officer", organisationId: before.ownerId },
+      },
+      events: [],
+      stage: {
+        ...stageRecordFor(before, "review"),
+        version: 1,
+        answeredAt: deps.clock.now(),
+        answeredBy: { kind: "person", personId, ...seat },
+      },
+    });
+    const { links } = await deps.home(personId);
+    expect(links.some(({ href }) => href === `/nominations/${before.id}`)).toBe(isLinked);
+  });
 
   it("asks only the leader to open a cluster's vote, and the desk once it has passed on", async () => {
     const nomination = await deps.waitAt(1, "cluster-vote");
@@ -314,10 +308,7 @@ it.each([
 describe("a lost email", () => {
   it("about reviews is sent again, once for a form that arrives twice", async () => {
     await deps.waitAt(1, "province-review");
-    expect([await resend("lan", "review"), await resend("lan", "review")]).toEqual([
-      "/?said=sent",
-      "/?said=sent",
-    ]);
+    expect([await resend("lan", "review"), await resend("lan", "review")]).toEqual(["/?said=sent", "/?said=sent"]);
     expect(deps.mailedTokens("review", "lan")).toHaveLength(1);
   });
 

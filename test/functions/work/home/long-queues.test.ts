@@ -1,17 +1,18 @@
 // @module-tag full
+
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { ListMembers } from "../../../../functions/nominations/list/list-members.page.tsx";
-import { sendDigestNow } from "../../../../functions/work/digest/send-digest.ts";
-import { forwardPendingWork } from "../../../../functions/registry/people/forward-pending-work.ts";
-import { renderPage } from "../../../support/render-component.tsx";
 import { showDesk } from "../../../../functions/desk/board/show-desk.ts";
+import { ListMembers } from "../../../../functions/nominations/list/list-members.page.tsx";
 import { listNominations } from "../../../../functions/nominations/list/list-nominations.ts";
 import { loadOwnNominations } from "../../../../functions/nominations/list/own-nominations.ts";
-import { aDraft } from "../../../support/a-nomination.ts";
-import { anId } from "../../../support/a-session.ts";
-import { aSignedInRequest } from "../../../support/a-request.ts";
-import { parsePage } from "../../../support/page-reader.ts";
+import { forwardPendingWork } from "../../../../functions/registry/people/forward-pending-work.ts";
+import { sendDigestNow } from "../../../../functions/work/digest/send-digest.ts";
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
+import { aDraft } from "../../../support/a-nomination.ts";
+import { aSignedInRequest } from "../../../support/a-request.ts";
+import { anId } from "../../../support/a-session.ts";
+import { parsePage } from "../../../support/page-reader.ts";
+import { renderPage } from "../../../support/render-component.tsx";
 import { sampleRegistry, signedInAs } from "../../../support/sample-registry.ts";
 import { homeFixture } from "./home-fixture.ts";
 
@@ -25,12 +26,7 @@ const storeMany = async (...[count, ...rest]: Parameters<typeof deps.waitAt>) =>
   for (let number = 1; number <= count; number += 1) await deps.waitAt(number, ...rest);
 };
 const readBoard = async (query = "") =>
-  parsePage(
-    await showDesk(
-      deps,
-      aSignedInRequest(signedInAs("admin"), { query: new URLSearchParams(query) }),
-    ),
-  ).text;
+  parsePage(await showDesk(deps, aSignedInRequest(signedInAs("admin"), { query: new URLSearchParams(query) }))).text;
 const later = "2022-10-28T16:59:59.999Z";
 
 it("counts every review on the home page and the board, without a sweep", async () => {
@@ -59,9 +55,7 @@ it("says when more seasons are hidden than the home page reads", async () => {
   await storeMany(65, "council-vote");
   const addSeason = async (number: number) => {
     const id = `dot-${number}`;
-    await deps.importRegistryFile(
-      RegistryFile.parse({ seasons: [{ ...sampleRegistry.seasons[0], id, name: id }] }),
-    );
+    await deps.importRegistryFile(RegistryFile.parse({ seasons: [{ ...sampleRegistry.seasons[0], id, name: id }] }));
     await deps.waitAt(number, "council-vote", { seasonId: id, due: later });
   };
   for (const number of [66, 67]) await addSeason(number);
@@ -95,22 +89,17 @@ it("shows all that a failed quorum left undecided, to the administrator too", as
   expect(await deps.rows("admin")).toContain("Phiên chưa có kết quả, cần mở lại: 62 hồ sơ");
 });
 
-it.each([anId("l", 1), undefined])(
-  "shows the officer a draft behind 70 awards of list %s",
-  async (listId) => {
-    const after = aDraft({ id: anId("n", 99), createdAt: "2022-01-01T00:00:00.000Z" });
-    await deps.nominations.save({ after, events: [] });
-    await storeMany(70, "decision", { state: "closed", ending: "decided", listId });
-    const viewer = signedInAs("hoa");
-    expect(parsePage(await listNominations(deps, aSignedInRequest(viewer))).text).toContain(
-      "Có 1 việc cần ông/bà",
-    );
-    // The API has no row for a whole list, so its pages skip nobody.
-    const first = await loadOwnNominations(deps, viewer);
-    const second = await loadOwnNominations(deps, viewer, first.next);
-    expect(first.items.length + second.items.length).toBe(71);
-  },
-);
+it.each([anId("l", 1), undefined])("shows the officer a draft behind 70 awards of list %s", async (listId) => {
+  const after = aDraft({ id: anId("n", 99), createdAt: "2022-01-01T00:00:00.000Z" });
+  await deps.nominations.save({ after, events: [] });
+  await storeMany(70, "decision", { state: "closed", ending: "decided", listId });
+  const viewer = signedInAs("hoa");
+  expect(parsePage(await listNominations(deps, aSignedInRequest(viewer))).text).toContain("Có 1 việc cần ông/bà");
+  // The API has no row for a whole list, so its pages skip nobody.
+  const first = await loadOwnNominations(deps, viewer);
+  const second = await loadOwnNominations(deps, viewer, first.next);
+  expect(first.items.length + second.items.length).toBe(71);
+});
 
 it("does not file a dossier as done that waits again in the middle of a long queue", async () => {
   await storeMany(75, "province-review");

@@ -17,8 +17,7 @@ afterEach(() => deps.close());
 
 const inCluster = { clusterId: "tay-nguyen" };
 const load = (file: object) => deps.importRegistryFile(RegistryFile.parse(file));
-const setFlags = (flagsPerCluster: number) =>
-  load({ seasons: [{ ...sampleRegistry.seasons[0], flagsPerCluster }] });
+const setFlags = (flagsPerCluster: number) => load({ seasons: [{ ...sampleRegistry.seasons[0], flagsPerCluster }] });
 const setMembers = (count: number) => {
   const cluster = sampleRegistry.clusters[0]!;
   return load({ clusters: [{ ...cluster, members: cluster.members.slice(-count) }] });
@@ -62,8 +61,7 @@ it("a nomination that comes after the cluster's last flag stalls until there is 
   await setFlags(1);
   await deps.nominate(1, "kon-tum", inCluster);
   await deps.startVote(1, "cluster");
-  for (const voter of ["gia-lai", "dak-lak", "dak-nong", "lam-dong"])
-    await deps.cast(`an-${voter}`, agreeTo(1));
+  for (const voter of ["gia-lai", "dak-lak", "dak-nong", "lam-dong"]) await deps.cast(`an-${voter}`, agreeTo(1));
   await deps.steps.tally({ sessionId, round: 1 });
   await deps.steps.announce({ sessionId });
   const winner = (await deps.nominations.find(anId("n", 1)))!;

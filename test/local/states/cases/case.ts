@@ -28,11 +28,7 @@ export type MachineCase = {
 };
 
 /** Builds a Task state that invokes the function `name`. */
-export const invokeState = (
-  name: string,
-  rest: object,
-  payload: unknown = "{% $states.input %}",
-) => ({
+export const invokeState = (name: string, rest: object, payload: unknown = "{% $states.input %}") => ({
   Type: "Task",
   Resource: "arn:aws:states:::lambda:invoke",
   Arguments: { FunctionName: name, Payload: payload },

@@ -114,9 +114,7 @@ export const dataCases: readonly MachineCase[] = [
     states: {
       Ask: {
         Type: "Choice",
-        Choices: [
-          { Condition: "{% $states.input.n = 1 %}", Assign: { way: "rule" }, Next: "Show" },
-        ],
+        Choices: [{ Condition: "{% $states.input.n = 1 %}", Assign: { way: "rule" }, Next: "Show" }],
         Default: "Show",
         Assign: { way: "default" },
         Output: { d: true },

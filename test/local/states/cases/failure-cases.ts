@@ -67,11 +67,7 @@ export const failureCases: readonly MachineCase[] = [
     title: "MaxDelaySeconds bounds the growth",
     start: "Call",
     states: {
-      Call: invokeState(
-        "Step",
-        { Retry: [retry(["Busy"], { BackoffRate: 100, MaxDelaySeconds: 2 })], End: true },
-        1,
-      ),
+      Call: invokeState("Step", { Retry: [retry(["Busy"], { BackoffRate: 100, MaxDelaySeconds: 2 })], End: true }, 1),
     },
     tasks: { Step: [busy, busy, {}] },
     then: [{ seconds: 3 }],
@@ -95,11 +91,7 @@ export const failureCases: readonly MachineCase[] = [
     title: "once the first matching retrier is used up, a later one is not tried",
     start: "Call",
     states: {
-      Call: invokeState(
-        "Step",
-        { Retry: [retry(["Busy"], { MaxAttempts: 1 }), retry(["States.ALL"])], End: true },
-        1,
-      ),
+      Call: invokeState("Step", { Retry: [retry(["Busy"], { MaxAttempts: 1 }), retry(["States.ALL"])], End: true }, 1),
     },
     tasks: { Step: [busy, busy, {}] },
     then: [{ seconds: 60 }],

@@ -1,11 +1,11 @@
-import type { S3Response } from "../s3-response.ts";
-import { type OperationContext, requireBucket, requireGrant } from "./operation-context.ts";
-import { checksumOf } from "../storage/object-files.ts";
-import { metadataHeaders, requireHeaderText } from "../storage/object-properties.ts";
 import { S3Error } from "../s3-error.ts";
 import { queryValue } from "../s3-request.ts";
+import type { S3Response } from "../s3-response.ts";
+import { checksumOf } from "../storage/object-files.ts";
+import { metadataHeaders, requireHeaderText } from "../storage/object-properties.ts";
 import type { StoredVersion } from "../storage/version-index.ts";
 import { etagOf, findVersion, isNotModified } from "../storage/version-lookup.ts";
+import { type OperationContext, requireBucket, requireGrant } from "./operation-context.ts";
 
 /** Implements GetObject and HeadObject, with versions, byte ranges and conditional headers. */
 export const getObject = (context: OperationContext): S3Response => {
@@ -66,17 +66,12 @@ const checksumHeaders = (record: StoredVersion) => {
 
 const responseHeaderOverrides = ({ request }: OperationContext): Record<string, string> =>
   Object.fromEntries(
-    [
-      "cache-control",
-      "content-disposition",
-      "content-encoding",
-      "content-language",
-      "content-type",
-      "expires",
-    ].flatMap((name) => {
-      const value = queryValue(request, `response-${name}`);
-      return value === undefined ? [] : [[name, requireHeaderText(value)] as const];
-    }),
+    ["cache-control", "content-disposition", "content-encoding", "content-language", "content-type", "expires"].flatMap(
+      (name) => {
+        const value = queryValue(request, `response-${name}`);
+        return value === undefined ? [] : [[name, requireHeaderText(value)] as const];
+      },
+    ),
   );
 
 /** A byte range and its Content-Range header. */
@@ -86,12 +81,8 @@ type Range = { readonly start: number; readonly length: number; readonly header:
  * Parses the Range header. Returns undefined to send the whole object, as S3 does for a header it
  * cannot parse.
  */
-const requestedRange = (
-  settings: ReadonlyMap<string, string>,
-  record: StoredVersion,
-): Range | undefined => {
-  const [, first = "", last = ""] =
-    /^bytes=(\d{0,15})-(\d{0,15})$/.exec(settings.get("range")?.trim() ?? "") ?? [];
+const requestedRange = (settings: ReadonlyMap<string, string>, record: StoredVersion): Range | undefined => {
+  const [, first = "", last = ""] = /^bytes=(\d{0,15})-(\d{0,15})$/.exec(settings.get("range")?.trim() ?? "") ?? [];
   if (first === "" && last === "") return undefined;
   const ifRange = settings.get("if-range");
   if (ifRange !== undefined && ifRange !== etagOf(record)) return undefined;

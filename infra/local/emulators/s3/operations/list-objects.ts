@@ -1,23 +1,12 @@
-import {
-  type S3Response,
-  s3Namespace,
-  xmlResponse,
-  xmlDocument,
-  type XmlNode,
-} from "../s3-response.ts";
-import { type OperationContext, requireBucket, requireGrant } from "./operation-context.ts";
 import { S3Error } from "../s3-error.ts";
 import { queryValue, type S3Request } from "../s3-request.ts";
+import { type S3Response, s3Namespace, xmlResponse, xmlDocument, type XmlNode } from "../s3-response.ts";
 import type { ListingPage } from "../storage/version-index.ts";
 import { etagOf } from "../storage/version-lookup.ts";
+import { type OperationContext, requireBucket, requireGrant } from "./operation-context.ts";
 
 /** Implements ListObjectsV2. */
-export const listObjects = ({
-  request,
-  buckets,
-  caller,
-  listing,
-}: OperationContext): S3Response => {
+export const listObjects = ({ request, buckets, caller, listing }: OperationContext): S3Response => {
   const { bucket: name } = request;
   const query = parseListQuery(request);
   requireGrant(buckets, caller, { verb: "read", bucket: name, key: query.prefix });
@@ -54,16 +43,12 @@ export const listObjects = ({
             ],
           ],
     ),
-    ...page.prefixes.map((prefix): XmlNode => [
-      "CommonPrefixes",
-      [["Prefix", query.encodeKey(prefix)]],
-    ]),
+    ...page.prefixes.map((prefix): XmlNode => ["CommonPrefixes", [["Prefix", query.encodeKey(prefix)]]]),
   ];
   return xmlResponse(200, xmlDocument(["ListBucketResult", nodes], s3Namespace));
 };
 
-const optionalNode = (name: string, text: string | undefined): XmlNode[] =>
-  text ? [[name, text]] : [];
+const optionalNode = (name: string, text: string | undefined): XmlNode[] => (text ? [[name, text]] : []);
 
 const encodeToken = (key: string) => Buffer.from(key).toString("base64url");
 
@@ -89,10 +74,7 @@ const parseListQuery = (request: S3Request): ListQuery => {
   const encoding = queryValue(request, "encoding-type");
   const limit = queryValue(request, "max-keys") ?? String(maxKeys);
   if (!/^\d{1,9}$/.test(limit)) {
-    throw new S3Error(
-      "InvalidArgument",
-      "Provided max-keys not an integer or within integer range",
-    );
+    throw new S3Error("InvalidArgument", "Provided max-keys not an integer or within integer range");
   }
   if (encoding !== undefined && encoding !== "url") {
     throw new S3Error("InvalidArgument", "Invalid Encoding Method specified in Request");
@@ -102,18 +84,12 @@ const parseListQuery = (request: S3Request): ListQuery => {
     delimiter: queryValue(request, "delimiter") ?? "",
     limit: Math.min(Number(limit), maxKeys),
     encoding,
-    encodeKey: (key) =>
-      encoding === "url" ? key.split("/").map(encodeURIComponent).join("/") : key,
+    encodeKey: (key) => (encoding === "url" ? key.split("/").map(encodeURIComponent).join("/") : key),
   };
 };
 
 /** Implements ListObjectVersions: every version and delete marker, newest first within each key. */
-export const listVersions = ({
-  request,
-  buckets,
-  caller,
-  listing,
-}: OperationContext): S3Response => {
+export const listVersions = ({ request, buckets, caller, listing }: OperationContext): S3Response => {
   const { bucket: name } = request;
   const query = parseListQuery(request);
   requireGrant(buckets, caller, { verb: "read", bucket: name, key: query.prefix });
@@ -131,18 +107,12 @@ export const listVersions = ({
     ["IsTruncated", page.next !== undefined],
     ...nextMarkers(page, query.encodeKey),
     ...page.records.map((record) => versionNode(record, query.encodeKey)),
-    ...page.prefixes.map((prefix): XmlNode => [
-      "CommonPrefixes",
-      [["Prefix", query.encodeKey(prefix)]],
-    ]),
+    ...page.prefixes.map((prefix): XmlNode => ["CommonPrefixes", [["Prefix", query.encodeKey(prefix)]]]),
   ];
   return xmlResponse(200, xmlDocument(["ListVersionsResult", nodes], s3Namespace));
 };
 
-const versionNode = (
-  record: ListingPage["records"][number],
-  encodeKey: (key: string) => string,
-): XmlNode => {
+const versionNode = (record: ListingPage["records"][number], encodeKey: (key: string) => string): XmlNode => {
   const nodes: XmlNode[] = [
     ["Key", encodeKey(record.key)],
     ["VersionId", record.version],
@@ -151,10 +121,7 @@ const versionNode = (
   ];
   return record.kind === "marker"
     ? ["DeleteMarker", nodes]
-    : [
-        "Version",
-        [...nodes, ["ETag", etagOf(record)], ["Size", record.size], ["StorageClass", "STANDARD"]],
-      ];
+    : ["Version", [...nodes, ["ETag", etagOf(record)], ["Size", record.size], ["StorageClass", "STANDARD"]]];
 };
 
 const nextMarkers = ({ next }: ListingPage, encodeKey: (key: string) => string): XmlNode[] => [

@@ -1,9 +1,9 @@
 import type { Caller } from "../../../access.ts";
 import type { Authentication } from "../authenticate.ts";
-import { findBucket, type Buckets, findGrantPrefix, grantPrefixes } from "../storage/buckets.ts";
-import type { ObjectStore } from "../storage/object-store.ts";
 import { S3Error } from "../s3-error.ts";
 import type { S3Request } from "../s3-request.ts";
+import { findBucket, type Buckets, findGrantPrefix, grantPrefixes } from "../storage/buckets.ts";
+import type { ObjectStore } from "../storage/object-store.ts";
 import type { Listing } from "../storage/version-index.ts";
 
 /** The input of every S3 operation: the authenticated request, the buckets and the object store. */
@@ -22,9 +22,7 @@ export type OperationContext = Authentication & {
  */
 export const effectiveHeaders = ({ headers, query }: S3Request): ReadonlyMap<string, string> =>
   new Map([
-    ...query.flatMap(([name, value]) =>
-      /^x-amz-/i.test(name) ? [[name.toLowerCase(), value] as const] : [],
-    ),
+    ...query.flatMap(([name, value]) => (/^x-amz-/i.test(name) ? [[name.toLowerCase(), value] as const] : [])),
     ...headers,
   ]);
 
@@ -45,9 +43,7 @@ export const requireGrant = (
 /** Throws AccessDenied unless the caller may read at least one prefix of the bucket. */
 export const requireBucketAccess = (buckets: Buckets, caller: Caller, bucket: string): void => {
   if (caller.grants === "everything") return;
-  const bucketPrefixes = grantPrefixes.filter(
-    (prefix) => findGrantPrefix(buckets, bucket, `${prefix}/`) === prefix,
-  );
+  const bucketPrefixes = grantPrefixes.filter((prefix) => findGrantPrefix(buckets, bucket, `${prefix}/`) === prefix);
   const granted = caller.grants.files ?? [];
   if (granted.some((grant) => bucketPrefixes.some((prefix) => grant === `read ${prefix}`))) return;
   throw accessDenied(caller, "read");

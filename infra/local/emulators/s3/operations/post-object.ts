@@ -1,24 +1,15 @@
 import type { Access } from "../../../access.ts";
-import { type S3Response, xmlResponse, xmlDocument } from "../s3-response.ts";
-import { type OperationContext, requireBucket, requireGrant } from "./operation-context.ts";
 import { expandFilename, parseMultipartForm } from "../multipart-form.ts";
-import {
-  parseClientChecksum,
-  type StagedUpload,
-  verifyChecksum,
-  verifyMd5,
-} from "../storage/object-files.ts";
-import {
-  resolveObjectLock,
-  requireHeaderText,
-  parseObjectProperties,
-} from "../storage/object-properties.ts";
-import { parsePostPolicy, type PostPolicy, requirePolicy } from "./post-policy.ts";
 import { S3Error } from "../s3-error.ts";
 import { requireKeyLength } from "../s3-request.ts";
+import { type S3Response, xmlResponse, xmlDocument } from "../s3-response.ts";
 import { verifyFormSigner } from "../signature.ts";
+import { parseClientChecksum, type StagedUpload, verifyChecksum, verifyMd5 } from "../storage/object-files.ts";
+import { resolveObjectLock, requireHeaderText, parseObjectProperties } from "../storage/object-properties.ts";
 import type { StoredVersion } from "../storage/version-index.ts";
 import { etagOf } from "../storage/version-lookup.ts";
+import { type OperationContext, requireBucket, requireGrant } from "./operation-context.ts";
+import { parsePostPolicy, type PostPolicy, requirePolicy } from "./post-policy.ts";
 import { writeResultHeaders } from "./write-objects.ts";
 
 type PostContext = Omit<OperationContext, "caller" | "payload" | "settings"> & {
@@ -26,13 +17,7 @@ type PostContext = Omit<OperationContext, "caller" | "payload" | "settings"> & {
 };
 
 /** Implements POST Object: a browser upload authorized by a signed policy. */
-export const postObject = async ({
-  request,
-  access,
-  buckets,
-  store,
-  now,
-}: PostContext): Promise<S3Response> => {
+export const postObject = async ({ request, access, buckets, store, now }: PostContext): Promise<S3Response> => {
   if (!request.headers.has("content-length")) {
     throw new S3Error("MissingContentLength", "You must provide the Content-Length HTTP header.");
   }
@@ -92,19 +77,13 @@ const tooLarge = (policy: PostPolicy) => (size: number) =>
 
 const requireMinSize = ({ size }: StagedUpload, { minBytes }: PostPolicy) => {
   if (size >= minBytes) return;
-  throw new S3Error(
-    "EntityTooSmall",
-    "Your proposed upload is smaller than the minimum allowed size",
-    { details: { ProposedSize: size, MinSizeAllowed: minBytes } },
-  );
+  throw new S3Error("EntityTooSmall", "Your proposed upload is smaller than the minimum allowed size", {
+    details: { ProposedSize: size, MinSizeAllowed: minBytes },
+  });
 };
 
 /** Builds the response that the form requests: a redirect, a status, or 204 by default. */
-const successResponse = (
-  fields: ReadonlyMap<string, string>,
-  record: StoredVersion,
-  host: string,
-): S3Response => {
+const successResponse = (fields: ReadonlyMap<string, string>, record: StoredVersion, host: string): S3Response => {
   const { bucket, key } = record;
   const path = [bucket, ...key.split("/")].map(encodeURIComponent).join("/");
   const location = requireHeaderText(`http://${host}/${path}`);

@@ -1,6 +1,6 @@
 import * as z from "zod";
-import { maxObjectBytes } from "../storage/object-files.ts";
 import { S3Error } from "../s3-error.ts";
+import { maxObjectBytes } from "../storage/object-files.ts";
 
 /** A parsed S3 POST policy: what the signer of an upload form allows. */
 export type PostPolicy = {
@@ -25,15 +25,10 @@ const bytes = z.union([
     .regex(/^\d{1,15}$/)
     .transform(Number),
 ]);
-const caseless = <Word extends string>(word: Word) =>
-  z.string().toLowerCase().pipe(z.literal(word));
+const caseless = <Word extends string>(word: Word) => z.string().toLowerCase().pipe(z.literal(word));
 
 const Range = z.tuple([caseless("content-length-range"), bytes, bytes]);
-const Match = z.tuple([
-  z.union([caseless("eq"), caseless("starts-with")]),
-  z.string().regex(/^\$./),
-  z.string(),
-]);
+const Match = z.tuple([z.union([caseless("eq"), caseless("starts-with")]), z.string().regex(/^\$./), z.string()]);
 const Exact = z.record(z.string(), z.string());
 
 const Document = z.strictObject({
@@ -72,8 +67,7 @@ const decodeJson = (encoded: string): unknown => {
   }
 };
 
-const invalidPolicy = (reason: string) =>
-  new S3Error("InvalidPolicyDocument", `Invalid Policy: ${reason}`);
+const invalidPolicy = (reason: string) => new S3Error("InvalidPolicyDocument", `Invalid Policy: ${reason}`);
 
 const exemptFields = new Set(["x-amz-signature", "signature", "awsaccesskeyid", "policy", "file"]);
 
@@ -87,14 +81,10 @@ export const requirePolicy = (
   now: number,
 ): void => {
   if (now > expires) throw policyViolation("Policy expired.");
-  const violated = conditions.find(
-    (condition) => !isSatisfied(condition, fields.get(condition.field)),
-  );
+  const violated = conditions.find((condition) => !isSatisfied(condition, fields.get(condition.field)));
   if (violated) {
     const { operator, field, value } = violated;
-    throw policyViolation(
-      `Policy Condition failed: ${JSON.stringify([operator, `$${field}`, value])}`,
-    );
+    throw policyViolation(`Policy Condition failed: ${JSON.stringify([operator, `$${field}`, value])}`);
   }
   const covered = new Set(conditions.map(({ field }) => field));
   const extra = [...fields.keys()].filter(
@@ -103,10 +93,7 @@ export const requirePolicy = (
   if (extra.length > 0) throw policyViolation(`Extra input fields: ${extra.join(", ")}`);
 };
 
-const isSatisfied = (
-  { operator, field, value: expected }: Condition,
-  value: string | undefined,
-) => {
+const isSatisfied = ({ operator, field, value: expected }: Condition, value: string | undefined) => {
   if (value === undefined) return false;
   if (operator === "eq") return value === expected;
   // S3 treats a content type with commas as a list, every item of which must match.
@@ -114,5 +101,4 @@ const isSatisfied = (
   return values.every((each) => each.startsWith(expected));
 };
 
-const policyViolation = (reason: string) =>
-  new S3Error("AccessDenied", `Invalid according to Policy: ${reason}`);
+const policyViolation = (reason: string) => new S3Error("AccessDenied", `Invalid according to Policy: ${reason}`);

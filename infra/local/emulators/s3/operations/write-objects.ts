@@ -1,5 +1,7 @@
+import { receiveBody } from "../receive-body.ts";
+import { S3Error } from "../s3-error.ts";
+import { queryValue } from "../s3-request.ts";
 import { type S3Response, s3Namespace, xmlResponse, xmlDocument } from "../s3-response.ts";
-import { type OperationContext, requireBucket, requireGrant } from "./operation-context.ts";
 import { checksumOf, parseChecksumAlgorithm } from "../storage/object-files.ts";
 import {
   hasLockHeaders,
@@ -7,9 +9,6 @@ import {
   requireUnlocked,
   parseObjectProperties,
 } from "../storage/object-properties.ts";
-import { receiveBody } from "../receive-body.ts";
-import { S3Error } from "../s3-error.ts";
-import { queryValue } from "../s3-request.ts";
 import type { StoredVersion } from "../storage/version-index.ts";
 import {
   etagOf,
@@ -19,6 +18,7 @@ import {
   requireVersionId,
   createWriteGuard,
 } from "../storage/version-lookup.ts";
+import { type OperationContext, requireBucket, requireGrant } from "./operation-context.ts";
 
 /** Implements PutObject: stores the body as a new version. */
 export const putObject = async (context: OperationContext): Promise<S3Response> => {
@@ -51,35 +51,23 @@ export const putObject = async (context: OperationContext): Promise<S3Response> 
 export const writeResultHeaders = (record: StoredVersion): Record<string, string> => ({
   etag: etagOf(record),
   "x-amz-version-id": record.version,
-  [`x-amz-checksum-${record.properties.algorithm}`]: checksumOf(
-    record,
-    record.properties.algorithm,
-  ),
+  [`x-amz-checksum-${record.properties.algorithm}`]: checksumOf(record, record.properties.algorithm),
   "x-amz-checksum-type": "FULL_OBJECT",
 });
 
 /**
  * Implements DeleteObject: adds a delete marker, or deletes the named version unless it is locked.
  */
-export const deleteObject = ({
-  request,
-  settings,
-  buckets,
-  caller,
-  store,
-  now,
-}: OperationContext): S3Response => {
+export const deleteObject = ({ request, settings, buckets, caller, store, now }: OperationContext): S3Response => {
   const { key } = request;
   requireGrant(buckets, caller, { verb: "delete", bucket: request.bucket, key });
   const bucket = requireBucket(buckets, request.bucket).name;
   const version = queryValue(request, "versionId");
-  if (version === undefined)
-    return deletedResponse(store.addDeleteMarker(bucket, key).version, true);
+  if (version === undefined) return deletedResponse(store.addDeleteMarker(bucket, key).version, true);
 
   const record = store.version(bucket, key, requireVersionId(version));
   if (record?.kind === "object") {
-    const bypassRequested =
-      settings.get("x-amz-bypass-governance-retention")?.toLowerCase() === "true";
+    const bypassRequested = settings.get("x-amz-bypass-governance-retention")?.toLowerCase() === "true";
     requireUnlocked(record, now(), bypassRequested && caller.grants === "everything");
   }
   if (record) store.deleteVersion(record);
@@ -92,14 +80,7 @@ const deletedResponse = (version: string, marker: boolean): S3Response => ({
 });
 
 /** Implements CopyObject: atomically creates a new version with the content of another. */
-export const copyObject = ({
-  request,
-  settings,
-  buckets,
-  caller,
-  store,
-  now,
-}: OperationContext): S3Response => {
+export const copyObject = ({ request, settings, buckets, caller, store, now }: OperationContext): S3Response => {
   const source = parseCopySource(settings.get("x-amz-copy-source") ?? "");
   const { key } = request;
   requireGrant(buckets, caller, { verb: "read", bucket: source.bucket, key: source.key });
@@ -107,8 +88,7 @@ export const copyObject = ({
   const bucket = requireBucket(buckets, request.bucket);
   requireBucket(buckets, source.bucket);
   const record = findVersion(store, source);
-  if (isNotModified(settings, record, "x-amz-copy-source-"))
-    throw preconditionFailed("x-amz-copy-source-if");
+  if (isNotModified(settings, record, "x-amz-copy-source-")) throw preconditionFailed("x-amz-copy-source-if");
 
   const replaces = replacesProperties(settings);
   const isSelfCopy = source.bucket === bucket.name && source.key === key && !source.version;
@@ -124,8 +104,7 @@ export const copyObject = ({
   const properties = {
     ...(replaces ? written : { headers, metadata }),
     ...resolveObjectLock(settings, bucket, now()),
-    algorithm:
-      requestedAlgorithm === undefined ? algorithm : parseChecksumAlgorithm(requestedAlgorithm),
+    algorithm: requestedAlgorithm === undefined ? algorithm : parseChecksumAlgorithm(requestedAlgorithm),
   };
   const copy = store.copy({ bucket, key, properties, guard: createWriteGuard(settings) }, record);
   const { etag: _etag, ...resultHeaders } = writeResultHeaders(copy);

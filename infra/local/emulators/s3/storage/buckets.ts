@@ -56,11 +56,7 @@ export const grantPrefixes: readonly BucketPrefix[] = [
 ];
 
 /** Returns the grant prefix that an object key or a list prefix falls under, if any. */
-export const findGrantPrefix = (
-  buckets: Buckets,
-  bucket: string,
-  key: string,
-): BucketPrefix | undefined => {
+export const findGrantPrefix = (buckets: Buckets, bucket: string, key: string): BucketPrefix | undefined => {
   return grantPrefixes.find(
     (prefix) => buckets[bucketByPrefix[prefix]].name === bucket && key.startsWith(`${prefix}/`),
   );

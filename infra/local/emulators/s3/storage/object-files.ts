@@ -91,10 +91,7 @@ export const prepareStoreFolders = (folder: string): StoreFolders => {
  * Deletes files that no version refers to, left by a crash between a file operation and its index
  * update.
  */
-export const removeOrphanedFiles = (
-  { objects, contentPath }: StoreFolders,
-  database: DatabaseSync,
-): void => {
+export const removeOrphanedFiles = ({ objects, contentPath }: StoreFolders, database: DatabaseSync): void => {
   const known = new Set(
     database
       .prepare("SELECT DISTINCT sha256 FROM versions WHERE sha256 IS NOT NULL")
@@ -122,9 +119,7 @@ export const parseClientChecksum = (
   valueOf: (name: string) => string | undefined,
 ): ClientChecksum | undefined => {
   const found = [...new Set(names)].filter(
-    (name) =>
-      name.startsWith(checksumPrefix) &&
-      !nonChecksumSuffixes.has(name.slice(checksumPrefix.length)),
+    (name) => name.startsWith(checksumPrefix) && !nonChecksumSuffixes.has(name.slice(checksumPrefix.length)),
   );
   const [name] = found;
   if (name === undefined) return undefined;
@@ -152,10 +147,7 @@ export const checksumOf = (
 ): string => (algorithm === "crc32" ? crc32 : Buffer.from(sha256, "hex").toString("base64"));
 
 /** Throws BadDigest if the upload does not match the client's checksum. */
-export const verifyChecksum = (
-  staged: StagedUpload,
-  checksum: ClientChecksum | undefined,
-): void => {
+export const verifyChecksum = (staged: StagedUpload, checksum: ClientChecksum | undefined): void => {
   if (!checksum || checksumOf(staged, checksum.algorithm) === checksum.value) return;
   throw new S3Error(
     "BadDigest",

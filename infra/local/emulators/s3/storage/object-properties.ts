@@ -1,5 +1,5 @@
-import type { Bucket } from "./buckets.ts";
 import { S3Error } from "../s3-error.ts";
+import type { Bucket } from "./buckets.ts";
 import type { ObjectProperties, StoredVersion } from "./version-index.ts";
 
 const storedHeaders = [
@@ -39,9 +39,7 @@ export const parseObjectProperties = (
   );
   const metadata = Object.fromEntries(
     [...settings].flatMap(([name, value]) =>
-      name.startsWith(metadataPrefix)
-        ? [[name.slice(metadataPrefix.length), requireText(value)] as const]
-        : [],
+      name.startsWith(metadataPrefix) ? [[name.slice(metadataPrefix.length), requireText(value)] as const] : [],
     ),
   );
   requireMetadata(metadata);
@@ -59,9 +57,7 @@ export const metadataHeaders = (metadata: ObjectProperties["metadata"]): Record<
   Object.fromEntries(
     Object.entries(metadata).map(([name, value]) => [
       `${metadataPrefix}${name}`,
-      /^[\u0020-\u007e]*$/.test(value)
-        ? value
-        : `=?UTF-8?B?${Buffer.from(value).toString("base64")}?=`,
+      /^[\u0020-\u007e]*$/.test(value) ? value : `=?UTF-8?B?${Buffer.from(value).toString("base64")}?=`,
     ]),
   );
 
@@ -73,11 +69,9 @@ const requireText = (text: string) => {
 const requireMetadata = (metadata: ObjectProperties["metadata"]) => {
   const size = Buffer.byteLength(Object.entries(metadata).flat().join(""));
   if (size > maxMetadataBytes) {
-    throw new S3Error(
-      "MetadataTooLarge",
-      "Your metadata headers exceed the maximum allowed metadata size",
-      { details: { Size: size, MaxSizeAllowed: maxMetadataBytes } },
-    );
+    throw new S3Error("MetadataTooLarge", "Your metadata headers exceed the maximum allowed metadata size", {
+      details: { Size: size, MaxSizeAllowed: maxMetadataBytes },
+    });
   }
   if (!Object.keys(metadata).every((name) => /^[a-z0-9!#$%&'*+.^_`|~-]+$/.test(name))) {
     throw new S3Error("InvalidArgument", "A metadata name is not a header name");
@@ -89,13 +83,10 @@ const rejectUnsupportedHeaders = (settings: ReadonlyMap<string, string>) => {
     unsupportedHeaders.some((headerPrefix) => name.startsWith(headerPrefix)),
   );
   const acl = settings.get("x-amz-acl") ?? settings.get("acl") ?? "private";
-  if (unsupported === undefined && (acl === "private" || acl === "bucket-owner-full-control"))
-    return;
-  throw new S3Error(
-    "NotImplemented",
-    "A header you provided implies functionality that is not implemented",
-    { details: { Header: unsupported ?? "x-amz-acl" } },
-  );
+  if (unsupported === undefined && (acl === "private" || acl === "bucket-owner-full-control")) return;
+  throw new S3Error("NotImplemented", "A header you provided implies functionality that is not implemented", {
+    details: { Header: unsupported ?? "x-amz-acl" },
+  });
 };
 
 /** `aws-chunked` describes the transfer, not the object. */
@@ -123,9 +114,7 @@ export const resolveObjectLock = (
   const until = settings.get("x-amz-object-lock-retain-until-date");
   const hold = settings.get("x-amz-object-lock-legal-hold");
   if (!hasLockHeaders(settings)) {
-    return retention && objectLock
-      ? { lock: { mode: retention.mode, until: now + retention.days * dayMs } }
-      : {};
+    return retention && objectLock ? { lock: { mode: retention.mode, until: now + retention.days * dayMs } } : {};
   }
   if (!objectLock) {
     throw new S3Error("InvalidRequest", "Bucket is missing Object Lock Configuration");
@@ -169,10 +158,7 @@ const parseRetention = (
   }
   const time = Date.parse(until);
   if (Number.isNaN(time)) {
-    throw new S3Error(
-      "InvalidArgument",
-      "The retain until date must be provided in ISO 8601 format",
-    );
+    throw new S3Error("InvalidArgument", "The retain until date must be provided in ISO 8601 format");
   }
   if (time <= now) {
     throw new S3Error("InvalidArgument", "The retain until date must be in the future!");

@@ -4,12 +4,7 @@ import { rm } from "node:fs/promises";
 import type { DatabaseSync } from "node:sqlite";
 import type { Bucket } from "./buckets.ts";
 import { type SizeLimit, type StoreFolders, type StagedUpload, stageFile } from "./object-files.ts";
-import {
-  type ObjectProperties,
-  type StoredVersion,
-  transaction,
-  VersionRecord,
-} from "./version-index.ts";
+import { type ObjectProperties, type StoredVersion, transaction, VersionRecord } from "./version-index.ts";
 
 /**
  * The destination of a new version. `guard` receives the current version and may throw to reject
@@ -64,12 +59,8 @@ export const createObjectStore = ({
   shouldNotify,
   onCommitted,
 }: ObjectStoreDeps): ObjectStore => {
-  const byKey = database.prepare(
-    "SELECT * FROM versions WHERE bucket = ? AND key = ? ORDER BY sequence DESC LIMIT 1",
-  );
-  const byVersion = database.prepare(
-    "SELECT * FROM versions WHERE version = ? AND bucket = ? AND key = ?",
-  );
+  const byKey = database.prepare("SELECT * FROM versions WHERE bucket = ? AND key = ? ORDER BY sequence DESC LIMIT 1");
+  const byVersion = database.prepare("SELECT * FROM versions WHERE version = ? AND bucket = ? AND key = ?");
   const insert = database.prepare(
     `INSERT INTO versions (bucket, key, version, kind, modified, sha256, md5, crc32, size, properties)
      VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) RETURNING *`,
@@ -81,8 +72,7 @@ export const createObjectStore = ({
   const bytesInUse = database.prepare("SELECT 1 FROM versions WHERE sha256 = ? LIMIT 1");
 
   const now = () => Math.trunc(clock());
-  const latest = (bucket: string, key: string) =>
-    VersionRecord.optional().parse(byKey.get(bucket, key));
+  const latest = (bucket: string, key: string) => VersionRecord.optional().parse(byKey.get(bucket, key));
 
   const add = ({ bucket, key, properties, guard }: Target, bytes: Bytes, placeFile: () => void) => {
     const stored = transaction(database, () => {
@@ -93,8 +83,7 @@ export const createObjectStore = ({
       const columns = [sha256, md5, crc32, size, JSON.stringify(properties)];
       const row = insert.get(bucket.name, key, newVersionId(), "object", now(), ...columns);
       const record = VersionRecord.parse(row);
-      if (record.kind !== "object")
-        throw new Error('The inserted version row is not of kind "object"');
+      if (record.kind !== "object") throw new Error('The inserted version row is not of kind "object"');
       if (shouldNotify(bucket, key)) {
         queueEvent.run(record.sequence, bucket.name, key, record.version, size);
       }
@@ -120,17 +109,14 @@ export const createObjectStore = ({
     copy: (target, source) => add(target, source, () => undefined),
     addDeleteMarker: (bucket, key) => {
       const nullColumns = [null, null, null, null, null];
-      return VersionRecord.parse(
-        insert.get(bucket, key, newVersionId(), "marker", now(), ...nullColumns),
-      );
+      return VersionRecord.parse(insert.get(bucket, key, newVersionId(), "marker", now(), ...nullColumns));
     },
     deleteVersion: (record) => {
       remove.run(record.version);
       if (record.kind === "marker" || bytesInUse.get(record.sha256)) return;
       rmSync(folders.contentPath(record.sha256), { force: true });
     },
-    version: (bucket, key, version) =>
-      VersionRecord.optional().parse(byVersion.get(version, bucket, key)),
+    version: (bucket, key, version) => VersionRecord.optional().parse(byVersion.get(version, bucket, key)),
     open: (record) => openSync(folders.contentPath(record.sha256), "r"),
   };
 };

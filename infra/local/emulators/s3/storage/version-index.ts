@@ -119,8 +119,7 @@ export type Listing = {
   readonly versions: (query: ListingQuery) => ListingPage;
 };
 
-const isLatestSql =
-  "sequence = (SELECT max(sequence) FROM versions o WHERE o.bucket = v.bucket AND o.key = v.key)";
+const isLatestSql = "sequence = (SELECT max(sequence) FROM versions o WHERE o.bucket = v.bucket AND o.key = v.key)";
 const afterCursorSql = `bucket = :bucket AND key >= :prefix AND (key > :after
   OR (key = :after AND sequence < (SELECT sequence FROM versions WHERE version = :afterVersion)))`;
 

@@ -1,5 +1,5 @@
-import type { ObjectStore } from "./object-store.ts";
 import { S3Error } from "../s3-error.ts";
+import type { ObjectStore } from "./object-store.ts";
 import type { StoredVersion, VersionRecord } from "./version-index.ts";
 
 type VersionRef = {
@@ -12,14 +12,9 @@ type VersionRef = {
  * Returns the requested version, or the latest if none is named. Throws S3's error if it is missing
  * or a delete marker.
  */
-export const findVersion = (
-  store: ObjectStore,
-  { bucket, key, version }: VersionRef,
-): StoredVersion => {
+export const findVersion = (store: ObjectStore, { bucket, key, version }: VersionRef): StoredVersion => {
   const record =
-    version === undefined
-      ? store.latest(bucket, key)
-      : store.version(bucket, key, requireVersionId(version));
+    version === undefined ? store.latest(bucket, key) : store.version(bucket, key, requireVersionId(version));
   if (record?.kind === "object") return record;
   if (version === undefined) {
     throw new S3Error("NoSuchKey", "The specified key does not exist.", {
@@ -28,11 +23,9 @@ export const findVersion = (
     });
   }
   if (record) {
-    throw new S3Error(
-      "MethodNotAllowed",
-      "The specified method is not allowed against this resource.",
-      { headers: { ...markerHeaders(record), allow: "DELETE" } },
-    );
+    throw new S3Error("MethodNotAllowed", "The specified method is not allowed against this resource.", {
+      headers: { ...markerHeaders(record), allow: "DELETE" },
+    });
   }
   throw new S3Error("NoSuchVersion", "The specified version does not exist.", {
     details: { Key: key, VersionId: version },
@@ -72,11 +65,7 @@ export const createWriteGuard = (settings: ReadonlyMap<string, string>) => {
  * Evaluates a read's conditional headers. Returns true if the client's copy is current, and throws
  * if a precondition fails.
  */
-export const isNotModified = (
-  settings: ReadonlyMap<string, string>,
-  record: StoredVersion,
-  prefix = "",
-): boolean => {
+export const isNotModified = (settings: ReadonlyMap<string, string>, record: StoredVersion, prefix = ""): boolean => {
   const match = settings.get(`${prefix}if-match`);
   const noneMatch = settings.get(`${prefix}if-none-match`);
   const since = Date.parse(settings.get(`${prefix}if-modified-since`) ?? "");
@@ -89,11 +78,9 @@ export const isNotModified = (
 
 /** Builds S3's PreconditionFailed error for a conditional header. */
 export const preconditionFailed = (condition: string): S3Error =>
-  new S3Error(
-    "PreconditionFailed",
-    "At least one of the pre-conditions you specified did not hold",
-    { details: { Condition: condition } },
-  );
+  new S3Error("PreconditionFailed", "At least one of the pre-conditions you specified did not hold", {
+    details: { Condition: condition },
+  });
 
 const matchesEtag = (list: string, record: StoredVersion) =>
   list

@@ -2,6 +2,9 @@ import * as z from "zod";
 import type { VirtualClock } from "../../../host/clock.ts";
 import type { Engine } from "../engine.ts";
 import { type Execution, type ExecutionSummary, ExecutionStatus } from "../execution.ts";
+import { stopTransition } from "../external-transitions.ts";
+import { fromJson } from "../language/payload.ts";
+import type { ExecutionStore, HistoryStore, StoredEvent, MachineStore } from "../stores.ts";
 import { requireMachine } from "./machine-operations.ts";
 import {
   ApiError,
@@ -13,9 +16,6 @@ import {
   toEpochSeconds,
   decodeCursor,
 } from "./operation.ts";
-import { stopTransition } from "../external-transitions.ts";
-import { fromJson } from "../language/payload.ts";
-import type { ExecutionStore, HistoryStore, StoredEvent, MachineStore } from "../stores.ts";
 
 type Deps = {
   readonly machines: MachineStore;

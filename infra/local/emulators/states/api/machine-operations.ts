@@ -1,6 +1,7 @@
 import * as z from "zod";
 import type { VirtualClock } from "../../../host/clock.ts";
 import type { CompiledMachine } from "../machine.ts";
+import type { StoredMachine, MachineStore } from "../stores.ts";
 import {
   ApiError,
   checkName,
@@ -13,7 +14,6 @@ import {
   toEpochSeconds,
   decodeCursor,
 } from "./operation.ts";
-import type { StoredMachine, MachineStore } from "../stores.ts";
 
 type Deps = {
   readonly machines: MachineStore;
@@ -62,19 +62,16 @@ export const machineOperations = ({ machines, clock, compileDefinition }: Deps) 
     },
   ),
 
-  DescribeStateMachine: defineOperation(
-    z.object({ stateMachineArn }),
-    ({ stateMachineArn: arn }) => {
-      const existing = requireMachine(machines, arn);
-      return {
-        ...summary(existing),
-        status: "ACTIVE",
-        definition: existing.definition,
-        roleArn: existing.role,
-        revisionId: String(existing.revision),
-      };
-    },
-  ),
+  DescribeStateMachine: defineOperation(z.object({ stateMachineArn }), ({ stateMachineArn: arn }) => {
+    const existing = requireMachine(machines, arn);
+    return {
+      ...summary(existing),
+      status: "ACTIVE",
+      definition: existing.definition,
+      roleArn: existing.role,
+      revisionId: String(existing.revision),
+    };
+  }),
 
   ListStateMachines: defineOperation(z.object(pagingFields), (request) => {
     const size = pageSize(request);

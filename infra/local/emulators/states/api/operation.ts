@@ -35,8 +35,7 @@ const validName = /^[^\s<>{}[\]?*"#%\\^|~`$&,;:/\p{Cc}]{1,80}$/u;
 /** Returns a state machine's ARN. It depends only on the name, so it is known before creation. */
 export const machineArnOf = (name: string): string => `${arnPrefix}:stateMachine:${name}`;
 
-export const executionArnOf = (machine: string, name: string): string =>
-  `${arnPrefix}:execution:${machine}:${name}`;
+export const executionArnOf = (machine: string, name: string): string => `${arnPrefix}:execution:${machine}:${name}`;
 
 /** Extracts the name from a state machine ARN, or throws InvalidArn. */
 export const parseMachineName = (arn: string): string => {
@@ -86,18 +85,12 @@ export const decodeCursor = <T>({ nextToken }: PagingRequest, type: z.ZodType<T>
 /**
  * Cuts a page from `entries`, fetched with one extra row, and builds `nextToken` if more remain.
  */
-export const paginate = <T>(
-  entries: readonly T[],
-  size: number,
-  cursorOf: (last: T) => unknown,
-) => {
+export const paginate = <T>(entries: readonly T[], size: number, cursorOf: (last: T) => unknown) => {
   const items = entries.slice(0, size);
   const last = items.at(-1);
   const hasMore = entries.length > size && last !== undefined;
   return {
     items,
-    next: hasMore
-      ? { nextToken: Buffer.from(JSON.stringify(cursorOf(last))).toString("base64url") }
-      : {},
+    next: hasMore ? { nextToken: Buffer.from(JSON.stringify(cursorOf(last))).toString("base64url") } : {},
   };
 };

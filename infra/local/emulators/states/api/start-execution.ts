@@ -3,18 +3,9 @@ import type { DatabaseSync } from "node:sqlite";
 import * as z from "zod";
 import type { VirtualClock } from "../../../host/clock.ts";
 import type { Engine } from "../engine.ts";
-import { positionAtEntry } from "../leave-state.ts";
-import { requireMachine } from "./machine-operations.ts";
-import type { CompiledMachine } from "../machine.ts";
-import { historyEvents } from "../transition.ts";
-import {
-  ApiError,
-  checkName,
-  executionArnOf,
-  defineOperation,
-  toEpochSeconds,
-} from "./operation.ts";
 import { exceedsPayloadLimit } from "../language/payload.ts";
+import { positionAtEntry } from "../leave-state.ts";
+import type { CompiledMachine } from "../machine.ts";
 import {
   type ExecutionStore,
   type HistoryStore,
@@ -22,6 +13,9 @@ import {
   type MachineStore,
   inTransaction,
 } from "../stores.ts";
+import { historyEvents } from "../transition.ts";
+import { requireMachine } from "./machine-operations.ts";
+import { ApiError, checkName, executionArnOf, defineOperation, toEpochSeconds } from "./operation.ts";
 
 type Deps = {
   readonly database: DatabaseSync;
@@ -69,10 +63,7 @@ type NewExecution = {
   readonly started: number;
 };
 
-const insertExecution = (
-  deps: Deps,
-  { machine, arn, name, input, parsed, started }: NewExecution,
-) => {
+const insertExecution = (deps: Deps, { machine, arn, name, input, parsed, started }: NewExecution) => {
   const compiled = deps.machineOf(machine.revision);
   const { position, events } = positionAtEntry(compiled, compiled.startAt, parsed, {}, started);
   const allEvents = [historyEvents.started(parsed, machine.role), ...events];

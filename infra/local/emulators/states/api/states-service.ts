@@ -1,21 +1,16 @@
 import type { VirtualClock } from "../../../host/clock.ts";
 import { createCheckpointWriter } from "../checkpoints.ts";
 import { startEngine } from "../engine.ts";
-import { executionOperations } from "./execution-operations.ts";
-import { createExpressionCompiler } from "../language/expressions.ts";
-import type { InvokeTask } from "../invoke.ts";
-import { machineOperations } from "./machine-operations.ts";
-import type { CompiledMachine } from "../machine.ts";
-import { ApiError, type StatesOperation } from "./operation.ts";
-import { compileMachineDefinition } from "../language/read-definition.ts";
 import type { Execution } from "../execution.ts";
+import type { InvokeTask } from "../invoke.ts";
+import { createExpressionCompiler } from "../language/expressions.ts";
+import { compileMachineDefinition } from "../language/read-definition.ts";
+import type { CompiledMachine } from "../machine.ts";
+import { createExecutionStore, createHistoryStore, createMachineStore, openStatesDatabase } from "../stores.ts";
+import { executionOperations } from "./execution-operations.ts";
+import { machineOperations } from "./machine-operations.ts";
+import { ApiError, type StatesOperation } from "./operation.ts";
 import { startExecution } from "./start-execution.ts";
-import {
-  createExecutionStore,
-  createHistoryStore,
-  createMachineStore,
-  openStatesDatabase,
-} from "../stores.ts";
 import { taskOperations } from "./task-operations.ts";
 
 type StatesServiceOptions = {
@@ -59,9 +54,7 @@ export const openStatesService = ({
   const history = createHistoryStore(database);
   const compile = createExpressionCompiler(clock.now);
   const compileDefinition = (definition: string) => compileMachineDefinition(definition, compile);
-  const machineOf = memoizeByRevision((revision) =>
-    compileDefinition(machines.definitionOf(revision)),
-  );
+  const machineOf = memoizeByRevision((revision) => compileDefinition(machines.definitionOf(revision)));
   const checkpoint = createCheckpointWriter({ database, executions, history });
   const engine = startEngine({ executions, checkpoint, machineOf, clock, invoke, onFailed });
 

@@ -2,11 +2,11 @@ import * as z from "zod";
 import type { VirtualClock } from "../../../host/clock.ts";
 import type { Engine } from "../engine.ts";
 import type { ExecutionPosition } from "../execution.ts";
-import type { Transition } from "../transition.ts";
-import { ApiError, defineOperation } from "./operation.ts";
 import { taskFailed, taskSucceeded } from "../external-transitions.ts";
 import { exceedsPayloadLimit } from "../language/payload.ts";
 import type { ExecutionStore } from "../stores.ts";
+import type { Transition } from "../transition.ts";
+import { ApiError, defineOperation } from "./operation.ts";
 
 type Deps = {
   readonly executions: ExecutionStore;
@@ -21,17 +21,12 @@ const taskToken = z.string().min(1).max(2048);
  * wins.
  */
 export const taskOperations = ({ executions, clock, engine }: Deps) => {
-  const applyToTask = (
-    token: string,
-    toTransition: (position: ExecutionPosition) => Transition,
-  ) => {
+  const applyToTask = (token: string, toTransition: (position: ExecutionPosition) => Transition) => {
     const execution = executions.findByToken(token);
     if (!execution) throw new ApiError("InvalidToken", "Invalid Token: 'Invalid token'");
     const { step } = execution.position;
     const isOpen =
-      execution.status === "RUNNING" &&
-      (step.at === "waiting" || step.at === "calling") &&
-      step.token === token;
+      execution.status === "RUNNING" && (step.at === "waiting" || step.at === "calling") && step.token === token;
     if (!isOpen || !engine.applyTransition(execution, toTransition(execution.position))) {
       throw new ApiError("TaskTimedOut", "Task Timed Out: 'Provided task does not exist anymore'");
     }
@@ -39,13 +34,10 @@ export const taskOperations = ({ executions, clock, engine }: Deps) => {
   };
 
   return {
-    SendTaskSuccess: defineOperation(
-      z.object({ taskToken, output: z.string() }),
-      ({ taskToken: token, output }) => {
-        const result = checkOutput(output);
-        return applyToTask(token, (position) => taskSucceeded(position, true, result));
-      },
-    ),
+    SendTaskSuccess: defineOperation(z.object({ taskToken, output: z.string() }), ({ taskToken: token, output }) => {
+      const result = checkOutput(output);
+      return applyToTask(token, (position) => taskSucceeded(position, true, result));
+    }),
 
     SendTaskFailure: defineOperation(
       z.object({

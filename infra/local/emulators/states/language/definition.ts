@@ -53,13 +53,9 @@ const Retrier = z
     JitterStrategy: z.enum(["FULL", "NONE"]).default("NONE"),
     Comment: z.string().optional(),
   })
-  .refine(
-    (retrier) =>
-      retrier.MaxDelaySeconds === undefined || retrier.MaxDelaySeconds > retrier.IntervalSeconds,
-    {
-      error: "MaxDelaySeconds must be greater than IntervalSeconds",
-    },
-  );
+  .refine((retrier) => retrier.MaxDelaySeconds === undefined || retrier.MaxDelaySeconds > retrier.IntervalSeconds, {
+    error: "MaxDelaySeconds must be greater than IntervalSeconds",
+  });
 export type Retrier = z.infer<typeof Retrier>;
 
 const Catcher = z.strictObject({ ErrorEquals: errorNames, Next: stateName, ...exitFields });
@@ -90,9 +86,7 @@ const hasNextOrEnd = (state: { Next?: unknown; End?: unknown }) =>
   (state.Next === undefined) !== (state.End === undefined);
 const exactlyOne = { error: "must have exactly one of Next and End" };
 
-const Pass = z
-  .strictObject({ Type: z.literal("Pass"), ...transitionFields })
-  .refine(hasNextOrEnd, exactlyOne);
+const Pass = z.strictObject({ Type: z.literal("Pass"), ...transitionFields }).refine(hasNextOrEnd, exactlyOne);
 
 const Wait = z
   .strictObject({
@@ -121,11 +115,9 @@ const Task = z
     ...errorHandling,
   })
   .refine(hasNextOrEnd, exactlyOne)
-  .refine(
-    ({ Resource, HeartbeatSeconds }) =>
-      HeartbeatSeconds === undefined || Resource !== invokeResource,
-    { error: "HeartbeatSeconds needs a task token: nothing else can send a heartbeat" },
-  )
+  .refine(({ Resource, HeartbeatSeconds }) => HeartbeatSeconds === undefined || Resource !== invokeResource, {
+    error: "HeartbeatSeconds needs a task token: nothing else can send a heartbeat",
+  })
   .refine(
     ({ TimeoutSeconds: limit, HeartbeatSeconds: heartbeat }) =>
       typeof limit !== "number" || typeof heartbeat !== "number" || heartbeat < limit,

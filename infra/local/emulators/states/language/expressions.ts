@@ -1,5 +1,5 @@
-import jsonata from "jsonata";
 import { createHash, randomUUID } from "node:crypto";
+import jsonata from "jsonata";
 import * as z from "zod";
 import { StateError } from "../errors.ts";
 import { fromJson } from "./payload.ts";
@@ -22,9 +22,7 @@ export const createExpressionCompiler = (now: () => number): CompileExpression =
     if (known) return known;
     const fresh = jsonata(code);
     for (const [name, run] of Object.entries(awsFunctions)) fresh.registerFunction(name, run);
-    fresh.registerFunction("now", (picture?: string, zone?: string) =>
-      formatTime(now(), picture, zone),
-    );
+    fresh.registerFunction("now", (picture?: string, zone?: string) => formatTime(now(), picture, zone));
     fresh.registerFunction("millis", () => now());
     compiled.set(code, fresh);
     return fresh;
@@ -48,23 +46,14 @@ const queryError = "States.QueryEvaluationError";
 const formatMillis = jsonata("$fromMillis($at, $picture, $zone)");
 
 const formatTime = async (at: number, picture?: string, zone?: string): Promise<unknown> =>
-  picture === undefined
-    ? new Date(at).toISOString()
-    : formatMillis.evaluate(undefined, { at, picture, zone });
+  picture === undefined ? new Date(at).toISOString() : formatMillis.evaluate(undefined, { at, picture, zone });
 
-const evaluate = async (
-  expression: jsonata.Expression,
-  scope: ExpressionScope,
-  location: string,
-) => {
+const evaluate = async (expression: jsonata.Expression, scope: ExpressionScope, location: string) => {
   try {
     const result: unknown = await expression.evaluate(undefined, { ...scope });
     return result;
   } catch (thrown) {
-    throw new StateError(
-      queryError,
-      `${location} threw an error during evaluation: ${messageOf(thrown)}`,
-    );
+    throw new StateError(queryError, `${location} threw an error during evaluation: ${messageOf(thrown)}`);
   }
 };
 
@@ -76,15 +65,11 @@ const asJson = (result: unknown, location: string): string | undefined =>
 
 const isFunction = (value: unknown) =>
   typeof value === "function" ||
-  (typeof value === "object" &&
-    value !== null &&
-    ("_jsonata_lambda" in value || "_jsonata_function" in value));
+  (typeof value === "object" && value !== null && ("_jsonata_lambda" in value || "_jsonata_function" in value));
 
 /** Returns the message of a thrown value. JSONata throws plain objects, not errors. */
 export const messageOf = (thrown: unknown): string =>
-  typeof thrown === "object" && thrown !== null && "message" in thrown
-    ? String(thrown.message)
-    : String(thrown);
+  typeof thrown === "object" && thrown !== null && "message" in thrown ? String(thrown.message) : String(thrown);
 
 const algorithms = {
   MD5: "md5",
@@ -116,8 +101,7 @@ const awsFunctions: Readonly<Record<string, (...args: unknown[]) => unknown>> = 
     const [from, to, by] = z.tuple([z.number(), z.number(), z.number()]).parse([first, last, step]);
     if (by === 0) throw new RangeError("the step of $range must not be 0");
     const count = Math.max(0, Math.floor((to - from) / by) + 1);
-    if (count > maxRangeItems)
-      throw new RangeError(`$range gives at most ${maxRangeItems} numbers`);
+    if (count > maxRangeItems) throw new RangeError(`$range gives at most ${maxRangeItems} numbers`);
     return Array.from({ length: count }, (_, index) => from + index * by);
   },
   random: (seed) => (seed === undefined ? Math.random() : seededRandom(z.number().parse(seed))),

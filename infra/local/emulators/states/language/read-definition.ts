@@ -1,21 +1,17 @@
 import * as z from "zod";
+import { ApiError } from "../api/operation.ts";
+import type { StateExit, CompiledMachine, MachineState } from "../machine.ts";
 import { Definition, type State } from "./definition.ts";
 import type { CompileExpression, CompiledExpression } from "./expressions.ts";
-import type { StateExit, CompiledMachine, MachineState } from "../machine.ts";
-import { ApiError } from "../api/operation.ts";
 import { BadTemplate, compileTemplate } from "./templates.ts";
 
 /**
  * Parses, validates and compiles a state machine definition. Throws InvalidDefinition for anything
  * unsupported.
  */
-export const compileMachineDefinition = (
-  text: string,
-  compile: CompileExpression,
-): CompiledMachine => {
+export const compileMachineDefinition = (text: string, compile: CompileExpression): CompiledMachine => {
   const result = Definition.safeParse(parseJson(text));
-  if (!result.success)
-    throw invalidDefinition(`SCHEMA_VALIDATION_FAILED: ${z.prettifyError(result.error)}`);
+  if (!result.success) throw invalidDefinition(`SCHEMA_VALIDATION_FAILED: ${z.prettifyError(result.error)}`);
   const definition = result.data;
   checkReachability(definition);
   try {
@@ -30,8 +26,7 @@ export const compileMachineDefinition = (
       ),
     };
   } catch (thrown) {
-    if (thrown instanceof BadTemplate)
-      throw invalidDefinition(`INVALID_EXPRESSION: ${thrown.message}`);
+    if (thrown instanceof BadTemplate) throw invalidDefinition(`INVALID_EXPRESSION: ${thrown.message}`);
     throw thrown;
   }
 };
@@ -51,8 +46,7 @@ const checkReachability = ({ StartAt, States }: Definition) => {
   const reached = new Set<string>();
   const visitState = (name: string, from: string) => {
     const state = Object.hasOwn(States, name) ? States[name] : undefined;
-    if (!state)
-      throw invalidDefinition(`MISSING_TRANSITION_TARGET: there is no state "${name}" at ${from}`);
+    if (!state) throw invalidDefinition(`MISSING_TRANSITION_TARGET: there is no state "${name}" at ${from}`);
     if (reached.has(name)) return;
     reached.add(name);
     for (const next of successorsOf(state)) visitState(next, `/States/${name}`);
@@ -60,8 +54,7 @@ const checkReachability = ({ StartAt, States }: Definition) => {
   visitState(StartAt, "/StartAt");
 
   const unreachable = Object.keys(States).find((name) => !reached.has(name));
-  if (unreachable !== undefined)
-    throw invalidDefinition(`UNREACHABLE_STATE: nothing leads to "${unreachable}"`);
+  if (unreachable !== undefined) throw invalidDefinition(`UNREACHABLE_STATE: nothing leads to "${unreachable}"`);
 };
 
 const successorsOf = (state: State): readonly string[] => {
@@ -83,8 +76,7 @@ const toList = (name: string | undefined) => (name === undefined ? [] : [name]);
 
 /** Compiles every expression of a state. Throws `BadTemplate` on a syntax error. */
 const compileState = (state: State, path: string, compile: CompileExpression): MachineState => {
-  const compileField = (value: unknown, field: string) =>
-    compileTemplate(value, `${path}/${field}`, compile);
+  const compileField = (value: unknown, field: string) => compileTemplate(value, `${path}/${field}`, compile);
   const compileOptional = (value: unknown, field: string) =>
     value === undefined ? undefined : compileField(value, field);
   const exit = (from: { Assign?: unknown; Output?: unknown }, prefix = ""): StateExit => ({
@@ -118,8 +110,7 @@ const compileState = (state: State, path: string, compile: CompileExpression): M
           exit: exit(rule, `Choices[${index}]/`),
           next: rule.Next,
         })),
-        otherwise:
-          state.Default === undefined ? undefined : { exit: exit(state), next: state.Default },
+        otherwise: state.Default === undefined ? undefined : { exit: exit(state), next: state.Default },
       };
     case "Task":
       return {

@@ -13,20 +13,12 @@ export class BadTemplate extends Error {
  * Compiles JSON that may contain `{% %}` expressions at any depth into one expression that
  * evaluates them all.
  */
-export const compileTemplate = (
-  value: unknown,
-  field: string,
-  compile: CompileExpression,
-): CompiledExpression => {
+export const compileTemplate = (value: unknown, field: string, compile: CompileExpression): CompiledExpression => {
   const compiled = compileValue(value, field, compile);
   return compiled ?? (() => Promise.resolve(value));
 };
 
-const compileValue = (
-  value: unknown,
-  field: string,
-  compile: CompileExpression,
-): CompiledExpression | undefined => {
+const compileValue = (value: unknown, field: string, compile: CompileExpression): CompiledExpression | undefined => {
   if (typeof value === "string") return compileString(value, field, compile);
   if (typeof value !== "object" || value === null) return undefined;
   if (Array.isArray(value)) return compileArray(value, field, compile);
@@ -60,17 +52,10 @@ const compileArray = (items: readonly unknown[], field: string, compile: Compile
   return evaluate;
 };
 
-const compileObject = (
-  entries: readonly (readonly [string, unknown])[],
-  field: string,
-  compile: CompileExpression,
-) => {
+const compileObject = (entries: readonly (readonly [string, unknown])[], field: string, compile: CompileExpression) => {
   const jsonPath = entries.find(([key]) => key.endsWith(".$"));
-  if (jsonPath)
-    throw new BadTemplate(field, `"${jsonPath[0]}" is JSONPath; only JSONata is supported`);
-  const queries = entries.map(
-    ([key, value]) => [key, value, compileValue(value, `${field}/${key}`, compile)] as const,
-  );
+  if (jsonPath) throw new BadTemplate(field, `"${jsonPath[0]}" is JSONPath; only JSONata is supported`);
+  const queries = entries.map(([key, value]) => [key, value, compileValue(value, `${field}/${key}`, compile)] as const);
   if (queries.every(([, , query]) => query === undefined)) return undefined;
   const evaluate: CompiledExpression = async (scope) => {
     const result: [string, unknown][] = [];

@@ -1,5 +1,5 @@
-import { decodeUnicode } from "../../../../../schemas/values/decode-text.ts";
 import type { IncomingMessage } from "node:http";
+import { decodeUnicode } from "../../../../../schemas/values/decode-text.ts";
 import type { Invoke } from "../../functions/invocation.ts";
 import { readLimitedBody } from "../limited-body.ts";
 import { jsonReply, type Reply } from "../reply.ts";
@@ -26,11 +26,7 @@ export const createInvokeApi = ({ invoke, invokeAsync }: InvokeApiDeps) => {
     if (!body) return errorReply(413, "RequestTooLargeException", `over ${maxPayloadBytes} bytes`);
     const payload = decodeUnicode(body);
     if (!isJson(payload)) {
-      return errorReply(
-        400,
-        "InvalidRequestContentException",
-        "Could not parse request body into json",
-      );
+      return errorReply(400, "InvalidRequestContentException", "Could not parse request body into json");
     }
     const name = parseFunctionName(address);
     const type = request.headers["x-amz-invocation-type"] ?? "RequestResponse";

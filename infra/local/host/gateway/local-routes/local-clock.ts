@@ -6,10 +6,7 @@ import type { VirtualClock } from "../../clock.ts";
 import { readLimitedBody } from "../limited-body.ts";
 import { jsonReply, seeOther, type Reply } from "../reply.ts";
 
-const ClockMove = z.union([
-  z.object({ advance: z.string() }),
-  z.object({ to: z.iso.datetime({ offset: true }) }),
-]);
+const ClockMove = z.union([z.object({ advance: z.string() }), z.object({ to: z.iso.datetime({ offset: true }) })]);
 
 const maxAdvanceMs = 10 * 366 * 86_400_000;
 
@@ -35,14 +32,10 @@ export const createClockHandler =
     const text = (await readLimitedBody(request))?.toString() ?? "";
     // Detect JSON by content, because curl sends a form content type by default.
     const isForm = !text.trimStart().startsWith("{");
-    const move = ClockMove.safeParse(
-      isForm ? Object.fromEntries(new URLSearchParams(text)) : parseJson(text),
-    );
+    const move = ClockMove.safeParse(isForm ? Object.fromEntries(new URLSearchParams(text)) : parseJson(text));
     if (!move.success) return badRequest('say {"advance":"P3D"} or {"to":"2026-10-12T08:00:00Z"}');
     const milliseconds =
-      "advance" in move.data
-        ? parseDurationMs(move.data.advance)
-        : Date.parse(move.data.to) - clock.now();
+      "advance" in move.data ? parseDurationMs(move.data.advance) : Date.parse(move.data.to) - clock.now();
     if (milliseconds === undefined) return badRequest("not an ISO 8601 duration of days and times");
     if (milliseconds < 0) return badRequest("the clock goes forward only");
     if (milliseconds > maxAdvanceMs) return badRequest("ten years at most");
@@ -54,8 +47,7 @@ export const createClockHandler =
     return isForm ? seeOther("/_local") : jsonReply(200, clockState());
   };
 
-const badRequest = (detail: string) =>
-  jsonReply(400, { title: "The clock was not moved", status: 400, detail });
+const badRequest = (detail: string) => jsonReply(400, { title: "The clock was not moved", status: 400, detail });
 
 const parseJson = (text: string): unknown => {
   try {
@@ -65,8 +57,7 @@ const parseJson = (text: string): unknown => {
   }
 };
 
-const durationPattern =
-  /^P(?=\d|T\d)(?:(\d+)W)?(?:(\d+)D)?(?:T(?=\d)(?:(\d+)H)?(?:(\d+)M)?(?:(\d+(?:\.\d+)?)S)?)?$/;
+const durationPattern = /^P(?=\d|T\d)(?:(\d+)W)?(?:(\d+)D)?(?:T(?=\d)(?:(\d+)H)?(?:(\d+)M)?(?:(\d+(?:\.\d+)?)S)?)?$/;
 const unitMs = [604_800_000, 86_400_000, 3_600_000, 60_000, 1000];
 
 /**
@@ -75,8 +66,5 @@ const unitMs = [604_800_000, 86_400_000, 3_600_000, 60_000, 1000];
  */
 const parseDurationMs = (duration: string): number | undefined => {
   const parts = durationPattern.exec(duration)?.slice(1);
-  return parts?.reduce(
-    (sum, part: string | undefined, index) => sum + Number(part ?? 0) * (unitMs[index] ?? 0),
-    0,
-  );
+  return parts?.reduce((sum, part: string | undefined, index) => sum + Number(part ?? 0) * (unitMs[index] ?? 0), 0);
 };

@@ -1,15 +1,12 @@
 import type { IncomingMessage } from "node:http";
+import { localMessages } from "../../../emulators/local-pages.messages.ts";
 import { markup, renderPlainPage, plainPageHeaders } from "../../../emulators/plain-page.ts";
 import type { ExecutionInfo } from "../../../emulators/states/api/states-service.ts";
 import { jsonReply, type Reply } from "../reply.ts";
-import { localMessages } from "../../../emulators/local-pages.messages.ts";
 import { readLocale } from "../request-language.ts";
 
 /** Renders the list of workflow executions: HTML for browsers, JSON for other clients. */
-export const renderExecutions = (
-  executions: readonly ExecutionInfo[],
-  request: IncomingMessage,
-): Reply => {
+export const renderExecutions = (executions: readonly ExecutionInfo[], request: IncomingMessage): Reply => {
   if (request.headers.accept?.includes("text/html") !== true) return jsonReply(200, executions);
   const locale = readLocale(request);
   const { executions: messages, index } = localMessages[locale.language];

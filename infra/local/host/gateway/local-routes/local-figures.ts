@@ -1,14 +1,10 @@
+import type { Language } from "../../../../../schemas/primitives.ts";
+import { localMessages } from "../../../emulators/local-pages.messages.ts";
 import { markup, type Markup } from "../../../emulators/plain-page.ts";
 import type { Figure } from "../../monitoring/figures.ts";
-import { localMessages } from "../../../emulators/local-pages.messages.ts";
-import type { Language } from "../../../../../schemas/primitives.ts";
 
 /** Renders the dashboard's figures for `/_local`, with the alarms that fire first. */
-export function renderFigures(
-  figures: readonly Figure[],
-  time: Intl.DateTimeFormat,
-  language: Language,
-): Markup {
+export function renderFigures(figures: readonly Figure[], time: Intl.DateTimeFormat, language: Language): Markup {
   const messages = localMessages[language].figures;
   const firing = figures.filter(({ state }) => state === "ALARM");
   const rows = [...firing, ...figures.filter(({ state }) => state !== "ALARM")].map((figure) => {
@@ -16,10 +12,7 @@ export function renderFigures(
     const details = [
       name,
       value === undefined ? messages.awsOnly : messages.period(periodMinutes),
-      alarm &&
-        ("above" in alarm
-          ? messages.above(alarm.above)
-          : messages.silent(alarm.silentPeriods * periodMinutes)),
+      alarm && ("above" in alarm ? messages.above(alarm.above) : messages.silent(alarm.silentPeriods * periodMinutes)),
       lastAlarmAt && messages.lastAlarm(time.format(new Date(lastAlarmAt))),
     ].filter(Boolean);
     const title = language === "vi" ? label : description.replace(/\.$/, "");

@@ -1,14 +1,9 @@
-import type { VirtualClock } from "../../clock.ts";
-import {
-  type Locale,
-  markup,
-  renderPlainPage,
-  plainPageHeaders,
-} from "../../../emulators/plain-page.ts";
-import type { Figure } from "../../monitoring/figures.ts";
-import { renderFigures } from "./local-figures.ts";
-import type { Reply } from "../reply.ts";
 import { localMessages } from "../../../emulators/local-pages.messages.ts";
+import { type Locale, markup, renderPlainPage, plainPageHeaders } from "../../../emulators/plain-page.ts";
+import type { VirtualClock } from "../../clock.ts";
+import type { Figure } from "../../monitoring/figures.ts";
+import type { Reply } from "../reply.ts";
+import { renderFigures } from "./local-figures.ts";
 
 /** Renders `/_local`: links to the other tools, the clock and the figures. */
 export function renderLocalIndex(

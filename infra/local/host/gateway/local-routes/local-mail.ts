@@ -28,18 +28,14 @@ export const createMailHandler =
     if (id !== "") {
       const mail = await mailbox.find(id);
       if (!mail) return problemReply(404, accept);
-      return prefersJson(accept)
-        ? jsonReply(200, mail)
-        : htmlReply(renderMailPage({ locale, mail, base }));
+      return prefersJson(accept) ? jsonReply(200, mail) : htmlReply(renderMailPage({ locale, mail, base }));
     }
     const to = searchParams.get("to") ?? "";
     const limit = Number(searchParams.get("limit") ?? defaultLimit) || defaultLimit;
     const skip = Math.max(0, Number(searchParams.get("skip")) || 0);
     const before = searchParams.get("before") ?? "";
     const mails = await mailbox.list({ limit, skip, before, ...(to !== "" && { to }) });
-    return prefersJson(accept)
-      ? jsonReply(200, mails)
-      : htmlReply(renderMailboxPage({ locale, mails, base, to }));
+    return prefersJson(accept) ? jsonReply(200, mails) : htmlReply(renderMailboxPage({ locale, mails, base, to }));
   };
 
 const htmlReply = (body: string): Reply => ({ status: 200, headers: plainPageHeaders, body });

@@ -1,21 +1,18 @@
 import { createHash, randomBytes } from "node:crypto";
 import type { IncomingMessage } from "node:http";
 import * as z from "zod";
-import {
-  oneTimeCredentialKey,
-  type OneTimeCredential,
-} from "../../../../../schemas/auth/web-session.ts";
+import { oneTimeCredentialKey, type OneTimeCredential } from "../../../../../schemas/auth/web-session.ts";
 import type { Access } from "../../../access.ts";
 import { createAwsCaller } from "../../../aws-call.ts";
-import type { VirtualClock } from "../../clock.ts";
-import { renderPeoplePage, type SignInUser } from "./people-page.ts";
 import { plainPageHeaders } from "../../../emulators/plain-page.ts";
+import type { VirtualClock } from "../../clock.ts";
 import { localConfig } from "../../local-config.ts";
 import type { Endpoints } from "../../settings.ts";
 import { createCookieJar } from "../cookie-jar.ts";
 import { readLimitedBody } from "../limited-body.ts";
 import { jsonReply, seeOther, type Reply } from "../reply.ts";
 import { readLocale } from "../request-language.ts";
+import { renderPeoplePage, type SignInUser } from "./people-page.ts";
 
 const SignInInput = z.object({ email: z.email().toLowerCase() });
 
@@ -78,10 +75,7 @@ const storeSignInCode = async (
     Message: createHash("sha256").update(signedJson).digest("base64"),
   });
   const item = { ...oneTimeCredentialKey(hash), email, expires, returnTo, stamp: String(stamp) };
-  const callDynamodb = createAwsCaller(
-    { url: dynamodb, name: "dynamodb", target: "DynamoDB_20120810" },
-    access,
-  );
+  const callDynamodb = createAwsCaller({ url: dynamodb, name: "dynamodb", target: "DynamoDB_20120810" }, access);
   await callDynamodb("PutItem", {
     TableName: localConfig.tables.work,
     Item: Object.fromEntries(Object.entries(item).map(([name, value]) => [name, { S: value }])),

@@ -1,10 +1,5 @@
-import {
-  type Locale,
-  markup,
-  type Markup,
-  renderPlainPage,
-} from "../../../emulators/plain-page.ts";
 import { localMessages } from "../../../emulators/local-pages.messages.ts";
+import { type Locale, markup, type Markup, renderPlainPage } from "../../../emulators/plain-page.ts";
 
 export type SignInUser = {
   readonly email: string;
@@ -47,11 +42,7 @@ ${unknownEmail !== undefined && markup`<p class="error" id="wrong">${messages.un
   });
 };
 
-const renderGroup = (
-  { language }: Locale,
-  roles: string,
-  members: readonly SignInUser[],
-): Markup => {
+const renderGroup = ({ language }: Locale, roles: string, members: readonly SignInUser[]): Markup => {
   const messages = localMessages[language].people;
   const list = markup`<ul class="rows">${members.map((user) => renderRow(user, messages.roles.get(user.role ?? "")))}</ul>`;
   const heading = roles !== "" && markup`<h2>${roles}</h2>`;

@@ -1,9 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import {
-  loadTypeface,
-  parseFont,
-} from "../../../../../functions/adapters/pdf/drawing/type-face.ts";
+import { loadTypeface, parseFont } from "../../../../../functions/adapters/pdf/drawing/type-face.ts";
 
 /** The sentinel that ends every cmap table; it is not a character. */
 const endOfMap = 0xffff;
@@ -19,10 +16,7 @@ it.each([
   const subset = face.font;
   expect(subset.characterSet.length).toBeGreaterThan(800);
   for (const code of subset.characterSet.filter((codePoint) => codePoint !== endOfMap)) {
-    const [subsetGlyph, originalGlyph] = [
-      subset.glyphForCodePoint(code),
-      original.glyphForCodePoint(code),
-    ];
+    const [subsetGlyph, originalGlyph] = [subset.glyphForCodePoint(code), original.glyphForCodePoint(code)];
     expect(subsetGlyph?.advanceWidth).toBe(originalGlyph?.advanceWidth);
     expect(subsetGlyph?.path.toSVG()).toBe(originalGlyph?.path.toSVG());
     const glyph = face.glyphFor(String.fromCodePoint(code));

@@ -1,8 +1,7 @@
 import { expect, it } from "vitest";
 import { breakBalancedLines } from "../../../../../functions/adapters/pdf/layout/typeset.ts";
 
-const text =
-  "Về việc đề nghị tặng Cờ thi đua của Ban Chấp hành Liên minh Hợp tác xã Việt Nam năm 2022";
+const text = "Về việc đề nghị tặng Cờ thi đua của Ban Chấp hành Liên minh Hợp tác xã Việt Nam năm 2022";
 
 it.each([120, 180, 260, 340, 455])("breaks a title %i points wide between whole words", (width) => {
   const lines = breakBalancedLines([{ text, style: "bold", size: 13 }], width);

@@ -1,14 +1,10 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { paginate } from "../../../../../functions/adapters/pdf/layout/draw-pages.ts";
 import { textArea } from "../../../../../functions/adapters/pdf/drawing/measures.ts";
+import { paginate } from "../../../../../functions/adapters/pdf/layout/draw-pages.ts";
 import type { LayoutBlock } from "../../../../../functions/adapters/pdf/layout/layout-block.ts";
 import { layoutParagraph } from "../../../../../functions/adapters/pdf/layout/text-block.ts";
-import {
-  breakBalancedLines,
-  type TextRun,
-  breakLines,
-} from "../../../../../functions/adapters/pdf/layout/typeset.ts";
+import { breakBalancedLines, type TextRun, breakLines } from "../../../../../functions/adapters/pdf/layout/typeset.ts";
 import { vietnameseLetters } from "../sample-decisions.ts";
 
 const letters = fc.constantFrom(...vietnameseLetters, ...Array.from("0123456789-/.,;()“”"));
@@ -30,20 +26,15 @@ const runs = fc.array(
 describe("lines", () => {
   it("never exceed their box, and never drop, add or hyphenate text", () => {
     fc.assert(
-      fc.property(
-        runs,
-        fc.integer({ min: 60, max: 480 }),
-        fc.boolean(),
-        (text, width, indented) => {
-          const indent = indented ? 36 : 0;
-          const lines = breakLines(text, width, indent);
-          lines.forEach((line, index) => {
-            expect(line.width).toBeLessThanOrEqual(width - (index === 0 ? indent : 0) + 0.001);
-          });
-          const typesetText = lines.flatMap((line) => line.words.map((word) => word.text)).join("");
-          expect(typesetText).toBe(text.map((run) => run.text.replaceAll(" ", "")).join(""));
-        },
-      ),
+      fc.property(runs, fc.integer({ min: 60, max: 480 }), fc.boolean(), (text, width, indented) => {
+        const indent = indented ? 36 : 0;
+        const lines = breakLines(text, width, indent);
+        lines.forEach((line, index) => {
+          expect(line.width).toBeLessThanOrEqual(width - (index === 0 ? indent : 0) + 0.001);
+        });
+        const typesetText = lines.flatMap((line) => line.words.map((word) => word.text)).join("");
+        expect(typesetText).toBe(text.map((run) => run.text.replaceAll(" ", "")).join(""));
+      }),
       { numRuns: 300 },
     );
   });
@@ -65,9 +56,7 @@ describe("lines", () => {
         line.words.map((word) => word.text).join(" "),
       );
     for (const width of [460, 300, 220]) {
-      expect(linesAt(width).join("\n")).toContain(
-        "ngày\u00a018\u00a0tháng\u00a05\u00a0năm\u00a02021",
-      );
+      expect(linesAt(width).join("\n")).toContain("ngày\u00a018\u00a0tháng\u00a05\u00a0năm\u00a02021");
     }
     expect(linesAt(90).join(" ")).toContain("ngày 18 tháng 5 năm 2021");
   });
@@ -80,18 +69,13 @@ describe("lines", () => {
       ],
       62,
     );
-    expect(lines.map((line) => line.words.map((word) => word.text))).toEqual([
-      ["aaaa"],
-      ["bbbb", ","],
-      ["cccc"],
-    ]);
+    expect(lines.map((line) => line.words.map((word) => word.text))).toEqual([["aaaa"], ["bbbb", ","], ["cccc"]]);
   });
 });
 
 describe("pages", () => {
   it("never end with a line that introduces the next page's content", () => {
-    const text = (wording: string) =>
-      layoutParagraph([{ text: wording, style: "regular", size: 14 }]);
+    const text = (wording: string) => layoutParagraph([{ text: wording, style: "regular", size: 14 }]);
     const [lead, item] = [text("Trả lại hồ sơ để bổ sung:"), text("1. HTX số 1.")];
     for (let before = 0; before < 60; before += 1) {
       const filling = Array.from({ length: before }, () => text("Một dòng.")).flat();

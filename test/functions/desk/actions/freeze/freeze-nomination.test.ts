@@ -1,11 +1,11 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { showDossier } from "../../../../../functions/tracking/show-dossier.ts";
-import { showDesk } from "../../../../../functions/desk/board/show-desk.ts";
 import { freezeNomination } from "../../../../../functions/desk/actions/freeze/freeze-nomination.ts";
+import { showDesk } from "../../../../../functions/desk/board/show-desk.ts";
 import { sweepDeadlines } from "../../../../../functions/jobs/sweep-deadlines.ts";
 import { reviewDossier } from "../../../../../functions/nominations/review/serve-review.ts";
 import { escalateStage } from "../../../../../functions/nominations/stages/escalate-stage.ts";
+import { showDossier } from "../../../../../functions/tracking/show-dossier.ts";
 import { aReviewRequest, aSignedInRequest } from "../../../../support/a-request.ts";
 import { anId } from "../../../../support/a-session.ts";
 import { deskFixture } from "../../../../support/desk-fixture.ts";
@@ -78,8 +78,7 @@ describe("freezing a nomination", () => {
       expect(`${subject} ${text} ${html}`).not.toMatch(/tố cáo|bà H\.|21/);
     }
     const { text } = await request();
-    for (const expected of [secret, "Số 21/BC-LM, ngày 05/08/2022"])
-      expect(text).toContain(expected);
+    for (const expected of [secret, "Số 21/BC-LM, ngày 05/08/2022"]) expect(text).toContain(expected);
   });
 
   it("freezes once when the form is submitted twice concurrently", async () => {
@@ -95,8 +94,7 @@ describe("freezing a nomination", () => {
     await freeze();
     const stale = await request(other);
     expect(stale.status).toBe(409);
-    for (const expected of ["đang tạm dừng xét", other.note, secret])
-      expect(stale.text).toContain(expected);
+    for (const expected of ["đang tạm dừng xét", other.note, secret]) expect(stale.text).toContain(expected);
     expect(await eventKinds()).toEqual(["stage-opened", "frozen"]);
   });
 
@@ -141,9 +139,7 @@ describe("lifting a freeze", () => {
     deps.setNow("2022-11-07T03:00:00.000Z");
     const fields = await withShownField(liftForm);
     const [first, again] = [await request(fields), await request(fields)];
-    expect([first.to, again.to]).toEqual(
-      Array(2).fill(`/nominations/${anId("n", number)}?said=unfrozen`),
-    );
+    expect([first.to, again.to]).toEqual(Array(2).fill(`/nominations/${anId("n", number)}?said=unfrozen`));
     const { frozen, due } = await deps.nomination(number);
     expect([frozen, due]).toEqual([undefined, "2022-11-14T16:59:59.999Z"]);
     expect((await deps.stage(number)).due).toBe(due);

@@ -1,16 +1,11 @@
 import { describe, expect, it } from "vitest";
-import {
-  freezeForm,
-  toFreezeAction,
-} from "../../../../../functions/desk/actions/freeze/freeze-form.rules.ts";
+import { freezeForm, toFreezeAction } from "../../../../../functions/desk/actions/freeze/freeze-form.rules.ts";
 
 const today = "2022-10-10";
 const note = "Chờ kết luận của Thanh tra tỉnh.";
 const parseForm = (act: "freeze" | "lift", fields: Record<string, string> | [string, string][]) => {
   const { values, errors } = freezeForm("vi", act, today).parse(new URLSearchParams(fields));
-  return values
-    ? { outcome: "complete", action: toFreezeAction(values) }
-    : { outcome: "incomplete", errors };
+  return values ? { outcome: "complete", action: toFreezeAction(values) } : { outcome: "incomplete", errors };
 };
 const anError = (field: string, text: string) => ({
   field,
@@ -38,11 +33,7 @@ describe("the freeze form", () => {
     ["a kind that is not offered", { kind: "rumour" }, anError("kind", "Chọn việc")],
     ["no document reference", { paper: " \t" }, anError("paper", "Ghi văn bản")],
     ["an overlong document reference", { paper: "x".repeat(201) }, anError("paper", "tối đa 200")],
-    [
-      "a document dated tomorrow",
-      { paper: "1/BC-LM ngày 11/10/2022" },
-      anError("paper", "chưa tới"),
-    ],
+    ["a document dated tomorrow", { paper: "1/BC-LM ngày 11/10/2022" }, anError("paper", "chưa tới")],
     ["no note", { note: "\n" }, anError("note", "Ghi một câu")],
     ["a long note", { note: "x".repeat(2001) }, anError("note", "tối đa 2000")],
   ])("refuses %s", (_what, overrides, error) => {
@@ -55,9 +46,7 @@ describe("the freeze form", () => {
   it("treats a repeated choice as missing, and accepts a document dated today", () => {
     const twice: [string, string][] = [...Object.entries(validForm), ["kind", "complaint"]];
     expect(parseForm("freeze", twice)).toMatchObject({ errors: [{ field: "kind" }] });
-    expect(parseForm("freeze", { ...validForm, paper: "1/BC-LM ngày 10/10/2022" }).outcome).toBe(
-      "complete",
-    );
+    expect(parseForm("freeze", { ...validForm, paper: "1/BC-LM ngày 10/10/2022" }).outcome).toBe("complete");
   });
 
   it("requires only an outcome and a reason to lift a freeze", () => {

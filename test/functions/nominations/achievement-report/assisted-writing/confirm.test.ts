@@ -76,17 +76,14 @@ const answer = async (token: string, verdicts: Partial<Record<FactName, string>>
   return confirmByLink(deps, factsRequest(token, fields));
 };
 const allConfirmed = Object.fromEntries(FactName.options.map((name) => [name, "right"]));
-const submit = async (who = "lan") =>
-  post(submitNomination, who, { seen: String((await deps.nomination(1)).version) });
+const submit = async (who = "lan") => post(submitNomination, who, { seen: String((await deps.nomination(1)).version) });
 
 describe("a dossier that a provincial reviewer writes for a cooperative", () => {
   it("can be submitted only after the officer confirms each current part, and records who did what", async () => {
     await createCompleteDossier();
     expect((await submit()).status).toBe(422);
     const first = await requestConfirmation();
-    expect(
-      (await answer(first, { ...allConfirmed, achievements: "Doanh thu là 3 tỷ" })).status,
-    ).toBe(303);
+    expect((await answer(first, { ...allConfirmed, achievements: "Doanh thu là 3 tỷ" })).status).toBe(303);
     expect(deps.mails.at(-1)).toMatchObject({ kind: "facts-answered", to: { personId: "lan" } });
     expect(deps.mails.at(-1)?.text).toContain("Doanh thu là 3 tỷ");
     await writeAchievements("Doanh thu 3 tỷ.");

@@ -1,22 +1,23 @@
 // @module-tag full
+
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { inspectFile } from "../../../../../functions/adapters/inspection/inspect-file.ts";
 import { recordBounce } from "../../../../../functions/jobs/email/record-bounce.ts";
 import { describeNomination } from "../../../../../functions/nominations/achievement-report/describe-nomination.ts";
-import { showDossier } from "../../../../../functions/tracking/show-dossier.ts";
-import { collectFiles } from "../../../../../functions/tracking/draft/collect-files.ts";
-import { manageReportConfirmation } from "../../../../../functions/nominations/achievement-report/head-confirmation/manage-report-confirmation.ts";
 import { confirmReport } from "../../../../../functions/nominations/achievement-report/head-confirmation/confirm-report.ts";
+import { manageReportConfirmation } from "../../../../../functions/nominations/achievement-report/head-confirmation/manage-report-confirmation.ts";
 import { unitHeadForm } from "../../../../../functions/nominations/achievement-report/head-confirmation/unit-head.rules.ts";
+import { scoreSelf } from "../../../../../functions/nominations/scores/score-self.ts";
+import { collectFiles } from "../../../../../functions/tracking/draft/collect-files.ts";
+import { showDossier } from "../../../../../functions/tracking/show-dossier.ts";
 import type { Organisation } from "../../../../../schemas/registry/registry.ts";
 import { aDraft, anAcceptedFile } from "../../../../support/a-nomination.ts";
 import { aSignedInRequest, linkRequestBuilder } from "../../../../support/a-request.ts";
 import { anId } from "../../../../support/a-session.ts";
 import { deskFixture } from "../../../../support/desk-fixture.ts";
-import { signedInAs } from "../../../../support/sample-registry.ts";
 import { filesInMemory } from "../../../../support/officer-fixture.ts";
 import { parsePage } from "../../../../support/page-reader.ts";
-import { scoreSelf } from "../../../../../functions/nominations/scores/score-self.ts";
+import { signedInAs } from "../../../../support/sample-registry.ts";
 import { sampleCriteria, seedScale } from "../../scores/scale-fixture.ts";
 
 const id = anId("n", 1);
@@ -64,10 +65,8 @@ const answers = {
   "members-before": "30",
   revenue: "3.200",
 };
-const readSeenField = ({ html }: { readonly html: string }) =>
-  /name="seen" value="(\w+)"/u.exec(html)?.[1] ?? "";
-const readShownField = ({ html }: { readonly html: string }) =>
-  /name="shown" value="(\d+)"/u.exec(html)?.[1] ?? "";
+const readSeenField = ({ html }: { readonly html: string }) => /name="seen" value="(\w+)"/u.exec(html)?.[1] ?? "";
+const readShownField = ({ html }: { readonly html: string }) => /name="shown" value="(\d+)"/u.exec(html)?.[1] ?? "";
 const generatedDocuments = async () =>
   (await deps.nominations.listFiles(id)).filter(
     ({ slot, removed }) => !removed && ["achievement-report", "submission-letter"].includes(slot),
@@ -117,9 +116,7 @@ describe("the report and the letter of a unit", () => {
   it("list what is missing until all questions are answered", async () => {
     await callPage(describeNomination, { achievements: "Xuất 18 tấn." });
     const page = await callPage(manageReportConfirmation);
-    expect(page.links.map(({ href }) => href)).toContain(
-      `${nominationPath}/details?part=figures#revenue`,
-    );
+    expect(page.links.map(({ href }) => href)).toContain(`${nominationPath}/details?part=figures#revenue`);
     const continueLink = page.links.find(({ text }) => text === "Trả lời tiếp");
     expect(continueLink?.href).toContain(`${nominationPath}/details?part=`);
     expect(page.html).not.toContain('name="seen"');
@@ -130,14 +127,9 @@ describe("the report and the letter of a unit", () => {
   it("are added to the dossier once when an officer who is the head confirms them", async () => {
     await callPage(describeNomination, answers);
     const fields = { who: "me", seen: readSeenField(await callPage(manageReportConfirmation)) };
-    expect((await callPage(manageReportConfirmation, fields)).location).toBe(
-      `${nominationPath}?said=confirmed`,
-    );
+    expect((await callPage(manageReportConfirmation, fields)).location).toBe(`${nominationPath}?said=confirmed`);
     const generated = await generatedDocuments();
-    expect(generated.map(({ slot }) => slot).toSorted()).toEqual([
-      "achievement-report",
-      "submission-letter",
-    ]);
+    expect(generated.map(({ slot }) => slot).toSorted()).toEqual(["achievement-report", "submission-letter"]);
     await callPage(manageReportConfirmation, fields);
     expect(await generatedDocuments()).toEqual(generated);
     expect(deps.files.kept).toHaveLength(2);
@@ -168,16 +160,12 @@ describe("the report and the letter of a unit", () => {
     await recordBounce(deps, {
       mailId: deps.mails.at(-1)?.id ?? "",
     });
-    expect((await callPage(manageReportConfirmation)).statuses.join()).toContain(
-      "khai@htx.example không tới nơi",
-    );
+    expect((await callPage(manageReportConfirmation)).statuses.join()).toContain("khai@htx.example không tới nơi");
   });
 
   it("are confirmed by the head through an emailed link, and the officer is notified", async () => {
     await callPage(describeNomination, answers);
-    expect((await callPage(manageReportConfirmation, director)).location).toBe(
-      `${nominationPath}?said=headAsked`,
-    );
+    expect((await callPage(manageReportConfirmation, director)).location).toBe(`${nominationPath}?said=headAsked`);
     expect((await callPage(showDossier)).text).toContain("Đang chờ A Khai xác nhận");
     const [token = ""] = tokens();
     const before = await deps.nomination(1);
@@ -192,9 +180,7 @@ describe("the report and the letter of a unit", () => {
     expect(page.text).toContain("Tổng số điểm: 100 trên 100.");
     for (const { text } of [page, await callPage(showDossier)]) {
       expect(text).toContain("Củng cố hợp tác xã yếu");
-      expect(text, "no cross-check is assigned before submission").not.toContain(
-        "Không có liên minh nào",
-      );
+      expect(text, "no cross-check is assigned before submission").not.toContain("Không có liên minh nào");
     }
     expect(await generatedDocuments(), "a link that is opened changes nothing").toEqual([]);
     const sendBack = (reason: string) => openLink(token, { answer: "return", reason });
@@ -248,9 +234,7 @@ describe("the report and the letter of a unit", () => {
     await openLink(token, { seen });
     await callPage(describeNomination, { methods: "Tưới nhỏ giọt, 12 ha." });
     expect(await generatedDocuments()).toEqual([]);
-    expect((await callPage(manageReportConfirmation)).statuses.join()).toContain(
-      "Cần xác nhận lại",
-    );
+    expect((await callPage(manageReportConfirmation)).statuses.join()).toContain("Cần xác nhận lại");
     expect((await openLink(token, { seen })).status).toBe(409);
     expect(await generatedDocuments()).toEqual([]);
     const again = await openLink(token);
@@ -276,9 +260,7 @@ describe("the report and the letter of a unit", () => {
     });
     expect(tokens()).toHaveLength(2);
     expect((await callPage(showDossier)).text).toContain("Đang chờ A Khai xác nhận");
-    expect((await callPage(manageReportConfirmation)).statuses.join()).toMatch(
-      /^Đang chờ A Khai xác nhận/u,
-    );
+    expect((await callPage(manageReportConfirmation)).statuses.join()).toMatch(/^Đang chờ A Khai xác nhận/u);
   });
 
   it("warn on the form that an edit cancels the confirmation, and tell the head why it is asked again", async () => {
@@ -317,8 +299,7 @@ describe("the report and the letter of a unit", () => {
       returnReasons: [{ slot: "achievement-report" as const, reason: "Chưa nêu cách làm." }],
     };
     await deps.nominations.save({ before, after: returned, events: [] });
-    const next = async () =>
-      (await callPage(showDossier)).links.find(({ text }) => text === "Làm tiếp");
+    const next = async () => (await callPage(showDossier)).links.find(({ text }) => text === "Làm tiếp");
     expect((await next())?.href).toBe(`${nominationPath}/details`);
     expect((await callPage(describeNomination)).statuses.join()).toContain("Chưa nêu cách làm.");
     deps.setNow("2022-10-11T03:00:00.000Z");
@@ -361,9 +342,7 @@ describe("the report and the letter of a unit", () => {
     const pdf = await print("hoa");
     expect(Buffer.from(pdf.body).subarray(0, 5).toString()).toBe("%PDF-");
     await expect(print("khac")).rejects.toMatchObject({ name: "NotFound" });
-    await expect(
-      callPage(manageReportConfirmation, undefined, { who: "lan" }),
-    ).rejects.toMatchObject({
+    await expect(callPage(manageReportConfirmation, undefined, { who: "lan" })).rejects.toMatchObject({
       name: "NotFound",
     });
   });

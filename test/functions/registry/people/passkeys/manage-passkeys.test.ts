@@ -1,7 +1,7 @@
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { showSeatLog } from "../../../../../functions/registry/seats/log/show-seat-log.ts";
 import { managePasskeys } from "../../../../../functions/registry/people/passkeys/manage-passkeys.ts";
+import { showSeatLog } from "../../../../../functions/registry/seats/log/show-seat-log.ts";
 import { aSignedInRequest } from "../../../../support/a-request.ts";
 import { anAuthenticator } from "../../../../support/an-authenticator.ts";
 import { signedInAs } from "../../../../support/sample-registry.ts";
@@ -22,15 +22,11 @@ const post = (fields: Record<string, string>, session = "cookie") =>
   );
 /** Returns the WebAuthn challenge of the currently rendered page. */
 const loadChallenge = async () => {
-  const page = await managePasskeys(
-    deps,
-    aSignedInRequest(chairman, { cookies: { session: "cookie" } }),
-  );
+  const page = await managePasskeys(deps, aSignedInRequest(chairman, { cookies: { session: "cookie" } }));
   const made = parse(String(page.body)).querySelector("input[name=made]");
   return made?.getAttribute("data-challenge") ?? "";
 };
-const passkeyNames = async () =>
-  (await deps.passkeys.listByPerson("chu-tich")).map(({ name }) => name);
+const passkeyNames = async () => (await deps.passkeys.listByPerson("chu-tich")).map(({ name }) => name);
 const addPasskey = async (name: string, existing?: ReturnType<typeof anAuthenticator>) => {
   const phone = anAuthenticator();
   const challenge = await loadChallenge();
@@ -74,9 +70,7 @@ describe("managing one's own passkeys", () => {
 
   it("notifies the chairman and the council’s chair when the only administrator adds a first passkey", async () => {
     const admin = { cookies: { session: "cookie" } };
-    const page = parse(
-      String((await managePasskeys(deps, aSignedInRequest(signedInAs("admin"), admin))).body),
-    );
+    const page = parse(String((await managePasskeys(deps, aSignedInRequest(signedInAs("admin"), admin))).body));
     const asked = page.querySelector("input[name=made]")?.getAttribute("data-challenge") ?? "";
     const form = { act: "add", name: "Điện thoại", made: anAuthenticator().register(asked) };
     const reply = await managePasskeys(
@@ -103,18 +97,12 @@ describe("managing one's own passkeys", () => {
   it("requires another passkey to remove one", async () => {
     const first = await addPasskey("Điện thoại");
     const removal = { act: "remove", id: first.id };
-    expect(
-      (await post({ ...removal, proof: first.authenticate(await loadChallenge()) })).status,
-    ).toBe(409);
+    expect((await post({ ...removal, proof: first.authenticate(await loadChallenge()) })).status).toBe(409);
     const second = await addPasskey("Máy tính", first);
-    expect(
-      (await post({ ...removal, proof: first.authenticate(await loadChallenge()) })).status,
-    ).toBe(409);
+    expect((await post({ ...removal, proof: first.authenticate(await loadChallenge()) })).status).toBe(409);
     expect((await post(removal)).status).toBe(409);
     expect(await passkeyNames()).toHaveLength(2);
-    expect(
-      (await post({ ...removal, proof: second.authenticate(await loadChallenge()) })).status,
-    ).toBe(303);
+    expect((await post({ ...removal, proof: second.authenticate(await loadChallenge()) })).status).toBe(303);
     expect(await passkeyNames()).toEqual(["Máy tính"]);
   });
 

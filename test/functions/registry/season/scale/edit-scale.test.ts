@@ -53,11 +53,7 @@ const requestScale = async (
 
 describe("the scale of a cluster", () => {
   it("rejects unmeasurable criteria and points that do not total 100", async () => {
-    const refused = await requestScale("2022", [
-      "Làm tốt phong trào;;;;40",
-      membersRow,
-      `${foundedRow}0`,
-    ]);
+    const refused = await requestScale("2022", ["Làm tốt phong trào;;;;40", membersRow, `${foundedRow}0`]);
     expect(refused.status).toBe(422);
     for (const expected of ["B2", "Ghi đơn vị tính", "D2", "Ghi lấy số liệu ở đâu", "E4"])
       expect(refused.page).toContain(expected);
@@ -82,9 +78,7 @@ describe("the scale of a cluster", () => {
   });
 
   it("is set by the leader, can be reused the next year, and is locked once used for scoring", async () => {
-    expect((await requestScale("2022", [membersRow, foundedRow, "Tổng cộng;;;;100"])).status).toBe(
-      303,
-    );
+    expect((await requestScale("2022", [membersRow, foundedRow, "Tổng cộng;;;;100"])).status).toBe(303);
     const stored = (await deps.registry.findScale("tay-nguyen", 2022))!;
     expect(stored.criteria).toMatchObject([
       { id: "phat-trien-thanh-vien", most: 60, target: "1.200" },
@@ -111,16 +105,10 @@ describe("the scale of a cluster", () => {
     const { version } = await load();
     const shown = { formVersion: String(version) };
     expect((await requestScale("2023")).page).toContain(`name="formVersion" value="${version}"`);
-    const upload = (name: string) =>
-      requestScale("2023", [`${name};Người;;Sổ thành viên;100`], "desk", shown);
-    expect([(await upload("Bản một")).status, (await upload("Bản một")).status]).toEqual([
-      303, 303,
-    ]);
+    const upload = (name: string) => requestScale("2023", [`${name};Người;;Sổ thành viên;100`], "desk", shown);
+    expect([(await upload("Bản một")).status, (await upload("Bản một")).status]).toEqual([303, 303]);
     const conflict = await upload("Bản hai");
-    expect([conflict.status, conflict.page]).toEqual([
-      409,
-      expect.stringMatching(/Bản một.*chưa lưu.*Bản hai/su),
-    ]);
+    expect([conflict.status, conflict.page]).toEqual([409, expect.stringMatching(/Bản một.*chưa lưu.*Bản hai/su)]);
     expect((await requestScale("2023", [], "desk", { take: "last" })).status).toBe(409);
     expect(await load()).toMatchObject({ version: version + 1, criteria: [{ name: "Bản một" }] });
   });

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { reviewDossier } from "../../../../../functions/nominations/review/serve-review.ts";
-import { appointPerson } from "../../../../../functions/registry/seats/appoint/appoint-person.ts";
 import { verifySeats } from "../../../../../functions/audit/verify/verify-seats.ts";
+import { reviewDossier } from "../../../../../functions/nominations/review/serve-review.ts";
 import { Forbidden } from "../../../../../functions/platform/pure/errors.ts";
+import { appointPerson } from "../../../../../functions/registry/seats/appoint/appoint-person.ts";
 import { nationalAllianceId } from "../../../../../schemas/catalogue/national-alliance.ts";
 import { RegistryFile } from "../../../../../schemas/registry/registry-file.ts";
 import type { RoleName } from "../../../../../schemas/registry/registry.ts";
@@ -28,9 +28,7 @@ const appoint = (organisation: string, role: RoleName, email: string, who = "adm
     }),
   );
 const holderEmails = async (organisationId: string, role: RoleName) =>
-  (await deps.registry.listSeatHolders({ role, organisationId }, "2022-10-10")).map(
-    ({ person }) => person.email,
-  );
+  (await deps.registry.listSeatHolders({ role, organisationId }, "2022-10-10")).map(({ person }) => person.email);
 
 it("lets the province's reviewer appoint a cooperative's officer, once and with one email", async () => {
   const reply = await appoint("htx-kon-tum", "officer", "Mai@kontum.example", "lan");
@@ -94,9 +92,7 @@ it("refuses an address that belongs to another person, and one voter for two all
 });
 
 it("does not let the desk appoint an officer of the national alliance", async () => {
-  await expect(appoint(nationalAllianceId, "officer", "mai@x.example", "desk")).rejects.toThrow(
-    Forbidden,
-  );
+  await expect(appoint(nationalAllianceId, "officer", "mai@x.example", "desk")).rejects.toThrow(Forbidden);
 });
 
 it("lets the first administrator fill every seat of a new system, and logs the decision-making seats", async () => {

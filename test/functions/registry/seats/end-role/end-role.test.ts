@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { answerProposal } from "../../../../../functions/registry/second-approval/answer-proposal.ts";
-import { endRole } from "../../../../../functions/registry/seats/end-role/end-role.ts";
 import { vacancyAfterLeaving } from "../../../../../functions/registry/seats/end-role/end-role.rules.ts";
+import { endRole } from "../../../../../functions/registry/seats/end-role/end-role.ts";
 import { showSeatLog } from "../../../../../functions/registry/seats/log/show-seat-log.ts";
-import { seatsInLog } from "../../../../../schemas/rules/registry/seat-log.rules.ts";
+import { answerProposal } from "../../../../../functions/registry/second-approval/answer-proposal.ts";
 import { nationalAllianceId } from "../../../../../schemas/catalogue/national-alliance.ts";
-import type { RoleName } from "../../../../../schemas/registry/registry.ts";
 import { RegistryFile } from "../../../../../schemas/registry/registry-file.ts";
+import type { RoleName } from "../../../../../schemas/registry/registry.ts";
+import { seatsInLog } from "../../../../../schemas/rules/registry/seat-log.rules.ts";
 import { aDraft } from "../../../../support/a-nomination.ts";
 import { aSeatRequest, aSignedInRequest } from "../../../../support/a-request.ts";
 import { sampleRegistry, signedInAs } from "../../../../support/sample-registry.ts";
@@ -43,8 +43,7 @@ const until = "2022-10-09";
 
 describe("ending a role without a successor", () => {
   it("lets the province's reviewer end an officer's role, which a registry file does not restore", async () => {
-    const leave = (fields?: Record<string, string>, who = "lan") =>
-      requestEnd(who, "officer", fields, "htx-po-ko");
+    const leave = (fields?: Record<string, string>, who = "lan") => requestEnd(who, "officer", fields, "htx-po-ko");
     expect((await leave()).text).toContain("Không còn ai lập hồ sơ cho đơn vị này");
     await expect(leave(undefined, "binh")).rejects.toMatchObject({ name: "NotFound" });
     await expect(leave(undefined, "hoa")).rejects.toMatchObject({ name: "Forbidden" });
@@ -85,9 +84,7 @@ describe("ending a role without a successor", () => {
     await expect(requestEnd("lan", "officer", undefined, id)).rejects.toMatchObject({
       name: "NotFound",
     });
-    expect((await requestEnd("admin", "officer", { from: "khac", until, reason }, id)).status).toBe(
-      303,
-    );
+    expect((await requestEnd("admin", "officer", { from: "khac", until, reason }, id)).status).toBe(303);
     expect(await deps.registry.listHoldersByOrganisation(id, "2022-10-10")).toEqual([]);
   });
 
@@ -123,13 +120,9 @@ describe("ending a role without a successor", () => {
     deps.setNow("2022-10-12T03:00:00.000Z");
     await seats.answer("desk", "agreed");
     expect(await seats.holders("desk")).toEqual([]);
-    const held = seatsInLog(await deps.seatChanges.listEvents()).filter(
-      ({ role }) => role === "desk",
-    );
+    const held = seatsInLog(await deps.seatChanges.listEvents()).filter(({ role }) => role === "desk");
     expect(held).toMatchObject([{ personId: "desk", until: "2022-10-11" }]);
-    expect(String((await seats.openProposal("desk")).body)).toContain(
-      "Đã đồng ý: vai trò kết thúc",
-    );
+    expect(String((await seats.openProposal("desk")).body)).toContain("Đã đồng ý: vai trò kết thúc");
   });
 
   it("has no effect when the seat has been handed over in the meantime", async () => {
@@ -139,18 +132,14 @@ describe("ending a role without a successor", () => {
     await seats.propose(signedInAs("admin"), "council-member", { from: "council-2", ...next });
     await seats.answer("council-2", "agreed");
     await answerProposal(deps, aSeatRequest(asked, { answer: "agreed" }));
-    expect(String((await answerProposal(deps, aSeatRequest(asked))).body)).toContain(
-      "Đề nghị không còn hiệu lực",
-    );
+    expect(String((await answerProposal(deps, aSeatRequest(asked))).body)).toContain("Đề nghị không còn hiệu lực");
     const holders = await seats.holders("council-member");
     expect(holders).toHaveLength(4);
     expect(holders).not.toContain("council-2");
   });
 
   it("is refused for the last administrator", async () => {
-    expect((await requestEnd("admin", "administrator")).text).toContain(
-      "Đây là quản trị cuối cùng",
-    );
+    expect((await requestEnd("admin", "administrator")).text).toContain("Đây là quản trị cuối cùng");
     const form = { from: "admin", until, reason };
     expect((await requestEnd("admin", "administrator", form)).status).toBe(409);
     expect(await seats.holders("administrator")).toEqual(["admin"]);

@@ -61,9 +61,7 @@ it("approves only one of two endings left pending by an earlier release, even co
     });
   }
   const tokens = deps.mailedTokens("seat");
-  await Promise.all(
-    tokens.map((token) => answerProposal(deps, aSeatRequest(token, { answer: "agreed" }))),
-  );
+  await Promise.all(tokens.map((token) => answerProposal(deps, aSeatRequest(token, { answer: "agreed" }))));
   deps.setNow("2022-10-11T03:00:00.000Z");
   expect(await forms.holders("administrator")).toHaveLength(1);
   const pages = [await forms.proposalHtml("admin"), await forms.proposalHtml("admin-2")];

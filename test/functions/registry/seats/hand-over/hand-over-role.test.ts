@@ -96,9 +96,7 @@ describe("handing a role over", () => {
   ])("changes nothing for %s", async (_what, fields, field) => {
     const reply = await handOver(fields);
     expect(reply.status).toBe(422);
-    expect(parse(String(reply.body)).querySelector("#errors a")?.getAttribute("href")).toBe(
-      `#${field}`,
-    );
+    expect(parse(String(reply.body)).querySelector("#errors a")?.getAttribute("href")).toBe(`#${field}`);
     expect(await holderNames()).toEqual(["Y Lan"]);
     expect(deps.mails).toHaveLength(1);
   });
@@ -157,10 +155,7 @@ describe("handing a role over", () => {
 });
 
 const showRegistryPage = (path: string, viewer = admin) =>
-  showRegistry(
-    deps,
-    aSignedInRequest(viewer, { path, query: new URLSearchParams(path.split("?")[1]) }),
-  );
+  showRegistry(deps, aSignedInRequest(viewer, { path, query: new URLSearchParams(path.split("?")[1]) }));
 
 describe("the registry", () => {
   const people = async (path: string) =>
@@ -180,9 +175,7 @@ describe("the registry", () => {
     expect(String((await showRegistryPage("/registry?role=reviewer")).body)).toContain(
       "/registry/roles/lm-kon-tum/reviewer",
     );
-    const seen = String(
-      (await showRegistryPage("/registry?role=reviewer", signedInAs("desk"))).body,
-    );
+    const seen = String((await showRegistryPage("/registry?role=reviewer", signedInAs("desk"))).body);
     expect(seen).not.toContain("/registry/roles/");
   });
 });

@@ -1,16 +1,12 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import {
-  withdrawDeputy,
-  nameDeputy,
-} from "../../../../../functions/votes/ballot/deputy/give-mandate.ts";
+import { withdrawDeputy, nameDeputy } from "../../../../../functions/votes/ballot/deputy/give-mandate.ts";
 import { aBallotRequest } from "../../../../support/a-request.ts";
 import { anId } from "../../../../support/a-session.ts";
 import { agreeTo, voteFixture } from "../../vote-fixture.ts";
 
 let deps: Awaited<ReturnType<typeof voteFixture>>;
 const sessionId = anId("s", 1);
-const invite = (round: number) =>
-  deps.steps.invite({ sessionId, round, taskToken: `token ${round}` });
+const invite = (round: number) => deps.steps.invite({ sessionId, round, taskToken: `token ${round}` });
 const deputyToken = (email: string) =>
   deps.mails
     .filter(({ kind, to }) => kind === "deputy-asked" && to.email === email)
@@ -39,9 +35,7 @@ it("carries a deputy over to the second round, where the member can still revoke
     const fields = { step: "cast", ...abstain(1), ...abstain(2) };
     await deps.ballotRoute(aBallotRequest(deputyToken(`thay@${member}.example`), fields));
   }
-  await deps.ballotRoute(
-    aBallotRequest(deputyToken("thay@an-kon-tum.example"), { step: "cast", ...abstain(2) }),
-  );
+  await deps.ballotRoute(aBallotRequest(deputyToken("thay@an-kon-tum.example"), { step: "cast", ...abstain(2) }));
   await deps.cast("an-gia-lai", abstain(1));
   await deps.cast("an-dak-lak", { ...abstain(1), ...abstain(2) });
   // No nominee passed, so the test writes the tie directly to start a second round.
@@ -70,11 +64,7 @@ it("carries a deputy over to the second round, where the member can still revoke
   await invite(2);
   const second = deps.mails.slice(before);
   expect(second.filter(({ kind }) => kind === "deputy-asked").map(({ to }) => to.email)).toEqual(
-    expect.arrayContaining([
-      "thay@an-kon-tum.example",
-      "thay@an-lam-dong.example",
-      "thay@an-dak-nong.example",
-    ]),
+    expect.arrayContaining(["thay@an-kon-tum.example", "thay@an-lam-dong.example", "thay@an-dak-nong.example"]),
   );
   const toMember = second.find(({ to }) => to.personId === "an-lam-dong");
   expect(toMember?.text).toContain("Thay tiếp tục bỏ phiếu thay ông/bà");
@@ -85,16 +75,13 @@ it("carries a deputy over to the second round, where the member can still revoke
   expect(await withdrawDeputy(deps, session, member, mandate)).toBe("done");
   await invite(2);
   expect(await deps.seating.findMandate(sessionId, 2, member.personId)).toBeUndefined();
-  expect(deps.mails.slice(before + second.length).map(({ kind }) => kind)).toEqual([
-    "mandate-ended",
-  ]);
+  expect(deps.mails.slice(before + second.length).map(({ kind }) => kind)).toEqual(["mandate-ended"]);
   expect((await deps.cast("an-lam-dong", agreeTo(1))).status).toBe(422);
   expect((await deps.cast("an-lam-dong", { ...agreeTo(1), ...abstain(2) })).status).toBe(303);
   const token = deputyToken("thay@an-dak-nong.example");
-  expect(
-    (await deps.ballotRoute(aBallotRequest(token, { step: "cast", ...agreeTo(1), ...abstain(2) })))
-      .status,
-  ).toBe(303);
+  expect((await deps.ballotRoute(aBallotRequest(token, { step: "cast", ...agreeTo(1), ...abstain(2) }))).status).toBe(
+    303,
+  );
 });
 
 it("emails the result to deputies too, once each", async () => {

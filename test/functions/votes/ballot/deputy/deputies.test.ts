@@ -44,10 +44,7 @@ describe("naming a deputy", () => {
     expect(ballot.body).toContain(`/ballot/${deps.ballotToken("an-kon-tum")}/deputy`);
     expect((await deputyPage("an-kon-tum")).body).toContain("Cử người bỏ phiếu thay");
     const review = await deputyPage("an-kon-tum", { step: "review", ...deputyForm });
-    expect([review.status, String(review.body)]).toEqual([
-      200,
-      expect.stringContaining(deputyForm.name),
-    ]);
+    expect([review.status, String(review.body)]).toEqual([200, expect.stringContaining(deputyForm.name)]);
     expect((await deps.seating.listAll(anId("s", 1), 1)).mandates).toEqual([]);
   });
 
@@ -81,10 +78,7 @@ describe("naming a deputy", () => {
       ...deputyForm,
       email: "khac@kon-tum.example",
     });
-    expect([other.status, String(other.body)]).toEqual([
-      409,
-      expect.stringContaining(deputyForm.name),
-    ]);
+    expect([other.status, String(other.body)]).toEqual([409, expect.stringContaining(deputyForm.name)]);
   });
 
   it("blocks voting through the member's link and shows who votes instead", async () => {
@@ -110,17 +104,11 @@ describe("revoking a mandate", () => {
     const [first = ""] = deputyTokens("thay@kon-tum.example");
     const mandate = await deps.seating.findMandate(anId("s", 1), 1, "an-kon-tum");
     const unticked = await deputyPage("an-kon-tum", { mandate: mandate!.id });
-    expect([unticked.status, unticked.body]).toEqual([
-      422,
-      expect.stringContaining("Đánh dấu ô xác nhận"),
-    ]);
+    expect([unticked.status, unticked.body]).toEqual([422, expect.stringContaining("Đánh dấu ô xác nhận")]);
     const stale = await deputyPage("an-kon-tum", { step: "take-back", mandate: "another" });
     expect(stale.status).toBe(409);
     const reply = await deputyPage("an-kon-tum", { step: "take-back", mandate: mandate!.id });
-    expect([reply.status, reply.headers?.["location"]]).toEqual([
-      303,
-      `/ballot/${deps.ballotToken("an-kon-tum")}`,
-    ]);
+    expect([reply.status, reply.headers?.["location"]]).toEqual([303, `/ballot/${deps.ballotToken("an-kon-tum")}`]);
     const again = await deputyPage("an-kon-tum", { step: "take-back", mandate: mandate!.id });
     expect(again.status).toBe(303);
     const revokedReply = await castBy(first, agreeTo(2, 3));
@@ -174,10 +162,7 @@ describe("the deputy's ballot", () => {
     expect(page.body).toContain("Người thay ông/bà đã bỏ phiếu");
     const mandate = await deps.seating.findMandate(anId("s", 1), 1, "an-dak-nong");
     const reply = await deputyPage("an-dak-nong", { step: "take-back", mandate: mandate!.id });
-    expect([reply.status, String(reply.body)]).toEqual([
-      409,
-      expect.stringContaining("Người thay ông/bà đã bỏ phiếu"),
-    ]);
+    expect([reply.status, String(reply.body)]).toEqual([409, expect.stringContaining("Người thay ông/bà đã bỏ phiếu")]);
   });
 
   it("has its receipt emailed to the deputy", () => {
@@ -199,10 +184,7 @@ describe("the count", () => {
     ] as const) {
       const all = [1, 2, 3].filter((nominee) => !voter.endsWith(provinceOf(nominee)));
       const answers = Object.fromEntries(
-        all.map((nominee) => [
-          `choice-${id(nominee)}`,
-          numbers.some((n) => n === nominee) ? "agree" : "abstain",
-        ]),
+        all.map((nominee) => [`choice-${id(nominee)}`, numbers.some((n) => n === nominee) ? "agree" : "abstain"]),
       );
       expect((await deps.cast(voter, answers)).status).toBe(303);
     }

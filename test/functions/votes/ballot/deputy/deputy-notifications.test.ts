@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { addSeconds } from "../../../../../schemas/values/dates.ts";
 import { nameDeputy } from "../../../../../functions/votes/ballot/deputy/give-mandate.ts";
 import { remindVoters } from "../../../../../functions/votes/session/manage/remind-voters.ts";
+import { addSeconds } from "../../../../../schemas/values/dates.ts";
 import { aBallotRequest } from "../../../../support/a-request.ts";
 import { anId } from "../../../../support/a-session.ts";
-import { agreeTo, voteFixture } from "../../vote-fixture.ts";
 import { runWorkSource } from "../../../../support/work-sources.ts";
+import { agreeTo, voteFixture } from "../../vote-fixture.ts";
 
 let deps: Awaited<ReturnType<typeof voteFixture>>;
 const sessionId = anId("s", 1);
@@ -30,8 +30,7 @@ afterAll(() => deps.close());
 
 const mailsOf = (kind: string) => deps.mails.filter((mail) => mail.kind === kind);
 const tokenIn = (text: string) => /\/ballot\/([\w-]{43})/.exec(text)?.[1] ?? "";
-const mailsTo = (kind: string, email: string) =>
-  mailsOf(kind).filter((mail) => mail.to.email === email);
+const mailsTo = (kind: string, email: string) => mailsOf(kind).filter((mail) => mail.to.email === email);
 
 it("reminds a deputy who has not voted, and the member with different wording, once each", async () => {
   await remindVoters(deps, await deps.loadSession(1), "desk", 1);
@@ -67,8 +66,7 @@ it("notifies deputies of an extension, confirming the ballot of those who have v
   const now = deps.clock.now();
   await deps.ballotBoxes.setClosingTime(sessionId, 1, until, now);
   await deps.sessions.save({ ...session, closesAt: until, extensions: [extension] });
-  for (const taskToken of ["two", "three"])
-    await deps.steps.invite({ sessionId, round: 1, taskToken });
+  for (const taskToken of ["two", "three"]) await deps.steps.invite({ sessionId, round: 1, taskToken });
   expect(mailsOf("ballot-extended")).toHaveLength(7);
   const [voted] = mailsTo("ballot-extended", addressOf("an-dak-nong"));
   expect(voted?.text).toContain("Nếu chưa bỏ phiếu thay An dak-nong");

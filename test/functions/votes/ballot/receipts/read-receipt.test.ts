@@ -1,8 +1,5 @@
 import { describe, expect, it } from "vitest";
-import {
-  parseReceipt,
-  parseSessionId,
-} from "../../../../../functions/votes/ballot/receipts/receipts.rules.ts";
+import { parseReceipt, parseSessionId } from "../../../../../functions/votes/ballot/receipts/receipts.rules.ts";
 
 describe("parsing a receipt code", () => {
   it.each([
@@ -26,19 +23,14 @@ describe("parsing a receipt code", () => {
 describe("parsing a session code", () => {
   const id = "s-1a2b3c4d5e6f7g8h";
 
-  it.each([
-    id,
-    ` ${id.toUpperCase()} `,
-    `https://suyton.example/sessions/${id}`,
-    `?session=${id}&x`,
-  ])("finds the id in %j", (input) => {
-    expect(parseSessionId(input)).toBe(id);
-  });
-
-  it.each(["", "s-1a2b", `${id}9`, `x${id}`, "n-1a2b3c4d5e6f7g8h"])(
-    "finds no id in %j",
+  it.each([id, ` ${id.toUpperCase()} `, `https://suyton.example/sessions/${id}`, `?session=${id}&x`])(
+    "finds the id in %j",
     (input) => {
-      expect(parseSessionId(input)).toBeUndefined();
+      expect(parseSessionId(input)).toBe(id);
     },
   );
+
+  it.each(["", "s-1a2b", `${id}9`, `x${id}`, "n-1a2b3c4d5e6f7g8h"])("finds no id in %j", (input) => {
+    expect(parseSessionId(input)).toBeUndefined();
+  });
 });

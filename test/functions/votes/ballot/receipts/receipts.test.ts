@@ -72,10 +72,7 @@ beforeAll(async () => {
     ["an-kon-tum", { ...agreeTo(2), [`choice-${id(3)}`]: "disagree" }],
     ["an-gia-lai", { ...agreeTo(1), [`choice-${id(3)}`]: "abstain" }],
     ["an-dak-lak", agreeTo(1, 2)],
-    [
-      "an-dak-nong",
-      { ...agreeTo(1, 2), [`choice-${id(3)}`]: "return", [`reason-${id(3)}`]: "Thiếu" },
-    ],
+    ["an-dak-nong", { ...agreeTo(1, 2), [`choice-${id(3)}`]: "return", [`reason-${id(3)}`]: "Thiếu" }],
   ] as const) {
     expect((await deps.cast(voter, answers)).status).toBe(303);
     receipts.set(voter, /\b[0-9A-Z]{16}\b/.exec(deps.mails.at(-1)!.text)![0]);
@@ -138,9 +135,7 @@ describe("before the announcement, a receipt", () => {
   });
 
   it("is not found in another session", async () => {
-    expect((await check({ ...receiptFields("an-dak-nong"), session: anId("s", 2) })).status).toBe(
-      404,
-    );
+    expect((await check({ ...receiptFields("an-dak-nong"), session: anId("s", 2) })).status).toBe(404);
   });
 
   it("reports that its session was cancelled", async () => {
@@ -182,9 +177,7 @@ describe("after the announcement, a receipt", () => {
 
   it("shows a warning when its ballot is missing from the result", async () => {
     const ownCodes = new Set(
-      [1, 2, 3].map((number) =>
-        deps.ballotEncryptor.deriveEntryCode(receiptFields("an-dak-nong").receipt, id(number)),
-      ),
+      [1, 2, 3].map((number) => deps.ballotEncryptor.deriveEntryCode(receiptFields("an-dak-nong").receipt, id(number))),
     );
     const { page } = await check(receiptFields("an-dak-nong"), "", (session) => ({
       ...session,

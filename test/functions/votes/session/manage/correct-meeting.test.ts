@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { sha256Hex } from "../../../../../functions/adapters/dynamodb/keys.ts";
-import { correctMeeting } from "../../../../../functions/votes/session/manage/correct-meeting.ts";
 import { printMinutes } from "../../../../../functions/votes/minutes/print-minutes.ts";
+import { correctMeeting } from "../../../../../functions/votes/session/manage/correct-meeting.ts";
 import type { MinutesDocument } from "../../../../../schemas/documents/minutes-document.ts";
 import { sessionOpeningDigest } from "../../../../../schemas/rules/votes/session-digests.rules.ts";
 import { aSignedInRequest } from "../../../../support/a-request.ts";
@@ -43,10 +43,7 @@ const loadMinutes = async () => {
 it("corrects a meeting until the announcement, but not over a concurrent edit or in the opening digest", async () => {
   const digest = sessionOpeningDigest(await deps.loadSession(1), sha256Hex);
   const wrong = await correct({ attendedInPerson: "hoa" });
-  expect([wrong.status, String(wrong.body)]).toEqual([
-    422,
-    expect.stringContaining("Hội trường A"),
-  ]);
+  expect([wrong.status, String(wrong.body)]).toEqual([422, expect.stringContaining("Hội trường A")]);
   await expect(correct({}, "an-dak-lak")).rejects.toThrow("may not manage");
   expect([(await correct()).status, (await correct()).status]).toEqual([303, 303]);
   const corrected = await deps.loadSession(1);
@@ -64,8 +61,7 @@ it("corrects a meeting until the announcement, but not over a concurrent edit or
   expect((await deps.loadSession(1)).meetingCorrections?.at(-1)?.meeting.place).toBe("Nhà rông");
   expect((await correct({ formVersion: second.hidden("formVersion") })).status).toBe(303);
 
-  for (const voter of ["an-gia-lai", "an-dak-lak", "an-dak-nong", "an-lam-dong"])
-    await deps.cast(voter, agreeTo(1));
+  for (const voter of ["an-gia-lai", "an-dak-lak", "an-dak-nong", "an-lam-dong"]) await deps.cast(voter, agreeTo(1));
   deps.setNow("2022-10-17T01:00:00.000Z");
   await deps.steps.tally({ sessionId, round: 1 });
   await deps.steps.announce({ sessionId });

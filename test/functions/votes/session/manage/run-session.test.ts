@@ -1,7 +1,7 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
-import type { ExecutionRef } from "../../../../../functions/ports/workflows.ts";
 import { reconcileSessions } from "../../../../../functions/jobs/reconcile-workflows.ts";
 import { Forbidden, NotFound } from "../../../../../functions/platform/pure/errors.ts";
+import type { ExecutionRef } from "../../../../../functions/ports/workflows.ts";
 import { cancelSessionRoute } from "../../../../../functions/votes/session/manage/cancel-session.ts";
 import { closeSessionRoute } from "../../../../../functions/votes/session/manage/close-session.ts";
 import { extendSessionRoute } from "../../../../../functions/votes/session/manage/extend-session.ts";
@@ -31,8 +31,7 @@ const requestAs = async (personId: string, fields?: Record<string, string>) => {
 
 const extend = async (fields?: Record<string, string>, by = "an-lam-dong") =>
   extendSessionRoute(deps, await requestAs(by, fields));
-const remind = async (fields?: Record<string, string>) =>
-  remindVotersRoute(deps, await requestAs("desk", fields));
+const remind = async (fields?: Record<string, string>) => remindVotersRoute(deps, await requestAs("desk", fields));
 const close = async (fields?: Record<string, string>) =>
   closeSessionRoute(deps, await requestAs("an-lam-dong", fields));
 const cancel = async (fields?: Record<string, string>, by = "desk") =>
@@ -86,20 +85,13 @@ describe("while a session is open", () => {
   it.each([
     ["the day is invalid", { date: "31/02/2023", time: "17:00" }, "là một ngày có thật"],
     ["the time is earlier", { date: "2022-10-15", time: "17:00" }, "phải sau giờ đóng hiện nay"],
-    [
-      "the time is too far in the future",
-      { date: "2023-10-15", time: "17:00" },
-      "nhiều nhất 60 ngày",
-    ],
-  ])(
-    "the extension form is redisplayed with its input when %s",
-    async (_when, formInput, reason) => {
-      const { status, body } = await extend({ from: oldClosing, ...formInput });
-      expect(status).toBe(422);
-      expect(body).toContain(reason);
-      expect(body).toContain(`value="${formInput.date.split("-").toReversed().join("/")}"`);
-    },
-  );
+    ["the time is too far in the future", { date: "2023-10-15", time: "17:00" }, "nhiều nhất 60 ngày"],
+  ])("the extension form is redisplayed with its input when %s", async (_when, formInput, reason) => {
+    const { status, body } = await extend({ from: oldClosing, ...formInput });
+    expect(status).toBe(422);
+    expect(body).toContain(reason);
+    expect(body).toContain(`value="${formInput.date.split("-").toReversed().join("/")}"`);
+  });
 
   const later = { from: oldClosing, date: "2022-10-18", time: "17:00" };
 
@@ -118,10 +110,7 @@ describe("while a session is open", () => {
     );
     expect([...new Set(anonymous)]).toEqual([expect.stringContaining("/ballot/")]);
     const stale = await extend({ ...later, date: "2022-10-19" });
-    expect([stale.status, String(stale.body).includes("Phiên vừa có thay đổi")]).toEqual([
-      409,
-      true,
-    ]);
+    expect([stale.status, String(stale.body).includes("Phiên vừa có thay đổi")]).toEqual([409, true]);
   });
 
   it("the workflow continues past the old closing time and accepts ballots until the new one", async () => {
@@ -202,14 +191,9 @@ describe("ending a session early", () => {
     await deps.cast("an-dak-lak", agreeTo(1, 2));
     const request = await requestAs("desk", { reason: "Lần nữa" });
     const again = await cancelSessionRoute(deps, { ...request, params: { id: anId("s", 2) } });
-    expect([again.status, String(again.body)]).toEqual([
-      409,
-      expect.stringContaining("không hủy thêm lần nữa được"),
-    ]);
+    expect([again.status, String(again.body)]).toEqual([409, expect.stringContaining("không hủy thêm lần nữa được")]);
     const asVoter = { ...(await requestAs("an-lam-dong")), params: { id: anId("s", 2) } };
-    expect(String((await cancelSessionRoute(deps, asVoter)).body)).toContain(
-      "không hủy thêm lần nữa được",
-    );
+    expect(String((await cancelSessionRoute(deps, asVoter)).body)).toContain("không hủy thêm lần nữa được");
     expect((await deps.loadSession(2)).state).toBe("open");
   });
 
@@ -273,17 +257,12 @@ describe("ending a session early", () => {
       const executions = {
         ...deps.executions,
         getStatus: (_machine: string, { runs = 1 }: ExecutionRef) =>
-          Promise.resolve(
-            runs === 1 && started.length === 0 ? executionState : ("running" as const),
-          ),
+          Promise.resolve(runs === 1 && started.length === 0 ? executionState : ("running" as const)),
         startSession: (...args: unknown[]) => Promise.resolve(void started.push(args)),
       };
       expect(await reconcileSessions({ ...deps, executions })).toBe(1);
       expect(started).toMatchObject([
-        [
-          { id: session, round: 1, ...(executionState === "ended" && { runs: 2 }) },
-          expect.any(Number),
-        ],
+        [{ id: session, round: 1, ...(executionState === "ended" && { runs: 2 }) }, expect.any(Number)],
       ]);
       expect(await reconcileSessions({ ...deps, executions })).toBe(0);
     },

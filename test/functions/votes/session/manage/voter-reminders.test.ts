@@ -5,8 +5,8 @@ import { addSeconds } from "../../../../../schemas/values/dates.ts";
 import { aSignedInRequest, aBallotRequest } from "../../../../support/a-request.ts";
 import { anId } from "../../../../support/a-session.ts";
 import { signedInAs } from "../../../../support/sample-registry.ts";
-import { agreeTo, voteFixture } from "../../vote-fixture.ts";
 import { runWorkSource } from "../../../../support/work-sources.ts";
+import { agreeTo, voteFixture } from "../../vote-fixture.ts";
 
 const sessionId = anId("s", 1);
 let deps: Awaited<ReturnType<typeof voteFixture>>;
@@ -42,10 +42,7 @@ it("sends three reminders in all, by hand or automatically, and then says so", a
   expect(await sweepAt(20)).toBe(5);
   expect((await remind(2)).status).toBe(303);
   const refused = await remind(3);
-  expect([refused.status, String(refused.body)]).toEqual([
-    409,
-    expect.stringContaining("Đã nhắc đủ 3 lần"),
-  ]);
+  expect([refused.status, String(refused.body)]).toEqual([409, expect.stringContaining("Đã nhắc đủ 3 lần")]);
   expect(String(refused.body)).not.toContain('name="number"');
   expect(await sweepAt(2)).toBe(0);
   expect(mailsTo("an-dak-lak", "ballot-reminder")).toHaveLength(3);
@@ -62,8 +59,7 @@ it("sends no reminder or extension notice to a member whose seat has ended", asy
   const extension = { round: 1, from, to, at: deps.clock.now(), by: "desk", reason: "Mưa bão" };
   await deps.sessions.save({ ...session, closesAt: to, extensions: [extension] });
   await invite("two");
-  const countMails = (personId: string) =>
-    deps.mails.filter(({ to, link }) => to.personId === personId && link).length;
+  const countMails = (personId: string) => deps.mails.filter(({ to, link }) => to.personId === personId && link).length;
   expect(["an-dak-lak", "an-dak-nong"].map(countMails)).toEqual([4, 1]);
 });
 
@@ -109,9 +105,7 @@ it("writes alike to the successors of a seat that has voted and of one that has 
   await remind(1);
   await sweepAt(20);
   const textsTo = (personId: string) =>
-    [...mailsTo(personId, "ballot-extended"), ...mailsTo(personId, "ballot-reminder")].map(
-      ({ text }) => text,
-    );
+    [...mailsTo(personId, "ballot-extended"), ...mailsTo(personId, "ballot-reminder")].map(({ text }) => text);
   expect(textsTo("moi-dak-lak")).toHaveLength(3);
   expect(textsTo("moi-dak-nong")).toEqual(textsTo("moi-dak-lak"));
   expect([...textsTo("an-dak-lak"), ...textsTo("an-dak-nong")]).toEqual([]);
@@ -128,8 +122,7 @@ it.each(["delivered", "bounced"])(
   async (state) => {
     const first = deps.ballotToken("an-dak-lak");
     const before = await openLink(first);
-    if (state === "bounced")
-      await deps.mailRecords.markBounced(mailsTo("an-dak-lak", "ballot-asked")[0]!.id);
+    if (state === "bounced") await deps.mailRecords.markBounced(mailsTo("an-dak-lak", "ballot-asked")[0]!.id);
     await remind(1);
     const second = deps.ballotToken("an-dak-lak");
     expect(second).not.toBe(first);

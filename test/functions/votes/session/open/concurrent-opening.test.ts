@@ -21,9 +21,7 @@ const unfinishedIds = async () => (await deps.sessions.listUnfinished()).map(({ 
 describe("sessions opened concurrently", () => {
   it("collapse into one session for the same nominees, which every caller receives", async () => {
     await nominateAll(1, 2);
-    const opened = await Promise.all(
-      [1, 1, 2, 3].map((number) => deps.open(number, withNominees(1, 2))),
-    );
+    const opened = await Promise.all([1, 1, 2, 3].map((number) => deps.open(number, withNominees(1, 2))));
     const [id] = await unfinishedIds();
     expect(await unfinishedIds()).toEqual([id]);
     expect(opened.map((entry) => "session" in entry && entry.session.id)).toEqual([id, id, id, id]);
@@ -32,10 +30,7 @@ describe("sessions opened concurrently", () => {
 
   it("share no nominee and never exceed the remaining flags", async () => {
     await nominateAll(3, 4, 5);
-    const shared = await Promise.all([
-      deps.open(4, withNominees(3, 4)),
-      deps.open(5, withNominees(4, 5)),
-    ]);
+    const shared = await Promise.all([deps.open(4, withNominees(3, 4)), deps.open(5, withNominees(4, 5))]);
     expect(shared.map(({ outcome }) => outcome).sort()).toEqual(["opened", "refused"]);
     // Five flags, of which the two open sessions reserve four.
     await nominateAll(6, 7);
@@ -75,13 +70,10 @@ describe("sessions opened concurrently", () => {
   it.each([
     ["withdrawn", { state: "closed", ending: "withdrawn" }, "not-waiting"],
     ["frozen", { frozen }, "left-out"],
-  ] as const)(
-    "are not opened with a nominee who is %s concurrently",
-    async (why, change, problem) => {
-      const opened = await openWhile(why === "frozen" ? 11 : 12, change);
-      expect(opened).toMatchObject({ outcome: "refused", errors: [{ problem }] });
-    },
-  );
+  ] as const)("are not opened with a nominee who is %s concurrently", async (why, change, problem) => {
+    const opened = await openWhile(why === "frozen" ? 11 : 12, change);
+    expect(opened).toMatchObject({ outcome: "refused", errors: [{ problem }] });
+  });
 
   it("are opened despite an unrelated concurrent change to a nominee", async () => {
     const due = "2022-11-02T16:59:59.999Z";

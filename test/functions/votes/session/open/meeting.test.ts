@@ -56,16 +56,8 @@ it.each([
   ["date", { date: "16/10/22" }, "Có phải “16/10/2022”"],
   ["attendedInPerson", { attendedInPerson: "hoa" }, "không phải là thành viên"],
   ["attendedInPerson", { meetingForm: "written", attendedInPerson: "council-1" }, "dự trực tiếp;"],
-  [
-    "attendedRemotely",
-    { meetingForm: "in-person", attendedRemotely: "council-1" },
-    "dự trực tuyến;",
-  ],
-  [
-    "attendedRemotely",
-    { attendedInPerson: "council-1", attendedRemotely: "council-1" },
-    "Chỉ chọn",
-  ],
+  ["attendedRemotely", { meetingForm: "in-person", attendedRemotely: "council-1" }, "dự trực tuyến;"],
+  ["attendedRemotely", { attendedInPerson: "council-1", attendedRemotely: "council-1" }, "Chỉ chọn"],
 ])("shows an error at %s and keeps the input (%#)", async (field, fields, message) => {
   const page = await post("open", { ...mixed, ...fields });
   expect(page.status).toBe(422);

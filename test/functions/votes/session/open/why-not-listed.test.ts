@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
+import { sessionRule } from "../../../../../functions/votes/session/applicable-rule.rules.ts";
 import {
   findIneligibilityReason,
   type EligibilityFacts,
 } from "../../../../../functions/votes/session/open/eligibility.rules.ts";
-import { sessionRule } from "../../../../../functions/votes/session/applicable-rule.rules.ts";
 import { aCandidate, aVoter } from "../../../../support/a-session.ts";
 
 const members = (count: number, recused: number) =>
@@ -36,22 +36,14 @@ describe("a waiting nomination", () => {
       { frozen: { at: "2022-10-05T03:00:00.000Z" }, campaign: undefined },
       { kind: "frozen", since: "2022-10-05T03:00:00.000Z" },
     ],
-    [
-      "its campaign ended the day before",
-      { day: "2022-10-17" },
-      { kind: "campaign-expired", until: "2022-10-16" },
-    ],
+    ["its campaign ended the day before", { day: "2022-10-17" }, { kind: "campaign-expired", until: "2022-10-16" }],
     [
       "its public notice period has not ended",
       { published: { until: "2022-10-16T16:59:59.999Z" } },
       { kind: "published", until: "2022-10-16T16:59:59.999Z" },
     ],
     ["its campaign is not known", { campaign: undefined }, { kind: "campaign-expired" }],
-    [
-      "too few may vote for the ballot to be secret",
-      { electorate: members(5, 3) },
-      { kind: "not-secret", mayVote: 2 },
-    ],
+    ["too few may vote for the ballot to be secret", { electorate: members(5, 3) }, { kind: "not-secret", mayVote: 2 }],
     [
       "it could not pass even if all agreed",
       { electorate: members(5, 2), rule: strict },

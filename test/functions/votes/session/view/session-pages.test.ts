@@ -1,16 +1,13 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import {
-  SessionResponse,
-  showSession as tellSession,
-} from "../../../../../functions/api/show-session.ts";
+import { SessionResponse, showSession as tellSession } from "../../../../../functions/api/show-session.ts";
 import { Forbidden, NotFound } from "../../../../../functions/platform/pure/errors.ts";
-import { listSessions } from "../../../../../functions/votes/session/view/list-sessions.ts";
-import { showSession } from "../../../../../functions/votes/session/view/show-session.ts";
 import { printMinutes } from "../../../../../functions/votes/minutes/print-minutes.ts";
 import { openSessionRoute } from "../../../../../functions/votes/session/open/open-session.ts";
+import { listSessions } from "../../../../../functions/votes/session/view/list-sessions.ts";
+import { showSession } from "../../../../../functions/votes/session/view/show-session.ts";
 import type { MinutesDocument } from "../../../../../schemas/documents/minutes-document.ts";
-import { parsePage } from "../../../../support/page-reader.ts";
 import { anId } from "../../../../support/a-session.ts";
+import { parsePage } from "../../../../support/page-reader.ts";
 import { agreeTo, voteFixture } from "../../vote-fixture.ts";
 
 let deps: Awaited<ReturnType<typeof voteFixture>>;
@@ -40,13 +37,9 @@ const requestAs = async (personId: string, path: string, fields?: [string, strin
 };
 
 const newSession = async (personId: string, body: string, fields?: [string, string][]) =>
-  openSessionRoute(
-    deps,
-    await requestAs(personId, `/sessions/new?season=nam-2022&body=${body}`, fields),
-  );
+  openSessionRoute(deps, await requestAs(personId, `/sessions/new?season=nam-2022&body=${body}`, fields));
 
-const showSessionAs = async (personId: string, path: string) =>
-  showSession(deps, await requestAs(personId, path));
+const showSessionAs = async (personId: string, path: string) => showSession(deps, await requestAs(personId, path));
 const printMinutesAs = async (personId: string) =>
   printMinutes(deps, await requestAs(personId, `/sessions/${anId("s", 1)}`));
 
@@ -100,9 +93,7 @@ describe("the form that opens a session", () => {
     [{ opensDate: "2022-10-09", opensTime: "08:00", date: "2099-01-01" }, ["#date", "#opensDate"]],
   ])("lists the errors of %o at their fields, in the page's order", async (changes, fields) => {
     const { links } = parsePage(await newSession("an-lam-dong", "cluster", form(changes)));
-    expect(links.map(({ href }) => href).filter((href) => /^#(?:date|opens)/u.test(href))).toEqual(
-      fields,
-    );
+    expect(links.map(({ href }) => href).filter((href) => /^#(?:date|opens)/u.test(href))).toEqual(fields);
   });
 
   it.each([
@@ -110,22 +101,14 @@ describe("the form that opens a session", () => {
     ["it would close in the past", form({ date: "2022-10-09" }), "Giờ đóng phải sau giờ mở"],
     ["it would close too far in the future", form({ date: "2099-01-01" }), "nhiều nhất 60 ngày"],
     ["it would open yesterday", form({ opensDate: "2022-10-09", opensTime: "8h00" }), "đã qua"],
-    [
-      "it opens on a day without a time",
-      form({ opensDate: "2022-10-12" }),
-      "Cần cả ngày và giờ mở",
-    ],
+    ["it opens on a day without a time", form({ opensDate: "2022-10-12" }), "Cần cả ngày và giờ mở"],
     [
       "it would close before it opens",
       form({ opensDate: "2022-10-16", opensTime: "17:00" }),
       "Giờ đóng phải sau giờ mở",
     ],
     ["the agenda is too long", form({ agenda: "Một việc\n".repeat(21) }), "dài hơn 20 dòng"],
-    [
-      "the time cannot be read",
-      form({ time: "chiều" }),
-      "Ghi “Giờ đóng phiên” là một giờ trong ngày",
-    ],
+    ["the time cannot be read", form({ time: "chiều" }), "Ghi “Giờ đóng phiên” là một giờ trong ngày"],
     ["it has no name", form({ title: "  " }), "Cần tên phiên"],
     ["a nomination is not awaiting the vote", form({}, [1, 9]), "không còn chờ bình xét"],
   ])("is redisplayed with the error and the input when %s", async (_when, fields, reason) => {
@@ -152,10 +135,7 @@ describe("the form that opens a session", () => {
     }
     await fixture.nominate(3, "dak-lak");
     const send = async (fields?: [string, string][]) =>
-      openSessionRoute(
-        fixture,
-        await requestAs("an-lam-dong", "/sessions/new?season=nam-2022&body=cluster", fields),
-      );
+      openSessionRoute(fixture, await requestAs("an-lam-dong", "/sessions/new?season=nam-2022&body=cluster", fields));
     const blank = String((await send(form({}, [1, 2, 3]))).body);
     expect(blank).toContain("chỉ còn 2 người bỏ phiếu; cần ít nhất 3");
     expect(blank).toContain("19/10/2022");
@@ -204,10 +184,7 @@ describe("the form that opens a session", () => {
     const once = await newSession("an-lam-dong", "cluster", sent);
     const twice = await newSession("an-lam-dong", "cluster", sent);
     for (const reply of [once, twice]) {
-      expect([reply.status, reply.headers?.["location"]]).toEqual([
-        303,
-        `/sessions/${anId("s", 1)}`,
-      ]);
+      expect([reply.status, reply.headers?.["location"]]).toEqual([303, `/sessions/${anId("s", 1)}`]);
     }
     expect(deps.started).toEqual([{ id: anId("s", 1), seconds: 550_800 }]);
     expect((await deps.loadSession(1)).agenda).toEqual(["Thông qua danh sách", "Bỏ phiếu"]);
@@ -233,9 +210,7 @@ describe("the pages of a session", () => {
     const path = `/sessions/${anId("s", 1)}`;
     const warning = "Thư chưa tới: An kon-tum";
     expect(String((await showSessionAs("an-lam-dong", path)).body)).not.toContain(warning);
-    const invitation = deps.mails.find(
-      ({ kind, to }) => kind === "ballot-asked" && to.personId === "an-kon-tum",
-    );
+    const invitation = deps.mails.find(({ kind, to }) => kind === "ballot-asked" && to.personId === "an-kon-tum");
     await deps.mailRecords.markBounced(invitation?.id ?? "");
     expect(String((await showSessionAs("an-lam-dong", path)).body)).toContain(warning);
     expect(String((await showSessionAs("an-gia-lai", path)).body)).not.toContain(warning);
