@@ -1,10 +1,9 @@
+import { webSessionSeconds } from "../../schemas/auth/web-session.ts";
 import type { Person } from "../../schemas/registry/registry.ts";
 import { readBrowserId } from "../platform/http/browser-cookie.ts";
 import type { PageRequest } from "../platform/page.ts";
 import { seeOther, type Reply } from "../platform/reply.ts";
 import type { Deps } from "../ports/deps.ts";
-
-const sessionSeconds = 12 * 3600;
 
 /** Placeholder browser id that records that an address has signed in from any browser. */
 const anyBrowser = "any";
@@ -29,5 +28,5 @@ export async function startWebSession(
   if (cookies["session"]) await webSessions.end(cookies["session"]);
   const browsers = [anyBrowser, readBrowserId(cookies)].filter((id) => id !== undefined);
   const sessionToken = await webSessions.start(person, [...new Set(browsers)]);
-  return seeOther(returnTo, [{ name: "session", value: sessionToken, maxAge: sessionSeconds }]);
+  return seeOther(returnTo, [{ name: "session", value: sessionToken, maxAge: webSessionSeconds }]);
 }

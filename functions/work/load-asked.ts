@@ -5,15 +5,15 @@ import type { Deps } from "../ports/deps.ts";
 import type { Work } from "./kinds.rules.ts";
 import { findPassOnTime } from "./task.rules.ts";
 
-/** A person who is asked, with the seat in which they are, unless they are named personally. */
-export type Recipient = { readonly person: Person; readonly role?: PersonRole };
+/** `role` is the seat through which the work reaches the person. It is absent if the work names them personally. */
+export type AskedPerson = { readonly person: Person; readonly role?: PersonRole };
 
 /** The people who are asked to do some work. */
 export type AskedPeople = {
   /** The first in line who may act. */
-  readonly responsible: readonly Recipient[];
+  readonly responsible: readonly AskedPerson[];
   /** The next in line, once the work has passed on. */
-  readonly successors: readonly Recipient[];
+  readonly successors: readonly AskedPerson[];
 };
 
 type AskedDeps = Pick<Deps, "clock" | "registry">;
@@ -34,9 +34,9 @@ async function loadEligible(
   { clock, registry }: AskedDeps,
   { mayAct }: Work,
   parties: readonly Party[],
-): Promise<Recipient[]> {
+): Promise<AskedPerson[]> {
   const today = toLocalDate(clock.now());
-  const perParty = parties.map(async (party): Promise<Recipient[]> => {
+  const perParty = parties.map(async (party): Promise<AskedPerson[]> => {
     if ("email" in party) return [];
     if ("role" in party) {
       const holders = await registry.listSeatHolders(party, today);

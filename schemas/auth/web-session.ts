@@ -43,3 +43,6 @@ export const AttemptCounter = z.object({
   version: PositiveInt,
 });
 export type AttemptCounter = z.infer<typeof AttemptCounter>;
+
+/** The stored session and its cookie expire together. */
+export const webSessionSeconds = 12 * 3600;

@@ -42,6 +42,7 @@ const UploadBatch = z.object({
 
 const commonFileFields = {
   id: Id,
+  /** Holds the id of any owner of files, not only a nomination. Hashes cover the field's name, so it must stay. */
   nominationId: Id,
   slot: SlotSchema,
   /** The uploader's file name, sanitised. For display only, never a path. */

@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { AttemptCounter, OneTimeCredential, WebSession } from "../../../schemas/auth/web-session.ts";
+import { AttemptCounter, OneTimeCredential, WebSession, webSessionSeconds } from "../../../schemas/auth/web-session.ts";
 import { Digest, Instant } from "../../../schemas/primitives.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
@@ -12,7 +12,6 @@ import type { TableWrite } from "./table-writes.ts";
 import type { WorkTable } from "./work-table.ts";
 
 const hourSeconds = 3600;
-const sessionSeconds = 12 * hourSeconds;
 const repeatSeconds = 60;
 const yearSeconds = 365 * 24 * hourSeconds;
 
@@ -69,7 +68,7 @@ export const dynamoWebSessions = (
       const cookie = `${random.token()}.${id}`;
       const hash = sha256Hex(cookie);
       const now = clock.now();
-      const expires = addSeconds(now, sessionSeconds);
+      const expires = addSeconds(now, webSessionSeconds);
       const session = { hash, personId: id, email, createdAt: now, expires };
       await table.write([
         {

@@ -8,7 +8,7 @@ import type { Page } from "../../ports/paging.ts";
 import { callAws } from "../aws-errors.ts";
 import { createBatchReader } from "./batch-reader.ts";
 import { createBatchWriter } from "./batch-writer.ts";
-import { resolveClaims } from "./indexes/claims.ts";
+import { addClaimConditions } from "./indexes/claims.ts";
 import { createIndexReader } from "./indexes/index-reader.ts";
 import { buildMemberWrites } from "./indexes/tracked-lists.ts";
 import { listWrittenRows } from "./indexes/written-rows.ts";
@@ -166,7 +166,7 @@ export const dynamoWorkTable = (TableName: string) => {
     write: async (writes: readonly TableWrite[]): Promise<void> => {
       if (!writes.map(getWriteKey).every(isStorableKey))
         throw new InvalidInput("An id is empty, or too long to be a key");
-      const resolved = await resolveClaims(read, writes);
+      const resolved = await addClaimConditions(read, writes);
       const members = buildMemberWrites(writes);
       const hasRoom = resolved.length + members.length <= maxTransactionItems;
       // A member row whose item never follows is harmless, so those without room go first.

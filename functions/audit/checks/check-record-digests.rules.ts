@@ -6,6 +6,7 @@ import {
   hashNominationRecords,
   openNominationHashKey,
 } from "../../../schemas/rules/record-hashes.rules.ts";
+import { sum } from "../../../schemas/values/sum.ts";
 import type { NominationRecord } from "./check-nominations.rules.ts";
 import { listArrangements, listFormsBeforeMergers, listFormsWithObjection } from "./earlier-forms.rules.ts";
 
@@ -31,8 +32,6 @@ export const checkRecordDigests = (
     differences: comparisons.flatMap(({ differences }) => differences),
   };
 };
-
-const sum = (numbers: readonly number[]): number => numbers.reduce((total, value) => total + value, 0);
 
 /** Returns the digests that the events hold for each record, oldest first. */
 const listRecordedDigests = ({ nomination, events }: NominationRecord) => {

@@ -1,6 +1,6 @@
 import type { IssuedFile } from "../../../schemas/decision.ts";
 import type { RelatedDecision } from "./published-facts.rules.ts";
-import type { RecognisedFile } from "./recognised-file.rules.ts";
+import type { VisitorFileIdentity } from "./recognised-file.rules.ts";
 
 /**
  * SHA-256 digests of a visitor's file. `start` covers only as many leading bytes as the issued file
@@ -22,7 +22,7 @@ type DecisionLink = Pick<RelatedDecision, "number" | "path">;
 export type FileComparison =
   | { readonly outcome: "same" | "appended" | "edited" | "different" | "linked" }
   | { readonly outcome: "before" | "other"; readonly decision: DecisionLink }
-  | { readonly outcome: "document"; readonly file: RecognisedFile };
+  | { readonly outcome: "document"; readonly file: VisitorFileIdentity };
 
 const sha256Pattern = /^[0-9a-f]{64}$/;
 
@@ -45,7 +45,7 @@ export const parseFileDigests = (query: URLSearchParams): FileDigests | undefine
 export const compareFileDigests = (
   digests: FileDigests,
   issued: Pick<IssuedFile, "sha256"> | undefined,
-  recognised: RecognisedFile | undefined,
+  recognised: VisitorFileIdentity | undefined,
   amends: Pick<RelatedDecision, "path"> | undefined,
 ): FileComparison => {
   if (digests.sha256 === issued?.sha256) return { outcome: "same" };

@@ -3,7 +3,7 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import { formatDecisionNumber, yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { loadVerifiedDecision, type SignedFileDeps } from "../archive/signed-file.ts";
-import { judgeCertificates, type RecognisedFile } from "./recognised-file.rules.ts";
+import { judgeCertificates, type VisitorFileIdentity } from "./recognised-file.rules.ts";
 
 /**
  * Finds out what a visitor's file is. `claimed` is what the file says about itself, which is known
@@ -13,7 +13,7 @@ export async function recogniseFile(
   deps: SignedFileDeps & Pick<Deps, "decisions" | "issued">,
   sha256: string,
   claimed?: ProducedDocument,
-): Promise<RecognisedFile | undefined> {
+): Promise<VisitorFileIdentity | undefined> {
   const indexed = await deps.issued.findDocument(sha256);
   const document = indexed ?? (await findStoredDecision(deps, sha256)) ?? claimed;
   if (!document) return undefined;

@@ -1,9 +1,9 @@
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { recognisedFileMessages } from "./recognised-file.messages.ts";
-import type { RecognisedFile } from "./recognised-file.rules.ts";
+import type { VisitorFileIdentity } from "./recognised-file.rules.ts";
 
-type Props = { readonly file: RecognisedFile };
+type Props = { readonly file: VisitorFileIdentity };
 
 /** Says what kind of document a file is. It prints no text from the file. */
 export const RecognisedFileNotice = ({ file }: Props) => {
@@ -25,7 +25,7 @@ export const RecognisedFileNotice = ({ file }: Props) => {
   );
 };
 
-const noticeKind = ({ kind, isOnRecord, certificates }: RecognisedFile) => {
+const noticeKind = ({ kind, isOnRecord, certificates }: VisitorFileIdentity) => {
   const status = certificates?.status ?? "current";
   if (status === "revoked" || status === "unlisted") return "problem";
   return isOnRecord && status === "current" && kind !== "draft" ? "done" : "warning";

@@ -8,8 +8,8 @@ import type { SignedDocument } from "../archive/signed-record.rules.ts";
 const certificateStatuses = ["unconfirmed", "unlisted", "revoked", "corrected", "current"] as const;
 type CertificateStatus = (typeof certificateStatuses)[number];
 
-/** What a visitor's file is. */
-export type RecognisedFile = {
+/** Which of the system's documents a file that a visitor compares on `/verify` is, or claims to be. */
+export type VisitorFileIdentity = {
   readonly kind: ProducedDocument["kind"];
   /** The system produced exactly these bytes. Otherwise the file only says that it is of this kind. */
   readonly isOnRecord: boolean;
@@ -22,7 +22,7 @@ export const judgeCertificates = (
   { award, holders }: Extract<ProducedDocument, { kind: "certificates" }>,
   paper: SignedDocument | undefined,
   amendedBy: readonly AmendmentSummary[],
-): NonNullable<RecognisedFile["certificates"]> => {
+): NonNullable<VisitorFileIdentity["certificates"]> => {
   const count = holders.length;
   if (!paper) return { count, status: "unconfirmed" };
   if (certificateHeadline(paper.record.award).award !== award) return { count, status: "unlisted" };

@@ -5,7 +5,7 @@ import { listSignedLines } from "../archive/signed-awards.rules.ts";
 import { type SignedFileDeps, loadVerifiedDecision } from "../archive/signed-file.ts";
 import { type FileComparison, compareFileDigests, type FileDigests } from "./file-comparison.rules.ts";
 import { type DecisionVerification, buildPublishedFacts } from "./published-facts.rules.ts";
-import type { RecognisedFile } from "./recognised-file.rules.ts";
+import type { VisitorFileIdentity } from "./recognised-file.rules.ts";
 
 export type VerificationDeps = SignedFileDeps & Pick<Deps, "decisions" | "nominations">;
 
@@ -60,7 +60,7 @@ export const toVerificationJson = ({ number, proof, recordMissing, facts, file }
 export const compareWithIssuedFile = (
   { file, facts }: DecisionVerification,
   digests: FileDigests | "linked" | undefined,
-  recognised: RecognisedFile | undefined,
+  recognised: VisitorFileIdentity | undefined,
 ): FileComparison | undefined => {
   if (digests === "linked") return { outcome: "linked" };
   return digests && compareFileDigests(digests, file, recognised, facts?.amends);

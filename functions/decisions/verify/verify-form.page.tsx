@@ -14,7 +14,7 @@ import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { comparisonMessages } from "./comparison.messages.ts";
 import { RecognisedFileNotice } from "./recognised-file.page.tsx";
-import type { RecognisedFile } from "./recognised-file.rules.ts";
+import type { VisitorFileIdentity } from "./recognised-file.rules.ts";
 import { verifyMessages } from "./verify.messages.ts";
 
 type Props = {
@@ -24,7 +24,7 @@ type Props = {
    * `unknown`: the file is not on record. `linked`: the digest came from an external link, so
    * nothing was compared.
    */
-  readonly compared: RecognisedFile | "unknown" | "linked" | undefined;
+  readonly compared: VisitorFileIdentity | "unknown" | "linked" | undefined;
 };
 
 /**

@@ -3,6 +3,7 @@ import { sessionRules } from "../../../schemas/catalogue/votes/session-rules.ts"
 import type { Cluster, Organisation, Season } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { formatShortDate, toLocalDate } from "../../../schemas/values/dates.ts";
+import { sum } from "../../../schemas/values/sum.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
@@ -49,7 +50,7 @@ export const BlocsPage = (props: Props) => {
   const { alliance, year, season, rows, unplaced, isReviewer } = props;
   const messages = blocMessages[language];
   const pathOf = (other: number) => blocsPath({ allianceId: alliance.id, year: other });
-  const sum = (count: (row: BlocRow) => number) => rows.reduce((total, row) => total + count(row), 0);
+  const totalOf = (count: (row: BlocRow) => number) => sum(rows.map(count));
   const others = [
     ...props.seasons
       .filter((one) => one !== season)
@@ -97,8 +98,8 @@ export const BlocsPage = (props: Props) => {
           rows.length > 1
             ? {
                 name: messages.total(rows.length),
-                pledged: `${sum((row) => row.pledged)}/${sum((row) => row.bloc.members.length)}`,
-                dossiers: String(sum((row) => row.dossiers)),
+                pledged: `${totalOf((row) => row.pledged)}/${totalOf((row) => row.bloc.members.length)}`,
+                dossiers: String(totalOf((row) => row.dossiers)),
                 result: "",
                 actions: "",
               }

@@ -18,7 +18,7 @@ type DossierDeps = Pick<Deps, "clock" | "nominations">;
  * Lists an entry from the unit's page in its nominee's drafts. A draft that the head has confirmed
  * only offers it, because a change would cancel the confirmation.
  */
-export async function addToDrafts(deps: DossierDeps, viewer: Viewer, entry: EarlierAward): Promise<void> {
+export async function listAwardInNomineeDrafts(deps: DossierDeps, viewer: Viewer, entry: EarlierAward): Promise<void> {
   const owned = await deps.nominations.listCreatedSince(entry.organisationId, "");
   const drafts = owned.filter(
     ({ state, nominee }) => state === "draft" && selectNomineeAwards(nominee, [toPastAward(entry)], []).length > 0,

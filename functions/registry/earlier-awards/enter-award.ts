@@ -16,7 +16,7 @@ import { audiences } from "../../platform/pure/audiences.ts";
 import { InvalidInput } from "../../platform/pure/errors.ts";
 import type { Reply } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
-import { addToDossier, addToDrafts } from "./add-to-dossier.ts";
+import { addToDossier, listAwardInNomineeDrafts } from "./add-to-dossier.ts";
 import { resolveAwardName } from "./earlier-award.rules.ts";
 import { earlierAwardMessages } from "./earlier-awards.messages.ts";
 import { entryForm, parseDeclaredAward, toEntryInput } from "./entry-form.rules.ts";
@@ -70,7 +70,7 @@ export function enterAward(
           version: 0,
         };
         const nextPath = async (saved: EarlierAward) => {
-          if (nominationId === undefined) await addToDrafts(deps, viewer, saved);
+          if (nominationId === undefined) await listAwardInNomineeDrafts(deps, viewer, saved);
           else if (await addToDossier(deps, viewer, nominationId, saved))
             return `${routes.nominationDetails(nominationId)}?part=awards`;
           return routes.earlierAward(saved.id);

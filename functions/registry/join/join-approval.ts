@@ -4,7 +4,7 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
 import type { WorkRecords } from "../../../schemas/work/work-records.ts";
 import type { Deps } from "../../ports/deps.ts";
-import type { Recipient } from "../../work/load-asked.ts";
+import type { AskedPerson } from "../../work/load-asked.ts";
 import { joinRequestEmail } from "./joining.mails.ts";
 
 /** How long a link stays valid after the due date, so that a late answer is still possible. */
@@ -17,7 +17,7 @@ const graceSeconds = 60 * 86_400;
 export function buildJoinApprovalEmails(
   { clock, publicUrl }: Pick<Deps, "clock" | "publicUrl">,
   { unit, requester }: { readonly unit: Organisation; readonly requester: Person },
-  approvers: readonly Recipient[],
+  approvers: readonly AskedPerson[],
   occasion: string,
 ): Mail[] {
   const { joining } = unit;

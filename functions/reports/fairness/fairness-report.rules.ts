@@ -3,6 +3,7 @@ import type { Cluster, Organisation } from "../../../schemas/registry/registry.t
 import type { AwardSum, RankComparison, NominationSum } from "../../../schemas/report-sums.ts";
 import { sortByDisagreement } from "../../../schemas/rules/votes/votes-and-scores.rules.ts";
 import { compareNames } from "../../../schemas/values/name-order.ts";
+import { sum } from "../../../schemas/values/sum.ts";
 import { type SelfScoreComparison, compareSelfScores } from "./own-scores.rules.ts";
 import { yearsInPeriod, type FairnessPeriod } from "./period.rules.ts";
 import {
@@ -90,8 +91,6 @@ export const buildFairnessReport = (data: FairnessData): FairnessReport => {
     ownScores: compareSelfScores(lines.lines, nominated),
   };
 };
-
-const sum = (counts: readonly number[]) => counts.reduce((total, count) => total + count, 0);
 
 const expandWins = (awards: readonly AwardSum[], lines: AllianceLineages): AwardWin[] =>
   awards.flatMap(({ year, allianceId, province, awarded }) => {

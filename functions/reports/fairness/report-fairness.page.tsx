@@ -3,6 +3,7 @@ import { cooperativeShare, fairnessRules } from "../../../schemas/catalogue/repo
 import { publishedAwardCounts } from "../../../schemas/catalogue/reports/published-award-counts.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
+import { sum } from "../../../schemas/values/sum.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { SelectField } from "../../platform/components/forms/field.tsx";
@@ -105,7 +106,6 @@ const PublishedFiguresSection = ({ years }: PublishedFiguresProps) => {
   const { all, granted: messages } = fairnessMessages[language];
   const figures = publishedAwardCounts.filter(({ year }) => years.includes(year));
   if (figures.length === 0) return null;
-  const sum = (counts: readonly number[]) => counts.reduce((total, count) => total + count, 0);
   return (
     <section aria-labelledby="granted">
       <h2 id="granted">{messages.title}</h2>

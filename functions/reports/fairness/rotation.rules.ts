@@ -1,4 +1,5 @@
 import { fairnessRules } from "../../../schemas/catalogue/reports/fairness-rules.ts";
+import { sum } from "../../../schemas/values/sum.ts";
 
 /** One award in one year. `member` is the id of the winning province's alliance. */
 export type AwardWin = { readonly year: number; readonly member: string };
@@ -62,8 +63,6 @@ const countWins = (members: readonly string[], wins: readonly AwardWin[]) => {
   }
   return won;
 };
-
-const sum = (counts: readonly number[]) => counts.reduce((total, count) => total + count, 0);
 
 const restedFraction = (members: readonly string[], years: readonly number[], wonIn: WonIn): Fraction => {
   const precedingYears = (year: number) =>

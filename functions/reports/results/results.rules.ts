@@ -12,6 +12,7 @@ import {
 } from "../../../schemas/registry/registry.ts";
 import type { GrantSum, StageSum } from "../../../schemas/report-sums.ts";
 import { compareNames } from "../../../schemas/values/name-order.ts";
+import { sum } from "../../../schemas/values/sum.ts";
 import { resolveAllianceLineages } from "../fairness/provinces.rules.ts";
 import { countRecipients, type OutsideGrant } from "../grants/outside-grant.rules.ts";
 import { findAwardCluster } from "./award-cluster.rules.ts";
@@ -151,8 +152,6 @@ const groupStateAwards = ({ seasons, stateAwards }: ResultsData): GrantedSeason[
   });
 
 const cooperativeKinds: readonly OrganisationKind[] = ["cooperative", "cooperative-union", "credit-fund"];
-
-const sum = (counts: readonly number[]) => counts.reduce((total, count) => total + count, 0);
 
 const sumGrants = (sums: readonly GrantSum[]): GrantCounts => ({
   collectives: sum(sums.map(({ collective }) => collective)),

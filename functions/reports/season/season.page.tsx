@@ -4,6 +4,7 @@ import type { Instant, Language } from "../../../schemas/primitives.ts";
 import type { Season } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { formatDateTime, formatShortDate } from "../../../schemas/values/dates.ts";
+import { sum } from "../../../schemas/values/sum.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { SelectField } from "../../platform/components/forms/field.tsx";
 import { FilterRow } from "../../platform/components/forms/filter-row.tsx";
@@ -68,7 +69,6 @@ const BacklogSection = ({ backlog }: Props) => {
   const { language } = usePageContext();
   const messages = seasonMessages[language].backlog;
   const maxCount = Math.max(1, ...backlog.map(({ count }) => count));
-  const sum = (numbers: readonly number[]) => numbers.reduce((all, entry) => all + entry, 0);
   // Leave zeros blank: they distract from the other figures, and each takes a line on a phone.
   const figures = (byAge: readonly number[], count: number) => {
     const [a0 = "", a1 = "", a2 = "", a3 = ""] = byAge.map((bucketCount) => (bucketCount === 0 ? "" : bucketCount));

@@ -23,7 +23,7 @@ export const resolveMonitor = (monitor: Monitor, sources: MetricSources) => {
     .flatMap((name) => findMetrics(name, sources))
     .map((metric) => metric.with({ period, statistic: monitor.statistic }));
   const [first, ...others] = parts;
-  return { parts, total: first && others.length === 0 ? first : sum(parts, period) };
+  return { parts, total: first && others.length === 0 ? first : sumMetrics(parts, period) };
 };
 
 const findMetrics = (name: MetricName, sources: MetricSources): readonly Metric[] => {
@@ -49,7 +49,7 @@ const findMetrics = (name: MetricName, sources: MetricSources): readonly Metric[
   return platform[name] ?? [new Metric({ namespace: metricNamespace, metricName: name, dimensionsMap })];
 };
 
-const sum = (metrics: readonly IMetric[], period: Duration): IMetric => {
+const sumMetrics = (metrics: readonly IMetric[], period: Duration): IMetric => {
   const named = metrics.map((metric, index): [string, IMetric] => [`m${index}`, metric]);
   return new MathExpression({
     expression: named.map(([name]) => `FILL(${name}, 0)`).join(" + "),

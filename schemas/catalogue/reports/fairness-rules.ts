@@ -33,7 +33,7 @@ export const fairnessRules = {
 
 /**
  * The benchmark share of awards that go to cooperatives, from the Alliance's report of 18/6/2021 on
- * the first half of 2021 (002_f07ec2800b0a46a3), section II.2. It is a reported result, not a legal
+ * the first half of 2021, section II.2. It is a reported result, not a legal
  * requirement.
  */
 export const cooperativeShare: BenchmarkShare = {

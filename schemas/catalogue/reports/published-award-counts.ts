@@ -17,8 +17,7 @@ export type PublishedAwardCounts = {
 };
 
 /**
- * Published award counts for the first half of 2021, from the report of 18/6/2021
- * (002_f07ec2800b0a46a3), section II.2.
+ * Published award counts for the first half of 2021, from the report of 18/6/2021, section II.2.
  */
 export const publishedAwardCounts: readonly PublishedAwardCounts[] = [
   {

@@ -49,7 +49,7 @@ export function forceClaims(writes: readonly TableWrite[]): TableWrite[] {
 }
 
 /** Makes each claim conditional on what its row says now. Throws `StaleWrite` if one is taken. */
-export async function resolveClaims(read: ReadItem, writes: readonly TableWrite[]): Promise<TableWrite[]> {
+export async function addClaimConditions(read: ReadItem, writes: readonly TableWrite[]): Promise<TableWrite[]> {
   const resolved = writes.map(async (write): Promise<TableWrite[]> => {
     if (!("put" in write) || !write.claim) return [write];
     const { put, claim } = write;
