@@ -2,7 +2,7 @@ import * as z from "zod";
 import { PositiveInt, NonEmptyString } from "../primitives.ts";
 
 /** The format of stored data that this release writes. */
-export const currentDataFormat = 7;
+export const currentDataFormat = 8;
 
 /**
  * The first package version that wrote each format. Append only. From format 5 on, each format has
@@ -16,6 +16,7 @@ export const firstVersionByFormat: Readonly<Record<number, string>> = {
   5: "0.4.0",
   6: "0.5.0",
   7: "0.6.0",
+  8: "0.7.0",
 };
 
 /** Whether a version has a higher major or minor number than another. */
