@@ -58,7 +58,7 @@ export type TableNote = z.infer<typeof TableNote>;
 
 /** Why a file holds no readable table. `row` is where the fault begins. */
 export type UnreadableFile =
-  | { readonly outcome: "damaged" | "not-a-table" | "ods" | "old" | "password" | "too-large" }
+  | { readonly outcome: "damaged" | "interrupted" | "not-a-table" | "ods" | "old" | "password" | "too-large" }
   | { readonly outcome: "encoding" | "quote"; readonly row: number };
 
 /** An invalid cell: its address, its content (`found`) and the expected content (`right`). */

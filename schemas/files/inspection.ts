@@ -35,7 +35,10 @@ export const FileRefusalReason = z.enum([
   /** Also valid as another file type, or followed by extra bytes. */
   "polyglot",
   "doctype",
+  /** The check of this file costs too much CPU time. */
   "timed-out",
+  /** The machine was too busy to finish the check. This says nothing about the file. */
+  "interrupted",
   /** The malware scan found a threat. The file is never opened. */
   "malware",
   /** The malware scan could not read the file, for example because of a password. */

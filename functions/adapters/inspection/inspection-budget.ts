@@ -1,14 +1,14 @@
 import { constants, createInflate, createInflateRaw, inflateRawSync, inflateSync } from "node:zlib";
 import { maxDossierFileBytes } from "../../../schemas/files/dossier.ts";
+import { startInspectionTimer, type TimeLimits } from "./inspection-timer.ts";
 import { Refusal } from "./refusal.ts";
 
 /**
  * Resource limits for inspecting one file. A file that exceeds them is rejected: Lambda memory is
  * limited and the user is waiting.
  */
-export type InspectionLimits = {
+export type InspectionLimits = TimeLimits & {
   readonly bytes: number;
-  readonly milliseconds: number;
   readonly pages: number;
   /** Maximum width times height of one image. */
   readonly pixels: number;
@@ -26,7 +26,9 @@ export type InspectionLimits = {
 /** The default resource limits for inspecting a dossier file. */
 export const defaultInspectionLimits: InspectionLimits = {
   bytes: maxDossierFileBytes,
-  milliseconds: 4_000,
+  cpuMs: 4_000,
+  wallMs: 45_000,
+  retryMs: 45_000,
   pages: 500,
   // The largest phone cameras have 200 megapixels.
   pixels: 210 * 10 ** 6,
@@ -45,6 +47,13 @@ export const pdfObjectCost = 16;
 const suspiciousRatio = 500;
 const suspiciousSizeBytes = 8 * 2 ** 20;
 
+/**
+ * Streams are decompressed in the thread pool, where one file's CPU time cannot be measured. It is
+ * estimated from their number and size.
+ */
+const cpuMsPerStream = 0.2;
+const inflatedBytesPerCpuMs = 250_000;
+
 type Format = "zlib" | "raw";
 
 /**
@@ -55,19 +64,15 @@ export type InspectionBudget = ReturnType<typeof createInspectionBudget>;
 
 /** Creates the resource budget for one file and starts its timer. */
 export const createInspectionBudget = (limits: InspectionLimits) => {
-  const deadline = performance.now() + limits.milliseconds;
+  const timer = startInspectionTimer(limits);
   let values = 0;
   let inflated = 0;
-
-  const checkTime = () => {
-    if (performance.now() > deadline) throw new Refusal("timed-out");
-  };
 
   const spend = (cost = 1) => {
     const before = values;
     values += cost;
     if (values > limits.values) throw new Refusal("decompression-bomb", "objects");
-    if (before >> 12 !== values >> 12) checkTime();
+    if (before >> 12 !== values >> 12) timer.checkCpu();
   };
 
   const charge = (compressed: number, decompressed: number) => {
@@ -78,7 +83,7 @@ export const createInspectionBudget = (limits: InspectionLimits) => {
 
   /** Decompresses a whole part into memory, for parsing. */
   const inflate = (compressed: Uint8Array, format: Format): Buffer => {
-    checkTime();
+    timer.checkCpu();
     const decompress = format === "raw" ? inflateRawSync : inflateSync;
     const ceiling = Math.min(limits.bufferedBytes, limits.inflatedBytes - inflated);
     const decompressed = inflateOrRefuse(() =>
@@ -101,24 +106,29 @@ export const createInspectionBudget = (limits: InspectionLimits) => {
     format: Format,
     onChunk: (length: number, chunk: Buffer) => void,
   ): Promise<number> => {
-    checkTime();
+    timer.addCpu(cpuMsPerStream);
+    timer.checkCpu();
     const stream = (format === "raw" ? createInflateRaw : createInflate)({
       chunkSize: 2 ** 16,
       finishFlush: constants.Z_SYNC_FLUSH,
     });
     stream.end(compressed);
+    const chunks: AsyncIterator<unknown, unknown> = stream[Symbol.asyncIterator]();
     let length = 0;
     try {
-      for await (const chunk of stream) {
-        if (!Buffer.isBuffer(chunk)) continue;
+      for (;;) {
+        const { value: chunk } = await timer.wait(chunks.next());
+        if (!Buffer.isBuffer(chunk)) return length;
         length += chunk.length;
         onChunk(length, chunk);
-        checkTime();
+        timer.addCpu(chunk.length / inflatedBytesPerCpuMs);
+        timer.checkCpu();
       }
     } catch (error) {
       throw error instanceof Refusal ? error : new Refusal("damaged", "inflate");
+    } finally {
+      stream.destroy();
     }
-    return length;
   };
 
   /**
@@ -137,7 +147,7 @@ export const createInspectionBudget = (limits: InspectionLimits) => {
     return length;
   };
 
-  return { limits, spend, checkTime, inflate, measure, measureCharged };
+  return { limits, spend, inflate, measure, measureCharged };
 };
 
 const inflateOrRefuse = (decompress: () => Buffer): Buffer => {

@@ -26,6 +26,7 @@ export const readSpreadsheet: SpreadsheetReader = async (file, search = anyTable
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
     if (error.reason === "encrypted") return { outcome: "password" };
+    if (error.reason === "interrupted") return { outcome: "interrupted" };
     const large = error.reason === "decompression-bomb" || error.reason === "timed-out";
     return { outcome: large ? "too-large" : "damaged" };
   }

@@ -16,7 +16,10 @@ export type TableBudget = ReturnType<typeof createTableBudget>;
 export const createTableBudget = (maxVisibleRows: number) => {
   const zip = createInspectionBudget({
     ...defaultInspectionLimits,
-    milliseconds: 25_000,
+    cpuMs: 25_000,
+    // A page reads the table, and must answer within `maxPageSeconds`.
+    wallMs: 25_000,
+    retryMs: 2_000,
     values: maxItems,
   });
   let characters = 0;

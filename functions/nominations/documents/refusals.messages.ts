@@ -74,6 +74,10 @@ const reasons = defineMessages<Reasons>({
       why: "Tệp quá phức tạp, kiểm tra không kịp.",
       next: "In ra PDF hoặc chụp ảnh tờ giấy rồi gửi lại.",
     },
+    interrupted: {
+      why: "Hệ thống đang bận nên chưa kiểm tra xong. Đây không phải lỗi của tệp.",
+      next: "Chờ vài phút rồi gửi lại chính tệp này.",
+    },
     malware: {
       why: "Phần mềm diệt vi-rút báo tệp này có mã độc nên hệ thống không mở.",
       next: "Quét vi-rút trên máy của ông/bà, rồi quét hoặc chụp lại tờ giấy gốc và gửi bản mới.",
@@ -160,6 +164,10 @@ const reasons = defineMessages<Reasons>({
     "timed-out": {
       why: "The file is too complicated to check in time.",
       next: "Print it to PDF or photograph the document and send that.",
+    },
+    interrupted: {
+      why: "The system was too busy to finish the check. This is not a fault of the file.",
+      next: "Wait a few minutes and send the same file again.",
     },
     malware: {
       why: "The virus scanner found something harmful in the file, so it was not opened.",

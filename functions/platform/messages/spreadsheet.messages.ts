@@ -10,6 +10,8 @@ export const spreadsheetMessages = defineMessages({
       old: "Tệp này là Excel đời cũ (.xls) hoặc dạng nhị phân (.xlsb). Mở tệp, chọn “Lưu thành” dạng .xlsx, rồi gửi lại",
       ods: "Tệp này là bảng tính OpenDocument (.ods). Mở tệp, chọn “Lưu thành” dạng .xlsx, rồi gửi lại",
       password: "Tệp này có mật khẩu. Mở tệp, bỏ mật khẩu, lưu lại, rồi gửi lại",
+      interrupted:
+        "Hệ thống đang bận nên chưa đọc xong. Đây không phải lỗi của tệp. Chờ vài phút rồi gửi lại; bảng rất dài thì có thể chia thành nhiều tệp",
       "not-a-table":
         "Tệp này không phải bảng tính mà là văn bản, ảnh hoặc trang web. Chép bảng vào Excel, lưu dạng .xlsx, rồi gửi lại",
       damaged: "Tệp này bị hỏng. Mở bằng Excel, lưu lại dạng .xlsx, rồi gửi lại",
@@ -66,6 +68,8 @@ export const spreadsheetMessages = defineMessages({
       old: "This is an old (.xls) or binary (.xlsb) Excel file. Save it as .xlsx and upload it again",
       ods: "This is an OpenDocument spreadsheet (.ods). Save it as .xlsx and upload it again",
       password: "This file has a password. Remove the password, save it and upload it again",
+      interrupted:
+        "The system was too busy to finish reading. This is not a fault of the file. Send it again in a few minutes; a very long table can also be sent in parts",
       "not-a-table":
         "This is a document, picture or web page, not a spreadsheet. Copy the table into Excel, save it as .xlsx and upload that",
       damaged: "This file is damaged. Open it in Excel, save it as .xlsx and upload it again",

@@ -49,6 +49,11 @@ const bombs: Readonly<Record<string, () => Buffer>> = {
     const zeros = makeStream("/Filter /FlateDecode", deflateSync(Buffer.alloc(3 * megabyte)));
     return makePdf(Object.fromEntries(Array.from({ length: 1000 }, (_, index) => [index + 9, zeros])));
   },
+  "a PDF with a thousand bombs whose checksums are wrong": () => {
+    const packed = deflateSync(Buffer.alloc(7 * megabyte));
+    const zeros = makeStream("/Filter /FlateDecode", packed.fill(1, packed.length - 4));
+    return makePdf(Object.fromEntries(Array.from({ length: 1000 }, (_, index) => [index + 9, zeros])));
+  },
   "a PDF with one number defined a million times": () => {
     const head = makePdf({ 1: "<< /Type /Catalog /Pages 2 0 R /OpenAction 9 0 R >>" });
     const many = repeat("9 0 obj<</S/GoTo/Next 9 0 R>>endobj\n", 500_000);
@@ -79,10 +84,7 @@ describe("a file crafted to exhaust the inspector", () => {
     const file = join(folder, "bomb");
     writeFileSync(file, make());
     const isValid = name.endsWith("million pixels");
-    // A valid file must be read to the end even on a busy machine, so it gets a longer timeout.
-    const timeoutArgs = isValid ? ["60000"] : [];
-    const args = [script, file, ...timeoutArgs];
-    const line = execFileSync(process.execPath, args, { encoding: "utf8" });
+    const line = execFileSync(process.execPath, [script, file], { encoding: "utf8" });
     const { inspection, megabytes } = Measurement.parse(JSON.parse(line));
     expect(inspection.outcome).toBe(isValid ? "accepted" : "refused");
     expect(megabytes).toBeLessThan(256);

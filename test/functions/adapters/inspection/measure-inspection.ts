@@ -6,12 +6,11 @@ import { inspectFile } from "../../../../functions/adapters/inspection/inspect-f
  * memory. The duration is the lesser of wall time and CPU time, so that a busy machine does not
  * inflate it.
  */
-const [, , file = "", timeoutMs = ""] = process.argv;
+const [, , file = ""] = process.argv;
 const bytes = readFileSync(file);
-const limits = timeoutMs === "" ? {} : { milliseconds: Number(timeoutMs) };
 const started = performance.now();
 const cpuAtStart = process.cpuUsage();
-const inspection = await inspectFile({ bytes, declaredType: "", limits });
+const inspection = await inspectFile({ bytes, declaredType: "" });
 const { user, system } = process.cpuUsage(cpuAtStart);
 const milliseconds = Math.round(Math.min(performance.now() - started, (user + system) / 1000));
 // Reads VmHWM because the peak from `resourceUsage` inherits the parent process's peak.

@@ -48,8 +48,8 @@ describe("file type detection by content", () => {
     expect(await inspectFile({ bytes: makePdf(), declaredType: "", limits })).toEqual(refused("too-large"));
   });
 
-  it("rejects a file whose inspection times out", async () => {
-    const limits = { milliseconds: 0 };
+  it("rejects a file whose inspection costs too much CPU time", async () => {
+    const limits = { cpuMs: 0 };
     expect(await inspectFile({ bytes: makePng(9, 9), declaredType: "", limits })).toEqual(refused("timed-out"));
   });
 });
