@@ -17,6 +17,7 @@ import { GrantorAnswer, SubmissionReference } from "../submissions/submission-re
 import { WaitHistory } from "../values/wait.ts";
 import { AchievementReportInput } from "./achievement-report.ts";
 import { AssistedWriting } from "./assisted-writing.ts";
+import { Concern } from "./concern.ts";
 import { historySummaryFields } from "./event.ts";
 import { Freeze } from "./freeze.ts";
 import { Merit } from "./merit.ts";
@@ -161,6 +162,11 @@ export const Nomination = z.object({
   appraisedScore: z.int().min(0).max(100).optional(),
   /** The number of consulted offices that raised a concern. */
   against: PositiveInt.optional(),
+  /**
+   * The concerns that other records cause, copied here so that a list of hundreds need not read those. No hash covers
+   * it. Read it through `listConcerns`.
+   */
+  noted: z.array(Concern).optional(),
   /**
    * Set while a complaint or inspection is open. It remains if the nomination ends in the meantime.
    */

@@ -23,5 +23,9 @@ export const Objection = ObjectionInput.extend({
 });
 export type Objection = z.infer<typeof Objection>;
 
+/** The desk's finding on an objection. A `vague` one names no facts and needs no investigation. */
+export const ObjectionFinding = z.enum(["unfounded", "founded", "vague"]);
+export type ObjectionFinding = z.infer<typeof ObjectionFinding>;
+
 export const objectionAnswerMailId = ({ nominationId, number }: Pick<Objection, "nominationId" | "number">): string =>
   `objection-answered-${nominationId}-${number}`;

@@ -20,6 +20,7 @@ const bookkeepingFields = [
   "eventCount",
   "eventKinds",
   "participants",
+  "noted",
   "chainHead",
   "updatedAt",
   "runs",

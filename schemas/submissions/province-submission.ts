@@ -1,6 +1,7 @@
 import * as z from "zod";
 import { AwardCodeSchema } from "../catalogue-codes.ts";
 import { FileType } from "../files/dossier.ts";
+import { LegalWarning } from "../nominations/concern.ts";
 import { Actor } from "../nominations/event.ts";
 import { Nominee } from "../nominations/nomination.ts";
 import { Digest, Id, Instant, LocalDate, NonEmptyString, NonNegativeInt, PositiveInt, Slug } from "../primitives.ts";
@@ -19,16 +20,6 @@ export const SubmissionFile = z.object({
   sha256: Digest,
 });
 export type SubmissionFile = z.infer<typeof SubmissionFile>;
-
-/** A legal condition that the records do not show to be met. It never prevents sending. */
-export const LegalWarning = z.enum([
-  "not-bloc-leader",
-  "no-leading-flag",
-  "no-previous-award",
-  "too-soon",
-  "too-young",
-]);
-export type LegalWarning = z.infer<typeof LegalWarning>;
 
 const SubmissionEntry = z.object({
   /** Absent for a row of a typed or uploaded list, which has no dossier. */

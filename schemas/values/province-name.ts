@@ -73,7 +73,7 @@ const districtsEndedOn = "2025-07-01";
 const districtPattern =
   /(?:(?<!\p{L}|bà |đường )(?:huyện (?!lộ )|quận |thị xã |thị trấn |thành phố |t[pxt][. ])|(?<=^|, ?)(?:huyen |thi xa |[hq]\.|q(?=\d)))[^,;()]+/giu;
 
-type Localities = {
+export type Localities = {
   readonly day: string;
   readonly current: readonly string[];
   readonly former: readonly string[];

@@ -1,18 +1,7 @@
 import { regulations, type Regulation } from "../../../schemas/catalogue/votes/regulations.ts";
+import type { DoubtfulCitation } from "../../../schemas/nominations/concern.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import { isInForce } from "../../../schemas/values/dates.ts";
-
-/**
- * A cited legal document that is not in force, is cited with the wrong date, or is cited with two
- * dates.
- */
-export type DoubtfulCitation = {
-  readonly cited: string;
-  readonly problem:
-    | { readonly kind: "not-in-force"; readonly until?: LocalDate; readonly instead?: string }
-    | { readonly kind: "other-date"; readonly date: LocalDate }
-    | { readonly kind: "two-dates"; readonly dates: readonly [LocalDate, LocalDate] };
-};
 
 /**
  * Checks the citations in a text against the register of regulations on a given day, and returns

@@ -1,10 +1,4 @@
-/** A number in a dossier that is probably a typing mistake. */
-export type DoubtfulFigure = {
-  readonly written: string;
-  readonly problem: {
-    readonly kind: "year" | "small-sum" | "huge-sum" | "jump" | "beyond" | "no-share";
-  };
-};
+import type { DoubtfulFigure } from "../../../schemas/nominations/concern.ts";
 
 /** A five-digit year next to a word for time or another year: “giai đoạn 20160-2020”. */
 const longYearPattern =

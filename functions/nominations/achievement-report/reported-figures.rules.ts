@@ -2,6 +2,7 @@ import { type AwardCode, getAward } from "../../../schemas/catalogue/awards.ts";
 import type { OutlineFigure, ReportOutline } from "../../../schemas/catalogue/documents/outline-parts.ts";
 import { voteRules } from "../../../schemas/catalogue/votes/vote-rules.ts";
 import type { ReportFigureInput, AchievementReportInput } from "../../../schemas/nominations/achievement-report.ts";
+import type { DoubtfulFigure } from "../../../schemas/nominations/concern.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import { isInForce } from "../../../schemas/values/dates.ts";
 import type { WorkerCounts } from "../../../schemas/votes/session.ts";
@@ -11,7 +12,7 @@ import {
   parseStoredFigure,
   reportNumberField,
 } from "../../platform/pure/number-input.ts";
-import { type DoubtfulFigure, findDoubtfulFigures } from "./figures.rules.ts";
+import { findDoubtfulFigures } from "./figures.rules.ts";
 
 /**
  * A report figure parsed as numbers, with money in millions of đồng. A value is undefined when it

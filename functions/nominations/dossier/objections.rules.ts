@@ -1,20 +1,15 @@
 import type { NominationEvent } from "../../../schemas/nominations/event.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import { ObjectionFinding } from "../../../schemas/nominations/objection.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 
 /** Checks whether a nominee is currently published, and so open to public objections. */
 export const isPublished = ({ state, published }: Pick<Nomination, "published" | "state">, now: Instant): boolean =>
   state !== "closed" && published !== undefined && now <= published.until;
 
-/**
- * The possible findings on an objection. A `vague` one names no facts and needs no investigation.
- */
-export const objectionFindings = ["unfounded", "founded", "vague"] as const;
-export type ObjectionFinding = (typeof objectionFindings)[number];
-
-/** Parses the finding on an objection; undefined for any other text. */
-const parseFinding = (text: string | null | undefined): ObjectionFinding | undefined =>
-  objectionFindings.find((finding) => finding === text);
+/** Reads the finding of an `objection-answered` event. */
+export const readFinding = ({ facts }: Pick<NominationEvent, "facts">): ObjectionFinding =>
+  ObjectionFinding.catch("vague").parse(facts["finding"]);
 
 /** An objection with the desk's answer, as shown to everyone who may read the nomination. */
 export type AnsweredObjection = {
@@ -34,7 +29,7 @@ export const extractAnsweredObjections = (events: readonly NominationEvent[]): r
       number: Number(facts["to"]),
       at,
       from: facts["from"] ?? "",
-      finding: parseFinding(facts["finding"]) ?? "vague",
+      finding: readFinding({ facts }),
       text: facts["objection"],
       answer: facts["answer"] ?? "",
     }));

@@ -12,27 +12,26 @@ export const awardTitle = (award: string, language: Language): string =>
 export const pastAwardTitle = ({ award, year }: Pick<PastAward, "award" | "year">, language: Language): string =>
   language === "vi" && isAwardCode(award) ? awardNameOn(award, `${year}-12-31`) : awardTitle(award, language);
 
+type History = readonly Pick<PastAward, "award" | "revokedBy" | "year">[];
+
+const formatAward = (past: History[number], language: Language): string =>
+  `${pastAwardTitle(past, language)} (${past.year})`;
+
 /**
  * Formats an award history as a sentence: `Đã được tặng 2 lần: Bằng khen … (2021); … (2019).`
  * Revoked awards are not counted and are mentioned after it.
  */
-export const formatAwardHistory = (
-  awards: readonly Pick<PastAward, "award" | "revokedBy" | "year">[],
-  language: Language,
-): string => {
+export const formatAwardHistory = (awards: History, language: Language): string => {
   const messages = historyMessages[language];
-  const formatAward = ({ award, year }: Pick<PastAward, "award" | "year">) =>
-    `${pastAwardTitle({ award, year }, language)} (${year})`;
-  const validAwards = awards.filter(({ revokedBy }) => revokedBy === undefined);
-  const summary =
-    validAwards.length === 0
-      ? messages.none
-      : messages.history(validAwards.length, validAwards.map(formatAward).join("; "));
-  const revocations = awards.flatMap((award) =>
-    award.revokedBy === undefined ? [] : messages.revoked(formatAward(award), award.revokedBy),
-  );
-  return [summary, ...revocations].join(" ");
+  const valid = awards.flatMap((past) => (past.revokedBy === undefined ? formatAward(past, language) : []));
+  const summary = valid.length === 0 ? messages.none : messages.history(valid.length, valid.join("; "));
+  return [summary, ...formatRevocations(awards, language)].join(" ");
 };
+
+export const formatRevocations = (awards: History, language: Language): string[] =>
+  awards.flatMap((past) =>
+    past.revokedBy === undefined ? [] : historyMessages[language].revoked(formatAward(past, language), past.revokedBy),
+  );
 
 const historyMessages = defineMessages({
   vi: {

@@ -11,6 +11,7 @@ import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { Form, FormFields } from "../../platform/forms/form.page.tsx";
 import { type StateOf, withErrors } from "../../platform/forms/form.rules.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
+import { concernMessages } from "../concerns/concerns.messages.ts";
 import type { UploadStatus } from "../documents/files.rules.ts";
 import { SignatureFacts } from "../dossier/view/dossier-parts.page.tsx";
 import { answerMessages } from "./answers/answers.messages.ts";
@@ -132,7 +133,7 @@ const LegalWarnings = ({ submission, files }: SubmissionProps) => {
   const addressesState = /thu tuong|chu tich nuoc|chinh phu/u.test(normaliseForSearch(addressee));
   const warnings = [
     ...entries.flatMap(({ name, warnings: own = [] }) =>
-      own.map((warning) => `${name}: ${messages.warnings[warning]}.`),
+      own.map((warning) => `${name}: ${concernMessages[language].warnings[warning]}.`),
     ),
     addressesState && (isNational ? messages.nationalAddressee : messages.wrongAddressee),
     // The bundle adds the minutes of the national council's vote.

@@ -9,6 +9,7 @@ import { actorFromSeat, canReadNomination } from "../../platform/pure/permission
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { loadPeopleWho } from "../../work/load-people-who.ts";
+import { noteEvents } from "../concerns/noted.rules.ts";
 import { countRequests } from "./council-requests.rules.ts";
 import { questionAnsweredMail } from "./questions.mails.ts";
 import { type Question, extractQuestions, type QuestionAddressee } from "./questions.rules.ts";
@@ -98,7 +99,7 @@ export async function recordQuestionOrAnswer(
     await nominations.save({
       before: nomination,
       after: {
-        ...nomination,
+        ...noteEvents(nomination, [...events, event]),
         updatedAt: at,
         ...(facts?.["verdict"] === "against" && { against: (nomination.against ?? 0) + 1 }),
       },

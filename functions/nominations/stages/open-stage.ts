@@ -9,6 +9,7 @@ import { step } from "../../platform/step.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { sendDigestToHolders } from "../../work/digest/send-digest.ts";
 import { stallDependencies, recordStallOfStage } from "../../work/stalls/record-stalls.ts";
+import { withCurrentNotes } from "../concerns/refresh-concerns.ts";
 import { buildNoReviewerAlerts, buildSubmissionReceipts } from "../dossier/recipients.ts";
 import { submittedListId } from "../people-list/people-list.rules.ts";
 import { buildScoreCheckMails } from "../scores/score-check-mails.ts";
@@ -56,16 +57,17 @@ export async function openStage(
 async function planStage(deps: DepsFrom<typeof dependencies>, nomination: Nomination, stage: StageName) {
   const { kind } = getStageRule(stage);
   const assignment = await determineNextHolder(deps, nomination, stage);
-  const [recused, publication] = await Promise.all([
+  const [recused, publication, [checked]] = await Promise.all([
     kind === "review" ? loadRecusedHolders(deps, nomination, stage, assignment.holder) : [],
     startPublication(deps, nomination, stage),
+    withCurrentNotes(deps, [nomination]),
   ]);
   // The council cannot vote before the objection period is over.
   const due =
     stage === "council-vote" && nomination.published
       ? extendedDueDate({ stage, due: assignment.due }, nomination.published.until)
       : assignment.due;
-  return { kind, ...assignment, due, recused, ...publication };
+  return { kind, ...assignment, due, recused, noted: checked?.noted, ...publication };
 }
 
 /**

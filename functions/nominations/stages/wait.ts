@@ -13,7 +13,8 @@ import { isFrozen } from "../eligibility/freeze.rules.ts";
 import { resumeWorkflow } from "./answer-stage.ts";
 
 /** The holder, kind and due date of a stage that is being opened. */
-type NewWait = Pick<StageRecord, "kind" | "holder" | "due" | "recused"> & Pick<Nomination, "clusterId" | "published">;
+type NewWait = Pick<StageRecord, "kind" | "holder" | "due" | "recused"> &
+  Pick<Nomination, "clusterId" | "noted" | "published">;
 
 /**
  * `parked`: the workflow now waits for an answer. Otherwise the stage was already answered and the
@@ -58,7 +59,7 @@ const buildOpenedStage = (
   { wait: _wait, ...nomination }: Nomination,
   { current, visit }: Pick<OpenStageInput, "current" | "visit">,
   stage: StageName,
-  { kind, holder, due, clusterId, published, recused = [] }: NewWait,
+  { kind, holder, due, clusterId, noted, published, recused = [] }: NewWait,
   at: Instant,
 ): { after: Nomination; events: NewEvent[]; stage: StageRecord } => {
   const isRevision = kind === "revision";
@@ -72,6 +73,7 @@ const buildOpenedStage = (
       since: at,
       updatedAt: at,
       ...(clusterId !== undefined && { clusterId }),
+      ...(noted && { noted }),
       ...(published && { published }),
       ...(isRevision ? { state: "returned" } : { state: "in-stage", returnReasons: [] }),
     },

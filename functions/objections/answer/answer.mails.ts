@@ -1,10 +1,13 @@
 import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
-import { type Objection, objectionAnswerMailId } from "../../../schemas/nominations/objection.ts";
+import {
+  type Objection,
+  objectionAnswerMailId,
+  type ObjectionFinding,
+} from "../../../schemas/nominations/objection.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { awardName, paragraph } from "../../nominations/dossier/nomination.mails.ts";
 import { objectionMessages } from "../../nominations/dossier/objections.messages.ts";
-import type { ObjectionFinding } from "../../nominations/dossier/objections.rules.ts";
 import { renderMailBody } from "../../platform/mails/mail-body.ts";
 
 /**

@@ -1,8 +1,7 @@
 import type { NominationEvent } from "../../../schemas/nominations/event.ts";
-import type { Objection } from "../../../schemas/nominations/objection.ts";
+import { type Objection, ObjectionFinding } from "../../../schemas/nominations/objection.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { objectionMessages } from "../../nominations/dossier/objections.messages.ts";
-import { objectionFindings } from "../../nominations/dossier/objections.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm } from "../../platform/forms/form.rules.ts";
 import { objectionAnswerMessages } from "./answer.messages.ts";
@@ -22,7 +21,7 @@ export const objectionAnswerForm = (language: Language, openCount: number) => {
       finding: field.choice({
         label: messages.finding,
         error: messages.errors.finding,
-        options: objectionFindings.map((value) => ({
+        options: ObjectionFinding.options.map((value) => ({
           value,
           label: objectionMessages[language].findings[value],
           hint: value === "vague" ? messages.vagueHint : messages.openHint,

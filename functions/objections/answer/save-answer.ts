@@ -1,6 +1,8 @@
+import type { NewEvent } from "../../../schemas/nominations/event.ts";
+import type { ObjectionFinding } from "../../../schemas/nominations/objection.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import type { Person, PersonRole } from "../../../schemas/registry/registry.ts";
-import type { ObjectionFinding } from "../../nominations/dossier/objections.rules.ts";
+import { noteEvents } from "../../nominations/concerns/noted.rules.ts";
 import { resumeAfterHold } from "../../nominations/eligibility/freeze.rules.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
@@ -37,26 +39,28 @@ export async function saveObjectionAnswer(
     if (answered.length === 0) return hasSameAnswer(await nominations.listEvents(id), shownNumber, { finding, answer });
     const at = clock.now();
     const remaining = objections.filter((entry) => !entry.answeredAt && !answered.includes(entry));
-    const { objected: _objected, ...withoutObjection } = before;
+    const events = answered.map(({ number, text }): NewEvent => ({
+      kind: "objection-answered",
+      at,
+      actor: actorFromSeat(seat),
+      facts: {
+        to: String(number),
+        finding,
+        answer,
+        from,
+        ...(finding !== "vague" && { objection: text }),
+      },
+    }));
+    const noted = noteEvents(before, [...(await nominations.listEvents(id)), ...events]);
+    const { objected: _objected, ...withoutObjection } = noted;
     const mails = answered.map((entry) => objectionAnswerMail(before, entry, { finding, answer, from, publicUrl }));
     await nominations.save({
       before,
       ...(remaining.length === 0 && before.state !== "closed"
         ? resumeAfterHold(withoutObjection, await nominations.findStage(id, before.visit), at)
-        : { after: { ...(remaining.length === 0 ? withoutObjection : before), updatedAt: at } }),
+        : { after: { ...(remaining.length === 0 ? withoutObjection : noted), updatedAt: at } }),
       objections: answered.map((entry) => ({ ...entry, answeredAt: at })),
-      events: answered.map(({ number, text }) => ({
-        kind: "objection-answered",
-        at,
-        actor: actorFromSeat(seat),
-        facts: {
-          to: String(number),
-          finding,
-          answer,
-          from,
-          ...(finding !== "vague" && { objection: text }),
-        },
-      })),
+      events,
       mails,
     });
     await mailer.sendQueued(...mails);

@@ -1,4 +1,3 @@
-import type { LegalWarning } from "../../../../schemas/submissions/province-submission.ts";
 import { defineMessages } from "../../../platform/messages/catalogue.ts";
 
 /** Messages about what follows a sent proposal: its bundle and the grantor's answers. */
@@ -60,13 +59,6 @@ export const answerMessages = defineMessages({
     warningsTitle: "Xin kiểm tra điều kiện trước khi trình",
     warningsLead:
       "Hệ thống chỉ biết những khen thưởng đã được ghi nhận, và Luật còn có căn cứ khác. Ông/bà vẫn gửi được tờ trình.",
-    warnings: {
-      "not-bloc-leader": "chưa được khối thi đua bình xét là đơn vị dẫn đầu (Điều 26)",
-      "no-leading-flag": "chưa thấy cờ dẫn đầu cụm, khối thi đua của cùng năm (Điều 25)",
-      "no-previous-award": "chưa thấy khen thưởng ở mức liền kề trước đó (Điều 42–44, 73)",
-      "too-soon": "chưa đủ 5 năm kể từ khen thưởng ở mức liền kề (Điều 42–44, 73)",
-      "too-young": "theo danh bạ, đơn vị chưa đủ 10 năm hoạt động (Điều 44)",
-    } satisfies Record<LegalWarning, string>,
     wrongAddressee:
       "Liên minh HTX tỉnh không trực tiếp trình Thủ tướng Chính phủ hoặc Chủ tịch nước, mà qua Chủ tịch Ủy ban nhân dân tỉnh (Điều 83).",
     nationalAddressee: "Xin kiểm tra Liên minh còn được trình trực tiếp hay phải qua cơ quan khác (Điều 83).",
@@ -128,13 +120,6 @@ export const answerMessages = defineMessages({
     warningsTitle: "Check the conditions before sending",
     warningsLead:
       "The system knows only the recorded awards, and the Law has other grounds too. You can still send the submission.",
-    warnings: {
-      "not-bloc-leader": "no bloc has ranked it as its leader (Article 26)",
-      "no-leading-flag": "no flag for leading a cluster or bloc in the same year (Article 25)",
-      "no-previous-award": "the preceding award is not on record (Articles 42–44, 73)",
-      "too-soon": "less than five years since the preceding award (Articles 42–44, 73)",
-      "too-young": "by the registry, the unit is less than ten years old (Article 44)",
-    },
     wrongAddressee:
       "A provincial alliance reaches the Prime Minister or the President only through the chairman of its People’s Committee (Article 83).",
     nationalAddressee:

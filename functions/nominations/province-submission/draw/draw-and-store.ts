@@ -13,10 +13,10 @@ import { findUnprintableTexts, type UnprintableText } from "../../../../schemas/
 import { withoutAcademicTitles } from "../../../platform/pure/people/academic-titles.ts";
 import { retryOnConflict } from "../../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../../ports/deps.ts";
+import { listLegalWarnings } from "../../concerns/legal-warnings.rules.ts";
 import { loadAwardsByUnit } from "../../eligibility/past-awards.ts";
 import { citeSubmission } from "../province-submission.rules.ts";
 import { buildCommendationDocuments } from "./commendation-document.rules.ts";
-import { listLegalWarnings } from "./legal-warnings.rules.ts";
 import { listBallots, loadBlocRankings } from "./load-bloc-rankings.ts";
 import { markRepeatedNames } from "./repeated-names.rules.ts";
 import { buildSubmissionDocument, formatIssuerName, type Listed } from "./submission-document.rules.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { listLegalWarnings } from "../../../../functions/nominations/province-submission/draw/legal-warnings.rules.ts";
+import { listLegalWarnings } from "../../../../functions/nominations/concerns/legal-warnings.rules.ts";
 import { classifyNominee } from "../../../../schemas/rules/award-history.rules.ts";
 
 const won = (award: string, year: number) => ({ award, year, organisationId: "a", nominee: "A" });

@@ -1,0 +1,169 @@
+import type { Concern, ConcernKind, LegalWarning } from "../../../schemas/nominations/concern.ts";
+import type { Language } from "../../../schemas/primitives.ts";
+import { sortConcerns } from "../../../schemas/rules/concerns.rules.ts";
+import { formatShortDate, toLocalDate } from "../../../schemas/values/dates.ts";
+import { defineMessages } from "../../platform/messages/catalogue.ts";
+import { formatDoubt } from "../achievement-report/describe.messages.ts";
+import { objectionMessages } from "../dossier/objections.messages.ts";
+import { formatAwardHistory, formatRevocations } from "../eligibility/past-awards.rules.ts";
+
+export const concernMessages = defineMessages({
+  vi: {
+    title: "Cần biết trước khi cho ý kiến",
+    checked:
+      "Hệ thống đã đối chiếu: ý kiến phản ánh, câu hỏi, hồ sơ trùng, khen thưởng trước đây, số liệu, văn bản viện dẫn, tờ trình, tên và địa chỉ đơn vị.",
+    nominees: (count: number) => `${count} đối tượng`,
+    noComplaints: "không có ý kiến phản ánh",
+    /** Each follows a count, or stands alone as a mark. */
+    kinds: {
+      hold: "đang tạm dừng xét",
+      duplicate: "trùng với hồ sơ khác",
+      "signer-conflict": "có liên quan đến người ký",
+      unprintable: "có chữ không in được",
+      objection: "có ý kiến phản đối",
+      office: "có cơ quan không thống nhất",
+      question: "có câu hỏi chưa được trả lời",
+      request: "có đề nghị bổ sung",
+      namesake: "trùng tên với hồ sơ khác",
+      "same-award": "đã được tặng hình thức này trong năm",
+      revocation: "từng bị thu hồi khen thưởng",
+      "unit-ended": "thuộc đơn vị đã ngừng hoạt động",
+      figure: "có số liệu cần xem lại",
+      unchecked: "chưa được đối chiếu",
+      citation: "có văn bản viện dẫn cần xem lại",
+      "earlier-awards": "đã từng được khen thưởng",
+      "no-submission": "chưa có tờ trình của tỉnh",
+      "legal-condition": "chưa thấy đủ điều kiện theo Luật",
+      "new-name": "thuộc đơn vị đã đổi tên",
+      "abolished-address": "có địa chỉ ghi huyện hoặc tỉnh không còn nữa",
+    } satisfies Record<ConcernKind, string>,
+    since: (day: string) => `Từ ngày ${day}.`,
+    until: (day: string) => `Hoạt động đến hết ngày ${day}.`,
+    year: (year: number) => `Năm ${year}.`,
+    other: (reference: string) => `Mã hồ sơ kia: ${reference}.`,
+    openOther: "Mở hồ sơ kia",
+    offices: (count: number) => `${count} cơ quan được hỏi có ý kiến không thống nhất; xin đọc trong hồ sơ.`,
+    answered: "Đơn vị đã trả lời.",
+    unanswered: "Đơn vị chưa trả lời.",
+    unchecked: "Hệ thống sẽ đối chiếu trong vòng một giờ. Trong lúc chờ, xin mở riêng hồ sơ.",
+    more: (count: number) => `Còn ${count} chỗ khác.`,
+    renamed: (before: string, name: string) => `“${before}” nay là “${name}”.`,
+    warnings: {
+      "not-bloc-leader": "chưa được khối thi đua bình xét là đơn vị dẫn đầu (Điều 26)",
+      "no-leading-flag": "chưa thấy cờ dẫn đầu cụm, khối thi đua của cùng năm (Điều 25)",
+      "no-previous-award": "chưa thấy khen thưởng ở mức liền kề trước đó (Điều 42–44, 73)",
+      "too-soon": "chưa đủ 5 năm kể từ khen thưởng ở mức liền kề (Điều 42–44, 73)",
+      "too-young": "theo danh bạ, đơn vị chưa đủ 10 năm hoạt động (Điều 44)",
+    } satisfies Record<LegalWarning, string>,
+  },
+  en: {
+    title: "Know this before you answer",
+    checked:
+      "The system checked objections, questions, duplicates, earlier awards, figures, citations, submissions, and each unit’s name and address.",
+    nominees: (count) => `${count} ${count === 1 ? "nominee" : "nominees"}`,
+    noComplaints: "no complaints",
+    kinds: {
+      hold: "on hold",
+      duplicate: "with a duplicate dossier",
+      "signer-conflict": "connected with the signer",
+      unprintable: "with letters that cannot be printed",
+      objection: "objected to",
+      office: "with an office’s concern",
+      question: "with an unanswered question",
+      request: "with a request from the council",
+      namesake: "with the name of another nominee",
+      "same-award": "already given this award for the year",
+      revocation: "with a revoked award",
+      "unit-ended": "of a unit that has ended",
+      figure: "with a doubtful figure",
+      unchecked: "not checked yet",
+      citation: "with a doubtful citation",
+      "earlier-awards": "with earlier awards",
+      "no-submission": "without the province’s submission",
+      "legal-condition": "with a legal condition not on record",
+      "new-name": "of a renamed unit",
+      "abolished-address": "with an abolished district or province in the address",
+    },
+    since: (day) => `Since ${day}.`,
+    until: (day) => `Its last day was ${day}.`,
+    year: (year) => `For ${year}.`,
+    other: (reference) => `The other dossier is ${reference}.`,
+    openOther: "Open the other dossier",
+    offices: (count) => `${count} of the offices consulted raised a concern. Please read it in the dossier.`,
+    answered: "The unit has answered.",
+    unanswered: "The unit has not answered yet.",
+    unchecked: "The system checks it within an hour. Until then, open the dossier itself.",
+    more: (count) => `There are ${count} more.`,
+    renamed: (before, name) => `“${before}” is now “${name}”.`,
+    warnings: {
+      "not-bloc-leader": "no bloc has ranked it as its leader (Article 26)",
+      "no-leading-flag": "no flag for leading a cluster or bloc in the same year (Article 25)",
+      "no-previous-award": "the preceding award is not on record (Articles 42–44, 73)",
+      "too-soon": "less than five years since the preceding award (Articles 42–44, 73)",
+      "too-young": "by the registry, the unit is less than ten years old (Article 44)",
+    },
+  },
+});
+
+const capitalise = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+
+export const formatConcernMark = ({ kind }: Concern, language: Language): string =>
+  capitalise(concernMessages[language].kinds[kind]);
+
+/** Returns the sentences that follow a concern's mark. Some marks say everything. */
+export function formatConcernDetails(concern: Concern, language: Language): string[] {
+  const messages = concernMessages[language];
+  switch (concern.kind) {
+    case "hold":
+      return [messages.since(formatShortDate(toLocalDate(concern.since)))];
+    case "duplicate":
+    case "namesake":
+      return concern.reference === undefined ? [] : [messages.other(concern.reference)];
+    case "objection":
+      return concern.findings.map((finding) => `${objectionMessages[language].findings[finding]}.`);
+    case "office":
+      return [messages.offices(concern.count)];
+    case "request":
+      return [concern.isAnswered ? messages.answered : messages.unanswered];
+    case "same-award":
+      return [messages.year(concern.year)];
+    case "revocation":
+      return formatRevocations(concern.awards, language);
+    case "earlier-awards":
+      return [formatAwardHistory(concern.awards, language)];
+    case "unit-ended":
+      return [messages.until(formatShortDate(concern.until))];
+    case "figure":
+    case "citation": {
+      const more = concern.count - concern.doubts.length;
+      return [...concern.doubts.map((one) => formatDoubt(one, language)), ...(more > 0 ? [messages.more(more)] : [])];
+    }
+    case "unchecked":
+      return [messages.unchecked];
+    case "legal-condition":
+      return concern.warnings.map((warning) => `${capitalise(messages.warnings[warning])}.`);
+    case "new-name":
+      return [messages.renamed(concern.before, concern.name)];
+    case "abolished-address":
+      return [`${capitalise(concern.places.join(", "))}.`];
+    case "signer-conflict":
+    case "unprintable":
+    case "question":
+    case "no-submission":
+      return [];
+  }
+}
+
+const complaintKinds: readonly ConcernKind[] = ["hold", "objection", "office", "unchecked"];
+
+/** Formats `419 đối tượng: không có ý kiến phản ánh; 419 chưa có tờ trình của tỉnh.` from each nominee's concerns. */
+export function formatConcernCounts(lists: readonly (readonly Concern[])[], language: Language): string {
+  const { nominees, noComplaints, kinds } = concernMessages[language];
+  const found = new Set(sortConcerns(lists.flat()).map(({ kind }) => kind));
+  const count = (kind: ConcernKind) => lists.filter((list) => list.some((one) => one.kind === kind)).length;
+  const parts = [
+    ...(complaintKinds.some((kind) => found.has(kind)) ? [] : [noComplaints]),
+    ...[...found].map((kind) => `${count(kind)} ${kinds[kind]}`),
+  ];
+  return `${nominees(lists.length)}: ${parts.join("; ")}.`;
+}

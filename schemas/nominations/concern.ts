@@ -1,0 +1,79 @@
+import * as z from "zod";
+import { Id, Instant, LocalDate, NonEmptyString, PositiveInt } from "../primitives.ts";
+import { PastAward } from "../registry/registry.ts";
+import { ObjectionFinding } from "./objection.ts";
+
+/** A number in a dossier that is probably a typing mistake. */
+export const DoubtfulFigure = z.object({
+  written: z.string(),
+  problem: z.object({ kind: z.enum(["year", "small-sum", "huge-sum", "jump", "beyond", "no-share"]) }),
+});
+export type DoubtfulFigure = z.infer<typeof DoubtfulFigure>;
+
+/** A cited legal document that is not in force, is cited with the wrong date, or is cited with two dates. */
+export const DoubtfulCitation = z.object({
+  cited: z.string(),
+  problem: z.discriminatedUnion("kind", [
+    z.object({ kind: z.literal("not-in-force"), until: LocalDate.optional(), instead: z.string().optional() }),
+    z.object({ kind: z.literal("other-date"), date: LocalDate }),
+    z.object({ kind: z.literal("two-dates"), dates: z.tuple([LocalDate, LocalDate]).readonly() }),
+  ]),
+});
+export type DoubtfulCitation = z.infer<typeof DoubtfulCitation>;
+
+/** A legal condition that the records do not show to be met. It never prevents sending. */
+export const LegalWarning = z.enum([
+  "not-bloc-leader",
+  "no-leading-flag",
+  "no-previous-award",
+  "too-soon",
+  "too-young",
+]);
+export type LegalWarning = z.infer<typeof LegalWarning>;
+
+const otherDossier = { otherId: Id, reference: z.string().optional() };
+const awards = z.array(PastAward.pick({ award: true, year: true, revokedBy: true }));
+
+/**
+ * Something that a person should know before approving a nomination. Everyone who may read the dossier sees it, so it
+ * never holds an objector, an objection's text, a hold's ground, a request's author or anything from a ballot.
+ */
+export const Concern = z.discriminatedUnion("kind", [
+  /** A freeze, or an objection that awaits its answer. */
+  z.object({ kind: z.literal("hold"), since: Instant }),
+  z.object({ kind: z.literal("duplicate"), ...otherDossier }),
+  /** This and `unprintable` arise only at signing. */
+  z.object({ kind: z.literal("signer-conflict") }),
+  z.object({ kind: z.literal("unprintable") }),
+  /** The sessions of data format 7 stored no findings. */
+  z.object({ kind: z.literal("objection"), findings: z.array(ObjectionFinding) }),
+  z.object({ kind: z.literal("office"), count: PositiveInt }),
+  /** `until` is set if only outside offices owe an answer, whose silence stops counting then. */
+  z.object({ kind: z.literal("question"), until: Instant.optional() }),
+  z.object({ kind: z.literal("request"), isAnswered: z.boolean() }),
+  z.object({ kind: z.literal("namesake"), ...otherDossier }),
+  z.object({ kind: z.literal("same-award"), year: z.int() }),
+  z.object({ kind: z.literal("revocation"), awards }),
+  z.object({ kind: z.literal("unit-ended"), until: LocalDate }),
+  /** `doubts` holds the first of `count`. */
+  z.object({
+    kind: z.literal("figure"),
+    doubts: z.array(DoubtfulFigure),
+    count: PositiveInt,
+    isAppraised: z.boolean().optional(),
+  }),
+  /** An earlier release wrote the nomination, and the sweep has not reached it yet. */
+  z.object({ kind: z.literal("unchecked") }),
+  z.object({ kind: z.literal("citation"), doubts: z.array(DoubtfulCitation), count: PositiveInt }),
+  z.object({ kind: z.literal("earlier-awards"), awards }),
+  z.object({ kind: z.literal("no-submission") }),
+  z.object({ kind: z.literal("legal-condition"), warnings: z.array(LegalWarning) }),
+  z.object({ kind: z.literal("new-name"), before: NonEmptyString, name: NonEmptyString }),
+  z.object({ kind: z.literal("abolished-address"), places: z.array(NonEmptyString) }),
+]);
+export type Concern = z.infer<typeof Concern>;
+export type ConcernKind = Concern["kind"];
+
+/** The concerns of a nomination that has changed since a vote's stage opened, apart from those about its unit. */
+export const ConcernChange = z.object({ nominationId: Id, visit: PositiveInt, concerns: z.array(Concern) });
+export type ConcernChange = z.infer<typeof ConcernChange>;

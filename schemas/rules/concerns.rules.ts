@@ -1,0 +1,105 @@
+import type { Concern, ConcernKind } from "../nominations/concern.ts";
+import type { Nomination } from "../nominations/nomination.ts";
+import type { Instant } from "../primitives.ts";
+import type { Organisation } from "../registry/registry.ts";
+import { lacksSubmission } from "../submissions/unsubmitted.ts";
+import { toLocalDate } from "../values/dates.ts";
+import { normaliseUnitForMatch } from "../values/normalise-text.ts";
+import { findAbolishedPlaces, type Localities, namesLocality } from "../values/province-name.ts";
+
+/** `blocks`: it cannot advance. `own-answer`: no answer for a list covers it. `marked`: it is shown and counted. */
+export type ConcernEffect = "blocks" | "own-answer" | "marked";
+
+/** In the order in which pages show them. */
+const effects: Readonly<Record<ConcernKind, ConcernEffect>> = {
+  hold: "blocks",
+  duplicate: "blocks",
+  "signer-conflict": "blocks",
+  unprintable: "blocks",
+  objection: "own-answer",
+  office: "own-answer",
+  question: "own-answer",
+  request: "own-answer",
+  namesake: "own-answer",
+  "same-award": "own-answer",
+  revocation: "own-answer",
+  "unit-ended": "own-answer",
+  figure: "own-answer",
+  unchecked: "own-answer",
+  citation: "marked",
+  "earlier-awards": "marked",
+  "no-submission": "marked",
+  "legal-condition": "marked",
+  "new-name": "marked",
+  "abolished-address": "marked",
+};
+const order = Object.keys(effects);
+
+export const getEffect = (concern: Concern): ConcernEffect =>
+  concern.kind === "figure" && concern.isAppraised === true ? "marked" : effects[concern.kind];
+
+export const isBlocking = (concern: Concern): boolean => getEffect(concern) === "blocks";
+
+/** Also true of a blocking concern. */
+export const needsOwnAnswer = (concern: Concern): boolean => getEffect(concern) !== "marked";
+
+export const sortConcerns = (concerns: readonly Concern[]): Concern[] =>
+  concerns.toSorted((a, b) => order.indexOf(a.kind) - order.indexOf(b.kind));
+
+export type ConcernSubject = Pick<
+  Nomination,
+  "against" | "current" | "frozen" | "nominee" | "noted" | "objected" | "provinceSubmission" | "route" | "state"
+>;
+
+export type ConcernContext = {
+  readonly now: Instant;
+  /** The nominee's unit. Without it, the concerns about the unit are left out. */
+  readonly unit?: Pick<Organisation, "calledBefore" | "name" | "place" | "until"> | undefined;
+  readonly localities?: Localities | undefined;
+  /** The unit's name in an earlier record, such as a draft decision. A person's nomination holds none. */
+  readonly formerUnitName?: string | undefined;
+};
+
+/** The one list that every deciding page shows and every approval checks, gravest first. */
+export function listConcerns(nomination: ConcernSubject, context: ConcernContext): Concern[] {
+  const { state, frozen, objected, against, route, current, noted = [{ kind: "unchecked" }] } = nomination;
+  if (state === "draft" || state === "closed") return [];
+  const [since] = [frozen?.at, objected].filter((at) => at !== undefined).toSorted();
+  const isAppraised = route.slice(0, current).some(({ name }) => name === "appraisal");
+  const concerns: (Concern | false)[] = [
+    since !== undefined && { kind: "hold", since },
+    against !== undefined && { kind: "office", count: against },
+    lacksSubmission(nomination) && { kind: "no-submission" },
+    ...dropExpired(noted, context.now).map((one) => (one.kind === "figure" ? { ...one, isAppraised } : one)),
+    ...listUnitConcerns(nomination, context),
+  ];
+  return sortConcerns(concerns.filter((one) => one !== false));
+}
+
+/** Whether a hold or a duplicate keeps a nomination from advancing. Neither depends on the time or the unit. */
+export const isBlocked = (nomination: ConcernSubject & Pick<Nomination, "updatedAt">): boolean =>
+  listConcerns(nomination, { now: nomination.updatedAt }).some(isBlocking);
+
+export const dropExpired = (concerns: readonly Concern[], now: Instant): Concern[] =>
+  concerns.filter((one) => one.kind !== "question" || (one.until ?? now) >= now);
+
+export const isAboutUnit = ({ kind }: Concern): boolean =>
+  kind === "unit-ended" || kind === "new-name" || kind === "abolished-address";
+
+function listUnitConcerns({ nominee }: ConcernSubject, context: ConcernContext): (Concern | false)[] {
+  const { now, unit, localities, formerUnitName } = context;
+  if (!unit) return [];
+  const { name, calledBefore = [], place = "", until } = unit;
+  const isUnitItself =
+    nominee.kind === "collective" &&
+    calledBefore.some((former) => normaliseUnitForMatch(former) === normaliseUnitForMatch(nominee.name));
+  const before = isUnitItself ? nominee.name : (formerUnitName ?? name);
+  const found = localities ? findAbolishedPlaces(place, localities) : [];
+  // A decision prints no address after a name that states the province.
+  const places = found.length > 0 && localities?.current.some((one) => namesLocality(name, one)) ? [] : found;
+  return [
+    until !== undefined && until < toLocalDate(now) && { kind: "unit-ended", until },
+    before !== name && { kind: "new-name", before, name },
+    places.length > 0 && { kind: "abolished-address", places },
+  ];
+}
