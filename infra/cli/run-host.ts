@@ -1,13 +1,14 @@
 import { isEnvironmentError, describeError, StartFailure } from "../local/errors.ts";
 import { routeUncaughtErrors } from "../local/host/functions/guard-process.ts";
 import { startHost, type Host } from "../local/host/host.ts";
+import type { UnfinishedDemo } from "../scenarios/demo/scenarios.ts";
 import {
   appointAdministrator,
   demoStartMs,
+  finishDemo,
   loadBaseRegistry,
   loadDemoProvince,
   loadDemoRegistry,
-  seedDemoWithRetries,
 } from "../scenarios/demo/start-demo.ts";
 
 const shutdownTimeoutSeconds = 8;
@@ -56,6 +57,7 @@ export const runHost = async (): Promise<void> => {
     const clockStart = serverMode || process.env["DEMO"] === "0" ? {} : { clockStart: demoStartMs };
     starting = startHost({ dataDir, port, serverMode, onFatalError, ...clockStart });
     const host = await starting;
+    const demo = host.demo ? await announceDemo(host) : undefined;
     await loadBaseRegistry(host);
     if (host.demo) {
       await loadDemoRegistry(host);
@@ -63,7 +65,7 @@ export const runHost = async (): Promise<void> => {
     }
     await appointAdministrator(host, process.env["ADMIN_EMAIL"]);
     // Seed before printing `ready`, so that the first page shows data.
-    if (host.demo) await seedDemoWithRetries(host);
+    if (demo) await finishDemo(host, demo);
     const lines = [`ready ${host.url}`, serverMode ? `site  ${serverMode.publicUrl}` : `mail  ${host.url}/_local/mail`];
     // The tour reads the local mailbox, which an external SES endpoint replaces.
     if (host.demo && host.mailbox) {
@@ -76,6 +78,23 @@ export const runHost = async (): Promise<void> => {
     onFatalError(error);
   }
 };
+
+/** Returns the demonstration that is still to be played, and says where to watch it. */
+async function announceDemo(host: Host): Promise<UnfinishedDemo | undefined> {
+  const { findUnfinishedDemo } = await import("../scenarios/demo/scenarios.ts");
+  const { createWaitingPage } = await import("../scenarios/tour/waiting-page.ts");
+  const demo = await findUnfinishedDemo(host);
+  if (!demo) return undefined;
+  if (!host.mailbox) {
+    console.error("suy-ton: the demonstration is not played, because its people cannot read an external SES's emails");
+    return undefined;
+  }
+  host.extend(createWaitingPage(demo));
+  // On stderr, because callers wait for `ready` as the first line of stdout.
+  const doing = demo.wasBegun ? "continuing the unfinished demonstration" : "playing the demonstration, once";
+  console.error(`suy-ton: open ${host.url} now; ${doing}`);
+  return demo;
+}
 
 const isServer = () => (process.env["SMTP_URL"] ?? "") !== "";
 

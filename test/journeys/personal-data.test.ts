@@ -6,10 +6,9 @@ import { localConfig } from "../../infra/local/host/local-config.ts";
 import { type Form, signedInBrowser } from "../../infra/scenarios/demo/browser.ts";
 import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
 import { fetchEmailsTo } from "../../infra/scenarios/demo/mailbox.ts";
-import { demoYearStartMs } from "../../infra/scenarios/demo/play-year.ts";
+import { createDemoContext, demoYearStartMs, playDemoYear } from "../../infra/scenarios/demo/play-year.ts";
 import { loadDemoRegistry } from "../../infra/scenarios/demo/start-demo.ts";
 import { findKind } from "../functions/personal-data/read-inventory.ts";
-import { playDemoYearWithoutIdleMonths } from "./play-demo-year.ts";
 import { operatorClientConfig, type SeasonHost, startSeasonHost } from "./season-host.ts";
 
 const path = "/registry/personal-data";
@@ -23,7 +22,7 @@ const leavers = [
 let host: SeasonHost;
 beforeAll(async () => {
   host = await startSeasonHost({ clockStart: demoYearStartMs });
-  await playDemoYearWithoutIdleMonths(host);
+  await playDemoYear(createDemoContext(host));
   await host.settled();
 }, 600_000);
 afterAll(() => host[Symbol.asyncDispose]());

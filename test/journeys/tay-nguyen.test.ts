@@ -14,13 +14,12 @@ import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
 import { fetchEmailsTo } from "../../infra/scenarios/demo/mailbox.ts";
 import { readDemoNominees } from "../../infra/scenarios/demo/nominees.ts";
 import type { TayNguyenResult } from "../../infra/scenarios/demo/play-tay-nguyen.ts";
-import { demoYearStartMs } from "../../infra/scenarios/demo/play-year.ts";
+import { createDemoContext, demoYearStartMs, playDemoYear } from "../../infra/scenarios/demo/play-year.ts";
 import { MailRecord } from "../../schemas/messaging/mail.ts";
 import { NominationEvent } from "../../schemas/nominations/event.ts";
 import { findChainBreak } from "../../schemas/values/audit-chain.ts";
 import { toLocalDate } from "../../schemas/values/dates.ts";
 import { isWorkingDay } from "../../schemas/values/working-days.ts";
-import { playDemoYearWithoutIdleMonths } from "./play-demo-year.ts";
 import { startSeasonHost, operatorClientConfig, type SeasonHost } from "./season-host.ts";
 
 const run = promisify(execFile);
@@ -32,7 +31,7 @@ let papers: DemoOutput;
 
 beforeAll(async () => {
   season = await startSeasonHost({ clockStart: demoYearStartMs });
-  played = await playDemoYearWithoutIdleMonths(season);
+  played = await playDemoYear(createDemoContext(season));
   papers = await collectDemoOutput(season.url, {
     desk: demoUsers.desk,
     season: "co-thi-dua-2022",

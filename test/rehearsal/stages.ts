@@ -7,14 +7,13 @@ import { collectDemoOutput } from "../../infra/scenarios/demo/collect-output.ts"
 import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
 import { waitForEmailedLink } from "../../infra/scenarios/demo/mailbox.ts";
 import { readDemoNominees } from "../../infra/scenarios/demo/nominees.ts";
-import { demoYearStartMs } from "../../infra/scenarios/demo/play-year.ts";
+import { createDemoContext, demoYearStartMs, playDemoYear } from "../../infra/scenarios/demo/play-year.ts";
 import { VerifyRecordOutput } from "../../schemas/audit/verification.ts";
 import { getStageRule } from "../../schemas/catalogue/stages.ts";
 import { workingDaysToTimeoutSeconds } from "../../schemas/values/working-days.ts";
 import { productPages } from "../browser/product-pages.ts";
 import { seedBrowserSeason } from "../browser/seed-browser-season.ts";
 import { externalEnv, issueExternally } from "../journeys/decisions/office.ts";
-import { playDemoYearWithoutIdleMonths } from "../journeys/play-demo-year.ts";
 import { startSeasonHost } from "../journeys/season-host.ts";
 import { playTie, settleTie } from "../journeys/votes/play-cluster.ts";
 import { playCouncil } from "../journeys/votes/play-council.ts";
@@ -58,7 +57,7 @@ const playCases = async <Context>(
 const year: Stage = async (code) => {
   await using host = await startSeasonHost({ env, code, clockStart: demoYearStartMs });
   await host.invoke("WaitForRole", { seconds: 0.01 });
-  const played = await playDemoYearWithoutIdleMonths(host);
+  const played = await playDemoYear(createDemoContext(host));
   const query = { desk: demoUsers.desk, season: "co-thi-dua-2022", ...played };
   const { awardeeNames, number } = await collectDemoOutput(host.url, query);
   const expected = readDemoNominees().filter(({ standing }) => standing === "put-forward");

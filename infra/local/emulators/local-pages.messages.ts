@@ -17,6 +17,11 @@ const vi = {
     advance: (duration: string) => `Cho đồng hồ chạy thêm ${duration}`,
     durations: { PT1H: "1 giờ", P1D: "1 ngày", P3D: "3 ngày", P30D: "30 ngày" },
   },
+  waiting: {
+    title: "Đang chuẩn bị bản trình diễn",
+    lead: "Những người dùng mẫu đang lập, nộp và xét hồ sơ. Việc này chỉ diễn ra ở lần khởi động đầu. Khi xong, trang này tự mở phần tham quan.",
+    progress: (done: number, all: number) => `Đã xong ${done} trong ${all} bước`,
+  },
   figures: {
     title: "Số liệu và báo động",
     summary: (alarms: number) =>
@@ -43,6 +48,7 @@ const vi = {
   people: {
     title: "Chọn người để đăng nhập thử",
     lead: "Không cần mã. Khi dùng thật, mỗi người nhận mã đăng nhập qua thư của mình.",
+    featured: "Mỗi vai một người",
     other: "Người khác",
     unknown: (email: string) => `Danh bạ không có ai dùng địa chỉ “${email}”. Chưa có ai đăng nhập.`,
     email: "Địa chỉ thư điện tử",
@@ -91,6 +97,11 @@ const en: typeof vi = {
     advance: (duration) => `Move the clock ahead by ${duration}`,
     durations: { PT1H: "1 hour", P1D: "1 day", P3D: "3 days", P30D: "30 days" },
   },
+  waiting: {
+    title: "Preparing the demonstration",
+    lead: "Invented people are writing, submitting and reviewing dossiers. This happens only at the first start. When they have finished, this page opens the guided tour.",
+    progress: (done, all) => `${done} of ${all} steps are done`,
+  },
   figures: {
     title: "Figures and alarms",
     summary: (alarms) => `Alarms firing: ${alarms}. Figures count from the host’s start.`,
@@ -116,6 +127,7 @@ const en: typeof vi = {
   people: {
     title: "Pick a person to sign in as",
     lead: "No code is needed here. In real use, each person gets a sign-in code by email.",
+    featured: "One person for each role",
     other: "Somebody else",
     unknown: (email) => `Nobody in the registry has the address “${email}”. Nobody was signed in.`,
     email: "Email address",

@@ -89,6 +89,7 @@ input { display: block; inline-size: 100%; max-inline-size: 26rem; min-block-siz
 .button { min-block-size: 44px; padding: 8px 20px; border: 0; border-radius: 4px;
   background: #a5161d; color: #fff; font: inherit; font-weight: 600; cursor: pointer; }
 .error { margin: 0 0 8px; color: var(--red); font-weight: 600; }
+progress { inline-size: 100%; block-size: 24px; accent-color: var(--red); }
 iframe { inline-size: 100%; block-size: 70vh; min-block-size: 24rem;
   border: 1px solid var(--line); background: #fff; resize: vertical; }
 pre { margin: 0; padding: 16px; background: var(--wash); font: 15px/1.5 ui-monospace, monospace;

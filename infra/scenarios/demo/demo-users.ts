@@ -21,6 +21,16 @@ export const demoUsers = {
   },
 } as const;
 
+/** Whom the tour's visitor plays. Gia Lai does not vote on its own cooperative, so Kon Tum's voter does. */
+export const tourActors = {
+  submit: "vanthu@htx-dienhong.example",
+  "province-review": demoUsers.reviewerIn["Gia Lai"],
+  "cluster-vote": demoUsers.voters["Kon Tum"],
+  appraisal: demoUsers.desk,
+  "council-vote": "hoidong02@lmhtxvn.example",
+  decision: demoUsers.chairman,
+} as const;
+
 export const demoReviewerFor = (province: string): string => {
   const found = Object.entries(demoUsers.reviewerIn).find(([name]) => name === province);
   if (!found) throw new Error(`The demo has no reviewer for ${province}`);

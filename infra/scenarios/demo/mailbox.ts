@@ -64,26 +64,28 @@ export const waitForEmailedLinks = (
     return links.length >= expected ? links : undefined;
   });
 
-/**
- * Waits for an email to `address` with a link of the given kind, whose text or id contains
- * `containing`. Returns the link's path.
- */
+/** Returns the link's path from the newest email to `address` whose text or id contains `containing`. */
+export async function findEmailedLink(
+  baseUrl: string,
+  address: string,
+  kind: LinkPurpose,
+  containing: string,
+): Promise<string | undefined> {
+  for (const mail of await fetchEmailsTo(baseUrl, address)) {
+    const link = findLinkPath(mail, kind);
+    if (
+      link !== undefined &&
+      `${mail.mailId} ${mail.subject} ${mail.text}`.replaceAll(/\s+/g, " ").includes(containing)
+    )
+      return link;
+  }
+  return undefined;
+}
+
 export const waitForEmailedLink = (
   baseUrl: string,
   address: string,
   kind: LinkPurpose,
   containing: string,
 ): Promise<string> =>
-  pollUntil(`a mail to ${address} about ${containing}`, async () => {
-    const mails = await fetchEmailsTo(baseUrl, address);
-    for (const mail of mails) {
-      const link = findLinkPath(mail, kind);
-      if (
-        link !== undefined &&
-        `${mail.mailId} ${mail.subject} ${mail.text}`.replaceAll(/\s+/g, " ").includes(containing)
-      ) {
-        return link;
-      }
-    }
-    return undefined;
-  });
+  pollUntil(`a mail to ${address} about ${containing}`, () => findEmailedLink(baseUrl, address, kind, containing));

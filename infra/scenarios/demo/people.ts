@@ -2,6 +2,7 @@ import { join } from "node:path";
 import * as z from "zod";
 import { readTextFile } from "../../local/host/data-folder/state-files.ts";
 import type { SignInUser } from "../../local/host/gateway/local-routes/people-page.ts";
+import { demoUsers, tourActors } from "./demo-users.ts";
 
 /** The part of a registry file that the sign-in page needs. */
 const Registry = z.object({
@@ -20,6 +21,8 @@ const readRegistry = (path: string) => {
   const text = readTextFile(path);
   return text === undefined ? undefined : Registry.parse(JSON.parse(text));
 };
+
+const featuredEmails: readonly string[] = [...Object.values(tourActors), demoUsers.administrator];
 
 /** Lists the demo's users for the sign-in page, each with their organisation and role. */
 export const listDemoUsers = (): readonly SignInUser[] => demoRegistryPaths.flatMap(listUsersOf);
@@ -42,5 +45,6 @@ const listUsersOf = (path: string): readonly SignInUser[] => {
     email,
     roles: organisationByPerson.get(id) ?? "",
     role: roleByPerson.get(id),
+    featuredAt: featuredEmails.includes(email) ? featuredEmails.indexOf(email) : undefined,
   }));
 };

@@ -9,9 +9,9 @@ import { collectDemoOutput } from "./collect-output.ts";
 import { demoUsers } from "./demo-users.ts";
 import { readDemoNominees } from "./nominees.ts";
 import { playMeritList } from "./play-merit-list.ts";
-import { playDemoYear, demoYearStartMs } from "./play-year.ts";
+import { createDemoContext, playDemoYear, demoYearStartMs } from "./play-year.ts";
 import { playProvince } from "./province/play-province.ts";
-import { createScenarioContext, type CompletedScene } from "./scenario.ts";
+import type { CompletedScene } from "./scenario.ts";
 import { markScenarioStarted, markScenarioFinished, openSceneProgress } from "./scenarios.ts";
 import { loadBaseRegistry, loadDemoProvince, loadDemoRegistry } from "./start-demo.ts";
 
@@ -27,6 +27,8 @@ const playDemo = async (): Promise<number> => {
     dataDir,
     port: Number(process.env["PORT"] ?? 0),
     clockStart: demoYearStartMs,
+    // The demo's result is the issued decisions, and no office takes part that could sign them.
+    env: { ...process.env, SEAL_MODE: undefined },
   });
   try {
     await loadBaseRegistry(host);
@@ -38,7 +40,7 @@ const playDemo = async (): Promise<number> => {
       scenes.push(scene);
       console.log(`${scene.at}  ${scene.what} (${scene.milliseconds} ms)`);
     });
-    const scenario = createScenarioContext(host.url, progress);
+    const scenario = createDemoContext(host, progress);
     const { sessions, nominations } = await playDemoYear(scenario);
     markScenarioFinished(host.folder, "tay-nguyen-2022");
     const output = await collectDemoOutput(host.url, {

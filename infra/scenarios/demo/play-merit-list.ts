@@ -6,6 +6,7 @@ import { readDemoNominees } from "./nominees.ts";
 import { readSampleDossier } from "./sample-documents.ts";
 import type { ScenarioContext } from "./scenario.ts";
 import { uploadAndWaitForChecks } from "./steps/nominate.ts";
+import { expectAccepted } from "./steps/province.ts";
 import { waitForReviewPath } from "./steps/reviews.ts";
 import { draftDecision, signByMail } from "./steps/sign.ts";
 
@@ -63,10 +64,10 @@ async function sendList(baseUrl: string, address: string): Promise<void> {
   const preview = await officer.upload(form, sheet);
   if (preview.status >= 400) throw new Error(`The list was refused: ${preview.text}`);
   const path = new URL(preview.url).pathname;
-  await officer.send(preview, postsTo(path));
+  expectAccepted(await officer.send(preview, postsTo(path)));
   const files = readSampleDossier(unit, award);
   await uploadAndWaitForChecks(baseUrl, path.replace("/nominations/", ""), address, files);
-  await officer.send(await officer.open(path), postsTo(path));
+  expectAccepted(await officer.send(await officer.open(path), postsTo(path)));
 }
 
 async function approveList(baseUrl: string, address: string): Promise<void> {

@@ -2,9 +2,9 @@ import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { readTextFile, writeFileAtomically } from "../../local/host/data-folder/state-files.ts";
 import type { Host } from "../../local/host/host.ts";
-import { playDemoYear } from "./play-year.ts";
+import { createDemoContext, playDemoYear } from "./play-year.ts";
 import { seedBlocInProgress } from "./province/seed-bloc.ts";
-import { createScenarioContext, type ScenarioContext, type CompletedScene, type SceneProgress } from "./scenario.ts";
+import type { ScenarioContext, CompletedScene, SceneProgress } from "./scenario.ts";
 import { seedSeasonInProgress } from "./seed.ts";
 
 /**
@@ -55,22 +55,44 @@ export const markScenarioFinished = (folder: string, name: ScenarioName): void =
   rmSync(inProgressPath(folder), { force: true });
 };
 
-/**
- * Resumes an interrupted scenario, or seeds a new data folder with the season in progress. Scenario
- * actions are idempotent, so nothing is done twice.
- */
-export const resumeOrSeedDemo = async (host: Host): Promise<void> => {
+/** A demonstration that a data folder still needs. */
+export type UnfinishedDemo = {
+  /** Whether an earlier start left it unfinished. */
+  readonly wasBegun: boolean;
+  readonly listScenes: () => readonly { readonly what: string; readonly isCompleted: boolean }[];
+  /** Plays the remaining scenes. Their actions are idempotent, so it may be called again after a failure. */
+  readonly play: () => Promise<void>;
+};
+
+/** Returns the interrupted scenario, or for a new data folder the season in progress. */
+export async function findUnfinishedDemo(host: Host): Promise<UnfinishedDemo | undefined> {
   const interrupted = readTextFile(inProgressPath(host.folder)) ?? "";
-  if (!isScenarioName(interrupted) && readTextFile(finishedPath(host.folder)) !== undefined) return;
-  const name = isScenarioName(interrupted) ? interrupted : "season-in-flight";
-  markScenarioStarted(host.folder, name);
-  // Progress goes to stderr, because callers read the address from the first line of stdout.
-  console.error("suy-ton: seeding the new data folder with a demo season, once");
+  const wasBegun = isScenarioName(interrupted);
+  if (!wasBegun && readTextFile(finishedPath(host.folder)) !== undefined) return undefined;
+  const name = wasBegun ? interrupted : "season-in-flight";
+  // A scenario acts only inside its scenes, so this run only lists them.
+  const scenes: Pick<CompletedScene, "at" | "what">[] = [];
+  await scenarios[name]({
+    baseUrl: host.url,
+    scene: (at, what) => {
+      scenes.push({ at, what });
+      return Promise.resolve();
+    },
+  });
   const progress = openSceneProgress(host.folder, ({ at, what }) => {
     console.error(`  ${at.slice(0, 10)}  ${what}`);
   });
-  await scenarios[name](createScenarioContext(host.url, progress));
-  // Run the sweep now, so that its counts and findings do not take up to an hour to appear.
-  await host.invoke("SweepDeadlines", {});
-  markScenarioFinished(host.folder, name);
-};
+  return {
+    wasBegun,
+    listScenes: () => scenes.map(({ at, what }) => ({ what, isCompleted: progress.isCompleted(at) })),
+    play: async () => {
+      markScenarioStarted(host.folder, name);
+      // A repeated scene must see all that its first run has set in motion.
+      await host.settled();
+      await scenarios[name](createDemoContext(host, progress));
+      // Run the sweep now, so that its counts and findings do not take up to an hour to appear.
+      await host.invoke("SweepDeadlines", {});
+      markScenarioFinished(host.folder, name);
+    },
+  };
+}

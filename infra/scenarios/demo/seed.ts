@@ -1,7 +1,10 @@
+import * as z from "zod";
 import { getAward, type AwardCode } from "../../../schemas/catalogue/awards.ts";
+import type { StageName } from "../../../schemas/catalogue/stages.ts";
+import { signedInBrowser } from "./browser.ts";
 import { waitForAnnouncedDecision } from "./collect-output.ts";
 import { demoUsers, demoReviewerFor } from "./demo-users.ts";
-import { waitForEmailedLink } from "./mailbox.ts";
+import { findEmailedLink, waitForEmailedLink } from "./mailbox.ts";
 import { type DemoNominee, buildNominationInput, readDemoNominees } from "./nominees.ts";
 import { readSampleDossier } from "./sample-documents.ts";
 import type { ScenarioContext } from "./scenario.ts";
@@ -17,8 +20,8 @@ import {
 } from "./steps/nominate.ts";
 import { fileObjection } from "./steps/objections.ts";
 import { openRegistration, pledgeByMail, signPledgeAsOfficer } from "./steps/register.ts";
-import { reviewByMail } from "./steps/reviews.ts";
-import { draftDecision, signByMail } from "./steps/sign.ts";
+import { type ReviewAnswer, reviewByMail } from "./steps/reviews.ts";
+import { draftDecision, isWaitingForOffice, signByLink } from "./steps/sign.ts";
 
 const flagSeason = "co-thi-dua-2022";
 const meritSeason = "bang-khen-2022";
@@ -85,6 +88,23 @@ function buildSeedInput(entry: SeedNomination, nominee: DemoNominee): Nomination
   return { ...input, files: input.files.filter(({ slot }) => slot === "tax-confirmation") };
 }
 
+const Position = z.object({ state: z.string(), stage: z.string().optional() });
+
+/** Asks by id, because a seeded nominee may have another dossier at the same stage. */
+async function hasLeftStage(baseUrl: string, id: string, stage: StageName): Promise<boolean> {
+  const { html } = await (await signedInBrowser(baseUrl, demoUsers.desk)).open(`/api/v1/nominations/${id}`);
+  const position = Position.parse(JSON.parse(html));
+  return position.state !== "in-stage" || position.stage !== stage;
+}
+
+/** Drafts an ad-hoc award's decision unless an interrupted run has, and returns the chairman's link. */
+async function draftOnce(baseUrl: string, award: AwardCode): Promise<string> {
+  const search = [baseUrl, demoUsers.chairman, "sign", getAward(award).name.vi] as const;
+  if ((await findEmailedLink(...search)) === undefined)
+    await draftDecision(baseUrl, demoUsers.desk, adHocSeason, award);
+  return waitForEmailedLink(...search);
+}
+
 /**
  * Seeds a season in progress: nominations at every stage, one decision awaiting signature and one
  * issued. The remaining steps are left for the user to try.
@@ -98,11 +118,19 @@ export const seedSeasonInProgress = async ({ baseUrl, scene }: ScenarioContext):
   };
   const hasProgress = (entry: SeedNomination, ...states: readonly SeedNomination["progress"][]) =>
     states.includes(entry.progress);
+  const idOf = ({ season, award, nominee }: SeedNomination) =>
+    demoNominationId(season, award, findNominee(nominee).name);
+  const review = (entry: SeedNomination, stage: "province-review" | "appraisal", answer: ReviewAnswer) => {
+    const { name, province } = findNominee(entry.nominee);
+    const reviewer = stage === "appraisal" ? demoUsers.desk : demoReviewerFor(province);
+    const about = `${name}, ${getAward(entry.award).name.vi}`;
+    return reviewByMail(baseUrl, reviewer, about, answer, () => hasLeftStage(baseUrl, idOf(entry), stage));
+  };
 
   await scene("2022-10-03T08:30", "dossiers are written and sent in", async () => {
     await uploadScoringScale(baseUrl, 2022);
     const dossiers = seedNominations.map((entry) => ({
-      id: demoNominationId(entry.season, entry.award, findNominee(entry.nominee).name),
+      id: idOf(entry),
       input: buildSeedInput(entry, findNominee(entry.nominee)),
       isDraft: entry.progress === "draft",
     }));
@@ -130,12 +158,10 @@ export const seedSeasonInProgress = async ({ baseUrl, scene }: ScenarioContext):
 
   await scene("2022-10-05T09:00", "the provinces answer", async () => {
     for (const entry of seedNominations) {
-      const { name, province } = findNominee(entry.nominee);
-      const about = `${name}, ${getAward(entry.award).name.vi}`;
       if (hasProgress(entry, "past the province", "past the desk")) {
-        await reviewByMail(baseUrl, demoReviewerFor(province), about, { answer: "approve" });
+        await review(entry, "province-review", { answer: "approve" });
       } else if (hasProgress(entry, "returned")) {
-        await reviewByMail(baseUrl, demoReviewerFor(province), about, {
+        await review(entry, "province-review", {
           answer: "return",
           slot: "minutes",
           reason: "Biên bản bình xét chưa có chữ ký của thư ký; xin ký và nộp lại.",
@@ -154,25 +180,16 @@ export const seedSeasonInProgress = async ({ baseUrl, scene }: ScenarioContext):
   );
 
   await scene("2022-10-07T14:00", "the desk answers", async () => {
-    for (const entry of seedNominations.filter((candidate) => hasProgress(candidate, "past the desk"))) {
-      await reviewByMail(
-        baseUrl,
-        demoUsers.desk,
-        `${findNominee(entry.nominee).name}, ${getAward(entry.award).name.vi}`,
-        {
-          answer: "approve",
-          score: "92",
-        },
-      );
-    }
+    for (const entry of seedNominations.filter((candidate) => hasProgress(candidate, "past the desk")))
+      await review(entry, "appraisal", { answer: "approve", score: "92" });
   });
 
   await scene("2022-10-10T08:30", "two decisions are drafted, one is signed", async () => {
-    await draftDecision(baseUrl, demoUsers.desk, adHocSeason, "MERIT_CHAIR");
-    await draftDecision(baseUrl, demoUsers.desk, adHocSeason, "MERIT_BCH");
-    await signByMail(baseUrl, demoUsers.chairman, getAward("MERIT_CHAIR").name.vi);
-    await waitForAnnouncedDecision(baseUrl, demoUsers.chairman);
-    await waitForEmailedLink(baseUrl, demoUsers.chairman, "sign", getAward("MERIT_BCH").name.vi);
+    const link = await draftOnce(baseUrl, "MERIT_CHAIR");
+    await draftOnce(baseUrl, "MERIT_BCH");
+    await signByLink(baseUrl, link);
+    // An office that signs by itself finds the decision waiting for its number.
+    if (!(await isWaitingForOffice(baseUrl, link))) await waitForAnnouncedDecision(baseUrl, demoUsers.chairman);
   });
   await scene("2022-10-10T09:30", "the next year is opened, and the first pledge", async () => {
     await openRegistration(baseUrl);

@@ -7,6 +7,7 @@ import { describeError, StartFailure } from "../../local/errors.ts";
 import { readTextFile, writeFileAtomically } from "../../local/host/data-folder/state-files.ts";
 import { registryMarkerPath } from "../../local/host/data-folder/used-folder.ts";
 import type { Host } from "../../local/host/host.ts";
+import type { UnfinishedDemo } from "./scenarios.ts";
 
 /** When the seeded demo starts, in epoch milliseconds: Monday 3 October 2022, 08:30 in Vietnam. */
 export const demoStartMs = Date.parse("2022-10-03T01:30:00Z");
@@ -40,24 +41,32 @@ export const appointAdministrator = async (host: Host, email = ""): Promise<void
   }
 };
 
-const maxAttempts = 3;
+const maxAttempts = 5;
 
 /**
- * Seeds or resumes the demo, with up to three attempts. A failed attempt is logged and does not
- * stop the host; retrying is safe because scenario actions are idempotent.
+ * Plays a demonstration to its end, or throws `StartFailure` with the way out. A busy machine may ask
+ * for a file or a form a second time, so it gives up only when a failure repeats.
  */
-export const seedDemoWithRetries = async (host: Host): Promise<void> => {
-  const { resumeOrSeedDemo: playOn } = await import("./scenarios.ts");
-  for (let attempt = 1; attempt <= maxAttempts; attempt += 1) {
+export async function finishDemo({ folder }: Pick<Host, "folder">, demo: UnfinishedDemo): Promise<void> {
+  const failures: string[] = [];
+  for (;;) {
     try {
-      await playOn(host);
+      await demo.play();
       return;
     } catch (error) {
       const cause = error instanceof Error && error.cause ? ` (${describeError(error.cause)})` : "";
-      console.error(`suy-ton: the demonstration stopped half-way: ${describeError(error)}${cause}`);
+      const scene = demo.listScenes().find(({ isCompleted }) => !isCompleted)?.what ?? "the last sweep";
+      const failure = `the demonstration stopped at "${scene}": ${describeError(error)}${cause}`;
+      if (failures.includes(failure) || failures.length + 1 === maxAttempts)
+        throw new StartFailure(`${failure}
+  To continue it from there, start again.
+  To begin afresh, delete ${folder} or set DATA_DIR to a new folder.
+  To open the unfinished data without the demonstration, set DEMO=0.`);
+      failures.push(failure);
+      console.error(`suy-ton: ${failure}\n  Trying again.`);
     }
   }
-};
+}
 
 /**
  * Loads a registry file unless the same content was loaded before, so that later edits to the

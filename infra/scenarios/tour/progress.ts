@@ -2,7 +2,7 @@ import * as z from "zod";
 import { StageNameSchema } from "../../../schemas/catalogue-codes.ts";
 import { ReturnReason } from "../../../schemas/nominations/nomination.ts";
 import { pollUntil, signedInBrowser } from "../demo/browser.ts";
-import { demoUsers } from "../demo/demo-users.ts";
+import { tourActors } from "../demo/demo-users.ts";
 import type { TourRun } from "./tour-run.ts";
 
 export const stepNames = [
@@ -15,15 +15,7 @@ export const stepNames = [
 ] as const;
 export type StepName = (typeof stepNames)[number];
 
-/** Whom the visitor plays. Gia Lai does not vote on its own cooperative, so Kon Tum's voter does. */
-export const actors: Readonly<Record<StepName, string>> = {
-  submit: "vanthu@htx-dienhong.example",
-  "province-review": demoUsers.reviewerIn["Gia Lai"],
-  "cluster-vote": demoUsers.voters["Kon Tum"],
-  appraisal: demoUsers.desk,
-  "council-vote": "hoidong02@lmhtxvn.example",
-  decision: demoUsers.chairman,
-};
+export const actors: Readonly<Record<StepName, string>> = tourActors;
 
 const NominationStatus = z.object({
   state: z.enum(["draft", "in-stage", "returned", "closed"]),

@@ -2,10 +2,11 @@ import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { Host } from "../../local/host/host-types.ts";
 import { createBrowser, pollUntil, signedInBrowser } from "../demo/browser.ts";
 import { demoUsers } from "../demo/demo-users.ts";
+import { fetchEmailsTo, findLinkPath } from "../demo/mailbox.ts";
 import { crossCheckByMail } from "../demo/score.ts";
 import { submitNomination } from "../demo/steps/nominate.ts";
 import { reviewByLink } from "../demo/steps/reviews.ts";
-import { draftDecision, signByLink } from "../demo/steps/sign.ts";
+import { draftDecision, isWaitingForOffice, signByLink } from "../demo/steps/sign.ts";
 import { issueSubmissionByMail } from "../demo/steps/submission.ts";
 import { castByLink, castByMail, closeSession, openSession } from "../demo/steps/vote.ts";
 import { actors, type Progress, readProgress, type StepName, waitForNextStep } from "./progress.ts";
@@ -64,9 +65,19 @@ export async function prepareStep(host: Host, run: TourRun, progress: Progress):
   if (step === "decision") await redraftIfSentBack(host, run);
   return pollUntil(`the email of ${step}`, async () => {
     const link = (await findStepMail(host.url, run, progress))?.link;
+    if (link === undefined) await assertNotWithOffice(host, progress);
     // A decision that was just signed has no email left to wait for.
     return link ?? ((await readProgress(host.url, run)).step === step ? undefined : tourPath);
   });
+}
+
+/** The tour cannot play an office that signs by itself, and says so instead of waiting for it. */
+async function assertNotWithOffice({ url }: Host, { step, nomination }: Progress): Promise<void> {
+  if (step !== "decision" || !nomination) return;
+  const mails = (await fetchEmailsTo(url, actors.decision)).filter(({ at }) => at >= nomination.since);
+  const [link] = mails.flatMap((mail) => findLinkPath(mail, "sign") ?? []);
+  if (link !== undefined && (await isWaitingForOffice(url, link)))
+    throw new Error(`With SEAL_MODE=external, the office issues the approved decision. Sign in as ${demoUsers.desk}.`);
 }
 
 /** The desk drafts again after the chairman has sent a draft back. */
@@ -111,8 +122,10 @@ export async function playStep(host: Host, run: TourRun, progress: Progress): Pr
 }
 
 /** After the visitor's answer: the other members vote, and the next step is made ready. */
-export async function finishStep(host: Host, run: TourRun, { step, nomination }: Progress) {
+export async function finishStep(host: Host, run: TourRun, progress: Progress) {
+  const { step, nomination } = progress;
   if (step === undefined) return;
+  await assertNotWithOffice(host, progress);
   if (step === "submit") await closeTourSeason(host, run);
   if (isVote(step) && nomination && (await readProgress(host.url, run)).step === step) {
     const { opener, voters } = votes[step];

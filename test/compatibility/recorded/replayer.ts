@@ -1,6 +1,7 @@
 import { parse } from "node-html-parser";
 import { createCookieJar } from "../../../infra/local/host/gateway/cookie-jar.ts";
 import { fetchEmailsTo } from "../../../infra/scenarios/demo/mailbox.ts";
+import { skipIdleMonths } from "../../../infra/scenarios/demo/play-year.ts";
 import { fetchSessionCookie, rawRequest } from "../../journeys/http-helpers.ts";
 import type { SeasonHost } from "../../journeys/season-host.ts";
 import { makeStandInFile } from "./stand-in-file.ts";
@@ -82,6 +83,7 @@ export function createReplayer(host: SeasonHost) {
     },
 
     async moveClock(to: string) {
+      await skipIdleMonths(host, Date.parse(to));
       await host.advanceTime(Date.parse(to) - host.clock.now());
       cookies.clear();
     },

@@ -116,6 +116,20 @@ describe("signing in without a browser", () => {
     expect(await response.json()).toEqual({ cookie: cookie.split(";")[0] });
   });
 
+  it("offers one person for each of the tour's roles and the administrator first", async () => {
+    const html = await (await get("/_local/sign-in")).text();
+    const offered = [...html.matchAll(/<button class="row".*?<small>(.*?) · /gu)].map(([, role]) => role);
+    expect(offered.slice(0, 7)).toEqual([
+      "lập hồ sơ",
+      "thẩm định",
+      "bình xét của cụm",
+      "thường trực thẩm định",
+      "thành viên Hội đồng",
+      "ký quyết định",
+      "quản trị danh bạ",
+    ]);
+  });
+
   it("also works from the user picker page, without JavaScript", async () => {
     const page = await get("/_local/sign-in");
     expect(await page.text()).toMatch(

@@ -10,6 +10,7 @@ import {
   type Wait,
 } from "../browser.ts";
 import { waitForEmailedLink } from "../mailbox.ts";
+import { findRefusedUploads, refusalError } from "../refusals.ts";
 import type { DossierFile } from "../sample-documents.ts";
 import { submitSelfScores } from "../score.ts";
 
@@ -103,7 +104,8 @@ export const requestHeadConfirmation = async (
   const page = await browser.open(path);
   if (!page.forms.some(postsTo(page, path))) return undefined;
   const { name, email } = report.head;
-  await browser.send(page, postsTo(page, path), { who: "other", headName: name, headEmail: email });
+  const asked = await browser.send(page, postsTo(page, path), { who: "other", headName: name, headEmail: email });
+  if (asked.status >= 400) throw refusalError(`Asking ${email} to confirm ${id}`, asked);
   return waitForEmailedLink(baseUrl, email, "report", getAward(award).name.vi);
 };
 
@@ -123,7 +125,7 @@ export const uploadAndWaitForChecks = async (...dossier: Parameters<typeof uploa
   await waitForFileChecks(...dossier);
 };
 
-/** Uploads a dossier's files directly to S3, skipping those already listed. */
+/** Uploads a dossier's files directly to S3, skipping those already listed. A refused one is sent again. */
 export const uploadFiles = async (
   baseUrl: string,
   id: string,
@@ -132,11 +134,13 @@ export const uploadFiles = async (
 ): Promise<void> => {
   const browser = await signedInBrowser(baseUrl, officer);
   const path = `/nominations/${id}/files`;
-  const page = await browser.open(path);
+  let page = await browser.open(path);
+  for (const refused of findRefusedUploads(page, files))
+    page = await browser.send(page, ({ fields }) => fields.get("remove") === refused);
   for (const file of requestedFiles(page, files)) await uploadFile(browser, page, file);
 };
 
-/** Waits until a dossier's uploads have been checked and appear on its files page. */
+/** Waits until a dossier's uploads have been checked and appear on its files page. Throws if one is refused. */
 export const waitForFileChecks = async (
   baseUrl: string,
   id: string,
@@ -149,6 +153,7 @@ export const waitForFileChecks = async (
     `the checks of the files of ${id}`,
     async () => {
       const page = await browser.open(`/nominations/${id}/files`);
+      if (findRefusedUploads(page, files).length > 0) throw refusalError(`Uploading the files of ${id}`, page);
       if (hasPendingUploads(page)) return undefined;
       const { text } = page;
       return requestedFiles(page, files).every(({ fileName }) => text.includes(fileName)) || undefined;
@@ -193,7 +198,9 @@ export const submitNomination = async (
   const path = `/nominations/${id}/submit`;
   const page = await officer.open(path);
   const returned = page.title.includes("nộp lại");
-  if (!page.forms.some(postsTo(page, path)) || returned !== (which === "again")) return;
+  const isEditable = new URL(page.url).pathname === path;
+  if (!isEditable || (page.status === 200 && returned !== (which === "again"))) return;
+  if (!page.forms.some(postsTo(page, path))) throw refusalError(`Submitting nomination ${id}`, page);
   const sent = await officer.send(page, postsTo(page, path));
-  if (sent.status >= 400) throw new Error(`Submitting nomination ${id} failed: ${sent.text}`);
+  if (sent.status >= 400) throw refusalError(`Submitting nomination ${id}`, sent);
 };

@@ -1,5 +1,6 @@
 import { type Form, signedInBrowser, pollUntil, createBrowser } from "../browser.ts";
 import { fetchEmailsTo } from "../mailbox.ts";
+import { refusalError } from "../refusals.ts";
 
 /** The objection form's fields: who objects, and on what grounds. */
 type ObjectionInput = {
@@ -24,6 +25,7 @@ export const fileObjection = async (baseUrl: string, id: string, objection: Obje
   });
   const codeCount = (await fetchEmailedCodes(baseUrl, objection.email)).length;
   const codePage = await browser.send(form, postsTo(path), objection);
+  if (codePage.status >= 400) throw refusalError(`Filing the objection to ${id}`, codePage);
   const code = await pollUntil("the code", async () => {
     const codes = await fetchEmailedCodes(baseUrl, objection.email);
     return codes.length > codeCount ? codes[0] : undefined;

@@ -10,8 +10,9 @@ import {
 } from "../browser.ts";
 import { demoUsers } from "../demo-users.ts";
 import { waitForEmailedLink } from "../mailbox.ts";
+import { findProblems, refusalError } from "../refusals.ts";
 
-type ReviewAnswer =
+export type ReviewAnswer =
   | {
       readonly answer: "approve";
       readonly score?: string;
@@ -45,6 +46,11 @@ export const waitForReviewPath = (baseUrl: string, address: string, searchText: 
 
 const pollIntervalMs = 100;
 
+/** An answer is also refused if a workflow has just changed the dossier, so it is sent again. */
+const maxRefusals = 3;
+
+const isReviewForm = ({ fields }: Form) => fields.has("why-text");
+
 /**
  * Answers one nominee's review from the reviewer's emailed list and returns the review's path.
  * Returns "" if it was already answered, which `hasLeftStage` must tell for a provincial dossier.
@@ -55,17 +61,22 @@ export const reviewByMail = (
   nominee: string,
   answer: ReviewAnswer,
   hasLeftStage = () => isAnswered(baseUrl, address, nominee),
-): Promise<string> =>
-  pollUntil(
+): Promise<string> => {
+  let refusals = 0;
+  return pollUntil(
     `the answer of ${address} about ${nominee}`,
     async () => {
       const path = findRowLink(await openReviews(baseUrl, address), nominee);
       if (path === undefined) return (await hasLeftStage()) ? "" : undefined;
       const resultPage = await reviewByLink(baseUrl, path, answer);
-      return resultPage.text.includes("Đã ghi ý kiến") ? path : undefined;
+      if (resultPage.text.includes("Đã ghi ý kiến")) return path;
+      if (resultPage.forms.some(isReviewForm) || findProblems(resultPage).length > 0) refusals += 1;
+      if (refusals === maxRefusals) throw refusalError(`Answering the review of ${nominee}`, resultPage);
+      return undefined;
     },
     pollIntervalMs,
   );
+};
 
 const OpenNominations = z.object({
   items: z.array(
@@ -104,7 +115,7 @@ const submitAnswer = async (
   answer: ReviewAnswer,
 ): Promise<BrowserPage> => {
   const form = page.forms.find(
-    ({ action, fields: shown }) => new URL(action).pathname === new URL(page.url).pathname && shown.has("why-text"),
+    (one) => new URL(one.action).pathname === new URL(page.url).pathname && isReviewForm(one),
   );
   if (!form) return page;
   const fields =
@@ -142,7 +153,7 @@ export const reviewAll = async (
   };
   const approvePage = async (path: string): Promise<void> => {
     const page = await reviewer.open(path);
-    if (page.forms.some(({ fields }) => fields.has("why-text"))) return approveOne(page);
+    if (page.forms.some(isReviewForm)) return approveOne(page);
     for (const apart of listHrefs(page, "ul.tasks a")) await approveOne(await reviewer.open(apart));
     const form = page.forms.find(({ fields }) => fields.has("seen"));
     if (form) {

@@ -1,5 +1,6 @@
 import { signedInBrowser, pollUntil, createBrowser } from "../browser.ts";
 import { waitForEmailedLink } from "../mailbox.ts";
+import { findProblems, refusalError } from "../refusals.ts";
 
 /** Signs a decision through the link in the email that contains `searchText`. */
 export const signByMail = async (baseUrl: string, address: string, searchText: string): Promise<void> =>
@@ -11,10 +12,19 @@ export const signByLink = async (baseUrl: string, link: string): Promise<void> =
   const page = await chairman.open(link);
   const isSignForm = ({ method, fields }: { readonly method: string; readonly fields: URLSearchParams }) =>
     method === "POST" && fields.has("nonce");
-  if (!page.forms.some(isSignForm)) return;
+  if (!page.forms.some(isSignForm)) {
+    if (page.status === 200 && findProblems(page).length > 0) throw refusalError("Signing the decision", page);
+    return;
+  }
   const signed = await chairman.send(page, isSignForm, { action: "sign" });
   if (signed.status >= 400) throw new Error(`Signing the decision failed: ${signed.text}`);
 };
+
+/** Whether the decision at a signing link is approved, and waits for the office to number and sign it. */
+export async function isWaitingForOffice(baseUrl: string, link: string): Promise<boolean> {
+  const { text } = await createBrowser(baseUrl).open(link);
+  return text.includes("Chờ ký và đóng dấu tại văn phòng");
+}
 
 /**
  * Drafts the decision, as the desk, for all nominations of a season and award that are awaiting

@@ -1,6 +1,7 @@
 import { degrees, PDFDocument, rgb } from "pdf-lib";
 import { type BrowserPage, createBrowser, pollUntil, type SimulatedBrowser, type Wait } from "../browser.ts";
 import { waitForEmailedLink } from "../mailbox.ts";
+import { refusalError } from "../refusals.ts";
 
 /** What a reviewer types, and how many appraised dossiers the list must hold. */
 type SubmissionInput = {
@@ -78,6 +79,7 @@ export const sendAsScan = async (
   page: BrowserPage,
   scanWait?: Wait,
 ): Promise<BrowserPage> => {
+  if (page.status >= 400) throw refusalError(`Drawing “${page.title}”`, page);
   const drawn = page.links.find(({ href }) => href.endsWith("?file=drawn"));
   // A scenario that starts again finds it already sent.
   if (!drawn) return page;

@@ -8,6 +8,8 @@ export type SignInUser = {
   readonly roles: string;
   /** The user's role there, as the registry names it. */
   readonly role?: string | undefined;
+  /** The user's position in the short list with which the page starts. */
+  readonly featuredAt?: number | undefined;
 };
 
 type PeoplePageProps = {
@@ -23,6 +25,9 @@ const maxExpandedGroupSize = 16;
 export const renderPeoplePage = ({ locale, people, unknownEmail }: PeoplePageProps): string => {
   const messages = localMessages[locale.language].people;
   const groups = Map.groupBy(people, ({ roles }) => roles);
+  const featured = people
+    .filter(({ featuredAt }) => featuredAt !== undefined)
+    .toSorted((one, other) => (one.featuredAt ?? 0) - (other.featuredAt ?? 0));
   return renderPlainPage({
     locale,
     title: messages.title,
@@ -30,6 +35,7 @@ export const renderPeoplePage = ({ locale, people, unknownEmail }: PeoplePagePro
 <h1>${messages.title}</h1>
 <p class="muted">${messages.lead}</p>
 <form method="post" action="/_local/sign-in">
+${featured.length > 0 && renderGroup(locale, messages.featured, featured)}
 ${[...groups].map(([roles, members]) => renderGroup(locale, roles, members))}
 </form>
 <h2>${messages.other}</h2>

@@ -1,0 +1,59 @@
+// @module-tag full
+
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, it, vi } from "vitest";
+import { closeBrowsers, signedInBrowser } from "../../../infra/scenarios/demo/browser.ts";
+import { demoUsers } from "../../../infra/scenarios/demo/demo-users.ts";
+import { createScenarioContext } from "../../../infra/scenarios/demo/scenario.ts";
+import { seedSeasonInProgress } from "../../../infra/scenarios/demo/seed.ts";
+import { startSeasonHost } from "../../journeys/season-host.ts";
+import { hostCommands, spawnHostProcess } from "../host/spawn-host-process.ts";
+import { createTempFolder } from "../host/test-host.ts";
+
+const asBrowser = { headers: { accept: "text/html", "accept-language": "en" } };
+
+it("shows the progress until it is ready, and leaves the decision to an office that signs by itself", async () => {
+  await using folder = await createTempFolder();
+  await using host = spawnHostProcess(hostCommands.main, { DATA_DIR: folder.path, DEMO: "1", SEAL_MODE: "external" });
+  const url = await vi.waitUntil(() => /^suy-ton: open (\S+) now/mu.exec(host.stderr())?.[1], 120_000);
+  const waiting = await fetch(url, asBrowser);
+  expect(await waiting.text()).toMatch(/\d of 8 steps are done/u);
+  expect(waiting.headers.get("refresh")).toBe("2; url=/_local/tour");
+  expect(await (await fetch(`${url}/_local/tour`, asBrowser)).text()).toContain("Preparing the demonstration");
+
+  await host.ready();
+  expect(host.stdout().split("\n")[0]).toBe(`ready ${url}`);
+  const tour = await fetch(`${url}/_local/tour`, asBrowser);
+  expect([tour.headers.get("refresh"), await tour.text()]).toEqual([null, expect.stringContaining("Explore freely")]);
+  const { links } = await (await signedInBrowser(url, demoUsers.desk)).open("/");
+  expect(links.map(({ href }) => href)).toContainEqual(expect.stringMatching(/\/decisions\/d-\w+\/issue$/u));
+}, 600_000);
+
+it("exits with the page's words and the way out if the demonstration fails, also at the next start", async () => {
+  await using folder = await createTempFolder();
+  // The seasons have closed by then, so the first dossier is refused.
+  writeFileSync(join(folder.path, "clock.txt"), String(Date.parse("2024-06-03T01:30:00Z") - Date.now()));
+  for (const opening of ["playing the demonstration", "continuing the unfinished demonstration"]) {
+    await using host = spawnHostProcess(hostCommands.main, { DATA_DIR: folder.path, DEMO: "1" });
+    expect([await host.exited, host.stdout()]).toEqual([1, ""]);
+    expect(host.stderr()).toContain(opening);
+    expect(host.stderr()).toMatch(/stopped at "dossiers are written and sent in": .*đợt xét.*set DEMO=0/isu);
+  }
+}, 600_000);
+
+it("can play each scene again, as a start after an interruption does", async () => {
+  await using host = await startSeasonHost();
+  const { baseUrl, scene } = createScenarioContext(host.url);
+  await seedSeasonInProgress({
+    baseUrl,
+    scene: async (at, what, act) => {
+      await scene(at, what, act);
+      await host.settled();
+      closeBrowsers();
+      await act();
+    },
+  });
+  const statuses = [1, 2].map(async (number) => (await fetch(`${host.url}/verify/${number}/2022`)).status);
+  expect(await Promise.all(statuses)).toEqual([200, 404]);
+}, 600_000);
