@@ -17,6 +17,7 @@ import { extractConsultations } from "../nominations/questions/offices.rules.ts"
 import { extractQuestions } from "../nominations/questions/questions.rules.ts";
 import { loadScoringScale } from "../nominations/scores/scoring-scale.ts";
 import { getStageRoute } from "../nominations/stages/routes.rules.ts";
+import { findTimelyPress } from "../nominations/submit/timely-press.rules.ts";
 import { NotFound } from "../platform/pure/errors.ts";
 import type { Viewer } from "../platform/pure/page-context.ts";
 import { findFreezeSeat } from "../platform/pure/permissions.ts";
@@ -91,10 +92,12 @@ export async function loadStatusOf(
     findSignedPledge(deps, season, owner),
     state === "draft" ? findPledgeObstacles(deps, { season, award, owner }) : [],
   ]);
+  const pressedAt = state === "draft" ? findTimelyPress({ files, events }, now) : undefined;
   return {
     nomination,
     season,
-    hasMissedSeason: state === "draft" && season.closes < toLocalDate(now),
+    hasMissedSeason: state === "draft" && season.closes < toLocalDate(pressedAt ?? now),
+    pressedAt,
     owner,
     ownerEnded: isEditable(nomination) ? unitObstacles(owner, toLocalDate(now))[0] : undefined,
     pledge,

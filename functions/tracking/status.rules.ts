@@ -24,6 +24,8 @@ export type NominationStatus = {
   readonly season: Season;
   /** It is a draft, and its season no longer accepts dossiers. */
   readonly hasMissedSeason: boolean;
+  /** When "Submit" was pressed on the closing day, while that press still counts. */
+  readonly pressedAt: Instant | undefined;
   readonly owner: Organisation;
   /** The owner's pledge for the year. */
   readonly pledge: Pledge | undefined;

@@ -32,6 +32,8 @@ export const EventKind = z.enum([
   "file-removed",
   "file-moved",
   "file-turned",
+  /** "Submit" was pressed on the closing day, and the submission may follow after it. */
+  "submit-pressed",
   "submitted",
   "stage-opened",
   "stage-approved",

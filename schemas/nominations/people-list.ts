@@ -32,6 +32,8 @@ export const PeopleList = z.object({
   state: z.enum(["checked", "drafted", "submitted"]),
   /** How many rows, in order, have reached that state. */
   done: NonNegativeInt,
+  /** When "Submit" was last pressed on the season's closing day. */
+  pressedAt: Instant.optional(),
   version: NonNegativeInt,
 });
 export type PeopleList = z.infer<typeof PeopleList>;

@@ -1,4 +1,6 @@
 import type { NominationSummary, Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { Instant } from "../../../schemas/primitives.ts";
+import { mayHaveEvent } from "../../../schemas/rules/history-summary.rules.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { findPledgeObstacles } from "../../campaigns/find-pledge.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
@@ -9,6 +11,7 @@ import { listConfirmableFacts } from "../achievement-report/writing.rules.ts";
 import { buildChecklist, findDossierGaps, type DossierGap } from "../dossier/checklist.rules.ts";
 import { loadIndexedNominations, loadOtherDossiers, findFirstDossier } from "../dossier/season-nominations.ts";
 import { loadScoringScale } from "../scores/scoring-scale.ts";
+import { findTimelyPress } from "../submit/timely-press.rules.ts";
 import { certificateObstacles, checkEligibility, type NominationObstacle, unitObstacles } from "./eligibility.rules.ts";
 import { findRevokedAwardLines } from "./new-nomination.rules.ts";
 import { loadPastAwards } from "./past-awards.ts";
@@ -24,6 +27,8 @@ export const loadSubmissionBlockers = async (
 ): Promise<{
   readonly gaps: readonly DossierGap[];
   readonly obstacles: readonly NominationObstacle[];
+  /** Set if the season's deadline is compared with this earlier press of "Submit". */
+  readonly pressedAt?: Instant | undefined;
 }> => {
   const [files, scale] = await Promise.all([
     nominations.listFiles(nomination.id),
@@ -51,12 +56,14 @@ export const loadSubmissionBlockers = async (
       gaps,
       obstacles: [...unconfirmed, ...duplicate, ...certificateObstacles(award, submittedAwards)],
     };
-  const [campaign, pastAwards, unpledged] = await Promise.all([
+  const [campaign, pastAwards, unpledged, pressedAt] = await Promise.all([
     registry.findSeasonCampaign(season),
     loadPastAwards({ registry }, nominee),
     findPledgeObstacles({ registry, clock }, { season, award, owner }),
+    loadTimelyPress({ nominations, clock }, nomination),
   ]);
   const day = toLocalDate(clock.now());
+  const pressDay = pressedAt === undefined ? day : toLocalDate(pressedAt);
   const { province, joining } = owner;
   const refused = joining?.answer?.given === "refused";
   return {
@@ -66,12 +73,25 @@ export const loadSubmissionBlockers = async (
       ...duplicate,
       ...(isListedOrganisation(owner) ? [] : [{ kind: "unit-unconfirmed", province, refused } as const]),
       ...unitObstacles(owner, day),
-      ...checkEligibility({ season, campaign, award, nominee, pastAwards, submittedAwards }, day),
+      ...checkEligibility({ season, campaign, award, nominee, pastAwards, submittedAwards }, pressDay),
       ...findRevokedAwardLines(nomination, pastAwards),
       ...unpledged,
     ],
+    pressedAt,
   };
 };
+
+export async function loadTimelyPress(
+  { nominations, clock }: Pick<Deps, "clock" | "nominations">,
+  nomination: Nomination,
+): Promise<Instant | undefined> {
+  if (!mayHaveEvent(nomination, ["submit-pressed"])) return undefined;
+  const [files, events] = await Promise.all([
+    nominations.listFiles(nomination.id),
+    nominations.listEvents(nomination.id),
+  ]);
+  return findTimelyPress({ files, events }, clock.now());
+}
 
 export const loadSeasonAndOwner = async (registry: Registry, { seasonId, ownerId }: Nomination) => {
   const [season, owner] = await Promise.all([registry.findSeason(seasonId), registry.findOrganisation(ownerId)]);

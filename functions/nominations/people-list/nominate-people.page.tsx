@@ -2,6 +2,7 @@ import { getAward } from "../../../schemas/catalogue/awards.ts";
 import { slots } from "../../../schemas/catalogue/documents/slots.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { ListedPerson, PeopleList } from "../../../schemas/nominations/people-list.ts";
+import type { Instant } from "../../../schemas/primitives.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { TableNotes } from "../../platform/components/documents/spreadsheet.tsx";
@@ -15,13 +16,16 @@ import { meritMessages } from "../achievement-report/merit.messages.ts";
 import type { UploadStatus } from "../documents/files.rules.ts";
 import { PendingUploads } from "../documents/pending/pending-uploads.page.tsx";
 import { RefusalNotice } from "../documents/slot-files.page.tsx";
-import { countMissingDocuments, type SlotEntry } from "../dossier/checklist.rules.ts";
+import type { SlotEntry } from "../dossier/checklist.rules.ts";
 import { dossierMessages } from "../dossier/dossier.messages.ts";
 import { ListMembers } from "../list/list-members.page.tsx";
 import { InformNominee } from "../submit/inform-nominee.page.tsx";
+import { submitMessages } from "../submit/submit.messages.ts";
+import { TimelyPressNotice } from "../submit/timely-press.page.tsx";
 import { CertificateLinks } from "./certificate-links.page.tsx";
 import type { PeopleListTarget } from "./check-people.rules.ts";
 import { bySheetMessages } from "./people-list.messages.ts";
+import { hasSentDocuments } from "./people-list.rules.ts";
 
 type Props = {
   readonly list: PeopleList;
@@ -30,6 +34,9 @@ type Props = {
   /** The documents shared by everyone on the list. */
   readonly papers: readonly SlotEntry[];
   readonly uploadStatus: UploadStatus;
+  readonly pressedAt?: Instant | undefined;
+  /** A press is then recorded even while an upload is being checked. */
+  readonly isClosingDay: boolean;
   /** The nominations created from the list; absent before they are drafted. */
   readonly created?: readonly Nomination[];
   /** The list is no longer valid, because something changed after it was checked. */
@@ -120,12 +127,13 @@ const CreatedNominationsPage = (props: CreatedProps) => {
   const refused = isSubmitted ? [] : props.papers.flatMap((paper) => paper.refused);
   return (
     <Layout title={title} width="board">
+      {!isSubmitted && <TimelyPressNotice pressedAt={props.pressedAt} />}
       <PendingUploads status={props.uploadStatus} action={filesUrl} />
       {refused.map((file) => (
         <RefusalNotice uploadUrl={filesUrl} file={file} />
       ))}
       <PageHead title={title} caption={over} lead={isSubmitted ? messages.submittedLead : messages.draftedLead} />
-      {!isSubmitted && !isWaiting && left > 0 && <SubmitStep {...props} left={left} />}
+      {!isSubmitted && (!isWaiting || props.isClosingDay) && left > 0 && <SubmitStep {...props} left={left} />}
       {isSubmitted && left > 0 && (
         <Notice kind="warning" title={messages.left(left)}>
           <p>{messages.leftNext}</p>
@@ -140,13 +148,18 @@ const CreatedNominationsPage = (props: CreatedProps) => {
   );
 };
 
-const SubmitStep = ({ papers, left }: CreatedProps & { readonly left: number }) => {
+const SubmitStep = ({
+  papers,
+  left,
+  uploadStatus: { pending },
+  pressedAt,
+}: CreatedProps & { readonly left: number }) => {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = bySheetMessages[language];
   const href = `${pagePathname(pageContext)}/files`;
   const needed = papers.filter(({ required }) => required).map(({ slot }) => slots[slot][language]);
-  return countMissingDocuments(papers) > 0 ? (
+  return !hasSentDocuments(papers, pending) ? (
     <>
       <p>{messages.papersFirst(needed.join("; "))}</p>
       <p>
@@ -160,6 +173,7 @@ const SubmitStep = ({ papers, left }: CreatedProps & { readonly left: number }) 
       back={{ href, label: messages.papers }}
     >
       <p>{messages.submitNext}</p>
+      {pending.length > 0 && pressedAt === undefined && <p>{submitMessages[language].press.invite}</p>}
       <InformNominee />
     </ConfirmStep>
   );

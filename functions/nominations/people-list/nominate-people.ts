@@ -1,17 +1,21 @@
-import type { ListedPerson } from "../../../schemas/nominations/people-list.ts";
+import type { ListedPerson, PeopleList } from "../../../schemas/nominations/people-list.ts";
+import type { Instant } from "../../../schemas/primitives.ts";
 import * as providers from "../../adapters/providers.ts";
 import { inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
+import type { UploadStatus } from "../documents/files.rules.ts";
 import { loadUploadStatus } from "../documents/pending/pending-uploads.ts";
-import { countMissingDocuments } from "../dossier/checklist.rules.ts";
+import { countMissingDocuments, type SlotEntry } from "../dossier/checklist.rules.ts";
+import { isClosingDay } from "../submit/timely-press.rules.ts";
 import type { PeopleListTarget } from "./check-people.rules.ts";
 import { loadOwnPeopleList } from "./find-people-list.ts";
 import { NominatePeoplePage, PeopleListProgressPage } from "./nominate-people.page.tsx";
-import { sharedDocumentSlots, nominationIdForRow } from "./people-list.rules.ts";
+import { findListPress, hasSentDocuments, sharedDocumentSlots, nominationIdForRow } from "./people-list.rules.ts";
 import { processPeopleList, type PeopleListDeps, savePeopleList } from "./process-people-list.ts";
 import { loadPeopleListObstacles, validatePeopleList } from "./validate-people-list.ts";
 
@@ -36,7 +40,9 @@ export async function nominatePeople(
   const papers = sharedDocumentSlots(list, files);
   const uploadOwner = { ownerId: list.id, files, isOpen: list.state !== "submitted" };
   const uploadStatus = await loadUploadStatus(deps, { pageContext, query }, uploadOwner);
-  const pageProps = { target, people, papers, uploadStatus };
+  const now = deps.clock.now();
+  const pageProps = { target, people, papers, uploadStatus, isClosingDay: isClosingDay(season, now) };
+  const pressed = method === "POST" && pageProps.isClosingDay ? { ...list, pressedAt: now } : list;
   const mustWait = list.state === "drafted" && uploadStatus.pending.length > 0;
   if (method === "POST" && !mustWait) {
     if (list.state === "checked") {
@@ -45,12 +51,13 @@ export async function nominatePeople(
       await deps.peopleLists.retain(list.id);
       await savePeopleList(deps, { ...list, state: "drafted" });
     } else if (list.done === people.length && countMissingDocuments(papers) === 0)
-      await savePeopleList(deps, { ...list, state: "submitted", done: 0 });
+      await savePeopleList(deps, { ...pressed, state: "submitted", done: 0 });
     return seeOther(path);
   }
   if (list.state === "checked") return htmlReply(pageContext, NominatePeoplePage, { ...pageProps, list });
+  const isPressHeld = pressed !== list && (await waitsOnlyForScan(deps, list, pageProps));
   const processed = await processPeopleList(deps, {
-    list,
+    list: isPressHeld ? await recordPress(deps, list, now) : list,
     people,
     papers,
     seat,
@@ -65,10 +72,27 @@ export async function nominatePeople(
   return htmlReply(
     pageContext,
     NominatePeoplePage,
-    { ...pageProps, list: processed, created },
+    { ...pageProps, list: processed, created, pressedAt: findListPress(processed, papers, now) },
     method === "POST" ? 409 : 200,
   );
 }
+
+const waitsOnlyForScan = async (
+  deps: Pick<Deps, "clock" | "registry">,
+  list: PeopleList,
+  {
+    target,
+    papers,
+    uploadStatus,
+  }: { target: PeopleListTarget; papers: readonly SlotEntry[]; uploadStatus: UploadStatus },
+): Promise<boolean> =>
+  list.done === list.people &&
+  hasSentDocuments(papers, uploadStatus.pending) &&
+  (await loadPeopleListObstacles(deps, target)).length === 0;
+
+/** A check that ends meanwhile also writes the list, and must not undo the press. */
+const recordPress = ({ peopleLists }: PeopleListDeps, list: PeopleList, pressedAt: Instant): Promise<PeopleList> =>
+  retryOnConflict(async () => peopleLists.save({ ...((await peopleLists.find(list.id)) ?? list), pressedAt }));
 
 /** Validates the list again, since the data may have changed after the upload. */
 const isStillValid = async (

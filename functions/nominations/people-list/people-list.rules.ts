@@ -2,8 +2,9 @@ import type { DossierFile } from "../../../schemas/files/dossier.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { ListedPerson, PeopleList } from "../../../schemas/nominations/people-list.ts";
 import type { Id, Instant } from "../../../schemas/primitives.ts";
-import { type NominationFilesUpdate, addCheckedFile } from "../documents/files.rules.ts";
-import { type SlotEntry, buildSlotEntries } from "../dossier/checklist.rules.ts";
+import { type NominationFilesUpdate, addCheckedFile, type UnrecordedUpload } from "../documents/files.rules.ts";
+import { type SlotEntry, buildSlotEntries, countMissingDocuments } from "../dossier/checklist.rules.ts";
+import { findTimelyPress } from "../submit/timely-press.rules.ts";
 
 /**
  * Derives the nomination id for a row of a people list. Deterministic, so that retries create no
@@ -27,6 +28,17 @@ export const submittedListId = ({
 /** Returns the checklist entries for the documents shared by everyone on a people list. */
 export const sharedDocumentSlots = ({ award, at }: PeopleList, files: readonly DossierFile[]): readonly SlotEntry[] =>
   buildSlotEntries({ award, state: "draft", since: at, returnReasons: [] }, files);
+
+/** Checks that each required shared document is there or is being checked. */
+export const hasSentDocuments = (papers: readonly SlotEntry[], pending: readonly UnrecordedUpload[]): boolean =>
+  countMissingDocuments(papers.filter((paper) => !pending.some(({ slot }) => slot === paper.slot))) === 0;
+
+/** Returns the time of the list's press on the closing day, if it still counts for the shared documents. */
+export const findListPress = (
+  { pressedAt }: PeopleList,
+  papers: readonly SlotEntry[],
+  now: Instant,
+): Instant | undefined => findTimelyPress({ files: papers.flatMap(({ files }) => files), events: [] }, now, pressedAt);
 
 /**
  * Fills a nomination's empty slots with its list's shared documents, as its own file records that

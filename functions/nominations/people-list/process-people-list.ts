@@ -11,9 +11,11 @@ import { changeDraft } from "../dossier/change-draft.ts";
 import type { SlotEntry } from "../dossier/checklist.rules.ts";
 import { buildNameClaim, loadIndexedNominations } from "../dossier/season-nominations.ts";
 import { buildDraftNomination } from "../eligibility/new-nomination.rules.ts";
+import { loadTimelyPress } from "../eligibility/submission-blockers.ts";
 import { submitDossier } from "../submit/submit-dossier.ts";
+import { buildPressEvent } from "../submit/timely-press.rules.ts";
 import type { PeopleListTarget } from "./check-people.rules.ts";
-import { nominationIdForRow, addSharedDocuments } from "./people-list.rules.ts";
+import { nominationIdForRow, addSharedDocuments, findListPress } from "./people-list.rules.ts";
 
 export type PeopleListDeps = Parameters<typeof submitDossier>[0] & Pick<Deps, "peopleLists">;
 
@@ -120,10 +122,14 @@ const submitDrafts = async (
   const submitOne = async (person: ListedPerson) => {
     const nominationId = nominationIdForRow(deps.hasher, list, person);
     const { nomination } = await changeDraft(deps, nominationId, async (current) => {
-      const ownFiles = await deps.nominations.listFiles(nominationId);
-      return current.state === "draft"
-        ? addSharedDocuments(current, ownFiles, { papers, at: deps.clock.now() })
-        : undefined;
+      if (current.state !== "draft") return undefined;
+      const at = deps.clock.now();
+      const change = addSharedDocuments(current, await deps.nominations.listFiles(nominationId), { papers, at });
+      // Each draft gets the list's press, and is then on time unless it has changed since.
+      const pressedAt = findListPress(list, papers, at);
+      if (pressedAt === undefined || (await loadTimelyPress(deps, current)) === pressedAt) return change;
+      const press = buildPressEvent(pressedAt, { actor: actorFromSeat(seat), at });
+      return { after: current, ...change, events: [...(change?.events ?? []), press] };
     });
     // Until the workflow has opened a stage, an earlier attempt may have been interrupted.
     if (nomination.visit === 0) {

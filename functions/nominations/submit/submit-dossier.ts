@@ -9,6 +9,7 @@ import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { reportFailure } from "../../platform/report-failure.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { loadUnrecordedUploads } from "../documents/pending/pending-uploads.ts";
+import { changeDraft } from "../dossier/change-draft.ts";
 import type { DossierGap } from "../dossier/checklist.rules.ts";
 import { buildSubmissionReceipts } from "../dossier/recipients.ts";
 import { buildAwardClaim, keepsNominee } from "../dossier/season-nominations.ts";
@@ -21,6 +22,7 @@ import { resumeWorkflow } from "../stages/answer-stage.ts";
 import { determineNextHolder } from "../stages/next-holder.ts";
 import { getStageRoute } from "../stages/routes.rules.ts";
 import { buildSubmission } from "./submission.rules.ts";
+import { buildPressEvent, excludeAwaitedGaps, isClosingDay } from "./timely-press.rules.ts";
 
 /**
  * A request to submit a dossier. `seenVersion` is an optimistic lock: only the version that the
@@ -89,6 +91,7 @@ const saveSubmission = async (
   { nominationId, seat, seenVersion, listNominations }: SubmitInput,
 ): Promise<SaveResult> => {
   const { clock, hasher, nominations, registry } = deps;
+  const pressedAt = clock.now();
   const nomination = await nominations.find(nominationId);
   if (!nomination) throw new NotFound(`Nomination ${nominationId} was not found`);
   if (nomination.state === "closed") return { outcome: "closed", nomination };
@@ -96,10 +99,17 @@ const saveSubmission = async (
   if (nomination.version !== seenVersion) return { outcome: "changed-meanwhile" };
   const files = await nominations.listFiles(nominationId);
   const uploads = await loadUnrecordedUploads(deps, { ownerId: nominationId, files, isOpen: true });
-  if (uploads.pending.length > 0) return { outcome: "uploads-pending" };
   // Read before the checks, because the write is conditional on this owner.
   const { season, owner } = await loadSeasonAndOwner(registry, nomination);
   const blockers = await loadSubmissionBlockers(deps, nomination, listNominations);
+  if (uploads.pending.length > 0) {
+    const isOnlyWaiting = excludeAwaitedGaps(blockers.gaps, uploads.pending).length + blockers.obstacles.length === 0;
+    if (isOnlyWaiting && nomination.state === "draft" && isClosingDay(season, pressedAt)) {
+      const events = [buildPressEvent(pressedAt, { actor: actorFromSeat(seat), at: pressedAt })];
+      await changeDraft(deps, nominationId, (after) => Promise.resolve({ after, events }));
+    }
+    return { outcome: "uploads-pending" };
+  }
   if (blockers.gaps.length > 0 || blockers.obstacles.length > 0) {
     return { outcome: "refused", ...blockers };
   }

@@ -24,6 +24,8 @@ import { DuplicateNotice } from "../eligibility/warnings.page.tsx";
 import { DossierSummary, GapLink } from "./dossier-summary.page.tsx";
 import { InformNominee } from "./inform-nominee.page.tsx";
 import { submitMessages } from "./submit.messages.ts";
+import { TimelyPressNotice } from "./timely-press.page.tsx";
+import { excludeAwaitedGaps } from "./timely-press.rules.ts";
 
 type Props = {
   readonly nomination: Nomination;
@@ -33,6 +35,9 @@ type Props = {
   readonly gaps: readonly DossierGap[];
   readonly obstacles: readonly NominationObstacle[];
   readonly uploadStatus: UploadStatus;
+  readonly pressedAt?: Instant | undefined;
+  /** A press is then recorded even while an upload is being checked. */
+  readonly isClosingDay: boolean;
   readonly doubts: readonly Doubt[];
   readonly next: { readonly holderName: string; readonly due: Instant };
   /** The dossier changed between showing the page and submitting it. */
@@ -44,14 +49,14 @@ type Props = {
  */
 export const SubmitNominationPage = (props: Props) => {
   const { language } = usePageContext();
-  const { nomination, gaps, obstacles, doubts, list, next, changed } = props;
+  const { nomination, obstacles, doubts, list, next, changed } = props;
   const messages = submitMessages[language];
   const isResubmission = nomination.dossierVersion > 0;
   const title = isResubmission ? messages.titleAgain : messages.title;
   const { pending } = props.uploadStatus;
-  const ready = gaps.length === 0 && obstacles.length === 0 && pending.length === 0;
+  const gaps = excludeAwaitedGaps(props.gaps, pending);
+  const ready = gaps.length === 0 && obstacles.length === 0 && (pending.length === 0 || props.isClosingDay);
   const filesUrl = routes.nominationFiles(nomination.id);
-  const isAwaited = (gap: DossierGap) => gap.kind === "slot" && pending.some(({ slot }) => slot === gap.slot);
   return (
     <Layout title={title}>
       {changed && (
@@ -59,13 +64,14 @@ export const SubmitNominationPage = (props: Props) => {
           <p>{messages.changedNext}</p>
         </Notice>
       )}
+      <TimelyPressNotice pressedAt={props.pressedAt} />
       <PendingUploads status={props.uploadStatus} action={filesUrl} />
       {list.slots
         .flatMap(({ refused }) => refused)
         .map((file) => (
           <RefusalNotice uploadUrl={filesUrl} file={file} />
         ))}
-      <Gaps {...props} gaps={gaps.filter((gap) => !isAwaited(gap))} />
+      <Gaps {...props} gaps={gaps} />
       <DuplicateNotice
         kind="problem"
         nominee={nomination.nominee}
@@ -85,6 +91,7 @@ export const SubmitNominationPage = (props: Props) => {
         <>
           <h2>{messages.nextTitle}</h2>
           <p>{messages.next(next.holderName, formatLongDate(toLocalDate(next.due), language))}</p>
+          {pending.length > 0 && props.pressedAt === undefined && <p>{messages.press.invite}</p>}
           <ConfirmStep
             action={routes.nominationSubmit(nomination.id)}
             submitLabel={isResubmission ? messages.actAgain : messages.act}

@@ -21,6 +21,7 @@ import { determineNextHolder } from "../stages/next-holder.ts";
 import { getStageRoute } from "../stages/routes.rules.ts";
 import { submitDossier, type SubmitDossierDeps } from "./submit-dossier.ts";
 import { SubmitNominationPage } from "./submit-nomination.page.tsx";
+import { isClosingDay } from "./timely-press.rules.ts";
 
 /** Shows a dossier for a final check (GET) and submits it (POST). */
 export async function submitNomination(
@@ -43,11 +44,11 @@ export async function submitNomination(
       return seeOther(`${nominationUrl}?said=submitted`);
     case "closed":
       return seeOther(nominationUrl);
-    case "changed-meanwhile": {
+    case "changed-meanwhile":
+    case "uploads-pending": {
       const reloaded = await loadNominationForAuthor(deps, request.viewer, nomination.id);
-      return showSummary(deps, request, reloaded.nomination, "changed");
+      return showSummary(deps, request, reloaded.nomination, result.outcome);
     }
-    case "uploads-pending":
     case "refused":
       return showSummary(deps, request, nomination, result.outcome);
   }
@@ -57,7 +58,7 @@ const showSummary = async (
   deps: Pick<Deps, "clock" | "hasher" | "nominations" | "registry" | "uploadInbox">,
   request: SignedInRequest,
   nomination: Nomination,
-  failure?: "changed" | "refused" | "uploads-pending",
+  failure?: "changed-meanwhile" | "refused" | "uploads-pending",
 ): Promise<Reply> => {
   const { nominations, registry } = deps;
   const { season, owner } = await loadSeasonAndOwner(registry, nomination);
@@ -94,7 +95,8 @@ const showSummary = async (
         legalChanges,
       ),
       next: { holderName: body?.name ?? holder.organisationId, due },
-      changed: failure === "changed" && obstacles.obstacles.length === 0,
+      isClosingDay: nomination.state === "draft" && isClosingDay(season, deps.clock.now()),
+      changed: failure === "changed-meanwhile" && obstacles.obstacles.length === 0,
     },
     failure === undefined ? 200 : failure === "refused" ? 422 : 409,
   );

@@ -24,6 +24,12 @@ export const submitMessages = defineMessages({
     nextTitle: "Sau khi nộp",
     next: (place: string, due: string) =>
       `Hồ sơ tới ${place}, hạn xử lý ${due}. Ông/bà nhận được thư xác nhận ngay, và thư báo khi có kết quả hoặc cần bổ sung.`,
+    press: {
+      invite: "Hôm nay là hạn cuối mà còn tệp đang kiểm tra. Hãy bấm nộp ngay để hệ thống ghi nhận giờ nộp.",
+      recorded: (at: string) => `Hồ sơ chưa được nộp, nhưng đã ghi nhận lần bấm nộp trong hạn lúc ${at}`,
+      pressAgain: (until: string) =>
+        `Khi tệp kiểm tra xong, hãy bấm nộp lần nữa trước ${until}. Lần đó vẫn được tính là đúng hạn, nếu ông/bà không sửa nội dung và không gửi thêm tệp.`,
+    },
     act: "Nộp hồ sơ",
     actAgain: "Nộp lại hồ sơ",
     changeFiles: "Sửa",
@@ -50,6 +56,13 @@ export const submitMessages = defineMessages({
     nextTitle: "What happens next?",
     next: (place: string, due: string) =>
       `The dossier goes to ${place}, due ${due}. You will get a confirmation email at once, and another with the result or with what is missing.`,
+    press: {
+      invite:
+        "Today is the closing day, and a file is still being checked. Press submit now, so that the time is recorded.",
+      recorded: (at: string) => `Not submitted yet, but you pressed submit in time, at ${at}`,
+      pressAgain: (until: string) =>
+        `Once the files are checked, press submit again before ${until}. That counts as on time, unless you edit the text or send another file.`,
+    },
     act: "Submit the dossier",
     actAgain: "Submit again",
     changeFiles: "Change",

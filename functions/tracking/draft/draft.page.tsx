@@ -21,6 +21,7 @@ import {
   NoFlagNotice,
 } from "../../nominations/eligibility/warnings.page.tsx";
 import { findConfirmingHead } from "../../nominations/letters/report-documents.rules.ts";
+import { TimelyPressNotice } from "../../nominations/submit/timely-press.page.tsx";
 import { Fold } from "../../platform/components/fold.tsx";
 import { Button } from "../../platform/components/forms/button.tsx";
 import { UploadExpiryNote } from "../../platform/components/forms/upload-form.tsx";
@@ -62,6 +63,7 @@ export const DraftPage = (props: Props) => {
   return (
     <Layout title={nomination.nominee.name} script="upload" refresh={refresh}>
       <ActionNotice {...props} />
+      <TimelyPressNotice pressedAt={props.pressedAt} submitUrl={routes.nominationSubmit(nomination.id)} />
       <PendingUploads status={uploadStatus} action={routes.nominationFiles(nomination.id)} />
       <ReceivedNotice files={props.received} />
       {props.removed && <Notice kind="done" title={filesMessages[language].removed} />}
@@ -71,7 +73,7 @@ export const DraftPage = (props: Props) => {
         lead={
           isReturned
             ? messages.returnedLead
-            : hasMissedSeason
+            : hasMissedSeason || props.pressedAt !== undefined
               ? undefined
               : lead(formatLongDate(season.closes, language))
         }

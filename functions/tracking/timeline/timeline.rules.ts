@@ -8,7 +8,7 @@ import { FreezeKind, FreezeOutcome } from "../../../schemas/nominations/freeze.t
 import type { Instant, Language } from "../../../schemas/primitives.ts";
 import { getStageTitles } from "../../../schemas/rules/provincial.rules.ts";
 import { SubmissionKind } from "../../../schemas/submissions/submission-reference.ts";
-import { toLocalDate, formatShortDate, startOfDay } from "../../../schemas/values/dates.ts";
+import { toLocalDate, formatDateTime, formatShortDate, startOfDay } from "../../../schemas/values/dates.ts";
 import { writingMessages } from "../../nominations/achievement-report/writing.messages.ts";
 import { describeFileRefusal } from "../../nominations/documents/refusals.messages.ts";
 import { formatSubmissionName, submissionFactMessages } from "../../nominations/dossier/submission-facts.messages.ts";
@@ -146,6 +146,7 @@ const eventLines = (
           language,
         )
       : undefined,
+    facts["pressedAt"] && formatDateTime(facts["pressedAt"], language),
     facts["answerCitation"],
     facts["through"] === "mailed-link" ? submissionFactMessages[language].throughLink : undefined,
     facts["office"],
