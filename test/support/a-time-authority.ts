@@ -24,6 +24,7 @@ import {
   TimeStampReq,
   TimeStampResp,
 } from "pkijs";
+import { addSignaturePlaceholder } from "../../functions/adapters/signature/signature-placeholder.ts";
 import { aCertificate, certificatesToPem, privateKeyToPem, type TestCertificate } from "./a-certificate.ts";
 
 const timeStampingOid = "1.3.6.1.5.5.7.3.8";
@@ -68,7 +69,7 @@ export const fakeTimestampResponder =
         version: 1,
         policy: "1.2.3.4.1",
         messageImprint: new MessageImprint({
-          hashAlgorithm: sha256(),
+          hashAlgorithm: messageImprint.hashAlgorithm,
           hashedMessage: new OctetString({ valueHex: Uint8Array.from(imprint).buffer }),
         }),
         serialNumber: new Integer({ value: 7 }),
@@ -84,6 +85,31 @@ export const fakeTimestampResponder =
     const timeStampToken = signTimestampToken(body, own, root);
     return new Uint8Array(new TimeStampResp({ status, timeStampToken }).toSchema().toBER());
   };
+
+const hashOids = {
+  sha1: "1.3.14.3.2.26",
+  sha256: "2.16.840.1.101.3.4.2.1",
+  sha384: "2.16.840.1.101.3.4.2.2",
+  sha512: "2.16.840.1.101.3.4.2.3",
+};
+
+/** Appends a document time stamp, as signing software does for long-term validation. */
+export async function addDocumentTimeStamp(pdf: Uint8Array, hash: keyof typeof hashOids, faults: TimestampFaults = {}) {
+  const metadata = { at: "2022-11-10T03:00:00.000Z", reason: "", name: "" };
+  const { bytes, contentsRange } = await addSignaturePlaceholder(pdf, metadata, 4096);
+  const digest = createHash(hash)
+    .update(bytes.subarray(0, contentsRange.start))
+    .update(bytes.subarray(contentsRange.end));
+  const messageImprint = new MessageImprint({
+    hashAlgorithm: new AlgorithmIdentifier({ algorithmId: hashOids[hash] }),
+    hashedMessage: octets(digest.digest()),
+  });
+  const query = new Uint8Array(new TimeStampReq({ version: 1, messageImprint }).toSchema().toBER());
+  const answer = fakeTimestampResponder(timestampCertificates(), faults)(query);
+  const { timeStampToken } = new TimeStampResp({ schema: fromBER(Uint8Array.from(answer)).result });
+  bytes.set(Buffer.from(Buffer.from(timeStampToken!.toSchema().toBER()).toString("hex")), contentsRange.start + 1);
+  return bytes;
+}
 
 /**
  * Creates a timestamp authority backed by `openssl ts`, as an independent implementation. Needs

@@ -92,3 +92,10 @@ export const oid = {
   timeStampToken: "1.2.840.113549.1.9.16.2.14",
   timeStampInfo: "1.2.840.113549.1.9.16.1.4",
 } as const;
+
+/** Node's name for each digest algorithm that is checked. SHA-1 is left out, because collisions can be computed. */
+export const hashNames: ReadonlyMap<string, string> = new Map([
+  [oid.sha256, "sha256"],
+  ["2.16.840.1.101.3.4.2.2", "sha384"],
+  ["2.16.840.1.101.3.4.2.3", "sha512"],
+]);

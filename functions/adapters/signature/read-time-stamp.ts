@@ -9,7 +9,7 @@ import {
   type SignerInfo,
   TSTInfo,
 } from "pkijs";
-import { oid } from "./certificates.ts";
+import { hashNames, oid } from "./certificates.ts";
 
 /** A parsed RFC 3161 time stamp. The caller must check whether its authority is trusted. */
 export type TimeStamp = {
@@ -80,7 +80,7 @@ const isTimeStampingCertificate = (certificate: Certificate): boolean => {
  */
 const isSignatureValid = (info: SignerInfo, body: Uint8Array, signerCertificate: Certificate): boolean => {
   const { signedAttrs, digestAlgorithm, signature } = info;
-  const hash = hashes.get(digestAlgorithm.algorithmId);
+  const hash = hashNames.get(digestAlgorithm.algorithmId);
   if (!signedAttrs || hash === undefined) return false;
   const value = (type: string) => {
     const first: unknown = signedAttrs.attributes.find((entry) => entry.type === type)?.values[0];
@@ -122,11 +122,5 @@ const referencesCertificate = (value: (type: string) => Buffer | undefined, sign
     entry.hashes.some((hash) => value(entry.type)?.includes(createHash(hash).update(der).digest()) === true),
   );
 };
-
-const hashes = new Map([
-  ["2.16.840.1.101.3.4.2.1", "sha256"],
-  ["2.16.840.1.101.3.4.2.2", "sha384"],
-  ["2.16.840.1.101.3.4.2.3", "sha512"],
-]);
 
 const getHashBytes = (hash: string) => Number(hash.slice(3)) / 8;

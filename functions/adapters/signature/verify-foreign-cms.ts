@@ -1,20 +1,16 @@
 import { constants, createHash, verify, X509Certificate } from "node:crypto";
 import { fromBER, OctetString } from "asn1js";
-import { Certificate, ContentInfo, IssuerAndSerialNumber, SignedData, type SignerInfo } from "pkijs";
-import { oid } from "./certificates.ts";
-import { encodeAttributeValue, readTimeStamp } from "./read-time-stamp.ts";
+import { Certificate, ContentInfo, IssuerAndSerialNumber, SignedData, type SignerInfo, TSTInfo } from "pkijs";
+import { hashNames, oid } from "./certificates.ts";
+import { encodeAttributeValue } from "./read-time-stamp.ts";
 
 /** `time-stamp` is an intact document time stamp, which names no signer. */
 export type ForeignCmsResult =
   | { readonly outcome: "signed"; readonly certificate: Certificate }
   | { readonly outcome: "time-stamp" | "broken" | "unsupported" };
 
-/** SHA-1 is left out, because collisions can be computed. */
-const hashNames: ReadonlyMap<string, string> = new Map([
-  [oid.sha256, "sha256"],
-  ["2.16.840.1.101.3.4.2.2", "sha384"],
-  ["2.16.840.1.101.3.4.2.3", "sha512"],
-]);
+/** The arcs of PKCS #1 and of ANSI X9.62, which hold the identifiers of RSA and ECDSA. */
+const supportedAlgorithmArcs = ["1.2.840.113549.1.1.", "1.2.840.10045."];
 const rsaPssOid = "1.2.840.113549.1.1.10";
 
 /**
@@ -23,18 +19,29 @@ const rsaPssOid = "1.2.840.113549.1.1.10";
  */
 export const verifyForeignCms = (der: Uint8Array, content: Uint8Array): ForeignCmsResult => {
   try {
-    const info = new ContentInfo({ schema: fromBER(Uint8Array.from(der)).result });
-    const signed = new SignedData({ schema: info.content });
-    if (signed.encapContentInfo.eContentType === oid.timeStampInfo) {
-      const { valid, imprint } = readTimeStamp(der);
-      const isIntact = valid && createHash("sha256").update(content).digest().equals(imprint);
-      return { outcome: isIntact ? "time-stamp" : "broken" };
-    }
-    return verifySigner(signed, content);
+    const { result } = fromBER(Uint8Array.from(der));
+    // The format `adbe.x509.rsa_sha1` holds a bare signature value.
+    if (result instanceof OctetString) return { outcome: "unsupported" };
+    const signed = new SignedData({ schema: new ContentInfo({ schema: result }).content });
+    const { eContentType, eContent } = signed.encapContentInfo;
+    const inner = new Uint8Array(eContent?.getValue() ?? new ArrayBuffer());
+    if (eContentType === oid.timeStampInfo) return verifyTimeStamp(signed, inner, content);
+    // The format `adbe.pkcs7.sha1` signs a SHA-1 hash that it carries.
+    return inner.length > 0 ? { outcome: "unsupported" } : verifySigner(signed, content);
   } catch {
     // The parsers throw plain errors for malformed input, which is a signature that does not verify.
     return { outcome: "broken" };
   }
+};
+
+const verifyTimeStamp = (signed: SignedData, body: Uint8Array<ArrayBuffer>, content: Uint8Array): ForeignCmsResult => {
+  const { hashAlgorithm, hashedMessage } = new TSTInfo({ schema: fromBER(body).result }).messageImprint;
+  const hash = hashNames.get(hashAlgorithm.algorithmId);
+  if (hash === undefined) return { outcome: "unsupported" };
+  if (!createHash(hash).update(content).digest().equals(new Uint8Array(hashedMessage.getValue())))
+    return { outcome: "broken" };
+  const { outcome } = verifySigner(signed, body);
+  return { outcome: outcome === "signed" ? "time-stamp" : outcome };
 };
 
 const verifySigner = (signed: SignedData, content: Uint8Array): ForeignCmsResult => {
@@ -42,7 +49,7 @@ const verifySigner = (signed: SignedData, content: Uint8Array): ForeignCmsResult
   const certificate = (signed.certificates ?? [])
     .filter((entry) => entry instanceof Certificate)
     .find((entry) => signer && belongsToSigner(entry, signer));
-  if (!signer || others.length > 0 || !certificate) return { outcome: "broken" };
+  if (!signer || others.length > 0) return { outcome: "broken" };
   const hash = hashNames.get(signer.digestAlgorithm.algorithmId);
   if (hash === undefined) return { outcome: "unsupported" };
 
@@ -54,8 +61,11 @@ const verifySigner = (signed: SignedData, content: Uint8Array): ForeignCmsResult
     if (!(claimed instanceof OctetString) || !digest.equals(new Uint8Array(claimed.getValue())))
       return { outcome: "broken" };
   }
+  const { algorithmId } = signer.signatureAlgorithm;
+  if (!certificate || !supportedAlgorithmArcs.some((arc) => algorithmId.startsWith(arc)))
+    return { outcome: "unsupported" };
   const key = toX509(certificate).publicKey;
-  const isPss = signer.signatureAlgorithm.algorithmId === rsaPssOid;
+  const isPss = algorithmId === rsaPssOid;
   const isValid = verify(
     hash,
     signedAttrs ? new Uint8Array(signedAttrs.encodedValue) : content,

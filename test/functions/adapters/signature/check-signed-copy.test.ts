@@ -10,6 +10,7 @@ import { checkSignedCopy } from "../../../../functions/adapters/signature/check-
 import { addSignaturePlaceholder } from "../../../../functions/adapters/signature/signature-placeholder.ts";
 import { aCertificate, aKey, anRsaKey, certificatesToPem, privateKeyToPem } from "../../../support/a-certificate.ts";
 import { aSubmissionDocument, signAsProvince } from "../../../support/a-submission.ts";
+import { addDocumentTimeStamp } from "../../../support/a-time-authority.ts";
 
 const at = "2026-02-05T03:00:00.000Z";
 const drawn = Uint8Array.from(await drawSubmission(aSubmissionDocument()));
@@ -58,6 +59,27 @@ describe("a signed copy of a drawn document", () => {
       changed[position] = changed[position] === 0x31 ? 0x32 : 0x31;
       expect(await outcomeOf(changed)).toBe("broken");
     }
+  });
+
+  it.each([
+    ["sha256", "verified"],
+    ["sha384", "verified"],
+    ["sha512", "verified"],
+    ["sha1", "unsupported"],
+  ] as const)("with a document time stamp that uses %s is %s", async (hash, outcome) => {
+    expect(await outcomeOf(addDocumentTimeStamp(await signAsProvince(drawn), hash))).toBe(outcome);
+  });
+
+  it("is broken if its time stamp is for other data", async () => {
+    const stamped = addDocumentTimeStamp(await signAsProvince(drawn), "sha512", { imprint: new Uint8Array(64) });
+    expect(await outcomeOf(stamped)).toBe("broken");
+  });
+
+  it("is unsupported, not broken, if it names a signature algorithm that is not checked", async () => {
+    const signed = Buffer.from(await signAsProvince(drawn));
+    // The last identifier in the arc of PKCS #1 is the signer's algorithm. This moves it to an unassigned arc.
+    signed.write("2a864886f70d0163", signed.lastIndexOf("2a864886f70d0101", undefined, "latin1"), "latin1");
+    expect(await outcomeOf(signed)).toBe("unsupported");
   });
 
   it("is refused if anything follows the last signature", async () => {
