@@ -1,5 +1,6 @@
 import type { FileReceipt, TrustedRoots } from "../../schemas/audit/signing-keys.ts";
 import type { Decision, DecisionReference, IssuedFile, IssuedDocument } from "../../schemas/decision.ts";
+import type { CopyInspection } from "../../schemas/documents/external-signing.ts";
 import type { NumberInYear, ProducedDocument } from "../../schemas/documents/produced-document.ts";
 import type { Mail } from "../../schemas/messaging/mail.ts";
 import type { Id, Instant, LocalDate } from "../../schemas/primitives.ts";
@@ -164,3 +165,10 @@ export type SignedCopyArchive = {
   /** Throws `Altered` if the file is missing or changed. */
   readonly createViewUrl: (sha256: string, name: string) => Promise<string>;
 };
+
+/** Compares a PDF that was signed elsewhere with the drawn one. `isBlank`: the drawn one has no number and date. */
+export type SignedCopyInspector = (copy: {
+  readonly signed: Uint8Array;
+  readonly drawn: Uint8Array;
+  readonly isBlank: boolean;
+}) => Promise<CopyInspection>;

@@ -5,7 +5,6 @@ import type { LetterDocument } from "../../schemas/documents/letter-document.ts"
 import type { MinutesDocument } from "../../schemas/documents/minutes-document.ts";
 import type { SubmissionDocument } from "../../schemas/documents/submission-document.ts";
 import type { Instant } from "../../schemas/primitives.ts";
-import type { CertificateClaims } from "../../schemas/submissions/submission-reference.ts";
 import type { CheckpointStore, PendingHeadStore, AuditKeyFingerprintLoader } from "./audit.ts";
 import type { LinkStore, PasskeyStore, WebSessionStore } from "./auth.ts";
 import type {
@@ -21,6 +20,7 @@ import type {
   SigningKeyFingerprintLoader,
   ReceiptStore,
   SignedCopyArchive,
+  SignedCopyInspector,
 } from "./decisions.ts";
 import type { ArchivePacker, DocxRenderer, PdfRenderer, SpreadsheetReader, WorkbookRenderer } from "./documents.ts";
 import type { DossierFileStore, FileInspector, OpinionScanStore, UploadInbox, WordTextReader } from "./files.ts";
@@ -83,6 +83,7 @@ export type Deps = {
   readonly hooks: WebhookStore;
   readonly importedAwards: ImportedAwardStore;
   readonly inspector: FileInspector;
+  readonly inspectSignedCopy: SignedCopyInspector;
   readonly issued: IssuedIndex;
   readonly links: LinkStore;
   /** Stores a link that is opened at once instead of being emailed, and returns its token. */
@@ -116,7 +117,6 @@ export type Deps = {
   readonly readClaimedDocument: ClaimedDocumentReader;
   readonly readSignature: SignatureReader;
   /** Reads what the certificates of a PDF's intact signatures claim. */
-  readonly readSigners: (pdf: Uint8Array) => Promise<CertificateClaims[]>;
   readonly readTable: SpreadsheetReader;
   readonly readWordText: WordTextReader;
   readonly receipts: ReceiptStore;

@@ -3,16 +3,65 @@ import { DossierFile } from "../files/dossier.ts";
 import { Instant, LocalDate, PositiveInt, Slug, Digest } from "../primitives.ts";
 import { Account } from "../registry/registry.ts";
 import { CertificateClaims } from "../submissions/submission-reference.ts";
+import { NumberInYear } from "./produced-document.ts";
 
 /** A decision's number and date in the office's register. */
 export const RegisterEntry = z.object({ number: PositiveInt, date: LocalDate });
 export type RegisterEntry = z.infer<typeof RegisterEntry>;
 
+/** What an uploaded PDF's signatures and pages show. It says nothing about who holds a certificate. */
+export type CopyInspection = {
+  readonly isBroken: boolean;
+  readonly hasUnsupported: boolean;
+  readonly hasAppendedData: boolean;
+  readonly isScan: boolean;
+  /** The pages under the first signature, or of an unsigned file, are not the drawn ones. */
+  readonly hasOtherPages: boolean;
+  readonly isChangedAfterSigning: boolean;
+  /** Something was added to the letterhead of a copy without a number and date. */
+  readonly isFilledIn: boolean;
+  readonly certificates: readonly {
+    readonly claims: CertificateClaims;
+    readonly validFrom: LocalDate;
+    readonly allowsSigning: boolean;
+  }[];
+};
+
+/** Something that a reader of a signed copy should know. None prevents its filing. */
+export const CopyFinding = z.object({
+  kind: z.enum([
+    "scan",
+    "other-file",
+    "filled-in",
+    "data-added",
+    "changed-before-signing",
+    "changed-after-signing",
+    "unsupported-signature",
+    "certificate-self-signed",
+    "certificate-usage",
+    "certificate-period",
+    "filed-before",
+    "other-terms",
+    "former-signer",
+  ]),
+  /** With `filed-before`, the decision for which the same file was filed. */
+  decision: NumberInYear.optional(),
+});
+export type CopyFinding = z.infer<typeof CopyFinding>;
+
+/** `digital`: the file bears a digital signature. `scan`: it bears none. */
+const CopyKind = z.enum(["digital", "scan"]);
+
+export const CheckedCopy = z.object({ kind: CopyKind, findings: z.array(CopyFinding) });
+export type CheckedCopy = z.infer<typeof CheckedCopy>;
+
 /** The file that two people filed as a decision's signed form. */
 export const SignedCopy = z.object({
   sha256: Digest,
   size: PositiveInt,
-  kind: z.enum(["digital", "scan"]),
+  kind: CopyKind,
+  /** Absent if it was confirmed under data format 7, which recorded none. */
+  findings: z.array(CopyFinding).optional(),
   confirmer: z.object({ personId: Slug, name: z.string(), at: Instant }),
 });
 export type SignedCopy = z.infer<typeof SignedCopy>;
@@ -23,18 +72,15 @@ export const Filing = z.object({
   by: Account,
   /** With `chairman`, the council's chair is asked too. */
   askedRole: z.enum(["desk", "administrator", "chairman"]),
-  outcome: z.enum([
-    "verified",
-    "unsigned",
-    "unsupported",
-    "appended",
-    "certificate-period",
-    "certificate-usage",
-    "other-document",
-  ]),
+  /** The first fault of the file. Data format 7 stored it instead of `checked`. */
+  outcome: z.string().optional(),
+  /** What the file itself shows. The law, the seat and other decisions can still change, and are read anew. */
+  checked: CheckedCopy.optional(),
   signers: z.array(CertificateClaims),
 });
 export type Filing = z.infer<typeof Filing>;
+
+const DrawnFile = z.object({ key: z.string(), versionId: z.string(), sha256: Digest });
 
 /** The progress of a decision that the office signs with a token or on paper. */
 export const ExternalSigning = z.object({
@@ -42,7 +88,9 @@ export const ExternalSigning = z.object({
   notBefore: LocalDate.optional(),
   entry: RegisterEntry.optional(),
   /** The unsealed PDF. */
-  drawn: z.object({ key: z.string(), versionId: z.string(), sha256: Digest }).optional(),
+  drawn: DrawnFile.optional(),
+  /** The last unsealed PDF without a number and date. It may be signed although a numbered one was made later. */
+  blank: DrawnFile.optional(),
   /** Every upload. At most one that was accepted is not removed. */
   files: z.array(DossierFile),
   filing: Filing.optional(),

@@ -18,9 +18,9 @@ export const checkSignedCopy = provide(
   () => async (copy) => (await import("../signature/check-signed-copy.ts")).checkSignedCopy(copy),
 );
 
-export const readSigners = provide(
-  "readSigners",
-  () => async (pdf) => (await import("../signature/check-signed-copy.ts")).readSigners(pdf),
+export const inspectSignedCopy = provide(
+  "inspectSignedCopy",
+  () => async (copy) => (await import("../signature/check-signed-copy.ts")).inspectSignedCopy(copy),
 );
 
 const isSealConfigured = (): boolean => readSetting("SEAL_MODE") === "configured";

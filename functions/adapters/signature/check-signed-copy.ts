@@ -2,10 +2,11 @@ import { BitString, fromBER } from "asn1js";
 import type { Certificate, RelativeDistinguishedNames } from "pkijs";
 import type { CertificateClaims } from "../../../schemas/submissions/submission-reference.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
+import type { SignedCopyInspector } from "../../ports/decisions.ts";
 import type { SignedCopyChecker } from "../../ports/nominations/submissions.ts";
 import { oid } from "./certificates.ts";
 import { findByteRanges, type SignedRange } from "./check-signature.ts";
-import { showsSamePages } from "./compare-pages.ts";
+import { isScan, showsSamePages } from "./compare-pages.ts";
 import { type ForeignCmsResult, verifyForeignCms } from "./verify-foreign-cms.ts";
 
 /** A document carries the signatures of its signer and its organisation, and a few initials. */
@@ -24,7 +25,8 @@ export const checkSignedCopy: SignedCopyChecker = async ({ signed, drawn, at }) 
   }
   if (ranges.length > maxSignatures) return { outcome: "unsupported" };
   const results = ranges.map((range) => verifyRange(signed, range));
-  for (const { outcome } of results) if (outcome === "broken" || outcome === "unsupported") return { outcome };
+  for (const outcome of ["broken", "unsupported"] as const)
+    if (results.some((result) => result.outcome === outcome)) return { outcome };
   const certificates = results.flatMap((result) => (result.outcome === "signed" ? [result.certificate] : []));
   if (certificates.length === 0) return { outcome: "unsigned" };
   if (ranges.at(-1)?.signedLength !== signed.length) return { outcome: "appended" };
@@ -38,11 +40,37 @@ export const checkSignedCopy: SignedCopyChecker = async ({ signed, drawn, at }) 
   return { outcome: "verified", certificates: certificates.map(readClaims) };
 };
 
-export const readSigners = (pdf: Uint8Array): CertificateClaims[] =>
-  findByteRanges(pdf)
-    .slice(0, maxSignatures)
-    .map((range) => verifyRange(pdf, range))
-    .flatMap((result) => (result.outcome === "signed" ? readClaims(result.certificate) : []));
+/** Reports everything about a signed copy, where `checkSignedCopy` stops at the first fault. */
+export const inspectSignedCopy: SignedCopyInspector = async ({ signed, drawn, isBlank }) => {
+  const ranges = findByteRanges(signed);
+  const results = ranges.slice(0, maxSignatures).map((range) => verifyRange(signed, range));
+  const has = (wanted: ForeignCmsResult["outcome"]) => results.some(({ outcome }) => outcome === wanted);
+  const lengths = new Set([...ranges.slice(0, maxSignatures).map(({ signedLength }) => signedLength), signed.length]);
+  const [first = signed, ...later] = [...lengths].map((length) => signed.subarray(0, length));
+  const compare = async (revision: Uint8Array, earlier: Uint8Array) => {
+    if (await showsSamePages(revision, earlier)) return "same";
+    return isBlank && (await showsSamePages(revision, earlier, { ignoresLetterhead: true })) ? "filled-in" : "changed";
+  };
+  const atFirst = await compare(first, drawn);
+  const afterwards: (typeof atFirst)[] = [];
+  for (const revision of later) afterwards.push(await compare(revision, atFirst === "changed" ? first : drawn));
+  return {
+    isBroken: has("broken") || (ranges.length === 0 && Buffer.from(signed).includes("/ByteRange")),
+    hasUnsupported: has("unsupported") || ranges.length > maxSignatures,
+    hasAppendedData: ranges.length > 0 && ranges.at(-1)?.signedLength !== signed.length,
+    isScan: atFirst === "changed" && (await isScan(first)),
+    hasOtherPages: atFirst === "changed",
+    isChangedAfterSigning: afterwards.includes("changed"),
+    isFilledIn: [atFirst, ...afterwards].includes("filled-in"),
+    certificates: results
+      .flatMap((result) => (result.outcome === "signed" ? [result.certificate] : []))
+      .map((certificate) => ({
+        claims: readClaims(certificate),
+        validFrom: toDay(certificate.notBefore.value),
+        allowsSigning: allowsSigning(certificate),
+      })),
+  };
+};
 
 const verifyRange = (pdf: Uint8Array, { start, end, signedLength }: SignedRange): ForeignCmsResult => {
   const gap = Buffer.from(pdf.subarray(start, end)).toString("latin1");
@@ -66,11 +94,13 @@ const readClaims = ({ subject, issuer, notAfter }: Certificate): CertificateClai
   name: readName(subject),
   issuer: readName(issuer),
   selfSigned: subject.isEqual(issuer),
-  validUntil: toLocalDate(new Date(Math.min(notAfter.value.getTime(), lastDayMs)).toISOString()),
+  validUntil: toDay(notAfter.value),
 });
 
 /** A certificate that never expires ends on the last second of 9999, which is 10000 in Vietnam. */
 const lastDayMs = Date.UTC(9999, 11, 31);
+const toDay = (time: Date) => toLocalDate(new Date(Math.min(time.getTime(), lastDayMs)).toISOString());
+
 /** The claims are copied to every listed nomination. */
 const maxNameChars = 200;
 

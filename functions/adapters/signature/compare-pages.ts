@@ -11,6 +11,7 @@ import {
   PDFRawStream,
 } from "pdf-lib";
 import { reportHandledError } from "../../platform/report-failure.ts";
+import { listContentStreams, listMarks, readOperators } from "./page-marks.ts";
 
 /** Signatures and seals may cover this share of a page. Even a smaller picture can hide a name. */
 const maxSignatureAreaShare = 0.15;
@@ -20,28 +21,70 @@ const maxSignatureAreaShare = 0.15;
  * Comparing bytes would not do: some signing software rewrites the file, and an incremental update
  * can replace a page while the original bytes stay in place.
  */
-export const showsSamePages = async (signed: Uint8Array, drawn: Uint8Array): Promise<boolean> => {
-  const expected = (await loadPages(drawn)).map(hashPage);
+export const showsSamePages = async (
+  signed: Uint8Array,
+  drawn: Uint8Array,
+  { ignoresLetterhead = false } = {},
+): Promise<boolean> => {
   try {
-    const pages = await loadPages(signed);
-    return pages.every(hasOnlySignatureFields) && pages.map(hashPage).join() === expected.join();
+    const [pages, expected] = [await loadPages(signed), await loadPages(drawn)];
+    if (ignoresLetterhead && pages[0] && expected[0]) removeLetterheadAdditions(pages[0], expected[0]);
+    return pages.every(hasSmallSignatures) && pages.map(hashPage).join() === expected.map(hashPage).join();
   } catch (error) {
     reportHandledError(error, "Compare signed pages");
-    // The drawn document can be parsed, so one that cannot is another document.
     return false;
   }
 };
 
-const loadPages = async (pdf: Uint8Array): Promise<PDFPage[]> =>
-  (await PDFDocument.load(pdf, { updateMetadata: false, parseSpeed: Infinity })).getPages();
+/** A photo that lies across an upright page still covers more than this share of it. */
+const minScanAreaShare = 1 / 3;
 
-const hasOnlySignatureFields = (page: PDFPage): boolean => {
-  const { context } = page.doc;
-  const annotations = (page.node.Annots()?.asArray() ?? []).map((entry) => context.lookup(entry, PDFDict));
-  const area = annotations
-    .map((annotation) => annotation.lookup(PDFName.of("Rect"), PDFArray).asRectangle())
-    .reduce((sum, { width, height }) => sum + Math.abs(width * height), 0);
-  return annotations.every(isSignatureField) && area <= maxSignatureAreaShare * page.getWidth() * page.getHeight();
+/** Pictures decide, not text: a scanner may add the text that it has recognised. */
+export const isScan = async (pdf: Uint8Array): Promise<boolean> => {
+  try {
+    return (await loadPages(pdf)).every((page) => {
+      const marks = listMarks(listContentStreams(page).map(readOperators).join("\n"), page.node.Resources());
+      const area = marks.reduce((sum, { pictureArea = 0 }) => sum + pictureArea, 0);
+      return area >= minScanAreaShare * page.getWidth() * page.getHeight();
+    });
+  } catch (error) {
+    reportHandledError(error, "Look for scanned pages");
+    return false;
+  }
+};
+
+/** The empty password opens a file that is only protected against editing. */
+const loadPages = async (pdf: Uint8Array): Promise<PDFPage[]> =>
+  (await PDFDocument.load(pdf, { updateMetadata: false, parseSpeed: Infinity, password: "" })).getPages();
+
+/** The number and date stand within 50 mm of the top edge, and the title below them. */
+const letterheadHeightPoints = 142;
+
+/** Takes off what an editor has laid over the letterhead: notes, and content that follows the page's own. */
+const removeLetterheadAdditions = (page: PDFPage, drawn: PDFPage): void => {
+  const { doc, node } = page;
+  const isBelow = ({ y }: { readonly y: number }) => y < page.getHeight() - letterheadHeightPoints;
+  const annotations = listAnnotations(page).filter((annotation) => isBelow(rectangleOf(annotation)));
+  const streams = listContentStreams(page);
+  const last = streams.findLastIndex((stream) => listMarks(readOperators(stream), node.Resources()).some(isBelow));
+  node.set(PDFName.of("Annots"), doc.context.obj(annotations));
+  node.set(PDFName.of("Contents"), doc.context.obj(streams.slice(0, last + 1)));
+  for (const [kind, entry] of node.Resources()?.entries() ?? []) {
+    const [named, own] = [doc.context.lookup(entry), drawn.node.Resources()?.lookup(kind)];
+    if (!(named instanceof PDFDict)) continue;
+    for (const name of named.keys()) if (!(own instanceof PDFDict && own.has(name))) named.delete(name);
+  }
+};
+
+const listAnnotations = ({ doc, node }: PDFPage): PDFDict[] =>
+  (node.Annots()?.asArray() ?? []).map((entry) => doc.context.lookup(entry, PDFDict));
+
+const rectangleOf = (annotation: PDFDict) => annotation.lookup(PDFName.of("Rect"), PDFArray).asRectangle();
+
+const hasSmallSignatures = (page: PDFPage): boolean => {
+  const boxes = listAnnotations(page).filter(isSignatureField).map(rectangleOf);
+  const area = boxes.reduce((sum, { width, height }) => sum + Math.abs(width * height), 0);
+  return area <= maxSignatureAreaShare * page.getWidth() * page.getHeight();
 };
 
 const isSignatureField = (annotation: PDFDict): boolean =>
@@ -52,6 +95,8 @@ const isSignatureField = (annotation: PDFDict): boolean =>
 
 /** Entries that say how a stream is stored, or that viewers ignore. */
 const storageKeys: ReadonlySet<string> = new Set(["/Length", "/Filter", "/DecodeParms", "/ProcSet"]);
+/** pdf-lib cannot decode these, and scanners use them. */
+const pictureFilters = /DCT|JPX|CCITT|JBIG2/u;
 /** Our own pages nest less deeply. The limit also ends a circle of references. */
 const maxDepth = 16;
 
@@ -67,8 +112,11 @@ const hashPage = (page: PDFPage): string => {
     return hash;
   };
   const describe = (object: PDFObject | undefined, depth: number): string => {
-    if (object instanceof PDFRawStream)
-      return `${hashObject(object.dict, depth)} ${sha256(decodePDFRawStream(object).decode())}`;
+    if (object instanceof PDFRawStream) {
+      const isEncodedPicture = pictureFilters.test(object.dict.lookup(PDFName.of("Filter"))?.toString() ?? "");
+      const data = isEncodedPicture ? object.contents : decodePDFRawStream(object).decode();
+      return `${hashObject(object.dict, depth)} ${sha256(data)}`;
+    }
     if (object instanceof PDFArray)
       return `[${object
         .asArray()
@@ -84,21 +132,20 @@ const hashPage = (page: PDFPage): string => {
         .join();
     return object instanceof PDFNumber ? object.asNumber().toFixed(2) : (object?.toString() ?? "");
   };
-  const contents = page.node.Contents();
-  const streams = contents instanceof PDFArray ? contents.asArray() : [contents];
   const { x, y, width, height } = page.getCropBox();
   return [
     ...[x, y, width, height, page.getRotation().angle].map(Math.round),
-    ...streams.map((stream) => context.lookup(stream)).flatMap(hashContent),
+    ...listContentStreams(page).map(readOperators).flatMap(hashContent),
     hashObject(page.node.Resources(), 0),
+    ...listAnnotations(page)
+      .filter((annotation) => !isSignatureField(annotation))
+      .flatMap((note) =>
+        ["Subtype", "Rect", "Contents", "V", "AP"].map((key) => hashObject(note.get(PDFName.of(key)), 0)),
+      ),
   ].join(" ");
 };
 
 /** Editors wrap a page's content in streams that only save and restore the graphics state. */
-const hashContent = (stream: PDFObject | undefined): string[] => {
-  if (!(stream instanceof PDFRawStream)) throw new TypeError("Page content is not a stream");
-  const operators = Buffer.from(decodePDFRawStream(stream).decode()).toString("latin1");
-  return /^[qQ\s]*$/u.test(operators) ? [] : [sha256(operators)];
-};
+const hashContent = (operators: string): string[] => (/^[qQ\s]*$/u.test(operators) ? [] : [sha256(operators)]);
 
 const sha256 = (data: string | Uint8Array): string => createHash("sha256").update(data).digest("hex");

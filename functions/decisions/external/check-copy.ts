@@ -1,23 +1,45 @@
-import type { Filing, RegisterEntry } from "../../../schemas/documents/external-signing.ts";
+import type { CheckedCopy, CopyFinding, Filing, RegisterEntry } from "../../../schemas/documents/external-signing.ts";
 import type { AcceptedFile } from "../../../schemas/files/dossier.ts";
 import { buildLegalRegister } from "../../../schemas/law/legal-register.rules.ts";
-import type { Language, LocalDate } from "../../../schemas/primitives.ts";
+import type { Instant, LocalDate } from "../../../schemas/primitives.ts";
 import { yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
-import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
-import { formatShortDate, toLocalDate } from "../../../schemas/values/dates.ts";
+import { isInForce, toLocalDate } from "../../../schemas/values/dates.ts";
+import * as providers from "../../adapters/providers.ts";
+import type { DepsFrom } from "../../platform/inject.ts";
 import { Altered } from "../../platform/pure/errors.ts";
 import type { StoredFileRef } from "../../ports/decisions.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { decisionArchiveFolder } from "../archive/signed-file.ts";
 import { composeDecision } from "../document/compose-decision.ts";
-import { legalTermsOn } from "../document/legal-terms.rules.ts";
-import { type CopyRefusal, signingMessages } from "./signing.messages.ts";
+import { signingSeat } from "../sign/signature-work.rules.ts";
+import { type ChangeSinceApproval, hasOtherTerms, listFileFindings } from "./findings.rules.ts";
+import type { CopyRefusal } from "./signing.messages.ts";
 import { type SigningDecision, earliestDate, findEmbeddedMismatch } from "./signing.rules.ts";
 
-export type DrawDeps = Pick<Deps, "drawDecision" | "publicUrl" | "registry" | "sessions">;
+export const copyCheckDependencies = [
+  providers.clock,
+  // This renderer does not index its files, so nothing is public before the confirmation.
+  providers.drawSealedDecision,
+  providers.extractDecisionData,
+  providers.files,
+  providers.inspectSignedCopy,
+  providers.issued,
+  providers.publicUrl,
+  providers.readClaimedDocument,
+  providers.registry,
+  providers.sessions,
+];
+type CheckDeps = DepsFrom<typeof copyCheckDependencies>;
+
+export type FiledCopy = {
+  readonly decision: SigningDecision;
+  readonly entry: RegisterEntry;
+  readonly filing: Filing;
+  readonly upload: AcceptedFile;
+};
 
 export async function drawUnsealed(
-  deps: DrawDeps,
+  deps: CheckDeps,
   decision: SigningDecision,
   entry: RegisterEntry | undefined,
 ): Promise<Uint8Array> {
@@ -41,41 +63,88 @@ export async function isNumberUsed(
   return holder !== id || numbered !== undefined || files.length > 0;
 }
 
-export async function findDateError(
-  { clock, registry }: Pick<Deps, "clock" | "registry">,
+/** Lists what is no longer as approved for a paper of that date, whose signer must hold the seat on `seatDays`. */
+async function listChangesSinceApproval(
+  { registry }: CheckDeps,
   decision: SigningDecision,
   date: LocalDate,
-  language: Language,
-): Promise<string | undefined> {
-  const { errors } = signingMessages[language];
-  if (date < earliestDate(decision)) return errors.tooEarly(formatShortDate(earliestDate(decision)));
-  if (date > toLocalDate(clock.now())) return errors.future;
-  const terms = legalTermsOn(decision.award, date, buildLegalRegister(await registry.listLegalChanges()));
-  // An amendment prints no prize.
-  const printed = decision.amends ? { ...decision.legalTerms, bases: terms.bases } : terms;
-  return canonicalJson(printed) === canonicalJson(decision.legalTerms) ? undefined : errors.otherTerms;
+  seatDays: readonly LocalDate[],
+): Promise<ChangeSinceApproval[]> {
+  const [changes, seats] = await Promise.all([
+    registry.listLegalChanges(),
+    registry.listTermsByPerson(decision.approval.personId),
+  ]);
+  const own = seats.filter(({ role }) => role === signingSeat.role);
+  return [
+    ...(seatDays.every((day) => own.some((seat) => isInForce(seat, day))) ? [] : ["former-signer" as const]),
+    ...(hasOtherTerms(decision, date, buildLegalRegister(changes)) ? ["other-terms" as const] : []),
+  ];
 }
 
-/** Refuses only what cannot be the signed decision. The confirmer judges every other outcome. */
+/** Says why no new copy to sign may be made. A blank one is judged as of today, and an earlier date hides nothing. */
+export async function findCopyObstacle(
+  deps: CheckDeps,
+  decision: SigningDecision,
+  entry: RegisterEntry | undefined,
+): Promise<ChangeSinceApproval | undefined> {
+  const today = toLocalDate(deps.clock.now());
+  return (await listChangesSinceApproval(deps, decision, entry?.date ?? today, [today])).at(0);
+}
+
+/** Collects every finding about a filed copy, as things stand now. */
+export async function loadFindings(
+  deps: CheckDeps,
+  { decision, entry, filing, upload }: FiledCopy,
+): Promise<CheckedCopy> {
+  // The approval proves the seat for its own day.
+  const seatDays = entry.date > toLocalDate(decision.approval.at) ? [entry.date] : [];
+  const [{ kind, findings }, changes, known] = await Promise.all([
+    filing.checked ?? checkUpload(deps, decision, entry, upload, filing.at).then(({ checked }) => checked),
+    listChangesSinceApproval(deps, decision, entry.date, seatDays),
+    deps.issued.findDocument(upload.sha256),
+  ]);
+  // After a restore, the index may already name this decision.
+  const isOthers = known?.kind === "decision" && (known.number !== entry.number || known.year !== yearOf(entry.date));
+  const reuse: CopyFinding[] = isOthers
+    ? [{ kind: "filed-before", decision: { number: known.number, year: known.year } }]
+    : [];
+  return { kind, findings: [...reuse, ...findings, ...changes.map((change) => ({ kind: change }))] };
+}
+
+/** Refuses only a PDF that cannot be the signed decision. Every other doubt is a finding. */
 export async function checkUpload(
-  deps: DrawDeps &
-    Pick<Deps, "checkSignedCopy" | "clock" | "extractDecisionData" | "files" | "readClaimedDocument" | "readSigners">,
+  deps: CheckDeps,
   decision: SigningDecision,
   entry: RegisterEntry,
   upload: AcceptedFile,
-): Promise<CopyRefusal | Pick<Filing, "outcome" | "signers">> {
-  if (upload.type !== "pdf") return "not-pdf";
+  at: Instant,
+): Promise<Pick<Filing, "signers"> & { readonly checked: CheckedCopy; readonly refusal: CopyRefusal | undefined }> {
   const signed = await readStored(deps, upload);
   const isSystemFile = deps.readClaimedDocument(signed) !== undefined;
-  const mismatch = isSystemFile && findEmbeddedMismatch(decision, entry, deps.extractDecisionData(signed));
-  if (mismatch) return mismatch;
-  const { drawn: stored } = decision.external;
-  const drawn = await (stored ? readStored(deps, stored) : drawUnsealed(deps, decision, entry));
-  const { outcome } = await deps.checkSignedCopy({ signed, drawn, at: deps.clock.now() });
-  if (outcome === "broken" || outcome === "original") return outcome;
-  // An earlier download, whose number was still blank.
-  if (outcome === "unsigned" && isSystemFile) return "original";
-  return { outcome, signers: await deps.readSigners(signed) };
+  const embedded = isSystemFile ? deps.extractDecisionData(signed) : undefined;
+  const isBlank = embedded?.number === null;
+  const drawn = await loadDrawn(deps, decision, isBlank ? undefined : entry);
+  const inspection = await deps.inspectSignedCopy({ signed, drawn, isBlank });
+  const isSigned = inspection.certificates.length > 0 || inspection.hasUnsupported;
+  const isDownload = !isSigned && (isSystemFile || !inspection.hasOtherPages);
+  const findings = listFileFindings(inspection, { isSystemFile, from: earliestDate(decision), until: toLocalDate(at) });
+  const mismatch = isSystemFile ? findEmbeddedMismatch(decision, entry, embedded) : undefined;
+  return {
+    refusal: mismatch ?? (inspection.isBroken ? "broken" : isDownload ? "original" : undefined),
+    checked: { kind: isSigned ? "digital" : "scan", findings },
+    signers: inspection.certificates.map(({ claims }) => claims),
+  };
+}
+
+/** Prefers the stored download, because a unit's address or the site's address may have changed since. */
+async function loadDrawn(deps: CheckDeps, decision: SigningDecision, entry: RegisterEntry | undefined) {
+  const { drawn, blank } = decision.external;
+  for (const stored of [drawn, blank].filter((file) => file !== undefined)) {
+    const bytes = await readStored(deps, stored);
+    const { number, date } = deps.extractDecisionData(bytes) ?? {};
+    if (number === (entry?.number ?? null) && date === (entry?.date ?? null)) return bytes;
+  }
+  return drawUnsealed(deps, decision, entry);
 }
 
 async function readStored({ files }: Pick<Deps, "files">, { key, versionId }: StoredFileRef) {

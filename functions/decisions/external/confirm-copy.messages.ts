@@ -7,22 +7,13 @@ export const confirmCopyMessages = defineMessages({
       `${name} đã tải lên bản đã ký. Xin so từng trang với nội dung đã được đồng ý, xem chữ ký của ${signer} và con dấu.`,
     open: "Mở bản đã ký (PDF)",
     approvedText: "Nội dung đã được đồng ý",
-    outcomes: {
-      verified: "Chữ ký số còn nguyên vẹn, ký trên tệp hệ thống đã tạo",
-      unsigned: "Bản quét, không có chữ ký số",
-      unsupported: "Tệp có loại chữ ký số mà hệ thống không kiểm tra được",
-      appended: "Tệp có dữ liệu thêm vào sau chữ ký số cuối cùng",
-      "certificate-period": "Có chứng thư số đã hết hạn hoặc chưa có hiệu lực",
-      "certificate-usage": "Có chứng thư số không dùng để ký văn bản",
-      "other-document": "Chữ ký số còn nguyên vẹn, nhưng các trang khác với tệp hệ thống đã tạo",
-    },
     ownEyes:
       "Hệ thống không kiểm tra được chữ hiện trên trang, chữ ký tay, con dấu và người giữ chứng thư. Hình chữ ký có thể che tên người được khen.",
     legend: "Bản đã ký có đúng không?",
     approve: "Đúng nội dung, có chữ ký và con dấu",
     return: "Chưa đúng, trả lại",
     consequence:
-      "Ghi số và ngày ông/bà đọc được trên bản đã ký. Xác nhận xong, quyết định được công bố; số, ngày và tệp không đổi được nữa.",
+      "Ghi số và ngày ông/bà đọc được trên bản đã ký. Xác nhận xong, quyết định được công bố; số, ngày và tệp không đổi được nữa. Các điểm cần kiểm tra và ghi chú về tệp được công bố kèm theo.",
     reason: "Lý do trả lại",
     send: "Gửi ý kiến",
     acts: {
@@ -33,6 +24,7 @@ export const confirmCopyMessages = defineMessages({
       number: "Số này khác số người gửi đã ghi. Xin đọc lại; nếu ông/bà ghi đúng, xin trả lại.",
       date: "Ngày này khác ngày người gửi đã ghi. Xin đọc lại; nếu ông/bà ghi đúng, xin trả lại.",
       replaced: "Tệp vừa được thay. Xin mở tệp mới và so lại.",
+      otherFindings: "Kết quả kiểm tra tệp vừa thay đổi. Xin đọc lại ở đầu trang rồi gửi.",
       pending: "Một tệp mới vừa được tải lên và đang được kiểm tra, nên chưa xác nhận được.",
     },
     states: {
@@ -50,22 +42,13 @@ export const confirmCopyMessages = defineMessages({
       `${name} uploaded the signed copy. Compare every page with the approved text, and check the signature of ${signer} and the seal.`,
     open: "Open the signed copy (PDF)",
     approvedText: "The approved text",
-    outcomes: {
-      verified: "The digital signatures are intact, and were added to the system’s file",
-      unsigned: "A scan without a digital signature",
-      unsupported: "The system cannot check this kind of digital signature",
-      appended: "Data was added after the last digital signature",
-      "certificate-period": "A certificate has expired or is not valid yet",
-      "certificate-usage": "A certificate is not meant for signing",
-      "other-document": "The digital signatures are intact, but the pages differ from the system’s file",
-    },
     ownEyes:
       "The system cannot check the visible text, ink, the seal or who holds a certificate. A signature’s picture can cover an awardee’s name.",
     legend: "Is the signed copy right?",
     approve: "The text is the same, and it is signed and sealed",
     return: "No, send it back",
     consequence:
-      "Type the number and date that you read on the signed copy. The decision is then published, and its number, date and file are final.",
+      "Type the number and date that you read on the signed copy. The decision is then published, together with any findings about the file, and its number, date and file can never be changed.",
     reason: "Why are you sending it back?",
     send: "Send my answer",
     acts: {
@@ -76,6 +59,7 @@ export const confirmCopyMessages = defineMessages({
       number: "The sender entered another number. Read it again; if yours is right, send the copy back.",
       date: "The sender entered another date. Read it again; if yours is right, send the copy back.",
       replaced: "The file has just been replaced. Open the new one and compare again.",
+      otherFindings: "The findings about the file have just changed. Read them at the top of the page, then send.",
       pending: "A new file is being checked, so this one cannot be confirmed.",
     },
     states: {

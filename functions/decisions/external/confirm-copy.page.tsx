@@ -1,6 +1,6 @@
 import type { Awardee, Decision } from "../../../schemas/decision.ts";
 import type { DecisionDocument } from "../../../schemas/documents/document.ts";
-import type { Filing } from "../../../schemas/documents/external-signing.ts";
+import type { CheckedCopy, Filing } from "../../../schemas/documents/external-signing.ts";
 import type { AcceptedFile } from "../../../schemas/files/dossier.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
@@ -17,6 +17,9 @@ import type { StateOf } from "../../platform/forms/form.rules.ts";
 import { decisionCaption } from "../document/decision-names.rules.ts";
 import { DecisionText } from "../document/decision-text.page.tsx";
 import { confirmCopyMessages } from "./confirm-copy.messages.ts";
+import { findingMessages } from "./findings.messages.ts";
+import { FindingNotices } from "./findings.page.tsx";
+import { summariseFindings } from "./findings.rules.ts";
 import { SigningHoldNotice } from "./hold-notice.page.tsx";
 import type { confirmCopyForm } from "./signing-forms.rules.ts";
 import { signingMessages } from "./signing.messages.ts";
@@ -24,13 +27,14 @@ import { signingMessages } from "./signing.messages.ts";
 type Props = {
   readonly decision: Decision;
   readonly filing: Filing;
+  readonly checked: CheckedCopy;
   readonly upload: AcceptedFile;
   readonly paper: DecisionDocument;
   readonly frozen: readonly Awardee[];
   readonly form: StateOf<typeof confirmCopyForm>;
 };
 
-export function ConfirmCopyPage({ decision, filing, upload, paper, frozen, form }: Props) {
+export function ConfirmCopyPage({ decision, filing, checked, upload, paper, frozen, form }: Props) {
   const { language } = usePageContext();
   const messages = confirmCopyMessages[language];
   const { signedCopy } = signingMessages[language];
@@ -44,7 +48,8 @@ export function ConfirmCopyPage({ decision, filing, upload, paper, frozen, form 
         lead={messages.lead(filing.by.name, paper.signature.name)}
       />
       <SigningHoldNotice names={frozen.map(({ nominee }) => nominee.name)} />
-      <CheckResult filing={filing} />
+      <FindingNotices findings={checked.findings} />
+      <Signatures filing={filing} checked={checked} />
       <div class="even">
         <section aria-labelledby="signed-copy">
           <h2 id="signed-copy">{signedCopy}</h2>
@@ -62,6 +67,7 @@ export function ConfirmCopyPage({ decision, filing, upload, paper, frozen, form 
       </div>
       <Form form={form}>
         <input type="hidden" name="sha256" value={upload.sha256} />
+        <input type="hidden" name="findings" value={summariseFindings(checked.findings)} />
         <FormField
           form={form}
           name="answer"
@@ -81,15 +87,12 @@ export function ConfirmCopyPage({ decision, filing, upload, paper, frozen, form 
   );
 }
 
-function CheckResult({ filing: { outcome, signers } }: Pick<Props, "filing">) {
+function Signatures({ filing: { signers }, checked }: Pick<Props, "checked" | "filing">) {
   const { language } = usePageContext();
   const messages = confirmCopyMessages[language];
   const facts = submissionFactMessages[language];
   return (
-    <Notice
-      kind={outcome === "verified" || outcome === "unsigned" ? "info" : "warning"}
-      title={messages.outcomes[outcome]}
-    >
+    <Notice kind="info" title={findingMessages[language].kinds[checked.kind]}>
       {signers.map(({ name, validUntil, selfSigned, issuer }) => (
         <p>
           {facts.certificate(name, formatShortDate(validUntil))}{" "}

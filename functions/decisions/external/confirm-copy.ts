@@ -1,5 +1,4 @@
-import type { Filing, RegisterEntry, SignedCopy } from "../../../schemas/documents/external-signing.ts";
-import type { AcceptedFile } from "../../../schemas/files/dossier.ts";
+import type { CheckedCopy, SignedCopy } from "../../../schemas/documents/external-signing.ts";
 import type { Person } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
@@ -22,41 +21,32 @@ import { composeDecision } from "../document/compose-decision.ts";
 import { findEarlierIssue } from "../issue/number-decision.ts";
 import { loadDecision } from "../record/find-decision.ts";
 import { loadFrozenAwardees } from "../record/listed-nominations.ts";
+import { copyCheckDependencies, type FiledCopy, loadFindings } from "./check-copy.ts";
 import { confirmCopyMessages } from "./confirm-copy.messages.ts";
 import { ConfirmCopyPage, type ConfirmationState, ConfirmationStatePage } from "./confirm-copy.page.tsx";
+import { summariseFindings } from "./findings.rules.ts";
 import { confirmCopyForm } from "./signing-forms.rules.ts";
 import { findConfirmers, releaseForIssue, saveSigningStep } from "./signing-steps.ts";
 import { signingWork } from "./signing-work.rules.ts";
 import { signingMessages } from "./signing.messages.ts";
-import { type SigningDecision, findCurrentUpload, isSecondPerson, isSigning } from "./signing.rules.ts";
+import { findCurrentUpload, isSecondPerson, isSigning } from "./signing.rules.ts";
 
 const dependencies = [
   ...archiveDependencies,
-  providers.clock,
+  ...copyCheckDependencies,
   providers.decisions,
   providers.executions,
-  providers.files,
   providers.mailer,
   providers.nominations,
   providers.numbers,
-  providers.publicUrl,
-  providers.registry,
-  providers.sessions,
   providers.uploadInbox,
 ];
 
 type ConfirmDeps = DepsFrom<typeof dependencies>;
 type ConfirmRequest = SignedInRequest<{ id: string }>;
 
-type FiledCopy = {
-  readonly decision: SigningDecision;
-  readonly entry: RegisterEntry;
-  readonly filing: Filing;
-  readonly upload: AcceptedFile;
-};
-
 /** A second person compares the signed copy with the approved text, and confirms or returns it. */
-async function confirmCopy(deps: ConfirmDeps, request: ConfirmRequest): Promise<Reply> {
+export async function confirmCopy(deps: ConfirmDeps, request: ConfirmRequest): Promise<Reply> {
   const { pageContext, params, method, form, query, viewer } = request;
   const decision = await loadDecision(deps, params.id);
   const { entry, filing, returned } = decision.external ?? {};
@@ -97,7 +87,7 @@ async function serveAnswerForm(deps: ConfirmDeps, request: ConfirmRequest, copy:
   const { errors } = confirmCopyMessages[language];
   const { decision, entry, filing, upload } = copy;
   const { id, approval, external } = decision;
-  const frozen = await loadFrozenAwardees(deps, decision);
+  const [frozen, checked] = await Promise.all([loadFrozenAwardees(deps, decision), loadFindings(deps, copy)]);
   const refuse = (answer: string) => ({ errors: { answer }, status: 409 });
   return serveForm(request, {
     form: confirmCopyForm(language),
@@ -108,7 +98,7 @@ async function serveAnswerForm(deps: ConfirmDeps, request: ConfirmRequest, copy:
       return htmlReplyWithFrames(
         pageContext,
         ConfirmCopyPage,
-        { decision, filing, upload, paper, frozen, form },
+        { decision, filing, checked, upload, paper, frozen, form },
         status,
       );
     },
@@ -126,6 +116,8 @@ async function serveAnswerForm(deps: ConfirmDeps, request: ConfirmRequest, copy:
             date: date !== entry.date && errors.date,
           },
         };
+      const shown = request.form.get("findings");
+      if (shown !== null && shown !== summariseFindings(checked.findings)) return refuse(errors.otherFindings);
       if (frozen.length > 0) return refuse(signingMessages[language].holdTitle);
       const { pending } = await loadUnrecordedUploads(deps, {
         ownerId: id,
@@ -133,7 +125,7 @@ async function serveAnswerForm(deps: ConfirmDeps, request: ConfirmRequest, copy:
         isOpen: true,
       });
       if (pending.length > 0) return refuse(errors.pending);
-      return (await saveConfirmation(deps, copy, person))
+      return (await saveConfirmation(deps, copy, checked, person))
         ? routes.decisionConfirm(id)
         : refuse(signingMessages[language].errors.usedNumber);
     },
@@ -143,7 +135,8 @@ async function serveAnswerForm(deps: ConfirmDeps, request: ConfirmRequest, copy:
 /** Returns false if another decision has claimed the number. */
 async function saveConfirmation(
   deps: ConfirmDeps,
-  { decision, entry, filing, upload }: FiledCopy,
+  { decision, entry, upload }: FiledCopy,
+  checked: CheckedCopy,
   { id: personId, name }: Person,
 ) {
   // After a restore, the decision gets its archived number back, and must claim no other.
@@ -152,7 +145,7 @@ async function saveConfirmation(
   const signedCopy: SignedCopy = {
     sha256: upload.sha256,
     size: upload.size,
-    kind: filing.outcome === "unsigned" ? "scan" : "digital",
+    ...checked,
     confirmer: { personId, name, at: deps.clock.now() },
   };
   await releaseForIssue(deps, { ...decision, signedCopy });

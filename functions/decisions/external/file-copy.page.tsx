@@ -1,5 +1,5 @@
 import type { Awardee, Decision } from "../../../schemas/decision.ts";
-import type { RegisterEntry } from "../../../schemas/documents/external-signing.ts";
+import type { CopyFinding, RegisterEntry } from "../../../schemas/documents/external-signing.ts";
 import type { Person } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { formatShortCitation } from "../../../schemas/rules/decisions/decision-citation.rules.ts";
@@ -25,6 +25,8 @@ import { Form, FormFields, FormProblems } from "../../platform/forms/form.page.t
 import type { StateOf } from "../../platform/forms/form.rules.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { decisionCaption } from "../document/decision-names.rules.ts";
+import { FindingNotices } from "./findings.page.tsx";
+import { type ChangeSinceApproval, isWarning } from "./findings.rules.ts";
 import { SigningHoldNotice } from "./hold-notice.page.tsx";
 import type { entryForm } from "./signing-forms.rules.ts";
 import { type CopyRefusal, signingMessages } from "./signing.messages.ts";
@@ -37,13 +39,16 @@ type Props = {
   readonly uploadForm: PresignedUploadForm;
   readonly uploadStatus: UploadStatus;
   readonly frozen: readonly Awardee[];
+  /** Why no new copy to sign can be made. */
+  readonly obstacle: ChangeSinceApproval | undefined;
+  readonly findings: readonly CopyFinding[];
   /** Undefined until the copy is filed. */
   readonly confirmers: readonly Person[] | undefined;
 };
 
 export function FileCopyPage(props: Props) {
   const { language, postedForm } = usePageContext();
-  const { decision, form, refusal, uploadStatus, confirmers } = props;
+  const { decision, form, refusal, uploadStatus, obstacle, findings, confirmers } = props;
   const { id, approval, external } = decision;
   const messages = signingMessages[language];
   const steps = (
@@ -73,6 +78,11 @@ export function FileCopyPage(props: Props) {
           <p class="as-typed">{external.returned.reason}</p>
         </Notice>
       )}
+      {obstacle && (
+        <Notice kind="warning" title={messages.obstacleTitle}>
+          <p>{messages.obstacles[obstacle]}</p>
+        </Notice>
+      )}
       {confirmers ? (
         <>
           <Notice kind="info" title={messages.filedTitle}>
@@ -82,7 +92,11 @@ export function FileCopyPage(props: Props) {
                 : messages.refusals.nobody}
             </p>
           </Notice>
-          <Fold title={messages.change} open={postedForm !== undefined || external.files.at(-1)?.state === "refused"}>
+          <FindingNotices findings={findings} />
+          <Fold
+            title={messages.change}
+            open={postedForm !== undefined || findings.some(isWarning) || external.files.at(-1)?.state === "refused"}
+          >
             {steps}
           </Fold>
         </>

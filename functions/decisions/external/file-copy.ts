@@ -2,6 +2,7 @@ import type { RegisterEntry } from "../../../schemas/documents/external-signing.
 import { Account } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
+import { formatShortDate, toLocalDate } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
 import { uploadReturnQuery } from "../../nominations/documents/files.rules.ts";
 import { discardUpload, loadUploadStatus } from "../../nominations/documents/pending/pending-uploads.ts";
@@ -17,31 +18,29 @@ import { archiveDependencies } from "../archive/archived-decisions.ts";
 import { findEarlierIssue } from "../issue/number-decision.ts";
 import { loadDecision } from "../record/find-decision.ts";
 import { loadFrozenAwardees } from "../record/listed-nominations.ts";
-import { checkUpload, drawUnsealed, findDateError, isNumberUsed } from "./check-copy.ts";
+import {
+  checkUpload,
+  copyCheckDependencies,
+  drawUnsealed,
+  findCopyObstacle,
+  isNumberUsed,
+  loadFindings,
+} from "./check-copy.ts";
 import { ArchivedCopyPage, FileCopyPage, FilingClosedPage } from "./file-copy.page.tsx";
 import { entryForm } from "./signing-forms.rules.ts";
 import { findConfirmers, releaseForIssue, saveSigningStep } from "./signing-steps.ts";
 import { type CopyRefusal, signingMessages } from "./signing.messages.ts";
-import { type SigningDecision, findCurrentUpload, isSigning } from "./signing.rules.ts";
+import { type SigningDecision, earliestDate, findCurrentUpload, isSigning } from "./signing.rules.ts";
 
 const dependencies = [
   ...archiveDependencies,
-  providers.checkSignedCopy,
-  providers.clock,
+  ...copyCheckDependencies,
   providers.decisions,
-  // This renderer does not index its files, so nothing is public before the confirmation.
-  providers.drawSealedDecision,
   providers.executions,
-  providers.files,
   providers.mailer,
   providers.nominations,
   providers.numbers,
-  providers.publicUrl,
   providers.random,
-  providers.readClaimedDocument,
-  providers.readSigners,
-  providers.registry,
-  providers.sessions,
   providers.uploadInbox,
 ];
 
@@ -52,7 +51,7 @@ type FilingRequest = SignedInRequest<{ id: string }>;
 const slot = "evidence";
 
 /** The desk's page on which it gets the unsealed PDF, and files the signed one for confirmation. */
-async function fileCopy(deps: FilingDeps, request: FilingRequest): Promise<Reply> {
+export async function fileCopy(deps: FilingDeps, request: FilingRequest): Promise<Reply> {
   const { pageContext, params, method, form, query } = request;
   const decision = await loadDecision(deps, params.id);
   const decisionPath = routes.decision(decision.id);
@@ -95,48 +94,55 @@ async function removeUpload(deps: FilingDeps, decision: SigningDecision, form: U
 async function serveEntryForm(deps: FilingDeps, request: FilingRequest, decision: SigningDecision) {
   const { pageContext } = request;
   const { language } = pageContext;
-  const { errors } = signingMessages[language];
+  const { errors, obstacles } = signingMessages[language];
   const { id, external } = decision;
-  const { files, filing } = external;
+  const { files, filing, entry: entered } = external;
+  const upload = findCurrentUpload(decision);
   const path = routes.decisionIssue(id);
   const uploadStatus = await loadUploadStatus(deps, request, { ownerId: id, files, isOpen: true });
   const show = async (form: StateOf<typeof entryForm>, status: number, refusal?: CopyRefusal) => {
-    const [uploadForm, frozen, confirmers] = await Promise.all([
+    const [uploadForm, frozen, confirmers, checked, obstacle] = await Promise.all([
       deps.files.createUploadForm(id, slot, `${deps.publicUrl}${path}?${uploadReturnQuery(slot, files)}`),
       loadFrozenAwardees(deps, decision),
       filing && findConfirmers(deps, decision, filing),
+      filing && entered && upload && loadFindings(deps, { decision, filing, upload, entry: entered }),
+      upload || form.errors.length > 0 ? undefined : findCopyObstacle(deps, decision, entered),
     ]);
-    const props = { decision, form, refusal, uploadForm, uploadStatus, frozen };
+    const props = {
+      decision,
+      form,
+      refusal,
+      uploadForm,
+      uploadStatus,
+      frozen,
+      obstacle,
+      findings: checked?.findings ?? [],
+    };
     return htmlReply(pageContext, FileCopyPage, { ...props, confirmers: confirmers?.people }, status);
   };
   return serveForm(request, {
     form: entryForm(language),
-    defaults: external.entry && {
-      number: String(external.entry.number),
-      date: external.entry.date,
-    },
+    defaults: entered && { number: String(entered.number), date: entered.date },
     show,
     save: async ({ number, date }, posted) => {
       const isSending = request.form.get("action") === "send";
-      if (!isSending && number === undefined && date === undefined) {
-        await saveUnsealed(deps, decision, undefined);
-        return path;
-      }
-      if (number === undefined || date === undefined)
+      const entry = number !== undefined && date !== undefined ? { number, date } : undefined;
+      if (!entry && (isSending || number !== undefined || date !== undefined))
         return {
-          errors: {
-            number: number === undefined && errors.noNumber,
-            date: date === undefined && errors.noDate,
-          },
+          errors: { number: number === undefined && errors.noNumber, date: date === undefined && errors.noDate },
         };
-      const entry = { number, date };
-      const faults = {
+      const earliest = earliestDate(decision);
+      const faults = entry && {
         number: (await isNumberUsed(deps, id, entry)) && errors.usedNumber,
-        date: await findDateError(deps, decision, date, language),
+        date:
+          (entry.date < earliest && errors.tooEarly(formatShortDate(earliest))) ||
+          (entry.date > toLocalDate(deps.clock.now()) && errors.future),
       };
-      if (Object.values(faults).some(Boolean)) return { errors: faults };
+      if (faults && Object.values(faults).some(Boolean)) return { errors: faults };
+      const obstacle = isSending ? undefined : await findCopyObstacle(deps, decision, entry);
+      if (obstacle) return { errors: { date: obstacles[obstacle] } };
       if (isSending && uploadStatus.pending.length > 0) return show(posted, 409);
-      const outcome = await (isSending
+      const outcome = await (isSending && entry
         ? sendForConfirmation(deps, request, decision, entry)
         : saveUnsealed(deps, decision, entry));
       if (outcome === "used-number") return { errors: { number: errors.usedNumber } };
@@ -155,7 +161,7 @@ async function saveUnsealed(
   const bytes = await drawUnsealed(deps, decision, entry);
   const stored = await deps.files.save(decision.id, deps.random.id("f"), bytes, "application/pdf");
   const drawn = { ...stored, sha256: await deps.files.computeHash(stored) };
-  const external = { ...decision.external, entry, drawn, filing: undefined };
+  const external = { ...decision.external, entry, drawn, ...(!entry && { blank: drawn }), filing: undefined };
   return (await deps.decisions.saveWithEntry({ ...decision, external })) ? "saved" : "used-number";
 }
 
@@ -171,12 +177,13 @@ async function sendForConfirmation(
   const isRepeated =
     external.filing?.by.id === viewer.person.id && canonicalJson(external.entry) === canonicalJson(entry);
   if (isRepeated) return "saved";
-  const checked = await checkUpload(deps, decision, entry, upload);
-  if (typeof checked === "string") return checked;
+  if (upload.type !== "pdf") return "not-pdf";
   const sender = { at: deps.clock.now(), by: Account.parse(viewer.person) };
+  const { refusal, ...results } = await checkUpload(deps, decision, entry, upload, sender.at);
+  if (refusal) return refusal;
   const { askedRole, people } = await findConfirmers(deps, decision, sender);
   if (people.length === 0) return "nobody";
-  const filing = { ...sender, ...checked, askedRole };
+  const filing = { ...sender, ...results, askedRole };
   return (await saveSigningStep(deps, decision, { ...external, entry, filing })) ? "saved" : "used-number";
 }
 

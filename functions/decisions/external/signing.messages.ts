@@ -48,8 +48,13 @@ export const signingMessages = defineMessages({
       usedNumber: "Số này đã dùng cho một quyết định khác trong cùng năm. Xin xem lại sổ văn bản đi.",
       tooEarly: (day: string) => `Ngày của quyết định không được trước ngày đồng ý ban hành, ${day}.`,
       future: "Ngày của quyết định không được sau hôm nay.",
-      otherTerms:
-        "Vào ngày này, căn cứ pháp lý hoặc tiền thưởng khác với bản đã được đồng ý. Xin hủy và lập lại dự thảo.",
+    },
+    obstacleTitle: "Không tạo được bản mới để ký",
+    obstacles: {
+      "other-terms":
+        "Căn cứ pháp lý hoặc tiền thưởng đã khác với bản được đồng ý. Nếu văn bản đã ký, xin tải lên và gửi xác nhận. Nếu chưa ký, xin hủy và lập lại dự thảo.",
+      "former-signer":
+        "Người đã đồng ý ban hành không còn giữ vai trò ký. Nếu văn bản đã ký, xin tải lên và gửi xác nhận. Nếu chưa ký, xin hủy và lập lại dự thảo.",
     },
     refusedTitle: "Chưa gửi xác nhận",
     refusals: {
@@ -112,7 +117,13 @@ export const signingMessages = defineMessages({
       usedNumber: "Another decision of that year has this number. Check the register.",
       tooEarly: (day) => `The date cannot be before the approval on ${day}.`,
       future: "The date cannot be after today.",
-      otherTerms: "On this date the legal bases or the prize differ from the approved ones. Cancel and draft again.",
+    },
+    obstacleTitle: "No new copy to sign can be made",
+    obstacles: {
+      "other-terms":
+        "The legal bases or the prize now differ from the approved ones. If the paper is signed, upload it and send it for confirmation. If not, cancel and draft again.",
+      "former-signer":
+        "The person who approved it no longer holds the seat that signs. If the paper is signed, upload it and send it for confirmation. If not, cancel and draft again.",
     },
     refusedTitle: "It was not sent",
     refusals: {

@@ -4,6 +4,7 @@ import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-
 import { Timeline, type TimelineItem } from "../../platform/components/timeline.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { formatCancellationReason } from "../document/decision-names.rules.ts";
+import { describeFinding } from "../external/findings.messages.ts";
 import { signingMessages } from "../external/signing.messages.ts";
 import { decisionDetailMessages } from "./decision.messages.ts";
 
@@ -16,14 +17,17 @@ export const DecisionHistory = ({ decision }: Props) => {
   const { openedAt, remindedAt, approval, publishedAt, cancelled, number, amendedBy = [] } = decision;
   const { events } = signingMessages[language];
   const { filing, returned } = decision.external ?? {};
-  const confirmer = decision.signedCopy?.confirmer;
+  const { confirmer, findings = [] } = decision.signedCopy ?? {};
+  const found = findings.map((finding) => describeFinding(finding, language)).join(" ");
   const items: TimelineItem[] = [
     { at: openedAt, title: messages.events.opened },
     ...(remindedAt === undefined ? [] : [{ at: remindedAt, title: messages.events.reminded }]),
     ...(approval ? [{ at: approval.at, title: messages.events.signed, by: approval.name }] : []),
     ...(returned ? [{ at: returned.at, title: events.returned, by: returned.name, detail: returned.reason }] : []),
     ...(filing ? [{ at: filing.at, title: events.filed, by: filing.by.name }] : []),
-    ...(confirmer ? [{ at: confirmer.at, title: events.confirmed, by: confirmer.name }] : []),
+    ...(confirmer
+      ? [{ at: confirmer.at, title: events.confirmed, by: confirmer.name, ...(found !== "" && { detail: found }) }]
+      : []),
     ...(approval && number !== undefined && !confirmer
       ? [
           {

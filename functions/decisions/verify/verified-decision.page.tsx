@@ -9,6 +9,8 @@ import { Notice } from "../../platform/components/notice.tsx";
 import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
+import { findingMessages } from "../external/findings.messages.ts";
+import { FindingNotices } from "../external/findings.page.tsx";
 import { ComparisonNotice } from "./comparison-notice.page.tsx";
 import type { FileComparison } from "./file-comparison.rules.ts";
 import type { DecisionVerification, PublishedFacts } from "./published-facts.rules.ts";
@@ -34,9 +36,11 @@ export const VerifiedDecisionPage = (props: Props) => {
       {compared && <ComparisonNotice compared={compared} />}
       <PageHead title={messages.title(number)} lead={facts?.subject} />
       <VerificationNotice {...props} />
+      <FindingNotices findings={facts?.findings ?? []} />
       {facts?.signedExternally && (
         <p class="hint">
-          {messages.external[facts.signedExternally]} {messages.external.scope}
+          {findingMessages[language].kinds[facts.signedExternally]}. {messages.external}{" "}
+          {!facts.findings && findingMessages[language].notRecorded}
         </p>
       )}
       {props.recordMissing && <p class="hint">{messages.recordMissing}</p>}
@@ -83,7 +87,7 @@ const DecisionFactsSection = ({ facts, count, units }: AwardeesProps) => {
         rows={[
           { label: messages.numberRow, value: facts.number },
           { label: messages.date, value: formatLongDate(facts.date, language) },
-          { label: messages.signer, value: facts.signer },
+          { label: facts.signedExternally ? messages.approver : messages.signer, value: facts.signer },
           {
             label: messages.state,
             value:
@@ -114,12 +118,18 @@ const AmendedDecisionLink = ({ facts: { amends } }: FactsProps) => {
   );
 };
 
+/** The system saw the approval of a decision that was signed elsewhere, but not who signed the paper. */
+const IssuedBy = ({ facts: { date, signer, signedExternally } }: FactsProps) => {
+  const { realBody, approvedBody } = verifyMessages[usePageContext().language];
+  return <p>{(signedExternally ? approvedBody : realBody)(formatShortDate(date), signer)}</p>;
+};
+
 const AmendmentsNotice = ({ facts }: FactsProps) => {
   const { language } = usePageContext();
   const messages = verifyMessages[language];
   return (
     <Notice kind={facts.standing === "amended" ? "warning" : "problem"} title={messages.changedTitles[facts.standing]}>
-      <p>{messages.realBody(formatShortDate(facts.date), facts.signer)}</p>
+      <IssuedBy facts={facts} />
       {facts.amendedBy.map(({ act, number, date, path }) => (
         <p>
           {amendmentMessages[language].amendedBy[act]}{" "}
@@ -145,9 +155,10 @@ const VerificationNotice = ({ facts, proof }: Props) => {
     );
   }
   if (facts.amendedBy.length > 0) return <AmendmentsNotice facts={facts} />;
+  const hasWarning = facts.findings?.some(({ warning }) => warning);
   return (
-    <Notice kind="done" title={messages.real}>
-      <p>{messages.realBody(formatShortDate(facts.date), facts.signer)}</p>
+    <Notice kind={hasWarning ? "warning" : "done"} title={hasWarning ? messages.doubtful : messages.real}>
+      <IssuedBy facts={facts} />
     </Notice>
   );
 };

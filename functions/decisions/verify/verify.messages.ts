@@ -15,6 +15,8 @@ export const verifyMessages = defineMessages({
     title: (number: string) => `Quyết định số ${number}`,
     real: "Quyết định này do Liên minh HTX Việt Nam ban hành",
     realBody: (date: string, signer: string) => `Đã ban hành ngày ${date}, ${signer} ký.`,
+    approvedBody: (date: string, signer: string) => `Đã ban hành ngày ${date}, ${signer} đồng ý ban hành.`,
+    doubtful: "Liên minh HTX Việt Nam đã đồng ý nội dung dưới đây, nhưng xin đối chiếu với tệp đã ký",
     proofs: {
       confirmed: { title: "", next: "" },
       awaited: {
@@ -36,17 +38,14 @@ export const verifyMessages = defineMessages({
     },
     recordMissing:
       "Nội dung dưới đây lấy từ tệp có chữ ký số trong kho lưu trữ. Hồ sơ xét của quyết định hiện không có trong hệ thống; điều đó không làm thay đổi quyết định.",
-    external: {
-      digital: "Quyết định được ký số tại văn phòng Liên minh.",
-      scan: "Quyết định được ký trên giấy; tệp là bản quét.",
-      scope:
-        "Hệ thống xác nhận: người ký đã đồng ý nội dung này, hai người đã lưu tệp dưới đây làm bản đã ký, và tệp tải về không đổi từ đó. Hệ thống không xác nhận chữ ký tay, con dấu, người giữ chứng thư số, hay chứng thư có bị thu hồi không.",
-    },
+    external:
+      "Hệ thống xác nhận: nội dung này đã được đồng ý ban hành, hai người đã lưu tệp dưới đây làm bản đã ký, và tệp tải về không đổi từ đó. Hệ thống không xác nhận chữ ký tay, con dấu, chữ hiện trên các trang, người giữ chứng thư số, hay chứng thư có bị thu hồi không.",
     mockTitle: "Bản thử nghiệm",
     mock: "Con dấu và chứng thư số trên quyết định này là mẫu, không có giá trị pháp lý.",
     numberRow: "Số",
     date: "Ngày",
     signer: "Người ký",
+    approver: "Người đồng ý ban hành",
     state: "Tình trạng",
     states: { issued: "Đã ban hành" },
     awardees: (count: string) => `Được khen thưởng: ${count}`,
@@ -118,6 +117,8 @@ export const verifyMessages = defineMessages({
     title: (number: string) => `Decision ${number}`,
     real: "This decision is real",
     realBody: (date: string, signer: string) => `Issued on ${date}, signed by ${signer}.`,
+    approvedBody: (date: string, signer: string) => `Issued on ${date}, approved by ${signer}.`,
+    doubtful: "The Alliance approved the text below, but compare it with the signed file",
     proofs: {
       confirmed: { title: "", next: "" },
       awaited: {
@@ -139,17 +140,14 @@ export const verifyMessages = defineMessages({
     },
     recordMissing:
       "The details below come from the signed file in the archive. The working records of this decision are not in the system at present, which does not affect the decision.",
-    external: {
-      digital: "This decision was signed digitally in the Alliance’s office.",
-      scan: "This decision was signed on paper; its file is a scan.",
-      scope:
-        "The system confirms that the signer approved this text, that two people filed the file below as its signed form, and that the download is unchanged since. It does not vouch for ink, the seal, who holds a certificate, or whether one was revoked.",
-    },
+    external:
+      "The system confirms that this text was approved, that two people filed the file below as its signed form, and that the download is unchanged since. It does not vouch for ink, the seal, the text on the pages, who holds a certificate, or whether one was revoked.",
     mockTitle: "Trial edition",
     mock: "Seal and certificate on this decision are samples without legal effect.",
     numberRow: "Number",
     date: "Date",
     signer: "Signed by",
+    approver: "Approved by",
     state: "State",
     states: { issued: "Issued" },
     awardees: (count: string) => `Honoured: ${count}`,

@@ -12,6 +12,12 @@ export const lawMessages = defineMessages({
     toConfirm: (count: number) => `${count} nội dung đang có hiệu lực chưa được đối chiếu`,
     rowCount: (count: number, inForce: number) => `${count} mục, ${inForce} đang có hiệu lực`,
     toConfirmNext: "Các nội dung này không được in trên văn bản nào. Xin đối chiếu với Công báo rồi đánh dấu.",
+    touchedTitle: "Quyết định đã được đồng ý theo căn cứ hoặc tiền thưởng khác",
+    touchedNext:
+      "Văn bản đã ký vẫn được tải lên và xác nhận, kèm một ghi chú. Văn bản chưa ký thì cần hủy và lập lại dự thảo.",
+    approvedOn: (day: string) => `, đồng ý ngày ${day}`,
+    moreDecisions:
+      "Trang này chỉ đối chiếu các quyết định đến hạn sớm nhất. Với quyết định khác, xin xem trang trình ký của quyết định đó.",
     kinds: {
       basis: { title: "Căn cứ pháp lý", add: "Thêm văn bản" },
       salary: { title: "Mức lương cơ sở", add: "Thêm mức lương cơ sở" },
@@ -80,6 +86,12 @@ export const lawMessages = defineMessages({
     toConfirm: (count: number) => `Entries in force that are unconfirmed: ${count}`,
     rowCount: (count: number, inForce: number) => `${count} in all, ${inForce} in force`,
     toConfirmNext: "No document prints them. Compare each with the official gazette, then mark it.",
+    touchedTitle: "Decisions that were approved with other legal bases or another prize",
+    touchedNext:
+      "A paper that is signed can still be filed, with a note. One that is not must be cancelled and drafted again.",
+    approvedOn: (day) => `, approved on ${day}`,
+    moreDecisions:
+      "This page compares only the decisions that are due first. For any other, see the page on which it is filed.",
     kinds: {
       basis: { title: "Legal bases", add: "Add a legal text" },
       salary: { title: "Base salary", add: "Add a base salary" },

@@ -3,8 +3,11 @@ import type { LegalRegister, LegalRow, LegalRowKind } from "../../../schemas/law
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Season } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { isInForce } from "../../../schemas/values/dates.ts";
+import { formatShortDate, isInForce, toLocalDate } from "../../../schemas/values/dates.ts";
+import { decisionCaption } from "../../decisions/document/decision-names.rules.ts";
+import type { SigningDecision } from "../../decisions/external/signing.rules.ts";
 import { awardTitle } from "../../nominations/eligibility/past-awards.rules.ts";
+import { formatAwardeeCount } from "../../nominations/letters/grant.rules.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
@@ -20,6 +23,9 @@ type Props = {
   readonly day: LocalDate;
   readonly register: LegalRegister;
   readonly seasons: readonly Season[];
+  /** Approved decisions that await their paper, and whose legal terms are no longer those of the register. */
+  readonly touched: readonly SigningDecision[];
+  readonly hasMoreDecisions: boolean;
   readonly isSaved: boolean;
 };
 
@@ -28,13 +34,29 @@ const isUnconfirmed = (row: LegalRow): boolean => row.kind !== "competence" && r
 /** Renders the legal register, with the unconfirmed rows in force flagged at the top. */
 export const LawPage = (props: Props) => {
   const { language } = usePageContext();
-  const { day, register, seasons, isSaved } = props;
+  const { day, register, seasons, touched, hasMoreDecisions, isSaved } = props;
   const messages = lawMessages[language];
   const toConfirm = register.filter((row) => isUnconfirmed(row) && isInForce(row, day));
   return (
     <Layout title={messages.title} width="board">
       <PageHead title={messages.title} lead={messages.lead} />
       {isSaved && <Notice kind="done" title={messages.saved} />}
+      {touched.length > 0 && (
+        <Notice kind="warning" title={messages.touchedTitle}>
+          <p>{messages.touchedNext}</p>
+          <ul>
+            {touched.map((decision) => (
+              <li>
+                <a href={routes.decisionIssue(decision.id)}>
+                  {`${decisionCaption(decision, language)} · ${formatAwardeeCount(decision.awardees, language)}`}
+                </a>
+                {messages.approvedOn(formatShortDate(toLocalDate(decision.approval.at)))}
+              </li>
+            ))}
+          </ul>
+        </Notice>
+      )}
+      {hasMoreDecisions && <p class="hint">{messages.moreDecisions}</p>}
       {toConfirm.length > 0 && (
         <Notice kind="warning" title={messages.toConfirm(toConfirm.length)}>
           <p>{messages.toConfirmNext}</p>

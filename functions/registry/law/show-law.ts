@@ -1,24 +1,38 @@
 import { buildLegalRegister } from "../../../schemas/law/legal-register.rules.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
+import { hasOtherTerms } from "../../decisions/external/findings.rules.ts";
+import { isSigning } from "../../decisions/external/signing.rules.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
 import { LawPage } from "./law.page.tsx";
 
-const dependencies = [providers.clock, providers.registry];
+const dependencies = [providers.clock, providers.decisions, providers.registry];
+
+/** A season has about one decision for each award, and each can list hundreds of awardees. */
+const maxDecisionsRead = 25;
 
 /** Shows the legal register, and the exceptions to competence of seasons that have not closed. */
 export async function showLaw(
-  { clock, registry }: DepsFrom<typeof dependencies>,
+  { clock, decisions, registry }: DepsFrom<typeof dependencies>,
   { pageContext, query }: SignedInRequest,
 ): Promise<Reply> {
   const day = toLocalDate(clock.now());
-  const [changes, seasons] = await Promise.all([registry.listLegalChanges(), registry.listSeasons()]);
+  const [changes, seasons, unfinished] = await Promise.all([
+    registry.listLegalChanges(),
+    registry.listSeasons(),
+    decisions.listUnfinishedPage(maxDecisionsRead),
+  ]);
+  const register = buildLegalRegister(changes);
   return htmlReply(pageContext, LawPage, {
     day,
-    register: buildLegalRegister(changes),
+    register,
+    touched: unfinished.items
+      .filter(isSigning)
+      .filter((decision) => hasOtherTerms(decision, decision.external.entry?.date ?? day, register)),
+    hasMoreDecisions: unfinished.next !== undefined,
     seasons: seasons.filter(({ closes }) => day <= closes),
     isSaved: query.get("said") === "saved",
   });

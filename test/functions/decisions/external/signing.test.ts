@@ -1,7 +1,5 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { legalTermsOn } from "../../../../functions/decisions/document/legal-terms.rules.ts";
-import { findDateError } from "../../../../functions/decisions/external/check-copy.ts";
-import { isSecondPerson, type SigningDecision } from "../../../../functions/decisions/external/signing.rules.ts";
+import { isSecondPerson } from "../../../../functions/decisions/external/signing.rules.ts";
 import { issueDecision } from "../../../../functions/decisions/issue/issue-decision.ts";
 import { escalateSignature } from "../../../../functions/decisions/sign/escalate-signature.ts";
 import { requestSignature } from "../../../../functions/decisions/sign/request-signature.ts";
@@ -21,17 +19,6 @@ it("a decision that still waits when the mode becomes external goes to the offic
   await expect(issueDecision(deps, { decisionId })).rejects.toThrow("no confirmed copy");
   expect(await deps.getDecision(decisionId)).toMatchObject({ state: "signing", resumed: false });
   expect(await deps.numbers.list(2022)).toEqual([]);
-});
-
-it("refuses a date on which another law applies than the approved one", async () => {
-  deps.setNow("2024-01-05T03:00:00.000Z");
-  const approved = await deps.createApproved(1, "2023-12-28T03:00:00.000Z");
-  const decision = {
-    ...approved,
-    legalTerms: legalTermsOn("FLAG_VCA", "2023-12-28"),
-  } as SigningDecision;
-  expect(await findDateError(deps, decision, "2023-12-29", "en")).toBeUndefined();
-  expect(await findDateError(deps, decision, "2024-01-02", "en")).toContain("draft again");
 });
 
 it("of the people whom the filer has just appointed, only the approver may confirm", async () => {

@@ -1,0 +1,28 @@
+import type { CopyFinding } from "../../../schemas/documents/external-signing.ts";
+import { Notice } from "../../platform/components/notice.tsx";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { describeFinding, findingMessages } from "./findings.messages.ts";
+import { isWarning } from "./findings.rules.ts";
+
+/** The desk, the confirmer and the public read the same sentences. */
+export function FindingNotices({ findings }: { readonly findings: readonly CopyFinding[] }) {
+  const { language } = usePageContext();
+  const { warningsTitle, notesTitle } = findingMessages[language];
+  const groups = [
+    { kind: "warning", title: warningsTitle, items: findings.filter(isWarning) },
+    { kind: "info", title: notesTitle, items: findings.filter((finding) => !isWarning(finding)) },
+  ] as const;
+  return (
+    <>
+      {groups
+        .filter(({ items }) => items.length > 0)
+        .map(({ kind, title, items }) => (
+          <Notice kind={kind} title={title}>
+            {items.map((finding) => (
+              <p>{describeFinding(finding, language)}</p>
+            ))}
+          </Notice>
+        ))}
+    </>
+  );
+}

@@ -1,0 +1,107 @@
+import { createHash } from "node:crypto";
+import { inspectSignedCopy } from "../../../../functions/adapters/signature/check-signed-copy.ts";
+import { confirmCopy } from "../../../../functions/decisions/external/confirm-copy.ts";
+import { fileCopy } from "../../../../functions/decisions/external/file-copy.ts";
+import { issueDecision } from "../../../../functions/decisions/issue/issue-decision.ts";
+import { publishDecision } from "../../../../functions/decisions/issue/publish-decision.ts";
+import { approveDecision } from "../../../../functions/decisions/sign/approve-decision.ts";
+import { verifyDecision } from "../../../../functions/decisions/verify/verify-decision.ts";
+import { addToDecision } from "../../../../functions/nominations/documents/decision-copy.ts";
+import type { Decision } from "../../../../schemas/decision.ts";
+import { toLocalDate } from "../../../../schemas/values/dates.ts";
+import { aPageRequest, aSignedInRequest } from "../../../support/a-request.ts";
+import { filesInMemory } from "../../../support/officer-fixture.ts";
+import { parsePage } from "../../../support/page-reader.ts";
+import { signedInAs } from "../../../support/sample-registry.ts";
+import { anApproval, decisionFixture } from "../decision-fixture.ts";
+
+type Fields = Readonly<Record<string, string>>;
+
+const sha256 = (bytes: Uint8Array) => createHash("sha256").update(bytes).digest("hex");
+
+/** An office that signs outside the system: the desk files each paper, and the administrator confirms it. */
+export async function officeFixture() {
+  const stored = new Map<string, Uint8Array>();
+  const store = (bytes: Uint8Array) => {
+    stored.set(sha256(bytes), bytes);
+    return { key: sha256(bytes), versionId: "1" };
+  };
+  const deps = Object.assign(await decisionFixture(), { inspectSignedCopy });
+  Object.assign(deps, {
+    mode: "external",
+    signedCopies: { lock: () => Promise.resolve() },
+    files: {
+      ...filesInMemory(),
+      save: (_owner: string, _id: string, bytes: Uint8Array) => Promise.resolve(store(bytes)),
+      download: (key: string) => Promise.resolve({ bytes: stored.get(key) }),
+      computeHash: ({ key }: { key: string }) => Promise.resolve(key),
+    },
+  });
+
+  const approve = async (draft?: Decision) => {
+    const decision = draft ?? (await deps.draft([await deps.nominate()]));
+    const { id } = decision;
+    await approveDecision(deps, decision, anApproval(deps.clock.now()));
+    const request = (who: string, fields?: Fields) =>
+      aSignedInRequest(signedInAs(who), {
+        params: { id },
+        method: fields ? "POST" : "GET",
+        form: new URLSearchParams(fields),
+      });
+    const desk = async (fields?: Fields) =>
+      parsePage(await fileCopy(deps, { ...request("desk", fields), params: { id } }));
+    const confirmer = async (fields?: Fields) =>
+      parsePage(await confirmCopy(deps, { ...request("admin", fields), params: { id } }));
+    const entryOf = (number: string) => ({ number, date: number && toLocalDate(deps.clock.now()) });
+    const draw = (number: string, fields?: Fields) => desk({ ...entryOf(number), action: "draw", ...fields });
+    return {
+      id,
+      desk,
+      confirmer,
+      draw,
+      /** Makes the copy to sign. An empty number leaves it blank. */
+      download: async (number: string) => {
+        await draw(number);
+        return stored.get((await deps.getDecision(id)).external!.drawn!.key)!;
+      },
+      send: async (bytes: Uint8Array, number: string, fields?: Fields) => {
+        await addToDecision(deps, {
+          ...store(bytes),
+          id: deps.random.id("f"),
+          nominationId: id,
+          slot: "evidence",
+          name: "da-ky.pdf",
+          size: bytes.length,
+          receivedAt: deps.clock.now(),
+          state: "accepted",
+          type: "pdf",
+          mediaType: "application/pdf",
+          sha256: sha256(bytes),
+          pages: 1,
+          removed: false,
+        });
+        return desk({ ...entryOf(number), action: "send", sha256: sha256(bytes), ...fields });
+      },
+      /** Confirms the filed copy, and runs the workflow's steps. */
+      publish: async () => {
+        const { number, date } = (await deps.getDecision(id)).external!.entry!;
+        const { hidden } = await confirmer();
+        const shown = { sha256: hidden("sha256"), findings: hidden("findings") };
+        await confirmer({ answer: "approve", number: String(number), date, ...shown });
+        await issueDecision(deps, { decisionId: id });
+        await publishDecision(deps, { decisionId: id });
+      },
+    };
+  };
+
+  const verify = async (number: string, year = "2022") => {
+    const request = aPageRequest({ params: { number, year } });
+    const { body } = await verifyDecision(deps, { ...request, wantsJson: true });
+    return {
+      ...parsePage(await verifyDecision(deps, request)),
+      json: JSON.parse(String(body)) as Record<string, unknown>,
+    };
+  };
+
+  return Object.assign(deps, { approve, verify });
+}
