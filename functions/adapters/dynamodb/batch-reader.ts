@@ -24,11 +24,8 @@ const maxStalls = 5;
 
 const toCacheKey = (key: Readonly<Record<string, unknown>>) => JSON.stringify([key["PK"], key["SK"]]);
 
-/**
- * Creates an item reader that deduplicates concurrent reads, batches them into one DynamoDB
- * request, and caches the results for the current request.
- */
-export const createBatchReader = (client: TableClient, TableName: string): ReadItem => {
+/** Creates an item reader that deduplicates concurrent reads and batches them into one DynamoDB request. */
+export const createUncachedReader = (client: TableClient, TableName: string): ReadItem => {
   let pendingKeys: ItemKey[] = [];
   let pendingBatch: Promise<ReadonlyMap<string, Item>> | undefined;
 
@@ -45,15 +42,20 @@ export const createBatchReader = (client: TableClient, TableName: string): ReadI
     return new Map(items.flat().map((item) => [toCacheKey(item), item]));
   };
 
+  return async (key) => {
+    if (!isStorableKey(key)) return undefined;
+    pendingKeys.push(key);
+    pendingBatch ??= flush();
+    return (await pendingBatch).get(toCacheKey(key));
+  };
+};
+
+/** `createUncachedReader` with the results cached for the current request. */
+export const createBatchReader = (client: TableClient, TableName: string): ReadItem => {
+  const read = createUncachedReader(client, TableName);
   const cached = createCachedReader<Item | undefined>();
   const cachedRegistry = createCachedReader<Item | undefined>(undefined, "registry");
-  return (key) =>
-    (isRegistryKey(key) ? cachedRegistry : cached)(toCacheKey(key), async () => {
-      if (!isStorableKey(key)) return undefined;
-      pendingKeys.push(key);
-      pendingBatch ??= flush();
-      return (await pendingBatch).get(toCacheKey(key));
-    });
+  return (key) => (isRegistryKey(key) ? cachedRegistry : cached)(toCacheKey(key), () => read(key));
 };
 
 const fetchItems = async (client: TableClient, TableName: string, keys: readonly ItemKey[]): Promise<Item[]> => {

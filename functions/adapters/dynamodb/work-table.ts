@@ -6,7 +6,7 @@ import { noteOwnWrites } from "../../platform/own-writes.ts";
 import { InvalidInput } from "../../platform/pure/errors.ts";
 import type { Page } from "../../ports/paging.ts";
 import { callAws } from "../aws-errors.ts";
-import { createBatchReader } from "./batch-reader.ts";
+import { createBatchReader, createUncachedReader } from "./batch-reader.ts";
 import { createBatchWriter } from "./batch-writer.ts";
 import { addClaimConditions } from "./indexes/claims.ts";
 import { createIndexReader } from "./indexes/index-reader.ts";
@@ -68,6 +68,7 @@ const collectPages =
 export const dynamoWorkTable = (TableName: string) => {
   const client = createTableClient();
   const read = createBatchReader(client, TableName);
+  const readUncached = createUncachedReader(client, TableName);
   const runQuery = createQueryRunner(client, TableName);
   const { queryLagging, queryTracked } = createIndexReader(runQuery, read);
 
@@ -166,7 +167,7 @@ export const dynamoWorkTable = (TableName: string) => {
     write: async (writes: readonly TableWrite[]): Promise<void> => {
       if (!writes.map(getWriteKey).every(isStorableKey))
         throw new InvalidInput("An id is empty, or too long to be a key");
-      const resolved = await addClaimConditions(read, writes);
+      const resolved = await addClaimConditions(readUncached, writes);
       const members = buildMemberWrites(writes);
       const hasRoom = resolved.length + members.length <= maxTransactionItems;
       // A member row whose item never follows is harmless, so those without room go first.

@@ -12,10 +12,14 @@ import { type Claim, getWriteKey, type TableWrite } from "../table-writes.ts";
  * drafts overwrite the claim.
  */
 
-/** `state` spells the holder as one string, for the condition of a write. */
+/**
+ * `state` is the condition of a write. It spells the holder and counts the `takeovers`, so that it
+ * also changes when a holder whose claim had lapsed takes the value back.
+ */
 export const ClaimRow = z.object({
   holder: z.object({ PK: z.string(), SK: z.string() }),
   state: z.string(),
+  takeovers: z.int().optional(),
 });
 
 export const claimKey = (kind: Claim["kind"], value: string): ItemKey => ({
@@ -48,7 +52,10 @@ export function forceClaims(writes: readonly TableWrite[]): TableWrite[] {
   });
 }
 
-/** Makes each claim conditional on what its row says now. Throws `StaleWrite` if one is taken. */
+/**
+ * Makes each claim conditional on what its row says now. Throws `StaleWrite` if one is taken. `read`
+ * must not cache: the request may have read the holder before that took the value.
+ */
 export async function addClaimConditions(read: ReadItem, writes: readonly TableWrite[]): Promise<TableWrite[]> {
   const resolved = writes.map(async (write): Promise<TableWrite[]> => {
     if (!("put" in write) || !write.claim) return [write];
@@ -57,9 +64,10 @@ export async function addClaimConditions(read: ReadItem, writes: readonly TableW
     // A row keeps a value that it has, even if an earlier release gave it to another row too.
     if (own && claim.isHeldBy(own)) return [];
     if (!row) return [{ put, when: "absent" }];
-    const { holder, state } = ClaimRow.parse(row);
+    const { holder, state, takeovers = 0 } = ClaimRow.parse(row);
     const rival = await read(holder);
-    if (!rival || !claim.isHeldBy(rival)) return [{ put, when: { state } }];
+    const next = { state: `${claim.holder.PK} ${claim.holder.SK} ${takeovers + 1}`, takeovers: takeovers + 1 };
+    if (!rival || !claim.isHeldBy(rival)) return [{ put: { ...put, ...next }, when: { state } }];
     // The caller's own check missed the rival, so a second attempt must read again.
     invalidateRequestCache();
     throw new StaleWrite(`The ${claim.kind} for ${claim.holder.PK} is taken by ${state}`);

@@ -58,7 +58,7 @@ async function claimBatch(table: WorkTable, claims: readonly Claim[]): Promise<s
   const duplicates: string[] = [];
   for (const { claim, row, isHeld } of stored) {
     const { put } = buildClaimWrite(claim);
-    const holder = holders.get(claim.value) ?? (isHeld ? row?.state : undefined);
+    const holder = holders.get(claim.value) ?? (isHeld && row ? `${row.holder.PK} ${row.holder.SK}` : undefined);
     if (holder === undefined) {
       holders.set(claim.value, put.state);
       writes.push({ put, when: row ? { state: row.state } : "absent" });

@@ -6,6 +6,7 @@ import { claimUniqueValues } from "../../../../functions/adapters/dynamodb/migra
 import { buildUnitNameWrites } from "../../../../functions/adapters/dynamodb/registry/organisation-writes.ts";
 import { findPeopleByEmail } from "../../../../functions/adapters/dynamodb/registry/people-by-email.ts";
 import { buildPersonWrites } from "../../../../functions/adapters/dynamodb/registry/registry-writes.ts";
+import { getWriteKey } from "../../../../functions/adapters/dynamodb/table-writes.ts";
 import { dynamoWorkTable, type WorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
 import { StaleWrite } from "../../../../functions/platform/pure/errors.ts";
 import { withRequestCache } from "../../../../functions/platform/request-cache.ts";
@@ -118,6 +119,41 @@ describe("claims", () => {
     await table.write([...person("mot", "moi@example.org"), ...unit("mot", "2022-01-01")]);
     await table.write([...person("hai"), ...unit("hai")]);
     await expect(table.write(person("mot"))).rejects.toThrow(StaleWrite);
+  });
+
+  /** Runs a write as another request, which leaves the caller's cache as it is. */
+  const writeElsewhere = (writes: Parameters<WorkTable["write"]>[0]) => withRequestCache(() => table.write(writes));
+
+  it.each([
+    ["an address", person("mot", "cu@example.org"), person("mot"), person("hai")],
+    ["a registration number", unit("mot", "2022-01-01"), unit("mot"), unit("hai")],
+  ])("refuse %s that a row took after the request read that row", async (_, before, first, second) => {
+    await table.write(before);
+    await withRequestCache(async () => {
+      await table.getMany(
+        z.object({}),
+        before.map(getWriteKey).map(({ PK, SK }) => ({ PK, SK })),
+      );
+      await writeElsewhere(first);
+      await expect(table.write(second)).rejects.toThrow(StaleWrite);
+    });
+  });
+
+  it("refuse an address that its holder gave up after the request read it", async () => {
+    await table.write(person("mot"));
+    await withRequestCache(async () => {
+      await table.get(Named, keys.person("mot"));
+      await writeElsewhere(person("mot", "moi@example.org"));
+      await writeElsewhere(person("hai"));
+      await expect(table.write(person("mot"))).rejects.toThrow(StaleWrite);
+    });
+  });
+
+  it("go to one writer when the former holder takes a value back at the same time", async () => {
+    await table.write(person("mot"));
+    await table.write(person("mot", "moi@example.org"));
+    const results = await Promise.allSettled([writeElsewhere(person("mot")), writeElsewhere(person("hai"))]);
+    expect(results.map(({ status }) => status).toSorted()).toEqual(["fulfilled", "rejected"]);
   });
 
   it("are not needed to find a person before the migration", async () => {
