@@ -4,6 +4,7 @@ import type { DossierVersion } from "../../schemas/files/dossier.ts";
 import { routes } from "../../schemas/routes/routes.ts";
 import { proposedAward } from "../../schemas/rules/registry/cluster.rules.ts";
 import { formatDateTime, toLocalDate, formatLongDate } from "../../schemas/values/dates.ts";
+import { ResolveDuplicateLink } from "../nominations/concerns/duplicate-link.page.tsx";
 import { filesOfVersion } from "../nominations/documents/file-order.rules.ts";
 import type { UploadStatus } from "../nominations/documents/files.rules.ts";
 import { PendingUploads } from "../nominations/documents/pending/pending-uploads.page.tsx";
@@ -57,6 +58,7 @@ export const ShowNominationPage = (view: NominationView & { readonly uploadStatu
         />
       )}
       <FrozenNotice {...view} />
+      {nomination.state !== "closed" && <ResolveDuplicateLink {...nomination} />}
       {is.owner && <UnlistedNotice unit={view.owner} />}
       <OpenQuestionNotice {...view} />
       <div class="card">

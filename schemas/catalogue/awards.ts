@@ -109,6 +109,12 @@ export const isNationalAward = (code: AwardCode): boolean => getAward(code).gran
 export const isStateAward = (code: AwardCode): boolean =>
   ["prime-minister", "president"].includes(getAward(code).grantor);
 
+/** One achievement can earn only one certificate of merit. */
+export const isMeritCertificate = (code: AwardCode): boolean => {
+  const { conferred } = getAward(code);
+  return conferred !== "title" && conferred.as === "Bằng khen";
+};
+
 /** An award whose whole dossier is one line of merit. */
 export const needsOnlyMerit = (code: AwardCode): boolean => getAward(code).required.length === 0;
 

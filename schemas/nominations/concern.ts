@@ -41,7 +41,8 @@ const awards = z.array(PastAward.pick({ award: true, year: true, revokedBy: true
 export const Concern = z.discriminatedUnion("kind", [
   /** A freeze, or an objection that awaits its answer. */
   z.object({ kind: z.literal("hold"), since: Instant }),
-  z.object({ kind: z.literal("duplicate"), ...otherDossier }),
+  /** It has a `year` and no other dossier if an award for life is on record. */
+  z.object({ kind: z.literal("duplicate"), ...otherDossier, otherId: Id.optional(), year: z.int().optional() }),
   /** This and `unprintable` arise only at signing. */
   z.object({ kind: z.literal("signer-conflict") }),
   z.object({ kind: z.literal("unprintable") }),

@@ -67,6 +67,8 @@ export const EventKind = z.enum([
   "passed-on",
   "frozen",
   "unfrozen",
+  /** The desk found that a rival dossier or award is about another person of the same name. */
+  "told-apart",
   "mail-bounced",
   "vote-extended",
   "decision-drafted",

@@ -171,6 +171,8 @@ export const Nomination = z.object({
    * Set while a complaint or inspection is open. It remains if the nomination ends in the meantime.
    */
   frozen: Freeze.optional(),
+  /** The rivals that the desk has found to be about another person. Each is a `Rival.id`. */
+  distinctFrom: z.array(NonEmptyString).optional(),
   /** The period in which the public may see the nominee and object. */
   published: z.object({ from: Instant, until: Instant }).optional(),
   /** Since when an objection has been awaiting an answer. */

@@ -36,6 +36,7 @@ export const routes = {
   decisionIssue: defineRoute("/decisions/{id}/issue"),
   decisionRemind: defineRoute("/decisions/{id}/remind"),
   desk: defineRoute("/desk"),
+  deskNominationDuplicate: defineRoute("/desk/nominations/{id}/duplicate"),
   deskNominationFreeze: defineRoute("/desk/nominations/{id}/freeze"),
   deskNominationObjections: defineRoute("/desk/nominations/{id}/objections"),
   deskNominationReassign: defineRoute("/desk/nominations/{id}/reassign"),

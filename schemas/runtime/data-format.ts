@@ -59,6 +59,7 @@ export const migrations = [
   { name: "list-open-questions", to: 7, scope: "table" },
   { name: "count-open-nominations", to: 7, scope: "table" },
   { name: "retain-people-lists", to: 7, scope: "table" },
+  { name: "claim-awards", to: 8, scope: "table" },
 ] as const;
 
 type Migration = (typeof migrations)[number];

@@ -238,6 +238,7 @@ export const productPages = (stage: BrowserSeason): readonly ProductPage[] => {
       as: desk,
       act: submitConfirmForm,
     },
+    { name: "duplicate", path: `/desk/nominations/${nominations.inStage}/duplicate`, as: desk },
     { name: "lift", path: freezePath(nominations.frozen), as: desk },
     {
       name: "lift-mistaken",

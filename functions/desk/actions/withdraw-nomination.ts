@@ -1,24 +1,13 @@
-import type { Decision } from "../../../schemas/decision.ts";
-import type { Actor } from "../../../schemas/nominations/event.ts";
-import type { Nomination } from "../../../schemas/nominations/nomination.ts";
-import type { StageRecord } from "../../../schemas/nominations/stage.ts";
-import type { Id, Instant } from "../../../schemas/primitives.ts";
-import type { PersonRole } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
-import { cancelIfNoAwardeesLeft } from "../../decisions/record/end-decision.ts";
 import { findActiveDecision } from "../../decisions/record/listed-nominations.ts";
 import { loadNominationForAuthor } from "../../nominations/dossier/find-nomination.ts";
-import { recordAnswerAndResume, resumeWorkflow } from "../../nominations/stages/answer-stage.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
-import { Forbidden, IllegalMove, NotFound, StaleWrite } from "../../platform/pure/errors.ts";
-import { actorFromSeat } from "../../platform/pure/permissions.ts";
+import { Forbidden } from "../../platform/pure/errors.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
-import { reportFailure } from "../../platform/report-failure.ts";
-import type { Deps } from "../../ports/deps.ts";
-import { removeFromVote } from "../../votes/results/record-withdrawals.ts";
+import { isSigned, withdrawDossier } from "./withdraw-dossier.ts";
 import { WithdrawNominationPage } from "./withdraw-nomination.page.tsx";
 
 const dependencies = [
@@ -68,123 +57,6 @@ export async function withdrawNomination(
       );
   }
 }
-
-/**
- * The result of a withdrawal. `moving`: the nomination is between stages, so the caller should
- * retry. `signed`: its decision was signed first.
- */
-type WithdrawResult = {
-  readonly outcome: "withdrawn" | "already" | "closed" | "moving" | "signed";
-  readonly nomination: Nomination;
-};
-
-/**
- * Withdraws a nomination that has not ended. A draft closes immediately; a submitted one closes in
- * the same write that answers its open stage, so no further action on it is possible. Withdrawal
- * and signing are serialised, and withdrawal is refused once the decision is signed.
- */
-export async function withdrawDossier(
-  deps: DepsFrom<typeof dependencies>,
-  nominationId: Id,
-  seat: PersonRole,
-): Promise<WithdrawResult> {
-  const nomination = await deps.nominations.find(nominationId);
-  if (!nomination) throw new NotFound(`Nomination ${nominationId} was not found`);
-  if (nomination.state === "closed") {
-    // Resume the workflow again, in case it missed the withdrawal.
-    const lastStage = await deps.nominations.findStage(nominationId, nomination.visit);
-    if (lastStage) await resumeWorkflow(deps, lastStage);
-    return { outcome: nomination.ending === "withdrawn" ? "already" : "closed", nomination };
-  }
-  const actor = actorFromSeat(seat);
-  const at = deps.clock.now();
-  if (nomination.state === "draft") {
-    const after = closeAsWithdrawn(nomination, at);
-    const events = [{ kind: "withdrawn", at, actor, facts: {} } as const, { ...closedEvent, at, actor }];
-    return {
-      outcome: "withdrawn",
-      nomination: await deps.nominations.save({ before: nomination, after, events }),
-    };
-  }
-  const stage = await deps.nominations.findStage(nominationId, nomination.visit);
-  if (!stage) return { outcome: "moving", nomination };
-  const answered = await answerWithWithdrawal(deps, nomination, stage, actor);
-  if (answered === "signed") return { outcome: "signed", nomination };
-  if (answered.stage.answer?.outcome !== "withdrawn") {
-    return { outcome: "moving", nomination: answered.nomination };
-  }
-  await deps.links.revoke(nominationId, "withdrawn");
-  if (stage.kind === "vote") {
-    // If this fails, the sweep retries it.
-    await removeFromVote(deps, nomination).catch((error: unknown) => {
-      reportFailure(error, {
-        metric: "FollowUpFailures",
-        operation: "Remove nominee from vote",
-        recordId: nominationId,
-      });
-    });
-  }
-  if (nomination.decisionId !== undefined) {
-    // Cancel the decision if it has no awardees left. If this fails, the sweep retries it.
-    await cancelIfNoAwardeesLeft(deps, nomination.decisionId).catch((error: unknown) => {
-      reportFailure(error, {
-        metric: "FollowUpFailures",
-        operation: "Cancel empty decision",
-        recordId: nomination.decisionId,
-      });
-    });
-  }
-  return {
-    outcome: answered.outcome === "recorded" ? "withdrawn" : "already",
-    nomination: answered.nomination,
-  };
-}
-
-/**
- * Answers the open stage with a withdrawal. Returns `signed` if the nomination's decision was
- * signed first.
- */
-const answerWithWithdrawal = async (
-  deps: Pick<Deps, "clock" | "decisions" | "executions" | "nominations">,
-  { id, visit }: Nomination,
-  { stage }: StageRecord,
-  actor: Actor,
-): Promise<Awaited<ReturnType<typeof recordAnswerAndResume>> | "signed"> => {
-  try {
-    return await recordAnswerAndResume(deps, {
-      nominationId: id,
-      visit,
-      actor,
-      followUpEvent: closedEvent,
-      outcome: { outcome: "withdrawn" },
-      event: { kind: "withdrawn", facts: { stage } },
-      updateNomination: (current) => {
-        // The stage may have ended since it was read; its own answer then takes precedence.
-        if (current.visit !== visit) throw new StaleWrite(`Nomination ${id} has moved past stage ${visit}`);
-        return closeAsWithdrawn(current, deps.clock.now());
-      },
-      listedIn: async (current) => {
-        const decision = await findActiveDecision(deps, current);
-        if (isSigned(decision))
-          throw new IllegalMove(`Nomination ${id} cannot be withdrawn because its decision has been signed`);
-        return decision;
-      },
-    });
-  } catch (error) {
-    if (!(error instanceof IllegalMove)) throw error;
-    return "signed";
-  }
-};
-
-const isSigned = (decision: Decision | undefined): boolean => decision !== undefined && decision.state !== "waiting";
-
-const closedEvent = { kind: "closed", facts: { ending: "withdrawn", reason: "" } } as const;
-
-/** Returns the nomination closed as withdrawn, without holder or due date. */
-const closeAsWithdrawn = (nomination: Nomination, at: Instant): Nomination => {
-  const { holder: _holder, due: _due, ...rest } = nomination;
-  return { ...rest, state: "closed", ending: "withdrawn", since: at, updatedAt: at };
-};
 
 export const handler = page({
   name: "withdraw-nomination",

@@ -40,6 +40,7 @@ export const concernMessages = defineMessages({
     since: (day: string) => `Từ ngày ${day}.`,
     until: (day: string) => `Hoạt động đến hết ngày ${day}.`,
     year: (year: number) => `Năm ${year}.`,
+    grantedIn: (year: number) => `Đã được tặng năm ${year}; hình thức này chỉ tặng một lần.`,
     other: (reference: string) => `Mã hồ sơ kia: ${reference}.`,
     openOther: "Mở hồ sơ kia",
     offices: (count: number) => `${count} cơ quan được hỏi có ý kiến không thống nhất; xin đọc trong hồ sơ.`,
@@ -87,6 +88,7 @@ export const concernMessages = defineMessages({
     since: (day) => `Since ${day}.`,
     until: (day) => `Its last day was ${day}.`,
     year: (year) => `For ${year}.`,
+    grantedIn: (year) => `Received it in ${year}, and it is granted only once.`,
     other: (reference) => `The other dossier is ${reference}.`,
     openOther: "Open the other dossier",
     offices: (count) => `${count} of the offices consulted raised a concern. Please read it in the dossier.`,
@@ -118,6 +120,7 @@ export function formatConcernDetails(concern: Concern, language: Language): stri
       return [messages.since(formatShortDate(toLocalDate(concern.since)))];
     case "duplicate":
     case "namesake":
+      if ("year" in concern && concern.year !== undefined) return [messages.grantedIn(concern.year)];
       return concern.reference === undefined ? [] : [messages.other(concern.reference)];
     case "objection":
       return concern.findings.map((finding) => `${objectionMessages[language].findings[finding]}.`);

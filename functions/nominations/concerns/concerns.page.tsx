@@ -20,7 +20,7 @@ export const ConcernList = ({ concerns }: Props) => {
         <li>
           <StateTag shape={shapes[getEffect(concern)]} text={formatConcernMark(concern, language)} />{" "}
           {formatConcernDetails(concern, language).join(" ")}{" "}
-          {"otherId" in concern && findDeskSeat(viewer) && (
+          {"otherId" in concern && concern.otherId !== undefined && findDeskSeat(viewer) && (
             <a href={routes.nomination(concern.otherId)}>{concernMessages[language].openOther}</a>
           )}
         </li>

@@ -5,6 +5,7 @@ import type { PastAward } from "../../../schemas/registry/registry.ts";
 import { sortConcerns } from "../../../schemas/rules/concerns.rules.ts";
 import type { Doubt } from "../achievement-report/doubts.rules.ts";
 import { readFinding } from "../dossier/objections.rules.ts";
+import type { DossierRival, Rival } from "../eligibility/duplicates.rules.ts";
 import { isCouncilRequest } from "../questions/council-requests.rules.ts";
 import { extractQuestions } from "../questions/questions.rules.ts";
 
@@ -51,6 +52,15 @@ export function listAwardConcerns(history: History, award: string, year: number 
     standing.length > 0 && { kind: "earlier-awards", awards: standing },
   ];
   return concerns.filter((one) => one !== false);
+}
+
+export function listRivalConcerns(duplicate: Rival | undefined, namesake: DossierRival | undefined): Concern[] {
+  const refer = ({ id, dossier: { reference } }: DossierRival) => ({ otherId: id, ...(reference && { reference }) });
+  const concerns: (Concern | undefined)[] = [
+    duplicate && { kind: "duplicate", ...("dossier" in duplicate ? refer(duplicate) : { year: duplicate.year }) },
+    namesake && { kind: "namesake", ...refer(namesake) },
+  ];
+  return concerns.filter((one) => one !== undefined);
 }
 
 /** A session stores the concerns of up to 500 nominees in one transaction. */

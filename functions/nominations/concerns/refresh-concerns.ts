@@ -9,16 +9,26 @@ import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
+import type { NominationChange } from "../../ports/nominations/nominations.ts";
 import { extractCitations } from "../achievement-report/citations.rules.ts";
 import { type Doubt, findDoubts } from "../achievement-report/doubts.rules.ts";
 import { loadAwardHistories } from "../eligibility/past-awards.ts";
+import { findRivals } from "../eligibility/rivals.ts";
 import { listLegalWarnings } from "./legal-warnings.rules.ts";
-import { listAwardConcerns, listDoubtConcerns, listEventConcerns } from "./noted.rules.ts";
+import { listAwardConcerns, listDoubtConcerns, listEventConcerns, listRivalConcerns } from "./noted.rules.ts";
 
 export type RefreshDeps = Pick<Deps, "nominations" | "registry">;
 
 /** Returns the nominations with `noted` as the records stand now. Reads no index, and writes nothing. */
 export async function withCurrentNotes(deps: RefreshDeps, nominations: readonly Nomination[]): Promise<Nomination[]> {
+  return (await buildNoteChanges(deps, nominations)).map(({ after }) => after);
+}
+
+/** A dossier that an earlier release accepted, or whose rival has ended, also takes its award's claim. */
+async function buildNoteChanges(
+  deps: RefreshDeps,
+  nominations: readonly Nomination[],
+): Promise<Pick<NominationChange, "after" | "exclusive">[]> {
   const histories = await loadAwardHistories(
     deps,
     nominations.map(({ id, nominee }) => ({ ...nominee, nominationId: id })),
@@ -40,13 +50,15 @@ export async function withCurrentNotes(deps: RefreshDeps, nominations: readonly 
     const warnings = season
       ? listLegalWarnings({ award, nominee, history, isRanked, year: season.year, unitSince: unit?.from })
       : [];
+    const { duplicate, namesake, freeClaim } = season ? await findRivals(deps, nomination, { history }) : {};
     const noted: Concern[] = [
+      ...listRivalConcerns(duplicate, namesake),
       ...listEventConcerns(events),
       ...listAwardConcerns(history, award, season?.year),
       ...listDoubtConcerns(doubts),
       ...(warnings.length > 0 ? [{ kind: "legal-condition", warnings } as const] : []),
     ];
-    return { ...nomination, noted: sortConcerns(noted) };
+    return { after: { ...nomination, noted: sortConcerns(noted) }, exclusive: freeClaim };
   });
 }
 
@@ -68,14 +80,15 @@ async function loadDoubts({ nominations, registry }: RefreshDeps, nomination: No
  * are now stored, in the same order.
  */
 export async function refreshConcerns(deps: RefreshDeps, nominations: readonly Nomination[]): Promise<Nomination[]> {
-  const current = await withCurrentNotes(deps, nominations.filter(isInStage));
-  const byId = new Map(current.map((one) => [one.id, one]));
+  const current = await buildNoteChanges(deps, nominations.filter(isInStage));
+  const byId = new Map(current.map((one) => [one.after.id, one]));
   return mapInBatches(nominations, (read) =>
     retryOnConflict(async (attempt) => {
       const before = attempt === 1 ? read : ((await deps.nominations.find(read.id)) ?? read);
-      const [after] = attempt === 1 ? [byId.get(read.id)] : await withCurrentNotes(deps, [before].filter(isInStage));
-      if (!after || (before.noted && canonicalJson(before.noted) === canonicalJson(after.noted))) return before;
-      return deps.nominations.save({ before, after, events: [] });
+      const [change] = attempt === 1 ? [byId.get(read.id)] : await buildNoteChanges(deps, [before].filter(isInStage));
+      const isNoted = before.noted && canonicalJson(before.noted) === canonicalJson(change?.after.noted);
+      if (!change || (isNoted && !change.exclusive)) return before;
+      return deps.nominations.save({ before, ...change, events: [] });
     }),
   );
 }

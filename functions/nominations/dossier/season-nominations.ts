@@ -1,12 +1,14 @@
-import type { Nomination, NominationSummary } from "../../../schemas/nominations/nomination.ts";
+import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
+import type { Nomination, NominationSummary, Nominee } from "../../../schemas/nominations/nomination.ts";
 import type { Organisation, Season } from "../../../schemas/registry/registry.ts";
+import { nomineeKey, holdsAward, awardScope } from "../../../schemas/rules/award-claims.rules.ts";
 import { dayBefore } from "../../../schemas/values/dates.ts";
 import { normalisePersonName } from "../../../schemas/values/normalise-text.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { NominationClaim } from "../../ports/nominations/nominations.ts";
 import type { Lagging } from "../../ports/paging.ts";
-import { holdsAward, nomineeKey } from "../eligibility/duplicates.rules.ts";
-import { isMeritCertificate } from "../eligibility/eligibility.rules.ts";
+import type { FirstDossier } from "../eligibility/duplicates.rules.ts";
+import { findRivals } from "../eligibility/rivals.ts";
 
 /** Loads an organisation's nominations in a season that are open, awarded or proposed. */
 export async function loadSeasonNominations(
@@ -37,6 +39,20 @@ export async function loadLatestNominations(
   return selectStanding(await nominations.listCreatedSince(ownerId, firstDay(season), maxCheckedByPage), season);
 }
 
+/**
+ * Loads the people whom a unit has nominated for an award in other seasons, if its scope reaches
+ * beyond one. They only help to tell namesakes apart; `findRivals` enforces the scope.
+ */
+export async function loadNomineesElsewhere(
+  { nominations }: Pick<Deps, "nominations">,
+  { season, award, owner }: { readonly season: Season; readonly award: AwardCode; readonly owner: Organisation },
+): Lagging<readonly Nominee[]> {
+  if (awardScope(award, season) === "season") return [];
+  return (await nominations.listCreatedSince(owner.id, ""))
+    .filter((other) => other.award === award && other.seasonId !== season.id && isStanding(other))
+    .map(({ nominee }) => nominee);
+}
+
 /** No nomination can predate its season. This is a day earlier, because Vietnam is ahead of UTC. */
 const firstDay = ({ opens }: Season): string => dayBefore(opens);
 
@@ -65,20 +81,6 @@ export function buildNameClaim(
         isStanding(other) &&
         !seen.some(({ id }) => id === other.id),
     }),
-  };
-}
-
-/** Keeps a nominee from being submitted twice for one award, or for two certificates of merit. */
-export function buildAwardClaim({ id, seasonId, nominee, award }: Nomination, owner: Organisation): NominationClaim {
-  const key = nomineeKey(nominee, owner);
-  return {
-    kind: "award",
-    value: JSON.stringify([seasonId, isMeritCertificate(award) ? "certificate" : award, key]),
-    isRival: (other) =>
-      other.id !== id &&
-      other.state !== "draft" &&
-      holdsAward(other, other.award) &&
-      nomineeKey(other.nominee, owner) === key,
   };
 }
 
@@ -114,16 +116,29 @@ export async function keepsNominee(
 }
 
 /**
- * Finds the dossier, among a nominee's others, that has this one's award. Duplicates that an earlier
- * release accepted do not stop each other's revisions.
+ * Finds the dossier that has this one's award: among the nominee's `others` of the season, or
+ * elsewhere in the award's scope. Duplicates that an earlier release accepted do not stop each
+ * other's revisions.
  */
 export async function findFirstDossier(
-  deps: Pick<Deps, "nominations">,
-  nomination: Nomination,
+  deps: Pick<Deps, "nominations" | "registry">,
+  { nomination, season }: { readonly nomination: Nomination; readonly season: Season },
   others: readonly Nomination[],
-): Promise<Nomination | undefined> {
-  const first = others.find((other) => holdsAward(other, nomination.award));
-  if (!first || !(await keepsNominee(deps, nomination))) return first;
+): Promise<FirstDossier | undefined> {
+  const scope = awardScope(nomination.award, season);
+  const inSeason = others.find((other) => holdsAward(other, nomination.award));
+  const rival =
+    inSeason || scope === "season" ? undefined : (await findRivals(deps, nomination, "submitting")).duplicate;
+  const first = rival && "dossier" in rival ? rival.dossier : inSeason;
+  if (!first) return undefined;
+  const found = {
+    nominationId: first.id,
+    reference: first.reference,
+    scope,
+    isOwn: first.ownerId === nomination.ownerId,
+    isOpen: first.state !== "closed",
+  };
+  if (!(await keepsNominee(deps, nomination))) return found;
   const version = await deps.nominations.findDossier(first.id, 1);
-  return version && version.submittedAt > nomination.since ? first : undefined;
+  return version && version.submittedAt > nomination.since ? found : undefined;
 }

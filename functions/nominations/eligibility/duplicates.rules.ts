@@ -1,28 +1,21 @@
-import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
-import type { Nomination, NominationSummary, Nominee } from "../../../schemas/nominations/nomination.ts";
-import type { Organisation } from "../../../schemas/registry/registry.ts";
-import { proposedAward } from "../../../schemas/rules/registry/cluster.rules.ts";
-import { isSameName, normalisePersonName, normaliseUnitForMatch } from "../../../schemas/values/normalise-text.ts";
+import type { Nomination, NominationSummary } from "../../../schemas/nominations/nomination.ts";
+import { nomineeKey, type AwardScope } from "../../../schemas/rules/award-claims.rules.ts";
+import { isSameName, normaliseUnitForMatch } from "../../../schemas/values/normalise-text.ts";
 
-/** Equal for two entries of one nominee. With its `unit`, a renamed unit stays one nominee. */
-export function nomineeKey(
-  { kind, organisationId, name, namesake = "" }: Nominee,
-  unit?: Pick<Organisation, "calledBefore" | "name">,
-): string {
-  if (kind === "individual")
-    return JSON.stringify([organisationId, normalisePersonName(name), normaliseUnitForMatch(namesake)]);
-  const unitNames = unit ? [unit.name, ...(unit.calledBefore ?? [])].map(normaliseUnitForMatch) : [];
-  const team = normaliseUnitForMatch(name);
-  return JSON.stringify([organisationId, unitNames.includes(team) ? "" : team]);
-}
+export type DossierRival = { readonly id: string; readonly dossier: Nomination };
 
-/** Whether a nomination has won an award or still may. A flag's runner-up also holds its lower one. */
-export function holdsAward(nomination: Nomination, award: AwardCode): boolean {
-  const { state, ending, grantorAnswer } = nomination;
-  const isDeclined = grantorAnswer !== undefined && grantorAnswer.award === undefined;
-  const isAlive = state !== "closed" || ending === "decided" || (ending === "proposed" && !isDeclined);
-  return isAlive && [nomination.award, proposedAward(nomination), grantorAnswer?.award].includes(award);
-}
+/** Another dossier within the award's scope, or an award for life that is on record for a year. */
+export type Rival = DossierRival | { readonly id: string; readonly year: number };
+
+/** The dossier that keeps another from being submitted. */
+export type FirstDossier = {
+  readonly nominationId: string;
+  readonly reference: string | undefined;
+  readonly scope: AwardScope;
+  /** False for a predecessor's dossier, which the unit can neither open nor withdraw. */
+  readonly isOwn: boolean;
+  readonly isOpen: boolean;
+};
 
 /** Finds a dossier with the same award, unit and nominee name that counts as another person's. */
 export const findNamesakeDossier = (

@@ -1,10 +1,17 @@
-import { type Award, getAward, type AwardCode, type NomineeKind } from "../../../schemas/catalogue/awards.ts";
+import {
+  type Award,
+  getAward,
+  type AwardCode,
+  type NomineeKind,
+  isMeritCertificate,
+} from "../../../schemas/catalogue/awards.ts";
 import type { FactName } from "../../../schemas/nominations/assisted-writing.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Campaign, Organisation, PastAward, Season } from "../../../schemas/registry/registry.ts";
 import { isInForce } from "../../../schemas/values/dates.ts";
 import type { MissingPledgeObstacle } from "../../campaigns/pledge.rules.ts";
 import type { CompetenceObstacle } from "./competence.rules.ts";
+import type { FirstDossier } from "./duplicates.rules.ts";
 
 /** A reason why a nomination cannot be started or submitted. */
 export type NominationObstacle =
@@ -18,8 +25,8 @@ export type NominationObstacle =
   | { readonly kind: "years-missing"; readonly award: string; readonly years: readonly number[] }
   /** The nominee is already nominated for another certificate of merit for the same achievement. */
   | { readonly kind: "merit-put-forward"; readonly award: AwardCode }
-  /** The nominee already has a submitted dossier for this award in this season. */
-  | { readonly kind: "duplicate"; readonly nominationId: string }
+  /** The nominee already has a submitted dossier within the award's scope. */
+  | ({ readonly kind: "duplicate" } & FirstDossier)
   /** One of the listed earlier awards has since been revoked. */
   | { readonly kind: "award-revoked"; readonly line: string; readonly decision: string }
   | { readonly kind: "unit-ended"; readonly until: LocalDate }
@@ -101,14 +108,6 @@ export const certificateObstacles = (
     (submitted) => submitted !== award && isMeritCertificate(submitted) && isMeritCertificate(award),
   );
   return conflicting === undefined ? [] : [{ kind: "merit-put-forward", award: conflicting }];
-};
-
-/**
- * Checks whether an award is a certificate of merit. One achievement can earn only one of these.
- */
-export const isMeritCertificate = (award: AwardCode): boolean => {
-  const { conferred } = getAward(award);
-  return conferred !== "title" && conferred.as === "Bằng khen";
 };
 
 /**

@@ -152,7 +152,7 @@ const obstacleMessages = defineMessages({
     notForCollective: "Hình thức này chỉ dành cho cá nhân. Hãy chọn “Một cá nhân”.",
     notForIndividual: "Hình thức này chỉ dành cho tập thể. Hãy chọn tập thể.",
     grantedBefore: (year: number) =>
-      `Người này đã được tặng năm ${year}; Kỷ niệm chương chỉ tặng một lần. Nếu là người khác cùng tên, hãy ghi thêm tên đệm hoặc năm sinh.`,
+      `Người này đã được tặng năm ${year}; Kỷ niệm chương chỉ tặng một lần. Nếu là người khác cùng tên, hãy ghi rõ là người khác khi lập đề nghị.`,
     yearsMissing: (award: string, years: string) =>
       `Danh hiệu này cần ba năm liền là ${award}; Liên minh chưa ghi nhận danh hiệu đó năm ${years}. Nếu người này đã được tặng, xin khai báo ở trang “Khen thưởng trước đây” và làm tiếp sau khi được xác nhận.`,
     meritPutForward: (award: string) =>
@@ -186,7 +186,7 @@ const obstacleMessages = defineMessages({
     notForCollective: "This award is for individuals only. Choose “One person”.",
     notForIndividual: "This award is for collectives only. Choose a collective.",
     grantedBefore: (year: number) =>
-      `This person received it in ${year}; the medal is granted only once. If this is someone else with the same name, add a middle name or the year of birth.`,
+      `This person received it in ${year}; the medal is granted only once. If this is someone else with the same name, say so when you start the nomination.`,
     yearsMissing: (award: string, years: string) =>
       `This title requires three consecutive years as ${award}; ${years} ${years.includes(",") ? "are" : "is"} not on record. If it was granted, enter it on the page “Earlier awards” and continue once it is confirmed.`,
     meritPutForward: (award: string) =>
@@ -239,7 +239,7 @@ export const formatObstacle = (obstacle: NominationObstacle, language: Language)
     case "award-revoked":
       return sentences.awardRevoked(obstacle.line, obstacle.decision);
     case "duplicate":
-      return warningMessages[language].duplicateNext;
+      return warningMessages[language].scopes[obstacle.scope];
     case "merit-put-forward":
       return sentences.meritPutForward(getAward(obstacle.award).name[language]);
     case "unit-ended":

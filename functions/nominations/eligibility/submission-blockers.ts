@@ -48,8 +48,8 @@ export const loadSubmissionBlockers = async (
     (other) => other.state !== "draft",
   );
   const submittedAwards = submitted.map((other) => other.award);
-  const first = await findFirstDossier({ nominations }, nomination, submitted);
-  const duplicate = first ? [{ kind: "duplicate", nominationId: first.id } as const] : [];
+  const first = await findFirstDossier({ nominations, registry }, { nomination, season }, submitted);
+  const duplicate = first ? [{ kind: "duplicate", ...first } as const] : [];
   // A revision may correct the nominee's name to one that already has a dossier.
   if (state === "returned")
     return {

@@ -3,11 +3,18 @@ import { defineMessages } from "../../platform/messages/catalogue.ts";
 export const warningMessages = defineMessages({
   vi: {
     duplicate: "Đã có hồ sơ khác cho cùng đối tượng",
-    duplicateNext:
-      "Trong một đợt, mỗi đối tượng chỉ nộp được một hồ sơ cho một hình thức khen thưởng. Hãy dùng hồ sơ đã có, hoặc rút hồ sơ đó nếu chưa có kết quả.",
+    scopes: {
+      life: "Hình thức khen thưởng này chỉ tặng một lần cho mỗi người, dù đề nghị ở đợt nào.",
+      year: "Trong một năm, mỗi đối tượng chỉ nộp được một hồ sơ cho hình thức khen thưởng này.",
+      season: "Trong một đợt, mỗi đối tượng chỉ nộp được một hồ sơ cho một hình thức khen thưởng.",
+    },
+    useFirst: "Hãy dùng hồ sơ đã có, hoặc rút hồ sơ đó nếu chưa có kết quả.",
+    ofPredecessor: (reference: string) =>
+      `Đó là hồ sơ ${reference} của đơn vị trước khi sáp nhập. Xin hỏi Ban Tổ chức cán bộ về hồ sơ này.`,
     namesake: "Nếu đây là người khác trùng tên, hãy bỏ hồ sơ này, lập đề nghị mới và đánh dấu là người trùng tên.",
     sameName: (person: string) => `Đã có hồ sơ của người cùng tên: ${person}`,
     sameNameNext: "Hai hồ sơ được tính là của hai người khác nhau. Nếu là một người, xin chỉ nộp một hồ sơ.",
+    resolve: "Xử lý hồ sơ trùng",
     openFirst: "Mở hồ sơ đã có",
     noFlag: (group: string) => `${group} đã đề nghị đủ số Cờ thi đua của năm`,
     noPlace:
@@ -16,12 +23,19 @@ export const warningMessages = defineMessages({
   },
   en: {
     duplicate: "This nominee already has another dossier",
-    duplicateNext:
-      "A nominee can have only one submitted dossier for an award in a season. Use the existing one, or withdraw it if it has no result yet.",
+    scopes: {
+      life: "A person receives this award only once, whichever season they are nominated in.",
+      year: "A nominee can have only one submitted dossier for this award in a year.",
+      season: "A nominee can have only one submitted dossier for an award in a season.",
+    },
+    useFirst: "Use the existing one, or withdraw it if it has no result yet.",
+    ofPredecessor: (reference) =>
+      `It is dossier ${reference} of a unit that has merged into yours. Ask the appraisal desk about it.`,
     namesake:
       "If this is another person of the same name, discard this dossier, start a new one and mark them as a namesake.",
     sameName: (person) => `A person of this name already has a dossier: ${person}`,
     sameNameNext: "They count as two people. If they are one person, submit only one dossier.",
+    resolve: "Resolve the duplicate",
     openFirst: "Open the existing dossier",
     noFlag: (group) => `${group} has proposed all its flags of the year`,
     noPlace:

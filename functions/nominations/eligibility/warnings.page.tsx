@@ -3,22 +3,29 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
+import type { FirstDossier } from "./duplicates.rules.ts";
 import { warningMessages } from "./warnings.messages.ts";
 
 type DuplicateProps = {
   readonly kind: "problem" | "warning";
   readonly nominee: Nominee;
-  readonly firstId: string | undefined;
+  readonly first: FirstDossier | undefined;
 };
 
-export const DuplicateNotice = ({ kind, nominee, firstId }: DuplicateProps) => {
+export const DuplicateNotice = ({ kind, nominee, first }: DuplicateProps) => {
   const messages = warningMessages[usePageContext().language];
-  return firstId === undefined ? null : (
+  return first === undefined ? null : (
     <Notice kind={kind} title={messages.duplicate}>
-      <p>{messages.duplicateNext}</p>
+      <p>
+        {messages.scopes[first.scope]} {first.isOwn && first.isOpen && messages.useFirst}
+      </p>
       {nominee.kind === "individual" && <p>{messages.namesake}</p>}
       <p>
-        <a href={routes.nomination(firstId)}>{messages.openFirst}</a>
+        {first.isOwn ? (
+          <a href={routes.nomination(first.nominationId)}>{messages.openFirst}</a>
+        ) : (
+          messages.ofPredecessor(first.reference ?? first.nominationId)
+        )}
       </p>
     </Notice>
   );

@@ -1,6 +1,6 @@
+import { isMeritCertificate } from "../../../schemas/catalogue/awards.ts";
 import { isSameNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { mayBeSameSpelling, normaliseForSearch, normalisePersonName } from "../../../schemas/values/normalise-text.ts";
-import { isMeritCertificate } from "../eligibility/eligibility.rules.ts";
 import {
   firstOfName,
   identifyPerson,
@@ -17,10 +17,10 @@ import { maxNamesakes, peopleSheetText } from "./people-list.messages.ts";
  */
 export function identifyPeople(
   rows: readonly PeopleSheetRow[],
-  { award, seasonNominations, awarded }: UnitPeople,
+  { award, seasonNominations, knownElsewhere }: UnitPeople,
 ): PeopleSheetRow[] {
   const nominated = Map.groupBy(seasonNominations, ({ nominee }) => normalisePersonName(nominee.name));
-  const winners = Map.groupBy(awarded, ({ name }) => normalisePersonName(name));
+  const known = Map.groupBy(knownElsewhere, ({ name }) => normalisePersonName(name));
   return rows.map((row) => {
     const { nomineeName: name, position, whichPerson } = row.person;
     // The row is compared with every namesake above it, so its limits come first.
@@ -29,7 +29,7 @@ export function identifyPeople(
     const earlier = nominated.get(key) ?? [];
     if (earlier.filter((other) => other.award === award).length >= maxNamesakes)
       return { ...row, identityProblem: { kind: "too-many-namesakes" } };
-    const people = { award, seasonNominations: earlier, awarded: winners.get(key) ?? [] };
+    const people = { award, seasonNominations: earlier, knownElsewhere: known.get(key) ?? [] };
     const { marks } = identifyPerson({ name, position }, noAnswer, people);
     const answers = whichPerson === undefined ? noAnswer : parseAnswer(whichPerson, marks);
     if (!answers) return { ...row, identityProblem: { kind: "which-person", marks } };

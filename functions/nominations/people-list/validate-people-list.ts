@@ -2,7 +2,7 @@ import { selectNomineeAwards } from "../../../schemas/rules/award-history.rules.
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { findPledgeObstacles } from "../../campaigns/find-pledge.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { loadSeasonNominations } from "../dossier/season-nominations.ts";
+import { loadSeasonNominations, loadNomineesElsewhere } from "../dossier/season-nominations.ts";
 import { competenceObstacles } from "../eligibility/competence.rules.ts";
 import { checkEligibility, type NominationObstacle, unitObstacles } from "../eligibility/eligibility.rules.ts";
 import { listAwardedNamesakes, loadAwardsByUnit } from "../eligibility/past-awards.ts";
@@ -42,15 +42,16 @@ export async function validatePeopleList(
   personRows: readonly PeopleSheetRow[],
   { season, award, owner }: PeopleListTarget,
 ) {
-  const [units, seasonNominations, campaign] = await Promise.all([
+  const [units, seasonNominations, elsewhere, campaign] = await Promise.all([
     loadAwardsByUnit(deps, [owner.id]),
     loadSeasonNominations(deps, season, owner.id),
+    loadNomineesElsewhere(deps, { season, award, owner }),
     deps.registry.findSeasonCampaign(season),
   ]);
   const { awards = [], names = [] } = units.get(owner.id) ?? {};
   const rivals = seasonNominations.flatMap((other) => (other.award === award ? other.nominee : []));
-  const awarded = listAwardedNamesakes(awards);
-  const rows = identifyPeople(personRows, { award, seasonNominations, awarded });
+  const knownElsewhere = [...listAwardedNamesakes(awards), ...elsewhere];
+  const rows = identifyPeople(personRows, { award, seasonNominations, knownElsewhere });
   return validatePeopleRows(rows, {
     season,
     award,

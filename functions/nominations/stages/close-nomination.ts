@@ -39,7 +39,9 @@ export async function closeNomination(
     after.provinceSubmission?.kind === "decision"
       ? []
       : await buildMailsForOfficers(deps, after, (facts) =>
-          listId === undefined ? nominationEndedMail(facts, ending, reason) : listDecidedMail(facts, listId),
+          listId === undefined
+            ? nominationEndedMail(facts, ending, after.endingReason ?? reason)
+            : listDecidedMail(facts, listId),
         );
   // A people list shares one email, so it is sent separately instead of being saved with each
   // nomination.

@@ -103,7 +103,7 @@ const endingTexts: Readonly<Record<NominationEnding, EndingText>> = {
   },
   withdrawn: {
     subject: "Đã rút đề nghị",
-    body: () => "Đề nghị đã được rút theo yêu cầu của đơn vị. Hồ sơ vẫn được lưu; không ai phải xử lý gì thêm.",
+    body: () => "Đề nghị đã được rút. Hồ sơ vẫn được lưu; không ai phải xử lý gì thêm.",
     button: "Xem hồ sơ",
   },
   lapsed: {

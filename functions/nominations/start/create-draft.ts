@@ -1,4 +1,4 @@
-import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
+import { type AwardCode, isMeritCertificate } from "../../../schemas/catalogue/awards.ts";
 import { toPastAward } from "../../../schemas/earlier-awards/earlier-award.rules.ts";
 import type { Nomination, NominationSummary, Nominee } from "../../../schemas/nominations/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
@@ -13,14 +13,14 @@ import { StaleWrite } from "../../platform/pure/errors.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { buildNameClaim, loadIndexedNominations, loadSeasonNominations } from "../dossier/season-nominations.ts";
-import { competenceObstacles } from "../eligibility/competence.rules.ts";
 import {
-  checkEligibility,
-  isMeritCertificate,
-  type NominationObstacle,
-  unitObstacles,
-} from "../eligibility/eligibility.rules.ts";
+  buildNameClaim,
+  loadIndexedNominations,
+  loadSeasonNominations,
+  loadNomineesElsewhere,
+} from "../dossier/season-nominations.ts";
+import { competenceObstacles } from "../eligibility/competence.rules.ts";
+import { checkEligibility, type NominationObstacle, unitObstacles } from "../eligibility/eligibility.rules.ts";
 import { buildDraftNomination, formatPastAwards } from "../eligibility/new-nomination.rules.ts";
 import { listAwardedNamesakes, loadAwardsByUnit } from "../eligibility/past-awards.ts";
 import {
@@ -97,7 +97,7 @@ async function tryToCreateDraft(deps: DraftDeps, input: DraftInput, isRetry: boo
     ? identifyPerson(input.nominee, input.answers, {
         award,
         seasonNominations,
-        awarded: listAwardedNamesakes(awards),
+        knownElsewhere: [...listAwardedNamesakes(awards), ...(await loadNomineesElsewhere(deps, input))],
       })
     : { outcome: "identified", namesake: undefined, marks: [] };
   if (identity.outcome !== "identified") {

@@ -19,7 +19,8 @@ export type UnitPeople = {
     readonly award: AwardCode;
     readonly nominee: Omit<Nominee, "organisationId">;
   }[];
-  readonly awarded: readonly { readonly name: string; readonly namesake: string }[];
+  /** Namesakes who have won an award, and the nominees of other seasons. */
+  readonly knownElsewhere: readonly Pick<Nominee, "name" | "namesake" | "position">[];
 };
 
 /** `marks` are the unit's known namesakes of this name, among whom the nominator can choose. */
@@ -32,15 +33,14 @@ export type NomineeIdentity = { readonly marks: readonly string[] } & (
 export function identifyPerson(
   person: Pick<Nominee, "name" | "position">,
   { anotherPerson, whichPerson }: NamesakeAnswers,
-  { award, seasonNominations, awarded }: UnitPeople,
+  { award, seasonNominations, knownElsewhere }: UnitPeople,
 ): NomineeIdentity {
   const nominated = seasonNominations.filter(
     ({ nominee }) => nominee.kind === "individual" && isSameName(nominee.name, person.name),
   );
-  const winners = awarded.filter(({ name }) => isSameName(name, person.name));
   const known: Pick<Nominee, "name" | "namesake" | "position">[] = [
     ...nominated.map(({ nominee }) => nominee),
-    ...winners,
+    ...knownElsewhere.filter(({ name }) => isSameName(name, person.name)),
   ];
   const marks = [...new Set(known.flatMap(({ namesake }) => namesake ?? []))];
   if (anotherPerson) {

@@ -3,6 +3,7 @@ import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { NominationSummary, Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
 import type { PersonRole } from "../../../schemas/registry/registry.ts";
+import { buildAwardClaim } from "../../../schemas/rules/award-claims.rules.ts";
 import { findResponsibleAlliance } from "../../campaigns/home-alliance.ts";
 import { NotFound, StaleWrite } from "../../platform/pure/errors.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
@@ -12,7 +13,7 @@ import { loadUnrecordedUploads } from "../documents/pending/pending-uploads.ts";
 import { changeDraft } from "../dossier/change-draft.ts";
 import type { DossierGap } from "../dossier/checklist.rules.ts";
 import { buildSubmissionReceipts } from "../dossier/recipients.ts";
-import { buildAwardClaim, keepsNominee } from "../dossier/season-nominations.ts";
+import { keepsNominee } from "../dossier/season-nominations.ts";
 import type { NominationObstacle } from "../eligibility/eligibility.rules.ts";
 import { loadNomineeClassification } from "../eligibility/past-awards.ts";
 import { loadSubmissionBlockers, loadSeasonAndOwner } from "../eligibility/submission-blockers.ts";
@@ -159,7 +160,7 @@ const saveSubmission = async (
       before: nomination,
       ...update,
       ...ownMails,
-      exclusive: (await keepsNominee(deps, nomination)) ? undefined : buildAwardClaim(nomination, owner),
+      exclusive: (await keepsNominee(deps, nomination)) ? undefined : buildAwardClaim(nomination, season, owner),
       submitter: isResubmission ? undefined : owner,
       ...(revision && { stage: { ...revision, ...answer } }),
     });

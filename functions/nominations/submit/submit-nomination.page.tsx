@@ -75,7 +75,7 @@ export const SubmitNominationPage = (props: Props) => {
       <DuplicateNotice
         kind="problem"
         nominee={nomination.nominee}
-        firstId={obstacles.find((one) => one.kind === "duplicate")?.nominationId}
+        first={obstacles.find((one) => one.kind === "duplicate")}
       />
       <Obstacles obstacles={obstacles.filter(({ kind }) => kind !== "duplicate")} unitId={nomination.ownerId} />
       <PageHead

@@ -88,6 +88,8 @@ export type OpenNominationFilter = {
 export type NominationStore = {
   readonly find: (id: Id) => Promise<Nomination | undefined>;
   readonly findByReference: (reference: string) => Promise<Nomination | undefined>;
+  /** Finds the nomination that claimed a value last. Its claim may have lapsed. */
+  readonly findClaimHolder: (claim: NominationClaim) => Promise<Nomination | undefined>;
   readonly findMany: (ids: readonly Id[]) => Promise<Nomination[]>;
   /**
    * Writes the change atomically. Throws `StaleWrite` if the nomination changed since it was read.

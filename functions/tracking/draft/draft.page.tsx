@@ -14,6 +14,7 @@ import { nominationMessages, withReference } from "../../nominations/dossier/nom
 import { ConfirmedTextNotice } from "../../nominations/dossier/view/dossier-parts.page.tsx";
 import { UnlistedNotice } from "../../nominations/dossier/view/unlisted.page.tsx";
 import { UnpledgedNotice } from "../../nominations/dossier/view/unpledged.page.tsx";
+import type { FirstDossier } from "../../nominations/eligibility/duplicates.rules.ts";
 import {
   DuplicateNotice,
   type FullGroup,
@@ -40,7 +41,7 @@ import { Resubmission } from "./resubmission.page.tsx";
 
 type Props = DraftDocumentsProps & {
   readonly received: readonly DossierFile[];
-  readonly duplicateId: string | undefined;
+  readonly first: FirstDossier | undefined;
   readonly namesake: NominationSummary | undefined;
   readonly fullGroup: FullGroup | undefined;
   readonly removed: boolean;
@@ -79,7 +80,7 @@ export const DraftPage = (props: Props) => {
         }
       />
       {hasMissedSeason && <MissedSeasonNotice {...props} />}
-      <DuplicateNotice kind="warning" nominee={nomination.nominee} firstId={props.duplicateId} />
+      <DuplicateNotice kind="warning" nominee={nomination.nominee} first={props.first} />
       <NamesakeNotice other={props.namesake} />
       <NoFlagNotice group={props.fullGroup} />
       <UnlistedNotice unit={props.owner} />

@@ -41,7 +41,7 @@ export async function showDraft(
     ...view,
     ...uploads,
     fullGroup,
-    duplicateId: (await findFirstDossier(deps, nomination, others))?.id,
+    first: await findFirstDossier(deps, view, others),
     namesake: findNamesakeDossier(nomination, listed),
     removed: query.get("said") === "removed",
     meritForm: editMeritForm(pageContext.language, nomination),

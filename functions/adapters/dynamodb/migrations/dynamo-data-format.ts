@@ -3,6 +3,7 @@ import { FormatMarker, formatMarkerKey, type TableMigrationName } from "../../..
 import { registryLayoutKey } from "../../../../schemas/runtime/tables.ts";
 import type { DataFormatStore, MigrationOptions } from "../../../ports/migrations.ts";
 import { affiliateAccounts } from "./affiliate-accounts.ts";
+import { claimAwards } from "./claim-awards.ts";
 import { claimUniqueValues } from "./claim-unique-values.ts";
 import { countOpenNominations } from "./count-open-nominations.ts";
 import { followAnswers } from "./follow-answers.ts";
@@ -54,6 +55,7 @@ const implementations: Readonly<Record<TableMigrationName, (context: MigrationCo
   "index-names": indexNames,
   "list-open-questions": listOpenQuestions,
   "count-open-nominations": countOpenNominations,
+  "claim-awards": claimAwards,
 };
 
 /** Creates the store that reads the table's data format version and runs its migrations. */

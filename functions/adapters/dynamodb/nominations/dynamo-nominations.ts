@@ -16,7 +16,7 @@ import type { NominationClaim, NominationStore } from "../../../ports/nomination
 import { buildAppraisalKeys, buildOpenReviewMark } from "../desk/task-keys.ts";
 import { buildChangeFeedKeys } from "../dynamo-changes.ts";
 import { indexPartitions } from "../index-partitions.ts";
-import { buildClaimWrite, forceClaims } from "../indexes/claims.ts";
+import { buildClaimWrite, forceClaims, claimKey, ClaimRow } from "../indexes/claims.ts";
 import { sha256Hex, keys } from "../keys.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import { buildObjectionWrite, createPublicationMethods, buildPublicationWrites } from "../publications.ts";
@@ -72,6 +72,10 @@ function buildNominationClaim({ id }: Nomination, { isRival, ...claim }: Nominat
 export const dynamoNominations = (table: WorkTable): NominationStore => ({
   find: (id) => table.get(Nomination, keys.nomination(id)),
   findByReference: (reference) => findByReference(table, reference),
+  findClaimHolder: async ({ kind, value }) => {
+    const row = await table.get(ClaimRow, claimKey(kind, value));
+    return row && table.get(Nomination, row.holder);
+  },
   findMany: (ids) => table.getMany(Nomination, ids.map(keys.nomination)),
 
   save: async (change) => {

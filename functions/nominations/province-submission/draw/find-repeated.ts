@@ -1,7 +1,8 @@
+import { holdsAward } from "../../../../schemas/rules/award-claims.rules.ts";
 import type { ProvinceSubmission } from "../../../../schemas/submissions/province-submission.ts";
 import type { UnsubmittedNomination } from "../../../../schemas/submissions/unsubmitted.ts";
 import type { Deps } from "../../../ports/deps.ts";
-import { holdsAward, listRepeatedProposals, proposalKey } from "../../eligibility/duplicates.rules.ts";
+import { listRepeatedProposals, proposalKey } from "../../eligibility/duplicates.rules.ts";
 
 /**
  * Finds a nominee whom a paper would propose for one award a second time, by itself or after a sent

@@ -1,6 +1,6 @@
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import { holdsAward } from "../../../../schemas/rules/award-claims.rules.ts";
 import { normalisePersonName, normaliseUnitForMatch } from "../../../../schemas/values/normalise-text.ts";
-import { holdsAward } from "../../../nominations/eligibility/duplicates.rules.ts";
 import type { Deps } from "../../../ports/deps.ts";
 import type { WaitingListWithHistory } from "../session-nominations.ts";
 

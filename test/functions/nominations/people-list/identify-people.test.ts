@@ -8,7 +8,7 @@ const aRow = (position: string, whichPerson?: string) => ({
   errors: [],
   at: String,
 });
-const unit = { award: "MEDAL_COOP", seasonNominations: [], awarded: [] } as const;
+const unit = { award: "MEDAL_COOP", seasonNominations: [], knownElsewhere: [] } as const;
 
 it("refuses the 31st person of one name, so that ten times the rows are not a hundred times the work", () => {
   const [few = 0, many = 0] = [40, 400].map((length) =>
@@ -30,7 +30,7 @@ it.each([
   ["Đội Động", undefined],
 ])("takes the cell %s for the namesake %s, or asks", (cell, namesake) => {
   const awarded = ["Đội Đông", "Đội Đồng", "Đội Tây"].map((mark) => ({ name, namesake: mark }));
-  const [row] = identifyPeople([aRow("Kế toán", cell)], { ...unit, awarded });
+  const [row] = identifyPeople([aRow("Kế toán", cell)], { ...unit, knownElsewhere: awarded });
   expect(row?.person.namesake).toBe(namesake);
   expect(row?.identityProblem?.kind).toBe(namesake === undefined ? "which-person" : undefined);
 });

@@ -1,6 +1,6 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { withdrawDossier } from "../../../../functions/desk/actions/withdraw-nomination.ts";
+import { withdrawDossier } from "../../../../functions/desk/actions/withdraw-dossier.ts";
 import { isFrozen } from "../../../../functions/nominations/eligibility/freeze.rules.ts";
 import { reviewDossier } from "../../../../functions/nominations/review/serve-review.ts";
 import { submitDossier } from "../../../../functions/nominations/submit/submit-dossier.ts";

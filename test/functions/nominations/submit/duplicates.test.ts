@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { nomineeKey } from "../../../../functions/nominations/eligibility/duplicates.rules.ts";
 import { submitNomination } from "../../../../functions/nominations/submit/submit-nomination.ts";
 import { showDossier } from "../../../../functions/tracking/show-dossier.ts";
 import { getAward } from "../../../../schemas/catalogue/awards.ts";
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import { nomineeKey } from "../../../../schemas/rules/award-claims.rules.ts";
 import { aDraft, anAcceptedFile } from "../../../support/a-nomination.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
@@ -51,6 +51,12 @@ it("takes one of two that are sent at once, although the index shows neither", a
   const pages = await Promise.all([submit(1), submit(2)]);
   expect(pages.map(({ status }) => status).toSorted((a, b) => a - b)).toEqual([303, 409]);
   expect(pages.find(({ status }) => status === 409)?.text).toContain(linkToFirst.text);
+});
+
+it("takes one of four that are sent at once", async () => {
+  await draft({}, {}, {}, {});
+  const pages = await Promise.all([1, 2, 3, 4].map(submit));
+  expect(pages.filter(({ status }) => status === 303)).toHaveLength(1);
 });
 
 const answer = { number: "1/QĐ", date: "2022-10-10", issuer: "Cơ quan mẫu" };

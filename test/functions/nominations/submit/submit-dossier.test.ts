@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { sha256Hex } from "../../../../functions/adapters/dynamodb/keys.ts";
-import { withdrawDossier } from "../../../../functions/desk/actions/withdraw-nomination.ts";
+import { withdrawDossier } from "../../../../functions/desk/actions/withdraw-dossier.ts";
 import { hashDossier } from "../../../../functions/nominations/submit/submission.rules.ts";
 import { submitDossier } from "../../../../functions/nominations/submit/submit-dossier.ts";
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";

@@ -1,7 +1,7 @@
 // @module-tag full
 
 import { afterEach, expect, it, vi } from "vitest";
-import { withdrawDossier } from "../../../../functions/desk/actions/withdraw-nomination.ts";
+import { withdrawDossier } from "../../../../functions/desk/actions/withdraw-dossier.ts";
 import { loadUploadDestination } from "../../../../functions/nominations/documents/upload-destination.ts";
 import { loadBlocRankings } from "../../../../functions/nominations/province-submission/draw/load-bloc-rankings.ts";
 import { startNomination } from "../../../../functions/nominations/start/start-nomination.ts";

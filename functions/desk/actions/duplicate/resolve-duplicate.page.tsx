@@ -1,0 +1,75 @@
+import { shortAwardName } from "../../../../schemas/catalogue/awards.ts";
+import type { Nomination, Nominee } from "../../../../schemas/nominations/nomination.ts";
+import type { Language } from "../../../../schemas/primitives.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { labelNominee } from "../../../../schemas/rules/registry/namesakes.rules.ts";
+import { dossierMessages } from "../../../nominations/dossier/dossier.messages.ts";
+import type { Rival } from "../../../nominations/eligibility/duplicates.rules.ts";
+import { ButtonLink } from "../../../platform/components/forms/button.tsx";
+import { ConfirmStep } from "../../../platform/components/forms/confirm-step.tsx";
+import { UnsavedInput } from "../../../platform/components/forms/unsaved-input.tsx";
+import { Layout, PageHead } from "../../../platform/components/layout.tsx";
+import { usePageContext } from "../../../platform/components/use-page-context.ts";
+import { field } from "../../../platform/forms/field.rules.ts";
+import { FormFields, FormProblems } from "../../../platform/forms/form.page.tsx";
+import { defineForm, type StateOf } from "../../../platform/forms/form.rules.ts";
+import { duplicateMessages } from "./duplicate.messages.ts";
+
+export const duplicateForm = (language: Language, { kind }: Nominee) => {
+  const messages = duplicateMessages[language];
+  return defineForm(language, {
+    act: field.choice({
+      label: messages.act,
+      options: [
+        { value: "close", label: messages.close },
+        ...(kind === "individual" ? [{ value: "another-person", label: messages.anotherPerson }] : []),
+      ],
+    }),
+    reason: field.prose({ label: messages.reason, hint: messages.reasonHint, minChars: 5, maxChars: 500, rows: 3 }),
+  });
+};
+
+type Props = {
+  readonly nomination: Nomination;
+  readonly rival: Rival | undefined;
+  readonly form: StateOf<typeof duplicateForm>;
+};
+
+export const ResolveDuplicatePage = ({ nomination, rival, form }: Props) => {
+  const { language } = usePageContext();
+  const messages = duplicateMessages[language];
+  const caption = `${labelNominee(nomination.nominee)} · ${shortAwardName(nomination.award)[language]}`;
+  const back = { href: routes.nomination(nomination.id), label: dossierMessages[language].back };
+  if (!rival)
+    return (
+      <Layout title={messages.title}>
+        <PageHead title={messages.title} caption={caption} lead={messages.none} />
+        <UnsavedInput form={form} />
+        <ButtonLink href={back.href}>{back.label}</ButtonLink>
+      </Layout>
+    );
+  return (
+    <Layout title={messages.title}>
+      <FormProblems form={form} />
+      <PageHead title={messages.title} caption={caption} />
+      {"dossier" in rival ? (
+        <p>
+          {messages.dossier}{" "}
+          <a href={routes.nomination(rival.id)}>
+            {rival.dossier.reference} {labelNominee(rival.dossier.nominee)}
+          </a>
+        </p>
+      ) : (
+        <p>{messages.recorded(rival.year)}</p>
+      )}
+      <ConfirmStep
+        action={routes.deskNominationDuplicate(nomination.id)}
+        submitLabel={messages.send}
+        values={{ rival: rival.id }}
+        back={back}
+      >
+        <FormFields form={form} />
+      </ConfirmStep>
+    </Layout>
+  );
+};

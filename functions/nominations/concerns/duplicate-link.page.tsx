@@ -1,0 +1,14 @@
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { usePageContext } from "../../platform/components/use-page-context.ts";
+import { findDeskSeat } from "../../platform/pure/permissions.ts";
+import { warningMessages } from "../eligibility/warnings.messages.ts";
+
+export const ResolveDuplicateLink = ({ id, noted = [] }: Pick<Nomination, "id" | "noted">) => {
+  const { language, viewer } = usePageContext();
+  return findDeskSeat(viewer) && noted.some(({ kind }) => kind === "duplicate" || kind === "namesake") ? (
+    <p>
+      <a href={routes.deskNominationDuplicate(id)}>{warningMessages[language].resolve}</a>
+    </p>
+  ) : null;
+};

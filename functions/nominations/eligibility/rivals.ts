@@ -1,0 +1,98 @@
+import { getAward } from "../../../schemas/catalogue/awards.ts";
+import type { Nomination, Nominee } from "../../../schemas/nominations/nomination.ts";
+import type { PastAward } from "../../../schemas/registry/registry.ts";
+import { type AwardClaim, buildAwardClaim } from "../../../schemas/rules/award-claims.rules.ts";
+import { organisationLineage } from "../../../schemas/rules/award-history.rules.ts";
+import { isSamePosition } from "../../../schemas/rules/registry/namesakes.rules.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { loadLineages } from "../../work/load-lineages.ts";
+import type { Rival, DossierRival } from "./duplicates.rules.ts";
+
+export type Rivals = {
+  /** It has the award for the same nominee, so this nomination must not advance. */
+  readonly duplicate: Rival | undefined;
+  /** It has the award for a person of the same name in the same unit. */
+  readonly namesake: DossierRival | undefined;
+  /** Set if the nomination should hold this claim and does not. Save it as `exclusive`. */
+  readonly freeClaim: AwardClaim | undefined;
+};
+
+type RivalDeps = Pick<Deps, "nominations" | "registry">;
+
+/**
+ * Finds who else claims a nomination's award. It reads only by key, so concurrent calls share their
+ * requests.
+ */
+export async function findRivals(
+  deps: RivalDeps,
+  nomination: Nomination,
+  stage: { readonly history: readonly PastAward[] } | "submitting",
+): Promise<Rivals> {
+  const { id, nominee, distinctFrom = [] } = nomination;
+  const { own, alike, inherited } = await loadClaims(deps, nomination);
+  const isUnmarked = nominee.kind === "individual" && nominee.namesake === undefined;
+  // An author can still mark a namesake. Once two dossiers are in, only their positions tell them apart.
+  const isSamePerson = (other: Nomination) =>
+    !isUnmarked || stage === "submitting" || isSamePosition(other.nominee.position, nominee.position);
+  const rivals = [own, ...inherited, alike].flatMap((claim) => {
+    const dossier = claim?.rival;
+    if (!dossier) return [];
+    const isDuplicate = claim === alike ? isUnmarked && dossier.nominee.namesake === undefined : isSamePerson(dossier);
+    const isDistinct = distinctFrom.includes(dossier.id) || dossier.distinctFrom?.includes(id) === true;
+    return [{ id: dossier.id, dossier, isDuplicate, isDistinct }];
+  });
+  const open = rivals.filter(({ isDistinct }) => !isDistinct);
+  const isGrantedToOther = rivals.some(({ isDistinct, dossier }) => isDistinct && dossier.decisionNumber !== undefined);
+  // `checkEligibility` compares a submission with the awards on record.
+  const history = stage === "submitting" ? [] : stage.history;
+  const recorded = history.filter(({ decidedHere }) => !(decidedHere === true && isGrantedToOther));
+  const duplicate = open.find(({ isDuplicate }) => isDuplicate) ?? findLifeAward(nomination, recorded);
+  const wanted = own.rival && isUnmarked ? alike : own;
+  return {
+    duplicate,
+    namesake: open.find(({ isDuplicate }) => !isDuplicate),
+    freeClaim: !duplicate && wanted?.isFree ? wanted.claim : undefined,
+  };
+}
+
+/** Once the nomination has been decided, the award on record is its own. */
+function findLifeAward(
+  { award, decisionNumber, distinctFrom = [] }: Nomination,
+  history: readonly PastAward[],
+): Rival | undefined {
+  if (!getAward(award).once || decisionNumber !== undefined) return undefined;
+  return history
+    .filter((past) => past.award === award && past.revokedBy === undefined)
+    .map(({ year }) => ({ id: `award-${year}`, year }))
+    .find(({ id }) => !distinctFrom.includes(id));
+}
+
+/**
+ * Reads the nomination's `own` claim and, for an award for life, those `inherited` from its unit's
+ * predecessors. A person's `alike` claim is that of the name without a mark or, if they have no mark,
+ * with their position as one.
+ */
+async function loadClaims({ nominations, registry }: RivalDeps, nomination: Nomination) {
+  const { id, award, nominee, seasonId } = nomination;
+  const { organisationId, namesake, position } = nominee;
+  const [season, [unit, ...predecessors]] = await Promise.all([
+    registry.findSeason(seasonId),
+    getAward(award).once
+      ? loadLineages({ registry }, [organisationId]).then((known) => organisationLineage(organisationId, known))
+      : registry.findOrganisations([organisationId]),
+  ]);
+  if (!season) throw new NotFound(`Season ${seasonId} of nomination ${id} was not found`);
+  const load = async (identity: Partial<Pick<Nominee, "namesake" | "organisationId">>) => {
+    const claim = buildAwardClaim({ id, award, nominee: { ...nominee, ...identity } }, season, unit);
+    const holder = await nominations.findClaimHolder(claim);
+    const rival = holder && claim.isRival(holder) ? holder : undefined;
+    return { claim, rival, isFree: !rival && holder?.id !== id };
+  };
+  const [own, alike, inherited] = await Promise.all([
+    load({}),
+    nominee.kind === "individual" ? load({ namesake: namesake === undefined ? position : undefined }) : undefined,
+    Promise.all(predecessors.map((predecessor) => load({ organisationId: predecessor.id }))),
+  ]);
+  return { own, alike, inherited };
+}

@@ -1,0 +1,67 @@
+import { type AwardCode, getAward, isMeritCertificate } from "../catalogue/awards.ts";
+import type { Nomination, Nominee } from "../nominations/nomination.ts";
+import type { Organisation, Season } from "../registry/registry.ts";
+import { normalisePersonName, normaliseUnitForMatch } from "../values/normalise-text.ts";
+import { proposedAward } from "./registry/cluster.rules.ts";
+
+/** The period in which a nominee can receive an award only once. */
+export type AwardScope = "life" | "year" | "season";
+
+/**
+ * Flags and titles reward a year's work. A new merit may earn any other award again, also within
+ * the year (Article 5 of the Law on Emulation and Commendation).
+ */
+export function awardScope(award: AwardCode, season: Pick<Season, "kind">): AwardScope {
+  const { once, perCluster, pledged } = getAward(award);
+  if (once) return "life";
+  return (perCluster || pledged) && season.kind === "annual" ? "year" : "season";
+}
+
+/** Equal for two entries of one nominee. With its `unit`, a renamed unit stays one nominee. */
+export function nomineeKey(
+  { kind, organisationId, name, namesake = "" }: Nominee,
+  unit?: Pick<Organisation, "calledBefore" | "name">,
+): string {
+  if (kind === "individual")
+    return JSON.stringify([organisationId, normalisePersonName(name), normaliseUnitForMatch(namesake)]);
+  const unitNames = unit ? [unit.name, ...(unit.calledBefore ?? [])].map(normaliseUnitForMatch) : [];
+  const team = normaliseUnitForMatch(name);
+  return JSON.stringify([organisationId, unitNames.includes(team) ? "" : team]);
+}
+
+/** Whether a nomination can still win an award, or has one that stands. A runner-up also holds its lower one. */
+export function holdsAward(nomination: Nomination, award: AwardCode): boolean {
+  const { state, ending, grantorAnswer, amended } = nomination;
+  if (amended?.act === "revoke") return false;
+  const isDeclined = grantorAnswer !== undefined && grantorAnswer.award === undefined;
+  const isAlive = state !== "closed" || ending === "decided" || (ending === "proposed" && !isDeclined);
+  return isAlive && [nomination.award, proposedAward(nomination), grantorAnswer?.award].includes(award);
+}
+
+export type AwardClaim = {
+  readonly kind: "award";
+  readonly value: string;
+  readonly isRival: (other: Nomination) => boolean;
+};
+
+/** Keeps a nominee from being submitted twice within an award's scope, or for two certificates of merit. */
+export function buildAwardClaim(
+  { id, nominee, award }: Pick<Nomination, "award" | "id" | "nominee">,
+  season: Pick<Season, "id" | "kind" | "year">,
+  unit: Pick<Organisation, "calledBefore" | "name"> | undefined,
+): AwardClaim {
+  const key = nomineeKey(nominee, unit);
+  const period = { life: null, year: season.year, season: season.id }[awardScope(award, season)];
+  return {
+    kind: "award",
+    value: JSON.stringify([period, isMeritCertificate(award) ? "certificate" : award, key]),
+    isRival: (other) =>
+      other.id !== id &&
+      other.state !== "draft" &&
+      holdsAward(other, other.award) &&
+      // A namesake whose dossier has no mark claims the award under their position.
+      [other.nominee.namesake, other.nominee.position].some(
+        (namesake) => nomineeKey({ ...other.nominee, namesake }, unit) === key,
+      ),
+  };
+}
