@@ -47,6 +47,7 @@ type RegistryMessages = {
   readonly notices: Readonly<
     Record<
       | "appointed"
+      | "held"
       | "corrected"
       | "days"
       | "ended"
@@ -187,6 +188,7 @@ export const registryMessages = defineMessages<RegistryMessages>({
       hint: "Thêm, sửa, tìm đơn vị; ghi thêm người giữ vai trò ở đó.",
     },
     notices: {
+      held: { title: "Người này đã giữ vai trò từ trước", next: "Không có gì được ghi thêm." },
       appointed: {
         title: "Đã ghi vai trò",
         next: "Người đó đã được gửi thư, và đăng nhập được ngay bằng địa chỉ thư đã ghi.",
@@ -356,6 +358,7 @@ export const registryMessages = defineMessages<RegistryMessages>({
       hint: "Add, correct and find units, and record their role holders.",
     },
     notices: {
+      held: { title: "This person already held the role", next: "Nothing was recorded." },
       appointed: {
         title: "The role was recorded",
         next: "The person was notified by email and can sign in with that address immediately.",

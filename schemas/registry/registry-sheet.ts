@@ -2,7 +2,7 @@ import * as z from "zod";
 import { TableNote } from "../documents/table.ts";
 import { Mail } from "../messaging/mail.ts";
 import { Id, Instant, Slug } from "../primitives.ts";
-import { Organisation, Person, PersonRole, Cluster, RoleName } from "./registry.ts";
+import { Organisation, Person, PersonRole, Cluster, RoleName, Seat } from "./registry.ts";
 import { StaffList } from "./staff-list.ts";
 
 export type UnitWithOfficers = {
@@ -20,11 +20,17 @@ export const ImportLine = z.object({
     "renamed",
     "ended-unit",
     "ended-seat",
+    "ending-seat",
     "replaced-address",
     "other-address",
     "replaced-value",
     "other-phone",
     "no-seat",
+    "job-title",
+    "refused",
+    "namesake",
+    "kept-seat",
+    "dropped-title",
     "spelling",
     "similar",
     "awaited",
@@ -38,6 +44,8 @@ export const ImportLine = z.object({
   subject: z.string(),
   person: z.string().optional(),
   roles: z.array(RoleName).readonly().optional(),
+  /** A seat that the line offers to end. */
+  seat: Seat.optional(),
   fact: z
     .enum([
       "name",
@@ -140,6 +148,8 @@ export const StaffImport = RegistryImport.pick({
     counts: z.object({ appointed: z.int(), proposed: z.int(), clusters: z.int(), phones: z.int() }),
     /** The appointments and clusters that the preview showed. No other is saved. */
     stepHashes: z.array(z.string()),
+    /** New people whose dropped "Ông" may be their surname, with the name that the sender can keep. */
+    surnames: z.array(z.object({ email: z.string(), name: z.string() })).optional(),
   }),
 });
 export type StaffImport = z.infer<typeof StaffImport>;

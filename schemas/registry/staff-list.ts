@@ -6,13 +6,17 @@ import { RoleName } from "./registry.ts";
 const StaffHolder = z.object({
   organisationId: Slug,
   name: z.string(),
+  /** The name as the sheet has it, if a title was dropped. */
+  listedName: z.string().optional(),
   email: z.string(),
   phone: z.string().optional(),
   roles: z.array(RoleName),
   /** The sheet calls the person a cluster's leader or deputy leader. */
   leadsCluster: z.boolean(),
+  /** A job title, such as a province's "Chủ tịch", that gives no seat. */
+  jobTitle: z.string().optional(),
   /** Cell addresses in the person's first row. */
-  cells: z.object({ role: z.string(), email: z.string(), phone: z.string() }),
+  cells: z.object({ role: z.string(), email: z.string(), phone: z.string(), name: z.string().optional() }),
 });
 export type StaffHolder = z.infer<typeof StaffHolder>;
 

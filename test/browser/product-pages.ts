@@ -547,7 +547,7 @@ const reviewDeputy = async (page: Page) => {
 const registryHeaders = "Mã;Loại;Tên đơn vị;Tỉnh, thành phố;Ngày hoạt động cuối cùng";
 const newList = `${registryHeaders}\n;Hợp tác xã;HTX Măng Đen;Gia Lai;`;
 const staffList =
-  "Họ và tên;Liên minh;Vai trò;Email\nLê Thị Mai;Gia Lai;Người thẩm định, Ủy viên Hội đồng;mai@gialai.example";
+  "Họ và tên;Liên minh;Vai trò;Email\nLê Thị Mai;Gia Lai;Người thẩm định, Ủy viên Hội đồng;mai@gialai.example\nÔng Võ Văn Tín;Gia Lai;Chủ tịch, Người thẩm định;tin@gialai.example";
 const wrongList = `${registryHeaders}\n;HTX;HTX Nam Yang;Kon Tum;31/02/2023`;
 
 const medalListPath = "/nominations/lists/new?season=bang-khen-2022&award=MEDAL_COOP";

@@ -37,7 +37,7 @@ type Props = {
     | undefined;
   readonly form: FormState;
   readonly canRename?: boolean;
-  readonly notice?: "added" | "appointed" | "ended" | "kept" | "proposed" | undefined;
+  readonly notice?: "added" | "appointed" | "ended" | "held" | "kept" | "proposed" | undefined;
   /** An existing unit with the same registration number or a similar name. */
   readonly duplicate?: DuplicateUnit | undefined;
 };

@@ -71,6 +71,7 @@ export const organisationMessages = defineMessages({
       added: "Đã thêm đơn vị",
       kept: "Đã lưu thay đổi",
       appointed: "Đã ghi vai trò",
+      held: "Người này đã giữ vai trò từ trước",
       ended: "Đã ghi thôi giữ vai trò",
       proposed: "Đã gửi đề nghị",
     },
@@ -81,6 +82,7 @@ export const organisationMessages = defineMessages({
       proposed:
         "Người này là thành viên của một phiên bỏ phiếu đang mở, nên chưa có gì thay đổi cho đến khi người thứ hai đồng ý. Thư gấp đã được gửi đến những người có thể đồng ý.",
       appointed: "Người đó đã được gửi thư, và đăng nhập được ngay bằng địa chỉ thư đã ghi.",
+      held: "Không có gì được ghi thêm.",
     },
     errors: {
       kind: "Chọn loại đơn vị",
@@ -166,6 +168,7 @@ export const organisationMessages = defineMessages({
       added: "The unit was added",
       kept: "The changes were saved",
       appointed: "The role was recorded",
+      held: "This person already held the role",
       ended: "The end of the role was recorded",
       proposed: "The proposal was sent",
     },
@@ -176,6 +179,7 @@ export const organisationMessages = defineMessages({
       proposed:
         "This person votes in an open session, so nothing changes until a second person agrees. Those who may agree got an urgent email.",
       appointed: "The person was notified by email and can sign in with that address immediately.",
+      held: "Nothing was recorded.",
     },
     errors: {
       kind: "Choose the kind",

@@ -57,7 +57,8 @@ export const rolesAssignedMail = ({
 }: RolesAssignedInput & { readonly until?: string | undefined }): Mail => {
   const roleNames = roles.map((role) => registryMessages.vi.roleNames[role]).join("; ");
   const mainRole = (["reviewer", "officer"] as const).find((role) => roles.includes(role));
-  const id = `seat-given-${day}-${roles.join("-")}-${organisation.id}`.slice(0, 100);
+  const days = until === undefined ? day : `${day}-${until}`;
+  const id = `seat-given-${days}-${roles.join("-")}-${organisation.id}`.slice(0, 100);
   return buildRoleMail("seat-changed", id, next, messages.assigned.subject(roleNames), [
     { kind: "paragraph", text: messages.assigned.intro(formatShortDate(day)) },
     {

@@ -1,7 +1,8 @@
 import type { Actor } from "../../../schemas/nominations/event.ts";
-import type { Person, RoleName } from "../../../schemas/registry/registry.ts";
+import type { LocalDate } from "../../../schemas/primitives.ts";
+import type { Person, PersonRole, RoleName } from "../../../schemas/registry/registry.ts";
 import type { SeatProposal } from "../../../schemas/registry/seat-change.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { dayBefore, toLocalDate } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { Precondition } from "../../ports/registry/seat-log.ts";
@@ -57,9 +58,27 @@ export async function assignRoles(
     ...(signsAs !== undefined && { signsAs }),
     ...(standsIn && { until: standsIn.until, isStandIn: true as const }),
   };
+  const held = standsIn ? [] : await registry.listCurrentAndFutureSeats(next.id, today);
   await registry.saveEdit(
-    { people: [next], roles: roles.map((role) => ({ role, ...term })) },
+    {
+      people: [next],
+      roles: [...endLimitedTerms(held, assignment, today), ...roles.map((role) => ({ role, ...term }))],
+    },
     { kind: "appointed", actor, facts, mails, proposal, precondition },
   );
   await mailer.sendQueued(...mails);
 }
+
+/**
+ * A seat given for good replaces the person's limited terms in it, so that ending it later ends it
+ * altogether. A term that begins today has the new one's key, and is overwritten.
+ */
+const endLimitedTerms = (
+  held: readonly PersonRole[],
+  { organisationId, roles }: RoleAssignment,
+  today: LocalDate,
+): PersonRole[] =>
+  held
+    .filter((term) => term.organisationId === organisationId && roles.includes(term.role))
+    .filter(({ from, until }) => until !== undefined && from !== today)
+    .map((term) => ({ ...term, until: dayBefore(term.from > today ? term.from : today) }));

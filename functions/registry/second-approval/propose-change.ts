@@ -77,9 +77,10 @@ export async function proposeChange(
   } catch (error) {
     const earlier = error instanceof StaleWrite && (await deps.seatChanges.find(proposal.id));
     if (!earlier) throw error;
-    // The form was resubmitted. If the earlier proposal is void because its details changed, this
-    // one needs a new id.
-    if ((await loadProposalState(deps, earlier)) === "changed")
+    // The form was resubmitted. If the earlier proposal was refused, or is void because its details
+    // changed, this one needs a new id.
+    const state = await loadProposalState(deps, earlier);
+    if (state === "changed" || state === "refused")
       return proposeChange(deps, { ...input, formVersion: `${input.formVersion}+` });
   }
   await deps.mailer.send(...mails);

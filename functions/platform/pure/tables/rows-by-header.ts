@@ -33,6 +33,8 @@ export type SheetDataRow<Column extends string> = {
   readonly cell: (column: Column) => TableCell | undefined;
   /** Returns a cell's address, such as `B7`, or only the row number if the column is missing. */
   readonly at: (column: Column) => string;
+  /** The texts of the rows skipped since the previous record, such as a group heading. */
+  readonly skippedAbove: readonly string[];
 };
 
 /** Why an upload was refused before its records were validated. */
@@ -73,7 +75,13 @@ export const readRowsByHeader = <Column extends string>(
   const name = findNameParts(records, layout);
   const indexes = new Map(header.indexes).set(spec.key, name.parts);
   const converted: TableNote["examples"] = [];
-  const rows = records.map((row) => toDataRow(row, { spec, indexes, converted }));
+  const positions = body.flatMap((_, index) => (isRecord[index] === true ? [index] : []));
+  const rows = records.map((row, index) => ({
+    ...toDataRow(row, { spec, indexes, converted }),
+    skippedAbove: shapes
+      .slice((positions[index - 1] ?? -1) + 1, positions[index])
+      .flatMap(({ texts, repeatsHeader }) => (repeatsHeader ? [] : convertLegacyFont(texts.join(" ")))),
+  }));
   const describeColumn = (index: number) => ({
     at: columnName(index),
     text: header.labels[index] ?? "",
@@ -150,7 +158,7 @@ const toDataRow = <Column extends string>(
     /** Receives the cells that were converted from a legacy font. */
     readonly converted: TableNote["examples"];
   },
-): SheetDataRow<Column> => {
+): Omit<SheetDataRow<Column>, "skippedAbove"> => {
   const { spec, indexes, converted } = context;
   const at = (column: Column): string => {
     const [index] = indexes.get(column) ?? [];

@@ -7,6 +7,9 @@ export const importLineMessages = defineMessages({
     blank: "(trống)",
     stays: (value: string) => `vẫn là ${value}`,
     listedAs: (value: string) => `bảng ghi “${value}”`,
+    endSeat: "Thôi vai trò này",
+    refusedBy: (answer: string) => `người từ chối: ${answer}`,
+    lastDay: (day: string) => `đến hết ngày ${day}`,
     facts: {
       name: "Tên",
       place: "Địa chỉ",
@@ -52,6 +55,30 @@ export const importLineMessages = defineMessages({
         title: "Hàng không giao vai trò nào",
         hint: "Cụm trưởng, cụm phó là Liên minh; phiếu của Liên minh do người khác giữ. Nếu người này cần đăng nhập, hãy ghi thêm một vai trò.",
       },
+      "ending-seat": {
+        title: "Bỏ qua: vai trò đã có ngày kết thúc",
+        hint: "Bảng không đổi ngày đó. Muốn người này giữ tiếp, hãy ghi lại vai trò ở trang của đơn vị.",
+      },
+      "job-title": {
+        title: "Chức vụ không phải là vai trò",
+        hint: "Chủ tịch, Phó Chủ tịch, Ủy viên của Liên minh tỉnh và Phó Chủ tịch Liên minh HTX Việt Nam không tự có vai trò nào. Nếu người này cần đăng nhập, hãy ghi một vai trò, ví dụ “Người thẩm định” hoặc “Ủy viên Hội đồng”.",
+      },
+      refused: {
+        title: "Đề nghị này từng bị từ chối",
+        hint: "Ghi danh sách là đề nghị lại. Nếu không muốn, hãy bỏ vai trò đó khỏi tệp rồi gửi lại.",
+      },
+      namesake: {
+        title: "Một tên có nhiều địa chỉ thư",
+        hint: "Mỗi địa chỉ được coi là một người, có vai trò và lá phiếu riêng. Nếu chỉ là một người, hãy sửa tệp rồi gửi lại.",
+      },
+      "kept-seat": {
+        title: "Vai trò vẫn giữ, dù bảng không ghi",
+        hint: "Bảng không làm ai thôi vai trò. Nếu người này đã chuyển công tác, hãy cho thôi vai trò cũ.",
+      },
+      "dropped-title": {
+        title: "Đã bỏ danh xưng trước tên",
+        hint: "Thư đã mở đầu bằng “Kính gửi ông/bà”. Nếu Ông là họ, hãy đánh dấu người đó ở cuối trang.",
+      },
       spelling: {
         title: "Tên viết khác với danh bạ",
         hint: "Được coi là cùng một đơn vị, và giữ tên trong danh bạ. Sửa tên ở trang của đơn vị.",
@@ -79,6 +106,9 @@ export const importLineMessages = defineMessages({
     blank: "(empty)",
     stays: (value) => `stays ${value}`,
     listedAs: (value) => `the sheet has “${value}”`,
+    endSeat: "End this role",
+    refusedBy: (answer) => `refused by ${answer}`,
+    lastDay: (day) => `until ${day}`,
     facts: {
       name: "Name",
       place: "Address",
@@ -123,6 +153,30 @@ export const importLineMessages = defineMessages({
       "no-seat": {
         title: "Rows that assign no role",
         hint: "An alliance leads a cluster, and somebody else casts this one’s vote. Add a role if this person needs to sign in.",
+      },
+      "ending-seat": {
+        title: "Skipped: the role has a last day",
+        hint: "A sheet does not change that day. To keep the person on, assign the role again on the organisation’s page.",
+      },
+      "job-title": {
+        title: "Job titles that are not roles",
+        hint: "A province’s chairman, vice chairmen and members, and a national vice chairman, get no role by their title. If the person needs to sign in, enter a role such as “Người thẩm định” or “Ủy viên Hội đồng”.",
+      },
+      refused: {
+        title: "Proposals that were refused before",
+        hint: "Saving the list proposes them again. To avoid that, remove the role from the file and upload it again.",
+      },
+      namesake: {
+        title: "One name with several email addresses",
+        hint: "Each address counts as a person with their own roles and ballot. If they are one person, correct the file and upload it again.",
+      },
+      "kept-seat": {
+        title: "Roles that are kept although the sheet omits them",
+        hint: "A sheet ends no role. If the person has moved, end the old one.",
+      },
+      "dropped-title": {
+        title: "Titles dropped from names",
+        hint: "Emails already begin with “Kính gửi ông/bà”. If Ông is a surname, tick that person at the end of the page.",
       },
       spelling: {
         title: "Names spelled differently in the registry",

@@ -1,5 +1,6 @@
 import type { Language } from "../../../../schemas/primitives.ts";
 import type { ImportLine } from "../../../../schemas/registry/registry-sheet.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
 import { Notice } from "../../../platform/components/notice.tsx";
 import { PageLinks } from "../../../platform/components/page-links.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
@@ -29,6 +30,11 @@ export const ImportLines = ({ items, next }: ImportLinePage) => {
                   <strong>{line.subject}</strong>
                   {` (${messages.cell(line.cell)})`}
                   <div>{describeLine(line, language)}</div>
+                  {line.seat && (
+                    <a class="alone" href={routes.registryRoleEnd(line.seat.organisationId, line.seat.role)}>
+                      {messages.endSeat}
+                    </a>
+                  )}
                 </li>
               ))}
             </ul>
@@ -58,5 +64,7 @@ function describeLine(line: ImportLine, language: Language): string {
   if (fact !== undefined)
     return `${messages.facts[fact]}: ${kind === "replaced-value" ? messages.stays(before) : `${before} → ${after}`}`;
   const roleNames = roles.map((role) => registryMessages[language].roleNames[role]).join("; ");
-  return [person, roleNames].filter(Boolean).join(": ");
+  const seats = [person, roleNames].filter(Boolean).join(": ");
+  if (kind === "refused") return `${seats} (${messages.refusedBy(after)})`;
+  return kind === "ending-seat" ? `${seats} (${messages.lastDay(after)})` : seats;
 }

@@ -1,5 +1,6 @@
 import type { StaffImport } from "../../../../schemas/registry/registry-sheet.ts";
 import type { Cluster } from "../../../../schemas/registry/registry.ts";
+import type { StaffList } from "../../../../schemas/registry/staff-list.ts";
 import { addSeconds } from "../../../../schemas/values/dates.ts";
 import { serveForm } from "../../../platform/forms/serve-form.ts";
 import type { SignedInRequest } from "../../../platform/page.ts";
@@ -32,12 +33,12 @@ export async function commitStaff(deps: CommitStaffDeps, request: SignedInReques
   if (method === "POST" && sheet.state === "counted") return seeOther(path);
   const lines = await deps.registrySheets.listLines(sheet, query.get("after") ?? undefined);
   return serveForm(request, {
-    form: commitSheetForm(pageContext.language),
+    form: commitSheetForm(pageContext.language, sheet.staff.surnames),
     render: (form) => CommitStaffPage({ sheet, lines, form }),
-    save: async ({ reason }, form) => {
+    save: async ({ reason, surnames = [] }, form) => {
       const props = { sheet, lines, form };
       const refuse = () => htmlReply(pageContext, CommitStaffPage, { ...props, isStale: true }, 409);
-      const plan = await planStaff(deps, sheet.staff.list, viewer.person, pageContext.language);
+      const plan = await planStaff(deps, keepSurnames(sheet, surnames), viewer.person, pageContext.language);
       const wasShown = plan.stepHashes.every((hash) => sheet.staff.stepHashes.includes(hash));
       if (plan.wrong.length > 0 || !wasShown) return refuse();
       const by = { person: viewer.person, seat };
@@ -54,6 +55,11 @@ export async function commitStaff(deps: CommitStaffDeps, request: SignedInReques
       return path;
     },
   });
+}
+
+function keepSurnames({ staff: { list, surnames = [] } }: StaffImport, emails: readonly string[]): StaffList {
+  const kept = new Map(surnames.filter(({ email }) => emails.includes(email)).map(({ email, name }) => [email, name]));
+  return { ...list, holders: list.holders.map((one) => ({ ...one, name: kept.get(one.email) ?? one.name })) };
 }
 
 /** A step returns false if a concurrent change has made it impossible. */

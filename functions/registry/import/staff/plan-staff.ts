@@ -1,8 +1,11 @@
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
 import type { Language } from "../../../../schemas/primitives.ts";
 import type { Organisation, Person } from "../../../../schemas/registry/registry.ts";
+import type { SeatProposal } from "../../../../schemas/registry/seat-change.ts";
 import type { StaffList } from "../../../../schemas/registry/staff-list.ts";
 import { toLocalDate } from "../../../../schemas/values/dates.ts";
+import { normalisePersonName } from "../../../../schemas/values/normalise-text.ts";
+import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../../ports/deps.ts";
 import { clusterMessages } from "../../clusters/cluster.messages.ts";
 import { hasOpenedSession } from "../../clusters/save-cluster.ts";
@@ -58,6 +61,7 @@ export async function planStaff(deps: PlanStaffDeps, list: StaffList, sender: Pe
     ]),
   ];
   return {
+    stored,
     appointments,
     phones,
     clusters: clusters.changes.map(({ cluster }) => cluster),
@@ -65,6 +69,21 @@ export async function planStaff(deps: PlanStaffDeps, list: StaffList, sender: Pe
     lines: [...seats.lines, ...clusters.lines],
     wrong,
   };
+}
+
+const givesSeat = ({ corrects, ends, merges, regulates, removes, standsIn }: SeatProposal): boolean =>
+  (corrects ?? ends ?? merges ?? regulates ?? removes ?? standsIn) === undefined;
+
+/** Loads the refused proposals of a seat for one of these addresses, oldest first. Only the log lists them. */
+export async function loadRefusals(
+  { seatChanges }: Pick<Deps, "seatChanges">,
+  emails: readonly string[],
+): Promise<SeatProposal[]> {
+  if (emails.length === 0) return [];
+  const ids = (await seatChanges.listEvents()).flatMap(({ kind, facts }) =>
+    kind === "refused" && emails.includes(facts["email"] ?? "") ? (facts["proposal"] ?? []) : [],
+  );
+  return (await mapInBatches(ids, seatChanges.find)).filter((one) => one !== undefined).filter(givesSeat);
 }
 
 async function loadStored(deps: PlanStaffDeps, { year, holders }: StaffList, sender: Person) {
@@ -80,7 +99,10 @@ async function loadStored(deps: PlanStaffDeps, { year, holders }: StaffList, sen
     needsSecondApproval(deps, { role: "desk" }, sender),
   ]);
   const terms = (await Promise.all(alliances.map(({ id }) => registry.listSeatsByOrganisation(id)))).flat();
-  const forListed = pending.filter(({ to, regulates, merges }) => emails.includes(to.email) && !regulates && !merges);
+  const names = new Set(holders.map(({ name }) => normalisePersonName(name)));
+  const forListed = pending
+    .filter(givesSeat)
+    .filter(({ to }) => emails.includes(to.email) || names.has(normalisePersonName(to.name)));
   return {
     today: toLocalDate(deps.clock.now()),
     alliances,

@@ -2,12 +2,13 @@ import { nationalAllianceId } from "../../../../schemas/catalogue/national-allia
 import type { CellError } from "../../../../schemas/documents/table.ts";
 import { type Language, Line } from "../../../../schemas/primitives.ts";
 import type { Organisation } from "../../../../schemas/registry/registry.ts";
-import type { StaffList } from "../../../../schemas/registry/staff-list.ts";
+import type { StaffHolder, StaffList } from "../../../../schemas/registry/staff-list.ts";
 import { listFormerNames } from "../../../../schemas/rules/registry/replaced-facts.rules.ts";
 import {
   normalisePersonForSearch,
   normaliseProvince,
   normaliseUnitName,
+  stripTitles,
 } from "../../../../schemas/values/normalise-text.ts";
 import { field } from "../../../platform/forms/field.rules.ts";
 import { defineForm } from "../../../platform/forms/form.rules.ts";
@@ -38,26 +39,47 @@ export function readStaffRows(
   const { errors } = staffMessages[language];
   const reading: Reading = { holders: [], placements: [], wrong: [] };
   const byName = indexAlliances(alliances);
+  let group: string | undefined;
   for (const row of rows) {
     const report = (column: StaffColumn, right: string) => {
       reading.wrong.push({ cell: row.at(column), found: row.text(column), right });
     };
     const context = { row, language, reading, report };
-    const parsed = parseStaffRoles(row.text("role"));
-    const roles = parsed.filter((role) => role !== undefined);
-    const isNational = readCell(row, "alliance") === "" && roles.every(isNationalRole);
-    const alliance = isNational
-      ? alliances.find(({ id }) => id === nationalAllianceId)
-      : byName.get(allianceKey(row.text("alliance")));
-    const hasPerson = readCell(row, "name") + readCell(row, "email") !== "";
-    if (!alliance) report("alliance", errors.alliance);
-    if (parsed.includes(undefined) || (hasPerson && roles.length === 0)) report("role", errors.role);
+    const findGroup = (texts: readonly string[]) => texts.map(stripGroupNumber).findLast(namesAlliance(byName));
+    const isBare = readCell(row, "role") + readCell(row, "email") === "";
+    const nameAsGroup = isBare ? findGroup([readCell(row, "name")]) : undefined;
+    const hasPerson = nameAsGroup === undefined && readCell(row, "name") + readCell(row, "email") !== "";
+    const own = nameAsGroup ?? (stripGroupNumber(readCell(row, "alliance")) || undefined);
+    group = (isBare && !hasPerson ? own : undefined) ?? findGroup(row.skippedAbove) ?? group;
+    const named = own ?? group;
+    const alliance = byName.get(allianceKey(named ?? "Việt Nam"));
+    const parsed = parseStaffRoles(row.text("role"), alliance?.id === nationalAllianceId);
+    const roles = parsed.filter((role) => role !== undefined && role !== "job-title");
+    const isPlaced = alliance !== undefined && (named !== undefined || roles.every(isNationalRole));
+    if (!isPlaced) reading.wrong.push({ cell: row.at("alliance"), found: named ?? "", right: errors.alliance });
+    if (parsed.includes(undefined) || (hasPerson && parsed.length === 0)) report("role", errors.role);
     const person = hasPerson ? readPerson(context) : undefined;
-    if (alliance && person) addHolder(person, alliance, roles, context);
-    if (alliance) addPlacement(alliance, roles, context);
+    if (!isPlaced) continue;
+    if (person && parsed.includes("job-title"))
+      findOrAddHolder(person, alliance.id, context).jobTitle = readCell(row, "role").slice(0, 200);
+    if (person) addHolder(person, alliance, roles, context);
+    addPlacement(alliance, roles, context);
   }
   return reading;
 }
+
+/** "II. Tỉnh Gia Lai (3 người):" becomes "Tỉnh Gia Lai". */
+const stripGroupNumber = (text: string): string =>
+  text
+    .slice(0, 300)
+    .replace(/^(?:[IVXL]{1,7}|[A-E]|\d{1,3})(?:[.)/:]\s*|\s[-–]\s|\s+(?=\p{L}))/u, "")
+    .replace(/\s*(?:\([^()]*\))?:?$/u, "");
+
+/** An unknown province is a group too, so that its people are refused and not given to the one above. */
+const namesAlliance =
+  (byName: ReadonlyMap<string, Organisation>) =>
+  (text: string): boolean =>
+    byName.has(allianceKey(text)) || /^(?:lien minh|lm ?htx|lm|tinh|thanh pho|tp)\b/u.test(normaliseUnitName(text));
 
 const readCell = (row: SheetDataRow<StaffColumn>, column: StaffColumn): string =>
   dropNone(Line.parse(row.text(column))).replaceAll(numberResidue, "");
@@ -92,31 +114,36 @@ function readPerson({ row, language, report }: RowContext) {
     const error = errors.find((one) => one.field === column);
     if (error) report(column, error.message);
   }
-  return values;
+  if (!values) return undefined;
+  const plain = stripTitles(values.name);
+  return { ...values, name: plain, ...(plain !== values.name && { listedName: values.name }) };
+}
+
+type ListedPerson = NonNullable<ReturnType<typeof readPerson>>;
+
+function findOrAddHolder(person: ListedPerson, organisationId: string, { row, reading }: RowContext): StaffHolder {
+  const found = reading.holders.find((one) => one.email === person.email && one.organisationId === organisationId);
+  const cells = { name: row.at("name"), role: row.at("role"), email: row.at("email"), phone: row.at("phone") };
+  const holder = found ?? { ...person, organisationId, cells, roles: [], leadsCluster: false };
+  if (!found) reading.holders.push(holder);
+  holder.phone ??= person.phone;
+  return holder;
 }
 
 function addHolder(
-  person: NonNullable<ReturnType<typeof readPerson>>,
+  person: ListedPerson,
   alliance: Organisation,
   roles: readonly StaffRole[],
-  { row, language, reading: { holders }, report }: RowContext,
+  context: RowContext,
 ): void {
-  const above = holders.find(({ email }) => email === person.email);
+  const { language, reading, report } = context;
+  const above = reading.holders.find(({ email }) => email === person.email);
   if (above && normalisePersonForSearch(above.name) !== normalisePersonForSearch(person.name))
     report("email", sheetMessages[language].problems["email-twice"]);
-  const cells = { role: row.at("role"), email: row.at("email"), phone: row.at("phone") };
   for (const role of roles) {
     // Heads of provincial alliances sit in the national council too.
     const organisationId = role === "council-member" ? nationalAllianceId : alliance.id;
-    const holder = holders.find((one) => one.email === person.email && one.organisationId === organisationId) ?? {
-      ...person,
-      organisationId,
-      cells,
-      roles: [],
-      leadsCluster: false,
-    };
-    if (!holders.includes(holder)) holders.push(holder);
-    holder.phone ??= person.phone;
+    const holder = findOrAddHolder(person, organisationId, context);
     if (role === "leader" || role === "deputy") holder.leadsCluster = true;
     else if (role === "council-member" || assignableRoles(alliance, true).includes(role))
       holder.roles = [...new Set([...holder.roles, role])];

@@ -20,7 +20,7 @@ const aliases: Readonly<Record<StaffRole, readonly string[]>> = {
   desk: ["Ban TCCB"],
   "council-member": ["Thành viên Hội đồng"],
   "council-chair": [],
-  chairman: ["Chủ tịch", "Người ký quyết định"],
+  chairman: ["Người ký quyết định"],
   administrator: ["Quản trị", "Người quản trị", "Quản trị viên"],
   leader: ["Cụm trưởng", "Cluster leader"],
   deputy: ["Cụm phó", "Deputy leader"],
@@ -40,15 +40,27 @@ const rolesByKey = new Map<string, StaffRole>([
   ),
 ]);
 
+/** Titles that every alliance has. Only the national alliance's are seats, and not all of those. */
+const nationalSeatsByTitle = new Map<string, RoleName | "job-title">([
+  [toKey("Chủ tịch"), "chairman"],
+  [toKey("Ủy viên"), "council-member"],
+  [toKey("Phó Chủ tịch Hội đồng"), "council-member"],
+  [toKey("Phó Chủ tịch"), "job-title"],
+]);
+
 /** Reads the roles of one cell. An unknown one is undefined. */
-export const parseStaffRoles = (text: string): (StaffRole | undefined)[] =>
+export const parseStaffRoles = (text: string, isNational: boolean): (StaffRole | "job-title" | undefined)[] =>
   text
     .normalize("NFC")
     .split(/[;,/+&|\r\n]|\s(?:v[àa]|ki[êe]m)\s/iu)
     .map(toKey)
     .filter((key) => key !== "")
-    .map((key) => rolesByKey.get(key));
+    .map((key) => {
+      const seat = nationalSeatsByTitle.get(key);
+      if (seat === undefined) return rolesByKey.get(key);
+      return isNational ? seat : "job-title";
+    });
 
 /** "Chủ tịch" and "Cán bộ lập hồ sơ" may also be a job in a cooperative. */
 export const namesAllianceRole = (text: string): boolean =>
-  toKey(text) !== "chu tich" && parseStaffRoles(text).some((role) => role !== undefined && role !== "officer");
+  parseStaffRoles(text, false).some((role) => role !== undefined && role !== "officer" && role !== "job-title");

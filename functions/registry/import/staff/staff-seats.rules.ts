@@ -5,14 +5,12 @@ import type { Organisation, Person, PersonRole, RoleName } from "../../../../sch
 import type { SeatProposal } from "../../../../schemas/registry/seat-change.ts";
 import type { StaffHolder } from "../../../../schemas/registry/staff-list.ts";
 import { isGuardedSeat } from "../../../../schemas/rules/registry/seat-log.rules.ts";
-import { isInForce } from "../../../../schemas/values/dates.ts";
-import { appointMessages } from "../../seats/appoint/appoint.messages.ts";
-import { ineligibilityMessages } from "../../seats/ineligibility.messages.ts";
-import { findRoleIneligibility } from "../../seats/ineligibility.rules.ts";
+import { formatShortDate, isInForce } from "../../../../schemas/values/dates.ts";
+import { checkAppointment, describeRefusal } from "../../seats/appoint/appoint.rules.ts";
 import { findSkipReason, isOrWasNamed } from "../outdated-holder.rules.ts";
 import { staffMessages } from "./staff.messages.ts";
 
-type Stored = {
+export type Stored = {
   readonly today: LocalDate;
   readonly alliances: readonly Organisation[];
   /** All terms at the alliances, including past ones. */
@@ -24,8 +22,10 @@ type Stored = {
   readonly needsApproval: boolean;
 };
 
-type PlannedAppointment = StaffHolder & {
+export type PlannedAppointment = StaffHolder & {
   readonly organisation: Organisation;
+  /** Undefined for somebody who is not in the registry yet. */
+  readonly owner: Person | undefined;
   /** Those of `roles` that become proposals. */
   readonly proposedRoles: readonly RoleName[];
 };
@@ -36,6 +36,8 @@ export function planStaffSeats(holders: readonly StaffHolder[], stored: Stored, 
   const phones = new Map<string, string>();
   const lines: ImportLine[] = [];
   const wrong: CellError[] = [];
+  // Grows with each row, which is checked as the form would check it once the rows above are saved.
+  const terms = stored.terms.filter((term) => isInForce(term, stored.today));
   for (const holder of holders) {
     const { email, phone, cells } = holder;
     const organisation = stored.alliances.find(({ id }) => id === holder.organisationId);
@@ -50,24 +52,44 @@ export function planStaffSeats(holders: readonly StaffHolder[], stored: Stored, 
     const owner = stored.people.find((person) => person.email.toLowerCase() === email);
     const name = owner && isOrWasNamed(owner, holder.name) ? owner.name : holder.name;
     const listed = listRoles(holder, holders, stored);
-    const byOutcome = Map.groupBy(listed, (role) => classifySeat(holder, owner, role, stored));
+    const person = owner ?? { id: email, name, email };
+    const check = (roles: readonly RoleName[]) => checkAppointment(person, { name, organisation, roles }, terms);
+    const { newRoles } = check(listed);
+    const byOutcome = Map.groupBy(newRoles, (role) => classifySeat(holder, owner, role, stored));
     const line = { cell: cells.email, subject: organisation.name, person: name };
-    if (listed.length === 0) lines.push({ ...line, kind: "no-seat" });
+    if (listed.length === 0 && holder.leadsCluster) lines.push({ ...line, kind: "no-seat" });
     for (const [kind, roles] of byOutcome) {
       const isGiven = kind === "appointed" || kind === "proposed";
-      if (kind !== "held") lines.push({ ...line, kind, roles, ...(isGiven && { person: `${name}, ${email}` }) });
+      const until = kind === "ending-seat" && findLastDay(stored, person, organisation, roles);
+      lines.push({
+        ...line,
+        kind,
+        roles,
+        ...(isGiven && { person: `${name}, ${email}` }),
+        ...(until && { after: until }),
+      });
     }
     const proposedRoles = byOutcome.get("proposed") ?? [];
     const roles = [...(byOutcome.get("appointed") ?? []), ...proposedRoles];
-    const appointment = { ...holder, name, organisation, roles, proposedRoles };
-    const error = findError(appointment, { owner, above: appointments }, stored, language);
-    if (error) wrong.push(error);
+    const appointment = { ...holder, name, owner, organisation, roles, proposedRoles };
+    const { refusal } = check(roles);
+    if (refusal) {
+      const { field, message } = describeRefusal(refusal, language);
+      const isVoterAbove =
+        field === "role" &&
+        appointments.some((above) => above.organisation === organisation && above.roles.includes("cluster-voter"));
+      const right = isVoterAbove ? staffMessages[language].errors.twoVoters : message;
+      wrong.push({ cell: cells[field], found: field === "role" ? name : email, right });
+    }
+    terms.push(
+      ...roles.map((role) => ({ role, organisationId: organisation.id, personId: person.id, from: stored.today })),
+    );
     if (roles.length > 0) appointments.push(appointment);
 
     if (!owner || phone === undefined || phone === owner.phone || phones.has(owner.id)) continue;
     const phoneLine = { cell: cells.phone, subject: name };
     if (owner.phone !== undefined) lines.push({ ...phoneLine, kind: "other-phone" });
-    else if (roles.length > 0 || byOutcome.has("held")) {
+    else if (roles.length > 0 || newRoles.length < listed.length) {
       phones.set(owner.id, phone);
       lines.push({ ...phoneLine, kind: "corrected", fact: "phone", after: phone });
     }
@@ -75,9 +97,16 @@ export function planStaffSeats(holders: readonly StaffHolder[], stored: Stored, 
   return { appointments, phones, lines, wrong };
 }
 
+function findLastDay({ terms }: Stored, person: Person, { id }: Organisation, roles: readonly RoleName[]): string {
+  const own = terms.filter((term) => term.personId === person.id && term.organisationId === id);
+  const days = own.flatMap(({ role, until }) => (roles.includes(role) ? (until ?? []) : []));
+  return days.toSorted().slice(-1).map(formatShortDate).join();
+}
+
+/** Leaves out stand-ins, who neither have the seat nor have left it. */
 function listPeople({ terms, people, today }: Stored, organisationId: string, role: RoleName) {
   const own = terms.filter(
-    (term) => term.role === role && term.organisationId === organisationId && term.from <= today,
+    (term) => term.role === role && term.organisationId === organisationId && term.from <= today && !term.isStandIn,
   );
   const select = (isCurrent: boolean) =>
     people.filter(({ id }) => own.some((term) => term.personId === id && isInForce(term, today) === isCurrent));
@@ -97,14 +126,15 @@ function listRoles(holder: StaffHolder, holders: readonly StaffHolder[], stored:
   return isVoter ? [...roles, "cluster-voter"] : roles;
 }
 
+/** Says what becomes of a listed seat that the person does not hold for good. */
 function classifySeat(
   { organisationId, name, email }: StaffHolder,
   owner: Person | undefined,
   role: RoleName,
   stored: Stored,
-): ImportLine["kind"] | "held" {
+): ImportLine["kind"] {
   const people = listPeople(stored, organisationId, role);
-  if (people.holders.some(({ id }) => id === owner?.id)) return "held";
+  if (people.holders.some(({ id }) => id === owner?.id)) return "ending-seat";
   const isAddressReplaced = !owner && stored.formerOwners.has(email);
   const skipReason = findSkipReason({ name, owner, isAddressReplaced }, people);
   if (skipReason !== undefined) return skipReason;
@@ -113,26 +143,4 @@ function classifySeat(
   );
   if (isAwaited) return "awaited";
   return stored.needsApproval && isGuardedSeat({ role }) ? "proposed" : "appointed";
-}
-
-/** Finds what the appointment form would refuse once the rows above are saved. */
-function findError(
-  appointment: PlannedAppointment,
-  { owner, above }: { readonly owner: Person | undefined; readonly above: readonly PlannedAppointment[] },
-  stored: Stored,
-  language: Language,
-): CellError | undefined {
-  const { name, email, organisationId, roles, cells } = appointment;
-  const seats = stored.terms.filter((term) => term.personId === owner?.id && isInForce(term, stored.today));
-  const unfit = owner && findRoleIneligibility(owner, name, seats, appointment);
-  const reasons = ineligibilityMessages[language];
-  if (unfit) return { cell: cells.email, found: email, right: reasons[unfit.reason](unfit.name) };
-  if (!roles.includes("cluster-voter")) return undefined;
-  const refuse = (right: string) => ({ cell: cells.role, found: name, right });
-  const voters = above.filter((other) => other.roles.includes("cluster-voter"));
-  if (voters.some((other) => other.email === email)) return refuse(reasons.votes(name));
-  if (voters.some((other) => other.organisationId === organisationId))
-    return refuse(staffMessages[language].errors.twoVoters);
-  const { holders } = listPeople(stored, organisationId, "cluster-voter");
-  return holders.length > 0 ? refuse(appointMessages[language].errors.held) : undefined;
 }

@@ -2,10 +2,13 @@ import { nationalAllianceId } from "../../../../schemas/catalogue/national-allia
 import type { Table } from "../../../../schemas/documents/table.ts";
 import type { Workbook } from "../../../../schemas/documents/workbook.ts";
 import type { Cluster, Organisation } from "../../../../schemas/registry/registry.ts";
+import { normaliseUnitName } from "../../../../schemas/values/normalise-text.ts";
+import { cellText } from "../../../platform/pure/tables/cells.ts";
 import { findHeader } from "../../../platform/pure/tables/find-header.ts";
 import type { TableSpec } from "../../../platform/pure/tables/rows-by-header.ts";
 import { registryMessages } from "../../registry.messages.ts";
 import { cooperativesTable } from "../cooperatives-table.rules.ts";
+import { readKindFromName } from "../office-list.rules.ts";
 import { cooperativeSheetText } from "../workbook.messages.ts";
 import { maxStaffRows, staffSheetText } from "./staff.messages.ts";
 
@@ -43,7 +46,7 @@ export const staffTable: TableSpec<StaffColumn> = {
         "Alliance",
       ],
     },
-    role: { title: "Vai trò", aliases: ["Các vai trò", "Role"] },
+    role: { title: "Vai trò", aliases: ["Các vai trò", "Chức vụ", "Chức danh", "Role"] },
     email: {
       title: "Thư điện tử",
       aliases: ["Email", "Địa chỉ email", "Địa chỉ thư điện tử", "Thư điện tử của cán bộ"],
@@ -58,14 +61,24 @@ export const staffTable: TableSpec<StaffColumn> = {
 
 /** Tells a list of people from a list of units, also if it lacks a column. Both may have "Tên đơn vị". */
 export function isStaffTable(table: Table): boolean {
-  const staff = findHeader(table, staffTable)?.indexes;
+  const { indexes: staff, labels = [] } = findHeader(table, staffTable) ?? {};
   const units = findHeader(table, cooperativesTable)?.indexes;
   if (!staff) return false;
   const [unitName] = units?.get("name") ?? [];
   const describesUnits = (["kind", "number", "representative", "bloc"] as const).some((column) => units?.has(column));
   if (describesUnits) return false;
   if (unitName === undefined) return staffTable.needed.filter((column) => !staff.has(column)).length <= 1;
-  return staff.has("name") && staff.has("role") && staff.get("alliance")?.[0] === unitName;
+  const [role] = staff.get("role") ?? [];
+  if (role === undefined || !staff.has("name") || staff.get("alliance")?.[0] !== unitName) return false;
+  // A list of cooperatives may give each director's "Chức vụ" too.
+  return !normaliseUnitName(labels[role] ?? "").includes("chuc") || !namesMostlyCooperatives(table, unitName);
+}
+
+function namesMostlyCooperatives({ rows }: Table, column: number): boolean {
+  const names = rows.map(({ cells }) => normaliseUnitName(cellText(cells[column]))).filter((name) => name !== "");
+  const cooperatives = names.filter((name) => readKindFromName(name) && !/\b(?:lien minh|lm)/u.test(name));
+  // One of the names is the heading.
+  return cooperatives.length * 2 > names.length - 1;
 }
 
 const nationalRows = [

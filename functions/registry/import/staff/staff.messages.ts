@@ -12,6 +12,7 @@ export const staffSheetText = {
     "Ghi vào trang “Danh sách”, mỗi hàng một người. Thêm hàng nếu cần; hàng không có họ tên và thư điện tử thì không giao vai trò cho ai.",
     `Vai trò: ${roleList}.`,
     "Một người nhiều vai trò: cách nhau bằng dấu chấm phẩy. Mỗi Liên minh tỉnh chỉ có một thành viên bình xét.",
+    "Có thể ghi tên Liên minh ở một hàng riêng: các hàng bên dưới để trống cột Liên minh thì thuộc Liên minh đó.",
     "Cụm: ghi ở một hàng của mỗi Liên minh tỉnh. Ở Liên minh làm cụm trưởng, thêm “Cụm trưởng” vào cột Vai trò.",
     "Điện thoại và Cụm không bắt buộc. Xóa một hàng không làm ai thôi vai trò.",
     "Ví dụ:",
@@ -49,6 +50,7 @@ export const staffMessages = defineMessages({
     unfinished: "Danh sách chưa ghi xong",
     remaining: (count: number) => `Còn ${count} thay đổi chưa ghi. Bấm “Ghi tiếp” để ghi phần còn lại.`,
     continue: "Ghi tiếp",
+    surnames: { label: "Ai mang họ Ông?", hint: "Chỉ đánh dấu người có họ là Ông; tên người đó được giữ nguyên." },
     errors: {
       alliance:
         "Không có Liên minh nào đang hoạt động mang tên này. Ghi tên tỉnh, thành phố hiện nay như trong mẫu, hoặc “Liên minh HTX Việt Nam”",
@@ -85,6 +87,7 @@ export const staffMessages = defineMessages({
     unfinished: "The list is only partly saved",
     remaining: (count) => `Changes still to save: ${count}. Press “Continue” to save them.`,
     continue: "Continue",
+    surnames: { label: "Whose surname is Ông?", hint: "Tick only those people. Their names keep the word." },
     errors: {
       alliance:
         "No active alliance has this name. Enter today’s province as in the template, or “Liên minh HTX Việt Nam”",

@@ -5,8 +5,9 @@ import { isInForce, toLocalDate } from "../../../../schemas/values/dates.ts";
 import type { SheetDataRow } from "../../../platform/pure/tables/rows-by-header.ts";
 import { type Reply, xlsxReply } from "../../../platform/reply.ts";
 import type { Deps } from "../../../ports/deps.ts";
-import { listAllAlliances, planStaff, type PlanStaffDeps } from "./plan-staff.ts";
+import { listAllAlliances, loadRefusals, planStaff, type PlanStaffDeps } from "./plan-staff.ts";
 import { readStaffRows } from "./read-staff.rules.ts";
+import { listPossibleSurnames, listStaffNotices } from "./staff-notices.rules.ts";
 import { buildStaffWorkbook, type StaffColumn } from "./staff-table.rules.ts";
 import { staffSheetText } from "./staff.messages.ts";
 
@@ -27,7 +28,7 @@ export async function stageStaff(
   // A row that was left out would make its cluster look too small.
   if (wrong.length > 0) return { wrong };
   const list = { ...entries, year };
-  const { appointments, ...plan } = await planStaff(deps, list, sender, language);
+  const { appointments, stored, ...plan } = await planStaff(deps, list, sender, language);
   if (plan.wrong.length > 0) return { wrong: plan.wrong };
   const proposed = appointments.flatMap(({ proposedRoles }) => proposedRoles).length;
   const counts = {
@@ -37,8 +38,13 @@ export async function stageStaff(
     phones: plan.phones.size,
   };
   const id = deps.random.id("l");
-  const staff = { list, counts, stepHashes: plan.stepHashes };
-  await deps.registrySheets.save({ id, at: deps.clock.now(), by: sender.id, notes, staff }, [], plan.lines);
+  const staff = { list, counts, stepHashes: plan.stepHashes, surnames: listPossibleSurnames(appointments) };
+  const refusals = await loadRefusals(
+    deps,
+    appointments.flatMap(({ email, proposedRoles }) => (proposedRoles.length > 0 ? [email] : [])),
+  );
+  const lines = [...plan.lines, ...listStaffNotices({ holders: list.holders, appointments, stored, refusals })];
+  await deps.registrySheets.save({ id, at: deps.clock.now(), by: sender.id, notes, staff }, [], lines);
   return { id };
 }
 

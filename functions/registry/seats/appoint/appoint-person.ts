@@ -11,10 +11,9 @@ import { findViewerSeat } from "../../../platform/pure/permissions.ts";
 import { type Reply } from "../../../platform/reply.ts";
 import { loadManagedOrganisation } from "../../organisations/managed-provinces.ts";
 import { needsSecondApproval } from "../../second-approval/second-approval.ts";
-import { ineligibilityMessages } from "../ineligibility.messages.ts";
 import { appointMessages } from "./appoint.messages.ts";
 import { AppointPage } from "./appoint.page.tsx";
-import { assignableRoles, appointForm } from "./appoint.rules.ts";
+import { assignableRoles, appointForm, describeRefusal } from "./appoint.rules.ts";
 import { appoint } from "./appoint.ts";
 
 const dependencies = [
@@ -73,16 +72,16 @@ export async function appointPerson(
         reason,
         formVersion: toLocalDate(deps.clock.now()),
       });
-      if (result.outcome === "ineligible")
-        return { errors: { email: ineligibilityMessages[language][result.reason](result.name) } };
-      if (result.outcome === "voter-exists") return { errors: { role: errors.held } };
+      if (result.outcome === "refused") {
+        const { field, message } = describeRefusal(result.refusal, language);
+        return { errors: { [field]: message } };
+      }
       if (result.outcome === "no-reason") return { errors: { reason: errors.reason } };
       if (result.outcome === "no-approver") return { errors: { email: errors.nobody } };
       const { proposalId } = result;
       if (proposalId !== undefined) return `${routes.registry()}?proposed=${proposalId}#proposals`;
-      return fromList
-        ? `${routes.registry()}?said=appointed`
-        : `${routes.registryOrganisation(organisation.id)}?said=appointed`;
+      const back = fromList ? routes.registry() : routes.registryOrganisation(organisation.id);
+      return `${back}?said=${result.isUnchanged ? "held" : "appointed"}`;
     },
   });
 }

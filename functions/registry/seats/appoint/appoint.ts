@@ -1,6 +1,5 @@
-import type { LocalDate } from "../../../../schemas/primitives.ts";
 import type { Organisation, Person, PersonRole, RoleName } from "../../../../schemas/registry/registry.ts";
-import { toLocalDate } from "../../../../schemas/values/dates.ts";
+import { isInForce, toLocalDate } from "../../../../schemas/values/dates.ts";
 import { StaleWrite } from "../../../platform/pure/errors.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import { actorFromSeat } from "../../../platform/pure/permissions.ts";
@@ -10,8 +9,8 @@ import { findOrBuildPerson } from "../../people/find-or-build-person.ts";
 import { proposeChange } from "../../second-approval/propose-change.ts";
 import { needsSecondApproval } from "../../second-approval/second-approval.ts";
 import { assignRoles } from "../assign-roles.ts";
-import { findRoleIneligibility, type RoleIneligibility } from "../ineligibility.rules.ts";
 import { notifyNewHolder, type NotifyNewHolderDeps } from "../notify-new-holder.ts";
+import { type AppointmentRefusal, checkAppointment } from "./appoint.rules.ts";
 
 export type AppointDeps = NotifyNewHolderDeps & Pick<Deps, "seatChanges">;
 
@@ -26,9 +25,8 @@ export type Appointment = Pick<Person, "email" | "name" | "phone"> & {
 };
 
 type AppointResult =
-  | { readonly outcome: "saved"; readonly proposalId: string | undefined }
-  | ({ readonly outcome: "ineligible" } & RoleIneligibility)
-  | { readonly outcome: "voter-exists" }
+  | { readonly outcome: "saved"; readonly proposalId: string | undefined; readonly isUnchanged: boolean }
+  | { readonly outcome: "refused"; readonly refusal: AppointmentRefusal }
   | { readonly outcome: "no-reason" }
   | { readonly outcome: "no-approver" };
 
@@ -44,11 +42,16 @@ async function tryToAppoint(deps: AppointDeps, appointment: Appointment): Promis
     ...(phone !== undefined && { phone }),
     ...(await findOrBuildPerson(deps, { name, email })),
   };
-  const seats = await deps.registry.listSeatsByPerson(next.id, today);
-  const unfit = findRoleIneligibility(next, name, seats, appointment);
-  if (unfit) return { outcome: "ineligible", ...unfit };
-  const newRoles = await findUnheldRoles(deps, organisation, roles, next, today);
-  if (newRoles === "held") return { outcome: "voter-exists" };
+  const loadTerms = async () => {
+    const lists = await Promise.all([
+      deps.registry.listSeatsByPerson(next.id, today),
+      deps.registry.listSeatsByOrganisation(organisationId),
+    ]);
+    return lists.flat().filter((term) => isInForce(term, today));
+  };
+  const terms = await loadTerms();
+  const { newRoles, refusal } = checkAppointment(next, appointment, terms);
+  if (refusal) return { outcome: "refused", refusal };
 
   const needsApproval = await mapInBatches(newRoles, (role) => needsSecondApproval(deps, { role }, by.person));
   const proposedRoles = newRoles.filter((_role, index) => needsApproval[index]);
@@ -75,31 +78,19 @@ async function tryToAppoint(deps: AppointDeps, appointment: Appointment): Promis
     givenBy: [by.person.id],
     reason,
     precondition: async () => {
-      const unheld = await findUnheldRoles(deps, organisation, newRoles, next, today);
-      if (unheld === "held" || unheld.length < newRoles.length)
+      const latest = checkAppointment(next, appointment, await loadTerms());
+      if (latest.refusal || latest.newRoles.length < newRoles.length)
         throw new StaleWrite(`A seat at ${organisationId} was filled during the appointment`);
     },
   });
   await notifyNewHolder(deps, organisationId, roles, next);
-  return { outcome: "saved", proposalId };
-}
-
-/**
- * Returns the requested roles that the person does not hold yet (none if the form is resubmitted),
- * or `held` if the alliance already has a cluster voter.
- */
-const findUnheldRoles = async (
-  { registry }: Pick<Deps, "registry">,
-  { id: organisationId }: Organisation,
-  roles: readonly RoleName[],
-  person: Person,
-  today: LocalDate,
-): Promise<readonly RoleName[] | "held"> => {
-  const holdersByRole = await mapInBatches(roles, (role) => registry.listSeatHolders({ role, organisationId }, today));
-  const unheld = roles.filter(
-    (_role, index) => !holdersByRole[index]?.some((holder) => holder.person.id === person.id),
+  const isRepeat = terms.some(
+    (term) =>
+      term.personId === next.id &&
+      term.organisationId === organisationId &&
+      roles.includes(term.role) &&
+      term.from === today &&
+      term.givenBy?.[0] === by.person.id,
   );
-  // An alliance has one vote in its cluster.
-  const voters = holdersByRole[roles.indexOf("cluster-voter")] ?? [];
-  return unheld.includes("cluster-voter") && voters.length > 0 ? "held" : unheld;
-};
+  return { outcome: "saved", proposalId, isUnchanged: newRoles.length === 0 && !isRepeat };
+}

@@ -94,7 +94,7 @@ it("names the cell of each row that a form would refuse, and writes nothing", as
   for (const [row, cell] of [
     ["A Ba;Đắk Lắk;Thủ quỹ;ba@lm.example;;", "C3"],
     ["A Ba;Sông Bé;Người thẩm định;ba@lm.example;;", "B3"],
-    ["A Ba;Gia Lai;Chủ tịch;ba@lm.example;;", "C3"],
+    ["A Ba;Gia Lai;Chủ tịch Hội đồng;ba@lm.example;;", "C3"],
     ["A Ba;Gia Lai;Người thẩm định;ba.example;;", "D3"],
     ["A Ba;Gia Lai;Người thẩm định;mai@daklak.example;;", "D3"],
     ["A Ba;Gia Lai;Người thẩm định;hoa@poko.example;;", "D3"],

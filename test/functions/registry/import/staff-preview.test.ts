@@ -1,0 +1,148 @@
+import { parse } from "node-html-parser";
+import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
+import { commitSheet } from "../../../../functions/registry/import/commit-sheet.ts";
+import { aSignedInRequest } from "../../../support/a-request.ts";
+import { signedInAs } from "../../../support/sample-registry.ts";
+import { type StoredFixture, storedFixture } from "../../../support/stored-fixture.ts";
+import { seatChangeDriver } from "../seat-change-fixture.ts";
+import { registrySheetDriver } from "./registry-sheet-fixture.ts";
+
+let deps: StoredFixture;
+let restore: () => void;
+beforeAll(async () => {
+  deps = await storedFixture();
+  restore = deps.keep();
+});
+beforeEach(() => {
+  restore();
+});
+afterAll(() => deps.close());
+
+const header = "Họ và tên;Liên minh;Vai trò;Email";
+const reason = "Theo công văn số 12";
+const upload = (...rows: string[]) => registrySheetDriver(deps).upload("admin", Buffer.from(rows.join("\n")));
+
+async function preview(...rows: string[]) {
+  const { status, path, page } = await upload(...rows);
+  expect(status, parse(page).querySelector("main")?.textContent).toBe(303);
+  const root = parse((await registrySheetDriver(deps).review("admin", path)).page);
+  const sections = root.querySelectorAll("main section");
+  const save = (fields: Record<string, string> = {}) => {
+    const form = new URLSearchParams({ reason, ...fields });
+    const params = { sheet: path.split("/").at(-1) };
+    return commitSheet(deps, aSignedInRequest(signedInAs("admin"), { method: "POST", path, params, form }));
+  };
+  const under = (title: string) => sections.find(({ textContent }) => textContent.includes(title))?.querySelector("ul");
+  return { root, save, under };
+}
+
+const listProposed = async () =>
+  (await deps.seatChanges.listPending()).map(({ seat, to }) => `${to.name}: ${seat.role}`).toSorted();
+const nameOf = async (email: string) => (await deps.registry.findPersonByEmail(email))?.name;
+
+it.each([
+  "Liên minh HTX tỉnh Gia Lai;;;",
+  ";Liên minh HTX tỉnh Gia Lai;;",
+  "II. Liên minh HTX tỉnh Gia Lai (3 người);;;",
+  "Tỉnh Gia Lai;;;",
+  "2. Gia Lai;;;",
+  "LIÊN MINH HTX TỈNH GIA LAI:",
+])("gives the province of the group row %s to the rows below", async (groupRow) => {
+  const { save, under } = await preview(
+    header,
+    groupRow,
+    "Lê Thị Mai;;Chủ tịch;mai@gialai.example",
+    "Ban Kiểm tra;;;",
+    "Võ Văn Tín;;Ủy viên, Người thẩm định;tin@gialai.example",
+    "Liên minh HTX Việt Nam;;;",
+    "Đỗ Thị Hà;;Ủy viên;ha@vca.example",
+  );
+  expect(under("Chức vụ không phải")?.textContent).toMatch(/Gia Lai.*Lê Thị Mai: Chủ tịch.*Võ Văn Tín: Ủy viên/u);
+  await save();
+  expect(await listProposed()).toEqual(["Đỗ Thị Hà: council-member"]);
+  const reviewers = await deps.registry.listSeatHolders(
+    { role: "reviewer", organisationId: "lm-gia-lai" },
+    "2022-10-10",
+  );
+  expect(reviewers.map(({ person }) => person.name)).toContain("Võ Văn Tín");
+});
+
+it("refuses the people under an unknown province, and gives them to no other", async () => {
+  const { page } = await upload(header, "Tỉnh Gia Lai;;;", "Tỉnh Sông Bé;;;", "A Ba;;Người thẩm định;ba@lm.example");
+  expect(parse(page).querySelector("tbody")?.textContent).toMatch(/B4.*Tỉnh Sông Bé.*Không có Liên minh nào/u);
+});
+
+it("proposes a chairman who stands under no province", async () => {
+  await (await preview(header, "Lê Thị Mai;;Chủ tịch;mai@vca.example")).save();
+  expect(await listProposed()).toEqual(["Lê Thị Mai: chairman"]);
+});
+
+it("drops titles, and keeps Ông where the sender says that it is the surname", async () => {
+  const people = { mai: "Đ/c Lê Thị Mai", tin: "Ông Võ Văn Tín", tuan: "Đ/c Ông Minh Tuấn" };
+  const rows = Object.entries(people).map(([id, name]) => `${name};Gia Lai;Người thẩm định;${id}@lm.example`);
+  const { root, save, under } = await preview(header, ...rows);
+  expect(under("Đã bỏ danh xưng")?.textContent).toContain("Đ/c Lê Thị Mai → Lê Thị Mai");
+  const offered = root.querySelectorAll("input[name=surnames]").map((box) => box.getAttribute("value"));
+  expect(offered).toEqual(["tin@lm.example", "tuan@lm.example"]);
+  await save({ surnames: "tuan@lm.example" });
+  const names = await Promise.all(Object.keys(people).map((id) => nameOf(`${id}@lm.example`)));
+  expect(names).toEqual(["Lê Thị Mai", "Võ Văn Tín", "Ông Minh Tuấn"]);
+});
+
+it("shows the seat that a moved reviewer keeps, with the page that ends it", async () => {
+  const { under } = await preview(
+    header,
+    "Rơ Châm Bình;Kon Tum;Người thẩm định;binh@gialai.example",
+    "Y Lan;Kon Tum;Người thẩm định;lan@kontum.example",
+  );
+  const links = under("Vai trò vẫn giữ")?.querySelectorAll("a");
+  expect(links?.map((link) => link.getAttribute("href"))).toEqual(["/registry/roles/lm-gia-lai/reviewer/end"]);
+});
+
+it("warns of one name with two addresses, in the sheet, the registry or a proposal", async () => {
+  await (await preview(header, "Đỗ Thị Hà;;Ủy viên;ha@vca.example")).save();
+  const { under } = await preview(
+    header,
+    "Võ Văn Tín;;Ủy viên;tin@vca.example",
+    "Ông VÕ VĂN TÍN;;Ủy viên;tin2@vca.example",
+    "Y Lan;;Ủy viên;lan@vca.example",
+    "Đỗ Thị Hà;;Ủy viên;ha2@vca.example",
+    "Lê Thị Mai;;Ủy viên;mai@vca.example",
+  );
+  const warned = under("Một tên có nhiều")?.querySelectorAll("div");
+  expect(warned?.map(({ textContent }) => textContent)).toEqual([
+    "tin@vca.example; tin2@vca.example",
+    "tin2@vca.example; tin@vca.example",
+    "lan@vca.example; lan@kontum.example",
+    "ha2@vca.example; ha@vca.example",
+  ]);
+});
+
+it("names who refused a seat that it would propose again", async () => {
+  const row = "Võ Văn Tín;;Ủy viên Hội đồng;tin@vca.example";
+  const first = await preview(header, row);
+  expect(first.under("từng bị từ chối")).toBeUndefined();
+  await first.save();
+  await seatChangeDriver(deps).answer("council-2", "refused");
+  expect((await preview(header, row)).under("từng bị từ chối")?.textContent).toContain("Ủy viên 2, 10/10/2022");
+});
+
+it("shows the last day of a term that it leaves as it is", async () => {
+  const [term] = await deps.registry.listSeatsByPerson("lan", "2022-10-10");
+  await deps.registry.endSeat({ ...term!, until: "2022-10-31" }, { actor: { kind: "system" }, facts: {} });
+  const { under } = await preview(header, "Y Lan;Kon Tum;Người thẩm định;lan@kontum.example");
+  expect(under("đã có ngày kết thúc")?.textContent).toContain("31/10/2022");
+});
+
+it("reads Chức vụ beside Tên đơn vị as staff, unless the units are cooperatives", async () => {
+  const officeHeader = "Họ và tên;Tên đơn vị;Chức vụ;Email";
+  const staff = await preview(
+    officeHeader,
+    "Võ Văn Tín;Liên minh HTX Việt Nam;Phó Chủ tịch Hội đồng;tin@vca.example",
+    "Lê Thị Mai;Liên minh HTX tỉnh Gia Lai;Phó Chủ tịch Hội đồng;mai@gialai.example",
+  );
+  await staff.save();
+  expect(await listProposed()).toEqual(["Võ Văn Tín: council-member"]);
+  const units = Buffer.from("Họ và tên;Tên đơn vị;Chức vụ\nA Ba;HTX Măng Đen;Giám đốc");
+  expect((await registrySheetDriver(deps).upload("lan", units)).status).toBe(303);
+});
