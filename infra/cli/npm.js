@@ -1,22 +1,51 @@
-import { spawnSync } from "node:child_process";
+import { spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { basename } from "node:path";
 
+const progressIntervalMs = 5_000;
+
 /**
- * Runs npm, which prints only errors and its progress bar. Nothing reaches stdout, where a command
- * may print JSON. Returns whether npm succeeded.
+ * npm prints only errors, and its spinner on a terminal. Nothing reaches stdout, where a command may print JSON.
+ * @param {readonly string[]} args
+ * @param {string} folder
+ * @returns {[string, string[], import("node:child_process").SpawnOptions]}
+ */
+function buildNpmCall(args, folder) {
+  const all = [...args, "--prefix=.", "--no-global", "--loglevel=error", "--no-fund", "--no-audit"];
+  /** @type {import("node:child_process").SpawnOptions} */
+  const options = { cwd: folder, stdio: ["ignore", "ignore", "inherit"] };
+  const { npm_execpath: npm = "", npm_node_execpath: node = process.execPath } = process.env;
+  // Outside an npm script, only a shell finds `npm.cmd` on Windows. No argument needs quoting.
+  return basename(npm) === "npm-cli.js" && existsSync(node)
+    ? [node, [npm, ...all], options]
+    : [["npm", ...all].join(" "), [], { ...options, shell: true }];
+}
+
+/**
+ * Returns whether npm succeeded.
  * @param {readonly string[]} args
  * @param {string} folder
  */
 export function runNpmQuietly(args, folder) {
-  const all = [...args, "--prefix=.", "--no-global", "--loglevel=error", "--no-fund", "--no-audit"];
-  /** @type {import("node:child_process").SpawnSyncOptions} */
-  const options = { cwd: folder, stdio: ["ignore", "ignore", "inherit"] };
-  const { npm_execpath: npm = "", npm_node_execpath: node = process.execPath } = process.env;
-  // Outside an npm script, only a shell finds `npm.cmd` on Windows. No argument needs quoting.
-  const { status } =
-    basename(npm) === "npm-cli.js" && existsSync(node)
-      ? spawnSync(node, [npm, ...all], options)
-      : spawnSync(["npm", ...all].join(" "), { ...options, shell: true });
-  return status === 0;
+  return spawnSync(...buildNpmCall(args, folder)).status === 0;
+}
+
+/**
+ * Prints the elapsed time as whole lines, which also show in a log. Resolves to whether npm succeeded.
+ * @param {readonly string[]} args
+ * @param {string} folder
+ */
+export async function runNpmWithProgress(args, folder) {
+  const startedAt = Date.now();
+  const child = spawn(...buildNpmCall([...args, "--no-progress"], folder));
+  const timer = setInterval(() => {
+    process.stderr.write(`  still installing after ${Math.round((Date.now() - startedAt) / 1000)} s\n`);
+  }, progressIntervalMs);
+  try {
+    await once(child, "exit");
+    return child.exitCode === 0;
+  } finally {
+    clearInterval(timer);
+  }
 }

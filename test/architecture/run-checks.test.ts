@@ -1,43 +1,67 @@
 import { spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
+import { findTool } from "../../infra/cli/find-tool.js";
+import { codeRoot } from "../../infra/installation.ts";
+import { ProgressReporter } from "../config/progress-reporter.ts";
 
-/** Runs the script of `npm test` in a project whose checks and test runner only print. */
-function runInProject(lint: string, testsExitCode: number, ...args: string[]) {
+it("runs every check after one failed, and prints only that check's output", () => {
   const cwd = mkdtempSync(join(tmpdir(), "run-checks-"));
   onTestFinished(() => {
     rmSync(cwd, { recursive: true });
   });
+  const lint = "echo unused variable && exit 1";
   const scripts = { types: "echo chatter", lint, format: "echo chatter", imports: "echo chatter" };
   writeFileSync(join(cwd, "package.json"), JSON.stringify({ scripts }));
-  mkdirSync(join(cwd, "node_modules/vitest"), { recursive: true });
-  writeFileSync(
-    join(cwd, "node_modules/vitest/vitest.mjs"),
-    `console.log("vitest", ...process.argv.slice(4)); process.exit(${testsExitCode});`,
-  );
   const script = join(import.meta.dirname, "../config/run-checks.ts");
-  return spawnSync(process.execPath, [script, "--with-tests", ...args], { cwd, encoding: "utf8" });
-}
-
-it("runs everything after a check failed, and prints only that check's output", () => {
-  const { status, stdout, stderr } = runInProject("echo unused variable && exit 1", 0);
+  const { status, stdout, stderr } = spawnSync(process.execPath, [script], { cwd, encoding: "utf8" });
   expect(stdout).toContain("✗ lint\nunused variable");
   expect(stdout).toContain("✓ imports");
-  expect(stdout).toContain("vitest --mode=quick\n");
   expect(stdout).not.toContain("chatter");
   expect(stderr).toContain("FAILED: lint\n");
   expect(status).toBe(1);
 });
 
-it("runs the suites that --mode names instead of the quick one", () => {
-  expect(runInProject("echo chatter", 0, "--mode=all").stdout).toContain("vitest --mode=all\n");
+/** Whether `npm test` with these arguments would run a file of the quick suite, and one of the full suite. */
+function findSuites(...args: string[]) {
+  const list = ["list", "--config=test/config/quick.config.ts", "--filesOnly", ...args];
+  const { stdout } = spawnSync(process.execPath, [findTool(codeRoot, "vitest")!, ...list], {
+    cwd: codeRoot,
+    encoding: "utf8",
+  });
+  return { quick: stdout.includes("/run-checks.test.ts"), full: stdout.includes("/replay.test.ts") };
+}
+
+it.each([
+  [[], { quick: true, full: false }],
+  [["--mode=all"], { quick: true, full: true }],
+  [["replay.test.ts"], { quick: false, full: true }],
+])("npm test with the arguments %j runs %j", (args, suites) => {
+  expect(findSuites(...args)).toEqual(suites);
 });
 
-it("runs a named file from either suite, and fails if it does", () => {
-  const { status, stdout, stderr } = runInProject("echo chatter", 1, "test/a.test.ts");
-  expect(stdout).toContain("vitest test/a.test.ts\n");
-  expect(stderr).toContain("FAILED: tests\n");
-  expect(status).toBe(1);
+it("reports the progress of a run until it ends", () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const write = vi.spyOn(process.stderr, "write").mockReturnValue(true);
+  const reporter = new ProgressReporter();
+  reporter.onTestRunStart([{}, {}, {}] as never);
+  reporter.onTestModuleEnd({ ok: () => false } as never);
+  vi.advanceTimersByTime(10_000);
+  reporter.onTestRunEnd();
+  vi.advanceTimersByTime(10_000);
+  expect(write.mock.calls).toEqual([["1 of 3 test files after 10 s, 1 with failures\n"]]);
+});
+
+it.each([
+  ["typescript-native", "node_modules/typescript-native/bin/tsc"],
+  ["aws-cdk", "node_modules/aws-cdk/bin/cdk"],
+])("the launcher finds the command of %s", (name, script) => {
+  expect(findTool(codeRoot, name)).toBe(join(codeRoot, script));
+});
+
+it.each(["zod", "no-such-tool", "infra/cli/main.ts", "--import", ".."])("the launcher takes %s for no tool", (name) => {
+  expect(findTool(codeRoot, name)).toBeUndefined();
 });

@@ -1,6 +1,6 @@
 import type { TestProject } from "vitest/node";
-import { startSeasonHost } from "../journeys/season-host.ts";
-import { seedBrowserSeason, type BrowserSeason } from "./seed-browser-season.ts";
+import { startSeasonCopy } from "./season-copy.ts";
+import type { BrowserSeason } from "./seed-browser-season.ts";
 
 declare module "vitest" {
   // Vitest types `provide` and `inject` from an interface with this name.
@@ -14,9 +14,9 @@ declare module "vitest" {
  * Vitest global setup: starts one seeded host for all browser tests. Returns the teardown function.
  */
 export const setup = async (project: TestProject): Promise<() => Promise<void>> => {
-  const season = await startSeasonHost();
-  project.provide("stage", await seedBrowserSeason(season));
+  const { host, stage } = await startSeasonCopy();
+  project.provide("stage", stage);
   return async () => {
-    await season[Symbol.asyncDispose]();
+    await host[Symbol.asyncDispose]();
   };
 };

@@ -1,4 +1,5 @@
 import { globSync, readFileSync } from "node:fs";
+import { availableParallelism } from "node:os";
 import { join, sep } from "node:path";
 import { defineConfig, mergeConfig } from "vitest/config";
 import type { Plugin, ViteUserConfig } from "vitest/config";
@@ -6,6 +7,7 @@ import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { codeRoot as root, fontsFolder } from "../../infra/installation.ts";
 import { findChromium } from "../browser/find-chromium.ts";
 import { compileCacheFolder } from "../support/child-env.ts";
+import { ProgressReporter } from "./progress-reporter.ts";
 import { requestCachePlugin } from "./request-cache-plugin.ts";
 
 /** Vite and glob patterns need forward slashes on Windows too. */
@@ -67,13 +69,13 @@ const projects: readonly Project[] = [
   { name: "workflows", timeoutMs: 60_000 },
   { name: "infra", timeoutMs: 120_000 },
   { name: "local", timeoutMs: 120_000 },
-  { name: "journeys", timeoutMs: 300_000 },
+  { name: "journeys", timeoutMs: 300_000, options: { globalSetup: ["test/browser/season-folder.ts"] } },
   {
     name: "browser",
     timeoutMs: 300_000,
     // These three need only HTTP, not a browser.
     exclude: hasBrowser ? [] : ["test/browser/!(every-link|papers|programs).test.ts"],
-    options: { globalSetup: ["test/browser/shared-season.ts"] },
+    options: { globalSetup: ["test/browser/season-folder.ts", "test/browser/shared-season.ts"] },
   },
 ];
 
@@ -97,6 +99,9 @@ class SlowFirstSequencer extends BaseSequencer {
   }
 }
 
+/** A worker runs a whole host, and may start a database and a browser beside it. */
+const bytesPerWorker = 2 * 1024 ** 3;
+
 const common = {
   root,
   oxc: { jsx: { runtime: "automatic", importSource: "hono/jsx" } },
@@ -111,7 +116,7 @@ const common = {
     },
     setupFiles: ["test/config/route-output.ts", "test/config/restore-globals.ts"],
     hookTimeout: 120_000,
-    maxWorkers: 2,
+    maxWorkers: Math.max(1, Math.min(availableParallelism(), Math.floor(process.availableMemory() / bytesPerWorker))),
     // Workers run whole hosts. Fewer collections save about 5% of their CPU time.
     execArgv: ["--min-semi-space-size=64", "--max-semi-space-size=64", "--heap-growing-percent=200"],
     expect: { poll: { timeout: 60_000 } },
@@ -147,7 +152,7 @@ export default defineConfig(({ mode }) => {
     plugins: [embeddedDatabasePlugin, requestCachePlugin],
     test: {
       projects: (mode === "minio" ? [minioProject] : projects).map((project) => configureProject(project, leftOut)),
-      reporters: ["minimal"],
+      reporters: ["minimal", new ProgressReporter()],
       sequence: { sequencer: SlowFirstSequencer },
     },
   });

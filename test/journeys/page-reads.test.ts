@@ -7,13 +7,13 @@ import { manifest } from "../../functions/manifest.ts";
 import type { HostOptions } from "../../infra/local/host/host.ts";
 import { expandRoutes } from "../../infra/routes.ts";
 import { homeUsers, productPages } from "../browser/product-pages.ts";
-import { seedBrowserSeason } from "../browser/seed-browser-season.ts";
+import { startSeasonCopy } from "../browser/season-copy.ts";
 import { routeOf } from "../rehearsal/coverage.ts";
 import type { Visit } from "../rehearsal/explore.ts";
 import { cloneRecords } from "../support/many-records.ts";
 import { findEveryPage, openPage } from "./find-every-page.ts";
 import { seedOtherPages, storeBounces } from "./page-reads-records.ts";
-import { type SeasonHost, startSeasonHost } from "./season-host.ts";
+import type { SeasonHost } from "./season-host.ts";
 
 /** With `many`, every list is longer than its page. Objections are copied with their nominations. */
 const storedNominations = { few: 1_000, many: 6_000 };
@@ -108,8 +108,9 @@ let found: Awaited<ReturnType<typeof findEveryPage>>;
 beforeAll(async () => {
   // These would work on every copied nomination.
   const { SweepDeadlines: _sweep, SealRecords: _seal, ...functions } = manifest;
-  host = await startSeasonHost({ functions, wrapDatabase: recordReads });
-  const pages = productPages(await seedBrowserSeason(host)).filter(({ act }) => !act);
+  const copy = await startSeasonCopy({ functions, wrapDatabase: recordReads });
+  host = copy.host;
+  const pages = productPages(copy.stage).filter(({ act }) => !act);
   found = await findEveryPage(host.url, [...pages, ...searches, ...(await seedOtherPages(host))]);
 }, 600_000);
 afterAll(() => host[Symbol.asyncDispose]());

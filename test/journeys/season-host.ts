@@ -1,6 +1,8 @@
+import { cpSync } from "node:fs";
 import { DynamoDBClient } from "@aws-sdk/client-dynamodb";
 import { DynamoDBDocumentClient, paginateScan } from "@aws-sdk/lib-dynamodb";
 import { operator } from "../../infra/local/access.ts";
+import { writeSendingState } from "../../infra/local/host/backup/sending-state.ts";
 import { startHost, type Host, type HostOptions } from "../../infra/local/host/host.ts";
 import { localConfig } from "../../infra/local/host/local-config.ts";
 import { closeBrowsers } from "../../infra/scenarios/demo/browser.ts";
@@ -31,9 +33,14 @@ export const indexLagEnv = {
   SCAN_LAG_MS: process.env["SCAN_LAG_MS"],
 };
 
-/** Starts a host in a temporary folder and loads the demo's people and seasons. */
-export const startSeasonHost = async (options: Partial<HostOptions> = {}): Promise<SeasonHost> => {
+/** Starts a host in a temporary folder with the demo's people and seasons, or with a copy of `template`. */
+export const startSeasonHost = async (options: Partial<HostOptions> = {}, template?: string): Promise<SeasonHost> => {
   const folder = await createTempFolder();
+  if (template !== undefined) {
+    cpSync(template, folder.path, { recursive: true });
+    // A copied folder sends no email until it is declared live.
+    writeSendingState(folder.path, "live");
+  }
   const host = await startHost({
     dataDir: folder.path,
     port: 0,
@@ -41,8 +48,10 @@ export const startSeasonHost = async (options: Partial<HostOptions> = {}): Promi
     env: indexLagEnv,
     ...options,
   });
-  await loadBaseRegistry(host);
-  await loadDemoRegistry(host);
+  if (template === undefined) {
+    await loadBaseRegistry(host);
+    await loadDemoRegistry(host);
+  }
   return {
     ...host,
     items: (table) => scanTable(host, localConfig.tables[table]),

@@ -3,15 +3,15 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type BrowserPage, createBrowser } from "../../infra/scenarios/demo/browser.ts";
-import { seedBrowserSeason, type BrowserSeason } from "../browser/seed-browser-season.ts";
-import { startSeasonHost, type SeasonHost } from "./season-host.ts";
+import { startSeasonCopy } from "../browser/season-copy.ts";
+import type { BrowserSeason } from "../browser/seed-browser-season.ts";
+import type { SeasonHost } from "./season-host.ts";
 
 // Uses its own host, since no other test may write while the tables are compared.
 let season: SeasonHost;
 let stage: BrowserSeason;
 beforeAll(async () => {
-  season = await startSeasonHost();
-  stage = await seedBrowserSeason(season);
+  ({ host: season, stage } = await startSeasonCopy());
 }, 300_000);
 afterAll(() => season[Symbol.asyncDispose]());
 

@@ -62,6 +62,7 @@ it("acts once on the forms of a season and of the registry", async () => {
   const faults = await playDoubled(async (host, attempt) => {
     using cleanup = new DisposableStack();
     cleanup.use(await registerWebhook(host.url));
+    // Not a copy of the seeded folder: the forms that seed the season must be doubled too.
     const season = await seedBrowserSeason(host);
     for (const [name, play] of Object.entries(cases)) await attempt(name, () => play(season));
     for (const form of listOtherForms(season)) await attempt(String(form[1]), () => sendForms(host.url, form));
