@@ -1,9 +1,12 @@
 import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { Instant } from "../../../schemas/primitives.ts";
 import type { Organisation, Season } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { proposedAward } from "../../../schemas/rules/registry/cluster.rules.ts";
 import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
+import { formatDateTime } from "../../../schemas/values/dates.ts";
+import type { SessionSummary } from "../../../schemas/votes/session.ts";
 import { EarlierAwardsLink } from "../../platform/components/earlier-awards-link.tsx";
 import { ButtonLink } from "../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
@@ -18,7 +21,9 @@ import { RouteDots } from "../dossier/view/route-dots.page.tsx";
 import { UnlistedNotice } from "../dossier/view/unlisted.page.tsx";
 import { freezeMessages } from "../eligibility/freeze.messages.ts";
 import { isFrozen } from "../eligibility/freeze.rules.ts";
+import { findVoteClosing } from "../stages/waiting.rules.ts";
 import { listMessages } from "./list.messages.ts";
+import { locatedMessages } from "./located.messages.ts";
 import { collapseLists, currentListId, type NominationGroups } from "./nomination-groups.rules.ts";
 import { type UnitRegistration, RegistrationNotices } from "./registrations.page.tsx";
 
@@ -35,6 +40,8 @@ type Props = {
   readonly written: readonly Nomination[];
   readonly nextWritten?: string | undefined;
   readonly seasons: readonly Season[];
+  readonly votes: readonly SessionSummary[];
+  readonly now: Instant;
   readonly registrations: readonly UnitRegistration[];
   readonly organisations: readonly Organisation[];
   /** Organisations for which the viewer is an officer. */
@@ -152,7 +159,7 @@ type Rows = Props & {
 
 const Rows = (props: Rows) => <TaskList items={props.nominations.map((nomination) => toTask(nomination, props))} />;
 
-const toTask = (nomination: Nomination, { seasons, organisations, byList }: Rows): Task => {
+const toTask = (nomination: Nomination, { seasons, organisations, votes, now, byList }: Rows): Task => {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = listMessages[language];
@@ -160,11 +167,14 @@ const toTask = (nomination: Nomination, { seasons, organisations, byList }: Rows
   const season = seasons.find(({ id }) => id === nomination.seasonId);
   const holderName = organisations.find(({ id }) => id === holder?.organisationId)?.name;
   const listId = byList && currentListId(nomination);
+  const closesAt = isFrozen(nomination) ? undefined : findVoteClosing(nomination, votes, now);
+  const dueText =
+    due === undefined || state === "closed" ? undefined : messages.due(formatDeadline(due, pageContext, "short"));
   const facts = [
     listId === undefined ? nomination.reference : undefined,
     shortAwardName(proposedAward(nomination))[language],
     state === "in-stage" && holderName !== undefined ? messages.at(holderName) : season?.name,
-    due === undefined || state === "closed" ? undefined : messages.due(formatDeadline(due, pageContext, "short")),
+    closesAt === undefined ? dueText : locatedMessages[language].votingUntil(formatDateTime(closesAt, language)),
     formatAmendedBy(nomination, language),
   ];
   return {

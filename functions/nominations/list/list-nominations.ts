@@ -7,11 +7,18 @@ import { Forbidden } from "../../platform/pure/errors.ts";
 import { findDeskSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { ListNominationsPage } from "./list-nominations.page.tsx";
+import { loadAwaitedVotes } from "./load-votes.ts";
 import { groupNominations } from "./nomination-groups.rules.ts";
 import { loadNominationsToReview, loadOwnNominations } from "./own-nominations.ts";
 import { loadUnitRegistrations } from "./own-registrations.ts";
 
-const dependencies = [providers.clock, providers.nominations, providers.registry, providers.taskSources];
+const dependencies = [
+  providers.clock,
+  providers.nominations,
+  providers.registry,
+  providers.sessions,
+  providers.taskSources,
+];
 
 /** As many as the store lists of the returned dossiers. */
 const maxDrafts = 50;
@@ -47,7 +54,8 @@ export async function listNominations(
   const own = [...new Map([...(mine?.items ?? []), ...drafts.flat()].map((one) => [one.id, one])).values()];
   const listed = [...written, ...own, ...(waiting?.items ?? [])];
   const relatedIds = listed.flatMap(({ ownerId, holder }) => (holder ? [ownerId, holder.organisationId] : [ownerId]));
-  const [organisations, ...seasons] = await Promise.all([
+  const [votes, organisations, ...seasons] = await Promise.all([
+    loadAwaitedVotes(deps, listed),
     deps.registry.findOrganisations([...ownIds, ...relatedIds]),
     ...[...new Set(listed.map(({ seasonId }) => seasonId))].map((id) => deps.registry.findSeason(id)),
   ]);
@@ -59,6 +67,8 @@ export async function listNominations(
     written,
     nextWritten,
     seasons: seasons.filter((season) => season !== undefined),
+    votes,
+    now: deps.clock.now(),
     registrations,
     organisations,
     ownOrganisations: organisations.filter(({ id }) => ownIds.includes(id)),

@@ -4,6 +4,7 @@ import { canContactHolder } from "../../platform/pure/permissions.ts";
 import type { Page } from "../../ports/paging.ts";
 import { loadWaits, type WaitDeps } from "../../work/stalls/load-waits.ts";
 import { mayReadNomination } from "../dossier/find-nomination.ts";
+import { findVoteClosing } from "../stages/waiting.rules.ts";
 import type { LocatedDossier } from "./located.page.tsx";
 
 export const maxLocatedPerList = 15;
@@ -20,9 +21,10 @@ export async function locateDossiers(
     nominations.filter((_, index) => mayRead[index]),
   );
   const organisations = await deps.registry.findOrganisations(waits.flatMap(({ seat }) => seat?.organisationId ?? []));
-  return waits.map(({ nomination, work, season, seat, holders }) => ({
+  return waits.map(({ nomination, work, season, seat, holders, vote }) => ({
     nomination,
     work,
+    voteClosesAt: vote?.session && findVoteClosing(nomination, [vote.session], deps.clock.now()),
     seasonCloses: season?.closes,
     organisation: organisations.find(({ id }) => id === seat?.organisationId)?.name,
     holders: holders.map(({ name, phone }) => (canContactHolder(viewer, nomination) ? { name, phone } : { name })),

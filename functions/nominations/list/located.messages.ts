@@ -12,6 +12,7 @@ export const locatedMessages = defineMessages({
     since: (day: string) => `từ ${day}`,
     nobody: "Chưa có ai phụ trách",
     submitBy: "hạn nộp hồ sơ",
+    votingUntil: (time: string) => `Bỏ phiếu đến ${time}`,
     decision: (number: string) => `Quyết định ${number}`,
   },
   en: {
@@ -25,6 +26,7 @@ export const locatedMessages = defineMessages({
     since: (day) => `since ${day}`,
     nobody: "Nobody holds the role",
     submitBy: "deadline for submitting",
+    votingUntil: (time) => `Voting until ${time}`,
     decision: (number) => `Decision ${number}`,
   },
 });

@@ -5,7 +5,7 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import { getStageTitles } from "../../../schemas/rules/provincial.rules.ts";
 import { proposedAward } from "../../../schemas/rules/registry/cluster.rules.ts";
 import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
-import { formatShortDate, toLocalDate } from "../../../schemas/values/dates.ts";
+import { formatShortDate, toLocalDate, formatDateTime } from "../../../schemas/values/dates.ts";
 import { workingDaysBetween } from "../../../schemas/values/working-days.ts";
 import { PhoneLink } from "../../platform/components/phone-link.tsx";
 import { StateTag } from "../../platform/components/state-tag.tsx";
@@ -14,7 +14,7 @@ import { uiMessages } from "../../platform/messages/ui.messages.ts";
 import type { Work } from "../../work/kinds.rules.ts";
 import { describeDelay } from "../../work/stalls/stalls.messages.ts";
 import { isLate } from "../../work/task.rules.ts";
-import { formatCurrentEnding } from "../dossier/nomination.messages.ts";
+import { formatCurrentEnding, formatAmendedBy } from "../dossier/nomination.messages.ts";
 import { RouteDots } from "../dossier/view/route-dots.page.tsx";
 import { freezeMessages } from "../eligibility/freeze.messages.ts";
 import { isFrozen } from "../eligibility/freeze.rules.ts";
@@ -24,6 +24,7 @@ import { locatedMessages } from "./located.messages.ts";
 export type LocatedDossier = {
   readonly nomination: ListedNomination;
   readonly work: Work | undefined;
+  readonly voteClosesAt: Instant | undefined;
   readonly seasonCloses: LocalDate | undefined;
   readonly organisation: string | undefined;
   readonly holders: readonly { readonly name: string; readonly phone?: string | undefined }[];
@@ -86,7 +87,8 @@ const Place = ({ nomination, work, organisation, holders, now }: CellProps) => {
     return (
       <>
         <StateTag shape={shape} text={formatCurrentEnding(nomination, language)} />{" "}
-        {decisionNumber !== undefined && <span class="facts">{messages.decision(decisionNumber)}</span>}
+        {decisionNumber !== undefined && <span class="facts">{messages.decision(decisionNumber)}</span>}{" "}
+        {amended && <span class="facts">{formatAmendedBy(nomination, language)}</span>}
       </>
     );
   }
@@ -118,7 +120,7 @@ const Place = ({ nomination, work, organisation, holders, now }: CellProps) => {
   );
 };
 
-const Due = ({ nomination, work, seasonCloses, now }: CellProps) => {
+const Due = ({ nomination, work, voteClosesAt, seasonCloses, now }: CellProps) => {
   const { language } = usePageContext();
   const messages = locatedMessages[language];
   const label = <span class="on-phone">{messages.columns.due} </span>;
@@ -131,6 +133,7 @@ const Due = ({ nomination, work, seasonCloses, now }: CellProps) => {
         {formatShortDate(seasonCloses)} <span class="facts">{messages.submitBy}</span>
       </>
     );
+  if (voteClosesAt !== undefined) return <>{messages.votingUntil(formatDateTime(voteClosesAt, language))}</>;
   if (!work?.deadline) return null;
   const { due } = work.deadline;
   const days = workingDaysBetween(now, due);

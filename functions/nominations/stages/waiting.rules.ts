@@ -1,6 +1,6 @@
 import type { Link, LinkVoidReason } from "../../../schemas/auth/link.ts";
 import { getStageRule, type StageName } from "../../../schemas/catalogue/stages.ts";
-import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { Nomination, ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import { Id, type Instant } from "../../../schemas/primitives.ts";
 import { workingDaysBetween } from "../../../schemas/values/working-days.ts";
@@ -156,3 +156,18 @@ export const isStageReassigned = (link: Link, { holder }: StageRecord) => isDiff
 
 const isDifferentSeat = (link: Link, holder: Nomination["holder"]) =>
   holder?.role !== link.role || holder.organisationId !== link.organisationId;
+
+/** The closing time of the open vote that a nomination waits for. Pages show it instead of the stage's due date. */
+export function findVoteClosing(
+  nomination: ListedNomination,
+  sessions: readonly SessionSummary[],
+  now: Instant,
+): Instant | undefined {
+  const stage = nomination.state === "in-stage" ? nomination.route[nomination.current] : undefined;
+  // A nomination that arrived after the list was fixed waits for the next vote.
+  const open = sessions.filter(
+    ({ state, closesAt, calledAt, opensAt }) =>
+      state === "open" && closesAt > now && nomination.since <= (calledAt ?? opensAt),
+  );
+  return stage && open.find((session) => isCoveredBySession([session], nomination, stage.name))?.closesAt;
+}

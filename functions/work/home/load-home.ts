@@ -1,5 +1,6 @@
 import type { Decision } from "../../../schemas/decision.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { loadAwaitedVotes } from "../../nominations/list/load-votes.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import type { PageContext, Viewer } from "../../platform/pure/page-context.ts";
 import { findViewerSeat } from "../../platform/pure/permissions.ts";
@@ -14,6 +15,7 @@ import {
   describeSentDossiers,
   describeSigned,
   maxSentRows,
+  selectSentDossiers,
 } from "./sent.rules.ts";
 
 const maxRows = { seasons: 3, decisionsPerSeason: 3 };
@@ -30,6 +32,8 @@ export const loadHome = async (
     findViewerSeat(viewer, ["chairman"]) ? loadRecentDecisions(deps) : [],
     findViewerSeat(viewer, ["cluster-voter"]) ? deps.sessions.listUnfinished("national") : [],
   ]);
+  const shown = selectSentDossiers(sent);
+  const votes = await loadAwaitedVotes(deps, shown);
   const opened = sessions.filter(({ openedBy, state }) => openedBy === viewer.person.id && state !== "cancelled");
   return {
     viewer,
@@ -40,7 +44,7 @@ export const loadHome = async (
     sent: [
       ...describeJoinRequests(organisations, now, language),
       ...describeOpened(opened, now, language),
-      ...describeSentDossiers(sent, now, language),
+      ...describeSentDossiers(shown, votes, now, language),
       ...describeSigned(signed, language),
     ],
     now,

@@ -11,6 +11,7 @@ import { formatDateTime, formatLongDate, toLocalDate } from "../../../schemas/va
 import type { SessionSummary } from "../../../schemas/votes/session.ts";
 import { formatProposalOutcome } from "../../nominations/dossier/submission-facts.messages.ts";
 import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
+import { findVoteClosing } from "../../nominations/stages/waiting.rules.ts";
 import { shorten } from "../row-text.rules.ts";
 import { taskMessages } from "./home.messages.ts";
 
@@ -25,25 +26,33 @@ export type SentRow = {
 
 export const maxSentRows = 8;
 
-/** Describes the dossiers that a person has sent: open ones first, then the latest to end. */
-export const describeSentDossiers = (
-  nominations: readonly ListedNomination[],
-  now: Instant,
-  language: Language,
-): SentRow[] =>
+/** Selects the sent dossiers that the home page shows: open ones first, then the latest to end. */
+export const selectSentDossiers = (nominations: readonly ListedNomination[]): ListedNomination[] =>
   [...new Map(nominations.map((nomination) => [nomination.id, nomination])).values()]
     .toSorted(
       (a, b) => Number(a.state === "closed") - Number(b.state === "closed") || b.updatedAt.localeCompare(a.updatedAt),
     )
-    .slice(0, maxSentRows)
-    .map((nomination) => ({
-      title: `${shortAwardName(nomination.award)[language]}: ${labelNominee(nomination.nominee)}`,
-      href: routes.nomination(nomination.id),
-      status: describeProgress(nomination, now, language),
-      ...(nomination.state !== "closed" && { progress: nomination }),
-    }));
+    .slice(0, maxSentRows);
 
-const describeProgress = (nomination: ListedNomination, now: Instant, language: Language) => {
+export const describeSentDossiers = (
+  nominations: readonly ListedNomination[],
+  votes: readonly SessionSummary[],
+  now: Instant,
+  language: Language,
+): SentRow[] =>
+  nominations.map((nomination) => ({
+    title: `${shortAwardName(nomination.award)[language]}: ${labelNominee(nomination.nominee)}`,
+    href: routes.nomination(nomination.id),
+    status: describeProgress(nomination, votes, now, language),
+    ...(nomination.state !== "closed" && { progress: nomination }),
+  }));
+
+const describeProgress = (
+  nomination: ListedNomination,
+  votes: readonly SessionSummary[],
+  now: Instant,
+  language: Language,
+) => {
   const messages = taskMessages[language];
   const { ending, state, route, current } = nomination;
   const proposal = formatProposalOutcome(nomination, language);
@@ -55,6 +64,8 @@ const describeProgress = (nomination: ListedNomination, now: Instant, language: 
     state === "returned" || stage === undefined
       ? messages.returned
       : messages.at(getStageTitles(stage, nomination).title[language]);
+  const closesAt = findVoteClosing(nomination, votes, now);
+  if (closesAt !== undefined) return `${place} ${messages.voting(formatDateTime(closesAt, language))}`;
   const deadline = nominationDeadline(nomination, now);
   return deadline ? `${place} ${describeDue(deadline.due, now, language)}` : place;
 };
