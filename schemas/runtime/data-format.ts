@@ -60,6 +60,7 @@ export const migrations = [
   { name: "count-open-nominations", to: 7, scope: "table" },
   { name: "retain-people-lists", to: 7, scope: "table" },
   { name: "claim-awards", to: 8, scope: "table" },
+  { name: "index-closed-names", to: 8, scope: "table" },
 ] as const;
 
 type Migration = (typeof migrations)[number];

@@ -1,4 +1,5 @@
 import type { Amendment, Awardee } from "../../../schemas/decision.ts";
+import { listCorrectedNames } from "../../../schemas/rules/decisions/corrected-names.rules.ts";
 import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { type NumberedDecision, buildPastAward } from "../../../schemas/rules/decisions/issued-award.rules.ts";
 import { buildMailsForOfficers } from "../../nominations/dossier/recipients.ts";
@@ -22,6 +23,10 @@ export async function publishAmendment(
   const original = await markOriginalAsAmended(deps, decision, amends);
   await deps.registry.recordAwards(decision.awardees.map((awardee) => buildPastAward(original, awardee)));
   await mapInBatches(decision.awardees, (awardee) => recordAndNotify(deps, decision, amends, awardee));
+  const renamedIds = amends.changes.filter(({ part }) => part === "name").map(({ nominationId }) => nominationId);
+  await mapInBatches(await deps.nominations.findMany(renamedIds), (nomination) =>
+    deps.nominations.indexCorrectedNames(nomination, listCorrectedNames(original, nomination.id)),
+  );
 }
 
 /**

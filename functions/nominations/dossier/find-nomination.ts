@@ -25,7 +25,7 @@ export async function loadReadableNomination(
 export async function mayReadNomination(
   deps: Pick<Deps, "registry">,
   viewer: Viewer,
-  nomination: Pick<Nomination, "allianceId" | "ownerId">,
+  nomination: Pick<Nomination, "allianceId" | "holder" | "ownerId">,
 ): Promise<boolean> {
   return canReadNomination(viewer, nomination) || (await reviewsForSuccessor(deps, viewer, nomination));
 }

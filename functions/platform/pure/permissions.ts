@@ -53,13 +53,19 @@ export const findFreezeSeat = findDeskSeat;
 export const findReportSeat = (viewer: Viewer | undefined) =>
   findViewerSeat(viewer, ["desk", "administrator", "council-chair", "chairman"]);
 
-/** Whether the viewer may read a nomination, as its owner, its alliance's reviewer or the desk. */
+/** The alliance whose reviewers hold a nomination now. The desk may have assigned it to another province's. */
+export const findReviewingAllianceId = ({ holder }: Pick<Nomination, "holder">): string | undefined =>
+  holder?.role === "reviewer" ? holder.organisationId : undefined;
+
+/** Whether the viewer may read a nomination: as its owner, its alliance's reviewer, a reviewer who holds it, or the desk. */
 export const canReadNomination = (
   viewer: Viewer | undefined,
-  nomination: Pick<Nomination, "allianceId" | "ownerId">,
+  nomination: Pick<Nomination, "allianceId" | "holder" | "ownerId">,
 ): boolean =>
   findOwnerSeat(viewer, nomination) !== undefined ||
-  findViewerSeat(viewer, ["reviewer"], nomination.allianceId) !== undefined ||
+  [nomination.allianceId, findReviewingAllianceId(nomination)].some(
+    (id) => id !== undefined && findViewerSeat(viewer, ["reviewer"], id) !== undefined,
+  ) ||
   findDeskSeat(viewer) !== undefined;
 
 /** The desk may contact every holder, and a province its own cooperatives. Others see only names. */

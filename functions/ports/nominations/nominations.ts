@@ -134,12 +134,14 @@ export type NominationStore = {
   readonly getSubmissionCount: (ownerId: string) => Promise<SubmissionCount>;
   /** `listByOwner` without the dossiers' texts. */
   readonly listLatestByOwner: (ownerId: string, limit: number, cursor?: string) => Lagging<Page<ListedNomination>>;
-  /** Finds the first submitted, open nominations whose nominee's name has the words of the text. */
-  readonly searchOpenByNominee: (
+  /** Finds the first submitted nominations whose nominee's name has the words of the text, open ones first. */
+  readonly searchByNominee: (
     name: string,
     /** Without it, those of all alliances. */
     allianceIds?: readonly string[],
   ) => Lagging<{ readonly items: readonly ListedNomination[]; readonly hasMore: boolean }>;
+  /** Lets the search find an awardee by the names that later decisions gave, oldest first. Idempotent. */
+  readonly indexCorrectedNames: (nomination: Nomination, names: readonly string[]) => Promise<void>;
   /** Lists the report rows of all of a season's submitted nominations. For a province's season only. */
   readonly listReported: (seasonId: string) => Promise<ReportedNomination[]>;
   /** Lists summaries of the nominations that an organisation created on or after `from`. */

@@ -1,12 +1,13 @@
 import type { Organisation } from "../../../schemas/registry/registry.ts";
+import { successorsOn } from "../../../schemas/rules/registry/successors.rules.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
-import { matchesSearch } from "../../../schemas/values/normalise-text.ts";
+import { matchesSearch, normaliseProvince } from "../../../schemas/values/normalise-text.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import { findDeskSeat } from "../../platform/pure/permissions.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { SeatHolder } from "../../ports/registry/registry.ts";
 import { loadManagedProvinces } from "../../registry/organisations/managed-provinces.ts";
-import { isUnitName, type NameSearch } from "./search-text.rules.ts";
+import { isUnitName, type NameSearch, parseAllianceProvince } from "./search-text.rules.ts";
 
 type MatchDeps = Pick<Deps, "clock" | "registry">;
 
@@ -20,7 +21,7 @@ type Matches = {
 
 const maxUnits = 10;
 
-/** Finds units and people by name. A reviewer finds only those of the province. */
+/** Finds units and people by name, or an alliance with its reviewers. A reviewer finds only those of the province. */
 export async function findMatches(
   deps: MatchDeps,
   viewer: Viewer,
@@ -30,6 +31,12 @@ export async function findMatches(
   const managed = findDeskSeat(viewer) ? undefined : await loadManagedProvinces(deps, viewer);
   const provinces = place === undefined ? managed : [place].filter((one) => managed?.includes(one) ?? true);
   if (provinces?.length === 0) return { units: [], holders: [], hasMore: false };
+  const alliance = await findNamedAlliance(deps, text);
+  if (alliance && (provinces?.includes(alliance.province) ?? true)) {
+    const seat = { role: "reviewer", organisationId: alliance.id } as const;
+    const reviewers = await registry.listSeatHolders(seat, toLocalDate(clock.now()));
+    return { units: [alliance], holders: reviewers.map((one) => ({ ...one, organisation: alliance })), hasMore: false };
+  }
   const [named, found] = await Promise.all([
     registry.lookUpUnits(text, provinces),
     isUnitName(text) ? { holders: [], hasMore: false } : registry.searchHolders(text, toLocalDate(clock.now())),
@@ -55,4 +62,13 @@ export async function findMatches(
     holders: holders.filter(({ role }) => role.role !== "officer"),
     hasMore: named.hasMore || found.hasMore || units.length > maxUnits,
   };
+}
+
+/** A former province means its successor. */
+async function findNamedAlliance({ registry, clock }: MatchDeps, text: string): Promise<Organisation | undefined> {
+  const wanted = parseAllianceProvince(text);
+  if (wanted === undefined) return undefined;
+  const alliances = await registry.listAlliances();
+  const named = alliances.find(({ province }) => normaliseProvince(province) === wanted);
+  return named && (successorsOn(alliances, toLocalDate(clock.now())).get(named.id) ?? named);
 }

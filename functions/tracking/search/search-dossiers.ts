@@ -1,12 +1,14 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
 import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
-import { parseReference } from "../../../schemas/nominations/reference.ts";
+import { parseReferences } from "../../../schemas/nominations/reference.ts";
 import type { Organisation, RoleName } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { parseDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
+import { organisationLineage } from "../../../schemas/rules/award-history.rules.ts";
+import { parseDecisionNumber, yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { successorsOn } from "../../../schemas/rules/registry/successors.rules.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { toSearchWords } from "../../../schemas/values/normalise-text.ts";
+import { seatKey } from "../../../schemas/work/obligation.ts";
 import * as providers from "../../adapters/providers.ts";
 import { mayReadNomination } from "../../nominations/dossier/find-nomination.ts";
 import { locateDossiers, maxLocatedPerList } from "../../nominations/list/load-located.ts";
@@ -55,23 +57,27 @@ export async function searchDossiers(
     htmlReply(pageContext, SearchPage, { ...props, text, now: deps.clock.now() });
   if (text.length > maxSearchChars) return show({ problem: "long" });
   if (toSearchWords(text).length === 0) return show({ problem: "empty" });
-  const reference = parseReference(text);
+  const references = parseReferences(text, yearOf(toLocalDate(deps.clock.now())));
+  const findReadable = async (reference: string) => {
+    const stored = await deps.nominations.findByReference(reference);
+    return stored && (await mayReadNomination(deps, viewer, stored)) ? [stored] : [];
+  };
   const [found, decisions] = await Promise.all([
-    reference === undefined ? undefined : deps.nominations.findByReference(reference),
+    Promise.all(references.map(findReadable)).then((lists) => lists.flat()),
     findDecisions(deps, viewer, text),
   ]);
-  const nomination = found && (await mayReadNomination(deps, viewer, found)) ? found : undefined;
-  if (decisions.length > 0) {
-    // "22/2022" may also be a reference.
-    const nominees = nomination ? await locateDossiers(deps, viewer, [nomination]) : [];
+  // "22/2022" may be a decision's number and a reference.
+  if (decisions.length > 0 || found.length > 1) {
+    const nominees = await locateDossiers(deps, viewer, found);
     return show({ results: { decisions, units: [], people: [], nominees, hasMore: false } });
   }
+  const [nomination] = found;
   if (!nomination) {
     const results = await searchNames(deps, viewer, text);
     // A registration number can look like a reference.
     if (results.units.length > 0) return show({ results });
     if (/[/\p{L}]/u.test(text) && parseDecisionNumber(text).number !== undefined) return show({ problem: "decision" });
-    return show(reference === undefined ? { results } : { problem: "reference" });
+    return show(references.length === 0 ? { results } : { problem: "reference" });
   }
   if (nomination.state !== "draft") return seeOther(routes.nomination(nomination.id));
   // A draft has no holder, so its own page would not say whom to phone.
@@ -86,13 +92,14 @@ export async function searchDossiers(
 async function searchNames(deps: SearchDeps, viewer: Viewer, text: string): Promise<SearchResults> {
   const { nominations, taskSources } = deps;
   const isDesk = findDeskSeat(viewer) !== undefined;
-  const { search, allianceIds } = await loadSearchScope(deps, viewer, text);
+  const { search, allianceIds, provinces } = await loadSearchScope(deps, viewer, text);
   const [{ units, holders, hasMore }, nominees] = await Promise.all([
     findMatches(deps, viewer, search),
-    nominations.searchOpenByNominee(search.name, allianceIds),
+    nominations.searchByNominee(search.name, allianceIds),
   ]);
-  const allQueues = holders.flatMap(({ role: seat }) =>
-    (queuesOfRole[seat.role] ?? []).map((queue) => ({ seat, queue })),
+  // The holders of one seat share its queues.
+  const allQueues = [...Map.groupBy(holders, ({ role }) => seatKey(role)).values()].flatMap(([first]) =>
+    first ? (queuesOfRole[first.role.role] ?? []).map((queue) => ({ seat: first.role, queue })) : [],
   );
   // A search with too many matches has spent most of the page's requests on finding them.
   const listCount = hasMore ? 1 : maxLists;
@@ -105,7 +112,7 @@ async function searchNames(deps: SearchDeps, viewer: Viewer, text: string): Prom
   const listed = [...owned.flatMap(({ items }) => items), ...held.flat()];
   const others = nominees.items
     .filter(({ id }) => !listed.some((one) => one.id === id))
-    .filter(({ province }) => search.province === undefined || province === search.province);
+    .filter(({ province }) => provinces?.includes(province) ?? true);
   // Together, so that their reads of seats and of people share two batches.
   const [located, officers] = await Promise.all([
     locateDossiers(deps, viewer, [...listed, ...others]),
@@ -138,27 +145,39 @@ async function searchNames(deps: SearchDeps, viewer: Viewer, text: string): Prom
   };
 }
 
-/** A named province narrows the search, and never widens a reviewer's. A former one means its successor. */
-async function loadSearchScope(
-  { registry, clock }: SearchDeps,
-  viewer: Viewer,
-  text: string,
-): Promise<{ readonly search: NameSearch; readonly allianceIds: readonly string[] | undefined }> {
-  const reviewed = findDeskSeat(viewer)
+type SearchScope = {
+  readonly search: NameSearch;
+  readonly allianceIds: readonly string[] | undefined;
+  readonly provinces?: readonly string[];
+};
+
+/**
+ * A named province narrows the search, and never widens a reviewer's. A former one means its successor.
+ * Closed dossiers stay with a merged alliance, so each alliance stands for its predecessors too.
+ */
+async function loadSearchScope({ registry, clock }: SearchDeps, viewer: Viewer, text: string): Promise<SearchScope> {
+  const isDesk = findDeskSeat(viewer) !== undefined;
+  const alliances = !isDesk || mayNameProvince(text) ? await registry.listAlliances() : [];
+  const alliancesById = new Map(alliances.map((alliance) => [alliance.id, alliance]));
+  const reviewed = isDesk
     ? undefined
-    : viewer.seats.flatMap(({ role, organisationId }) => (role === "reviewer" ? [organisationId] : []));
-  const alliances = mayNameProvince(text) ? await registry.listAlliances() : [];
+    : viewer.seats
+        .filter(({ role }) => role === "reviewer")
+        .flatMap(({ organisationId }) => organisationLineage(organisationId, alliancesById))
+        .map(({ id }) => id);
   const search = parseNameSearch(
     text,
     alliances.map(({ province }) => province),
   );
   const named = alliances.find(({ province }) => province === search.province);
   if (!named) return { search, allianceIds: reviewed };
-  const { id, province } = successorsOn(alliances, toLocalDate(clock.now())).get(named.id) ?? named;
+  const current = successorsOn(alliances, toLocalDate(clock.now())).get(named.id) ?? named;
+  const lineage = organisationLineage(current.id, alliancesById);
   return {
-    search: { ...search, province },
+    search: { ...search, province: current.province },
     // The national Alliance's own units are in a province too.
-    allianceIds: reviewed?.filter((one) => one === id) ?? [id, nationalAllianceId],
+    allianceIds: reviewed ?? [...lineage.map(({ id }) => id), nationalAllianceId],
+    provinces: lineage.map(({ province }) => province),
   };
 }
 

@@ -1,4 +1,4 @@
-import { normaliseProvince, toSearchWords } from "../../../schemas/values/normalise-text.ts";
+import { normaliseProvince, toSearchWords, normaliseUnitName } from "../../../schemas/values/normalise-text.ts";
 
 export type NameSearch = { readonly name: string; readonly province: string | undefined };
 
@@ -24,4 +24,10 @@ function splitProvince(text: string, provinces: readonly string[]): NameSearch {
     if (province !== undefined) return { name: text.slice(0, separator.index).trim(), province };
   }
   return { name: text, province: undefined };
+}
+
+/** Reads the province in "Liên minh Bắc Giang" or "LMHTX tỉnh Bắc Giang", as `normaliseProvince` spells it. */
+export function parseAllianceProvince(text: string): string | undefined {
+  const place = /^(?:lien minh|lm)(?: ?htx)? (.+)$/u.exec(normaliseUnitName(text))?.[1];
+  return place === undefined ? undefined : normaliseProvince(place);
 }

@@ -13,7 +13,7 @@ export const searchMessages = defineMessages({
       decision:
         "Không thấy quyết định nào của Liên minh Hợp tác xã Việt Nam mang số này. Với quyết định của tỉnh hoặc cơ quan khác, xin tìm theo tên đơn vị.",
     },
-    none: "Không thấy đơn vị, người hay hồ sơ đang xét nào có tên này. Xin thử vài chữ cuối của tên, ví dụ: Pô Kô.",
+    none: "Không thấy đơn vị, người hay hồ sơ nào có tên này. Xin thử vài chữ cuối của tên, ví dụ: Pô Kô.",
     more: "Còn kết quả khác. Xin ghi tên đầy đủ hơn, hoặc tìm theo mã hồ sơ.",
     inRegistry: "Tìm tiếp trong danh bạ, cả những đơn vị chưa từng lập hồ sơ",
     decision: (number: string, year: number) => `Quyết định ${number} năm ${year}`,
@@ -24,7 +24,7 @@ export const searchMessages = defineMessages({
     noOfficer: "Đơn vị chưa có cán bộ lập hồ sơ.",
     dossiers: "Xem hồ sơ của đơn vị",
     holds: (name: string) => `Hồ sơ đang ở chỗ ${name}`,
-    nominees: "Hồ sơ đang xét của đối tượng có tên này",
+    nominees: { open: "Hồ sơ đang xét", closed: "Hồ sơ đã có kết quả" },
   },
   en: {
     title: "Find a dossier",
@@ -37,7 +37,7 @@ export const searchMessages = defineMessages({
       decision:
         "No decision of the Vietnam Cooperative Alliance was found with this number. For a decision of a province or another body, search for the unit’s name.",
     },
-    none: "No unit, person or open dossier has this name. Try the last words of the name, for example: Pô Kô.",
+    none: "No unit, person or dossier has this name. Try the last words of the name, for example: Pô Kô.",
     more: "There are more results. Enter more of the name, or search for the reference.",
     inRegistry: "Search the whole registry, including units that never had a dossier",
     decision: (number, year) => `Decision ${number} of ${year}`,
@@ -47,6 +47,6 @@ export const searchMessages = defineMessages({
     noOfficer: "The unit has no officer.",
     dossiers: "See the unit’s dossiers",
     holds: (name) => `Dossiers held by ${name}`,
-    nominees: "Open dossiers of a nominee with this name",
+    nominees: { open: "Open dossiers", closed: "Closed dossiers" },
   },
 });

@@ -87,11 +87,13 @@ const Results = (props: SearchResults & Pick<Props, "now" | "text">) => {
           {dossiers.length > 0 && <LocatedTable caption={messages.holds(contact.name)} dossiers={dossiers} now={now} />}
         </section>
       ))}
-      {nominees.length > 0 && (
-        <section>
-          <h2>{messages.nominees}</h2>
-          <LocatedTable caption={messages.nominees} dossiers={nominees} now={now} />
-        </section>
+      {[...Map.groupBy(nominees, ({ nomination }) => (nomination.state === "closed" ? "closed" : "open"))].map(
+        ([group, dossiers]) => (
+          <section>
+            <h2>{messages.nominees[group]}</h2>
+            <LocatedTable caption={messages.nominees[group]} dossiers={dossiers} now={now} />
+          </section>
+        ),
       )}
       {hasMore && <p>{messages.more}</p>}
       {decisions.length === 0 && findDeskSeat(viewer) && (

@@ -69,6 +69,6 @@ describe("a nomination's reference", () => {
     const hash = (nomination: Nomination) =>
       hashNominationRecords({ nomination, stages: [], files: [], dossiers: [] }, deps.hasher);
     expect(hash(migrated)).toEqual(hash(old));
-    expect((await deps.nominations.searchOpenByNominee("po ko")).items).toHaveLength(1);
+    expect((await deps.nominations.searchByNominee("po ko")).items).toHaveLength(1);
   });
 });

@@ -56,7 +56,7 @@ describe("a search for what a caller says", () => {
     ["Nguyen Van", "Nguyễn Văn Sĩ"],
     ["ông Nguyễn Sỹ", "Nguyễn Văn Sĩ"],
     ["Sỹ", "Nguyễn Văn Sĩ"],
-    ["Nguyễn Văn Sĩ (Giám đốc HTX)", "Hồ sơ đang xét của đối tượng"],
+    ["Nguyễn Văn Sĩ (Giám đốc HTX)", "Hồ sơ đang xét"],
     ["Nguyen Van Sy (Kế toán, Thủ quỹ), Kon Tum", "Nguyễn Văn Sĩ"],
     ["HTX đan len, tỉnh Kon Tum", "đan len Hoa Mai"],
     ["HTX vận tải ở kontum", "vận tải hành khách"],
@@ -67,6 +67,8 @@ describe("a search for what a caller says", () => {
     ["HTX vận tải Thành Công", "vận tải hành khách"],
     ["chè Rạng Đông", "HTX Bình Minh"],
     ["HTX mây tre", "Đã sáp nhập vào HTX Bình Minh"],
+    ["Liên minh Kon Tum", "Hồ sơ đang ở chỗ Y Lan"],
+    ["LMHTX tỉnh kontum", "Y Lan, Liên minh HTX tỉnh Kon Tum"],
     ["0600123456", "đan len Hoa Mai"],
     ["MST: 600 123 456", "đan len Hoa Mai"],
   ])("finds “%s”, but not for another province", async (q, found) => {
@@ -74,12 +76,17 @@ describe("a search for what a caller says", () => {
     expect((await search(q, "binh")).text).not.toContain(found);
   });
 
-  it.each(["Mã hồ sơ: 22-0001.", "#22-0001", "(2022-0001)", "HS 220001", "22\u200b-0001 · Bằng khen"])(
-    "reads the reference in “%s”",
-    async (q) => {
-      expect((await search(q)).location).toBe(`/nominations/${anId("n", 1)}`);
-    },
-  );
+  it.each([
+    "Mã hồ sơ: 22-0001.",
+    "#22-0001",
+    "(2022-0001)",
+    "HS 220001",
+    "0001",
+    "hồ sơ số 001",
+    "22\u200b-0001 · Bằng khen",
+  ])("reads the reference in “%s”", async (q) => {
+    expect((await search(q)).location).toBe(`/nominations/${anId("n", 1)}`);
+  });
 
   it("leaves out other provinces than the one that is named", async () => {
     for (const who of ["desk", "lan"])
@@ -100,6 +107,15 @@ describe("a search for what a caller says", () => {
     const successor = (await deps.registry.findOrganisation("lm-kon-tum"))!;
     await saveUnit(successor.id, successor.name, { ...successor, predecessors: ["former"] });
     expect((await search("HTX đan len, Sa Thầy")).text).toContain("đan len Hoa Mai");
+    expect((await search("Liên minh Sa Thầy")).text).toContain("Y Lan, Liên minh HTX tỉnh Kon Tum");
+  });
+
+  it("finds a closed dossier that stayed with a merged alliance", async () => {
+    const fields = { allianceId: "former", province: "Sa Thầy", nominee: aPerson("A Dũng"), dossierVersion: 1 };
+    const after = aDraft({ id: anId("n", 5), state: "closed", ending: "decided", ...fields });
+    await deps.nominations.save({ after, events: [] });
+    expect((await search("A Dũng", "lan")).headings).toContain("Hồ sơ đã có kết quả");
+    expect((await search("A Dũng, Kon Tum")).headings).toContain("Hồ sơ đã có kết quả");
   });
 
   it("spends one query on dossiers when too many units match", async () => {
@@ -132,7 +148,8 @@ describe("a search for what a caller says", () => {
     const { reference: _reference, ...first } = await deps.nomination(1);
     const elsewhere = {
       ...first,
-      allianceId: "lien-minh-htx-lam-dong",
+      allianceId: "lm-lam-dong",
+      holder: { role: "reviewer" as const, organisationId: "lm-lam-dong" },
       nominee: aPerson("Nguyễn Văn An"),
     };
     for (let number = 10; number < 112; number += 1)
@@ -143,21 +160,15 @@ describe("a search for what a caller says", () => {
     expect((await search("Nguyen Van")).text).toContain("Còn kết quả khác");
   });
 
-  it("forgets a nominee's name when it is corrected, and when the nomination ends", async () => {
-    const count = async (name: string) => (await deps.nominations.searchOpenByNominee(name)).items.length;
+  it("forgets a nominee's name when it is corrected", async () => {
+    const count = async (name: string) => (await deps.nominations.searchByNominee(name)).items.length;
     const before = await deps.nomination(1);
-    const renamed = await deps.nominations.save({
+    await deps.nominations.save({
       before,
       after: { ...before, nominee: aPerson("Lê Văn Sĩ") },
       events: [],
     });
     expect([await count("Nguyễn Văn Sĩ"), await count("Lê Văn")]).toEqual([0, 1]);
-    await deps.nominations.save({
-      before: renamed,
-      after: { ...renamed, state: "closed", ending: "withdrawn" },
-      events: [],
-    });
-    expect(await count("Sĩ")).toBe(0);
   });
 });
 

@@ -35,6 +35,8 @@ it("searches within the read budget, however many nominations are stored", async
       "kon tum",
       "khong co ai ten nay",
       "22-9999",
+      "9999",
+      "lien minh kon tum",
     ].map((q) => {
       const request = aSignedInRequest(signedInAs(who), { query: new URLSearchParams({ q }) });
       return [`${who}: ${q}`, () => searchDossiers(stores, request)] as const;

@@ -10,7 +10,7 @@ import { followAnswers } from "./follow-answers.ts";
 import { indexAddresses } from "./index-addresses.ts";
 import { indexEmails } from "./index-emails.ts";
 import { indexLinks } from "./index-links.ts";
-import { indexNames } from "./index-names.ts";
+import { indexClosedNames, indexNames } from "./index-names.ts";
 import { indexUnsubmitted } from "./index-unsubmitted.ts";
 import { listClusterYears } from "./list-cluster-years.ts";
 import { listOpenQuestions } from "./list-open-questions.ts";
@@ -53,6 +53,7 @@ const implementations: Readonly<Record<TableMigrationName, (context: MigrationCo
   "number-nominations": numberNominations,
   "index-addresses": indexAddresses,
   "index-names": indexNames,
+  "index-closed-names": indexClosedNames,
   "list-open-questions": listOpenQuestions,
   "count-open-nominations": countOpenNominations,
   "claim-awards": claimAwards,

@@ -1,10 +1,14 @@
+import { Decision } from "../../../../schemas/decision.ts";
 import { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import type { Id } from "../../../../schemas/primitives.ts";
 import { Organisation } from "../../../../schemas/registry/registry.ts";
+import { listCorrectedNames } from "../../../../schemas/rules/decisions/corrected-names.rules.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "../../../platform/retry-on-conflict.ts";
 import { keys } from "../keys.ts";
-import { buildNomineeLookupWrites } from "../search/nominee-search.ts";
+import { buildNomineeRows, toNomineeLookup } from "../search/nominee-search.ts";
 import { indexDossierOwner, indexEditedUnits } from "../search/unit-lookups.ts";
+import type { WorkTable } from "../work-table.ts";
 import type { MigrationContext } from "./to-format-2.ts";
 
 /** Writes the search's lookup rows for stored nominees and units. */
@@ -14,14 +18,40 @@ export async function indexNames({ table, scanner }: Pick<MigrationContext, "sca
     await mapInBatches([...ownerIds], (id) => indexDossierOwner(table, id));
     await mapInBatches(
       page.filter(({ state }) => state !== "closed"),
-      ({ id }) =>
-        retryOnConflict(async () => {
-          const nomination = await table.get(Nomination, keys.nomination(id));
-          const writes = nomination ? buildNomineeLookupWrites(undefined, nomination) : [];
-          if (!nomination || writes.length === 0) return;
-          await table.write([{ check: keys.nomination(id), when: { version: nomination.version } }, ...writes]);
-        }),
+      ({ id }) => indexNominee(table, id),
     );
   }
   for await (const page of scanner.pages(Organisation, { PK: "ORG#", SK: "ORG" })) await indexEditedUnits(table, page);
 }
+
+/** Writes the rows of closed dossiers, of reviews assigned to another province, and of corrected names. */
+export async function indexClosedNames({
+  table,
+  scanner,
+  clock,
+}: Pick<MigrationContext, "clock" | "scanner" | "table">): Promise<void> {
+  const isMissing = (nomination: Nomination) => {
+    const lookup = toNomineeLookup(nomination);
+    if (!lookup || (lookup.ttl ?? Infinity) * 1000 <= Date.parse(clock.now())) return false;
+    return lookup.closedAt !== undefined || lookup.allianceId !== nomination.allianceId;
+  };
+  for await (const page of scanner.pages(Nomination, { PK: "NOMINATION#", SK: "NOMINATION" }))
+    await mapInBatches(page.filter(isMissing), ({ id }) => indexNominee(table, id));
+  for await (const page of scanner.pages(Decision.pick({ amendedBy: true }), { PK: "DECISION#", SK: "DECISION" })) {
+    const renamed = page.flatMap((decision) =>
+      [...new Set(decision.amendedBy?.flatMap(({ nominationIds }) => nominationIds))]
+        .map((id) => ({ id, names: listCorrectedNames(decision, id) }))
+        .filter(({ names }) => names.length > 0),
+    );
+    await mapInBatches(renamed, ({ id, names }) => indexNominee(table, id, names));
+  }
+}
+
+/** The version check keeps a concurrent change by the previous release from leaving outdated rows. */
+const indexNominee = (table: WorkTable, id: Id, correctedNames: readonly string[] = []): Promise<void> =>
+  retryOnConflict(async () => {
+    const nomination = await table.get(Nomination, keys.nomination(id));
+    const writes = nomination ? buildNomineeRows(nomination, correctedNames) : [];
+    if (!nomination || writes.length === 0) return;
+    await table.write([{ check: keys.nomination(id), when: { version: nomination.version } }, ...writes]);
+  });

@@ -22,7 +22,7 @@ import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import { buildObjectionWrite, createPublicationMethods, buildPublicationWrites } from "../publications.ts";
 import { buildReportWrites } from "../report-rows.ts";
 import { buildStageSumWrites } from "../report-sums.ts";
-import { buildNomineeLookupWrites } from "../search/nominee-search.ts";
+import { buildNomineeLookupWrites, createNomineeSearchMethods } from "../search/nominee-search.ts";
 import { indexDossierOwner } from "../search/unit-lookups.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
@@ -168,6 +168,7 @@ export const dynamoNominations = (table: WorkTable): NominationStore => ({
       nominations.map(({ id, visit }) => keys.stage(id, visit)),
     ),
   ...createDossierRowMethods(table),
+  ...createNomineeSearchMethods(table),
   ...createCouncilRequestMethods(table),
   findDossier: (id, version) => table.get(DossierVersion, keys.dossier(id, version)),
 

@@ -11,7 +11,6 @@ import { indexPartitions } from "../index-partitions.ts";
 import { keys } from "../keys.ts";
 import { getCursorAttribute, encodeCursor } from "../list-cursor.ts";
 import { maxExcludedTexts, type TextFilter } from "../query-filter.ts";
-import { createNomineeSearch } from "../search/nominee-search.ts";
 import type { IndexQuery } from "../table-query.ts";
 import type { WorkTable } from "../work-table.ts";
 import { matchesNameSuffix, buildNameQuery } from "./name-index.ts";
@@ -43,10 +42,7 @@ const compareByDue = (nomination: ListedNomination, other: ListedNomination) =>
  * Creates the nomination store's methods that list open nominations by due date, for pages and for
  * the sweep.
  */
-export const createOpenNominationMethods = (
-  table: WorkTable,
-): Pick<NominationStore, "listOpen" | "searchOpenByNominee" | "sweep"> => ({
-  searchOpenByNominee: createNomineeSearch(table),
+export const createOpenNominationMethods = (table: WorkTable): Pick<NominationStore, "listOpen" | "sweep"> => ({
   listOpen: async (cursor = "", filter = {}) => {
     const { nomineeName = "", matches = () => true, frozen, limit = pageSize } = filter;
     const part = {

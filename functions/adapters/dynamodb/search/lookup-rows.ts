@@ -14,8 +14,11 @@ export const Lookup = z.object({
   kind: z.enum(["nominee", "unit"]),
   id: z.string(),
   names: z.array(z.string()),
-  /** The alliance whose reviewers may find a nominee. */
+  /** The alliance whose reviewers may find a nominee. After a space, the one that was assigned its review. */
   allianceId: z.string().optional(),
+  /** Moves a nominee's rows to the partitions of closed dossiers, where they cannot crowd out open ones. */
+  closedAt: z.string().optional(),
+  ttl: z.int().optional(),
 });
 export type Lookup = z.infer<typeof Lookup>;
 
@@ -32,7 +35,11 @@ const withoutUnitKind = (text: string): string[] => toSearchWords(text).filter((
 
 export const toTellingWords = (search: string): string[] => withoutUnitKind(stripTitles(search));
 
-const getPartition = (letters: string): string => `SEARCH#${Array.from(letters).slice(0, partitionChars).join("")}`;
+const getPartition = (letters: string, isClosed: boolean): string =>
+  `${isClosed ? "SEARCH-CLOSED" : "SEARCH"}#${Array.from(letters).slice(0, partitionChars).join("")}`;
+
+/** Sorts later instants first. */
+const invertInstant = (at: Instant): string => at.replaceAll(/\d/gu, (digit) => String(9 - Number(digit)));
 
 const joinWords = (words: readonly string[]): string => Array.from(words.join("")).slice(0, maxKeyChars).join("");
 
@@ -54,13 +61,17 @@ export function sortByCloseness<Match>(
     .map(({ match }) => match);
 }
 
-function listKeys({ id, names }: Lookup): ItemKey[] {
+function listKeys({ id, names, closedAt }: Lookup): ItemKey[] {
   const tails = names.flatMap((name) =>
     withoutUnitKind(name)
       .slice(-maxIndexedWords)
       .map((_, start, words) => joinWords(words.slice(start))),
   );
-  return [...new Set(tails)].map((tail) => ({ PK: getPartition(tail), SK: `${tail} ${id}` }));
+  const suffix = closedAt === undefined ? id : `${invertInstant(closedAt)} ${id}`;
+  return [...new Set(tails)].map((tail) => ({
+    PK: getPartition(tail, closedAt !== undefined),
+    SK: `${tail} ${suffix}`,
+  }));
 }
 
 export const buildLookupWrites = (lookup: Lookup): TableWrite[] =>
@@ -75,6 +86,32 @@ export function buildLookupExpiryWrites(before: Lookup, after: Lookup | undefine
     .map((key) => ({ put: { ...key, ...empty } }));
 }
 
+type LookupQuery = {
+  readonly search: string;
+  readonly allianceIds: readonly string[] | undefined;
+  readonly isClosed: boolean;
+};
+
+type FoundIds = { readonly ids: string[]; readonly hasMore: boolean };
+
+async function readPrefix(table: WorkTable, { search, allianceIds, isClosed }: LookupQuery, words: readonly string[]) {
+  const prefix = joinWords(words);
+  const { items, next } = await table.query(Lookup, {
+    partition: getPartition(prefix, isClosed),
+    prefix,
+    where: allianceIds && [{ attribute: "allianceId", anyOf: allianceIds }],
+    limit: allianceIds ? maxFilteredRowsPerQuery : maxRowsPerQuery,
+  });
+  const matches = items
+    .filter(({ allianceId = "" }) => allianceIds?.some((id) => allianceId.split(" ").includes(id)) ?? true)
+    .filter(({ names }) => names.some((name) => matchesSearch(name, search)));
+  return { matches, isCut: next !== undefined };
+}
+
+const toClosestIds = (rows: readonly Lookup[], search: string): string[] => [
+  ...new Set(sortByCloseness(rows, search, ({ names }) => names).map(({ id }) => id)),
+];
+
 /**
  * Looks up the first word, since a caller may leave later ones out. If it is too common, also the
  * phrase and the last word. Units and nominees share these queries through the request cache.
@@ -84,31 +121,37 @@ export async function findLookups(
   kind: Lookup["kind"],
   search: string,
   allianceIds?: readonly string[],
-): Promise<{ readonly ids: string[]; readonly hasMore: boolean }> {
+): Promise<FoundIds> {
   const words = toTellingWords(search).slice(-maxIndexedWords);
   if (words.length === 0 || allianceIds?.length === 0) return { ids: [], hasMore: false };
-  const readPrefix = async (prefix: string) => {
-    const { items, next } = await table.query(Lookup, {
-      partition: getPartition(prefix),
-      prefix,
-      where: allianceIds && [{ attribute: "allianceId", anyOf: allianceIds }],
-      limit: allianceIds ? maxFilteredRowsPerQuery : maxRowsPerQuery,
-    });
-    const matches = items
-      .filter(({ allianceId = "" }) => allianceIds?.includes(allianceId) ?? true)
-      .filter(({ names }) => names.some((name) => matchesSearch(name, search)));
-    return { matches, isCut: next !== undefined };
-  };
+  const query = { search, allianceIds, isClosed: false };
   const [firstWord = ""] = words;
   // "M'gar" begins with a word that is too short to name a partition.
-  const start = words.slice(0, firstWord.length < partitionChars ? 2 : 1);
-  const first = await readPrefix(joinWords(start));
+  const first = await readPrefix(table, query, words.slice(0, firstWord.length < partitionChars ? 2 : 1));
   // The first word of a long name has no row.
   const tried = first.isCut ? [words, words.slice(-1)] : first.matches.length === 0 ? [words.slice(-1)] : [];
-  const narrower = await Promise.all(tried.map(joinWords).map(readPrefix));
+  const narrower = await Promise.all(tried.map((part) => readPrefix(table, query, part)));
   const rows = [...narrower, first].flatMap(({ matches }) => matches).filter((row) => row.kind === kind);
-  const ids = sortByCloseness(rows, search, ({ names }) => names).map(({ id }) => id);
   const last = narrower.at(-1);
   const hasAllOfLastWord = last?.isCut === false && last.matches.length > 0;
-  return { ids: [...new Set(ids)], hasMore: first.isCut && !hasAllOfLastWord };
+  return { ids: toClosestIds(rows, search), hasMore: first.isCut && !hasAllOfLastWord };
+}
+
+/**
+ * Looks up the phrase, because after some years every family name fills a query. If that finds nothing,
+ * the caller may have left a word out, so it tries the last one.
+ */
+export async function findClosedLookups(
+  table: WorkTable,
+  search: string,
+  allianceIds?: readonly string[],
+): Promise<FoundIds> {
+  const words = toTellingWords(search).slice(-maxIndexedWords);
+  if (words.length === 0 || allianceIds?.length === 0) return { ids: [], hasMore: false };
+  const query = { search, allianceIds, isClosed: true };
+  const phrase = await readPrefix(table, query, words);
+  const { matches, isCut } =
+    phrase.matches.length > 0 || words.length === 1 ? phrase : await readPrefix(table, query, words.slice(-1));
+  const newestFirst = matches.toSorted((a, b) => (b.closedAt ?? "").localeCompare(a.closedAt ?? ""));
+  return { ids: toClosestIds(newestFirst, search), hasMore: isCut };
 }

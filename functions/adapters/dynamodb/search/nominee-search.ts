@@ -1,19 +1,42 @@
 import { ListedNomination, type Nomination } from "../../../../schemas/nominations/nomination.ts";
+import { findReviewingAllianceId } from "../../../platform/pure/permissions.ts";
 import type { NominationStore } from "../../../ports/nominations/nominations.ts";
 import { keys } from "../keys.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
-import { buildLookupExpiryWrites, buildLookupWrites, findLookups, type Lookup } from "./lookup-rows.ts";
+import {
+  buildLookupExpiryWrites,
+  buildLookupWrites,
+  findLookups,
+  type Lookup,
+  findClosedLookups,
+} from "./lookup-rows.ts";
 
+/** Of open dossiers, and again of closed ones. */
 const maxMatches = 20;
 
-function toLookup({ id, nominee, allianceId, state }: Nomination): Lookup | undefined {
-  const isOpen = state === "in-stage" || state === "returned";
-  return isOpen ? { kind: "nominee", id, names: [nominee.name], allianceId } : undefined;
+/** The rows of this many corrections and the first name fit in one transaction. */
+const maxCorrectedNames = 9;
+
+const unawardedLifetimeSeconds = 365 * 86_400;
+
+/** A proposal without an answer may still become an award. */
+const mayBeAwarded = ({ ending, grantorAnswer }: Nomination): boolean =>
+  ending === "decided" || (ending === "proposed" && (!grantorAnswer || grantorAnswer.award !== undefined));
+
+/** Undefined for a draft, also a discarded one. */
+export function toNomineeLookup(nomination: Nomination): Lookup | undefined {
+  const { id, nominee, allianceId, state, since, dossierVersion } = nomination;
+  if (state === "draft" || (state === "closed" && dossierVersion === 0)) return undefined;
+  const allianceIds = new Set([allianceId, findReviewingAllianceId(nomination) ?? allianceId]);
+  const lookup: Lookup = { kind: "nominee", id, names: [nominee.name], allianceId: [...allianceIds].join(" ") };
+  if (state !== "closed") return lookup;
+  const ttl = Math.ceil(Date.parse(since) / 1000) + unawardedLifetimeSeconds;
+  return { ...lookup, closedAt: since, ...(!mayBeAwarded(nomination) && { ttl }) };
 }
 
 export function buildNomineeLookupWrites(before: Nomination | undefined, after: Nomination): TableWrite[] {
-  const [stored, next] = [before && toLookup(before), toLookup(after)];
+  const [stored, next] = [before && toNomineeLookup(before), toNomineeLookup(after)];
   if (JSON.stringify(stored) === JSON.stringify(next)) return [];
   return [
     ...(next ? buildLookupWrites(next) : []),
@@ -21,13 +44,30 @@ export function buildNomineeLookupWrites(before: Nomination | undefined, after: 
   ];
 }
 
-export const createNomineeSearch =
-  (table: WorkTable): NominationStore["searchOpenByNominee"] =>
-  async (name, allianceIds) => {
-    const { ids, hasMore } = await findLookups(table, "nominee", name, allianceIds);
-    const found = await table.getMany(ListedNomination, ids.slice(0, maxMatches).map(keys.nomination));
+/** The first name stays searchable, because the dossier and the first decision still print it. */
+export function buildNomineeRows(nomination: Nomination, corrected: readonly string[]): TableWrite[] {
+  const lookup = toNomineeLookup(nomination);
+  if (!lookup) return [];
+  return buildLookupWrites({ ...lookup, names: [...lookup.names, ...corrected.slice(-maxCorrectedNames)] });
+}
+
+export const createNomineeSearchMethods = (
+  table: WorkTable,
+): Pick<NominationStore, "indexCorrectedNames" | "searchByNominee"> => ({
+  searchByNominee: async (name, allianceIds) => {
+    const lists = await Promise.all([
+      findLookups(table, "nominee", name, allianceIds),
+      findClosedLookups(table, name, allianceIds),
+    ]);
+    const ids = [...new Set(lists.flatMap((list) => list.ids.slice(0, maxMatches)))];
+    const found = await table.getMany(ListedNomination, ids.map(keys.nomination));
     return {
       items: found.toSorted((a, b) => ids.indexOf(a.id) - ids.indexOf(b.id)),
-      hasMore: hasMore || ids.length > maxMatches,
+      hasMore: lists.some((list) => list.hasMore || list.ids.length > maxMatches),
     };
-  };
+  },
+  indexCorrectedNames: async (nomination, names) => {
+    const writes = buildNomineeRows(nomination, names);
+    if (writes.length > 0) await table.write(writes);
+  },
+});

@@ -81,6 +81,13 @@ describe("amending an issued decision", () => {
     expect(await loadAwards(original)).toMatchObject([{ revokedBy: expect.stringContaining("10/11/2022") }]);
   });
 
+  it("lets the search find an awardee by the corrected name", async () => {
+    const original = await createPublishedDecision(1);
+    await completeAmendment(aNameCorrection(original, "HTX Suối Mơ"));
+    const { items } = await deps.nominations.searchByNominee("Suối Mơ");
+    expect(items.map(({ id }) => id)).toEqual([original.awardees[0]!.nominationId]);
+  });
+
   it("corrects a name, which the registry and later amendments then use", async () => {
     const original = await createPublishedDecision();
     await completeAmendment(aNameCorrection(original));
