@@ -3,6 +3,7 @@ import { routes } from "../../schemas/routes/routes.ts";
 import { formatDecisionNumber } from "../../schemas/rules/decisions/decision-number.rules.ts";
 import { yearOf } from "../../schemas/rules/decisions/decision-number.rules.ts";
 import { formatShortDate } from "../../schemas/values/dates.ts";
+import { awardeeMessages } from "../decisions/awardees/awardees.messages.ts";
 import { Ceremony } from "../platform/components/documents/ceremony.tsx";
 import { CertificateMiniature } from "../platform/components/documents/certificate.tsx";
 import { ButtonLink } from "../platform/components/forms/button.tsx";
@@ -33,6 +34,11 @@ export const AwardCeremony = ({ nomination, award }: Props) => {
       {award.hasOthers && nomination.decisionId !== undefined && (
         <ButtonLink href={routes.decisionCertificatesPdf(nomination.decisionId)} kind="secondary" download>
           {messages.downloadOwnCertificates}
+        </ButtonLink>
+      )}
+      {nomination.decisionId !== undefined && (
+        <ButtonLink href={routes.decisionAwardeesSheet(nomination.decisionId)} kind="secondary" download>
+          {awardeeMessages[language].download}
         </ButtonLink>
       )}
       <ButtonLink href={routes.verifyDecisionPdf(number, yearOf(date))} kind="secondary" download>

@@ -30,6 +30,7 @@ export const routes = {
   decisions: defineRoute("/decisions"),
   decision: defineRoute("/decisions/{id}"),
   decisionAmendment: defineRoute("/decisions/{id}/amend/{act}"),
+  decisionAwardeesSheet: defineRoute("/decisions/{id}/awardees.xlsx"),
   decisionCancel: defineRoute("/decisions/{id}/cancel"),
   decisionCertificatesPdf: defineRoute("/decisions/{id}/certificates.pdf"),
   decisionConfirm: defineRoute("/decisions/{id}/confirm"),

@@ -5,11 +5,14 @@ import { Button, ButtonLink } from "../../platform/components/forms/button.tsx";
 import { CsrfField } from "../../platform/components/forms/field.tsx";
 import { LinkList } from "../../platform/components/link-list.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { findAmendmentBlocker } from "../archive/legal-status.rules.ts";
+import { findAmendmentBlocker, unrevokedAwardees } from "../archive/legal-status.rules.ts";
+import { awardeeMessages } from "../awardees/awardees.messages.ts";
+import { grantsAwards } from "../awardees/awardees.rules.ts";
 import { confirmCopyMessages } from "../external/confirm-copy.messages.ts";
 import { signingMessages } from "../external/signing.messages.ts";
 import { isSecondPerson } from "../external/signing.rules.ts";
 import { decisionDetailMessages } from "./decision.messages.ts";
+import { decisionListMessages } from "./decisions.messages.ts";
 
 type Props = {
   readonly decision: Decision;
@@ -92,4 +95,19 @@ export function SigningActions({ decision }: Props) {
       <a href={routes.decisionCancel(id)}>{decisionDetailMessages[language].cancel}</a>
     </div>
   );
+}
+
+export function AwardeeDownloads({ decision }: Props) {
+  const { language } = usePageContext();
+  const count = unrevokedAwardees(decision).length;
+  return grantsAwards(decision) && count > 0 ? (
+    <>
+      <ButtonLink href={routes.decisionAwardeesSheet(decision.id)} kind="secondary" download>
+        {awardeeMessages[language].download}
+      </ButtonLink>
+      <ButtonLink href={routes.decisionCertificatesPdf(decision.id)} kind="secondary" download>
+        {decisionListMessages[language].certificates(count)}
+      </ButtonLink>
+    </>
+  ) : null;
 }

@@ -15,13 +15,15 @@ import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
 import { abridgeNames } from "../../platform/messages/long-list.messages.ts";
-import { decisionLegalStatus } from "../archive/legal-status.rules.ts";
+import { decisionLegalStatus, unrevokedAwardees } from "../archive/legal-status.rules.ts";
+import { awardeeMessages } from "../awardees/awardees.messages.ts";
+import { describePrizeTotal, grantsAwards } from "../awardees/awardees.rules.ts";
 import type { CurrentAwardeeLine } from "../document/awardee-lines.rules.ts";
 import { decisionCaption } from "../document/decision-names.rules.ts";
 import { DraftWarningNotices, type DraftWarnings } from "../document/draft-warnings.page.tsx";
 import { SigningHoldNotice } from "../external/hold-notice.page.tsx";
 import { ExpiredCertificateNotice } from "../keys/certificate-notice.page.tsx";
-import { DecisionActions, SigningActions } from "./decision-actions.page.tsx";
+import { DecisionActions, SigningActions, AwardeeDownloads } from "./decision-actions.page.tsx";
 import { DecisionHistory } from "./decision-history.page.tsx";
 import { decisionDetailMessages } from "./decision.messages.ts";
 import { decisionListMessages } from "./decisions.messages.ts";
@@ -100,6 +102,7 @@ export const DecisionPage = (view: DecisionView) => {
           <ButtonLink href={routes.verifyDecisionPdf(decision.number, yearOf(decision.date))}>
             {messages.file}
           </ButtonLink>
+          <AwardeeDownloads decision={decision} />
           <a href={routes.verifyDecision(decision.number, yearOf(decision.date))}>{messages.check}</a>
         </div>
       )}
@@ -123,6 +126,14 @@ const DecisionSummary = ({ decision, signer }: DecisionView) => {
     <SummaryList
       rows={[
         { label: messages.state, value: standing ?? decisionListMessages[language].states[state] },
+        ...(grantsAwards(decision)
+          ? [
+              {
+                label: awardeeMessages[language].total,
+                value: describePrizeTotal(decision, unrevokedAwardees(decision), language),
+              },
+            ]
+          : []),
         ...(state === "waiting"
           ? [
               {

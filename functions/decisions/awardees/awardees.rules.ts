@@ -1,0 +1,82 @@
+import type { Awardee, Decision } from "../../../schemas/decision.ts";
+import type { PrintedAwardee } from "../../../schemas/documents/document.ts";
+import type { Sheet } from "../../../schemas/documents/workbook.ts";
+import type { Id, Language } from "../../../schemas/primitives.ts";
+import type { Organisation } from "../../../schemas/registry/registry.ts";
+import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
+import type { NumberedDecision } from "../../../schemas/rules/decisions/issued-award.rules.ts";
+import { formatShortDate } from "../../../schemas/values/dates.ts";
+import { currentAwardeeLines } from "../document/awardee-lines.rules.ts";
+import { decisionLabel } from "../document/decision-names.rules.ts";
+import { awardeeMessages } from "./awardees.messages.ts";
+
+/** Whether a decision is issued and grants awards, so that it has certificates and prizes. */
+export const grantsAwards = (decision: Decision): decision is NumberedDecision =>
+  decision.file !== undefined && decision.number !== undefined && decision.date !== undefined && !decision.amends;
+
+const findPrizeDong = ({ legalTerms }: Decision, { nominee }: Awardee) => legalTerms?.prizeDong[nominee.kind];
+
+/** States the sum of the prizes as signed. If one is unconfirmed, it says so instead of stating too little. */
+export function describePrizeTotal(decision: Decision, awardees: readonly Awardee[], language: Language): string {
+  const messages = awardeeMessages[language];
+  const prizes = awardees.flatMap((awardee) => findPrizeDong(decision, awardee) ?? []);
+  if (prizes.length < awardees.length) return messages.unconfirmed;
+  return messages.amount(prizes.reduce((sum, dong) => sum + dong, 0));
+}
+
+/** A person's line prints the unit and its address as one text, which a correction replaces whole. */
+function splitPlace({ nominee, organisationName }: Awardee, { name, place = "" }: PrintedAwardee) {
+  if (nominee.kind === "collective") return { unit: name, address: place };
+  const unit = `${place},`.startsWith(`${organisationName},`) ? organisationName : (place.split(",")[0] ?? "");
+  return { unit, address: place.slice(unit.length + 1).trim() };
+}
+
+/** Lists a decision's awardees, or `only` some, with corrections applied and without revoked awards. */
+export function buildAwardeeSheet(
+  decision: NumberedDecision,
+  organisations: readonly Organisation[],
+  only: readonly Id[] | undefined,
+  language: Language,
+): Sheet {
+  const messages = awardeeMessages[language];
+  const registeredPlaces = new Map(organisations.map(({ id, place }) => [id, place]));
+  const listed = currentAwardeeLines(decision, organisations).flatMap((current, index) => {
+    const awardee = decision.awardees[index];
+    return awardee && (only?.includes(current.nominationId) ?? true)
+      ? [{ ...current, awardee, position: index + 1 }]
+      : [];
+  });
+  const inForce = listed.filter(({ revokedBy }) => revokedBy === undefined);
+  const total = describePrizeTotal(
+    decision,
+    inForce.map(({ awardee }) => awardee),
+    language,
+  );
+  return {
+    name: messages.title,
+    notes: [
+      messages.heading(
+        formatDecisionNumber(decision.number),
+        formatShortDate(decision.date),
+        decisionLabel(decision, language),
+      ),
+      `${messages.total}: ${total}`,
+      ...(inForce.length < listed.length ? [messages.revoked(listed.length - inForce.length)] : []),
+    ],
+    columns: messages.columns,
+    rows: inForce.map(({ awardee, line, position }) => {
+      const { unit, address } = splitPlace(awardee, line);
+      // A line has no address if the unit's name states its province, but a certificate must still be posted.
+      const postal = address || (registeredPlaces.get(awardee.nominee.organisationId) ?? "");
+      return [
+        position,
+        line.name,
+        line.kind ?? "",
+        unit,
+        postal,
+        awardee.province,
+        findPrizeDong(decision, awardee) ?? null,
+      ];
+    }),
+  };
+}

@@ -1,0 +1,36 @@
+import * as providers from "../../adapters/providers.ts";
+import { type DepsFrom, inject } from "../../platform/inject.ts";
+import { page, type SignedInRequest } from "../../platform/page.ts";
+import { audiences } from "../../platform/pure/audiences.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
+import { toFileSlug } from "../../platform/pure/files/file-name.ts";
+import { type Reply, xlsxReply } from "../../platform/reply.ts";
+import { loadDecision } from "../record/find-decision.ts";
+import { buildAwardeeSheet, grantsAwards } from "./awardees.rules.ts";
+import { loadOwnAwardeeIds } from "./own-awardees.ts";
+
+const dependencies = [providers.decisions, providers.makeWorkbook, providers.nominations, providers.registry];
+
+/** Returns a decision's awardees as a spreadsheet: all for the desk, their own for an officer or a reviewer. */
+export async function downloadAwardees(
+  deps: DepsFrom<typeof dependencies>,
+  { viewer, params, pageContext }: Pick<SignedInRequest<{ id: string }>, "pageContext" | "params" | "viewer">,
+): Promise<Reply> {
+  const decision = await loadDecision(deps, params.id);
+  if (!grantsAwards(decision)) throw new NotFound(`Decision ${decision.id} is not issued, or grants no awards`);
+  const only = await loadOwnAwardeeIds(deps, viewer, decision.id);
+  const organisations = await deps.registry.findOrganisations(
+    decision.awardees
+      .filter(({ nominationId }) => only?.includes(nominationId) ?? true)
+      .map(({ nominee }) => nominee.organisationId),
+  );
+  const sheet = buildAwardeeSheet(decision, organisations, only, pageContext.language);
+  const name = toFileSlug(`${sheet.name} ${decision.number} ${decision.date}`);
+  return xlsxReply(await deps.makeWorkbook({ sheets: [sheet] }), `${name}.xlsx`);
+}
+
+export const handler = page({
+  name: "download-awardees",
+  for: audiences.dossierReaders,
+  run: inject(dependencies, downloadAwardees),
+});

@@ -1,0 +1,33 @@
+import type { Id } from "../../../schemas/primitives.ts";
+import { organisationLineage } from "../../../schemas/rules/award-history.rules.ts";
+import { mayReadNomination } from "../../nominations/dossier/find-nomination.ts";
+import { Forbidden } from "../../platform/pure/errors.ts";
+import type { Viewer } from "../../platform/pure/page-context.ts";
+import { findDeskSeat } from "../../platform/pure/permissions.ts";
+import type { Deps } from "../../ports/deps.ts";
+
+/** Loads the awardees whose dossiers the viewer may read, or throws `Forbidden`. Undefined for the desk, which gets all. */
+export async function loadOwnAwardeeIds(
+  deps: Pick<Deps, "decisions" | "nominations" | "registry">,
+  viewer: Viewer,
+  decisionId: Id | undefined,
+): Promise<Id[] | undefined> {
+  if (findDeskSeat(viewer)) return undefined;
+  const seatIds = viewer.seats.map(({ organisationId }) => organisationId);
+  const [decision, alliances] = await Promise.all([
+    decisionId === undefined ? undefined : deps.decisions.find(decisionId),
+    deps.registry.listAlliances(),
+  ]);
+  const alliancesById = new Map(alliances.map((alliance) => [alliance.id, alliance]));
+  const provinces = seatIds.flatMap((id) => organisationLineage(id, alliancesById)).map(({ province }) => province);
+  // Narrowed first, so that a national list costs only the reads of one province.
+  const candidates = await deps.nominations.findMany(
+    (decision?.awardees ?? [])
+      .filter(({ nominee, province }) => seatIds.includes(nominee.organisationId) || provinces.includes(province))
+      .map(({ nominationId }) => nominationId),
+  );
+  const ids: Id[] = [];
+  for (const candidate of candidates) if (await mayReadNomination(deps, viewer, candidate)) ids.push(candidate.id);
+  if (ids.length === 0) throw new Forbidden("The decision lists none of the viewer's awardees");
+  return ids;
+}
