@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { NewLink } from "../auth/link.ts";
-import { Instant, Slug } from "../primitives.ts";
+import { Id, Instant, Slug } from "../primitives.ts";
 
 /** Every kind of email. Some are no longer sent but remain in stored records. */
 export const MailKind = z.enum([
@@ -32,6 +32,7 @@ export const MailKind = z.enum([
   "copy-asked",
   "copy-to-confirm",
   "decided",
+  "province-awarded",
   "amended",
   "waiting-for-decision",
   "rejected",
@@ -85,6 +86,10 @@ export type MailKind = z.infer<typeof MailKind>;
  */
 export const linkTokenPlaceholder = "{link}";
 
+/** The outcomes that a digest's subject counts, in the order in which it tells them. */
+export const NoticeOutcome = z.enum(["awarded", "not-chosen", "rejected"]);
+export type NoticeOutcome = z.infer<typeof NoticeOutcome>;
+
 /** An email ready to send. `id` is deterministic and serves as the idempotency key. */
 export const Mail = z.object({
   id: z.string().regex(/^[a-z0-9-]{8,120}$/),
@@ -107,6 +112,8 @@ export const Mail = z.object({
   mayWait: z.literal(true).optional(),
   /** What a digest adds to the subject when it has no room for the body. A full digest keeps only its first line. */
   summary: z.string().optional(),
+  /** Set if the email tells how these nominations ended. */
+  result: z.object({ outcome: NoticeOutcome, nominationIds: z.array(Id) }).optional(),
   /** The held emails that a daily digest includes. They count as delivered once it is sent. */
   heldIds: z.array(z.string()).optional(),
   /** The times of the news that a daily digest knew from its last minute. */

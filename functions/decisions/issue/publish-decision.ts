@@ -14,6 +14,7 @@ import { step } from "../../platform/step.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { decisionNotIssuedEmail, decisionPublishedEmail } from "../record/decision.mails.ts";
 import { signerActor } from "../sign/signer.rules.ts";
+import { notifyProvinces } from "./notify-provinces.ts";
 import { publishAmendment } from "./publish-amendment.ts";
 
 const dependencies = [
@@ -28,7 +29,7 @@ const dependencies = [
 
 /**
  * Publishes an issued decision: records the awards, completes each nomination's decision stage, and
- * notifies the desk and the signer. Idempotent, since a stage keeps its first answer. If a
+ * notifies the desk, the signer and the provinces. Idempotent, since a stage keeps its first answer. If a
  * nomination has not reached the stage yet, the step processes the others and throws `Unavailable`
  * to be retried. An amendment is applied to its original instead. For a decision held before
  * numbering, only the desk is notified.
@@ -46,6 +47,7 @@ export async function publishDecision(
   if (decision.amends) await publishAmendment(deps, decision, decision.amends);
   else await applyToNominations(deps, decision);
   await notifyDesk(deps, decision, decisionPublishedEmail, decision.approval?.personId);
+  if (!decision.amends) await notifyProvinces(deps, decision);
   if (decision.state !== "published") {
     await deps.decisions.save({
       ...decision,

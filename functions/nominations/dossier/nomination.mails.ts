@@ -170,9 +170,8 @@ export const returnedMail = (context: NominationMailContext, stageSeq: number): 
     String(stageSeq),
     `Cần bổ sung hồ sơ, hạn ${formatShortDueDate(nomination)}: ${nomination.nominee.name}`,
     [
-      paragraph(
-        "Hồ sơ được trả lại để bổ sung. Mọi nội dung và tệp đã nộp vẫn được giữ nguyên; chỉ cần sửa những điểm sau:",
-      ),
+      paragraph("Hồ sơ được trả lại để bổ sung. Mọi nội dung và tệp đã nộp vẫn được giữ nguyên."),
+      paragraph("Chỉ cần sửa những điểm sau:"),
       {
         kind: "list",
         items: abridgeReasons(

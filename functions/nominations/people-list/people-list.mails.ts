@@ -32,30 +32,6 @@ export const listSubmittedMail = (context: NominationMailContext, holder: string
   about: [],
 });
 
-/**
- * Builds the email that announces awards to people of a list, one for all who are in the same
- * decision.
- */
-export const listDecidedMail = (context: NominationMailContext, listId: Id): Mail => {
-  const { nomination, to, publicUrl } = context;
-  const { decisionId = "", decisionNumber = "" } = nomination;
-  return {
-    ...buildNominationMail(context, "decided", "", `Đã có quyết định khen thưởng: ${awardName(nomination)}`, [
-      paragraph(
-        `Quyết định số ${decisionNumber} đã được ký và ban hành cho những người trong danh sách của đơn vị. Xin chúc mừng! Quyết định có thể xem và tải về từ trang của từng người.`,
-      ),
-      {
-        kind: "button",
-        label: "Xem kết quả của từng người",
-        url: `${publicUrl}${routes.peopleList(listId)}`,
-      },
-    ]),
-    id: `decided-${listId}-${decisionId}-${to.id}`.slice(0, 120),
-    about: [],
-    mayWait: true,
-  };
-};
-
 const listFactsBlock = ({ nomination, season }: NominationMailContext): MailBlock => ({
   kind: "facts",
   rows: [

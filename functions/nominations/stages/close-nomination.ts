@@ -1,4 +1,5 @@
 import { type AwardCode, isNationalAward } from "../../../schemas/catalogue/awards.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
 import type { NominationEnding, Nomination, StageOutcome } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import { CloseNominationInput, CloseNominationOutput } from "../../../schemas/runtime/steps.ts";
@@ -6,9 +7,7 @@ import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { step } from "../../platform/step.ts";
-import { buildMailsForOfficers } from "../dossier/recipients.ts";
-import { listDecidedMail } from "../people-list/people-list.mails.ts";
-import { submittedListId } from "../people-list/people-list.rules.ts";
+import { buildMailsForOfficers, buildMailsForHolders } from "../dossier/recipients.ts";
 import { nominationEndedMail } from "./stages.mails.ts";
 
 type Input = CloseNominationInput;
@@ -22,7 +21,7 @@ const dependencies = [
   providers.registry,
 ];
 
-/** Workflow step that closes a nomination, voids its links and emails its officers. Idempotent. */
+/** Workflow step that closes a nomination, voids its links and emails its result. Idempotent. */
 export async function closeNomination(
   deps: DepsFrom<typeof dependencies>,
   { nominationId, outcome }: Input,
@@ -33,31 +32,37 @@ export async function closeNomination(
   const { ending, reason } = toEnding(outcome, nomination.award);
   const isClosing = nomination.state !== "closed";
   const after = isClosing ? toClosedNomination(nomination, { ending, reason }, deps.clock.now()) : nomination;
-  const listId = ending === "decided" ? submittedListId(after) : undefined;
-  // The alliance's own decision is also the answer, which has its own email.
-  const mails =
-    after.provinceSubmission?.kind === "decision"
-      ? []
-      : await buildMailsForOfficers(deps, after, (facts) =>
-          listId === undefined
-            ? nominationEndedMail(facts, ending, after.endingReason ?? reason)
-            : listDecidedMail(facts, listId),
-        );
-  // A people list shares one email, so it is sent separately instead of being saved with each
-  // nomination.
-  const saveMailsWithChange = isClosing && listId === undefined;
+  const mails = await buildEndingMails(deps, after, { ending, reason: after.endingReason ?? reason });
   if (isClosing) {
     const event = { kind: "closed", at: after.since, actor: { kind: "system" } } as const;
     await nominations.save({
       before: nomination,
       after,
       events: [{ ...event, facts: { ending, reason } }],
-      ...(saveMailsWithChange && { mails }),
+      mails,
     });
   }
   await links.revoke(nominationId, ending === "withdrawn" ? "withdrawn" : "superseded");
-  await (saveMailsWithChange ? mailer.sendQueued(...mails) : mailer.send(...mails));
+  await (isClosing ? mailer.sendQueued(...mails) : mailer.send(...mails));
   return { ending };
+}
+
+async function buildEndingMails(
+  deps: DepsFrom<typeof dependencies>,
+  nomination: Nomination,
+  { ending, reason }: ReturnType<typeof toEnding>,
+): Promise<Mail[]> {
+  // The alliance's own decision is also the answer, which has its own email.
+  if (nomination.provinceSubmission?.kind === "decision") return [];
+  const mails = await buildMailsForOfficers(deps, nomination, (facts) => nominationEndedMail(facts, ending, reason));
+  // A province runs its blocs' votes itself, and hears of its awardees once per decision.
+  if (ending !== "not-chosen" || !isNationalAward(nomination.award)) return mails;
+  const seat = { role: "reviewer", organisationId: nomination.allianceId } as const;
+  // The reason may state votes or a rank, which no email to a province includes.
+  const forReviewers = await buildMailsForHolders(deps, seat, nomination, (facts) =>
+    nominationEndedMail(facts, ending, ""),
+  );
+  return [...mails, ...forReviewers.filter(({ id }) => !mails.some((mail) => mail.id === id))];
 }
 
 const toClosedNomination = (

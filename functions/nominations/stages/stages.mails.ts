@@ -1,4 +1,4 @@
-import type { Mail } from "../../../schemas/messaging/mail.ts";
+import type { Mail, NoticeOutcome } from "../../../schemas/messaging/mail.ts";
 import type { NominationEnding } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
@@ -47,10 +47,10 @@ export const scoresAskedMail = (
   );
 };
 
-/** Builds the email that reports to an officer how a nomination ended. */
+/** Builds the email that reports how a nomination ended. */
 export const nominationEndedMail = (facts: NominationMailContext, ending: NominationEnding, reason: string): Mail => {
   const { nomination } = facts;
-  const { body, button } = endingTexts[ending];
+  const { body, button, outcome } = endingTexts[ending];
   const { provinceSubmission } = nomination;
   const subject = formatProposalOutcome({ provinceSubmission }, "vi") ?? endingTexts[ending].subject;
   const mail = buildNominationMail(facts, ending, "end", `${subject}: ${nomination.nominee.name}`, [
@@ -67,13 +67,15 @@ export const nominationEndedMail = (facts: NominationMailContext, ending: Nomina
     nominationPageButton(facts, button),
   ]);
   // A withdrawal is confirmed immediately; other endings may wait for the daily digest.
-  return ending === "withdrawn" ? mail : { ...mail, mayWait: true };
+  if (ending === "withdrawn") return mail;
+  return { ...mail, mayWait: true, ...(outcome && { result: { outcome, nominationIds: [nomination.id] } }) };
 };
 
 type EndingText = {
   readonly subject: string;
   readonly body: (decisionNumber: string) => string;
   readonly button: string;
+  readonly outcome?: NoticeOutcome;
 };
 
 const endingTexts: Readonly<Record<NominationEnding, EndingText>> = {
@@ -82,6 +84,7 @@ const endingTexts: Readonly<Record<NominationEnding, EndingText>> = {
     body: (number) =>
       `Quyết định số ${number} đã được ký và ban hành. Xin chúc mừng! Quyết định có thể xem và tải về từ trang của hồ sơ.`,
     button: "Xem hồ sơ và quyết định",
+    outcome: "awarded",
   },
   proposed: {
     subject: "Đã trình khen thưởng",
@@ -94,12 +97,14 @@ const endingTexts: Readonly<Record<NominationEnding, EndingText>> = {
     body: () =>
       "Đề nghị khen thưởng không được chấp thuận; lý do ghi ở dưới. Hồ sơ vẫn được lưu để dùng lại cho đợt sau. Ông/bà không cần làm gì thêm.",
     button: "Xem hồ sơ",
+    outcome: "rejected",
   },
   "not-chosen": {
     subject: "Kết quả bình xét",
     body: () =>
       "Đề nghị chưa được chọn trong đợt này. Hồ sơ vẫn được lưu để dùng lại cho đợt sau. Ông/bà không cần làm gì thêm.",
     button: "Xem kết quả",
+    outcome: "not-chosen",
   },
   withdrawn: {
     subject: "Đã rút đề nghị",

@@ -48,11 +48,27 @@ const renderBlockHtml = (block: MailBlock): string => {
   }
 };
 
+/** The greeting and the opening sentence stay above a button. */
+const openingBlocks = 2;
+
+/** Moves an email's only button above its tables and lists, so that it is on a phone's first screen. */
+function raiseButton(blocks: readonly MailBlock[]): readonly MailBlock[] {
+  const [button, ...otherButtons] = blocks.filter(({ kind }) => kind === "button");
+  if (!button || otherButtons.length > 0) return blocks;
+  const isCaption = (block: MailBlock | undefined) => block?.kind === "paragraph" && block.text.endsWith(":");
+  const place = blocks
+    .slice(0, blocks.indexOf(button))
+    .flatMap(({ kind }, index) => (kind === "facts" || kind === "list" ? [index] : []))
+    .map((index) => (isCaption(blocks[index - 1]) ? index - 1 : index))
+    .find((index) => index >= openingBlocks);
+  return place === undefined ? blocks : blocks.filter((block) => block !== button).toSpliced(place, 0, button);
+}
+
 /** Renders blocks as an email body: plain text wrapped at 72 columns, and self-contained HTML. */
-export const renderMailBody = (blocks: readonly MailBlock[]): MailBody => ({
-  text: blocks.map(renderBlockText).join("\n\n"),
-  html: blocks.map(renderBlockHtml).join(""),
-});
+export function renderMailBody(blocks: readonly MailBlock[]): MailBody {
+  const ordered = raiseButton(blocks);
+  return { text: ordered.map(renderBlockText).join("\n\n"), html: ordered.map(renderBlockHtml).join("") };
+}
 
 /**
  * Appends other emails for the same recipient to a body, each under its subject and without its

@@ -22,7 +22,7 @@ import {
   type Digest,
   summarise,
 } from "./digest.rules.ts";
-import { digestDetails, summariseNotices } from "./held-notices.mails.ts";
+import { digestDetails, summariseNotices, formatResultTotals, sortNotices } from "./held-notices.mails.ts";
 
 /**
  * Builds the id of a person's daily digest email. One id per person and day makes sending
@@ -47,30 +47,41 @@ export const buildDailyDigestMail = (
   digest: Digest | undefined,
   held: readonly MailRecord[],
 ): Mail | undefined => {
-  const notices = held.flatMap(({ waiting }) => waiting ?? []);
+  const notices = sortNotices(held.flatMap(({ waiting }) => waiting ?? []));
+  const totals = formatResultTotals(notices);
   let mail: Mail | undefined;
   for (const detail of digestDetails) {
-    mail = joinMails(facts, [
-      ...(digest ? [buildPendingWorkMail(facts, digest, detail.maxNames)] : []),
-      ...summariseNotices(notices, detail, facts.publicUrl),
-    ]);
+    const work = digest ? [buildPendingWorkMail(facts, digest, detail.maxNames)] : [];
+    const parts = [...work, ...summariseNotices(notices, detail, facts.publicUrl)];
+    mail = joinMails(facts, parts, digest || notices.length > 1 ? totals : "");
     if (!mail || isShortEnough(mail)) break;
   }
   return mail;
 };
 
-const joinMails = ({ id, to }: Addressed, mails: readonly Mail[]): Mail | undefined => {
+/** `totals` counts the results among the emails. They are the subject, unless work with a deadline comes first. */
+const joinMails = ({ id, to }: Addressed, mails: readonly Mail[], totals: string): Mail | undefined => {
   const [first, ...others] = mails;
   if (!first) return undefined;
-  const { mayWait: _mayWait, subject, ...mail } = first;
+  const { mayWait: _mayWait, result, subject, ...mail } = first;
+  const leadsWithTotals = totals !== "" && result !== undefined;
+  const uncounted = others.filter((other) => !other.result).length;
+  const notes = [leadsWithTotals ? "" : totals, uncounted > 0 ? `và ${uncounted} tin khác` : ""]
+    .filter(Boolean)
+    .join(", ");
+  const lead = leadsWithTotals ? `Kết quả khen thưởng: ${totals}` : subject;
+  const ending = notes === "" ? "" : ` (${notes})`;
   return {
     ...mail,
-    ...combineMailBodies(first, others),
+    // Without its subject, the first email needs a heading like the others.
+    ...(leadsWithTotals
+      ? combineMailBodies(renderMailBody([paragraph(`Kính gửi ông/bà ${to.name},`)]), mails)
+      : combineMailBodies(first, others)),
     id,
     kind: "daily",
     about: [to.id],
     to: { personId: to.id, name: to.name, email: to.email },
-    subject: others.length === 0 ? subject : `${subject.slice(0, 170)} (và ${others.length} tin khác)`,
+    subject: lead.slice(0, 200 - ending.length) + ending,
   };
 };
 

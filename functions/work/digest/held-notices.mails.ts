@@ -1,4 +1,4 @@
-import type { Mail, MailKind } from "../../../schemas/messaging/mail.ts";
+import { type Mail, type MailKind, NoticeOutcome } from "../../../schemas/messaging/mail.ts";
 import { NominationEnding } from "../../../schemas/nominations/nomination.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { type MailBlock, renderMailBody } from "../../platform/mails/mail-body.ts";
@@ -20,6 +20,25 @@ export const digestDetails: readonly DigestDetail[] = [
   ...[5, 3, 1].map((maxNames) => ({ quotes: "none", hasWholeSummaries: false, maxNames }) as const),
 ];
 
+const outcomeLabels: Readonly<Record<NoticeOutcome, string>> = {
+  awarded: "được khen thưởng",
+  "not-chosen": "không được chọn",
+  rejected: "không được chấp thuận",
+};
+
+/** Orders held emails: awards, then other results, then the rest. */
+export const sortNotices = (held: readonly Mail[]): Mail[] =>
+  [...NoticeOutcome.options, undefined].flatMap((outcome) => held.filter(({ result }) => result?.outcome === outcome));
+
+/** "3 được khen thưởng, 1 không được chọn". A reviewer who also wrote a dossier hears of it twice, so this counts ids. */
+export const formatResultTotals = (held: readonly Mail[]): string =>
+  NoticeOutcome.options
+    .flatMap((outcome) => {
+      const { size } = new Set(held.flatMap(({ result }) => (result?.outcome === outcome ? result.nominationIds : [])));
+      return size === 0 ? [] : [`${size} ${outcomeLabels[outcome]}`];
+    })
+    .join(", ");
+
 /** Replaces the held emails of each kind by one, with a count, the first names and a link. */
 export function summariseNotices(held: readonly Mail[], detail: DigestDetail, publicUrl: string): readonly Mail[] {
   if (detail.quotes === "all") return held;
@@ -36,30 +55,40 @@ export function summariseNotices(held: readonly Mail[], detail: DigestDetail, pu
     });
     return {
       ...first,
-      subject: `${isOneTopic ? topic : "Thông báo"} (${mails.length} tin)`,
+      subject: `${isOneTopic ? topic : first.result ? "Kết quả khen thưởng" : "Thông báo"} (${mails.length} tin)`,
       ...renderMailBody([
         { kind: "paragraph", text: `Kính gửi ông/bà ${first.to.name},` },
         { kind: "list", items: abridgeList(lines, "vi", detail.maxNames) },
-        buildButton(first.kind, mails, publicUrl),
+        ...buildButtons(first.kind, mails, detail, publicUrl),
       ]),
     };
   });
 }
 
 /** Leads to the emails' common page, or else to the list that holds their pages. */
-function buildButton(kind: MailKind, mails: readonly Mail[], publicUrl: string): MailBlock {
+function buildButtons(
+  kind: MailKind,
+  mails: readonly Mail[],
+  { maxNames }: DigestDetail,
+  publicUrl: string,
+): MailBlock[] {
   const urls = mails.map(({ text }) => text.split("\n").findLast((line) => line.startsWith(`${publicUrl}/`)));
   const commonUrl = new Set(urls).size === 1 ? urls[0] : undefined;
+  // No page lists a province's decisions, so each keeps its own link.
+  if (kind === "province-awarded")
+    return mails.slice(0, maxNames).map(({ subject }, index) => ({
+      kind: "button",
+      label: `Tải danh sách: ${subject.split(": ")[0]}`,
+      url: urls[index] ?? publicUrl,
+    }));
   // A deputy has no account, and this page needs none.
   if (kind === "result-told")
-    return {
-      kind: "button",
-      label: "Kiểm tra phiếu bằng mã biên nhận",
-      url: commonUrl ?? publicUrl + routes.receipts(),
-    };
+    return [
+      { kind: "button", label: "Kiểm tra phiếu bằng mã biên nhận", url: commonUrl ?? publicUrl + routes.receipts() },
+    ];
   const isAboutOwnDossiers =
     NominationEnding.safeParse(kind).success && urls.some((url) => url?.startsWith(publicUrl + routes.nominations()));
   const otherList = kind === "session-announced" ? routes.sessions() : routes.home();
   const list = isAboutOwnDossiers ? routes.nominations() : otherList;
-  return { kind: "button", label: "Xem đầy đủ", url: commonUrl ?? publicUrl + list };
+  return [{ kind: "button", label: "Xem đầy đủ", url: commonUrl ?? publicUrl + list }];
 }

@@ -31,5 +31,6 @@ export function grantorAnswerMail(
       nominationPageButton(context, "Xem hồ sơ"),
     ]),
     mayWait: true,
+    result: { outcome: grantorAnswer.award ? "awarded" : "not-chosen", nominationIds: [context.nomination.id] },
   };
 }

@@ -106,7 +106,7 @@ describe("a people list, answered with the fields of earlier releases", () => {
     expect(await deps.nominations.find(id)).toMatchObject({ appraisedScore: 90 });
   });
 
-  it("ends with one email for all nominees awarded by the same decision", async () => {
+  it("holds each awardee's notice for the digest, which makes them one email", async () => {
     const some = await deps.nominations.findMany(submitted.slice(-3).map(({ id }) => id));
     for (const before of some) {
       const after = { ...before, decisionId: "d-0000000000000001", decisionNumber: "9/QĐ" };
@@ -115,7 +115,7 @@ describe("a people list, answered with the fields of earlier releases", () => {
       await closeNomination(deps, { nominationId: before.id, outcome });
     }
     const notices = deps.mails.filter(({ kind }) => kind === "decided");
-    expect(notices.map(({ text }) => text)).toEqual([expect.stringContaining("9/QĐ")]);
+    expect(notices).toMatchObject(some.map(() => ({ mayWait: true, text: expect.stringContaining("9/QĐ") })));
   });
 
   it("opens neither a nomination outside the list nor a resubmitted dossier", async () => {

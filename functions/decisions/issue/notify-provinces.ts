@@ -1,0 +1,42 @@
+import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
+import type { NumberedDecision } from "../../../schemas/rules/decisions/issued-award.rules.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { buildProvinceNotice } from "./province-notice.mails.ts";
+
+/** Queues one notice of a decision for each reviewer of its awardees' alliances. Idempotent. */
+export async function notifyProvinces(
+  {
+    clock,
+    mailer,
+    nominations,
+    publicUrl,
+    registry,
+  }: Pick<Deps, "clock" | "mailer" | "nominations" | "publicUrl" | "registry">,
+  decision: NumberedDecision,
+): Promise<void> {
+  const [season, listed] = await Promise.all([
+    registry.findSeason(decision.seasonId),
+    // An awardee's province does not name its alliance: the national Alliance's own units have one too.
+    nominations.findMany(decision.awardees.map(({ nominationId }) => nominationId)),
+  ]);
+  const allianceIds = new Map(listed.map(({ id, allianceId }) => [id, allianceId]));
+  const facts = {
+    decision,
+    season: { name: season?.name ?? decision.seasonId },
+    number: formatDecisionNumber(decision.number),
+  };
+  const byAlliance = Map.groupBy(decision.awardees, ({ nominationId }) => allianceIds.get(nominationId));
+  const notices = await mapInBatches([...byAlliance], async ([allianceId, awardees]) => {
+    if (allianceId === undefined) return [];
+    const reviewers = await registry.listSeatHolders(
+      { role: "reviewer", organisationId: allianceId },
+      toLocalDate(clock.now()),
+    );
+    return reviewers.map(({ person }) =>
+      buildProvinceNotice({ ...facts, to: person, awardees, allianceId }, publicUrl),
+    );
+  });
+  await mailer.send(...notices.flat());
+}

@@ -1,0 +1,40 @@
+import type { Awardee } from "../../../schemas/decision.ts";
+import type { Mail } from "../../../schemas/messaging/mail.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
+import { formatAwardeeCount } from "../../nominations/letters/grant.rules.ts";
+import { abridgeList } from "../../platform/messages/long-list.messages.ts";
+import { buildDecisionEmail, decisionEmailLabel, type DecisionMailFacts, paragraph } from "../record/decision.mails.ts";
+
+type NoticeFacts = DecisionMailFacts & {
+  /** The decision's cited number. */
+  readonly number: string;
+  /** The province's own. */
+  readonly awardees: readonly Awardee[];
+  readonly allianceId: string;
+};
+
+const labelAwardee = ({ nominee, organisationName }: Awardee): string =>
+  nominee.kind === "individual" ? `${labelNominee(nominee)}, ${organisationName}` : nominee.name;
+
+/** Builds the notice that tells a reviewer which of the province's nominees a decision awards. */
+export function buildProvinceNotice(facts: NoticeFacts, publicUrl: string): Mail {
+  const { decision, season, to, number, awardees, allianceId } = facts;
+  const grant = `${formatAwardeeCount(awardees)} được tặng ${decisionEmailLabel(decision)}`;
+  const id = `province-awarded-${decision.id}-${to.id}-${allianceId}`.slice(0, 120);
+  return {
+    ...buildDecisionEmail("province-awarded", id, facts, `Quyết định số ${number}: ${grant}`, [
+      paragraph(`Theo Quyết định số ${number} (${season.name}), địa phương của ông/bà có ${grant}. Xin chúc mừng!`),
+      {
+        kind: "button",
+        label: "Tải danh sách được khen thưởng",
+        url: `${publicUrl}${routes.decisionAwardeesSheet(decision.id)}`,
+      },
+      { kind: "list", items: abridgeList(awardees.map(labelAwardee), "vi") },
+    ]),
+    // The decision's page would otherwise read one for each province.
+    about: [],
+    mayWait: true,
+    result: { outcome: "awarded", nominationIds: awardees.map(({ nominationId }) => nominationId) },
+  };
+}

@@ -1,0 +1,109 @@
+import { expect, it, onTestFinished } from "vitest";
+import { buildPendingMailRecord } from "../../../../functions/adapters/dynamodb/messaging/mail-outbox.ts";
+import { buildProvinceNotice } from "../../../../functions/decisions/issue/province-notice.mails.ts";
+import { returnedMail } from "../../../../functions/nominations/dossier/nomination.mails.ts";
+import { closeNomination } from "../../../../functions/nominations/stages/close-nomination.ts";
+import { nominationEndedMail } from "../../../../functions/nominations/stages/stages.mails.ts";
+import { withMailLayout } from "../../../../functions/platform/mails/mail-body.ts";
+import { buildBallotInvitationMail } from "../../../../functions/votes/ballot/ballot-invitation.mails.ts";
+import { buildDailyDigestMail } from "../../../../functions/work/digest/digest.mails.ts";
+import { Decision } from "../../../../schemas/decision.ts";
+import type { Mail } from "../../../../schemas/messaging/mail.ts";
+import type { NominationEnding } from "../../../../schemas/nominations/nomination.ts";
+import { aDraft } from "../../../support/a-nomination.ts";
+import { anId, aSession, aVoter } from "../../../support/a-session.ts";
+import { deskFixture } from "../../../support/desk-fixture.ts";
+
+const publicUrl = "https://suyton.example";
+const now = "2022-10-11T01:00:00.000Z";
+const to = { id: "hoa", name: "Lê Thị Hoa", email: "hoa@mau.example" };
+const season = { name: "Khen thưởng sáu tháng đầu năm 2022" };
+const numbers = (length: number, from = 1) => Array.from({ length }, (_, index) => from + index);
+const aNominee = (number: number) =>
+  ({ kind: "individual", name: `Nguyễn Thị Thu Hà ${number}`, organisationId: "htx-po-ko" }) as const;
+const contextOf = (number: number) => ({
+  nomination: aDraft({ id: anId("n", number), nominee: aNominee(number), decisionNumber: "05/QĐ-LMHTXVN" }),
+  season,
+  to,
+  publicUrl,
+});
+const ended = (ending: NominationEnding) => (number: number) => nominationEndedMail(contextOf(number), ending, "");
+
+function provinceNotice(number: number, listed: readonly number[]) {
+  const awardees = listed.map((one) => ({
+    nominationId: anId("n", one),
+    nominee: aNominee(one),
+    organisationName: "Hợp tác xã dịch vụ nông nghiệp tổng hợp Thành Công",
+    province: "Kon Tum",
+  }));
+  const fields = {
+    seasonId: "nam-2022",
+    award: "MERIT_BCH",
+    year: 2022,
+    state: "published",
+    resumed: true,
+    version: 1,
+  };
+  const decision = Decision.parse({ ...fields, id: anId("d", number), awardees, openedAt: now });
+  const cited = `0${number}/QĐ-LMHTXVN`;
+  return buildProvinceNotice({ decision, season, to, awardees, number: cited, allianceId: "lm-kon-tum" }, publicUrl);
+}
+const digestOf = (held: readonly Mail[]) =>
+  buildDailyDigestMail(
+    { id: "daily-hoa", to, publicUrl, now },
+    undefined,
+    held.map((mail) => buildPendingMailRecord(mail, now)),
+  )!;
+const countWords = (mail: Mail) =>
+  `${mail.subject} ${withMailLayout(mail, "024 0000 0000", publicUrl).text}`.split(/\s+/u).length;
+
+it("tells three awards before an earlier refusal, and gives the totals in the subject", () => {
+  const { subject, text } = digestOf([ended("not-chosen")(4), ...numbers(3).map(ended("decided"))]);
+  expect(subject).toBe("Kết quả khen thưởng: 3 được khen thưởng, 1 không được chọn");
+  expect(text.match(/^(?:Đã có quyết định|Kết quả bình xét).* (\d)$/gmu)?.map((line) => line.at(-1))).toEqual([
+    "1",
+    "2",
+    "3",
+    "4",
+  ]);
+});
+
+it("keeps the subject of a single result, and counts other news apart", () => {
+  const award = ended("decided")(1);
+  expect(digestOf([award]).subject).toBe(award.subject);
+  expect(digestOf([ended("lapsed")(2), award]).subject).toBe("Kết quả khen thưởng: 1 được khen thưởng (và 1 tin khác)");
+});
+
+it("counts an awardee once for a reviewer who also wrote the dossier", () => {
+  expect(digestOf([provinceNotice(1, [1, 2]), ended("decided")(1)]).subject).toContain(": 2 được khen thưởng");
+});
+
+it.each([1, 5])("stays within 600 words with %i decisions of 419, and links each list", (count) => {
+  const notices = numbers(count).map((number) => provinceNotice(number, numbers(419, number * 1_000)));
+  const digest = digestOf([...numbers(200).map(ended("not-chosen")), ...notices]);
+  expect(digest.subject).toContain(`${count * 419} được khen thưởng, 200 không được chọn`);
+  expect(digest.text.match(/awardees\.xlsx/gu)).toHaveLength(count);
+  expect(countWords(digest)).toBeLessThanOrEqual(600);
+});
+
+it("tells the province of a dossier that was not chosen, without the reason", async () => {
+  const deps = await deskFixture();
+  onTestFinished(() => deps.close());
+  const { id } = await deps.nominate(1);
+  await closeNomination(deps, { nominationId: id, outcome: { outcome: "not-chosen", reason: "Được 2/5 phiếu." } });
+  const notices = deps.mails.filter(({ kind }) => kind === "not-chosen");
+  expect(notices.map((mail) => [mail.to.personId, mail.text.includes("2/5")])).toEqual([
+    ["hoa", true],
+    ["lan", false],
+  ]);
+});
+
+it("puts an email's button above its table, and keeps a list with its caption", () => {
+  const { html } = buildBallotInvitationMail(aSession(), aVoter(1), publicUrl);
+  expect(html.match(/<(?:a|table|ul)\b/gu)).toEqual(["<a", "<table", "<ul"]);
+  const context = contextOf(1);
+  const nomination = { ...context.nomination, returnReasons: [{ reason: "Thiếu số liệu." }] };
+  expect(returnedMail({ ...context, nomination }, 1).text).toMatch(
+    /\/nominations\/\S+\n\nChỉ cần sửa những điểm sau:\n\n- /u,
+  );
+});
