@@ -39,7 +39,7 @@ export async function listDecisions(
   const [seasons, counts, latest] = await Promise.all([
     deps.registry.listSeasons(),
     deps.nominations.countOpen(),
-    query.has("season") ? undefined : deps.decisions.findLatest(yearOf(toLocalDate(deps.clock.now()))),
+    query.has("season") ? undefined : findLatestDecision(deps),
   ]);
   const chosen = seasons.find(({ id }) => id === query.get("season"));
   const season = chosen ?? seasons.find(({ id }) => id === latest?.seasonId) ?? seasons[0];
@@ -77,6 +77,12 @@ export async function listDecisions(
         : undefined,
     result: result === "drafted" || result === "nothing" ? result : undefined,
   });
+}
+
+/** In January, the latest is last year's. */
+async function findLatestDecision({ clock, decisions }: Pick<Deps, "clock" | "decisions">) {
+  const year = yearOf(toLocalDate(clock.now()));
+  return (await decisions.findLatest(year)) ?? decisions.findLatest(year - 1);
 }
 
 const decisionsUrl = (query: Record<string, string>): string =>

@@ -1,6 +1,6 @@
 import { routes } from "../../../schemas/routes/routes.ts";
 import { formatDateTime } from "../../../schemas/values/dates.ts";
-import type { Session } from "../../../schemas/votes/session.ts";
+import type { Session, SessionSummary } from "../../../schemas/votes/session.ts";
 import { linkProblemMessages } from "../../auth/link-problem.messages.ts";
 import { Button } from "../../platform/components/forms/button.tsx";
 import { CsrfField } from "../../platform/components/forms/field.tsx";
@@ -14,6 +14,7 @@ import { PublishedVoteLists } from "../results/entry-lists.page.tsx";
 import { FoldedResults } from "../results/folded-results.page.tsx";
 import { describeResult } from "../results/results.rules.ts";
 import { ChangedVoters } from "../seats/changed-voters/changed-voters.page.tsx";
+import { ownBallotMessages } from "../session/view/own-ballot.messages.ts";
 import { voteMessages } from "../session/votes.messages.ts";
 import { ballotMessages } from "./ballot.messages.ts";
 import { receiptMessages } from "./receipts/receipts.messages.ts";
@@ -47,6 +48,9 @@ type Props = {
   readonly mandate?: { readonly name: string; readonly position: string } | undefined;
   /** Set if this link cast the ballot: the receipt email's status and recipient. */
   readonly receipt?: { readonly mailStatus: (typeof receiptMailStatuses)[number]; readonly to: string } | undefined;
+  /** The member's other open votes. */
+  readonly otherVotes?: readonly SessionSummary[];
+  readonly isInvitationSent?: boolean;
   /** The contact person for problems. Defaults to the desk. */
   readonly contact?: { readonly name: string; readonly organisation: string } | undefined;
 };
@@ -83,6 +87,7 @@ export const BallotStatePage = (props: Props) => {
       {receipt?.mailStatus === "sent" && <Notice kind="done" title={messages.receiptSent} />}
       {receipt?.mailStatus === "failed" && <Notice kind="warning" title={messages.receiptFailed} />}
       {receipt?.mailStatus === "held" && <Notice kind="warning" title={messages.receiptHeld} />}
+      <OtherVotes {...props} />
       {receipt && ["offered", "failed", "held"].includes(receipt.mailStatus) && (
         <form method="post" action={pagePathname(pageContext)}>
           <CsrfField />
@@ -128,6 +133,36 @@ export const BallotStatePage = (props: Props) => {
         ]}
       />
     </Layout>
+  );
+};
+
+const OtherVotes = ({ otherVotes = [], isInvitationSent = false }: Props) => {
+  const pageContext = usePageContext();
+  const { language } = pageContext;
+  const messages = ownBallotMessages[language].others;
+  return otherVotes.length === 0 ? null : (
+    <section aria-labelledby="other-votes">
+      <h2 id="other-votes">{messages.title}</h2>
+      {isInvitationSent ? <Notice kind="done" title={messages.sent} /> : <p>{messages.lead}</p>}
+      {otherVotes.map(({ id, title, closesAt }) => (
+        <form class="card" method="post" action={pagePathname(pageContext)}>
+          <CsrfField />
+          <input type="hidden" name="session" value={id} />
+          <h3>{title}</h3>
+          <p>{messages.closes(formatDateTime(closesAt, language))}</p>
+          <div class="acts">
+            <Button kind="secondary" name="step" value="invitation">
+              {messages.resend}
+              <span class="hidden"> – {title}</span>
+            </Button>
+            <a href={routes.session(id)}>
+              {messages.signedIn}
+              <span class="hidden"> – {title}</span>
+            </a>
+          </div>
+        </form>
+      ))}
+    </section>
   );
 };
 

@@ -20,6 +20,7 @@ import { buildBallotReceiptMail } from "./ballot.mails.ts";
 import { BallotPage } from "./ballot.page.tsx";
 import type { BallotPaper } from "./ballot.rules.ts";
 import { loadBallotPaper } from "./groups/load-ballot-paper.ts";
+import { loadOtherOpenVotes, resendOtherInvitation } from "./other-ballots.ts";
 import { submitBallot, resumeIfAllVoted } from "./submit-ballot.ts";
 
 type LinkRequest = Pick<PageRequest, "method" | "form" | "pageContext" | "query"> & {
@@ -50,6 +51,7 @@ const dependencies = [
   providers.seating,
   providers.sessions,
   providers.signBallot,
+  providers.taskSources,
 ];
 
 /**
@@ -69,14 +71,28 @@ export async function castBallot(deps: DepsFrom<typeof dependencies>, request: L
     const context = { session, voter, paper, pageContext, mandate, receipt };
     return method === "POST" ? handleBallotPost(deps, context, form) : showBallotForm(deps, context, {}, 200);
   }
-  const [contact, wasCastByThisLink] = await Promise.all([
+  const showsOthers = outcome === "already-cast" && !resolved.byDeputy;
+  if (showsOthers && method === "POST" && form.get("step") === "invitation") {
+    const isSent = await resendOtherInvitation(deps, voter, form.get("session") ?? undefined);
+    return seeOther(`${pagePathname(pageContext)}${isSent ? "?invitation=sent" : ""}`);
+  }
+  const [contact, wasCastByThisLink, otherVotes] = await Promise.all([
     namesContact(outcome) ? loadDeskContact(deps) : undefined,
     deps.ballotBoxes.hasBallot(id, round, deps.ballotEncryptor.deriveBallotId(id, round, receipt)),
+    showsOthers ? loadOtherOpenVotes(deps, voter, id) : [],
   ]);
   const deputy = resolved.byDeputy ? mandate : undefined;
   const mailStatus = receiptMailStatuses.find((status) => status === query.get("receipt")) ?? "offered";
   const mail = wasCastByThisLink ? { mailStatus, to: (deputy ?? voter).email } : undefined;
-  const state = { session, status: outcome, mandate, contact, receipt: mail };
+  const state = {
+    session,
+    status: outcome,
+    mandate,
+    contact,
+    receipt: mail,
+    otherVotes,
+    isInvitationSent: query.get("invitation") === "sent",
+  };
   if (method === "GET") return htmlReply(pageContext, BallotStatePage, state);
   if (wasCastByThisLink && form.get("step") === "receipt") {
     if (await deps.mailer.isHeld()) return seeOther(`${pagePathname(pageContext)}?receipt=held`);

@@ -1,3 +1,4 @@
+import type { Mail } from "../../../schemas/messaging/mail.ts";
 import { withCurrentHolders } from "../../../schemas/rules/votes/current-voters.rules.ts";
 import { roundVoters } from "../../../schemas/rules/votes/rounds.rules.ts";
 import type { Session, Voter } from "../../../schemas/votes/session.ts";
@@ -5,8 +6,12 @@ import * as providers from "../../adapters/providers.ts";
 import type { DepsFrom } from "../../platform/inject.ts";
 import { Forbidden } from "../../platform/pure/errors.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
+import type { Deps } from "../../ports/deps.ts";
 import { loadRoundElectorate } from "../seats/seats.ts";
 import { loadVisibleSession } from "../session/find-session.ts";
+import { toMailId } from "../session/session.mails.ts";
+import { buildBallotInvitationMail } from "./ballot-invitation.mails.ts";
+import { ballotUrlTemplate, buildBallotLink } from "./ballot-link.ts";
 import { hasOwnBallot } from "./own-ballot.rules.ts";
 
 export const ownBallotDependencies = [
@@ -37,4 +42,26 @@ export async function loadOwnBallot(
   if (!member) throw new Forbidden(`The viewer has no ballot in session ${id}`);
   if (!hasOwnBallot(viewer, stored)) return { session };
   return { session, voter: { ...member, email: viewer.person.email } };
+}
+
+/**
+ * Emails a member a new link to their ballot, at most once in each clock hour. It is sent whether or not
+ * they have voted, and is not listed with the session's emails.
+ */
+export async function sendOwnBallotLink(
+  { clock, mailer, publicUrl }: Pick<Deps, "clock" | "mailer" | "publicUrl">,
+  session: Session,
+  voter: Voter,
+  { keepsLinks }: Pick<Mail, "keepsLinks"> = {},
+): Promise<void> {
+  const hour = clock.now().slice(0, 13).replaceAll(/\D/gu, "");
+  // Separate ids, so that the holder of a forwarded link cannot use up the member's own, revoking resend.
+  const prefix = keepsLinks ? "ballot-copy" : "ballot-link";
+  await mailer.send({
+    ...buildBallotInvitationMail(session, voter, ballotUrlTemplate(publicUrl)),
+    id: toMailId(`${prefix}-${session.id}-${session.round}-${hour}-${voter.personId}`),
+    about: [],
+    link: buildBallotLink(session, voter),
+    ...(keepsLinks && { keepsLinks }),
+  });
 }

@@ -122,13 +122,14 @@ const maxUnfinishedRead = 60;
 
 /**
  * Loads a page of opened seasons, each with the sessions that the viewer may see (possibly none).
- * Those with an open vote come first, then this year's, then the newest. `after` is the cursor: a season id, optionally followed by a dot and a cursor
- * within that season.
+ * Those with an open vote come first, then those with an unfinished or awaited one, then this year's, then the
+ * newest. `after` is the cursor: a season id, optionally followed by a dot and a cursor within that season.
  */
 export async function listVisibleSessions(
   { sessions, registry, clock }: Pick<Deps, "clock" | "registry" | "sessions">,
   viewer: Viewer,
   after = "",
+  awaitingSeasonIds: readonly string[] = [],
 ): Promise<Page<VisibleSeasonSessions>> {
   const [fromSeasonId, cursor] = after.split(".");
   const today = toLocalDate(clock.now());
@@ -139,10 +140,12 @@ export async function listVisibleSessions(
   const isVoting = ({ id }: Season) =>
     Number(unfinished.some(({ seasonId, state }) => seasonId === id && state === "open"));
   const year = Number(today.slice(0, 4));
-  const isCurrent = (season: Season) => Number(isVoting(season) > 0 || season.year === year);
+  const hasWork = ({ id }: Season) =>
+    Number(awaitingSeasonIds.includes(id) || unfinished.some(({ seasonId }) => seasonId === id));
+  const isCurrent = (season: Season) => Number(hasWork(season) > 0 || season.year === year);
   const all = seasons
     .filter(({ opens }) => opens <= today)
-    .toSorted((a, b) => isVoting(b) - isVoting(a) || isCurrent(b) - isCurrent(a));
+    .toSorted((a, b) => isVoting(b) - isVoting(a) || hasWork(b) - hasWork(a) || isCurrent(b) - isCurrent(a));
   const first = Math.max(
     0,
     all.findIndex(({ id }) => id === fromSeasonId),

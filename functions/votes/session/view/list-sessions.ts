@@ -31,8 +31,11 @@ export async function listSessions(
   { pageContext, viewer, query }: Pick<SignedInRequest, "pageContext" | "viewer" | "query">,
 ): Promise<Reply> {
   const now = deps.clock.now();
+  const awaitingSeasonIds = (await deps.nominations.countOpen())
+    .filter(({ awaited }) => awaited === "cluster-vote" || awaited === "council-vote")
+    .map(({ seasonId }) => seasonId);
   const [{ items, next }, clusters, { silentVotes }, links] = await Promise.all([
-    listVisibleSessions(deps, viewer, query.get("after") ?? undefined),
+    listVisibleSessions(deps, viewer, query.get("after") ?? undefined, awaitingSeasonIds),
     deps.registry.listClusters(Number(toLocalDate(now).slice(0, 4))),
     deps.operation.load(),
     deps.taskSources.listLinksSentTo(viewer.person.email, now),

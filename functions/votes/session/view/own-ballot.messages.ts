@@ -9,6 +9,14 @@ export const ownBallotMessages = defineMessages({
     actHint: "Khi thư mới được gửi, đường dẫn cũ không dùng được nữa.",
     act: "Gửi lại đường dẫn bỏ phiếu cho tôi",
     sent: (email: string) => `Đường dẫn bỏ phiếu được gửi tới ${email}, mỗi giờ nhiều nhất một thư.`,
+    others: {
+      title: "Các phiên khác đang mở của ông/bà",
+      lead: "Mỗi phiên có thư mời riêng. Phiên nào đã bỏ phiếu rồi thì không cần làm gì thêm.",
+      closes: (time: string) => `Bỏ phiếu đến ${time}`,
+      resend: "Gửi lại thư mời cho tôi",
+      signedIn: "Mở bằng tài khoản",
+      sent: "Xin xem hộp thư. Thư mời của mỗi phiên được gửi lại nhiều nhất một lần mỗi giờ",
+    },
   },
   en: {
     title: "Your ballot",
@@ -17,5 +25,13 @@ export const ownBallotMessages = defineMessages({
     actHint: "The old link stops working once the new one is sent.",
     act: "Email me my ballot link again",
     sent: (email: string) => `Your ballot link goes to ${email}, at most once an hour.`,
+    others: {
+      title: "Your other open votes",
+      lead: "Each vote has its own invitation. Where you have voted, there is nothing more to do.",
+      closes: (time) => `Voting until ${time}`,
+      resend: "Email me the invitation again",
+      signedIn: "Open with my account",
+      sent: "Please check your inbox. Each vote’s invitation is sent again at most once an hour",
+    },
   },
 });

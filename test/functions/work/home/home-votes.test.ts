@@ -71,6 +71,8 @@ it("the first page lists all of this year's seasons, so that none with waiting d
 it("the list does not deny a past session that is on its next page", async () => {
   await startCouncilVote();
   await deps.sessions.save({ ...(await deps.loadSession(1)), state: "cancelled" });
+  const before = (await deps.nominations.find(anId("n", 1)))!;
+  await deps.nominations.save({ before, after: { ...before, state: "closed", ending: "withdrawn" }, events: [] });
   await addNewerSeasons();
   deps.setNow("2023-01-10T03:00:00.000Z");
   const [, list] = await memberPages();

@@ -1,0 +1,43 @@
+import { sessionDisplayState } from "../../../schemas/rules/votes/rounds.rules.ts";
+import { toLocalDate } from "../../../schemas/values/dates.ts";
+import type { SessionSummary, Voter } from "../../../schemas/votes/session.ts";
+import type { DepsFrom } from "../../platform/inject.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { selectCurrentLinks } from "../../work/records/current-links.rules.ts";
+import { loadOwnBallot, type ownBallotDependencies, sendOwnBallotLink } from "./own-ballot.ts";
+
+/** Lists the open votes to which a member was invited, apart from one, whether or not the member has voted. */
+export async function loadOtherOpenVotes(
+  { clock, registry, taskSources }: Pick<Deps, "clock" | "registry" | "taskSources">,
+  { personId, email }: Voter,
+  exceptId: string,
+): Promise<SessionSummary[]> {
+  const now = clock.now();
+  const links = (await taskSources.listLinksSentTo(email, now)).filter(
+    ({ purpose, deputyFor, subjectId }) => purpose === "ballot" && deputyFor === undefined && subjectId !== exceptId,
+  );
+  if (links.length === 0) return [];
+  const seats = await registry.listSeatsByPerson(personId, toLocalDate(now));
+  const votes = selectCurrentLinks(links, seats).map(async ({ subjectId, occasion }) => {
+    const session = await taskSources.findSessionHead(subjectId);
+    const isOpen =
+      session?.round === occasion && sessionDisplayState(session, now) === "open" && session.closesAt > now;
+    return isOpen ? [session] : [];
+  });
+  return (await Promise.all(votes)).flat().toSorted((a, b) => a.closesAt.localeCompare(b.closesAt));
+}
+
+/**
+ * Emails a member the invitation to another vote again, and returns whether that vote is still open. The link
+ * that asks may have been forwarded, so it opens no further ballot and voids no earlier link.
+ */
+export async function resendOtherInvitation(
+  deps: DepsFrom<typeof ownBallotDependencies> & Pick<Deps, "mailer" | "publicUrl">,
+  { personId, name, email }: Voter,
+  sessionId: string | undefined,
+): Promise<boolean> {
+  const seats = await deps.registry.listSeatsByPerson(personId, toLocalDate(deps.clock.now()));
+  const { session, voter } = await loadOwnBallot(deps, { person: { id: personId, name, email }, seats }, sessionId);
+  if (voter) await sendOwnBallotLink(deps, session, voter, { keepsLinks: true });
+  return voter !== undefined;
+}
