@@ -100,3 +100,7 @@ export type Bilingual = z.infer<typeof Bilingual>;
 /** The language of a page. Vietnamese is the default. */
 export const Language = z.enum(["vi", "en"]);
 export type Language = z.infer<typeof Language>;
+
+/** A decision's number. The office's register may add one letter: `203a` is independent of 203, and follows it. */
+export const DecisionNumber = z.union([PositiveInt, z.string().regex(/^[1-9]\d{0,5}[a-z]$/u)]);
+export type DecisionNumber = z.infer<typeof DecisionNumber>;

@@ -3,17 +3,17 @@ import type { Decision, DecisionReference, IssuedFile, IssuedDocument } from "..
 import type { CopyInspection } from "../../schemas/documents/external-signing.ts";
 import type { NumberInYear, ProducedDocument } from "../../schemas/documents/produced-document.ts";
 import type { Mail } from "../../schemas/messaging/mail.ts";
-import type { Id, Instant, LocalDate } from "../../schemas/primitives.ts";
+import type { DecisionNumber, Id, Instant, LocalDate } from "../../schemas/primitives.ts";
 import type { PastAward } from "../../schemas/registry/registry.ts";
 import type { Lagging, Page } from "./paging.ts";
 
 /** Limits on a decision's number that come from outside the table. */
-export type NumberBounds = { readonly above?: number; readonly exactly?: number };
+export type NumberBounds = { readonly above?: number; readonly exactly?: DecisionNumber };
 
 /** Stores award decisions and assigns their official numbers. */
 export type DecisionStore = {
   readonly find: (id: Id) => Promise<Decision | undefined>;
-  readonly findByNumber: (number: number, year: number) => Promise<Decision | undefined>;
+  readonly findByNumber: (number: DecisionNumber, year: number) => Promise<Decision | undefined>;
   readonly save: (decision: Decision, mails?: readonly Mail[]) => Promise<Decision>;
   /**
    * Saves several decisions atomically, each with an optimistic lock. Throws `StaleWrite` on a
@@ -22,7 +22,7 @@ export type DecisionStore = {
   readonly saveMany: (decisions: readonly Decision[]) => Promise<void>;
   /**
    * Saves a decision and reserves the number that the desk entered. Returns false, without saving,
-   * if another decision has entered it.
+   * if another decision has entered or been given it.
    */
   readonly saveWithEntry: (decision: Decision, mails?: readonly Mail[]) => Promise<boolean>;
   /** Whether every older decision that needs `signedPlaces` has them. */
@@ -32,14 +32,16 @@ export type DecisionStore = {
   readonly findByFileHash: (sha256: string) => Promise<Decision | undefined>;
   /**
    * Assigns the next number and the date, in the transaction that moves the decision to `numbered`.
-   * Idempotent: a numbered decision is returned unchanged. The number is higher than `above`, or is
-   * `exactly` the one that the decision had before the table was restored.
+   * Idempotent: a numbered decision is returned unchanged. The number is higher than `above` and passes over
+   * those that the desk has entered for others, or it is `exactly` the one on a paper or in the archive.
    */
   readonly assignNumber: (decision: Decision, date: LocalDate, bounds?: NumberBounds) => Promise<Decision>;
   /** Lists the registry's award rows of a year, for comparison with the decisions. */
   readonly listAwardRows: (year: number) => Promise<PastAward[]>;
   /** Returns the decision id for each of these numbers of a year; undefined marks a gap. */
-  readonly listIdsByNumber: (year: number, numbers: readonly number[]) => Promise<readonly (Id | undefined)[]>;
+  readonly listIdsByNumber: (year: number, numbers: readonly DecisionNumber[]) => Promise<readonly (Id | undefined)[]>;
+  /** Whether the desk has ever entered this number, even for a decision that has since given it up. */
+  readonly wasEntered: (number: NumberInYear) => Promise<boolean>;
   /** Finds the decision with the year's highest number. */
   readonly findLatest: (year: number) => Promise<Decision | undefined>;
   readonly listSummaries: (seasonId: string) => Promise<DecisionReference[]>;
@@ -130,7 +132,7 @@ export type NumberRegister = {
   /** Claims a number for a decision. Returns false if it belongs to another. Idempotent. */
   readonly claim: (number: NumberInYear, decisionId: Id) => Promise<boolean>;
   /** Lists a year's claimed numbers in ascending order. */
-  readonly list: (year: number) => Promise<number[]>;
+  readonly list: (year: number) => Promise<DecisionNumber[]>;
   /** Undefined if the number is free, or was only named by the operator in a restore. */
   readonly findHolder: (number: NumberInYear) => Promise<string | undefined>;
 };

@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { StoredLine, LocalDate, PositiveInt } from "../primitives.ts";
+import { DecisionNumber, StoredLine, LocalDate } from "../primitives.ts";
 import { SignatureBlock } from "./document.ts";
 
 const line = StoredLine.pipe(z.string().min(1).max(400));
@@ -32,7 +32,7 @@ export const CertificatesDocument = z.object({
   inscription: line.optional(),
   /** The citation: `Đã có thành tích xuất sắc trong phong trào thi đua năm 2022`. */
   merit: line,
-  number: PositiveInt,
+  number: DecisionNumber,
   code: line,
   date: LocalDate,
   place: line,

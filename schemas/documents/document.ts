@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { Digest, StoredLine, LocalDate, PositiveInt } from "../primitives.ts";
+import { DecisionNumber, Digest, StoredLine, LocalDate } from "../primitives.ts";
 
 /** A printed paragraph. */
 export const longLine = StoredLine.pipe(z.string().min(1).max(4_000));
@@ -23,7 +23,7 @@ export const Letterhead = z.object({
   /** The issuing body, one entry per printed line: `["LIÊN MINH", "HỢP TÁC XÃ VIỆT NAM"]`. */
   issuer: z.array(shortLine).min(1).max(3),
   /** The serial number. Null until the document is issued. */
-  number: PositiveInt.nullable(),
+  number: DecisionNumber.nullable(),
   /** The code after the number: `QĐ-LMHTXVN`. */
   code: shortLine,
   place: shortLine,

@@ -1,12 +1,12 @@
 import * as z from "zod";
 import { DossierFile } from "../files/dossier.ts";
-import { Instant, LocalDate, PositiveInt, Slug, Digest } from "../primitives.ts";
+import { DecisionNumber, Instant, LocalDate, PositiveInt, Slug, Digest } from "../primitives.ts";
 import { Account } from "../registry/registry.ts";
 import { CertificateClaims } from "../submissions/submission-reference.ts";
 import { NumberInYear } from "./produced-document.ts";
 
 /** A decision's number and date in the office's register. */
-export const RegisterEntry = z.object({ number: PositiveInt, date: LocalDate });
+export const RegisterEntry = z.object({ number: DecisionNumber, date: LocalDate });
 export type RegisterEntry = z.infer<typeof RegisterEntry>;
 
 /** What an uploaded PDF's signatures and pages show. It says nothing about who holds a certificate. */

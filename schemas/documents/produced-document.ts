@@ -1,8 +1,8 @@
 import * as z from "zod";
-import { PositiveInt } from "../primitives.ts";
+import { DecisionNumber } from "../primitives.ts";
 
 /** A decision's number in the series of its year. */
-export const NumberInYear = z.object({ number: PositiveInt, year: z.int() });
+export const NumberInYear = z.object({ number: DecisionNumber, year: z.int() });
 export type NumberInYear = z.infer<typeof NumberInYear>;
 
 /** What the public may learn about a file that the system produced. It holds nothing private. */

@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { Decision, DecisionReference } from "../../../schemas/decision.ts";
-import type { RegisterEntry } from "../../../schemas/documents/external-signing.ts";
-import { Id } from "../../../schemas/primitives.ts";
+import type { NumberInYear } from "../../../schemas/documents/produced-document.ts";
+import { type DecisionNumber, Id } from "../../../schemas/primitives.ts";
 import { Organisation, PastAward } from "../../../schemas/registry/registry.ts";
 import { endedDecisionDigest } from "../../../schemas/rules/decisions/decision-digest.rules.ts";
 import { yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
@@ -30,10 +30,12 @@ const Reservation = DecisionPointer.extend({ version: z.int() });
 
 const recoveredPlacesKey = { PK: "SIGNED-PLACES", SK: "RECOVERED" };
 
-const reservationKey = ({ number, date }: RegisterEntry) => ({
-  ...keys.issuedNumber(number, yearOf(date)),
-  SK: "ENTERED",
-});
+const reservationKey = ({ number, year }: NumberInYear) => ({ ...keys.issuedNumber(number, year), SK: "ENTERED" });
+
+const hasEntered = (decision: Decision | undefined, { number, year }: NumberInYear): boolean => {
+  const entry = decision?.cancelled ? undefined : decision?.external?.entry;
+  return entry?.number === number && yearOf(entry.date) === year;
+};
 
 const finalStates: readonly Decision["state"][] = ["published", "cancelled"];
 
@@ -84,9 +86,27 @@ const buildDecisionPut = (decision: Decision): TableWrite => ({
  */
 export const dynamoDecisions = (table: WorkTable, clock: Clock): DecisionStore => {
   const find = (id: Id) => table.get(Decision, keys.decision(id));
-  const findByNumber = async (number: number, year: number) => {
+  const findByNumber = async (number: DecisionNumber, year: number) => {
     const issued = await table.get(DecisionPointer, keys.issuedNumber(number, year));
     return issued && find(issued.decisionId);
+  };
+
+  /** A reservation counts only while its decision still has the number entered, so none is deleted. */
+  const loadReservation = async (number: NumberInYear) => {
+    const { decisionId, version = 0 } = (await table.get(Reservation, reservationKey(number))) ?? {};
+    const isHeld = decisionId !== undefined && hasEntered(await find(decisionId), number);
+    return {
+      holderId: isHeld ? decisionId : undefined,
+      version,
+      when: version === 0 ? ("absent" as const) : { version },
+    };
+  };
+
+  /** The check fails the transaction if the desk enters the number meanwhile. */
+  const findFreeNumber = async (number: number, year: number): Promise<{ number: number; check: TableWrite }> => {
+    const { holderId, when } = await loadReservation({ number, year });
+    if (holderId !== undefined) return findFreeNumber(number + 1, year);
+    return { number, check: { check: reservationKey({ number, year }), when } };
   };
 
   const tryAssignNumber = async (
@@ -98,35 +118,38 @@ export const dynamoDecisions = (table: WorkTable, clock: Clock): DecisionStore =
     const counterKey = keys.series(series, year);
     const counter = await table.get(Counter, counterKey);
     const last = counter?.last ?? 0;
-    const number = exactly ?? Math.max(last, above) + 1;
+    const { number, check } =
+      exactly === undefined ? await findFreeNumber(Math.max(last, above) + 1, year) : { number: exactly };
     const numbered: Decision = { ...decision, state: "numbered", number, date };
     const ids = new Set(decision.awardees.map(({ nominee }) => nominee.organisationId));
     const organisations = await table.getMany(Organisation, [...ids].map(keys.organisation));
     await table.write([
       {
-        put: { ...counterKey, last: Math.max(last, number), version: (counter?.version ?? 0) + 1 },
+        put: {
+          ...counterKey,
+          last: typeof number === "number" ? Math.max(last, number) : last,
+          version: (counter?.version ?? 0) + 1,
+        },
         when: counter ? { version: counter.version } : "absent",
       },
       { put: { ...keys.issuedNumber(number, year), decisionId: decision.id }, when: "absent" },
+      ...(check ? [check] : []),
       buildDecisionPut(numbered),
       ...buildGrantSumWrites(numbered, organisations),
     ]);
     return { ...numbered, version: decision.version + 1 };
   };
 
-  /** A reservation counts only while its decision still has the number entered, so none is deleted. */
   const buildReservationWrites = async ({ id, external }: Decision): Promise<TableWrite[] | undefined> => {
     if (!external?.entry) return [];
-    const key = reservationKey(external.entry);
-    const { decisionId = id, version = 0 } = (await table.get(Reservation, key)) ?? {};
-    const other = decisionId === id ? undefined : await find(decisionId);
-    const entry = other?.cancelled ? undefined : other?.external?.entry;
-    if (entry && reservationKey(entry).PK === key.PK) return undefined;
+    const entered = { number: external.entry.number, year: yearOf(external.entry.date) };
+    const { holderId, version, when } = await loadReservation(entered);
+    if (holderId !== undefined) return holderId === id ? [] : undefined;
+    const issuedKey = keys.issuedNumber(entered.number, entered.year);
+    if (await table.get(DecisionPointer, issuedKey)) return undefined;
     return [
-      {
-        put: { ...key, decisionId: id, version: version + 1 },
-        when: version === 0 ? "absent" : { version },
-      },
+      { put: { ...reservationKey(entered), decisionId: id, version: version + 1 }, when },
+      { check: issuedKey, when: "absent" },
     ];
   };
 
@@ -174,6 +197,7 @@ export const dynamoDecisions = (table: WorkTable, clock: Clock): DecisionStore =
       );
       return issued.map((pointer) => pointer?.decisionId);
     },
+    wasEntered: async (number) => (await table.get(Reservation, reservationKey(number))) !== undefined,
     listAwardRows: (year) =>
       table.queryTracked(PastAward, {
         index: "byPlace",

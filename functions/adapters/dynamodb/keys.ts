@@ -1,7 +1,9 @@
 import { createHash } from "node:crypto";
 import { oneTimeCredentialKey } from "../../../schemas/auth/web-session.ts";
+import type { DecisionNumber } from "../../../schemas/primitives.ts";
 import type { CampaignYearKey } from "../../../schemas/registry/pledge.ts";
 import type { Seat } from "../../../schemas/registry/registry.ts";
+import { toNumberKey } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { registryLayoutKey } from "../../../schemas/runtime/tables.ts";
 
 export type ItemKey = { readonly PK: string; readonly SK: string };
@@ -165,8 +167,8 @@ export const keys = {
     SK: `${personId}#${id}`,
   }),
   decision: (id: string): ItemKey => ({ PK: `DECISION#${id}`, SK: "DECISION" }),
-  issuedNumber: (number: number, year: number): ItemKey => ({
-    PK: `ISSUED#${year}#${padTo6(number)}`,
+  issuedNumber: (number: DecisionNumber, year: number): ItemKey => ({
+    PK: `ISSUED#${year}#${toNumberKey(number)}`,
     SK: "ISSUED",
   }),
   issuedFile: (sha256: string): ItemKey => ({ PK: `FILE#${sha256}`, SK: "FILE" }),

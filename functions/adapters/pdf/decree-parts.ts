@@ -1,5 +1,7 @@
 import type { DecisionDocument, SignatureBlock } from "../../../schemas/documents/document.ts";
 import { nationalHeading } from "../../../schemas/documents/national-heading.ts";
+import type { DecisionNumber } from "../../../schemas/primitives.ts";
+import { padDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { type HorizontalSpan, fullWidth, fontSizes } from "./drawing/measures.ts";
 import type { StructureTag } from "./file/tag.ts";
 import { sideBySide, keepWithNext, type LayoutBlock } from "./layout/layout-block.ts";
@@ -99,12 +101,12 @@ export const layoutSignatureColumn = (
 };
 
 /** Formats the document number line, such as `Số: 05/QĐ-LMHTXVN`. */
-export const formatNumberLine = (number: number | null, code: string): string =>
+export const formatNumberLine = (number: DecisionNumber | null, code: string): string =>
   `Số: ${formatDocumentNumber(number)}/${code}`;
 
 /** Formats a document number with at least two digits, or as a blank to fill in if it is null. */
-export const formatDocumentNumber = (number: number | null): string =>
-  number === null ? "\u00a0".repeat(8) : String(number).padStart(2, "0");
+export const formatDocumentNumber = (number: DecisionNumber | null): string =>
+  number === null ? "\u00a0".repeat(8) : padDecisionNumber(number);
 
 /**
  * Formats an official Vietnamese date, such as `ngày 08 tháng 5 năm 2019`. Days are zero-padded; of

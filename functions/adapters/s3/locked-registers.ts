@@ -1,6 +1,10 @@
 import * as z from "zod";
 import { NumberInYear, ProducedDocument } from "../../../schemas/documents/produced-document.ts";
-import { numberClaimKey } from "../../../schemas/rules/decisions/decision-number.rules.ts";
+import {
+  numberClaimKey,
+  compareDecisionNumbers,
+  readDecisionNumber,
+} from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import type { IssuedIndex, NumberRegister } from "../../ports/decisions.ts";
 import type { LockedTexts } from "./s3-locked-texts.ts";
 
@@ -23,9 +27,8 @@ export const lockedNumberRegister = (texts: LockedTexts): NumberRegister => ({
   list: async (year) => {
     const keys = await texts.listKeys(`numbers/${year}/`);
     return keys
-      .flatMap((key) => /\/(\d{6})\.json$/u.exec(key)?.[1] ?? [])
-      .sort()
-      .map(Number);
+      .flatMap((key) => readDecisionNumber(/\/(\w+)\.json$/u.exec(key)?.[1]) ?? [])
+      .sort(compareDecisionNumbers);
   },
   findHolder: async ({ number, year }) => {
     const key = numberClaimKey(number, year);
@@ -48,7 +51,7 @@ export const lockedIssuedIndex = (texts: LockedTexts): IssuedIndex => ({
     texts.putIfAbsent(`issued/units/${unitId}/${year}-${number}.json`, "{}"),
   listUnitDecisions: async (unitId) =>
     (await texts.listKeys(`issued/units/${unitId}/`)).flatMap((key) => {
-      const [, year, number] = /\/(\d{4})-(\d+)\.json$/u.exec(key) ?? [];
-      return NumberInYear.safeParse({ number: Number(number), year: Number(year) }).data ?? [];
+      const [, year, number] = /\/(\d{4})-(\w+)\.json$/u.exec(key) ?? [];
+      return NumberInYear.safeParse({ number: readDecisionNumber(number), year: Number(year) }).data ?? [];
     }),
 });

@@ -1,6 +1,7 @@
 import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 import type { Decision, DecisionReference } from "../../../schemas/decision.ts";
 import type { NominationEvent } from "../../../schemas/nominations/event.ts";
+import type { DecisionNumber } from "../../../schemas/primitives.ts";
 import { formatDecisionNumber, yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
@@ -129,13 +130,13 @@ const diffAwardee = (
 type NumberSeries = {
   readonly year: number;
   /** Set if the office's register numbered some. It also numbers decisions that are not awards. */
-  readonly only?: readonly number[] | undefined;
+  readonly only?: readonly DecisionNumber[] | undefined;
   /** The decision registered for each number. */
   readonly given: readonly (DecisionReference | undefined)[];
   /** All known decisions, in any state. */
   readonly all: readonly DecisionReference[];
   /** The numbers that have a file in the archive. */
-  readonly archived?: readonly number[];
+  readonly archived?: readonly DecisionNumber[];
 };
 
 /** Checks that a year's decision numbers have no gaps or duplicates. */

@@ -1,9 +1,9 @@
-import { Id } from "../../../schemas/primitives.ts";
+import { type DecisionNumber, Id } from "../../../schemas/primitives.ts";
 import { formatDecisionNumber, parseDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 
 /** What to verify. `called` is its label in the report. */
 type AuditSubject = { readonly called: string } & (
-  | { readonly kind: "number"; readonly number: number; readonly year: number }
+  | { readonly kind: "number"; readonly number: DecisionNumber; readonly year: number }
   | { readonly kind: "seal" | "seats" | "decisions" }
   | { readonly kind: "decision" | "meeting" | "nomination" | "session"; readonly id: Id }
 );
@@ -33,7 +33,7 @@ export const parseAuditSubject = (input: string): AuditSubject | undefined => {
   return number === undefined || year === undefined ? undefined : numberSubject(number, year);
 };
 
-const numberSubject = (number: number, year: number): AuditSubject => ({
+const numberSubject = (number: DecisionNumber, year: number): AuditSubject => ({
   kind: "number",
   number,
   year,

@@ -1,5 +1,6 @@
 import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 import type { Decision, DecisionReference } from "../../../schemas/decision.ts";
+import { compareDecisionNumbers } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { type ArchiveDeps, listArchivedNumbers } from "../../decisions/archive/archived-decisions.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";
@@ -23,10 +24,18 @@ export async function verifyNumberSeries(
     const archived = files.map((entry) => entry.number);
     const isShared =
       signedCopy !== undefined || all.some((head) => head.signedMode === "external" && isInYear(head, year));
-    const only = isShared
-      ? [...new Set([...claimed, ...archived, number])].filter((used) => used <= number)
-      : undefined;
-    const ids = await decisions.listIdsByNumber(year, only ?? Array.from({ length: number }, (_, index) => index + 1));
+    const candidates = isShared
+      ? [...new Set([...claimed, ...archived, number])].filter((used) => compareDecisionNumbers(used, number) <= 0)
+      : Array.from({ length: Number(number) }, (_, index) => index + 1);
+    const candidateIds = await decisions.listIdsByNumber(year, candidates);
+    // A number that the desk entered awaits its paper, or went back to the office's register.
+    const isOffices = await mapInBatches(
+      [...candidates.entries()],
+      async ([index, each]) =>
+        candidateIds[index] === undefined && !archived.includes(each) && decisions.wasEntered({ number: each, year }),
+    );
+    const only = isShared || isOffices.includes(true) ? candidates.filter((_, index) => !isOffices[index]) : undefined;
+    const ids = candidateIds.filter((_, index) => !isOffices[index]);
     const headsById = new Map(all.map((item) => [item.id, item]));
     const registered = await mapInBatches(ids, async (id) =>
       id === undefined ? undefined : (headsById.get(id) ?? decisions.find(id)),

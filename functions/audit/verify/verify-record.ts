@@ -1,5 +1,6 @@
 import { VerifyRecordInput, VerifyRecordOutput, type VerificationCheck } from "../../../schemas/audit/verification.ts";
 import type { Decision, DecisionReference } from "../../../schemas/decision.ts";
+import type { DecisionNumber } from "../../../schemas/primitives.ts";
 import { yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import * as providers from "../../adapters/providers.ts";
 import { archiveDependencies } from "../../decisions/archive/archived-decisions.ts";
@@ -106,7 +107,7 @@ async function verifyRecord(
 /** Finds the decision with a number, even if the number register points to another one. */
 const findDecisionByNumber = async (
   { decisions, registry }: Pick<Deps, "decisions" | "registry">,
-  number: number,
+  number: DecisionNumber,
   year: number,
 ): Promise<Decision | undefined> => {
   const hasNumber = (head: DecisionReference) =>

@@ -1,6 +1,7 @@
 import type { VerificationCheck } from "../../../schemas/audit/verification.ts";
 import type { Decision } from "../../../schemas/decision.ts";
 import type { SignedCopy } from "../../../schemas/documents/external-signing.ts";
+import type { DecisionNumber } from "../../../schemas/primitives.ts";
 import { formatDecisionNumber, yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { type SignedFileDeps, loadVerifiedDecision } from "../../decisions/archive/signed-file.ts";
 import type { Deps } from "../../ports/deps.ts";
@@ -70,7 +71,7 @@ async function verifySignedCopy(
  */
 export async function verifyMissingDecision(
   deps: SignedFileDeps & Pick<Deps, "decisions">,
-  number: number,
+  number: DecisionNumber,
   year: number,
 ): Promise<readonly VerificationCheck[] | undefined> {
   const history = await loadVerifiedDecision(deps, number, year, undefined);

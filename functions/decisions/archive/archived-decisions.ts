@@ -1,6 +1,11 @@
 import type { IssuedDocument } from "../../../schemas/decision.ts";
 import type { NumberInYear } from "../../../schemas/documents/produced-document.ts";
-import { yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
+import type { DecisionNumber } from "../../../schemas/primitives.ts";
+import {
+  yearOf,
+  compareDecisionNumbers,
+  readDecisionNumber,
+} from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import * as providers from "../../adapters/providers.ts";
 import type { DepsFrom } from "../../platform/inject.ts";
 import { Unavailable } from "../../platform/pure/errors.ts";
@@ -23,7 +28,7 @@ export type SignedFile = {
   readonly bytes: Uint8Array;
   readonly sha256: string;
   readonly signer: { readonly name: string; readonly publicKey: string };
-  readonly paper: IssuedDocument & { readonly number: number; readonly date: string };
+  readonly paper: IssuedDocument & { readonly number: DecisionNumber; readonly date: string };
 };
 
 /** Reads an archived file. Returns undefined unless the system signed the whole file. */
@@ -52,11 +57,11 @@ export async function readFileOfAnyKey(
   if (!valid || !coversWholeFile || !signer) return undefined;
   const paper = extractDecisionData(bytes);
   const { number, date } = paper ?? {};
-  if (!paper || typeof number !== "number" || typeof date !== "string") return undefined;
+  if (!paper || number === undefined || number === null || typeof date !== "string") return undefined;
   return { bytes, sha256: digest, signer, paper: { ...paper, number, date } };
 }
 
-const numberedFolder = /(\d{4})\/(\d{6})\/[^/]+$/u;
+const numberedFolder = /(\d{4})\/(\d{6}[a-z]?)\/[^/]+$/u;
 
 /** Reads the signed files of data format 1, which are not in the folder of a number. */
 export async function loadLegacyFiles(deps: ArchiveDeps, year?: number): Promise<SignedFile[]> {
@@ -75,8 +80,9 @@ export async function listArchivedNumbers(deps: ArchiveDeps, onlyYear?: number):
   return uniqueNumbers([
     ...legacy.map(({ paper }) => ({ number: paper.number, year: yearOf(paper.date) })),
     ...files.flatMap(({ key }) => {
-      const [, year, number] = numberedFolder.exec(key) ?? [];
-      return year === undefined ? [] : { number: Number(number), year: Number(year) };
+      const [, year, folder] = numberedFolder.exec(key) ?? [];
+      const number = readDecisionNumber(folder);
+      return number === undefined ? [] : { number, year: Number(year) };
     }),
   ]);
 }
@@ -84,5 +90,5 @@ export async function listArchivedNumbers(deps: ArchiveDeps, onlyYear?: number):
 /** Removes duplicates and sorts by year and number. */
 export const uniqueNumbers = (numbers: readonly NumberInYear[]): NumberInYear[] =>
   [...new Map(numbers.map((entry) => [`${entry.number}/${entry.year}`, entry])).values()].sort(
-    (a, b) => a.year - b.year || a.number - b.number,
+    (a, b) => a.year - b.year || compareDecisionNumbers(a.number, b.number),
   );

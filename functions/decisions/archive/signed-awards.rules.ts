@@ -2,7 +2,7 @@ import type { AmendmentSummary, Decision } from "../../../schemas/decision.ts";
 import type { NumberInYear } from "../../../schemas/documents/produced-document.ts";
 import type { Organisation, PastAward } from "../../../schemas/registry/registry.ts";
 import { lineageNames } from "../../../schemas/rules/award-history.rules.ts";
-import { decisionCode } from "../../../schemas/rules/decisions/decision-number.rules.ts";
+import { decisionCode, readDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { buildPastAward } from "../../../schemas/rules/decisions/issued-award.rules.ts";
 import { normaliseUnitName } from "../../../schemas/values/normalise-text.ts";
 import type { SignedDocument } from "./signed-record.rules.ts";
@@ -55,10 +55,11 @@ export const isAwardOfLineage = (
   return isUnitSigned || signedNames.some((name) => names.includes(name));
 };
 
-const citationPattern = new RegExp(`^0*([1-9]\\d{0,5})/${decisionCode}, (\\d{4})-\\d\\d-\\d\\d$`, "u");
+const citationPattern = new RegExp(`^(\\w+)/${decisionCode}, (\\d{4})-\\d\\d-\\d\\d$`, "u");
 
 /** Returns the Alliance's decision that an award's row cites, if it cites one. */
 export const parseCitedDecision = ({ citation = "" }: PastAward): NumberInYear | undefined => {
-  const [, number, year] = citationPattern.exec(citation) ?? [];
-  return number === undefined ? undefined : { number: Number(number), year: Number(year) };
+  const [, cited, year] = citationPattern.exec(citation) ?? [];
+  const number = readDecisionNumber(cited);
+  return number === undefined ? undefined : { number, year: Number(year) };
 };

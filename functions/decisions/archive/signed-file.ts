@@ -1,6 +1,12 @@
 import { type AmendmentSummary, type Decision, IssuedDocument } from "../../../schemas/decision.ts";
+import type { DecisionNumber } from "../../../schemas/primitives.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { formatDecisionNumber, yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
+import {
+  formatDecisionNumber,
+  yearOf,
+  compareDecisionNumbers,
+  toNumberKey,
+} from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { formatOfficialDate } from "../../../schemas/values/dates.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
@@ -17,8 +23,7 @@ export type SignedFileDeps = ArchiveDeps & Pick<Deps, "registry" | "sessions">;
  * Returns the archive folder that holds a decision's file and copies of its amendments, such as
  * `2022/000005`.
  */
-export const decisionArchiveFolder = (number: number, year: number): string =>
-  `${year}/${String(number).padStart(6, "0")}`;
+export const decisionArchiveFolder = (number: DecisionNumber, year: number): string => `${year}/${toNumberKey(number)}`;
 
 /** A decision as its signed files describe it, with any contradictions in the database. */
 export type VerifiedDecision = {
@@ -37,7 +42,7 @@ export type VerifiedDecision = {
  */
 export async function loadVerifiedDecision(
   deps: SignedFileDeps & Pick<Deps, "decisions">,
-  number: number,
+  number: DecisionNumber,
   year: number,
   decision: Decision | undefined,
 ): Promise<VerifiedDecision | undefined> {
@@ -64,7 +69,7 @@ export async function loadVerifiedDecision(
   const amendedBy = [
     ...amendmentDocuments.flatMap((a) => amendmentFromSignedDocument(a) ?? []),
     ...legacyMarks.flat(),
-  ].sort((a, b) => (a.date === b.date ? a.number - b.number : a.date < b.date ? -1 : 1));
+  ].sort((a, b) => (a.date === b.date ? compareDecisionNumbers(a.number, b.number) : a.date < b.date ? -1 : 1));
   if (!file.paper.record && (await hasUnlistedLegacyAmendment(deps, paper, amendedBy)))
     return { file, paper: undefined, amendedBy: [], contradictions: [] };
   return {

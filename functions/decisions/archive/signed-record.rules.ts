@@ -1,5 +1,6 @@
 import type { AmendmentSummary, Decision, IssuedDocument, SignedRecord } from "../../../schemas/decision.ts";
 import type { PrintedAwardee } from "../../../schemas/documents/document.ts";
+import type { DecisionNumber } from "../../../schemas/primitives.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { formatAwardeeLines } from "../document/awardee-lines.rules.ts";
 
@@ -45,7 +46,7 @@ export const buildSignedRecord = (decision: Decision, printed: readonly PrintedA
 
 /** The content of a decision file with a valid signature: the printed text and its record. */
 export type SignedDocument = IssuedDocument & {
-  readonly number: number;
+  readonly number: DecisionNumber;
   readonly date: string;
   readonly record: SignedRecord;
 };

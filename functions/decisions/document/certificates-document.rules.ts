@@ -3,10 +3,15 @@ import { signingBodies } from "../../../schemas/catalogue/documents/signing-capa
 import type { Decision } from "../../../schemas/decision.ts";
 import type { CertificatesDocument } from "../../../schemas/documents/certificate-document.ts";
 import type { PrintedAwardee } from "../../../schemas/documents/document.ts";
-import type { Id } from "../../../schemas/primitives.ts";
+import type { DecisionNumber, Id } from "../../../schemas/primitives.ts";
 import type { Organisation, Season } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { decisionCode, formatDecisionNumber, yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
+import {
+  decisionCode,
+  formatDecisionNumber,
+  yearOf,
+  padDecisionNumber,
+} from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import {
   inscribeYear,
   addressHolder,
@@ -80,7 +85,5 @@ export const buildCertificatesDocument = (
  * position and year. It is derived from the decision, so there is no separate counter that could
  * diverge.
  */
-const formatRollNumber = (number: number, position: number, year: number): string =>
-  `${padTwoDigits(number)}.${padTwoDigits(position)}/${year}`;
-
-const padTwoDigits = (value: number) => String(value).padStart(2, "0");
+const formatRollNumber = (number: DecisionNumber, position: number, year: number): string =>
+  `${padDecisionNumber(number)}.${String(position).padStart(2, "0")}/${year}`;

@@ -1,7 +1,7 @@
 import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import type { Season } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
+import { yearOf, compareDecisionNumbers } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
 import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
@@ -69,7 +69,7 @@ export async function listDecisions(
     season,
     signed: (seasonPage?.items ?? [])
       .filter(({ state }) => state === "published")
-      .sort((a, b) => (b.number ?? 0) - (a.number ?? 0)),
+      .sort((a, b) => compareDecisionNumbers(b.number ?? 0, a.number ?? 0)),
     cancelled: (seasonPage?.items ?? []).filter(({ state }) => state === "cancelled"),
     earlierHref:
       season && seasonPage?.next !== undefined

@@ -1,4 +1,4 @@
-import type { Language } from "../../../schemas/primitives.ts";
+import type { DecisionNumber, Language } from "../../../schemas/primitives.ts";
 import { formatDecisionNumber, parseDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { defineForm } from "../../platform/forms/form.rules.ts";
@@ -22,7 +22,7 @@ function entryFields(language: Language) {
 export function entryForm(language: Language) {
   const { number, date } = entryFields(language);
   return defineForm(language, {
-    number: field.ifEmpty<number | undefined>(undefined, number),
+    number: field.ifEmpty<DecisionNumber | undefined>(undefined, number),
     date: field.ifEmpty<string | undefined>(undefined, date),
   });
 }

@@ -8,7 +8,7 @@ export const signingMessages = defineMessages({
     drawTitle: "1. Lấy bản để ký",
     drawHint: "Ký số: ghi số và ngày theo sổ văn bản đi. Ký giấy: có thể để trống cả hai, văn thư ghi sau khi ký.",
     number: "Số quyết định",
-    numberHint: "Ví dụ: 178 hoặc 178/QĐ-LMHTXVN.",
+    numberHint: "Ví dụ: 178, 203a hoặc 178/QĐ-LMHTXVN.",
     date: "Ngày của quyết định",
     draw: "Tạo bản để ký",
     drawAgain: "Tạo lại bản để ký",
@@ -42,7 +42,7 @@ export const signingMessages = defineMessages({
       confirmed: "Xác nhận bản đã ký",
     },
     errors: {
-      unreadableNumber: "Chưa đọc được số quyết định. Xin ghi như 178 hoặc 178/QĐ-LMHTXVN.",
+      unreadableNumber: "Chưa đọc được số quyết định. Xin ghi như 178, 203a hoặc 178/QĐ-LMHTXVN.",
       noNumber: "Xin ghi số của quyết định.",
       noDate: "Xin ghi ngày của quyết định.",
       usedNumber: "Số này đã dùng cho một quyết định khác trong cùng năm. Xin xem lại sổ văn bản đi.",
@@ -77,7 +77,7 @@ export const signingMessages = defineMessages({
     drawHint:
       "To sign with a token, enter the number and date from the office’s register. For paper, both may stay empty until it is signed.",
     number: "Decision number",
-    numberHint: "For example 178 or 178/QĐ-LMHTXVN.",
+    numberHint: "For example 178, 203a or 178/QĐ-LMHTXVN.",
     date: "Date of the decision",
     draw: "Make the copy to sign",
     drawAgain: "Make the copy again",
@@ -111,7 +111,7 @@ export const signingMessages = defineMessages({
       confirmed: "Signed copy confirmed",
     },
     errors: {
-      unreadableNumber: "The number could not be read. Type it like 178 or 178/QĐ-LMHTXVN.",
+      unreadableNumber: "The number could not be read. Type it like 178, 203a or 178/QĐ-LMHTXVN.",
       noNumber: "Enter the decision’s number.",
       noDate: "Enter the decision’s date.",
       usedNumber: "Another decision of that year has this number. Check the register.",

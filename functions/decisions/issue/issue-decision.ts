@@ -1,5 +1,5 @@
 import type { DecisionApproval, Decision, IssuedFile } from "../../../schemas/decision.ts";
-import type { Id, Instant, LocalDate } from "../../../schemas/primitives.ts";
+import type { DecisionNumber, Id, Instant, LocalDate } from "../../../schemas/primitives.ts";
 import { formatDecisionNumber, yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import type { NumberedDecision } from "../../../schemas/rules/decisions/issued-award.rules.ts";
 import { IssueDecisionInput, IssueDecisionOutput } from "../../../schemas/runtime/steps.ts";
@@ -146,7 +146,7 @@ const archiveFile = async (
   { id, number = 0, date = "", amends }: Decision,
   { bytes, until }: { readonly bytes: Uint8Array; readonly until: Instant },
 ): Promise<IssuedFile> => {
-  const archiveKey = (folderNumber: number, day: LocalDate) =>
+  const archiveKey = (folderNumber: DecisionNumber, day: LocalDate) =>
     `${decisionArchiveFolder(folderNumber, yearOf(day))}/${id}.pdf`;
   if (amends) await archive.saveIfAbsent(archiveKey(amends.number, amends.date), bytes, until);
   return archive.saveIfAbsent(archiveKey(number, date), bytes, until);

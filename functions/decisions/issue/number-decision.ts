@@ -30,7 +30,8 @@ export async function numberDecision(deps: NumberingDeps, decision: Decision, da
     // Decisions of data formats 1 to 3 have a file but no claim.
     listArchivedNumbers(deps, year),
   ]);
-  const above = Math.max(0, ...claimed, ...archived.map(({ number }) => number));
+  const used = [...claimed, ...archived.map(({ number }) => number)];
+  const above = Math.max(0, ...used.filter((number) => typeof number === "number"));
   return deps.decisions.assignNumber(decision, date, { above });
 }
 

@@ -1,3 +1,4 @@
+import type { DecisionNumber } from "../../../schemas/primitives.ts";
 import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { resolveAwardeeUnits } from "../archive/awardee-units.ts";
@@ -15,7 +16,7 @@ export type VerificationDeps = SignedFileDeps & Pick<Deps, "decisions" | "nomina
  */
 export async function loadDecisionVerification(
   deps: VerificationDeps,
-  number: number,
+  number: DecisionNumber,
   year: number,
 ): Promise<DecisionVerification | undefined> {
   const decision = await deps.decisions.findByNumber(number, year);

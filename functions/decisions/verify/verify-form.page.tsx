@@ -1,3 +1,4 @@
+import type { DecisionNumber } from "../../../schemas/primitives.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { Button, ButtonLink } from "../../platform/components/forms/button.tsx";
@@ -71,7 +72,7 @@ export const VerifyFormPage = ({ formInput, errors, compared }: Props) => {
 };
 
 type UnknownDecisionPageProps = {
-  readonly number: number;
+  readonly number: DecisionNumber;
   readonly year?: number;
   /** The number was used, but the system has neither the record nor the file. */
   readonly isUsed?: boolean;
@@ -102,7 +103,7 @@ export const UnknownDecisionPage = ({ number, year, isUsed }: UnknownDecisionPag
 };
 
 type ChooseYearPageProps = {
-  readonly number: number;
+  readonly number: DecisionNumber;
   readonly years: readonly number[];
 };
 

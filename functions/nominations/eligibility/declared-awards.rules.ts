@@ -8,7 +8,7 @@ import { pastAwardTitle } from "./past-awards.rules.ts";
 export type RecordedAward = Pick<PastAward, "award" | "citation" | "revokedBy" | "year">;
 
 /** A decision's number, such as `178/QĐ-LMHTXVN`. A date is none. */
-export const decisionNumberPattern = /(?<![\d/])\d+(?:\/\d{4})?\/\p{L}[\p{L}\d-]*/u;
+export const decisionNumberPattern = /(?<![\d/])\d+[a-zA-Z]?(?:\/\d{4})?\/\p{L}[\p{L}\d-]*/u;
 
 export const withoutListMark = (line: string): string => line.replace(/^\s*[-+•*]\s*/u, "").trim();
 

@@ -1,10 +1,11 @@
-import type { LocalDate } from "../../../schemas/primitives.ts";
+import type { DecisionNumber, LocalDate } from "../../../schemas/primitives.ts";
+import { padDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { formatOfficialDate } from "../../../schemas/values/dates.ts";
 
 /** Fixed text of a decision document. Always Vietnamese, whatever the page's language. */
 export const decisionDocumentText = {
-  number: (number: number | null, code: string) =>
-    `Số: ${number === null ? "…" : String(number).padStart(2, "0")}/${code}`,
+  number: (number: DecisionNumber | null, code: string) =>
+    `Số: ${number === null ? "…" : padDecisionNumber(number)}/${code}`,
   placeAndDate: (place: string, date: LocalDate | null) =>
     `${place}, ${date === null ? "ngày … tháng … năm …" : formatOfficialDate(date)}`,
   decision: "QUYẾT ĐỊNH",

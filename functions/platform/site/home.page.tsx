@@ -36,13 +36,7 @@ export const HomePage = () => {
         <h2 id="verify">{messages.verifyTitle}</h2>
         <p>{messages.verifyLead}</p>
         <form method="get" action={routes.verify()}>
-          <TextField
-            name="number"
-            label={messages.number}
-            hint={messages.numberHint}
-            width="short"
-            inputmode="numeric"
-          />
+          <TextField name="number" label={messages.number} hint={messages.numberHint} width="short" />
           <TextField name="year" label={messages.year} width="short" inputmode="numeric" maxlength={4} />
           <Button kind="secondary">{messages.verify}</Button>
         </form>

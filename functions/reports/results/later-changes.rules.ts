@@ -3,6 +3,7 @@ import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation } from "../../../schemas/registry/registry.ts";
 import type { GrantSum } from "../../../schemas/report-sums.ts";
 import type { NumberAndDate } from "../../../schemas/rules/decisions/decision-citation.rules.ts";
+import { compareDecisionNumbers } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { compareNames } from "../../../schemas/values/name-order.ts";
 import { firstDayOfPeriod, lastDayOfPeriod, type ResultsPeriod } from "./period.rules.ts";
 
@@ -38,7 +39,7 @@ export const listLaterChanges = ({ period, today, alliances, granted, decisions 
   const [firstDay, lastDay] = [firstDayOfPeriod(period), lastDayOfPeriod(period)];
   if (today <= lastDay) return [];
   const amendments = decisions
-    .toSorted((a, b) => (a.number ?? 0) - (b.number ?? 0))
+    .toSorted((a, b) => compareDecisionNumbers(a.number ?? 0, b.number ?? 0))
     .flatMap(({ number, date, amends }): LaterChange[] =>
       amends &&
       number !== undefined &&

@@ -1,4 +1,4 @@
-import type { Id, Instant, LocalDate } from "../../../schemas/primitives.ts";
+import type { DecisionNumber, Id, Instant, LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation, RoleName } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { formatDecisionNumber, yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
@@ -23,7 +23,7 @@ type UnitResult = {
 
 export type DecisionResult = {
   readonly id: Id;
-  readonly number: number;
+  readonly number: DecisionNumber;
   readonly date: LocalDate;
   readonly dossiers: readonly LocatedDossier[];
   readonly dossierCount: number;

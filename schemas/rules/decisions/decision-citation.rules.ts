@@ -1,9 +1,9 @@
-import type { LocalDate } from "../../primitives.ts";
+import type { DecisionNumber, LocalDate } from "../../primitives.ts";
 import { formatShortDate } from "../../values/dates.ts";
 import { formatDecisionNumber } from "./decision-number.rules.ts";
 
 /** The number and issue date by which a decision is cited. */
-export type NumberAndDate = { readonly number: number; readonly date: LocalDate };
+export type NumberAndDate = { readonly number: DecisionNumber; readonly date: LocalDate };
 
 /**
  * Formats the short citation used in pages, emails and the registry: `05/QĐ-LMHTXVN, ngày

@@ -1,11 +1,27 @@
-import type { LocalDate } from "../../primitives.ts";
+import { DecisionNumber, type LocalDate } from "../../primitives.ts";
 import { routes } from "../../routes/routes.ts";
 
 /** The suffix of every decision number of the Alliance. */
 export const decisionCode = "QĐ-LMHTXVN";
 
+/** Pads the digits, and keeps any letter: `05`, `05a`. */
+export const padDecisionNumber = (number: DecisionNumber, digits = 2): string =>
+  String(number).replace(/^\d+/u, (plain) => plain.padStart(digits, "0"));
+
+/** The form in keys and folder names, which sorts as the numbers do: `000203`, `000203a`, `000204`. */
+export const toNumberKey = (number: DecisionNumber): string => padDecisionNumber(number, 6);
+
+/** Reads a number as the system writes it, padded or not. Typed text needs `parseDecisionNumber`. */
+export function readDecisionNumber(text = ""): DecisionNumber | undefined {
+  const plain = text.replace(/^0+/u, "");
+  return DecisionNumber.safeParse(/^\d+$/u.test(plain) ? Number(plain) : plain).data;
+}
+
+export const compareDecisionNumbers = (a: DecisionNumber, b: DecisionNumber): number =>
+  toNumberKey(a).localeCompare(toNumberKey(b), "en");
+
 /** Formats a decision number for citation, padded to two digits: `05/QĐ-LMHTXVN`. */
-export const formatDecisionNumber = (number: number): string => `${String(number).padStart(2, "0")}/${decisionCode}`;
+export const formatDecisionNumber = (number: DecisionNumber): string => `${padDecisionNumber(number)}/${decisionCode}`;
 
 /** Returns the year of a date. Decisions are numbered per year. */
 export const yearOf = (day: LocalDate): number => Number(day.slice(0, 4));
@@ -15,14 +31,14 @@ export const yearOf = (day: LocalDate): number => Number(day.slice(0, 4));
  * `178/QĐ-LMHTXVN`, and its date.
  */
 export const verifyPathForCitation = (cited: string, day: LocalDate): string =>
-  routes.verifyDecision(Number.parseInt(cited, 10), yearOf(day));
+  routes.verifyDecision(readDecisionNumber(cited.split("/")[0]) ?? cited, yearOf(day));
 
 /** The parts of a decision number that could be parsed from user input. */
-type ParsedDecisionNumber = { readonly number?: number; readonly year?: number };
+type ParsedDecisionNumber = { readonly number?: DecisionNumber; readonly year?: number };
 
 const numberPattern = new RegExp(
   [
-    String.raw`^(?:(?:quyet dinh|qd|decision) ?)?(?:(?:so|no\.?) ?)?:? ?0*(?<number>\d{1,6})(?!\d)`,
+    String.raw`^(?:(?:quyet dinh|qd|decision) ?)?(?:(?:so|no\.?) ?)?:? ?0*(?<number>\d{1,6}[a-z]??)(?!\d)`,
     String.raw`(?:[/-](?<before>[12]\d{3}))?`,
     String.raw`(?:[/ -]?qd(?:[ -]?(?:lmhtx ?vn|lmhtx|\.\.\.|…))?-?)?`,
     String.raw`(?:(?:[/-]|,? |,)(?:nam |of )?(?<after>[12]\d{3})`,
@@ -32,7 +48,7 @@ const numberPattern = new RegExp(
 );
 
 /**
- * Parses a decision number as people write it, with or without accents: `178`, `01/2022`,
+ * Parses a decision number as people write it, with or without accents: `178`, `203a`, `01/2022`,
  * `Số: 1/QĐ-LMHTXVN`, `01/2022/QĐ-LMHTXVN` or `178/QĐ – LMHTXVN, ngày 08/5/2019`. Input with any
  * other text, such as another body's code, yields no number.
  */
@@ -46,14 +62,17 @@ export const parseDecisionNumber = (input: string): ParsedDecisionNumber => {
     .replaceAll(/\s+/gu, " ")
     .replaceAll(/ ?([/-]) ?/gu, "$1")
     .trim();
-  const { number = "0", before, after, dated } = numberPattern.exec(text)?.groups ?? {};
-  if (Number(number) === 0) return {};
+  const { number: typed, before, after, dated } = numberPattern.exec(text)?.groups ?? {};
+  const number = readDecisionNumber(typed);
+  // Without their accents, 203đ and 203ă would pass for the different numbers 203d and 203a.
+  const isAccented = typeof number === "string" && !input.normalize("NFC").toLowerCase().includes(number);
+  if (number === undefined || isAccented) return {};
   const year = dated ?? after ?? before;
-  return { number: Number(number), ...(year !== undefined && { year: Number(year) }) };
+  return { number, ...(year !== undefined && { year: Number(year) }) };
 };
 
-export const numberClaimKey = (number: number, year: number): string =>
-  `numbers/${year}/${String(number).padStart(6, "0")}.json`;
+export const numberClaimKey = (number: DecisionNumber, year: number): string =>
+  `numbers/${year}/${toNumberKey(number)}.json`;
 
 /** Parses a four-digit year; undefined for any other input. */
 export const parseYear = (input: string): number | undefined =>

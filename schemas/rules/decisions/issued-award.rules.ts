@@ -1,10 +1,11 @@
 import type { Awardee, Decision } from "../../decision.ts";
+import type { DecisionNumber } from "../../primitives.ts";
 import type { PastAward } from "../../registry/registry.ts";
 import { formatShortCitation } from "./decision-citation.rules.ts";
 import { formatDecisionNumber } from "./decision-number.rules.ts";
 
 /** A decision that has been assigned its number and date. */
-export type NumberedDecision = Decision & { readonly number: number; readonly date: string };
+export type NumberedDecision = Decision & { readonly number: DecisionNumber; readonly date: string };
 
 /**
  * Builds the registry's record of an award: the name at the time of the award, plus any later

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import {
+  compareDecisionNumbers,
   formatDecisionNumber,
   parseDecisionNumber,
   parseYear,
@@ -12,7 +13,9 @@ describe("the number of a decision", () => {
     [9, "09/QĐ-LMHTXVN"],
     [10, "10/QĐ-LMHTXVN"],
     [1178, "1178/QĐ-LMHTXVN"],
-  ])("%d is cited as %s", (number, cited) => {
+    ["5a", "05a/QĐ-LMHTXVN"],
+    ["203a", "203a/QĐ-LMHTXVN"],
+  ])("%s is cited as %s", (number, cited) => {
     expect(formatDecisionNumber(number)).toBe(cited);
     expect(parseDecisionNumber(cited)).toEqual({ number });
   });
@@ -25,6 +28,8 @@ describe("the number of a decision", () => {
     ["178/QĐ – LMHTXVN, ngày 08/5/2019", { number: 178, year: 2019 }],
     ["178/QĐ-LMHTXVN ngày 08 / 5 / 2019", { number: 178, year: 2019 }],
     ["178/QĐ-LMHTXVN ngày 08 tháng 5 năm 2019.", { number: 178, year: 2019 }],
+    ["Số 203A/2022", { number: "203a", year: 2022 }],
+    ["203QĐ-LMHTXVN", { number: 203 }],
     ["01/2022", { number: 1, year: 2022 }],
     ["Số: 1/QĐ-LMHTXVN", { number: 1 }],
     ["01/2022/QĐ-LMHTXVN", { number: 1, year: 2022 }],
@@ -38,7 +43,7 @@ describe("the number of a decision", () => {
     expect(parseDecisionNumber(formInput)).toEqual(expected);
   });
 
-  it.each(["", "0", "abc", "-5", "1e3", "203a/QĐ-LMHTXVN", "424/QĐ-UBND", "1 2", "1234567", "5/6"])(
+  it.each(["", "0", "abc", "-5", "1e3", "203ab", "203đ", "0a", "424/QĐ-UBND", "1 2", "1234567", "5/6"])(
     "does not guess at «%s»",
     (formInput) => {
       expect(parseDecisionNumber(formInput)).toEqual({});
@@ -58,5 +63,10 @@ describe("the number of a decision", () => {
 
   it("has a verification path without leading zeros", () => {
     expect(verifyPathForCitation("05/QĐ-LMHTXVN", "2022-10-10")).toBe("/verify/5/2022");
+    expect(verifyPathForCitation("05a/QĐ-LMHTXVN", "2022-10-10")).toBe("/verify/5a/2022");
+  });
+
+  it("sorts a lettered number after its plain one", () => {
+    expect([204, "203b", 1000, "203a", 203].sort(compareDecisionNumbers)).toEqual([203, "203a", "203b", 204, 1000]);
   });
 });

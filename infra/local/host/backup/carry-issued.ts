@@ -52,8 +52,8 @@ export const carryIssuedObjects = (previous: string, restored: string): string[]
     }
     index.exec("COMMIT");
     return lacking.flatMap(({ key }) => {
-      const [, year, number] = /^numbers\/(\d{4})\/(\d{6})/u.exec(key) ?? [];
-      return year === undefined ? [] : `${Number(number)}/${year}`;
+      const [, year, number] = /^numbers\/(\d{4})\/0*(\w+)/u.exec(key) ?? [];
+      return year === undefined ? [] : `${number}/${year}`;
     });
   } catch (error) {
     // A damaged folder is a usual reason to restore, so it must not prevent the restore.

@@ -70,7 +70,7 @@ describe("amending an issued decision", () => {
     const original = await createPublishedDecision();
     const { file } = original;
     const revoking = await completeAmendment(aRevocation(original));
-    expect(revoking).toMatchObject({ state: "published", number: (original.number ?? 0) + 1 });
+    expect(revoking).toMatchObject({ state: "published", number: Number(original.number) + 1 });
     const after = await deps.getDecision(original.id);
     expect(after.file).toEqual(file);
     expect(after.pending).toBeUndefined();

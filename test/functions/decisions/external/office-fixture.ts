@@ -96,9 +96,10 @@ export async function officeFixture() {
 
   const verify = async (number: string, year = "2022") => {
     const request = aPageRequest({ params: { number, year } });
-    const { body } = await verifyDecision(deps, { ...request, wantsJson: true });
+    const page = parsePage(await verifyDecision(deps, request));
+    const { body } = page.status === 200 ? await verifyDecision(deps, { ...request, wantsJson: true }) : { body: "{}" };
     return {
-      ...parsePage(await verifyDecision(deps, request)),
+      ...page,
       json: JSON.parse(String(body)) as Record<string, unknown>,
     };
   };
