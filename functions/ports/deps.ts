@@ -125,6 +125,8 @@ export type Deps = {
   readonly registrySheets: RegistrySheetStore;
   /** Undefined with the sample seal, which needs no validation. */
   readonly sealCheck: SealCheck | undefined;
+  /** Returns a PKCS #10 request for the key that signs decisions, in PEM. */
+  readonly requestCertificate: (organisation: string) => Promise<string>;
   readonly reportSums: ReportSumStore;
   readonly seatChanges: SeatChangeStore;
   readonly seating: SeatingStore;

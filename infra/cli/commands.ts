@@ -156,6 +156,15 @@ It emails nobody. Exits with 1 if a step fails.
   destroy         remove the trial and all its data`,
   },
   {
+    name: "csr",
+    script: "infra/cli/csr",
+    nodeOptions: [],
+    synopsis: "<organisation's name>",
+    summary: "Write a certificate request for the key that signs decisions on AWS",
+    details: `Needs credentials, a region and the deployed stack. Saves a PKCS #10 request in
+out/certificate-request.pem. The name has at most 64 characters.`,
+  },
+  {
     name: "deploy",
     script: "infra/aws/deploy",
     nodeOptions: [],

@@ -92,6 +92,12 @@ export type IssueDecisionInput = z.infer<typeof IssueDecisionInput>;
 /** The result of issuing a decision. `number` is absent if a frozen nominee put it on hold. */
 export const IssueDecisionOutput = z.object({ number: z.string().optional() });
 export type IssueDecisionOutput = z.infer<typeof IssueDecisionOutput>;
+/** An operator's request to `IssueDecision`. RFC 5280 limits an organisation's name to 64 characters. */
+export const CertificateRequestInput = z.object({
+  requestCertificateFor: z.string().trim().normalize("NFC").min(1).max(64),
+});
+export type CertificateRequestInput = z.infer<typeof CertificateRequestInput>;
+export const CertificateRequestOutput = z.object({ certificateRequest: NonEmptyString });
 export const PublishDecisionInput = z.object({ decisionId: Id });
 export type PublishDecisionInput = z.infer<typeof PublishDecisionInput>;
 /** The number of awardees in the published decision. */

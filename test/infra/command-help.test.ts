@@ -7,6 +7,7 @@ const root = join(import.meta.dirname, "../../");
 
 it.each([
   ["trial", "infra/cli/trial.ts"],
+  ["csr", "infra/cli/csr.ts"],
   ["deploy", "infra/aws/deploy.ts"],
   ["season", "infra/scenarios/season/play-season.ts"],
 ])("npm run %s -- --help prints the usage and exits with 0", async (name, script) => {

@@ -57,6 +57,7 @@ const playCases = async <Context>(
 const year: Stage = async (code) => {
   await using host = await startSeasonHost({ env, code, clockStart: demoYearStartMs });
   await host.invoke("WaitForRole", { seconds: 0.01 });
+  await host.invoke("IssueDecision", { requestCertificateFor: "Liên minh HTX Mẫu" });
   const played = await playDemoYear(createDemoContext(host));
   const query = { desk: demoUsers.desk, season: "co-thi-dua-2022", ...played };
   const { awardeeNames, number } = await collectDemoOutput(host.url, query);

@@ -3,7 +3,7 @@ import { once } from "../../platform/request-cache.ts";
 import { readSetting } from "../../platform/setting.ts";
 import { buildQrCode } from "../pdf/drawing/qr-code.ts";
 import { s3DecisionArchive } from "../s3/s3-decision-archive.ts";
-import { kmsKeyFingerprintLoader } from "../signature/kms-signer.ts";
+import { kmsKeyFingerprintLoader, kmsSigner } from "../signature/kms-signer.ts";
 import { readDecisionData, readClaimedDocument as readClaimed } from "../signature/read-decision-data.ts";
 import { s3SealFilesLoader } from "../signature/s3-seal.ts";
 
@@ -86,6 +86,11 @@ export const extractDecisionData = provide("extractDecisionData", () => readDeci
 
 /** Provides the fingerprint of the key that signs decisions. */
 export const signingKey = provide("signingKey", () => kmsKeyFingerprintLoader(readSetting("SIGNING_KEY_ID")));
+
+export const requestCertificate = provide("requestCertificate", () => async (organisation) => {
+  const { createCertificateRequest } = await import("../signature/certificate-request.ts");
+  return createCertificateRequest(kmsSigner(readSetting("SIGNING_KEY_ID")), organisation);
+});
 
 /** Provides the write-once archive of issued decision PDFs. */
 export const archive = provide("archive", () => s3DecisionArchive(readSetting("DECISION_BUCKET")));

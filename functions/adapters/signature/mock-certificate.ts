@@ -1,15 +1,5 @@
 import { createHash, type X509Certificate } from "node:crypto";
-import {
-  BitString,
-  Integer,
-  Null,
-  ObjectIdentifier,
-  PrintableString,
-  Sequence,
-  Set,
-  Utf8String,
-  fromBER,
-} from "asn1js";
+import { BitString, Integer, Null, fromBER } from "asn1js";
 import {
   AlgorithmIdentifier,
   BasicConstraints,
@@ -19,6 +9,7 @@ import {
   RelativeDistinguishedNames,
   Time,
 } from "pkijs";
+import { encodeSubject } from "./certificate-request.ts";
 import { getCommonName, oid } from "./certificates.ts";
 import type { DigestSigner } from "./kms-signer.ts";
 
@@ -77,15 +68,7 @@ const issueCertificate = async (
  * Encoded and then parsed, because pkijs would merge all parts of a constructed name into one RDN.
  */
 const buildSampleName = () => {
-  const part = (type: string, value: Utf8String | PrintableString) =>
-    new Set({ value: [new Sequence({ value: [new ObjectIdentifier({ value: type }), value] })] });
-  const name = new Sequence({
-    value: [
-      part(oid.country, new PrintableString({ value: "VN" })),
-      part(oid.organisation, new Utf8String({ value: "Liên minh Hợp tác xã Việt Nam" })),
-      part(oid.commonName, new Utf8String({ value: commonName })),
-    ],
-  });
+  const name = encodeSubject("Liên minh Hợp tác xã Việt Nam", commonName);
   return new RelativeDistinguishedNames({ schema: fromBER(name.toBER()).result });
 };
 

@@ -2,7 +2,12 @@ import type { DecisionApproval, Decision, IssuedFile } from "../../../schemas/de
 import type { DecisionNumber, Id, Instant, LocalDate } from "../../../schemas/primitives.ts";
 import { formatDecisionNumber, yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import type { NumberedDecision } from "../../../schemas/rules/decisions/issued-award.rules.ts";
-import { IssueDecisionInput, IssueDecisionOutput } from "../../../schemas/runtime/steps.ts";
+import {
+  CertificateRequestInput,
+  CertificateRequestOutput,
+  IssueDecisionInput,
+  IssueDecisionOutput,
+} from "../../../schemas/runtime/steps.ts";
 import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
 import { tryWriteAuditCheckpoint } from "../../platform/audit-checkpoint.ts";
@@ -198,9 +203,14 @@ const recordSignedEvents = async (deps: Pick<Deps, "clock" | "nominations">, dec
   );
 };
 
+/** Only this function may sign with the decisions' key, so it also signs the request for its certificate. */
+const requestCertificate = inject([providers.requestCertificate], async (deps, input: CertificateRequestInput) => ({
+  certificateRequest: await deps.requestCertificate(input.requestCertificateFor),
+}));
+
 export const handler = step({
   name: "issue-decision",
-  input: IssueDecisionInput,
-  output: IssueDecisionOutput,
-  run: inject(dependencies, issueDecision),
+  input: IssueDecisionInput.or(CertificateRequestInput),
+  output: CertificateRequestOutput.or(IssueDecisionOutput),
+  run: (input) => ("decisionId" in input ? inject(dependencies, issueDecision)(input) : requestCertificate(input)),
 });

@@ -1,5 +1,4 @@
 import { DynamoDBClient, paginateScan } from "@aws-sdk/client-dynamodb";
-import { InvokeCommand, LambdaClient } from "@aws-sdk/client-lambda";
 import { GetObjectCommand, paginateListObjectsV2, S3Client } from "@aws-sdk/client-s3";
 import * as z from "zod";
 import { clientOptions } from "../../../schemas/runtime/aws-clients.ts";
@@ -7,6 +6,7 @@ import { trialMailPrefix, trialStackName } from "../../../schemas/runtime/trial.
 import { commandLine } from "../../installation.ts";
 import { listStackResources } from "../deployment/deployed-stack.ts";
 import { outputsOf } from "../deployment/find-stack.ts";
+import { findPhysicalId, invokeDeployed } from "../deployment/stack-functions.ts";
 import { findTrialStack } from "./find-trial-stack.ts";
 
 const TrialMail = z.object({
@@ -29,28 +29,17 @@ export type DeployedTrial = {
   readonly readMails: (limit: number, address?: string) => Promise<TrialMail[]>;
 };
 
-const invokeTimeoutMs = 120_000;
-
 export async function connectToTrial(): Promise<DeployedTrial> {
   const { PublicUrl, MailBucket, WorkTable } = outputsOf(await findTrialStack(trialStackName));
   if (PublicUrl === undefined || MailBucket === undefined)
     throw new Error(`no trial is deployed in this account and region: run "${commandLine("trial")}"`);
   const resources = await listStackResources(trialStackName);
-  // The CDK ends each logical id with a hash of eight characters.
-  const findPhysicalId = (path: string) =>
-    resources.find(({ LogicalResourceId }) => LogicalResourceId?.slice(0, -8) === path)?.PhysicalResourceId;
   const s3 = new S3Client(clientOptions());
   return {
     url: PublicUrl,
-    findLogGroup: (name) => findPhysicalId(`Functions${name}Log`),
+    findLogGroup: (name) => findPhysicalId(resources, `Functions${name}Log`),
     loadRegistry: async (file) => {
-      const { FunctionError, Payload } = await new LambdaClient(clientOptions(invokeTimeoutMs)).send(
-        new InvokeCommand({
-          FunctionName: findPhysicalId("FunctionsLoadRegistryFunction"),
-          Payload: JSON.stringify(file),
-        }),
-      );
-      if (FunctionError !== undefined) throw new Error(Payload?.transformToString());
+      await invokeDeployed(resources, "LoadRegistry", file);
     },
     listBounced: () => listBounced(WorkTable),
     readMails: (limit, address) => readMails(s3, MailBucket, limit, address),

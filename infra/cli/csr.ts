@@ -1,0 +1,33 @@
+import { mkdir, writeFile } from "node:fs/promises";
+import { dirname, resolve } from "node:path";
+import { CertificateRequestInput, CertificateRequestOutput } from "../../schemas/runtime/steps.ts";
+import { listStackResources } from "../aws/deployment/deployed-stack.ts";
+import { findStack, productStackName } from "../aws/deployment/find-stack.ts";
+import { asError } from "../aws/deployment/preflight-issue.ts";
+import { invokeDeployed } from "../aws/deployment/stack-functions.ts";
+import { exitIfHelpAsked } from "../command-help.ts";
+import { commandLine } from "../installation.ts";
+
+async function writeRequest(input: CertificateRequestInput): Promise<void> {
+  if ((await findStack(productStackName)) === "absent")
+    throw new Error(`${productStackName} is not deployed in this account and region, so it has no key yet`);
+  // The key's policy lets only this function sign, not even an administrator.
+  const output = await invokeDeployed(await listStackResources(productStackName), "IssueDecision", input);
+  const file = resolve("out/certificate-request.pem");
+  await mkdir(dirname(file), { recursive: true });
+  await writeFile(file, CertificateRequestOutput.parse(output).certificateRequest);
+  console.log(`Saved ${file}. Send it to your certificate authority.`);
+}
+
+exitIfHelpAsked("csr");
+const [name = "", ...extraArgs] = process.argv.slice(2);
+const input = CertificateRequestInput.safeParse({ requestCertificateFor: name });
+if (!input.success || name.startsWith("-") || extraArgs.length > 0) {
+  console.error(`usage: ${commandLine("csr")} "<the organisation's name, at most 64 characters>"`);
+  process.exitCode = 2;
+} else {
+  await writeRequest(input.data).catch((error: unknown) => {
+    console.error(`suy-ton: ${asError(error).message}`);
+    process.exitCode = 1;
+  });
+}
