@@ -8,6 +8,7 @@ import { draftNomination, submitNomination, uploadFiles, waitForFileChecks } fro
 import { signByLink } from "../demo/steps/sign.ts";
 import { drawSubmission, sendAsScan } from "../demo/steps/submission.ts";
 import { castByLink, closeSession, openSession, type SessionPlan } from "../demo/steps/vote.ts";
+import { resendUnscannedFiles } from "./resend-uploads.ts";
 import type { RunStep } from "./run-step.ts";
 import {
   approveFromHome,
@@ -26,6 +27,7 @@ const { desk, chairman } = trialStaff;
 
 /** GuardDuty promises no time for a scan, and a failed check is retried after five minutes. */
 const scanWait = { intervalMs: 2_000, timeoutMs: 15 * 60_000 };
+const firstScanWait = { ...scanWait, timeoutMs: 2 * 60_000 };
 const workflowStartMs = 60_000;
 
 /** Carries one flag nomination from its draft to `/verify`, and returns the decision. */
@@ -82,7 +84,10 @@ async function submitDossier({ trial: { url }, plan, step }: TrialRun): Promise<
     }),
   );
   await step("Upload the papers", ["ReceiveFiles"], () => uploadFiles(url, id, officer, files));
-  await step("Scan the papers", ["CheckFile"], () => waitForFileChecks(url, id, officer, files, scanWait));
+  await step("Scan the papers", ["CheckFile"], async () => {
+    await resendUnscannedFiles(url, id, officer, files, firstScanWait);
+    await waitForFileChecks(url, id, officer, files, scanWait);
+  });
   await step("Submit the dossier", ["EditNominations"], () => submitNomination(url, id, officer));
   return id;
 }
