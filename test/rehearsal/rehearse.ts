@@ -21,7 +21,7 @@ Plays the product on the bundles that CDK builds. Fails unless every function do
 every route is reached, and the template's policies allow every AWS call and no forbidden one.
 
   --assembly DIR  reuse the output of "npm run synth", such as cdk.out
-  --stage NAME    play only this stage; what is not reached is then listed but no failure
+  --stage NAME    play only this stage; only its own faults are then reported
   --json          print the result as one JSON object`;
 
 const parseOptions = () => {
@@ -38,18 +38,44 @@ const parseOptions = () => {
   return values;
 };
 
+async function timed<Result>(name: string, run: () => Result): Promise<Awaited<Result>> {
+  const start = performance.now();
+  const result = await run();
+  console.error(`${name}: ${((performance.now() - start) / 1000).toFixed(0)} s`);
+  return result;
+}
+
+/** The trial synthesises its own template. Resolves to its faults. */
+async function playTrial(scratch: string): Promise<string[]> {
+  const faults: string[] = [];
+  const report = (fault: unknown) => {
+    faults.push(`In the trial: ${String(fault)}`);
+  };
+  await timed("trial", () => rehearseTrial(join(scratch, "trial"), report).catch(report));
+  return faults;
+}
+
+/** Reports on some of the stages, which are not asked to reach every function and route. */
+function reportStages(
+  names: readonly string[],
+  result: { readonly faults: readonly string[] },
+  isJson = false,
+): number {
+  const { faults } = result;
+  for (const fault of faults) console.error(`suy-ton: ${fault}`);
+  const outcome = faults.length === 0 ? "passed" : `failed; faults: ${faults.length}`;
+  console.log(isJson ? JSON.stringify(result) : `Stage ${names.join(", ")}: ${outcome}.`);
+  return faults.length > 0 ? 1 : 0;
+}
+
 const rehearse = async (scratch: string): Promise<number> => {
   const options = parseOptions();
   if (options.help) {
     console.log(usage);
     return 0;
   }
-  const timed = async <Result>(name: string, run: () => Result) => {
-    const start = performance.now();
-    const result = await run();
-    console.error(`${name}: ${((performance.now() - start) / 1000).toFixed(0)} s`);
-    return result;
-  };
+  if (options.stage?.every((name) => name === "trial") === true)
+    return reportStages(options.stage, { faults: await playTrial(scratch) }, options.json);
   const assembly = resolve(options.assembly ?? join(scratch, "cdk.out"));
   if (options.assembly === undefined) {
     await timed("synth", () => {
@@ -70,17 +96,14 @@ const rehearse = async (scratch: string): Promise<number> => {
       }),
     );
   }
-  if (options.stage?.includes("trial") ?? true) {
-    const report = (fault: unknown) => {
-      coverage.recordFault(`In the trial: ${String(fault)}`);
-    };
-    await timed("trial", () => rehearseTrial(join(scratch, "trial"), report).catch(report));
-  }
+  if (options.stage?.includes("trial") ?? true)
+    for (const fault of await playTrial(scratch)) coverage.recordFault(fault);
 
   const { problems, ...iam } = await timed("iam", access.evaluate);
   for (const problem of problems) coverage.recordFault(problem);
 
   const result = { ...coverage.summarise(), iam };
+  if (options.stage) return reportStages(options.stage, result, options.json);
   const gaps = [
     ...result.idleFunctions.map((name) => `${name} did no real work`),
     ...result.unreachedRoutes.map((route) => `${route} was not reached`),
@@ -94,7 +117,7 @@ const rehearse = async (scratch: string): Promise<number> => {
 ${result.routes - result.unreachedRoutes.length} of ${result.routes} routes were reached; ${result.routesOnlyRefused.length} of them only refused a form's content or a record's state.
 IAM: ${iam.calls} distinct calls and ${iam.forbiddenCalls} forbidden ones were evaluated, with ${problems.length} problems.`,
   );
-  return result.faults.length > 0 || (!options.stage && gaps.length > 0) ? 1 : 0;
+  return result.faults.length > 0 || gaps.length > 0 ? 1 : 0;
 };
 
 const scratch = mkdtempSync(join(tmpdir(), "suy-ton-rehearsal-"));
