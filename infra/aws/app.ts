@@ -4,6 +4,7 @@ import { App, Validations } from "aws-cdk-lib";
 import { AwsSolutionsChecks } from "cdk-nag";
 import * as z from "zod";
 import { codeRoot, isPackaged } from "../installation.ts";
+import { printLines } from "./deployment/command-line.ts";
 import { buildLambdaBundles, prebuiltLambdasPath } from "./lambda-bundles.ts";
 import { checkSettings, readRawSettings, readTrialDomain, sampleSettings, UpgradeContext } from "./settings.ts";
 import { addStacks } from "./stacks.ts";
@@ -21,7 +22,8 @@ if (stage !== undefined && stage !== "trial") throw new Error('stage must be "tr
 Validations.of(app).addPlugins(new AwsSolutionsChecks(app));
 
 const bundles = isPackaged ? join(codeRoot, prebuiltLambdasPath) : resolve(app.outdir, "bundles");
-if (!isPackaged) await buildLambdaBundles(bundles);
+if (!isPackaged) await buildLambdaBundles(bundles, printLines);
+printLines("Building and checking the templates");
 if (stage === "trial") addTrialStacks(app, bundles, readTrialDomain(rawSettings));
 else {
   const checked = checkSettings({ ...sampleSettings, ...rawSettings });

@@ -19,22 +19,25 @@ export const prebuiltLambdasPath = "bundles/lambda";
  * Writes a folder for every function of the manifest, replacing `folder`. The same sources are
  * bundled only once. Needs a checkout.
  */
-export async function buildLambdaBundles(folder: string): Promise<void> {
+export async function buildLambdaBundles(folder: string, report?: (progress: string) => void): Promise<void> {
   const cached = join(prepareBundleFolder(codeRoot, manifest, ["lambda"]), "functions");
-  if (!existsSync(cached)) await bundleAll(cached);
+  if (!existsSync(cached)) await bundleAll(cached, report);
   rmSync(folder, { recursive: true, force: true });
   cpSync(cached, folder, { recursive: true });
 }
 
 /** Builds beside `folder` and renames, so that it is never partial. */
-async function bundleAll(folder: string): Promise<void> {
+async function bundleAll(folder: string, report?: (progress: string) => void): Promise<void> {
   const draft = mkdtempSync(`${folder}-`);
   try {
     // A fixed name, because it appears in the source maps and so in the asset hashes.
     const entries = join(draft, "entries");
     mkdirSync(entries);
-    for (const [name, spec] of Object.entries(manifest))
+    const functions = Object.entries(manifest);
+    for (const [index, [name, spec]] of functions.entries()) {
+      report?.(`Bundling function ${index + 1} of ${functions.length}: ${name}`);
       await bundleForLambda(prepareEntryFile(codeRoot, entries, name, spec), join(draft, name));
+    }
     rmSync(entries, { recursive: true });
     // Another process may have finished the same build meanwhile.
     if (!existsSync(folder)) renameSync(draft, folder);
