@@ -26,6 +26,19 @@ describe("alarms", () => {
     expect([...targets]).toEqual(["<AlarmsTopic>"]);
   });
 
+  it("include a warning or error of the uploads' malware scan", () => {
+    const { EventPattern, Targets } = resources.find(({ id }) => id === "AlarmsScanStopped")!.properties;
+    expect(EventPattern).toEqual({
+      source: ["aws.guardduty"],
+      "detail-type": [
+        "GuardDuty Malware Protection Resource Status Warning",
+        "GuardDuty Malware Protection Resource Status Error",
+      ],
+      detail: { s3BucketDetails: { bucketName: [{ Ref: expect.stringMatching(/^BucketsDossiers/u) }] } },
+    });
+    expect((Targets as { Arn: unknown }[]).map(({ Arn }) => formatTemplateValue(Arn))).toEqual(["<AlarmsTopic>"]);
+  });
+
   it("fire on a single 5xx response, however little traffic there is", () => {
     expect(alarm("ServerErrors")).toMatchObject({
       Namespace: "AWS/ApiGateway",
@@ -110,7 +123,9 @@ describe("the runbook", () => {
   const readme = readFileSync(new URL("../../infra/aws/constructs/README.md", import.meta.url), "utf8");
   const entries = readme.split("\n").flatMap((line) => /^\|([^|]+)\|/u.exec(line)?.[1] ?? []);
 
-  it.each([...alarms.map(({ id }) => id.replace("Alarms", "")), ...failureMetrics])("has an entry for %s", (name) => {
+  const names = [...alarms, ...ofType("AWS::Events::Rule")].flatMap(({ id }) => /^Alarms(.+)/u.exec(id)?.[1] ?? []);
+
+  it.each([...names, ...failureMetrics])("has an entry for %s", (name) => {
     expect(entries.join()).toContain(`\`${name}\``);
   });
 });

@@ -83,10 +83,10 @@ describe("the templates", () => {
 
   it("spare API Gateway's management calls", () => {
     const { files, resources } = synthesiseStacks();
-    const routes = resources.filter(({ type }) => type === "AWS::ApiGatewayV2::Route");
-    const awaited = routes.flatMap(({ dependsOn }) => dependsOn);
-    expect(routes.filter(({ dependsOn }) => dependsOn.length === 0)).toHaveLength(4);
-    expect(awaited).toHaveLength(routes.length - 4);
+    const paced = resources.filter(({ type }) => /^AWS::ApiGatewayV2::(Route|Integration)$/u.test(type));
+    const awaited = paced.flatMap(({ dependsOn }) => dependsOn);
+    expect(paced.filter(({ dependsOn }) => dependsOn.length === 0)).toHaveLength(4);
+    expect(awaited).toHaveLength(paced.length - 4);
     expect(Object.values(files).join()).not.toMatch(/"ApiEndpoint"\s*\]/u);
   });
 });

@@ -115,6 +115,11 @@ describe("every bucket", () => {
     expect(Object.keys(resourceById("BucketsDecisions").properties)).not.toContain("CorsConfiguration");
   });
 
+  it("has no lifecycle rule that only removes delete markers, which CloudFormation forbids", () => {
+    const { Rules } = resourceById("BucketsDossiers").properties["LifecycleConfiguration"] as { Rules: object[] };
+    expect(Rules).toEqual([expect.objectContaining({ ExpirationInDays: 7 })]);
+  });
+
   it("expires incoming uploads but never a dossier or decision", () => {
     const rules = buckets
       .filter(({ id }) => id !== "BucketsAccessLogs")

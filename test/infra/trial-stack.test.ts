@@ -68,6 +68,19 @@ describe("a trial", () => {
     expect(template).not.toContain('"SuyTon"');
   });
 
+  it("keeps its services' logs under /aws/vendedlogs/, while the real stack's groups keep their names", () => {
+    const namesOf = ({ resources }: typeof real) =>
+      resources
+        .filter(({ id, type }) => type === "AWS::Logs::LogGroup" && !id.startsWith("Functions"))
+        .map(({ properties }) => properties["LogGroupName"]);
+    expect(namesOf(trial)).toEqual(
+      ["Website/AccessLog", "Machines/nomination/Log", "Machines/session/Log", "Machines/decision/Log"].map(
+        (path) => `/aws/vendedlogs/suy-ton-trial/${path}`,
+      ),
+    );
+    expect(new Set(namesOf(real))).toEqual(new Set([undefined]));
+  });
+
   it("may email only the simulator, and lets no function read its mail", async () => {
     const account = readAccount(template);
     const sendTo = (address: string) =>

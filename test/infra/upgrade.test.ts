@@ -55,16 +55,19 @@ describe("an upgrade to this template", () => {
     ]);
   });
 
-  it.each(["e19b15c0", "95849a09"])("from %s takes one deployment", async (name) => {
+  it.each(["e19b15c0", "95849a09", "0a0aa7df"])("from %s takes one deployment", async (name) => {
     expect(planUpgrade(await readRelease(name), current)).toEqual(oneDeployment);
   });
 
-  it.each(["24cf0d7", "e19b15c0", "95849a09"])("from %s moves no route to another logical id", async (name) => {
-    const old = new Map(routeKeys(await readRelease(name)).map(({ id, key }) => [key, id]));
-    const kept = routeKeys(current).filter(({ key }) => old.has(key));
-    expect(kept.length).toBeGreaterThan(10);
-    expect(kept.filter(({ id, key }) => old.get(key) !== id)).toEqual([]);
-  });
+  it.each(["24cf0d7", "e19b15c0", "95849a09", "0a0aa7df"])(
+    "from %s moves no route to another logical id",
+    async (name) => {
+      const old = new Map(routeKeys(await readRelease(name)).map(({ id, key }) => [key, id]));
+      const kept = routeKeys(current).filter(({ key }) => old.has(key));
+      expect(kept.length).toBeGreaterThan(10);
+      expect(kept.filter(({ id, key }) => old.get(key) !== id)).toEqual([]);
+    },
+  );
 
   it("from 24cf0d7 adds the keys in a deployment that writes no data", async () => {
     expect(planUpgrade(await readRelease("24cf0d7"), current).twoSteps?.preparation).toBe("keys");
@@ -177,6 +180,7 @@ describe("the upgrade check", () => {
     ["4dd13232", 34],
     ["e19b15c0", 0],
     ["95849a09", 0],
+    ["0a0aa7df", 0],
   ])("finds that %s has %i pairs of conflicting routes", async (name, count) => {
     const keys = routeKeys(await readRelease(name)).map(({ key }) => key);
     const pairs = keys.flatMap((key, index) => keys.slice(0, index).filter((other) => routesConflict(key, other)));

@@ -66,11 +66,11 @@ export class Buckets extends Construct {
         {
           id: "uploads are kept under dossiers/ once checked",
           prefix: uploadLifecycle.prefix,
+          // With an expiration in days, S3 also removes the expired delete markers.
           expiration: Duration.days(uploadLifecycle.currentDays),
           noncurrentVersionExpiration: Duration.days(uploadLifecycle.noncurrentDays),
           abortIncompleteMultipartUploadAfter: Duration.days(1),
         },
-        { prefix: uploadLifecycle.prefix, expiredObjectDeleteMarker: true },
       ],
     });
     enableEventBridge(this.dossiers);

@@ -1,12 +1,13 @@
 import { CfnResource, Stack } from "aws-cdk-lib";
 import { PolicyStatement } from "aws-cdk-lib/aws-iam";
-import { LogGroup, RetentionDays } from "aws-cdk-lib/aws-logs";
+import { RetentionDays } from "aws-cdk-lib/aws-logs";
 import { DefinitionBody, LogLevel, StateMachine } from "aws-cdk-lib/aws-stepfunctions";
 import { Construct } from "constructs";
 import { stateMachines, type MachineName, type TaskName } from "../../../workflows/definitions.ts";
 import { acknowledge } from "../acknowledge.ts";
 import { deployedMachineName } from "../resource-arns.ts";
 import type { ProductFunctions } from "./product-functions.ts";
+import { createVendedLogGroup } from "./vended-log-group.ts";
 
 /** The nomination, session and decision state machines, wired to their task functions. */
 export class Machines extends Construct {
@@ -46,7 +47,7 @@ export class Machine extends Construct {
       definitionBody: DefinitionBody.fromString(source),
       definitionSubstitutions: Object.fromEntries([...tasks].map(([task, arn]) => [`${task}Arn`, arn])),
       logs: {
-        destination: new LogGroup(this, "Log", { retention: RetentionDays.THREE_MONTHS }),
+        destination: createVendedLogGroup(this, "Log", RetentionDays.THREE_MONTHS),
         level: LogLevel.ALL,
         includeExecutionData: false, // Payloads hold tokens.
       },

@@ -2,6 +2,7 @@ import { NestedStack, Stack } from "aws-cdk-lib";
 import { AccessLogFormat } from "aws-cdk-lib/aws-apigateway";
 import {
   ApiMapping,
+  CfnIntegration,
   CfnRoute,
   DomainName,
   HttpApi,
@@ -14,15 +15,19 @@ import {
 import { HttpLambdaIntegration } from "aws-cdk-lib/aws-apigatewayv2-integrations";
 import { Certificate } from "aws-cdk-lib/aws-certificatemanager";
 import type { Metric } from "aws-cdk-lib/aws-cloudwatch";
-import { FilterPattern, LogGroup, RetentionDays } from "aws-cdk-lib/aws-logs";
+import { FilterPattern, RetentionDays } from "aws-cdk-lib/aws-logs";
 import { Construct } from "constructs";
 import { manifest } from "../../../functions/manifest.ts";
 import { deriveGatewayRoutes } from "../../routing/gateway-routes.ts";
 import { acknowledge } from "../acknowledge.ts";
 import type { ProductFunction } from "./product-functions.ts";
+import { createVendedLogGroup } from "./vended-log-group.ts";
 
-/** CloudFormation would create all routes at once, and API Gateway throttles its management calls. */
-const routeLanes = 4;
+/**
+ * CloudFormation would create all integrations and routes at once. API Gateway throttles its management
+ * calls, and refuses some with "concurrent modification".
+ */
+const creationLanes = 4;
 
 /** The HTTP API that serves the pages. Its routes are derived from the manifest. */
 export class Website extends Construct {
@@ -43,7 +48,7 @@ export class Website extends Construct {
     });
     const { region, urlSuffix } = Stack.of(this);
     this.endpoint = `https://${this.api.apiId}.execute-api.${region}.${urlSuffix}`;
-    const accessLog = new LogGroup(this, "AccessLog", { retention: RetentionDays.ONE_YEAR });
+    const accessLog = createVendedLogGroup(this, "AccessLog", RetentionDays.ONE_YEAR);
     this.throttledRequests = accessLog
       .addMetricFilter("Throttled", {
         filterPattern: FilterPattern.stringValue("$.status", "=", "429"),
@@ -105,10 +110,14 @@ export class Website extends Construct {
         });
       }
     }
-    const routes = stack.node.findAll().filter((one) => CfnRoute.isCfnRoute(one));
-    for (const [index, route] of routes.entries()) {
-      const previous = routes[index - routeLanes];
-      if (previous) route.addResourceDependency(previous);
+    const all = stack.node.findAll();
+    const paced = [
+      ...all.filter((one) => CfnIntegration.isCfnIntegration(one)),
+      ...all.filter((one) => CfnRoute.isCfnRoute(one)),
+    ];
+    for (const [index, resource] of paced.entries()) {
+      const previous = paced[index - creationLanes];
+      if (previous) resource.addResourceDependency(previous);
     }
   }
 }
