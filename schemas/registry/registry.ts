@@ -208,6 +208,8 @@ export const PastAward = z.object({
   revokedBy: z.string().optional(),
   /** Written by a decision issued in this system, so data files cannot change it. */
   decidedHere: z.boolean().optional(),
+  /** Set if the nominee already had a row for this award and year. Its key then includes its citation. */
+  isRepeat: z.literal(true).optional(),
   /** Set if it is a confirmed `EarlierAward`: it counts for eligibility, and is never public. */
   entry: z.object({ id: Id, nomineeKind: z.enum(["collective", "individual"]) }).optional(),
 });

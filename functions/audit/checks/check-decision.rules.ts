@@ -85,8 +85,8 @@ const hasWithdrawn = (records: readonly NominationRecord[], id: string): boolean
   records.some(({ nomination, events }) => nomination.id === id && isWithdrawnOrLapsed(events));
 
 /**
- * Whether a nominee was frozen when the decision was drafted, or received the award in another
- * decision.
+ * Whether a nominee was frozen when the decision was drafted, was last listed in another draft, or
+ * received the award in another decision.
  */
 const isDeferredToOtherDecision = (
   { id, openedAt }: Decision,
@@ -95,7 +95,8 @@ const isDeferredToOtherDecision = (
 ): boolean => {
   const events = records.find(({ nomination }) => nomination.id === nominationId)?.events ?? [];
   const isOtherDecision = ({ kind, facts }: NominationEvent) => kind === "decided" && facts["decision"] !== id;
-  return mayHaveBeenFrozen(events, openedAt) || events.some(isOtherDecision);
+  const lastDraft = events.findLast(({ kind }) => kind === "decision-drafted")?.facts["decision"] ?? id;
+  return mayHaveBeenFrozen(events, openedAt) || lastDraft !== id || events.some(isOtherDecision);
 };
 
 const diffAwardee = (

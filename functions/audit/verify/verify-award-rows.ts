@@ -59,7 +59,7 @@ const diffRows = async (
     if (!granted) return rows;
     return granted.isUnread ? [] : rows.filter((row) => !granted.facts.has(rowFacts(row)));
   });
-  // One name has one row per award and year, which cites the later of two decisions.
+  // Before data format 8, the later of two such awards in one year overwrote the row of the earlier.
   const missing = expected.filter((signed) => !byUnit.some((row) => holdsAward(row, signed)));
   const copies = Map.groupBy(byYear, rowFacts).values();
   return [

@@ -1,5 +1,4 @@
 import { routes } from "../../../schemas/routes/routes.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { UnsavedInputPage } from "../../platform/components/forms/unsaved-input.tsx";
 import { serveForm } from "../../platform/forms/serve-form.ts";
 import type { AuthorisedRequest } from "../../platform/page.ts";
@@ -7,7 +6,7 @@ import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { htmlReply, type Reply, seeOther } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { withLocalities, currentAwardeeLines } from "../document/awardee-lines.rules.ts";
+import { loadCurrentText } from "../document/load-draft.ts";
 import { spellingMessages } from "../document/spelling.messages.ts";
 import { listLateParts, listUnprintableParts, respellAwardee, spellingForm } from "../document/spelling.rules.ts";
 import { loadDecision } from "../record/find-decision.ts";
@@ -25,9 +24,7 @@ export function respellAwardees(
     const { pageContext, seat, params } = request;
     const decision = await loadDecision(deps, params.id);
     const decisionPath = routes.decision(decision.id);
-    const ids = decision.awardees.map(({ nominee }) => nominee.organisationId);
-    const [units, alliances] = await Promise.all([deps.registry.findOrganisations(ids), deps.registry.listAlliances()]);
-    const lines = currentAwardeeLines(withLocalities(decision, alliances, toLocalDate(deps.clock.now())), units);
+    const { lines } = await loadCurrentText(deps, decision);
     const parts = decision.state !== "waiting" || decision.amends ? {} : listUnprintableParts(lines);
     const { language } = pageContext;
     const fields = listLateParts(language, lines, parts, request.form);

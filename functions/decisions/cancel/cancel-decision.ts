@@ -11,18 +11,31 @@ import { isUnsigned } from "../external/signing.rules.ts";
 import { cancelUnsignedDecision } from "../record/end-decision.ts";
 import { loadDecision } from "../record/find-decision.ts";
 import { CancelDecisionPage, TooLateToCancelPage, cancelDecisionForm } from "./cancel-decision.page.tsx";
+import { redraftWithoutBlocked } from "./redraft-decision.ts";
 
 type CancelRequest = Pick<AuthorisedRequest<{ id: string }>, "pageContext" | "seat" | "params" | "method" | "form">;
 
-const dependencies = [providers.clock, providers.decisions, providers.executions, providers.links];
+const dependencies = [
+  providers.clock,
+  providers.decisions,
+  providers.executions,
+  providers.hasher,
+  providers.links,
+  providers.nominations,
+  providers.registry,
+];
 
 /**
- * Shows the cancellation form on GET and cancels the draft on POST. Responds with 409 if it has
+ * Shows the cancellation form on GET and cancels the draft on POST, or replaces it. Responds with 409 if it has
  * already been signed.
  */
-async function cancelDecision(deps: DepsFrom<typeof dependencies>, request: CancelRequest): Promise<Reply> {
+export async function cancelDecision(deps: DepsFrom<typeof dependencies>, request: CancelRequest): Promise<Reply> {
   const { pageContext, seat, params } = request;
   const decision = await loadDecision(deps, params.id);
+  if (request.method === "POST" && request.form.get("without") === "blocked") {
+    const id = await redraftWithoutBlocked(deps, decision, actorFromSeat(seat));
+    return seeOther(`${routes.decision(id ?? decision.id)}?said=${id === undefined ? "changed" : "redrafted"}`);
+  }
   const cancelled = `${routes.decision(decision.id)}?said=cancelled`;
   if (decision.state === "cancelled") return seeOther(cancelled);
   const definition = cancelDecisionForm(pageContext.language, decision.state === "signing");

@@ -86,20 +86,21 @@ export const formatAwardeeLines = (
 };
 
 const formatAwardeeLine = (
-  { nominee, organisationName, province, merit, respelled }: Awardee,
+  { nominee, organisationName, province, merit, renamed, respelled }: Awardee,
   address: string | undefined,
   locality: string | undefined,
 ): PrintedAwardee => {
   const isPerson = nominee.kind === "individual";
-  const unitName = isPerson ? organisationName : nominee.name;
+  const { name = nominee.name, position = nominee.position, workplace = organisationName } = renamed ?? {};
+  const unitName = isPerson ? workplace : name;
   const location =
     locality === undefined
       ? !containsProvince(unitName, province) && (address ?? formatLegacyLocality(province))
       : !namesLocality(unitName, locality) && completeAddress(address, locality);
-  const parts = [isPerson && organisationName, location].filter((part) => part !== false);
+  const parts = [isPerson && workplace, location].filter((part) => part !== false);
   return {
-    name: nominee.name,
-    ...(nominee.kind === "individual" && nominee.position && { kind: nominee.position }),
+    name,
+    ...(isPerson && position && { kind: position }),
     ...(parts.length > 0 && { place: parts.join(", ") }),
     ...(merit !== undefined && { merit }),
     ...respelled?.line,

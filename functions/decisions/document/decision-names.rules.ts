@@ -54,13 +54,18 @@ export const decisionCaption = (decision: Pick<Decision, "award" | "amends">, la
  * Returns why a draft decision was cancelled: the desk's reason, or a standard sentence for an
  * automatic cancellation.
  */
-export const formatCancellationReason = ({ why, reason = "" }: DecisionCancellation, language: Language): string => {
+export const formatCancellationReason = (
+  { why, reason = "", leftOut = [] }: DecisionCancellation,
+  language: Language,
+): string => {
   const messages = decisionDetailMessages[language];
   switch (why) {
     case "nobody-left":
       return messages.nobodyLeft;
     case "frozen":
       return messages.heldFrozen;
+    case "blocked":
+      return messages.replaced(leftOut.length);
     case "by-signer":
       return messages.sentBack(reason);
     case "by-desk":

@@ -1,24 +1,21 @@
 import { AwardCodeSchema } from "../../../schemas/catalogue-codes.ts";
 import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
-import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import type { Awardee } from "../../../schemas/decision.ts";
 import type { Actor } from "../../../schemas/nominations/event.ts";
 import type { ListedNomination, Nomination } from "../../../schemas/nominations/nomination.ts";
 import { Id, Slug } from "../../../schemas/primitives.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { extendDeadline } from "../../../schemas/rules/deadline.rules.ts";
-import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
 import * as providers from "../../adapters/providers.ts";
 import { withMerit } from "../../nominations/achievement-report/merit.rules.ts";
-import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type AuthorisedRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
-import { InvalidInput, StaleWrite } from "../../platform/pure/errors.ts";
+import { InvalidInput } from "../../platform/pure/errors.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { seeOther, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { loadNominationsAwaitingDraft } from "./awaiting-draft.ts";
+import { claimNomination } from "./claim-nomination.ts";
 import { startDecision } from "./start-decision.ts";
 
 const dependencies = [
@@ -129,47 +126,6 @@ const loadEditedAwardees = async (
   const ids = [before, ...candidates.map(({ nomination }) => nomination.decisionId)];
   const drafts = await mapInBatches([...new Set(ids.filter((id) => id !== undefined))], (id) => decisions.find(id));
   return drafts.flatMap((draft) => draft?.awardees.filter(({ meritEdit }) => meritEdit) ?? []);
-};
-
-/**
- * Assigns a nomination to the decision and restarts its due date from today. A claim from an
- * earlier attempt is written again, because another decision may have taken the nomination since.
- */
-const claimNomination = async (
-  { nominations, clock }: Pick<Deps, "clock" | "nominations">,
-  listed: ListedNomination,
-  { id, actor }: DraftDecisionInput,
-): Promise<Nomination | undefined> => {
-  // The index may be stale, so read the nomination itself. A duplicate submission may be running
-  // concurrently.
-  const [nomination, stage] = await Promise.all([
-    nominations.find(listed.id),
-    nominations.findStage(listed.id, listed.visit),
-  ]);
-  if (nomination?.state !== "in-stage" || nomination.visit !== listed.visit) return undefined;
-  if (![listed.decisionId, id].includes(nomination.decisionId)) return undefined;
-  if (isFrozen(nomination)) return undefined;
-  const at = clock.now();
-  const due = dueAfterWorkingDays(at, getStageRule("decision").workingDays);
-  const extended =
-    nomination.decisionId === id && nomination.due === due
-      ? nomination
-      : extendDeadline(nomination, { to: due, at, reason: "decision-drafted" });
-  try {
-    return await nominations.save({
-      before: nomination,
-      after: { ...extended, decisionId: id, updatedAt: at },
-      events:
-        nomination.decisionId === id ? [] : [{ kind: "decision-drafted", at, actor, facts: { decision: id, due } }],
-      ...(stage && { stage: { ...stage, due } }),
-    });
-  } catch (error) {
-    if (!(error instanceof StaleWrite)) throw error;
-    // A concurrent write won: either a duplicate submission, or another decision, which the list
-    // will show next time.
-    const current = await nominations.find(nomination.id);
-    return current?.decisionId === id ? current : undefined;
-  }
 };
 
 const loadAwardees = async (

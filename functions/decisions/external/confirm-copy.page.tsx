@@ -1,4 +1,4 @@
-import type { Awardee, Decision } from "../../../schemas/decision.ts";
+import type { Decision } from "../../../schemas/decision.ts";
 import type { DecisionDocument } from "../../../schemas/documents/document.ts";
 import type { CheckedCopy, Filing } from "../../../schemas/documents/external-signing.ts";
 import type { AcceptedFile } from "../../../schemas/files/dossier.ts";
@@ -14,6 +14,8 @@ import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { Form, FormField, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
+import { AwardeeConcernsNotice } from "../concerns/awardee-concerns.page.tsx";
+import type { AwardeeConcerns } from "../concerns/awardee-concerns.rules.ts";
 import { decisionCaption } from "../document/decision-names.rules.ts";
 import { DecisionText } from "../document/decision-text.page.tsx";
 import { confirmCopyMessages } from "./confirm-copy.messages.ts";
@@ -30,11 +32,11 @@ type Props = {
   readonly checked: CheckedCopy;
   readonly upload: AcceptedFile;
   readonly paper: DecisionDocument;
-  readonly frozen: readonly Awardee[];
+  readonly listed: readonly AwardeeConcerns[];
   readonly form: StateOf<typeof confirmCopyForm>;
 };
 
-export function ConfirmCopyPage({ decision, filing, checked, upload, paper, frozen, form }: Props) {
+export function ConfirmCopyPage({ decision, filing, checked, upload, paper, listed, form }: Props) {
   const { language } = usePageContext();
   const messages = confirmCopyMessages[language];
   const { signedCopy } = signingMessages[language];
@@ -47,7 +49,8 @@ export function ConfirmCopyPage({ decision, filing, checked, upload, paper, froz
         caption={decisionCaption(decision, language)}
         lead={messages.lead(filing.by.name, paper.signature.name)}
       />
-      <SigningHoldNotice names={frozen.map(({ nominee }) => nominee.name)} />
+      <SigningHoldNotice listed={listed} />
+      <AwardeeConcernsNotice decision={decision} listed={listed} />
       <FindingNotices findings={checked.findings} />
       <Signatures filing={filing} checked={checked} />
       <div class="even">

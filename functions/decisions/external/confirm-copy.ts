@@ -17,10 +17,11 @@ import { type Reply, htmlReply, seeOther } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import { toTask } from "../../work/task.rules.ts";
 import { archiveDependencies } from "../archive/archived-decisions.ts";
+import { selectHeld } from "../concerns/awardee-concerns.rules.ts";
+import { loadAwardeeConcerns } from "../concerns/load-awardee-concerns.ts";
 import { composeDecision } from "../document/compose-decision.ts";
 import { findEarlierIssue } from "../issue/number-decision.ts";
 import { loadDecision } from "../record/find-decision.ts";
-import { loadFrozenAwardees } from "../record/listed-nominations.ts";
 import { copyCheckDependencies, type FiledCopy, loadFindings } from "./check-copy.ts";
 import { confirmCopyMessages } from "./confirm-copy.messages.ts";
 import { ConfirmCopyPage, type ConfirmationState, ConfirmationStatePage } from "./confirm-copy.page.tsx";
@@ -87,7 +88,7 @@ async function serveAnswerForm(deps: ConfirmDeps, request: ConfirmRequest, copy:
   const { errors } = confirmCopyMessages[language];
   const { decision, entry, filing, upload } = copy;
   const { id, approval, external } = decision;
-  const [frozen, checked] = await Promise.all([loadFrozenAwardees(deps, decision), loadFindings(deps, copy)]);
+  const [listed, checked] = await Promise.all([loadAwardeeConcerns(deps, decision), loadFindings(deps, copy)]);
   const refuse = (answer: string) => ({ errors: { answer }, status: 409 });
   return serveForm(request, {
     form: confirmCopyForm(language),
@@ -98,7 +99,7 @@ async function serveAnswerForm(deps: ConfirmDeps, request: ConfirmRequest, copy:
       return htmlReplyWithFrames(
         pageContext,
         ConfirmCopyPage,
-        { decision, filing, checked, upload, paper, frozen, form },
+        { decision, filing, checked, upload, paper, listed, form },
         status,
       );
     },
@@ -118,7 +119,7 @@ async function serveAnswerForm(deps: ConfirmDeps, request: ConfirmRequest, copy:
         };
       const shown = request.form.get("findings");
       if (shown !== null && shown !== summariseFindings(checked.findings)) return refuse(errors.otherFindings);
-      if (frozen.length > 0) return refuse(signingMessages[language].holdTitle);
+      if (selectHeld(listed).length > 0) return refuse(signingMessages[language].holdTitle);
       const { pending } = await loadUnrecordedUploads(deps, {
         ownerId: id,
         files: external.files,

@@ -1,4 +1,4 @@
-import type { Awardee, Decision } from "../../../schemas/decision.ts";
+import type { Decision } from "../../../schemas/decision.ts";
 import type { CopyFinding, RegisterEntry } from "../../../schemas/documents/external-signing.ts";
 import type { Person } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
@@ -24,6 +24,8 @@ import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { Form, FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
+import { AwardeeConcernsNotice } from "../concerns/awardee-concerns.page.tsx";
+import type { AwardeeConcerns } from "../concerns/awardee-concerns.rules.ts";
 import { decisionCaption } from "../document/decision-names.rules.ts";
 import { FindingNotices } from "./findings.page.tsx";
 import { type ChangeSinceApproval, isWarning } from "./findings.rules.ts";
@@ -38,7 +40,7 @@ type Props = {
   readonly refusal: CopyRefusal | undefined;
   readonly uploadForm: PresignedUploadForm;
   readonly uploadStatus: UploadStatus;
-  readonly frozen: readonly Awardee[];
+  readonly listed: readonly AwardeeConcerns[];
   /** Why no new copy to sign can be made. */
   readonly obstacle: ChangeSinceApproval | undefined;
   readonly findings: readonly CopyFinding[];
@@ -72,7 +74,8 @@ export function FileCopyPage(props: Props) {
         lead={messages.lead(approval.name, formatShortDate(toLocalDate(approval.at)))}
       />
       <PendingUploads status={uploadStatus} />
-      <SigningHoldNotice names={props.frozen.map(({ nominee }) => nominee.name)} />
+      <SigningHoldNotice listed={props.listed} />
+      <AwardeeConcernsNotice decision={decision} listed={props.listed} />
       {external.returned && !confirmers && (
         <Notice kind="warning" title={messages.returned(external.returned.name)}>
           <p class="as-typed">{external.returned.reason}</p>

@@ -15,9 +15,9 @@ import { NotFound } from "../../platform/pure/errors.ts";
 import { type Reply, htmlReply, seeOther } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import { archiveDependencies } from "../archive/archived-decisions.ts";
+import { loadAwardeeConcerns } from "../concerns/load-awardee-concerns.ts";
 import { findEarlierIssue } from "../issue/number-decision.ts";
 import { loadDecision } from "../record/find-decision.ts";
-import { loadFrozenAwardees } from "../record/listed-nominations.ts";
 import {
   checkUpload,
   copyCheckDependencies,
@@ -101,9 +101,9 @@ async function serveEntryForm(deps: FilingDeps, request: FilingRequest, decision
   const path = routes.decisionIssue(id);
   const uploadStatus = await loadUploadStatus(deps, request, { ownerId: id, files, isOpen: true });
   const show = async (form: StateOf<typeof entryForm>, status: number, refusal?: CopyRefusal) => {
-    const [uploadForm, frozen, confirmers, checked, obstacle] = await Promise.all([
+    const [uploadForm, listed, confirmers, checked, obstacle] = await Promise.all([
       deps.files.createUploadForm(id, slot, `${deps.publicUrl}${path}?${uploadReturnQuery(slot, files)}`),
-      loadFrozenAwardees(deps, decision),
+      loadAwardeeConcerns(deps, decision),
       filing && findConfirmers(deps, decision, filing),
       filing && entered && upload && loadFindings(deps, { decision, filing, upload, entry: entered }),
       upload || form.errors.length > 0 ? undefined : findCopyObstacle(deps, decision, entered),
@@ -114,7 +114,7 @@ async function serveEntryForm(deps: FilingDeps, request: FilingRequest, decision
       refusal,
       uploadForm,
       uploadStatus,
-      frozen,
+      listed,
       obstacle,
       findings: checked?.findings ?? [],
     };

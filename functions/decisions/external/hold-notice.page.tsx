@@ -1,11 +1,13 @@
 import { Notice } from "../../platform/components/notice.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { abridgeNames } from "../../platform/messages/long-list.messages.ts";
+import { type AwardeeConcerns, selectHeld } from "../concerns/awardee-concerns.rules.ts";
 import { signingMessages } from "./signing.messages.ts";
 
-export function SigningHoldNotice({ names }: { readonly names: readonly string[] }) {
+export function SigningHoldNotice({ listed }: { readonly listed: readonly AwardeeConcerns[] }) {
   const { language } = usePageContext();
   const { holdTitle, hold } = signingMessages[language];
+  const names = selectHeld(listed).map(({ awardee }) => awardee.nominee.name);
   if (names.length === 0) return null;
   return (
     <Notice kind="warning" title={holdTitle}>

@@ -8,6 +8,7 @@ import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { type ArchiveDeps, listArchivedNumbers, readSignedFile } from "../archive/archived-decisions.ts";
 import { findSignedMismatches } from "../archive/signed-record.rules.ts";
+import { withSignedNames } from "../document/unit-names.rules.ts";
 import { startSigningStep } from "../external/signing.rules.ts";
 
 export type NumberingDeps = ArchiveDeps & Pick<Deps, "clock" | "decisions" | "mode" | "numbers" | "sealCheck">;
@@ -66,7 +67,10 @@ export const findEarlierIssue = async (
       approval: { ...signer, ...record.approval },
       signedCopy: record.signedCopy,
       // An earlier release, or an address that the restore lost, may have given other lines.
-      ...(!decision.amends && { signedPlaces: record.awardees.map(({ place = "" }) => place) }),
+      ...(!decision.amends && {
+        signedPlaces: record.awardees.map(({ place = "" }) => place),
+        awardees: withSignedNames(decision.awardees, record.awardees),
+      }),
       ...(audit?.chain !== undefined && { chainHead: audit.chain }),
     };
     if (findSignedMismatches(issued, { ...file.paper, record }).length === 0) return issued;

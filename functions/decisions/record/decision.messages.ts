@@ -78,9 +78,7 @@ export const decisionDetailMessages = defineMessages({
     conflictTitle: "Cần người khác ký",
     conflict: (names: string) =>
       `Người đang giữ vai trò ký không ký được, vì trong danh sách có chính mình, đơn vị của mình hoặc hồ sơ đã tự mình thẩm định: ${names}. Xin đề nghị quản trị danh bạ giao vai trò ký cho một Phó Chủ tịch (ký thay) cho đến khi ký xong.`,
-    frozenTitle: "Dự thảo này chưa ký được",
-    frozen: (names: string) =>
-      `Đang tạm dừng xét: ${names}. Xin hủy dự thảo và lập lại cho các hồ sơ còn lại, hoặc chờ hồ sơ được xét tiếp.`,
+    replaced: (count: number) => `Đã lập lại dự thảo, bỏ ${count} đối tượng chưa đủ điều kiện ký.`,
     sentBack: (reason: string) => `Người ký trả lại: ${reason}`,
     nobodyLeft: "Mọi đề nghị trong danh sách đã được rút.",
     unreachedTitle: (names: string) => `Thư chưa tới: ${names}`,
@@ -115,6 +113,7 @@ export const decisionDetailMessages = defineMessages({
         title: "Hôm nay đã nhắc rồi, nên không gửi thêm thư",
         next: "Giờ gửi thư nhắc được ghi ở phần Diễn biến. Từ ngày mai có thể nhắc lại; việc gấp, xin gọi điện.",
       },
+      redrafted: { title: "Đã lập lại dự thảo", next: "Chủ tịch nhận được thư có đường dẫn ký mới trong ít phút." },
       drafted: {
         title: "Đã lập dự thảo và trình Chủ tịch ký",
         next: "Chủ tịch nhận được thư có đường dẫn ký trong ít phút. Quyết định gốc chưa thay đổi gì cho tới khi ký xong.",
@@ -210,9 +209,7 @@ export const decisionDetailMessages = defineMessages({
     conflictTitle: "A different signer is needed",
     conflict: (names: string) =>
       `The holder of the signing seat cannot sign, because the list includes the signer or one of the signer’s units: ${names}. Ask an administrator to assign the seat to a vice chairman until the decision is signed.`,
-    frozenTitle: "This draft cannot be signed yet",
-    frozen: (names: string) =>
-      `On hold: ${names}. Please cancel the draft and create a new one for the others, or wait until the hold is lifted.`,
+    replaced: (count) => `Drafted again without the ${count} that blocked the signature.`,
     sentBack: (reason: string) => `Sent back by the signer: ${reason}`,
     nobodyLeft: "Every nomination on its list was withdrawn.",
     unreachedTitle: (names: string) => `Email could not be delivered to: ${names}`,
@@ -247,6 +244,7 @@ export const decisionDetailMessages = defineMessages({
         title: "A reminder was already sent today, so no new email was sent",
         next: "See “What happened” for the time. You can send another reminder tomorrow; if it is urgent, please phone.",
       },
+      redrafted: { title: "Drafted again", next: "The chairman will receive a new link within minutes." },
       drafted: {
         title: "Drawn up and sent to the chairman",
         next: "The chairman will receive an email within minutes. The original decision does not change until this one is signed.",

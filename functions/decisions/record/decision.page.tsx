@@ -1,4 +1,5 @@
 import type { Decision } from "../../../schemas/decision.ts";
+import type { LegalRowOf } from "../../../schemas/law/legal-register.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { signatureDue } from "../../../schemas/rules/deadline.rules.ts";
@@ -18,9 +19,11 @@ import { abridgeNames } from "../../platform/messages/long-list.messages.ts";
 import { decisionLegalStatus, unrevokedAwardees } from "../archive/legal-status.rules.ts";
 import { awardeeMessages } from "../awardees/awardees.messages.ts";
 import { describePrizeTotal, grantsAwards } from "../awardees/awardees.rules.ts";
+import { AwardeeConcernsNotice, RedraftNotice } from "../concerns/awardee-concerns.page.tsx";
+import type { AwardeeConcerns } from "../concerns/awardee-concerns.rules.ts";
 import type { CurrentAwardeeLine } from "../document/awardee-lines.rules.ts";
 import { decisionCaption } from "../document/decision-names.rules.ts";
-import { DraftWarningNotices, type DraftWarnings } from "../document/draft-warnings.page.tsx";
+import { UnconfirmedTextsNotice } from "../document/unconfirmed-texts.page.tsx";
 import { SigningHoldNotice } from "../external/hold-notice.page.tsx";
 import { ExpiredCertificateNotice } from "../keys/certificate-notice.page.tsx";
 import { DecisionActions, SigningActions, AwardeeDownloads } from "./decision-actions.page.tsx";
@@ -39,15 +42,14 @@ type DecisionView = {
   readonly decision: Decision;
   /** Why the signer cannot be reminded now. */
   readonly reminderRefusal?: ReminderRefusal | undefined;
-  readonly warnings?: DraftWarnings | undefined;
+  readonly unconfirmedTexts: readonly LegalRowOf<"basis">[];
   readonly certificateExpiresAt?: Instant | undefined;
   readonly subject: string;
   readonly season: string;
   readonly lines: readonly CurrentAwardeeLine[];
   /** Name of the signer; undefined if no seat holder is eligible. */
   readonly signer: string | undefined;
-  /** Names of frozen awardees, who block the signing. */
-  readonly frozen: readonly string[];
+  readonly listed: readonly AwardeeConcerns[];
   /** Names of the recipients whom emails about this decision have not reached. */
   readonly unreached: readonly string[];
   /** Names of the awardees who cause a conflict of interest for the seat holders. */
@@ -78,12 +80,8 @@ export const DecisionPage = (view: DecisionView) => {
       {!decision.file && !decision.cancelled && !decision.external && (
         <ExpiredCertificateNotice expiresAt={view.certificateExpiresAt} />
       )}
-      {isInOffice && <SigningHoldNotice names={view.frozen} />}
-      {!isInOffice && view.frozen.length > 0 && (
-        <Notice kind="warning" title={messages.frozenTitle}>
-          <p>{messages.frozen(view.frozen.join("; "))}</p>
-        </Notice>
-      )}
+      {isInOffice && <SigningHoldNotice listed={view.listed} />}
+      <RedraftNotice decision={decision} listed={view.listed} />
       {view.conflictingNames.length > 0 && (
         <Notice kind="warning" title={messages.conflictTitle}>
           <p>{messages.conflict(abridgeNames(view.conflictingNames, language))}</p>
@@ -94,7 +92,8 @@ export const DecisionPage = (view: DecisionView) => {
           <p>{decision.state === "waiting" ? messages.unreached : messages.notNotified}</p>
         </Notice>
       )}
-      {view.warnings && <DraftWarningNotices {...view.warnings} />}
+      <AwardeeConcernsNotice decision={decision} listed={view.listed} />
+      <UnconfirmedTextsNotice texts={view.unconfirmedTexts} />
       <DecisionSummary {...view} />
       {isInOffice && <SigningActions decision={decision} />}
       {decision.file && decision.number !== undefined && decision.date !== undefined && (

@@ -1,5 +1,4 @@
 import type { Decision } from "../../../schemas/decision.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { findUnreachedRecipients, latestMailPerRecipient } from "../../platform/mails/unreached.rules.ts";
@@ -7,15 +6,13 @@ import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
-import { withLocalities, currentAwardeeLines } from "../document/awardee-lines.rules.ts";
+import { loadAwardeeConcerns } from "../concerns/load-awardee-concerns.ts";
 import { decisionSubject } from "../document/decision-names.rules.ts";
-import { loadDraftWarnings } from "../document/load-draft-warnings.ts";
-import { isUnsigned } from "../external/signing.rules.ts";
+import { loadCurrentText, loadUnconfirmedTexts } from "../document/load-draft.ts";
 import { loadEligibleSigners } from "../sign/ask-signer.ts";
 import { findSignerReminderRefusal } from "../sign/signature-work.rules.ts";
 import { DecisionPage, type DecisionNotice } from "./decision.page.tsx";
 import { loadDecision } from "./find-decision.ts";
-import { loadFrozenAwardees } from "./listed-nominations.ts";
 
 type ShowDecisionRequest = Pick<SignedInRequest<{ id: string }>, "pageContext" | "params" | "query">;
 
@@ -39,7 +36,7 @@ export async function showDecision(
     loadDecision(deps, params.id),
     deps.operation.load(),
   ]);
-  const [season, organisations, { eligible, conflictingNames }, mails, frozen, alliances, warnings] =
+  const [season, { lines }, { eligible, conflicting, conflictingNames }, mails, unconfirmedTexts] =
     await loadRelatedData(deps, decision);
   if (!season) throw new NotFound(`Season ${decision.seasonId} was not found`);
   const signers = eligible.map(({ person }) => person.id);
@@ -50,8 +47,9 @@ export async function showDecision(
     decision,
     subject: decisionSubject(decision, season.kind),
     season: season.name,
-    lines: currentAwardeeLines(withLocalities(decision, alliances, toLocalDate(deps.clock.now())), organisations),
-    warnings,
+    lines,
+    unconfirmedTexts,
+    listed: await loadAwardeeConcerns(deps, decision, decision.approval ? {} : { conflicting }),
     certificateExpiresAt,
     signer: eligible[0]?.person.name,
     // While the signature is pending, failed emails to former seat holders are irrelevant.
@@ -64,7 +62,6 @@ export async function showDecision(
       deps.clock.now(),
     ),
     conflictingNames: decision.state === "waiting" ? conflictingNames : [],
-    frozen: frozen.map(({ nominee }) => nominee.name),
     notice: notices.find((notice) => notice === query.get("said")),
   });
 }
@@ -72,12 +69,10 @@ export async function showDecision(
 function loadRelatedData(deps: ShowDecisionDeps, decision: Decision) {
   return Promise.all([
     deps.registry.findSeason(decision.seasonId),
-    deps.registry.findOrganisations(decision.awardees.map(({ nominee }) => nominee.organisationId)),
+    loadCurrentText(deps, decision),
     loadEligibleSigners(deps, decision),
     deps.mailRecords.listBySubject(decision.id),
-    isUnsigned(decision) ? loadFrozenAwardees(deps, decision) : [],
-    decision.approval ? [] : deps.registry.listAlliances(),
-    loadDraftWarnings(deps, decision),
+    loadUnconfirmedTexts(deps, decision),
   ]);
 }
 
@@ -85,6 +80,7 @@ const notices: readonly DecisionNotice[] = [
   "before",
   "reminded",
   "drafted",
+  "redrafted",
   "cancelled",
   "changed",
   "merit",

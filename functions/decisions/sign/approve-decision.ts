@@ -2,18 +2,16 @@ import type { Link } from "../../../schemas/auth/link.ts";
 import type { DecisionApproval, Awardee, Decision } from "../../../schemas/decision.ts";
 import { buildLegalRegister } from "../../../schemas/law/legal-register.rules.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
-import { lacksSubmission } from "../../../schemas/submissions/unsubmitted.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { resolveLink, type DeadLinkReason, type LinkDeps } from "../../auth/resolve-link.ts";
-import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import { listSubmissionCitations } from "../../nominations/province-submission/province-submission.rules.ts";
 import { NotFound, StaleWrite } from "../../platform/pure/errors.ts";
 import { withoutAcademicTitles } from "../../platform/pure/people/academic-titles.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { findConflictingAwardees } from "../../work/records/signer-conflicts.ts";
 import type { ArchiveDeps } from "../archive/archived-decisions.ts";
-import { withLocalities } from "../document/awardee-lines.rules.ts";
 import { legalTermsOn } from "../document/legal-terms.rules.ts";
+import { loadCurrentText } from "../document/load-draft.ts";
 import { releaseForIssue, saveSigningStep } from "../external/signing-steps.ts";
 import { findEarlierIssue } from "../issue/number-decision.ts";
 import { signingSeat } from "./signature-work.rules.ts";
@@ -26,12 +24,8 @@ type SignableDecision = {
   /** Lists only the awardees whose nominations are still open, and cites their submissions. */
   readonly decision: Decision;
   readonly withdrawn: readonly Awardee[];
-  /** Frozen awardees. While there are any, the decision cannot be signed. */
-  readonly frozen: readonly Awardee[];
   /** Awardees for whom this signer has a conflict of interest, so that another signer is needed. */
   readonly conflicting: readonly Awardee[];
-  /** Awardees whose province has issued no submission. They do not block the signing. */
-  readonly unsubmitted?: readonly Awardee[];
 };
 
 /**
@@ -63,12 +57,12 @@ export async function resolveSignLink(
   if (decision.state !== "waiting") return { outcome: "signed", decision };
   // An amendment's nominations are all closed, and all of them stay on the list.
   const listedIds = decision.amends ? [] : decision.awardees.map(({ nominationId }) => nominationId);
-  const [conflicting, found, alliances] = await Promise.all([
+  const [conflicting, found, { decision: current }] = await Promise.all([
     person ? findConflictingAwardees(deps, decision, person) : [],
     deps.nominations.findMany(listedIds),
-    deps.registry.listAlliances(),
+    loadCurrentText(deps, decision),
   ]);
-  if (decision.amends) return { outcome: "waiting", link, decision, withdrawn: [], frozen: [], conflicting };
+  if (decision.amends) return { outcome: "waiting", link, decision, withdrawn: [], conflicting };
   const isStillOpen = ({ nominationId }: Awardee) =>
     found.some(({ id, state }) => id === nominationId && state !== "closed");
   const submissions = listSubmissionCitations(found.filter(({ state }) => state !== "closed"));
@@ -76,18 +70,12 @@ export async function resolveSignLink(
     outcome: "waiting",
     link,
     decision: {
-      ...withLocalities(decision, alliances, toLocalDate(deps.clock.now())),
-      awardees: decision.awardees.filter(isStillOpen),
+      ...current,
+      awardees: current.awardees.filter(isStillOpen),
       ...(submissions.length > 0 && { submissions }),
     },
-    unsubmitted: decision.awardees.filter(({ nominationId }) =>
-      found.some((nomination) => nomination.id === nominationId && lacksSubmission(nomination)),
-    ),
     conflicting: conflicting.filter(isStillOpen),
     withdrawn: decision.awardees.filter((awardee) => !isStillOpen(awardee)),
-    frozen: decision.awardees.filter(({ nominationId }) =>
-      found.some((nomination) => nomination.id === nominationId && isFrozen(nomination)),
-    ),
   };
 }
 

@@ -1,5 +1,5 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
-import type { Decision } from "../../../schemas/decision.ts";
+import type { Decision, Awardee } from "../../../schemas/decision.ts";
 import { linkTokenPlaceholder, type Mail } from "../../../schemas/messaging/mail.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { signatureDue } from "../../../schemas/rules/deadline.rules.ts";
@@ -62,13 +62,14 @@ export async function buildSignatureRequestEmails(
 
 /**
  * Loads the seat holders who may sign a decision today. If all have a conflict of interest, also
- * returns the names of the awardees who cause it.
+ * returns the awardees who cause it.
  */
 export async function loadEligibleSigners(
   deps: Pick<Deps, "clock" | "nominations" | "registry">,
   decision: Decision,
 ): Promise<{
   readonly eligible: readonly SeatHolder[];
+  readonly conflicting: readonly Awardee[];
   readonly conflictingNames: readonly string[];
 }> {
   const holders = await deps.registry.listSeatHolders(signingSeat, toLocalDate(deps.clock.now()));
@@ -76,6 +77,6 @@ export async function loadEligibleSigners(
     holders.map(({ person }) => findConflictingAwardees(deps, decision, person)),
   );
   const eligible = holders.filter((_, index) => conflictsByHolder[index]?.length === 0);
-  const names = conflictsByHolder.flat().map(({ nominee }) => nominee.name);
-  return { eligible, conflictingNames: eligible.length > 0 ? [] : [...new Set(names)] };
+  const conflicting = eligible.length > 0 ? [] : conflictsByHolder.flat();
+  return { eligible, conflicting, conflictingNames: [...new Set(conflicting.map(({ nominee }) => nominee.name))] };
 }

@@ -4,9 +4,11 @@ import type { Session } from "../../../schemas/votes/session.ts";
 import { summaryCardMessages } from "../../nominations/dossier/view/summary-card.messages.ts";
 import { formatAwardeeCount } from "../../nominations/letters/grant.rules.ts";
 import { Fold } from "../../platform/components/fold.tsx";
+import { FoldedList } from "../../platform/components/folded-list.tsx";
 import { StateTag } from "../../platform/components/state-tag.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
-import { pagePathname } from "../../platform/pure/page-context.ts";
+import { pagePathname, type PageContext } from "../../platform/pure/page-context.ts";
+import { finalResults } from "../../votes/results/results.rules.ts";
 import { publishedResults } from "../../votes/results/secrecy.rules.ts";
 import { signMessages } from "./sign.messages.ts";
 
@@ -17,6 +19,35 @@ type Props = {
 
 /** More awardees than this are folded, so that the answer stays near. */
 const maxUnfolded = 8;
+
+export const dossierUrlFor = (pageContext: PageContext) => (nominationId: string) =>
+  `${pagePathname(pageContext)}/nominations/${nominationId}`;
+
+/** Says how many the council chose for the award, and names the others. */
+export const VoteCounts = ({ decision, session }: Props) => {
+  const { language } = usePageContext();
+  const messages = signMessages[language];
+  if (!session || decision.amends) return null;
+  const results = finalResults(session).filter(({ award }) => award === decision.award);
+  const others = results.filter(({ outcome }) => outcome !== "chosen");
+  const chosen = results.length - others.length;
+  const nameOf = (id: string) => session.candidates.filter(({ nominationId }) => nominationId === id).map(labelNominee);
+  return (
+    <>
+      <p>
+        <strong>{messages.counts(chosen, others.length)}</strong>{" "}
+        {chosen !== decision.awardees.length && messages.listedCount(decision.awardees.length)}
+      </p>
+      {others.length > 0 && (
+        <FoldedList
+          items={others.flatMap(({ nominationId }) => nameOf(nominationId))}
+          title={messages.notChosen}
+          render={(names) => <p>{`${messages.notChosen}: ${names.join("; ")}.`}</p>}
+        />
+      )}
+    </>
+  );
+};
 
 /** What the signer relies on: each awardee's votes and dossier, and the minutes. */
 export const EvidenceCard = ({ decision, session }: Props) => {
@@ -38,7 +69,7 @@ export const EvidenceCard = ({ decision, session }: Props) => {
     <ul class="votes">
       {decision.awardees.map(({ nominationId, nominee }) => (
         <li>
-          <a href={`${pagePathname(pageContext)}/nominations/${nominationId}`} target="_blank">
+          <a href={dossierUrlFor(pageContext)(nominationId)} target="_blank">
             {labelNominee(nominee)}
           </a>
           {describeVotes(nominationId)}

@@ -1,11 +1,12 @@
 import type { Awardee, Decision } from "../../../schemas/decision.ts";
 import type { DecisionDocument } from "../../../schemas/documents/document.ts";
+import type { LegalRowOf } from "../../../schemas/law/legal-register.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import { signatureDue } from "../../../schemas/rules/deadline.rules.ts";
 import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import type { UnprintableText } from "../../../schemas/values/printable.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
-import { MissingSubmissionNotice } from "../../nominations/dossier/view/dossier-parts.page.tsx";
+import { FoldedList } from "../../platform/components/folded-list.tsx";
 import { ChoiceButton } from "../../platform/components/forms/button.tsx";
 import { CsrfField } from "../../platform/components/forms/field.tsx";
 import {
@@ -17,23 +18,24 @@ import {
 import { UnprintableNotice } from "../../platform/components/forms/unprintable-notice.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
-import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { FormField, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
 import { formatDeadline } from "../../platform/messages/deadline.messages.ts";
-import { abridgeNames } from "../../platform/messages/long-list.messages.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { type LateRequests, LateRequestsNotice } from "../../votes/ballot/requests/late-requests.page.tsx";
+import { AwardeeConcernList, AwardeeConcernsNotice } from "../concerns/awardee-concerns.page.tsx";
+import { type AwardeeConcerns, selectBlocked } from "../concerns/awardee-concerns.rules.ts";
 import { decisionCaption, decisionLabel } from "../document/decision-names.rules.ts";
 import { DecisionText } from "../document/decision-text.page.tsx";
-import { DraftWarningNotices, type DraftWarnings } from "../document/draft-warnings.page.tsx";
 import { spellingMessages } from "../document/spelling.messages.ts";
+import { UnconfirmedTextsNotice } from "../document/unconfirmed-texts.page.tsx";
 import { signWording } from "../external/approval.messages.ts";
 import { ExpiredCertificateNotice } from "../keys/certificate-notice.page.tsx";
 import type { DraftPart } from "./draft-fingerprint.rules.ts";
-import { EvidenceCard } from "./evidence.page.tsx";
+import { EvidenceCard, VoteCounts, dossierUrlFor } from "./evidence.page.tsx";
 import type { signForm } from "./sign-form.rules.ts";
+import { signMessages } from "./sign.messages.ts";
 
 type Props = {
   readonly decision: Decision;
@@ -45,23 +47,18 @@ type Props = {
   readonly paper: DecisionDocument | undefined;
   /** Fingerprint of the displayed draft, which the form posts back. */
   readonly shown: string;
-  readonly warnings?: DraftWarnings | undefined;
+  /** Digest of the displayed concerns. It is apart from `shown`, which verification rebuilds. */
+  readonly concernsShown: string;
+  readonly listed: readonly AwardeeConcerns[];
+  readonly unconfirmedTexts: readonly LegalRowOf<"basis">[];
   readonly withdrawn: readonly Awardee[];
-  /** Frozen awardees, who block the signing. */
-  readonly frozen: readonly Awardee[];
-  /** Awardees for whom the signer has a conflict of interest. */
-  readonly own: readonly Awardee[];
-  /** Second entries of one awardee, which block the signing. */
-  readonly repeated?: readonly Awardee[];
   /** Texts that would print with boxes, which block the signing. */
-  readonly unprintable?: readonly UnprintableText[];
-  /** Awardees whose province has issued no submission. */
-  readonly unsubmitted?: readonly Awardee[] | undefined;
+  readonly unprintable: readonly UnprintableText[];
   /**
    * Sections that changed between display and submission; undefined unless the signature was
    * refused for that reason.
    */
-  readonly changed: readonly DraftPart[] | undefined;
+  readonly changed: readonly (DraftPart | "concerns")[] | undefined;
   /**
    * The passkey challenge, if the signer has a passkey. `unproven` is set when its verification has
    * just failed.
@@ -91,37 +88,12 @@ export const SignDecisionPage = (props: Props) => {
       </Layout>
     );
   }
-  const blocker = (["frozen", "own", "repeated"] as const).find((reason) => props[reason]?.[0]);
-  if (blocker) {
-    const { title: blockedTitle, lead, next } = messages.blocked[blocker];
-    const blockingNames = abridgeNames(
-      (props[blocker] ?? []).map(({ nominee }) => labelNominee(nominee)),
-      language,
-    );
-    return (
-      <Layout title={blockedTitle}>
-        <PageHead title={blockedTitle} caption={season} lead={lead(blockingNames)} />
-        <SummaryList rows={[{ label: messages.award, value: decisionLabel(decision, language) }]} />
-        <p>{next}</p>
-      </Layout>
-    );
-  }
-  if (props.unprintable?.[0]) {
-    return (
-      <Layout title={messages.blocked.frozen.title}>
-        <PageHead title={messages.blocked.frozen.title} caption={season} />
-        <UnprintableNotice texts={props.unprintable}>{spellingMessages[language].forSigner}</UnprintableNotice>
-      </Layout>
-    );
-  }
+  if (selectBlocked(props.listed).length + props.unprintable.length > 0) return <BlockedPage {...props} />;
   return (
     <Layout title={messages.title} width="board" {...(proof && { script: "passkey" })}>
       <FormProblems form={props.form} />
-      <PageHead
-        title={messages.title}
-        caption={`${decisionCaption(decision, language)} · ${season}`}
-        lead={messages.asks(due)}
-      />
+      <PageHead title={messages.title} caption={`${decisionCaption(decision, language)} · ${season}`} />
+      <VoteCounts decision={decision} session={props.session} />
       <ExpiredCertificateNotice expiresAt={props.certificateExpiresAt} />
       {props.unproven === true && <PasskeyRejectedNotice />}
       {changed && (
@@ -134,9 +106,10 @@ export const SignDecisionPage = (props: Props) => {
           <p>{messages.withdrawn(names)}</p>
         </Notice>
       )}
-      {props.warnings && <DraftWarningNotices {...props.warnings} />}
-      <MissingSubmissionNotice awardees={props.unsubmitted ?? []} />
+      <AwardeeConcernsNotice decision={decision} listed={props.listed} dossierUrl={dossierUrlFor(pageContext)} />
       <LateRequestsNotice late={props.lateRequests ?? []} />
+      <UnconfirmedTextsNotice texts={props.unconfirmedTexts} />
+      <p>{messages.asks(due)}</p>
       <p class="narrow-only">
         <a href="#your-answer">{messages.toAnswer}</a>
       </p>
@@ -154,6 +127,7 @@ export const SignDecisionPage = (props: Props) => {
           <h2 id="your-answer">{messages.actTitle}</h2>
           <CsrfField />
           <input type="hidden" name="shown" value={props.shown} />
+          <input type="hidden" name="concerns" value={props.concernsShown} />
           <FormField
             form={props.form}
             name="action"
@@ -175,6 +149,26 @@ export const SignDecisionPage = (props: Props) => {
           <ChoiceButton label={messages.send} labels={{ sign: messages.act, return: messages.sendBack.act }} />
         </form>
       </div>
+    </Layout>
+  );
+};
+
+const BlockedPage = ({ decision, season, listed, unprintable }: Props) => {
+  const pageContext = usePageContext();
+  const { language } = pageContext;
+  const { title, ownTitle, lead, next } = signMessages[language].blocked;
+  const blocked = selectBlocked(listed);
+  const kinds = new Set(blocked.flatMap(({ concerns }) => concerns.map(({ kind }) => kind)));
+  const heading = kinds.has("signer-conflict") ? ownTitle : title;
+  return (
+    <Layout title={heading}>
+      <PageHead title={heading} caption={`${decisionLabel(decision, language)} · ${season}`} lead={lead} />
+      <FoldedList
+        items={blocked}
+        render={(part) => <AwardeeConcernList listed={part} dossierUrl={dossierUrlFor(pageContext)} />}
+      />
+      {(["hold", "duplicate", "signer-conflict"] as const).map((kind) => kinds.has(kind) && <p>{next[kind]}</p>)}
+      <UnprintableNotice texts={unprintable}>{spellingMessages[language].forSigner}</UnprintableNotice>
     </Layout>
   );
 };

@@ -1,10 +1,9 @@
 import type { Link } from "../../../schemas/auth/link.ts";
-import type { Awardee, Decision, DecisionApproval } from "../../../schemas/decision.ts";
+import type { Decision, DecisionApproval } from "../../../schemas/decision.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
 import { deadLinkReply } from "../../auth/dead-link.ts";
-import { listCertainRepeats } from "../../nominations/eligibility/duplicates.rules.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
 import { derivePasskeyChallenge } from "../../platform/pure/challenge.ts";
@@ -13,8 +12,10 @@ import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import { loadLateRequests } from "../../votes/ballot/requests/late-requests.ts";
 import { archiveDependencies } from "../archive/archived-decisions.ts";
+import { selectBlocked, serializeGraveConcerns } from "../concerns/awardee-concerns.rules.ts";
+import { loadAwardeeConcerns } from "../concerns/load-awardee-concerns.ts";
 import { composeDecision } from "../document/compose-decision.ts";
-import { loadDraftWarnings } from "../document/load-draft-warnings.ts";
+import { loadUnconfirmedTexts } from "../document/load-draft.ts";
 import { findSigningObstacles } from "../document/spelling.rules.ts";
 import { resumeDecisionWorkflow } from "../record/end-decision.ts";
 import { approveDecision, resolveSignLink, loadSignerForLink } from "./approve-decision.ts";
@@ -97,7 +98,7 @@ async function serveSignForm(deps: DepsFrom<typeof dependencies>, request: LinkR
     });
   }
 
-  const { link, withdrawn, frozen, conflicting } = resolved;
+  const { link, withdrawn, conflicting } = resolved;
   const at = clock.now();
   const signer = await loadSignerForLink(registry, link, toLocalDate(at));
   const reason = parsed.values?.reason;
@@ -116,11 +117,12 @@ async function serveSignForm(deps: DepsFrom<typeof dependencies>, request: LinkR
   const paper = hasNoAwardees ? undefined : await composeDecision(deps, decision, options);
   const draft = paper && fingerprintDraft(paper, hasher);
   const unprintable = findSigningObstacles(decision, paper);
-  const repeated = listRepeatedAwardees(decision);
+  const listed = await loadAwardeeConcerns(deps, decision, { conflicting, isRefreshed: isPost && !isIncomplete });
+  const concernsShown = hasher(serializeGraveConcerns(listed));
   const allow = (await deps.passkeys.listByPerson(link.personId)).map(({ id }) => id);
   const challengeParts = [decision.id, decision.version, draft?.digest ?? ""];
   const proof = { challenge: derivePasskeyChallenge(hasher, token, challengeParts), allow };
-  const showForm = async (changed?: readonly DraftPart[], unproven = false) => {
+  const showForm = async (changed?: readonly (DraftPart | "concerns")[], unproven = false) => {
     const shown = draft ? serializeDraftFingerprint(draft) : "";
     const facts = {
       decision,
@@ -130,14 +132,12 @@ async function serveSignForm(deps: DepsFrom<typeof dependencies>, request: LinkR
       lateRequests,
       shown,
       withdrawn,
-      frozen,
-      own: conflicting,
-      repeated,
+      listed,
+      concernsShown,
       isExternal,
       certificateExpiresAt,
       unprintable,
-      warnings: await loadDraftWarnings(deps, decision),
-      unsubmitted: resolved.unsubmitted,
+      unconfirmedTexts: await loadUnconfirmedTexts(deps, decision),
       changed,
     };
     const passkeyProps = allow.length > 0 ? { proof, unproven } : {};
@@ -150,9 +150,10 @@ async function serveSignForm(deps: DepsFrom<typeof dependencies>, request: LinkR
 
   const submitted = parseDraftFingerprint(form.getAll("shown").join());
   if (!submitted) throw new InvalidInput('Form field "shown" is not a valid draft fingerprint');
-  if (!draft || frozen.length + conflicting.length + repeated.length + unprintable.length > 0)
-    return showForm(["list"]);
+  if (!draft || selectBlocked(listed).length + unprintable.length > 0) return showForm(["list"]);
   if (draft.digest !== submitted.digest) return showForm(changedDraftParts(submitted, draft));
+  // The forms of earlier releases lack this field.
+  if ((form.get("concerns") ?? concernsShown) !== concernsShown) return showForm(["concerns"]);
   if (!parsed.values) return showForm();
   const assertion = form.getAll("proof").join();
   const proven = allow.length > 0 && (await deps.passkeys.verify(link.personId, assertion, proof.challenge));
@@ -162,10 +163,6 @@ async function serveSignForm(deps: DepsFrom<typeof dependencies>, request: LinkR
   await approveDecision(deps, decision, approval);
   return seeOther(signPath);
 }
-
-/** An amendment may name both entries of an issued duplicate. */
-const listRepeatedAwardees = ({ amends, award, awardees }: Decision): Awardee[] =>
-  amends ? [] : listCertainRepeats(awardees.map((awardee) => ({ ...awardee, award })));
 
 /** Builds the document from the same data as its PDF; undefined until that PDF exists. */
 async function loadIssuedDecision(deps: DepsFrom<typeof dependencies>, decision: Decision, isMock: boolean) {

@@ -9,23 +9,18 @@ export const signMessages = defineMessages({
     withdrawn: (names: string) => `Đề nghị của các đối tượng sau đã được rút nên không còn trong quyết định: ${names}.`,
     nobodyTitle: "Không còn ai trong danh sách",
     nobody: "Mọi đề nghị trong quyết định này đã được rút, nên không có gì để ký. Ông/bà không cần làm gì thêm.",
+    counts: (chosen: number, others: number) => `Hội đồng chọn ${chosen}, không chọn ${others}.`,
+    listedCount: (count: number) => `Quyết định này có ${count} đối tượng.`,
+    notChosen: "Không được chọn",
     blocked: {
-      frozen: {
-        title: "Chưa ký được quyết định này",
-        lead: (names: string) =>
-          `Hồ sơ của đối tượng sau đang tạm dừng xét nên quyết định chưa ký được: ${names}. Chưa có gì được ghi.`,
-        next: "Ban Tổ chức cán bộ đã được báo và lập lại dự thảo cho các đối tượng còn lại. Khi đó ông/bà nhận thư mới; bây giờ không cần làm gì thêm.",
-      },
-      repeated: {
-        title: "Chưa ký được quyết định này",
-        lead: (names: string) => `Đối tượng sau có hai hồ sơ nên được ghi hai lần: ${names}. Chưa có gì được ghi.`,
-        next: "Xin báo Ban Tổ chức cán bộ để đơn vị rút hồ sơ thừa. Sau đó ông/bà mở lại đường dẫn này và ký.",
-      },
-      own: {
-        title: "Người khác phải ký quyết định này",
-        lead: (names: string) =>
-          `Trong danh sách có chính ông/bà, đơn vị của ông/bà hoặc hồ sơ ông/bà đã thẩm định: ${names}. Người ký không được tự khen thưởng mình, nên ông/bà không ký được. Chưa có gì được ghi.`,
-        next: "Xin báo Ban Tổ chức cán bộ để một Phó Chủ tịch ký thay. Ông/bà không cần làm gì thêm trên trang này.",
+      title: "Chưa ký được quyết định này",
+      ownTitle: "Người khác phải ký quyết định này",
+      lead: "Lý do ghi ở dưới. Chưa có gì được ghi.",
+      next: {
+        hold: "Ban Tổ chức cán bộ đã được báo và lập lại dự thảo cho các đối tượng còn lại. Khi đó ông/bà nhận thư mới.",
+        duplicate: "Xin báo Ban Tổ chức cán bộ xử lý hồ sơ trùng, hoặc lập lại dự thảo cho các đối tượng còn lại.",
+        "signer-conflict":
+          "Trong danh sách có chính ông/bà, đơn vị của ông/bà hoặc hồ sơ ông/bà đã thẩm định. Xin báo Ban Tổ chức cán bộ để một Phó Chủ tịch ký thay.",
       },
     },
     changedTitle: "Dự thảo vừa thay đổi, chưa ký",
@@ -37,10 +32,10 @@ export const signMessages = defineMessages({
       head: "phần đầu và trích yếu",
       signature: "người ký",
       recipients: "nơi nhận",
+      concerns: "những điều cần biết trước khi ký",
     },
     count: "Được khen thưởng",
     concerned: "Đối tượng",
-    award: "Hình thức",
     draft: "Xem dự thảo như trên giấy (PDF)",
     textTitle: "Toàn văn dự thảo",
     consequence:
@@ -94,24 +89,18 @@ export const signMessages = defineMessages({
     withdrawn: (names: string) => `These nominations were withdrawn and are no longer in the decision: ${names}.`,
     nobodyTitle: "Nobody is left on the list",
     nobody: "Every nomination in this decision was withdrawn, so there is nothing to sign and nothing for you to do.",
+    counts: (chosen, others) => `The council chose ${chosen} and did not choose ${others}.`,
+    listedCount: (count) => `This decision lists ${count}.`,
+    notChosen: "Not chosen",
     blocked: {
-      frozen: {
-        title: "This decision cannot be signed yet",
-        lead: (names: string) =>
-          `These nominations are on hold, so the decision cannot be signed: ${names}. Nothing was recorded.`,
-        next: "The appraisal desk has been notified and will draft a new decision for the others. You will then receive a new email; there is nothing for you to do now.",
-      },
-      repeated: {
-        title: "This decision cannot be signed yet",
-        lead: (names: string) =>
-          `These awardees have two dossiers, and are listed twice: ${names}. Nothing was recorded.`,
-        next: "Please tell the appraisal desk, so that the unit withdraws the second dossier. Then open this link again and sign.",
-      },
-      own: {
-        title: "Somebody else has to sign this decision",
-        lead: (names: string) =>
-          `The list includes you, one of your units or a dossier that you appraised: ${names}. This is a conflict of interest, so you cannot sign. Nothing was recorded.`,
-        next: "Please tell the appraisal desk, so that a vice chairman signs instead. There is nothing left for you to do on this page.",
+      title: "This decision cannot be signed yet",
+      ownTitle: "Somebody else has to sign this decision",
+      lead: "The reasons are below. Nothing was recorded.",
+      next: {
+        hold: "The appraisal desk has been notified and will draft a new decision for the others. You will then receive a new email.",
+        duplicate: "Please ask the appraisal desk to resolve the duplicate, or to draft a new decision for the others.",
+        "signer-conflict":
+          "The list includes you, one of your units or a dossier that you appraised. Please tell the appraisal desk, so that a vice chairman signs instead.",
       },
     },
     changedTitle: "The draft has just changed; nothing was signed",
@@ -123,10 +112,10 @@ export const signMessages = defineMessages({
       head: "the heading and the subject",
       signature: "who signs",
       recipients: "the recipients",
+      concerns: "what you should know before signing",
     },
     count: "Honoured",
     concerned: "Concerned",
-    award: "Award",
     draft: "View the draft as it will be printed (PDF)",
     textTitle: "Full text of the draft",
     consequence:

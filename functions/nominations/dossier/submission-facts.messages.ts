@@ -39,8 +39,6 @@ export const submissionFactMessages = defineMessages({
     missing: "Chưa có tờ trình của Liên minh HTX tỉnh",
     missingNext:
       "Liên minh HTX tỉnh đã thẩm định nhưng chưa gửi tờ trình có tên hồ sơ này. Hồ sơ vẫn được xem xét tiếp.",
-    missingFor: (names: string) =>
-      `Các đối tượng sau chưa có tên trong tờ trình nào: ${names}. Hồ sơ vẫn được xem xét tiếp; quyết định chỉ viện dẫn những tờ trình đã có khi ký.`,
   },
   en: {
     title: "The province’s submission",
@@ -74,8 +72,6 @@ export const submissionFactMessages = defineMessages({
     missing: "The province’s submission is missing",
     missingNext:
       "The province has appraised this dossier but has sent no submission that lists it. The dossier goes on regardless.",
-    missingFor: (names) =>
-      `No submission lists these nominees: ${names}. Their dossiers go on; a decision cites only the submissions that exist when it is signed.`,
   },
 });
 

@@ -2,7 +2,7 @@ import type { LegalRowOf } from "../../../schemas/law/legal-register.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
-import { UnconfirmedTextsNotice } from "../../decisions/document/draft-warnings.page.tsx";
+import { UnconfirmedTextsNotice } from "../../decisions/document/unconfirmed-texts.page.tsx";
 import { type Task, TaskList } from "../../platform/components/task-list.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { setupMessages } from "./setup.messages.ts";

@@ -19,21 +19,21 @@ export const buildPastAward = (
     year,
     amendedBy = [],
   }: Pick<NumberedDecision, "number" | "date" | "award" | "year" | "amendedBy">,
-  { nominationId, nominee }: Pick<Awardee, "nominationId" | "nominee">,
+  { nominationId, nominee, renamed }: Pick<Awardee, "nominationId" | "nominee" | "renamed">,
 ): PastAward => {
   const amendments = amendedBy.filter(({ nominationIds }) => nominationIds.includes(nominationId));
   const revoked = amendments.find(({ act }) => act === "revoke");
-  const renamed = amendments
+  const corrected = amendments
     .flatMap(({ changes }) => changes)
     .findLast((change) => change.nominationId === nominationId && change.part === "name");
   return {
     organisationId: nominee.organisationId,
     award,
-    nominee: nominee.name,
+    nominee: renamed?.name ?? nominee.name,
     ...(nominee.namesake !== undefined && { namesake: nominee.namesake }),
     year,
     citation: `${formatDecisionNumber(number)}, ${date}`,
-    ...(renamed && { correctedTo: renamed.to }),
+    ...(corrected && { correctedTo: corrected.to }),
     ...(revoked && { revokedBy: formatShortCitation(revoked) }),
   };
 };

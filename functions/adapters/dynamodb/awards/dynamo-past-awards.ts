@@ -24,7 +24,11 @@ export function listAwardHistory(table: WorkTable, organisationId: string): Prom
 const batchSize = 50;
 
 export const createPastAwardMethods = (table: WorkTable): Pick<Registry, "listPastAwards" | "recordAwards"> => {
-  const recordBatch = async (awards: readonly PastAward[]): Promise<void> => {
+  const recordBatch = async (granted: readonly PastAward[]): Promise<void> => {
+    const firstRows = await Promise.all(granted.map((award) => table.get(PastAward, buildAwardKey(award))));
+    const awards = granted.map((award, index): PastAward =>
+      isFromOtherDecision(firstRows[index], award) ? { ...award, isRepeat: true } : award,
+    );
     const ids = awards.map(({ organisationId }) => organisationId);
     const [existing, organisations] = await Promise.all([
       table.getMany(PastAward, awards.map(buildAwardKey)),
@@ -57,5 +61,12 @@ export const createPastAwardMethods = (table: WorkTable): Pick<Registry, "listPa
     },
   };
 };
+
+/** A registry file may describe this system's own award, with a citation in its own words or none. */
+function isFromOtherDecision(stored: PastAward | undefined, { citation }: PastAward): boolean {
+  if (stored?.citation === undefined || citation === undefined) return false;
+  const numberIn = (text: string) => /[1-9]\d*/u.exec(text)?.[0];
+  return stored.decidedHere === true ? stored.citation !== citation : numberIn(stored.citation) !== numberIn(citation);
+}
 
 const serialiseKey = (award: PastAward): string => canonicalJson(buildAwardKey(award));

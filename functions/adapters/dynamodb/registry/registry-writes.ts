@@ -10,8 +10,11 @@ import { buildOrganisationWrite, buildUnitNameWrites } from "./organisation-writ
 
 /** Builds the primary key of a person's term in a seat. */
 export const buildSeatKey = (role: PersonRole): ItemKey => keys.seat(role, role.from, role.personId);
-export const buildAwardKey = ({ organisationId, year, award, nominee, namesake }: PastAward): ItemKey =>
-  keys.pastAward(organisationId, year, award, namesake === undefined ? nominee : `${nominee}\n${namesake}`);
+export function buildAwardKey(row: PastAward): ItemKey {
+  const { organisationId, year, award, nominee, namesake, isRepeat, citation = "" } = row;
+  const name = namesake === undefined ? nominee : `${nominee}\n${namesake}`;
+  return keys.pastAward(organisationId, year, award, isRepeat ? `${name}\n\n${citation}` : name);
+}
 
 /** Builds the writes for a person, indexed by email address and name. */
 export const buildPersonWrites = (person: Person): Put[] => [

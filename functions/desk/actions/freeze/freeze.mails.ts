@@ -133,7 +133,7 @@ const messages = {
   drafted: {
     subject: (nominee: string) => `Cần lập lại dự thảo quyết định: ${nominee} đang tạm dừng xét`,
     body: "Hồ sơ dưới đây vừa được tạm dừng xét và đang có tên trong một dự thảo chờ ký. Dự thảo này không ký được khi hồ sơ còn tạm dừng.",
-    next: "Xin mở dự thảo, hủy, rồi lập lại cho các hồ sơ còn lại. Hồ sơ tạm dừng được lập quyết định riêng khi được xét tiếp.",
+    next: "Xin mở dự thảo và lập lại cho các hồ sơ còn lại. Hồ sơ tạm dừng được lập quyết định riêng khi được xét tiếp.",
     button: "Mở dự thảo",
   },
 };

@@ -8,7 +8,6 @@ import { formatShortDate } from "../../../../schemas/values/dates.ts";
 import { FileList, FileRow } from "../../../platform/components/documents/file-list.tsx";
 import { Notice } from "../../../platform/components/notice.tsx";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
-import { abridgeNames } from "../../../platform/messages/long-list.messages.ts";
 import { uiMessages } from "../../../platform/messages/ui.messages.ts";
 import { describeMessages, formatDoubt } from "../../achievement-report/describe.messages.ts";
 import type { Doubt } from "../../achievement-report/doubts.rules.ts";
@@ -147,27 +146,6 @@ export const ProvinceSubmissionFiles = ({
         </div>
       </li>
     </FileList>
-  );
-};
-
-/** Renders the notice that names the nominees without a province's submission; nothing if none. */
-export const MissingSubmissionNotice = ({
-  awardees,
-}: {
-  readonly awardees: readonly Pick<Nomination, "nominee" | "province">[];
-}) => {
-  const { language } = usePageContext();
-  return awardees.length === 0 ? null : (
-    <Notice kind="warning" title={submissionFactMessages[language].missing}>
-      <p>
-        {submissionFactMessages[language].missingFor(
-          abridgeNames(
-            awardees.map(({ nominee, province }) => `${nominee.name} (${province})`),
-            language,
-          ),
-        )}
-      </p>
-    </Notice>
   );
 };
 

@@ -1,0 +1,64 @@
+import type { Awardee, Decision } from "../../../schemas/decision.ts";
+import type { Concern } from "../../../schemas/nominations/concern.ts";
+import type { Organisation } from "../../../schemas/registry/registry.ts";
+import { sortConcerns } from "../../../schemas/rules/concerns.rules.ts";
+import { findUnprintableTexts } from "../../../schemas/values/printable.ts";
+import { loadConcerns } from "../../nominations/concerns/load-concerns.ts";
+import { refreshConcerns } from "../../nominations/concerns/refresh-concerns.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { loadCurrentText } from "../document/load-draft.ts";
+import { findFormerNameInPosition } from "../document/unit-names.rules.ts";
+import { isUnsigned } from "../external/signing.rules.ts";
+import type { AwardeeConcerns } from "./awardee-concerns.rules.ts";
+
+type Options = {
+  /** The awardees with whom the signer is connected. */
+  readonly conflicting?: readonly Awardee[];
+  /** Set by a form that acts on the list. It saves what has changed since the last refresh. */
+  readonly isRefreshed?: boolean;
+};
+
+/**
+ * Lists the concerns of each awardee who is still in a decision, until its paper is filed. An
+ * amendment's nominations have ended, so only the signer's conflicts concern it.
+ */
+export async function loadAwardeeConcerns(
+  deps: Pick<Deps, "clock" | "nominations" | "registry">,
+  decision: Decision,
+  { conflicting = [], isRefreshed = false }: Options = {},
+): Promise<AwardeeConcerns[]> {
+  if (!isUnsigned(decision)) return [];
+  const conflict = [{ kind: "signer-conflict" }] as const;
+  if (decision.amends) return conflicting.map((awardee) => ({ awardee, concerns: conflict }));
+  const { awardees } = decision;
+  const [stored, units, { lines }] = await Promise.all([
+    deps.nominations.findMany(awardees.map(({ nominationId }) => nominationId)),
+    deps.registry.findOrganisations(awardees.map(({ nominee }) => nominee.organisationId)),
+    loadCurrentText(deps, decision),
+  ]);
+  const open = (isRefreshed ? await refreshConcerns(deps, stored) : stored).filter(({ state }) => state !== "closed");
+  const common = await loadConcerns(deps, open, listFormerWorkplaces(decision, units));
+  const conflictingIds = new Set(conflicting.map(({ nominationId }) => nominationId));
+  return awardees.flatMap((awardee, index) => {
+    const own = common.get(awardee.nominationId);
+    const atSigning: Concern[] = [
+      ...(conflictingIds.has(awardee.nominationId) ? conflict : []),
+      ...(findUnprintableTexts(lines[index]?.line).length > 0 ? [{ kind: "unprintable" } as const] : []),
+    ];
+    return own ? { awardee, concerns: sortConcerns([...own, ...atSigning]) } : [];
+  });
+}
+
+/** Before the approval, the name that the dossier or the vote had. After it, the name that is printed. */
+function listFormerWorkplaces({ awardees, approval }: Decision, units: readonly Organisation[]): Map<string, string> {
+  const byId = new Map(units.map((unit) => [unit.id, unit]));
+  return new Map(
+    awardees
+      .filter(({ nominee }) => nominee.kind === "individual")
+      .map(({ nominationId, nominee, organisationName, renamed }) => {
+        const unit = byId.get(nominee.organisationId);
+        const name = approval ? renamed?.workplace : unit && findFormerNameInPosition(nominee, unit);
+        return [nominationId, name ?? organisationName];
+      }),
+  );
+}

@@ -1,0 +1,50 @@
+import { getStageRule } from "../../../schemas/catalogue/stages.ts";
+import type { Actor } from "../../../schemas/nominations/event.ts";
+import type { ListedNomination, Nomination } from "../../../schemas/nominations/nomination.ts";
+import type { Id } from "../../../schemas/primitives.ts";
+import { extendDeadline } from "../../../schemas/rules/deadline.rules.ts";
+import { dueAfterWorkingDays } from "../../../schemas/values/working-days.ts";
+import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
+import { StaleWrite } from "../../platform/pure/errors.ts";
+import type { Deps } from "../../ports/deps.ts";
+
+/**
+ * Assigns a nomination to the decision and restarts its due date from today. A claim from an
+ * earlier attempt is written again, because another decision may have taken the nomination since.
+ */
+export const claimNomination = async (
+  { nominations, clock }: Pick<Deps, "clock" | "nominations">,
+  listed: ListedNomination,
+  { id, actor }: { readonly id: Id; readonly actor: Actor },
+): Promise<Nomination | undefined> => {
+  // The index may be stale, so read the nomination itself. A duplicate submission may be running
+  // concurrently.
+  const [nomination, stage] = await Promise.all([
+    nominations.find(listed.id),
+    nominations.findStage(listed.id, listed.visit),
+  ]);
+  if (nomination?.state !== "in-stage" || nomination.visit !== listed.visit) return undefined;
+  if (![listed.decisionId, id].includes(nomination.decisionId)) return undefined;
+  if (isFrozen(nomination)) return undefined;
+  const at = clock.now();
+  const due = dueAfterWorkingDays(at, getStageRule("decision").workingDays);
+  const extended =
+    nomination.decisionId === id && nomination.due === due
+      ? nomination
+      : extendDeadline(nomination, { to: due, at, reason: "decision-drafted" });
+  try {
+    return await nominations.save({
+      before: nomination,
+      after: { ...extended, decisionId: id, updatedAt: at },
+      events:
+        nomination.decisionId === id ? [] : [{ kind: "decision-drafted", at, actor, facts: { decision: id, due } }],
+      ...(stage && !stage.answer && { stage: { ...stage, due } }),
+    });
+  } catch (error) {
+    if (!(error instanceof StaleWrite)) throw error;
+    // A concurrent write won: either a duplicate submission, or another decision, which the list
+    // will show next time.
+    const current = await nominations.find(nomination.id);
+    return current?.decisionId === id ? current : undefined;
+  }
+};
