@@ -25,9 +25,10 @@ export function describePrizeTotal(decision: Decision, awardees: readonly Awarde
 }
 
 /** A person's line prints the unit and its address as one text, which a correction replaces whole. */
-function splitPlace({ nominee, organisationName }: Awardee, { name, place = "" }: PrintedAwardee) {
+function splitPlace({ nominee, organisationName, renamed }: Awardee, { name, place = "" }: PrintedAwardee) {
   if (nominee.kind === "collective") return { unit: name, address: place };
-  const unit = `${place},`.startsWith(`${organisationName},`) ? organisationName : (place.split(",")[0] ?? "");
+  const workplace = renamed?.workplace ?? organisationName;
+  const unit = `${place},`.startsWith(`${workplace},`) ? workplace : (place.split(",")[0] ?? "");
   return { unit, address: place.slice(unit.length + 1).trim() };
 }
 
