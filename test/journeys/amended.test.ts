@@ -2,6 +2,7 @@
 
 import * as mupdf from "mupdf";
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { readSpreadsheet } from "../../functions/adapters/spreadsheets/read-table.ts";
 import { signedInBrowser, type BrowserPage, type SimulatedBrowser } from "../../infra/scenarios/demo/browser.ts";
 import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
 import { fetchEmailsTo } from "../../infra/scenarios/demo/mailbox.ts";
@@ -121,6 +122,8 @@ it("corrects a name through a new decision and shows the corrected name from the
   expect(printed.join(" ")).not.toContain(misspeltName);
   const page = await officer.open(`/nominations/${tuoi.id}`);
   expect(page.text).toContain("Đã được đính chính bởi");
+  const sheet = await readSpreadsheet(await officer.download(`${decision}/awardees.xlsx`));
+  expect(JSON.stringify(sheet)).toContain(correctName);
   for (const number of [1, 2]) await expectVerified(number);
 });
 

@@ -228,7 +228,8 @@ it("sends each email once, within 72 columns, with one link and the help line", 
     const links = text.match(/https?:\/\//g)?.length ?? 0;
     for (const one of bodies) expect(one, subject).toContain(`${season.url}/privacy`);
     // A digest has one link per section, and every footer links to the privacy notice.
-    expect(links - 1, subject).toBe(text.split(`\n${"-".repeat(72)}\n`).length);
+    const sections = text.split(`\n${"-".repeat(72)}\n`).filter((section) => !/^Kính gửi .*,\s*$/u.test(section));
+    expect(links - 1, subject).toBe(sections.length);
   }
   const records = (await season.items("work")).filter(({ PK }) => PK.startsWith("MAIL#"));
   expect(records.map(({ state }) => state)).not.toContain("pending");

@@ -3,7 +3,7 @@ import type { Mail } from "../../../schemas/messaging/mail.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { formatAwardeeCount } from "../../nominations/letters/grant.rules.ts";
-import { abridgeList } from "../../platform/messages/long-list.messages.ts";
+import { abridgeList, abridgeNames } from "../../platform/messages/long-list.messages.ts";
 import { buildDecisionEmail, decisionEmailLabel, type DecisionMailFacts, paragraph } from "../record/decision.mails.ts";
 
 type NoticeFacts = DecisionMailFacts & {
@@ -35,6 +35,10 @@ export function buildProvinceNotice(facts: NoticeFacts, publicUrl: string): Mail
     // The decision's page would otherwise read one for each province.
     about: [],
     mayWait: true,
+    summary: `${season.name}.\n${abridgeNames(
+      awardees.map(({ nominee }) => nominee.name),
+      "vi",
+    )}.`,
     result: { outcome: "awarded", nominationIds: awardees.map(({ nominationId }) => nominationId) },
   };
 }

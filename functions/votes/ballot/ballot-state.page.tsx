@@ -87,7 +87,6 @@ export const BallotStatePage = (props: Props) => {
       {receipt?.mailStatus === "sent" && <Notice kind="done" title={messages.receiptSent} />}
       {receipt?.mailStatus === "failed" && <Notice kind="warning" title={messages.receiptFailed} />}
       {receipt?.mailStatus === "held" && <Notice kind="warning" title={messages.receiptHeld} />}
-      <OtherVotes {...props} />
       {receipt && ["offered", "failed", "held"].includes(receipt.mailStatus) && (
         <form method="post" action={pagePathname(pageContext)}>
           <CsrfField />
@@ -99,6 +98,7 @@ export const BallotStatePage = (props: Props) => {
           </div>
         </form>
       )}
+      <OtherVotes {...props} />
       {status === "deputed" && (
         <p>
           <a href={`${pagePathname(pageContext)}/deputy`}>{messages.seeDeputy}</a>
@@ -145,7 +145,7 @@ const OtherVotes = ({ otherVotes = [], isInvitationSent = false }: Props) => {
       <h2 id="other-votes">{messages.title}</h2>
       {isInvitationSent ? <Notice kind="done" title={messages.sent} /> : <p>{messages.lead}</p>}
       {otherVotes.map(({ id, title, closesAt }) => (
-        <form class="card" method="post" action={pagePathname(pageContext)}>
+        <form method="post" action={pagePathname(pageContext)}>
           <CsrfField />
           <input type="hidden" name="session" value={id} />
           <h3>{title}</h3>

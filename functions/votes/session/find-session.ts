@@ -3,6 +3,7 @@ import { Id } from "../../../schemas/primitives.ts";
 import type { Cluster, Person, Season, Seat } from "../../../schemas/registry/registry.ts";
 import { overseerSeat } from "../../../schemas/rules/registry/cluster.rules.ts";
 import { asOf } from "../../../schemas/rules/registry/former-facts.rules.ts";
+import { isSessionUnfinished } from "../../../schemas/rules/votes/rounds.rules.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { Session, SessionSummary } from "../../../schemas/votes/session.ts";
 import { Forbidden, NotFound } from "../../platform/pure/errors.ts";
@@ -141,7 +142,7 @@ export async function listVisibleSessions(
     Number(unfinished.some(({ seasonId, state }) => seasonId === id && state === "open"));
   const year = Number(today.slice(0, 4));
   const hasWork = ({ id }: Season) =>
-    Number(awaitingSeasonIds.includes(id) || unfinished.some(({ seasonId }) => seasonId === id));
+    Number(awaitingSeasonIds.includes(id) || unfinished.some((one) => one.seasonId === id && isSessionUnfinished(one)));
   const isCurrent = (season: Season) => Number(hasWork(season) > 0 || season.year === year);
   const all = seasons
     .filter(({ opens }) => opens <= today)

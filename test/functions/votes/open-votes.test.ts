@@ -1,6 +1,7 @@
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { listNominations } from "../../../functions/nominations/list/list-nominations.ts";
 import { searchDossiers } from "../../../functions/tracking/search/search-dossiers.ts";
+import { nameDeputy } from "../../../functions/votes/ballot/deputy/give-mandate.ts";
 import { listSessions } from "../../../functions/votes/session/view/list-sessions.ts";
 import { showHome } from "../../../functions/work/home/show-home.ts";
 import { formatDateTime } from "../../../schemas/values/dates.ts";
@@ -83,6 +84,16 @@ describe("a ballot's receipt", () => {
     expect(before.html).not.toContain(tokensOf(2)[0]);
     expect((await visit(tokensOf(2)[0], { step: "cast", ...agreeTo(2) })).status).toBe(303);
     expect((await visit(tokensOf(1)[0])).text).toBe(before.text);
+  });
+
+  it("shows a deputy none of the member's other votes, and resends none", async () => {
+    const session = await deps.loadSession(1);
+    const member = session.electorate.find(({ personId }) => personId === "council-3")!;
+    await nameDeputy(deps, session, member, { name: "Lê Văn Thay", position: "Phó ban", email: "thay@vca.example" });
+    const token = deps.mailedTokens("ballot", undefined, session.id).at(-1);
+    expect((await visit(token, { step: "cast", ...agreeTo(1) })).status).toBe(303);
+    expect((await visit(token)).text).not.toContain("Phiên số 2");
+    expect((await visit(token, { step: "invitation", session: anId("s", 2) })).status).toBe(409);
   });
 
   it("resends that invitation once an hour, and keeps the earlier link valid", async () => {

@@ -78,12 +78,17 @@ it("counts an awardee once for a reviewer who also wrote the dossier", () => {
   expect(digestOf([provinceNotice(1, [1, 2]), ended("decided")(1)]).subject).toContain(": 2 được khen thưởng");
 });
 
-it.each([1, 5])("stays within 600 words with %i decisions of 419, and links each list", (count) => {
+it.each([1, 2, 5])("stays within 600 words with %i decisions of 419, and links each list", (count) => {
   const notices = numbers(count).map((number) => provinceNotice(number, numbers(419, number * 1_000)));
   const digest = digestOf([...numbers(200).map(ended("not-chosen")), ...notices]);
   expect(digest.subject).toContain(`${count * 419} được khen thưởng, 200 không được chọn`);
   expect(digest.text.match(/awardees\.xlsx/gu)).toHaveLength(count);
   expect(countWords(digest)).toBeLessThanOrEqual(600);
+});
+
+it("still names awardees when it summarises several decisions", () => {
+  const { text } = digestOf(numbers(3).map((number) => provinceNotice(number, numbers(40, number * 100))));
+  expect(text.replaceAll(/\s+/gu, " ")).toMatch(/Thu Hà 109.*Thu Hà 309/u);
 });
 
 it("tells the province of a dossier that was not chosen, without the reason", async () => {
