@@ -5,6 +5,8 @@ import type { SessionSummary } from "../../schemas/votes/session.ts";
 import { seatKey, deskSeat, type Party } from "../../schemas/work/obligation.ts";
 import type { DossierRecord } from "../../schemas/work/work-records.ts";
 import * as providers from "../adapters/providers.ts";
+import { mayBeOutdated } from "../nominations/concerns/noted.rules.ts";
+import { refreshConcerns } from "../nominations/concerns/refresh-concerns.ts";
 import {
   reconcileNomination,
   type ReconcileOutcome,
@@ -164,11 +166,11 @@ async function scanNominations(
   };
   await deps.nominations.sweep(async (batch, position) => {
     recount?.add(batch, position);
-    const loaded = await loadWorkflowStates(
-      deps,
-      (await applyMergers?.(batch)) ?? batch,
-      hasWorkflowFailed ?? (() => false),
-    );
+    const noted = await mapInBatches((await applyMergers?.(batch)) ?? batch, async (one) => {
+      if (!mayBeOutdated(one)) return one;
+      return (await attempt("Refresh concerns", () => refreshConcerns(deps, [one]), one.id))?.[0] ?? one;
+    });
+    const loaded = await loadWorkflowStates(deps, noted, hasWorkflowFailed ?? (() => false));
     const unmarked = await attempt("Load waiting work", () =>
       loadDossiers(
         deps,

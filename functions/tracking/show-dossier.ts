@@ -2,6 +2,7 @@ import { routes } from "../../schemas/routes/routes.ts";
 import * as providers from "../adapters/providers.ts";
 import { loadCertificates } from "../decisions/certificates/load-certificates.ts";
 import { findIndependentWriter } from "../nominations/achievement-report/assisted-writing/find-writer.ts";
+import { loadConcerns } from "../nominations/concerns/load-concerns.ts";
 import { loadUploadStatus } from "../nominations/documents/pending/pending-uploads.ts";
 import { isEditable } from "../nominations/dossier/editing.rules.ts";
 import { loadReadableNomination } from "../nominations/dossier/find-nomination.ts";
@@ -50,12 +51,13 @@ export async function showDossier(
   const desk = findDeskSeat(viewer) !== undefined;
   const certificateQuery = { decisionId, only: [stored.id], isMock: pageContext.mock };
   const isOfficer = findOwnerSeat(viewer, nomination) !== undefined;
-  const [status, trace, certificate, mails, independentWriter] = await Promise.all([
+  const [status, trace, certificate, mails, independentWriter, concerns] = await Promise.all([
     pendingStatus,
     loadTrace(deps, viewer, stored, pendingStatus),
     stored.ending === "decided" ? loadCertificates(deps, certificateQuery) : undefined,
     desk ? loadPastMails(deps, nomination) : [],
     isOfficer ? findIndependentWriter(deps, nomination, viewer.person) : undefined,
+    state === "in-stage" ? loadConcerns(deps, [stored]) : undefined,
   ]);
   const writer = !isOfficer && findWriterSeat(viewer, nomination) !== undefined;
   const ownAwardees = (decision?.awardees ?? []).filter(({ nominee, province }) =>
@@ -85,7 +87,11 @@ export async function showDossier(
     return showDraft(deps, request, routes.nomination(stored.id), view);
   const uploadOwner = { ownerId: stored.id, files: view.files, isOpen: isEditable(stored) };
   const uploadStatus = view.is.owner ? await loadUploadStatus(deps, request, uploadOwner) : undefined;
-  return htmlReply(pageContext, ShowNominationPage, { ...view, uploadStatus });
+  return htmlReply(pageContext, ShowNominationPage, {
+    ...view,
+    uploadStatus,
+    concerns: concerns?.get(stored.id) ?? [],
+  });
 }
 
 const noticeCodes: readonly NominationNotice[] = [

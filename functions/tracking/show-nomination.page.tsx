@@ -1,9 +1,11 @@
 import { shortAwardName } from "../../schemas/catalogue/awards.ts";
 import { slots } from "../../schemas/catalogue/documents/slots.ts";
 import type { DossierVersion } from "../../schemas/files/dossier.ts";
+import type { Concern } from "../../schemas/nominations/concern.ts";
 import { routes } from "../../schemas/routes/routes.ts";
 import { proposedAward } from "../../schemas/rules/registry/cluster.rules.ts";
 import { formatDateTime, toLocalDate, formatLongDate } from "../../schemas/values/dates.ts";
+import { ConcernNotice } from "../nominations/concerns/concerns.page.tsx";
 import { ResolveDuplicateLink } from "../nominations/concerns/duplicate-link.page.tsx";
 import { filesOfVersion } from "../nominations/documents/file-order.rules.ts";
 import type { UploadStatus } from "../nominations/documents/files.rules.ts";
@@ -32,8 +34,13 @@ import { HistoryCard } from "./timeline/history.page.tsx";
 import { DossierTrack } from "./track.page.tsx";
 import { FactConfirmationSection } from "./written-facts.page.tsx";
 
+type Props = NominationView & {
+  readonly uploadStatus: UploadStatus | undefined;
+  readonly concerns: readonly Concern[];
+};
+
 /** Renders a nomination's page: its status, next action and track, then its content and history. */
-export const ShowNominationPage = (view: NominationView & { readonly uploadStatus: UploadStatus | undefined }) => {
+export const ShowNominationPage = (view: Props) => {
   const { language } = usePageContext();
   const { nomination, season, is, award } = view;
   const messages = nominationMessages[language];
@@ -73,6 +80,7 @@ export const ShowNominationPage = (view: NominationView & { readonly uploadStatu
       <div class="dossier">
         <div>
           {hasTasks && <FactConfirmationSection {...view} />}
+          <ConcernNotice concerns={view.concerns} />
           <SummaryCard
             merit={nomination.merit}
             scores={nomination.scoreSheet}

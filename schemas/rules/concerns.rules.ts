@@ -80,8 +80,12 @@ export function listConcerns(nomination: ConcernSubject, context: ConcernContext
 export const isBlocked = (nomination: ConcernSubject & Pick<Nomination, "updatedAt">): boolean =>
   listConcerns(nomination, { now: nomination.updatedAt }).some(isBlocking);
 
+export const isDuplicate = ({ noted = [] }: ConcernSubject): boolean => noted.some(({ kind }) => kind === "duplicate");
+
 export const dropExpired = (concerns: readonly Concern[], now: Instant): Concern[] =>
   concerns.filter((one) => one.kind !== "question" || (one.until ?? now) >= now);
+
+export const isAboutHistory = ({ kind }: Concern): boolean => kind === "earlier-awards" || kind === "revocation";
 
 export const isAboutUnit = ({ kind }: Concern): boolean =>
   kind === "unit-ended" || kind === "new-name" || kind === "abolished-address";

@@ -30,6 +30,7 @@ const SubmissionEntry = z.object({
   /** The proposed award. This and `nominee` are set if the submission has a `kind`. */
   award: AwardCodeSchema.optional(),
   nominee: Nominee.pick({ kind: true, organisationId: true, namesake: true }).optional(),
+  /** Written before data format 8. The nomination now notes them. */
   warnings: z.array(LegalWarning).optional(),
   /** Another decision that commended this name for the same year, as known at the drawing. */
   alsoIn: SubmissionCitation.optional(),

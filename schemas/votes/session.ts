@@ -2,6 +2,7 @@ import * as z from "zod";
 import { Mandate, WrittenOpinionOutcome, Succession, VoterMarker } from "../ballots/ballot-box.ts";
 import { RoundKey } from "../ballots/round-key.ts";
 import { AwardCodeSchema, NomineeKindSchema } from "../catalogue-codes.ts";
+import { Concern } from "../nominations/concern.ts";
 import { Merit } from "../nominations/merit.ts";
 import { ClusterVotes } from "../nominations/nomination.ts";
 import { Digest, Id, Instant, Slug, NonNegativeInt, PositiveInt, NonEmptyString } from "../primitives.ts";
@@ -43,8 +44,10 @@ export type WorkerCounts = z.infer<typeof WorkerCounts>;
 /** A snapshot of a nominee, taken when the session's list was fixed. */
 export const Candidate = z.object({
   nominationId: Id,
-  /** This and `wasObjected` are absent before data format 7. */
+  /** Absent before data format 7. */
   reference: z.string().optional(),
+  /** Absent before data format 8. Those sessions have `wasObjected` and `against` instead. */
+  concerns: z.array(Concern).optional(),
   wasObjected: z.literal(true).optional(),
   kind: NomineeKindSchema,
   /** With a position, unit or province in brackets if another candidate has the same name. */

@@ -14,16 +14,10 @@ import { openBrowserPage } from "./open-browser-page.ts";
 
 const candidates = Array.from({ length: 14 }, (_, index) => aCandidate(index + 1, { award: "MEDAL_COOP" }));
 const session = aSession({}, { body: "council", candidates });
-const histories = new Map();
 
 function renderBallot(path: string, linkDraft: LinkDraft | undefined, requestedIds: string[], Page = BallotPage) {
-  const paper = withGroups(buildBallotPaper(session, aVoter(1), 1), {
-    histories,
-    requestedIds,
-    objectedIds: [],
-    shownApartIds: [],
-  });
-  const props = { session, paper, histories, form: ballotForm("vi", paper).blank() };
+  const paper = withGroups(buildBallotPaper(session, aVoter(1), 1), requestedIds);
+  const props = { session, paper, form: ballotForm("vi", paper).blank() };
   return renderPage(
     Page,
     { ...props, answers: [] },

@@ -72,7 +72,7 @@ it("asks the reviewer to send, and keeps one unsent submission per addressee", a
   const direct = await draw({ addressee: "Thủ tướng Chính phủ", listed: lowered.id });
   const partial = await draw({ listed: granted.id });
   const isReplaced = async ({ url }: BrowserPage) => (await reviewer.open(url)).text.includes("đã được soạn lại");
-  expect(direct.text).toMatch(/Siu Hai: chưa thấy khen thưởng ở mức liền kề[^]*Điều 83/u);
+  expect(direct.text).toMatch(/Siu Hai[^]*Chưa thấy khen thưởng ở mức liền kề[^]*Điều 83/u);
   expect(await isReplaced(direct)).toBe(false);
   page = await draw({});
   expect([await isReplaced(direct), await isReplaced(partial)]).toEqual([true, true]);

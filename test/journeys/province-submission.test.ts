@@ -28,7 +28,7 @@ import { createSubmittedNomination, type TestNomination } from "./create-nominat
 import { operatorClientConfig, type SeasonHost, startSeasonHost } from "./season-host.ts";
 
 const address = demoUsers.reviewerIn["Gia Lai"];
-const missing = "Chưa có tờ trình của Liên minh HTX tỉnh";
+const missing = "Chưa có tờ trình của tỉnh";
 
 let season: SeasonHost;
 let reviewer: SimulatedBrowser;

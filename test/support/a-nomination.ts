@@ -50,6 +50,7 @@ export const aNominationInStage = (
     achievements: "Doanh thu tăng 20 %.",
     dossierVersion: 1,
     dossierHash: "e".repeat(64),
+    noted: [],
     ...overrides,
   });
 

@@ -76,6 +76,10 @@ export const keys = {
     PK: `SEASON#${seasonId}`,
     SK: `NOMINATED#${nominationId}`,
   }),
+  concernChange: (seasonId: string, nominationId: string): ItemKey => ({
+    PK: `SEASON#${seasonId}`,
+    SK: `CONCERNS#${nominationId}`,
+  }),
   /** Report totals: a few rows per partition, read together. */
   nominationSum: (seasonId: string, award: string, allianceId: string): ItemKey => ({
     PK: "NOMINATION-SUMS",

@@ -6,6 +6,7 @@ import { type NumberedDecision, buildPastAward } from "../../../schemas/rules/de
 import { PublishDecisionInput, PublishDecisionOutput } from "../../../schemas/runtime/steps.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import * as providers from "../../adapters/providers.ts";
+import { refreshUnitConcerns } from "../../nominations/concerns/refresh-concerns.ts";
 import { recordAnswerAndResume } from "../../nominations/stages/answer-stage.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { IllegalMove, NotFound, Unavailable } from "../../platform/pure/errors.ts";
@@ -46,6 +47,11 @@ export async function publishDecision(
   const decision = requireIssued(found);
   if (decision.amends) await publishAmendment(deps, decision, decision.amends);
   else await applyToNominations(deps, decision);
+  await refreshUnitConcerns(
+    deps,
+    decision.awardees.map(({ nominee }) => nominee.organisationId),
+    decision.awardees.map(({ nominationId }) => nominationId),
+  );
   await notifyDesk(deps, decision, decisionPublishedEmail, decision.approval?.personId);
   if (!decision.amends) await notifyProvinces(deps, decision);
   if (decision.state !== "published") {

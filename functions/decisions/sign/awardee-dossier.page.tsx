@@ -1,5 +1,6 @@
 import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
 import type { AcceptedFile, DossierVersion } from "../../../schemas/files/dossier.ts";
+import type { Concern } from "../../../schemas/nominations/concern.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import { DossierReading } from "../../nominations/dossier/view/dossier-reading.page.tsx";
@@ -15,6 +16,7 @@ type Props = {
   readonly nomination: Nomination;
   /** As the draft prints it, which the desk may have edited. */
   readonly merit: string | undefined;
+  readonly concerns: readonly Concern[];
   readonly dossier: DossierVersion | undefined;
   readonly files: readonly AcceptedFile[];
   readonly history: readonly RecordedAward[];

@@ -1,6 +1,7 @@
 import * as providers from "../../adapters/providers.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
 import { resolveLink } from "../../auth/resolve-link.ts";
+import { loadDossierConcerns } from "../../nominations/concerns/load-concerns.ts";
 import { filesOfVersion } from "../../nominations/documents/file-order.rules.ts";
 import {
   redirectToSubmissionFile,
@@ -60,6 +61,7 @@ export async function showAwardeeDossier(deps: DepsFrom<typeof dependencies>, re
   const histories = await loadAwardHistories(deps, [{ nominationId: id, ...nominee }]);
   return htmlReplyWithFrames(pageContext, AwardeeDossierPage, {
     nomination,
+    concerns: await loadDossierConcerns(deps, nomination),
     merit: awardee.merit,
     dossier,
     files,

@@ -9,7 +9,7 @@ import { formatAwardHistory, formatRevocations } from "../eligibility/past-award
 
 export const concernMessages = defineMessages({
   vi: {
-    title: "Cần biết trước khi cho ý kiến",
+    title: "Lưu ý về hồ sơ",
     checked:
       "Hệ thống đã đối chiếu: ý kiến phản ánh, câu hỏi, hồ sơ trùng, khen thưởng trước đây, số liệu, văn bản viện dẫn, tờ trình, tên và địa chỉ đơn vị.",
     nominees: (count: number) => `${count} đối tượng`,
@@ -47,6 +47,7 @@ export const concernMessages = defineMessages({
     answered: "Đơn vị đã trả lời.",
     unanswered: "Đơn vị chưa trả lời.",
     unchecked: "Hệ thống sẽ đối chiếu trong vòng một giờ. Trong lúc chờ, xin mở riêng hồ sơ.",
+    goesOn: "Hồ sơ vẫn được xét tiếp.",
     more: (count: number) => `Còn ${count} chỗ khác.`,
     renamed: (before: string, name: string) => `“${before}” nay là “${name}”.`,
     warnings: {
@@ -58,7 +59,7 @@ export const concernMessages = defineMessages({
     } satisfies Record<LegalWarning, string>,
   },
   en: {
-    title: "Know this before you answer",
+    title: "Points to note",
     checked:
       "The system checked objections, questions, duplicates, earlier awards, figures, citations, submissions, and each unit’s name and address.",
     nominees: (count) => `${count} ${count === 1 ? "nominee" : "nominees"}`,
@@ -95,6 +96,7 @@ export const concernMessages = defineMessages({
     answered: "The unit has answered.",
     unanswered: "The unit has not answered yet.",
     unchecked: "The system checks it within an hour. Until then, open the dossier itself.",
+    goesOn: "The review goes on regardless.",
     more: (count) => `There are ${count} more.`,
     renamed: (before, name) => `“${before}” is now “${name}”.`,
     warnings: {
@@ -141,6 +143,8 @@ export function formatConcernDetails(concern: Concern, language: Language): stri
       const more = concern.count - concern.doubts.length;
       return [...concern.doubts.map((one) => formatDoubt(one, language)), ...(more > 0 ? [messages.more(more)] : [])];
     }
+    case "no-submission":
+      return [messages.goesOn];
     case "unchecked":
       return [messages.unchecked];
     case "legal-condition":
@@ -152,10 +156,12 @@ export function formatConcernDetails(concern: Concern, language: Language): stri
     case "signer-conflict":
     case "unprintable":
     case "question":
-    case "no-submission":
       return [];
   }
 }
+
+export const formatConcern = (concern: Concern, language: Language): string =>
+  [`${formatConcernMark(concern, language)}.`, ...formatConcernDetails(concern, language)].join(" ");
 
 const complaintKinds: readonly ConcernKind[] = ["hold", "objection", "office", "unchecked"];
 

@@ -1,8 +1,10 @@
 import type { Concern } from "../../../schemas/nominations/concern.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { type ConcernEffect, getEffect, needsOwnAnswer } from "../../../schemas/rules/concerns.rules.ts";
+import { Fold } from "../../platform/components/fold.tsx";
 import { Notice } from "../../platform/components/notice.tsx";
 import { type IconName, StateTag } from "../../platform/components/state-tag.tsx";
+import { SummaryList } from "../../platform/components/summary-list.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { findDeskSeat } from "../../platform/pure/permissions.ts";
 import { concernMessages, formatConcernCounts, formatConcernDetails, formatConcernMark } from "./concerns.messages.ts";
@@ -56,3 +58,26 @@ export const ConcernSummary = ({ lists }: { readonly lists: readonly (readonly C
     </p>
   );
 };
+
+export type NomineeConcerns = Props & { readonly name: string };
+
+/** For a page that puts many nominees on one list: the counts, and in a fold each nominee that has a concern. */
+export const ListedConcerns = ({ nominees }: { readonly nominees: readonly NomineeConcerns[] }) => {
+  const { language } = usePageContext();
+  const rows = nominees.flatMap(({ name, concerns }) =>
+    concerns.length === 0 ? [] : { label: name, value: <ConcernList concerns={concerns} /> },
+  );
+  const isOpen = nominees.some(({ concerns }) => concerns.some(needsOwnAnswer));
+  return (
+    <>
+      <ConcernSummary lists={nominees.map(({ concerns }) => concerns)} />
+      {rows.length > 0 && (
+        <Fold title={concernMessages[language].title} open={isOpen && rows.length <= maxUnfoldedRows}>
+          <SummaryList rows={rows} />
+        </Fold>
+      )}
+    </>
+  );
+};
+
+const maxUnfoldedRows = 10;

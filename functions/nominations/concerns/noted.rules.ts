@@ -35,6 +35,10 @@ export function noteEvents(nomination: Nomination, events: readonly NewEvent[]):
   return { ...nomination, noted: sortConcerns([...others, ...listEventConcerns(events)]) };
 }
 
+/** An earlier release noted nothing, and nothing tells a nomination that its rival has ended. */
+export const mayBeOutdated = ({ noted }: Nomination): boolean =>
+  noted?.some(({ kind }) => kind === "unchecked" || kind === "duplicate" || kind === "namesake") ?? true;
+
 type History = readonly Pick<PastAward, "award" | "revokedBy" | "year">[];
 
 /** `year` is that of the nomination's season. */

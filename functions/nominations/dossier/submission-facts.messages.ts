@@ -36,9 +36,6 @@ export const submissionFactMessages = defineMessages({
     unknownTrust:
       "Hệ thống chưa kiểm tra: nơi cấp có được công nhận không, chứng thư có bị thu hồi không, người ký có thẩm quyền không.",
     throughLink: "Việc gửi được ghi nhận qua liên kết.",
-    missing: "Chưa có tờ trình của Liên minh HTX tỉnh",
-    missingNext:
-      "Liên minh HTX tỉnh đã thẩm định nhưng chưa gửi tờ trình có tên hồ sơ này. Hồ sơ vẫn được xem xét tiếp.",
   },
   en: {
     title: "The province’s submission",
@@ -69,9 +66,6 @@ export const submissionFactMessages = defineMessages({
     unknownTrust:
       "Not checked: whether the issuer is recognised, whether the certificate was revoked, and whether the signer has the authority.",
     throughLink: "The sending was recorded through an emailed link.",
-    missing: "The province’s submission is missing",
-    missingNext:
-      "The province has appraised this dossier but has sent no submission that lists it. The dossier goes on regardless.",
   },
 });
 

@@ -1,11 +1,13 @@
 import type { DossierFile } from "../../../schemas/files/dossier.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import { isDuplicate } from "../../../schemas/rules/concerns.rules.ts";
 import { proposedAward } from "../../../schemas/rules/registry/cluster.rules.ts";
 import type { ProvinceSubmission } from "../../../schemas/submissions/province-submission.ts";
 import { canBeSubmitted } from "../../../schemas/submissions/unsubmitted.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
+import { refreshConcerns } from "../concerns/refresh-concerns.ts";
 import { listRepeatedProposals } from "../eligibility/duplicates.rules.ts";
 import { completeDispatch } from "../stages/complete-dispatch.ts";
 import { type AnswerDeps, applyAnswer, buildAnswer } from "./answers/apply-answer.ts";
@@ -42,7 +44,8 @@ export async function findConflict(deps: FinishDeps, submission: ProvinceSubmiss
   const proposed = listed
     .filter(({ state }) => state !== "closed")
     .map((one) => ({ ...one, award: proposedAward(one) }));
-  return isOutdated || listRepeatedProposals(proposed).length > 0 ? "outdated" : undefined;
+  const hasDuplicate = (await refreshConcerns(deps, listed)).some((one) => one.state !== "closed" && isDuplicate(one));
+  return isOutdated || hasDuplicate || listRepeatedProposals(proposed).length > 0 ? "outdated" : undefined;
 }
 
 async function areStagesOpen({ nominations }: FinishDeps, listed: readonly Nomination[]) {

@@ -11,7 +11,7 @@ import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { Form, FormFields } from "../../platform/forms/form.page.tsx";
 import { type StateOf, withErrors } from "../../platform/forms/form.rules.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
-import { concernMessages } from "../concerns/concerns.messages.ts";
+import { ListedConcerns, type NomineeConcerns } from "../concerns/concerns.page.tsx";
 import type { UploadStatus } from "../documents/files.rules.ts";
 import { SignatureFacts } from "../dossier/view/dossier-parts.page.tsx";
 import { answerMessages } from "./answers/answers.messages.ts";
@@ -37,6 +37,7 @@ type DrawnProps = SubmissionProps &
     readonly form: StateOf<typeof issueForm>;
     readonly fault?: IssueFault | undefined;
     readonly through: "mailed-link" | "session";
+    readonly concerns: readonly NomineeConcerns[];
     readonly uploadStatus: UploadStatus | undefined;
     readonly uploadForms: Readonly<Record<SubmissionPart, PresignedUploadForm>>;
   };
@@ -68,6 +69,7 @@ export const DrawnSubmissionPage = (props: DrawnProps) => {
     <SubmissionLayout {...props} hasUploads errors={[...errors.signed, ...errors.minutes, ...form.errors]}>
       <PageHead title={titleOf(props)} caption={submission.issuer} />
       <Summary {...props} />
+      <ListedConcerns nominees={props.concerns} />
       <LegalWarnings {...props} />
       <UnsignedMinutes {...props} />
       <RepeatedNames {...props} />
@@ -132,9 +134,6 @@ const LegalWarnings = ({ submission, files }: SubmissionProps) => {
   const isNational = allianceId === nationalAllianceId;
   const addressesState = /thu tuong|chu tich nuoc|chinh phu/u.test(normaliseForSearch(addressee));
   const warnings = [
-    ...entries.flatMap(({ name, warnings: own = [] }) =>
-      own.map((warning) => `${name}: ${concernMessages[language].warnings[warning]}.`),
-    ),
     addressesState && (isNational ? messages.nationalAddressee : messages.wrongAddressee),
     // The bundle adds the minutes of the national council's vote.
     !isNational && uploadsOfPart(files, "minutes").length === 0 && messages.noMinutes,

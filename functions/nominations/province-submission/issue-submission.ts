@@ -1,6 +1,8 @@
 import type { DossierFile } from "../../../schemas/files/dossier.ts";
+import { labelNominee } from "../../../schemas/rules/registry/namesakes.rules.ts";
 import type { ProvinceSubmission } from "../../../schemas/submissions/province-submission.ts";
 import type { CertificateClaims } from "../../../schemas/submissions/submission-reference.ts";
+import { compareNominees } from "../../../schemas/values/name-order.ts";
 import type { StateOf } from "../../platform/forms/form.rules.ts";
 import { serveForm } from "../../platform/forms/serve-form.ts";
 import { Altered, NotFound } from "../../platform/pure/errors.ts";
@@ -9,6 +11,8 @@ import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { htmlReply, type Reply, seeOther } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../ports/deps.ts";
+import type { NomineeConcerns } from "../concerns/concerns.page.tsx";
+import { loadConcerns } from "../concerns/load-concerns.ts";
 import { uploadReturnQuery, type UploadStatus } from "../documents/files.rules.ts";
 import { discardUpload, loadUploadStatus } from "../documents/pending/pending-uploads.ts";
 import { followSubmission } from "./answers/follow-submission.ts";
@@ -129,6 +133,18 @@ type DrawnView = {
   readonly fault?: IssueFault | undefined;
 };
 
+/** Leaves out that they lack a submission, since this is the one. */
+async function loadListedConcerns(deps: IssueDeps, { entries }: ProvinceSubmission): Promise<NomineeConcerns[]> {
+  const listed = await deps.nominations.findMany(entries.flatMap(({ nominationId }) => nominationId ?? []));
+  const concerns = await loadConcerns(deps, listed);
+  return listed
+    .toSorted((a, b) => compareNominees(a.nominee, b.nominee))
+    .map(({ id, nominee }) => ({
+      name: labelNominee(nominee),
+      concerns: (concerns.get(id) ?? []).filter(({ kind }) => kind !== "no-submission"),
+    }));
+}
+
 const showDrawn = async (
   deps: IssueDeps,
   { pageContext, through }: SenderRequest,
@@ -143,11 +159,17 @@ const showDrawn = async (
   };
   // The pages of a scan add up. A refused or digitally signed file gives way to the next upload.
   const isComplete = certificates !== undefined || (fault !== undefined && fault !== "not-one-pdf");
-  const [signed, minutes, unsignedBallots] = await Promise.all([
+  const [signed, minutes, unsignedBallots, concerns] = await Promise.all([
     signForm("signed", isComplete ? "all" : undefined),
     signForm("minutes"),
     loadUnsignedBallots(deps, submission),
+    loadListedConcerns(deps, submission),
   ]);
   const uploadForms = { signed, minutes };
-  return htmlReply(pageContext, DrawnSubmissionPage, { ...view, through, uploadForms, unsignedBallots }, status);
+  return htmlReply(
+    pageContext,
+    DrawnSubmissionPage,
+    { ...view, through, uploadForms, unsignedBallots, concerns },
+    status,
+  );
 };

@@ -1,9 +1,7 @@
 import type { AcceptedFile, DossierVersion } from "../../../schemas/files/dossier.ts";
-import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { findSignedPledge } from "../../campaigns/find-pledge.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { extractCitations } from "../achievement-report/citations.rules.ts";
-import { findDoubts } from "../achievement-report/doubts.rules.ts";
+import { loadDossierConcerns } from "../concerns/load-concerns.ts";
 import { filesOfVersion } from "../documents/file-order.rules.ts";
 import { extractAnsweredObjections } from "../dossier/objections.rules.ts";
 import { loadResubmission } from "../dossier/view/load-resubmission.ts";
@@ -15,15 +13,14 @@ import type { ReviewContext } from "./load-review.ts";
 import type { ReviewContent } from "./review-content.rules.ts";
 
 /**
- * Gathers what a reviewer reads: the bound version, the history, and what is doubtful in it.
+ * Gathers what a reviewer reads: the bound version, the history, and the concerns.
  * Returns `undefined` if the link is bound to another version of the dossier.
  */
 export async function loadReviewContent(
   deps: Pick<Deps, "clock" | "nominations" | "registry">,
   { link, nomination, stage }: ReviewContext,
 ): Promise<ReviewContent | undefined> {
-  const { registry, clock } = deps;
-  const now = clock.now();
+  const now = deps.clock.now();
   const [{ dossier, files }, events, shown] = await Promise.all([
     loadLinkedDossier(deps, { link, nomination }),
     deps.nominations.listEvents(nomination.id),
@@ -31,9 +28,8 @@ export async function loadReviewContent(
   ]);
   if (!dossier) return undefined;
   const { season, person, body, owner, pledge, history } = shown;
-  const citesLaw = extractCitations(`${dossier.achievements}\n${dossier.earlierAwards}`).length > 0;
-  const [legalChanges, resubmission] = await Promise.all([
-    citesLaw ? registry.listLegalChanges() : [],
+  const [concerns, resubmission] = await Promise.all([
+    loadDossierConcerns(deps, nomination),
     loadResubmission(deps, dossier, events),
   ]);
   return {
@@ -52,7 +48,7 @@ export async function loadReviewContent(
     questions: extractQuestions(events),
     consulted: extractConsultations(events, now),
     objections: extractAnsweredObjections(events),
-    doubts: findDoubts(dossier, toLocalDate(dossier.submittedAt), undefined, legalChanges),
+    concerns,
   };
 }
 

@@ -1,9 +1,9 @@
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import { isBlocked, listConcerns, needsOwnAnswer } from "../../../schemas/rules/concerns.rules.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import { IllegalMove } from "../../platform/pure/errors.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { isFrozen } from "../eligibility/freeze.rules.ts";
 import { sumScoreColumn, withGivenPoints } from "../scores/scores.rules.ts";
 import { recordAnswerAndResume } from "../stages/answer-stage.ts";
 import { outdatedLinkReason } from "../stages/waiting.rules.ts";
@@ -12,13 +12,14 @@ import { type ReviewAnswer, toStageOutcome } from "./review.rules.ts";
 
 /**
  * Records a reviewer's answer and resumes the workflow. Returns false if a different answer was
- * recorded first, the link is outdated, or an approval meets a frozen nomination or one that only
+ * recorded first, the link is outdated, or an approval meets a blocked nomination or one that only
  * a submission advances.
  */
 export const recordReview = async (
   deps: Pick<Deps, "clock" | "executions" | "nominations">,
   context: ReviewContext,
   review: ReviewAnswer,
+  { isForList = false }: { readonly isForList?: boolean } = {},
 ): Promise<boolean> => {
   const { link, stage } = context;
   if (stage.stage === "dispatch" && review.answer === "approve") return false;
@@ -34,8 +35,10 @@ export const recordReview = async (
           throw new IllegalMove(
             `The review link for stage ${link.occasion} of nomination ${link.subjectId} is outdated`,
           );
-        if (review.answer === "approve" && isFrozen(nomination))
-          throw new IllegalMove(`Nomination ${link.subjectId} is frozen and cannot be approved`);
+        if (review.answer === "approve" && isBlocked(nomination))
+          throw new IllegalMove(`Nomination ${link.subjectId} is on hold or a duplicate, and cannot be approved`);
+        if (isForList && listConcerns(nomination, { now: deps.clock.now() }).some(needsOwnAnswer))
+          throw new IllegalMove(`Nomination ${link.subjectId} needs its own answer`);
         if (review.answer !== "approve" || review.score === undefined) return nomination;
         const after = { ...nomination, appraisedScore: review.score };
         const { scoreSheet } = nomination;

@@ -1,3 +1,4 @@
+import { isBlocking } from "../../../schemas/rules/concerns.rules.ts";
 import { ChoiceButton } from "../../platform/components/forms/button.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { Form, FormField } from "../../platform/forms/form.page.tsx";
@@ -7,7 +8,7 @@ import { AppraisalTable } from "./appraisal-table.page.tsx";
 import type { ReviewContent } from "./review-content.rules.ts";
 import { scoredLines } from "./review-form.rules.ts";
 import { reviewMessages } from "./review.messages.ts";
-import { nextStageTitle, listReturnableParts, requiresScore } from "./review.rules.ts";
+import { nextStageTitle, listReturnableParts, takesScore } from "./review.rules.ts";
 
 type Props = {
   readonly content: ReviewContent;
@@ -21,10 +22,11 @@ type Props = {
 export const ReviewAnswers = (props: Props) => {
   const { language } = usePageContext();
   const { content, form } = props;
-  const { approve, returnDossier, reject, frozen, send, atDispatch } = reviewMessages[language];
+  const { approve, returnDossier, reject, frozen, send, atDispatch, duplicate } = reviewMessages[language];
   const { nomination, ownerName } = content;
   const score = form.input.get("score") ?? "";
   const lines = scoredLines({ nomination, stage: content.stage.stage });
+  const isBlocked = content.concerns.some(isBlocking);
   const more = {
     approve: <ApprovalFields {...props} />,
     return: (
@@ -48,10 +50,10 @@ export const ReviewAnswers = (props: Props) => {
   return (
     <Form form={form} draftChoices>
       {content.stage.stage === "dispatch" && <p>{atDispatch}</p>}
-      {isFrozen(nomination) && <p>{frozen.noAct}</p>}
-      {isFrozen(nomination) && score !== "" && <p>{frozen.score(score)}</p>}
-      {lines.length > 0 && !isFrozen(nomination) && <AppraisalTable form={form} lines={lines} />}
-      <FormField form={form} name="answer" more={more} omit={isFrozen(nomination) ? ["approve"] : []} />
+      {isBlocked && <p>{isFrozen(nomination) ? frozen.noAct : duplicate}</p>}
+      {isBlocked && score !== "" && <p>{frozen.score(score)}</p>}
+      {lines.length > 0 && !isBlocked && <AppraisalTable form={form} lines={lines} />}
+      <FormField form={form} name="answer" more={more} omit={isBlocked ? ["approve"] : []} />
       <ChoiceButton label={send} labels={{ approve: approve.act, return: returnDossier.act, reject: reject.act }} />
     </Form>
   );
@@ -62,7 +64,7 @@ const ApprovalFields = ({ content: { nomination, stage }, form }: Props) => {
   return (
     <>
       <p>{reviewMessages[form.language].approve.then(next)}</p>
-      {requiresScore(stage.stage, nomination.award) && !nomination.scoreSheet && <FormField form={form} name="score" />}
+      {takesScore(stage.stage, nomination.award) && !nomination.scoreSheet && <FormField form={form} name="score" />}
     </>
   );
 };

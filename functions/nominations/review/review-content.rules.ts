@@ -1,10 +1,10 @@
 import type { AcceptedFile, DossierVersion } from "../../../schemas/files/dossier.ts";
+import type { Concern } from "../../../schemas/nominations/concern.ts";
 import type { Nomination, StageOutcome } from "../../../schemas/nominations/nomination.ts";
 import type { StageRecord } from "../../../schemas/nominations/stage.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Pledge } from "../../../schemas/registry/pledge.ts";
 import type { PastAward } from "../../../schemas/registry/registry.ts";
-import type { Doubt } from "../achievement-report/doubts.rules.ts";
 import type { AnsweredObjection } from "../dossier/objections.rules.ts";
 import type { Resubmission } from "../dossier/view/resubmission.rules.ts";
 import type { StageResult } from "../dossier/view/stage-results.rules.ts";
@@ -27,7 +27,7 @@ export type ReviewContent = {
   readonly resubmission: Resubmission | undefined;
   readonly results: readonly StageResult[];
   readonly history: readonly PastAward[];
-  readonly doubts: readonly Doubt[];
+  readonly concerns: readonly Concern[];
   readonly questions: readonly Question[];
   /** Questions to outside offices about the nominee. */
   readonly consulted: readonly OfficeConsultation[];
@@ -35,7 +35,7 @@ export type ReviewContent = {
   readonly objections: readonly AnsweredObjection[];
 };
 
-export type TableReview = Pick<ReviewContent, "nomination" | "stage"> & {
+export type TableReview = Pick<ReviewContent, "concerns" | "nomination" | "stage"> & {
   readonly apart: ApartReason | undefined;
 };
 

@@ -1,3 +1,4 @@
+import { type AwardCode, getAward } from "../../../schemas/catalogue/awards.ts";
 import type { StageName } from "../../../schemas/catalogue/stages.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { ScoreLine } from "../../../schemas/nominations/scores.ts";
@@ -8,7 +9,7 @@ import { defineForm, type Fields, type FormState } from "../../platform/forms/fo
 import { checkReasons, pointsFields, toGivenPoints, wholePoints } from "../scores/points-form.rules.ts";
 import { reviewListMessages } from "./list/review-list.messages.ts";
 import { reviewMessages } from "./review.messages.ts";
-import { listReturnableParts, requiresScore, returnPartTitle, type ReviewAnswer } from "./review.rules.ts";
+import { listReturnableParts, takesScore, returnPartTitle, type ReviewAnswer } from "./review.rules.ts";
 
 type Reviewed = {
   readonly stage: StageName;
@@ -22,23 +23,25 @@ const offeredAnswers = (stage: StageName) => answers.filter((answer) => stage !=
 /** Reasons are printed on the notice to the unit. */
 const reasonLimits = { maxChars: 2000, printed: true } as const;
 
-const scoreField = (language: Language): FieldDefinition<number> => {
+/** A score breaks ties in a ranking, so an award that is not ranked needs none. */
+const scoreField = (language: Language, award: AwardCode): FieldDefinition => {
   const { approve, errors } = reviewMessages[language];
-  return wholePoints({
+  const score = wholePoints({
     label: approve.score,
     hint: approve.scoreHint,
     most: 100,
     error: errors.score,
   });
+  return getAward(award).perCluster ? score : field.optional(score);
 };
 
 /** The criteria that the reviewer scores: none except at the appraisal of a scored dossier. */
 export const scoredLines = ({ stage, nomination }: Reviewed): readonly ScoreLine[] =>
-  requiresScore(stage, nomination.award) ? (nomination.scoreSheet?.lines ?? []) : [];
+  takesScore(stage, nomination.award) ? (nomination.scoreSheet?.lines ?? []) : [];
 
 const approvalFields = (language: Language, reviewed: Reviewed): Fields =>
-  requiresScore(reviewed.stage, reviewed.nomination.award) && !reviewed.nomination.scoreSheet
-    ? { score: scoreField(language) }
+  takesScore(reviewed.stage, reviewed.nomination.award) && !reviewed.nomination.scoreSheet
+    ? { score: scoreField(language, reviewed.nomination.award) }
     : pointsFields(language, scoredLines(reviewed), "appraised");
 
 /** A box and a reason per part. A reason counts without its box, but a ticked box needs a reason. */
@@ -158,7 +161,7 @@ const toReview = (values: FormValues, reviewed: Reviewed): ReviewAnswer => {
   return { answer: "approve", score: total, given };
 };
 
-/** The form that approves several people of a list at once. */
+/** The form that approves several dossiers at once. None of them is ranked. */
 export const listReviewForm = (language: Language, stages: readonly StageName[]) => {
   const { choice, score: label, scoreHint: hint } = reviewListMessages[language];
   const score = wholePoints({
@@ -170,8 +173,8 @@ export const listReviewForm = (language: Language, stages: readonly StageName[])
   return defineForm(language, {
     consent: field.consent({ label: choice }),
     score: field.when(
-      stages.some((stage) => requiresScore(stage)),
-      score,
+      stages.some((stage) => takesScore(stage)),
+      field.optional(score),
     ),
   });
 };

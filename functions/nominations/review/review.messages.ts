@@ -19,7 +19,6 @@ export const reviewMessages = defineMessages({
     earlier: "Khen thưởng đã khai",
     empty: "Không khai",
     noFiles: "Hồ sơ không có tệp.",
-    doubtsNext: "Cảnh báo tự động, không cản trở việc xét.",
     toAnswer: "Tới phần cho ý kiến",
     answer: "Ý kiến của ông/bà",
     answerLegend: "Chọn một ý kiến",
@@ -86,6 +85,7 @@ export const reviewMessages = defineMessages({
         "not-chosen": "Ông/bà không cần làm gì thêm.",
       },
     },
+    duplicate: "Hồ sơ trùng với một hồ sơ khác nên chưa đồng ý được. Ban Tổ chức cán bộ xử lý hồ sơ trùng.",
     frozen: {
       lead: "Vẫn có thể trả lại để bổ sung hoặc không đồng ý. Hồ sơ không bị tính quá hạn trong thời gian này.",
       noAct: "Hồ sơ đang tạm dừng xét nên chưa đồng ý được. Khi hồ sơ được xét tiếp, ông/bà nhận thư có đường dẫn mới.",
@@ -113,7 +113,6 @@ export const reviewMessages = defineMessages({
     earlier: "Awards declared",
     empty: "Nothing declared",
     noFiles: "The dossier has no files.",
-    doubtsNext: "This is advice only; the dossier can still be judged.",
     toAnswer: "Go to the answers",
     answer: "Your answer",
     answerLegend: "Choose one answer",
@@ -180,6 +179,7 @@ export const reviewMessages = defineMessages({
         "not-chosen": "There is nothing left for you to do.",
       },
     },
+    duplicate: "This dossier duplicates another, so it cannot be approved. The desk resolves duplicates.",
     frozen: {
       lead: "You may still return or reject it. It does not become overdue in the meantime.",
       noAct:

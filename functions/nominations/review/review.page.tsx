@@ -13,7 +13,7 @@ import type { FormState } from "../../platform/forms/form.rules.ts";
 import { uiMessages } from "../../platform/messages/ui.messages.ts";
 import { pagePathname } from "../../platform/pure/page-context.ts";
 import { withReference } from "../dossier/nomination.messages.ts";
-import { DoubtNotice, AnswerRecordedNotice } from "../dossier/view/dossier-parts.page.tsx";
+import { AnswerRecordedNotice } from "../dossier/view/dossier-parts.page.tsx";
 import { DossierReading } from "../dossier/view/dossier-reading.page.tsx";
 import {
   ConsultationsSection,
@@ -41,7 +41,7 @@ type Props = SectionProps & {
   readonly fullGroup?: FullGroup | undefined;
   /** The request contained a field or value that the form does not offer. */
   readonly notOffered?: boolean;
-  /** An approval was refused because the nomination is frozen. */
+  /** An approval was refused because a concern blocks the nomination. */
   readonly refused?: boolean;
   /** URL of the answer recorded just before this page. */
   readonly done?: string | undefined;
@@ -66,7 +66,7 @@ export const ReviewPage = (props: Props) => {
       )}
       {refused && (
         <Notice kind="problem" title={messages.frozen.refused.title}>
-          <p>{messages.frozen.refused.next}</p>
+          <p>{onHoldSince(nomination) === undefined ? messages.duplicate : messages.frozen.refused.next}</p>
         </Notice>
       )}
       <AnswerRecordedNotice done={done} left={left} />
@@ -131,7 +131,6 @@ const Dossier = ({ content }: SectionProps) => {
   return (
     <>
       <ResubmissionCard resubmission={content.resubmission} at={`${pagePathname(pageContext)}/files`} />
-      <DoubtNotice doubts={content.doubts} next={messages.doubtsNext} />
       {/* A unit that nominates itself is named only once. */}
       {nominee.name !== ownerName && (
         <p>
@@ -142,6 +141,7 @@ const Dossier = ({ content }: SectionProps) => {
       <DossierReading
         award={nomination.award}
         nomination={nomination}
+        concerns={content.concerns}
         dossier={dossier}
         merit={dossier.merit}
         files={content.files}

@@ -28,8 +28,8 @@ export const listReturnableParts = (award: AwardCode): readonly ReturnPart[] => 
   return ["text", ...slotNames.filter((slot) => required.includes(slot) || optional.includes(slot))];
 };
 
-/** Checks whether an approval at a stage needs a score. A bloc ranks by its province's score. */
-export const requiresScore = (stage: StageName, award?: AwardCode): boolean =>
+/** Checks whether an approval at a stage takes a score. A bloc ranks by its province's score. */
+export const takesScore = (stage: StageName, award?: AwardCode): boolean =>
   stage === "appraisal" ||
   (stage === "province-review" && award !== undefined && !isNationalAward(award) && getAward(award).perCluster);
 

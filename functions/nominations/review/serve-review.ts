@@ -1,4 +1,5 @@
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import { isBlocked } from "../../../schemas/rules/concerns.rules.ts";
 import * as providers from "../../adapters/providers.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
 import { htmlReplyWithFrames } from "../../platform/http/framing.ts";
@@ -8,6 +9,7 @@ import { IllegalMove, NotFound } from "../../platform/pure/errors.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
+import { refreshConcerns, type RefreshDeps, withCurrentNotes } from "../concerns/refresh-concerns.ts";
 import { findFullGroup } from "../eligibility/flag-places.ts";
 import { isFrozen } from "../eligibility/freeze.rules.ts";
 import { resumeWorkflow } from "../stages/answer-stage.ts";
@@ -68,7 +70,7 @@ export async function reviewDossier(deps: DepsFrom<typeof reviewProviders>, requ
     const isTooLate = method === "POST" && !isRepeatedAnswer(context, review ?? false);
     return showRecordedAnswer(deps, pageContext, context, isTooLate);
   }
-  const refused = review?.answer === "approve" && isFrozen(nomination);
+  const refused = review?.answer === "approve" && (await checkBlocked(deps, nomination));
   if (review && !refused) {
     const storedLink = await deps.links.find(token);
     // If the state changed concurrently, handle the request again, which shows the new state and
@@ -92,6 +94,13 @@ export async function reviewDossier(deps: DepsFrom<typeof reviewProviders>, requ
     left: /^\d{1,4}\+?$/.exec(query.get("left") ?? "")?.[0],
     done: done && `${pendingReviewsUrl(pageContext)}/${done}`,
   });
+}
+
+/** A duplicate may have appeared or ended since the stage opened. The answer's own write checks the stored notes. */
+async function checkBlocked(deps: RefreshDeps, nomination: Nomination): Promise<boolean> {
+  const isBlockedNow = (await withCurrentNotes(deps, [nomination])).some(isBlocked);
+  if (isBlockedNow !== isBlocked(nomination)) await refreshConcerns(deps, [nomination]);
+  return isBlockedNow;
 }
 
 /**

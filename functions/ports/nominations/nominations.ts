@@ -2,6 +2,7 @@ import type { StageName } from "../../../schemas/catalogue/stages.ts";
 import type { Decision } from "../../../schemas/decision.ts";
 import type { DossierFile, DossierVersion } from "../../../schemas/files/dossier.ts";
 import type { Mail } from "../../../schemas/messaging/mail.ts";
+import type { ConcernChange } from "../../../schemas/nominations/concern.ts";
 import type { RequestCount } from "../../../schemas/nominations/council-request.ts";
 import type { NewEvent, NominationEvent } from "../../../schemas/nominations/event.ts";
 import type {
@@ -114,6 +115,8 @@ export type NominationStore = {
   readonly saveAnswerFiles: (question: number, files: readonly DossierFile[]) => Promise<void>;
   /** Lists the nominees of a session about whom the council has made a request. */
   readonly listRequestCounts: (sessionId: Id) => Promise<RequestCount[]>;
+  /** Lists the season's nominations whose concerns changed while they waited for a vote, each as it last did. */
+  readonly listConcernChanges: (seasonId: string) => Promise<ConcernChange[]>;
   /** Lists a nomination's objections, oldest first. */
   readonly listObjections: (id: Id) => Promise<Objection[]>;
   /** Lists all unanswered objections, oldest first. Pages use `TaskSources` instead. */

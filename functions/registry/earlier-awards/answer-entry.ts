@@ -3,6 +3,7 @@ import type { EarlierAward } from "../../../schemas/earlier-awards/earlier-award
 import type { Person } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
+import { refreshUnitConcerns } from "../../nominations/concerns/refresh-concerns.ts";
 import { discardUpload, loadUploadStatus } from "../../nominations/documents/pending/pending-uploads.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../platform/page.ts";
@@ -125,6 +126,7 @@ export function answerEntry(
     });
     await markVoidedGrant(deps, next);
     await deps.mailer.send(...mails);
+    if ([entry.state, state].includes("confirmed")) await refreshUnitConcerns(deps, [entry.organisationId]);
     return seeOther(path);
   });
 }

@@ -2,6 +2,7 @@ import type { EarlierAward } from "../../../schemas/earlier-awards/earlier-award
 import { listGrantedEntries } from "../../../schemas/submissions/submission-answer.ts";
 import { secondsBetween } from "../../../schemas/values/dates.ts";
 import { findResponsibleAlliance } from "../../campaigns/home-alliance.ts";
+import { refreshUnitConcerns } from "../../nominations/concerns/refresh-concerns.ts";
 import { StaleWrite } from "../../platform/pure/errors.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
@@ -10,7 +11,7 @@ import type { Deps } from "../../ports/deps.ts";
 import { findConfirmerSeat, summariseEntry } from "./earlier-award.rules.ts";
 import { findRecordedDuplicate } from "./load-entries.ts";
 
-type ConfirmDeps = Pick<Deps, "clock" | "earlierAwards" | "registry" | "submissions">;
+type ConfirmDeps = Pick<Deps, "clock" | "earlierAwards" | "nominations" | "registry" | "submissions">;
 
 /** The seat log takes one change at a time for all provinces, so a request confirms only so many. */
 const maxConfirmedAtOnce = 50;
@@ -79,5 +80,6 @@ const confirmEntry = (deps: ConfirmDeps, viewer: Viewer, id: string): Promise<bo
         },
       },
     );
+    await refreshUnitConcerns(deps, [unit.id]);
     return true;
   });

@@ -2,14 +2,15 @@ import type { Child } from "hono/jsx";
 import { type AwardCode, getAward, shortAwardName } from "../../../schemas/catalogue/awards.ts";
 import { hasLimitedPlaces } from "../../../schemas/rules/votes/rounds.rules.ts";
 import type { Candidate } from "../../../schemas/votes/session.ts";
+import { formatConcern, formatConcernCounts } from "../../nominations/concerns/concerns.messages.ts";
+import { ConcernList, ConcernMarks } from "../../nominations/concerns/concerns.page.tsx";
 import { withReference } from "../../nominations/dossier/nomination.messages.ts";
 import { NameFolds } from "../../platform/components/folded-list.tsx";
-import { StateTag } from "../../platform/components/state-tag.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { FormField } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import { orderByAward } from "./award-groups.rules.ts";
-import { type BallotPaper, votableCandidates, whyNotVotable } from "./ballot.rules.ts";
+import { type BallotPaper, concernsOf, votableCandidates, whyNotVotable } from "./ballot.rules.ts";
 import { groupMessages } from "./groups/groups.messages.ts";
 import { isGrouped, setApartField } from "./groups/groups.rules.ts";
 
@@ -55,7 +56,7 @@ export const BallotProgress = ({ paper }: Pick<Props, "paper">) => (
 );
 
 export const SetApartField = ({ paper: { setApart } }: Pick<Props, "paper">) =>
-  setApart ? <input type="hidden" name={setApartField} value={[...setApart.keys()].join(" ")} /> : null;
+  setApart ? <input type="hidden" name={setApartField} value={[...setApart].join(" ")} /> : null;
 
 const GroupedQuestions = (props: Props) => {
   const { paper } = props;
@@ -98,10 +99,17 @@ const GroupCard = ({ award, nominees, ...props }: GroupProps) => {
   return (
     <section class="card" aria-labelledby={`list-${award}`}>
       <h3 id={`list-${award}`}>{shortAwardName(award)[language]}</h3>
+      <p>
+        {formatConcernCounts(
+          nominees.map((one) => concernsOf(props.paper, one)),
+          language,
+        )}
+      </p>
       <p class="facts">
-        {messages.size(nominees.length, new Set(nominees.map(({ province }) => province)).size)}
+        {messages.provinces(new Set(nominees.map(({ province }) => province)).size)}
         {scores.length > 0 && ` · ${messages.scores(Math.min(...scores), Math.max(...scores))}`}
       </p>
+      <FormField form={props.form} name={`group-${award}`} />
       {showsNames ? (
         render(nominees)
       ) : (
@@ -114,7 +122,6 @@ const GroupCard = ({ award, nominees, ...props }: GroupProps) => {
           render={render}
         />
       )}
-      <FormField form={props.form} name={`group-${award}`} />
     </section>
   );
 };
@@ -128,15 +135,23 @@ const listPost = ({ name, position = "", organisationName }: Candidate): string[
   [position, organisationName].filter((fact) => fact !== "" && fact !== name);
 
 const NomineeFold = (props: NomineeProps) => {
-  const { candidate, form } = props;
+  const { paper, candidate, form } = props;
+  const concerns = concernsOf(paper, candidate);
   return (
     <details class="fold" open={hasError(form, candidate)}>
       <summary>
         {candidate.name}
         <span class="facts">{listPost(candidate).join(", ")}</span>
+        {candidate.merit !== undefined && (
+          <span class="facts" lang="vi">
+            {candidate.merit}
+          </span>
+        )}
+        <ConcernMarks concerns={concerns} />
         <OwnAnswerBadge />
       </summary>
       <p class="facts">{withReference(candidate.province, candidate, form.language)}</p>
+      {concerns.length > 0 && <p>{concerns.map((one) => formatConcern(one, form.language)).join(" ")}</p>}
       <NomineeAnswer {...props} isFolded />
     </details>
   );
@@ -146,18 +161,13 @@ const NomineeCard = ({ number, ...props }: NomineeProps & { readonly number?: nu
   const { language } = usePageContext();
   const { paper, candidate } = props;
   const { nominationId: id, name, award } = candidate;
-  const reason = paper.setApart?.get(id);
   const className = hasLimitedPlaces(candidate) ? "card limited" : "card";
   const facts = [shortAwardName(award)[language], ...listPost(candidate), candidate.province].join(" · ");
   return (
     <section class={paper.withdrawn.has(id) ? "card withdrawn" : className} aria-labelledby={`name-${id}`}>
       {number === undefined ? <h3 id={`name-${id}`}>{name}</h3> : <h2 id={`name-${id}`}>{`${number}. ${name}`}</h2>}
-      {reason && (
-        <p>
-          <StateTag shape="info" text={groupMessages[language].reasons[reason]} />
-        </p>
-      )}
       <p class="facts">{withReference(facts, candidate, language)}</p>
+      {!paper.withdrawn.has(id) && <ConcernList concerns={concernsOf(paper, candidate)} />}
       <NomineeAnswer {...props} isFolded={false} />
     </section>
   );

@@ -34,7 +34,6 @@ export const ballotMessages = defineMessages({
     pane: "Hồ sơ của đối tượng được chọn",
     score: (score: number) => `Điểm thẩm định: ${score}/100`,
     own: (score: number) => `Tự chấm: ${score}/100`,
-    against: (offices: number) => `${offices} cơ quan được hỏi có ý kiến không thống nhất; xin đọc trong hồ sơ.`,
     checked: (score: number | undefined) => `Kiểm tra chéo: ${score ?? "chưa có"}`,
     recused: "Ông/bà không bỏ phiếu cho đối tượng này, vì cùng đơn vị hoặc cùng tỉnh.",
     recusedByName: "Ông/bà không bỏ phiếu cho hồ sơ này, vì là người được đề nghị hoặc người viết hồ sơ.",
@@ -148,8 +147,6 @@ export const ballotMessages = defineMessages({
     pane: "Dossier of the selected nominee",
     score: (score: number) => `Appraised score: ${score}/100`,
     own: (score) => `Self-assessed score: ${score}/100`,
-    against: (offices) =>
-      `${offices} consulted ${offices === 1 ? "office has" : "offices have"} raised an objection: see the dossier.`,
     checked: (score) => `Checked by another alliance: ${score ?? "not yet"}`,
     recused: "You do not vote on this nominee: same unit or province.",
     recusedByName: "You do not vote on this dossier: you are its nominee or its author.",

@@ -1,6 +1,7 @@
 import type { RequestCount } from "../../../schemas/nominations/council-request.ts";
 import { formatDateTime } from "../../../schemas/values/dates.ts";
-import type { EarlierAwards, Session, SessionSummary } from "../../../schemas/votes/session.ts";
+import type { Session, SessionSummary } from "../../../schemas/votes/session.ts";
+import { concernMessages } from "../../nominations/concerns/concerns.messages.ts";
 import { requestMessages } from "../../nominations/questions/council-requests.messages.ts";
 import { Fold } from "../../platform/components/fold.tsx";
 import { Button } from "../../platform/components/forms/button.tsx";
@@ -22,7 +23,6 @@ import { paneName, dossierUrl, NomineeEvidence } from "./nominee-evidence.page.t
 type Props = {
   readonly session: SessionSummary & Pick<Session, "voterChanges">;
   readonly paper: BallotPaper;
-  readonly histories: ReadonlyMap<string, EarlierAwards>;
   readonly form: FormState;
   readonly requestCounts?: readonly RequestCount[];
   /** The submission contained a field or value that the form does not offer. */
@@ -82,6 +82,7 @@ export const BallotPage = (props: Props) => {
       <ChangedVoters voterChanges={session.voterChanges} />
       <Fold title={messages.howTitle}>
         <p>{(paper.groups ? groupMessages[pageContext.language] : messages).how}</p>
+        <p>{concernMessages[pageContext.language].checked}</p>
         <p>{messages.secret}</p>
         <p>{messages.asksForMore}</p>
         {session.body === "council" && <p>{requestMessages[pageContext.language].noBallot}</p>}

@@ -1,4 +1,5 @@
 import type { AwardCode } from "../../../schemas/catalogue/awards.ts";
+import type { Concern } from "../../../schemas/nominations/concern.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import { isRecusedByName } from "../../../schemas/rules/votes/current-voters.rules.ts";
 import {
@@ -9,9 +10,6 @@ import {
 } from "../../../schemas/rules/votes/rounds.rules.ts";
 import type { Candidate, Session, Voter } from "../../../schemas/votes/session.ts";
 import { ballotMessages } from "./ballot.messages.ts";
-
-/** `earlier`: the form that the voter filled in had set the nominee apart. */
-export type SetApartReason = "objection" | "request" | "concern" | "revocation" | "earlier";
 
 /** One voter's ballot for a round: all nominees, and those on whom the voter does not vote. */
 export type BallotPaper = {
@@ -24,10 +22,12 @@ export type BallotPaper = {
   readonly places: number | undefined;
   readonly inBloc?: true;
   readonly inCouncil?: true;
+  /** By nomination id. Set on a ballot that is shown or answered. */
+  readonly concerns?: ReadonlyMap<string, readonly Concern[]>;
   /** On a long council ballot: the nominees that one answer covers, by award. */
   readonly groups?: ReadonlyMap<AwardCode, readonly Candidate[]>;
   /** The nominees that are kept out of those groups. */
-  readonly setApart?: ReadonlyMap<string, SetApartReason>;
+  readonly setApart?: ReadonlySet<string>;
 };
 
 export const buildBallotPaper = (session: Session, voter: Voter, round: number): BallotPaper => {
@@ -51,6 +51,9 @@ export const whyNotVotable = (
   if (withdrawn.has(nominationId)) return "withdrawn";
   return recused.has(nominationId) ? "recused" : undefined;
 };
+
+export const concernsOf = ({ concerns }: BallotPaper, { nominationId }: Candidate): readonly Concern[] =>
+  concerns?.get(nominationId) ?? [];
 
 export const votableCandidates = (paper: BallotPaper): readonly Candidate[] =>
   paper.candidates.filter(({ nominationId }) => !whyNotVotable(paper, nominationId));

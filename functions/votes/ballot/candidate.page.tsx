@@ -1,4 +1,5 @@
 import type { AcceptedFile, DossierVersion } from "../../../schemas/files/dossier.ts";
+import type { Concern } from "../../../schemas/nominations/concern.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { ScoreSheet } from "../../../schemas/nominations/scores.ts";
 import type { Pledge } from "../../../schemas/registry/pledge.ts";
@@ -27,6 +28,7 @@ type Props = {
   readonly candidate: Candidate;
   /** The current record, for the province's submission, which may follow the start of the vote. */
   readonly nomination?: Nomination | undefined;
+  readonly concerns: readonly Concern[];
   readonly dossier: DossierVersion | undefined;
   readonly files: readonly AcceptedFile[];
   readonly resubmission?: Resubmission | undefined;
@@ -68,6 +70,7 @@ export const CandidatePage = (props: Props) => {
       <DossierReading
         award={award}
         nomination={props.nomination}
+        concerns={props.concerns}
         dossier={props.dossier}
         merit={candidate.merit}
         files={props.files}

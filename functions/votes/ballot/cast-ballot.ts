@@ -3,7 +3,6 @@ import { linkTokenPlaceholder } from "../../../schemas/messaging/mail.ts";
 import type { Session, Voter } from "../../../schemas/votes/session.ts";
 import * as providers from "../../adapters/providers.ts";
 import { loadDeskContact, showDeadLink } from "../../auth/dead-link.ts";
-import { loadCandidateAwards } from "../../nominations/eligibility/past-awards.ts";
 import { htmlReplyWithFrames } from "../../platform/http/framing.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type PageRequest } from "../../platform/page.ts";
@@ -122,15 +121,12 @@ async function resendReceipt(
 type FormProps = Partial<Pick<Parameters<typeof BallotPage>[0], "form" | "notOffered">>;
 
 const showBallotForm = async (
-  deps: Pick<Deps, "ballotBoxes" | "nominations" | "registry">,
+  deps: Pick<Deps, "ballotBoxes" | "nominations">,
   { session, voter, paper, pageContext, mandate }: VotingContext,
   formProps: FormProps,
   status: number,
 ): Promise<Reply> => {
-  const [histories, requestCounts] = await Promise.all([
-    loadCandidateAwards(deps, paper.candidates),
-    session.body === "council" ? deps.nominations.listRequestCounts(session.id) : [],
-  ]);
+  const requestCounts = session.body === "council" ? await deps.nominations.listRequestCounts(session.id) : [];
   const mayNameDeputy = !mandate && absenceRuleFor(session).deputies !== "none";
   const representedMember = mandate && voter.name;
   const opinion = !mandate && (await deps.ballotBoxes.findOpinion(session.id, session.round, voter.personId));
@@ -140,7 +136,6 @@ const showBallotForm = async (
     {
       session,
       paper,
-      histories,
       requestCounts,
       mayNameDeputy,
       representedMember,

@@ -1,5 +1,6 @@
 import type { RequestCount } from "../../../schemas/nominations/council-request.ts";
-import type { Candidate, SessionSummary, EarlierAwards } from "../../../schemas/votes/session.ts";
+import { isAboutHistory } from "../../../schemas/rules/concerns.rules.ts";
+import type { Candidate, SessionSummary } from "../../../schemas/votes/session.ts";
 import { summaryCardMessages } from "../../nominations/dossier/view/summary-card.messages.ts";
 import { formatAwardHistory } from "../../nominations/eligibility/past-awards.rules.ts";
 import { requestMessages } from "../../nominations/questions/council-requests.messages.ts";
@@ -10,6 +11,7 @@ import { viewerMessages } from "../../platform/messages/viewer.messages.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
 import { blocMeetingMessages } from "../bloc-meeting/bloc-meeting.messages.ts";
 import { ballotMessages, formatCandidateScores } from "./ballot.messages.ts";
+import { type BallotPaper, concernsOf } from "./ballot.rules.ts";
 import { RequestsFold, requestsUrl } from "./requests/requests.page.tsx";
 
 /** The frame in which a wide screen shows one dossier at a time. */
@@ -20,14 +22,14 @@ export const dossierUrl = (pageContext: PageContext, { nominationId }: Candidate
 
 type NomineeProps = {
   readonly session: Pick<SessionSummary, "body">;
-  readonly histories: ReadonlyMap<string, EarlierAwards>;
+  readonly paper: BallotPaper;
   readonly requestCounts?: readonly RequestCount[];
   readonly candidate: Candidate;
   readonly isFolded: boolean;
 };
 
 export const NomineeEvidence = (props: NomineeProps) => {
-  const { session, histories, candidate, isFolded, requestCounts = [] } = props;
+  const { session, paper, candidate, isFolded, requestCounts = [] } = props;
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = ballotMessages[language];
@@ -36,7 +38,7 @@ export const NomineeEvidence = (props: NomineeProps) => {
   const url = dossierUrl(pageContext, candidate);
   return (
     <>
-      {candidate.merit !== undefined && (
+      {!isFolded && candidate.merit !== undefined && (
         <p class="merit" lang="vi">
           {candidate.merit}
         </p>
@@ -51,12 +53,7 @@ export const NomineeEvidence = (props: NomineeProps) => {
       )}
       {candidate.clusterVotes?.meetingId && <p class="facts">{blocMeetingMessages[language].fromMeeting}</p>}
       {scores !== "" && <p class="facts">{scores}</p>}
-      {candidate.against !== undefined && (
-        <p>
-          <strong>{messages.against(candidate.against)}</strong>
-        </p>
-      )}
-      <p class="facts">{formatAwardHistory(histories.get(id) ?? [], language)}</p>
+      {!concernsOf(paper, candidate).some(isAboutHistory) && <p class="facts">{formatAwardHistory([], language)}</p>}
       {declaredAwards !== "" && (
         <p>
           {summaryCardMessages[language].declaredAwards}: <span lang="vi">{declaredAwards}</span>

@@ -3,6 +3,7 @@ import * as providers from "../../adapters/providers.ts";
 import { showDeadLink } from "../../auth/dead-link.ts";
 import { resolveLink } from "../../auth/resolve-link.ts";
 import { findSignedPledge } from "../../campaigns/find-pledge.ts";
+import { loadDossierConcerns } from "../../nominations/concerns/load-concerns.ts";
 import { currentFiles, filesOfVersion } from "../../nominations/documents/file-order.rules.ts";
 import {
   redirectToSubmissionFile,
@@ -63,16 +64,18 @@ export async function showCandidateDossier(deps: DepsFrom<typeof dependencies>, 
   const minutes = conference?.minutes.find(({ id }) => id === fileId);
   if (minutes) return open(minutes, await deps.files.createViewUrl(minutes));
   if (fileId === undefined) {
-    const [histories, pledge, events] = await Promise.all([
+    const [histories, pledge, events, concerns] = await Promise.all([
       loadCandidateAwards(deps, [candidate]),
       loadPledge(deps, session, candidate),
       deps.nominations.listEvents(candidate.nominationId),
+      loadDossierConcerns(deps, nomination),
     ]);
     const history = histories.get(candidate.nominationId) ?? [];
     return htmlReplyWithFrames(pageContext, CandidatePage, {
       isFramed: isFramedRequest(request),
       candidate,
       nomination,
+      concerns,
       dossier,
       files,
       resubmission: await loadResubmission(deps, dossier, events),

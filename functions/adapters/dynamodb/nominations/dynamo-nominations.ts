@@ -26,6 +26,7 @@ import { buildNomineeLookupWrites, createNomineeSearchMethods } from "../search/
 import { indexDossierOwner } from "../search/unit-lookups.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
+import { buildConcernChangeWrites, listConcernChanges } from "./concern-changes.ts";
 import { buildRequestCountWrite, createCouncilRequestMethods } from "./council-requests.ts";
 import { createDossierRowMethods } from "./dossier-rows.ts";
 import { buildChainHeadWrite } from "./dynamo-pending-heads.ts";
@@ -122,6 +123,7 @@ export const dynamoNominations = (table: WorkTable): NominationStore => ({
       ...buildReportWrites(before, saved),
       ...buildOpenCountWrites(before, saved),
       ...buildPublicationWrites(before, saved),
+      ...buildConcernChangeWrites(before, saved),
       ...objections.map(buildObjectionWrite),
       ...(await loadOpenQuestionWrites(table, change)),
       ...(change.requestCount ? [buildRequestCountWrite(change.requestCount)] : []),
@@ -170,6 +172,7 @@ export const dynamoNominations = (table: WorkTable): NominationStore => ({
   ...createDossierRowMethods(table),
   ...createNomineeSearchMethods(table),
   ...createCouncilRequestMethods(table),
+  listConcernChanges: (seasonId) => listConcernChanges(table, seasonId),
   findDossier: (id, version) => table.get(DossierVersion, keys.dossier(id, version)),
 
   ...createPublicationMethods(table),

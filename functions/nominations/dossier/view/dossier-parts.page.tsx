@@ -3,7 +3,6 @@ import type { AcceptedFile } from "../../../../schemas/files/dossier.ts";
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import type { Language } from "../../../../schemas/primitives.ts";
 import type { CertificateClaims } from "../../../../schemas/submissions/submission-reference.ts";
-import { lacksSubmission } from "../../../../schemas/submissions/unsubmitted.ts";
 import { formatShortDate } from "../../../../schemas/values/dates.ts";
 import { FileList, FileRow } from "../../../platform/components/documents/file-list.tsx";
 import { Notice } from "../../../platform/components/notice.tsx";
@@ -39,14 +38,7 @@ export const ConfirmedTextNotice = ({ confirmedBy }: { readonly confirmedBy: str
 };
 
 /** Renders warnings about doubtful citations and figures; nothing if there are none. */
-export const DoubtNotice = ({
-  doubts,
-  next,
-}: {
-  readonly doubts: readonly Doubt[];
-  /** The advice below the warnings. Defaults to the advice for the dossier's author. */
-  readonly next?: string;
-}) => {
+export const DoubtNotice = ({ doubts }: { readonly doubts: readonly Doubt[] }) => {
   const { language } = usePageContext();
   return doubts.length === 0 ? null : (
     <Notice kind="warning" title={describeMessages[language].doubtsTitle}>
@@ -55,7 +47,7 @@ export const DoubtNotice = ({
           <li>{formatDoubt(doubt, language)}</li>
         ))}
       </ul>
-      <p>{next ?? describeMessages[language].doubtsNext}</p>
+      <p>{describeMessages[language].doubtsNext}</p>
     </Notice>
   );
 };
@@ -108,7 +100,7 @@ export const SignatureFacts = ({ certificates }: { readonly certificates: readon
 
 /**
  * Renders the first document of a dossier: the province's submission with its minutes, linked below
- * the base URL `at`, or that it is missing. Nothing before the province's appraisal.
+ * the base URL `at`, if there is one.
  */
 export const ProvinceSubmissionFiles = ({
   nomination,
@@ -120,12 +112,7 @@ export const ProvinceSubmissionFiles = ({
   const { language } = usePageContext();
   const messages = submissionFactMessages[language];
   const submission = nomination.provinceSubmission;
-  if (!submission)
-    return lacksSubmission(nomination) ? (
-      <Notice kind="warning" title={messages.missing}>
-        <p>{messages.missingNext}</p>
-      </Notice>
-    ) : null;
+  if (!submission) return null;
   const links = (part: SubmissionPart, count: number, name: string) =>
     Array.from({ length: count }, (_, index) => (
       <a href={`${at}/${submissionFileName(part, index + 1)}`}>

@@ -1,10 +1,12 @@
 import type { Child } from "hono/jsx";
 import { slotNames, slots } from "../../../../schemas/catalogue/documents/slots.ts";
 import type { AcceptedFile, DossierVersion } from "../../../../schemas/files/dossier.ts";
+import type { Concern } from "../../../../schemas/nominations/concern.ts";
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import type { ScoreSheet } from "../../../../schemas/nominations/scores.ts";
 import type { Language } from "../../../../schemas/primitives.ts";
 import type { Pledge } from "../../../../schemas/registry/pledge.ts";
+import { isAboutHistory } from "../../../../schemas/rules/concerns.rules.ts";
 import { formatShortDate } from "../../../../schemas/values/dates.ts";
 import { PledgeSummary } from "../../../campaigns/pledge-summary.page.tsx";
 import { pledgeMessages } from "../../../campaigns/pledge.messages.ts";
@@ -15,6 +17,7 @@ import { usePageContext } from "../../../platform/components/use-page-context.ts
 import { uiMessages } from "../../../platform/messages/ui.messages.ts";
 import { viewerMessages } from "../../../platform/messages/viewer.messages.ts";
 import { writtenByRows } from "../../achievement-report/writing.messages.ts";
+import { ConcernNotice } from "../../concerns/concerns.page.tsx";
 import { type RecordedAward, summariseDeclaredAwards } from "../../eligibility/declared-awards.rules.ts";
 import { formatAwardHistory } from "../../eligibility/past-awards.rules.ts";
 import { submissionFileName, type SubmissionPart } from "../../province-submission/province-submission.rules.ts";
@@ -22,7 +25,7 @@ import { reviewMessages } from "../../review/review.messages.ts";
 import { getScaleMessages, scoreMessages } from "../../scores/scores.messages.ts";
 import { sumScoreColumn } from "../../scores/scores.rules.ts";
 import { submissionFactMessages } from "../submission-facts.messages.ts";
-import { ProvinceSubmissionFiles, SignatureFacts } from "./dossier-parts.page.tsx";
+import { SignatureFacts } from "./dossier-parts.page.tsx";
 import { ScoreTable } from "./scores.page.tsx";
 import type { StageResult } from "./stage-results.rules.ts";
 import { SummaryCard } from "./summary-card.page.tsx";
@@ -30,6 +33,7 @@ import { SummaryCard } from "./summary-card.page.tsx";
 type Props = {
   readonly award: Nomination["award"];
   readonly nomination: Nomination | undefined;
+  readonly concerns: readonly Concern[];
   readonly dossier: DossierVersion | undefined;
   readonly merit: string | undefined;
   readonly files: readonly AcceptedFile[];
@@ -45,7 +49,7 @@ type Props = {
   readonly children?: Child;
 };
 
-/** Renders a dossier for a reviewer or voter: the summary, the typed report, then everything else folded. */
+/** Renders a dossier for a reviewer or voter: concerns, summary, the typed report, then everything else folded. */
 export const DossierReading = (props: Props) => {
   const { language } = usePageContext();
   const { nomination, dossier, files, at, scores, pledge, history } = props;
@@ -53,12 +57,13 @@ export const DossierReading = (props: Props) => {
   const { achievements = "", earlierAwards = "" } = dossier ?? {};
   return (
     <>
+      <ConcernNotice concerns={props.concerns} />
       <SummaryCard
         merit={props.merit}
         scores={scores}
         appraisedScore={nomination?.appraisedScore}
         results={props.results}
-        history={formatAwardHistory(history, language)}
+        history={props.concerns.some(isAboutHistory) ? undefined : formatAwardHistory(history, language)}
         declaredAwards={props.declaredAwards ?? summariseDeclaredAwards(earlierAwards, history)}
       />
       <div class="card">
@@ -192,12 +197,12 @@ const describeFiles = (files: readonly AcceptedFile[], language: Language): stri
 
 type SubmissionProps = Pick<Props, "at"> & { readonly nomination: Nomination };
 
-/** Renders the province's submission and its minutes as a fold, or the notice that it is missing. */
+/** Renders the province's submission and its minutes as a fold, if there is one. */
 export const SubmissionFold = ({ nomination, at }: SubmissionProps) => {
   const { language } = usePageContext();
   const messages = submissionFactMessages[language];
   const submission = nomination.provinceSubmission;
-  if (!submission) return <ProvinceSubmissionFiles nomination={nomination} at={at} />;
+  if (!submission) return null;
   const viewers = (part: SubmissionPart, count: number, name: string) =>
     Array.from({ length: count }, (_, index) => {
       const href = `${at}/${submissionFileName(part, index + 1)}`;

@@ -17,7 +17,7 @@ type Props = {
   readonly appraisedScore: number | undefined;
   readonly results?: readonly StageResult[];
   /** The awards on record, as a sentence. */
-  readonly history?: string;
+  readonly history?: string | undefined;
   /** The awards that only the dossier names. */
   readonly declaredAwards?: string;
 };

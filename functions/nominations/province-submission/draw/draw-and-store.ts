@@ -1,7 +1,5 @@
-import { isStateAward } from "../../../../schemas/catalogue/awards.ts";
 import { buildLegalRegister } from "../../../../schemas/law/legal-register.rules.ts";
 import type { Organisation, Season } from "../../../../schemas/registry/registry.ts";
-import { selectNomineeAwards } from "../../../../schemas/rules/award-history.rules.ts";
 import type {
   ProvinceSubmission,
   SubmissionEntry,
@@ -13,8 +11,6 @@ import { findUnprintableTexts, type UnprintableText } from "../../../../schemas/
 import { withoutAcademicTitles } from "../../../platform/pure/people/academic-titles.ts";
 import { retryOnConflict } from "../../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../../ports/deps.ts";
-import { listLegalWarnings } from "../../concerns/legal-warnings.rules.ts";
-import { loadAwardsByUnit } from "../../eligibility/past-awards.ts";
 import { citeSubmission } from "../province-submission.rules.ts";
 import { buildCommendationDocuments } from "./commendation-document.rules.ts";
 import { listBallots, loadBlocRankings } from "./load-bloc-rankings.ts";
@@ -98,7 +94,7 @@ export async function drawAndStore(deps: DrawDeps, input: DrawInput): Promise<Dr
   const otherDecisions = (kind === "decision" ? existing : []).filter(
     (one) => one.kind === kind && one.year === season.year && one.state !== "replaced" && !replaced.includes(one),
   );
-  const entries = markRepeatedNames(await buildEntries(deps, input, organisations), otherDecisions);
+  const entries = markRepeatedNames(buildEntries(input), otherDecisions);
   const contentHash = hasher(canonicalJson({ document, entries }));
   const same = replaced.find((one) => one.contentHash === contentHash);
   if (same) return { outcome: "drawn", id: same.id };
@@ -163,33 +159,15 @@ function isReplacedBy(draft: ProvinceSubmission, input: DrawInput): boolean {
   );
 }
 
-async function buildEntries(
-  deps: DrawDeps,
-  { kind, listed, season }: DrawInput,
-  organisations: readonly Organisation[],
-): Promise<SubmissionEntry[]> {
-  const units = await loadAwardsByUnit(
-    deps,
-    listed.filter(({ award }) => isStateAward(award)).map(({ nominee }) => nominee.organisationId),
-  );
-  return listed.map(({ id, dossierVersion, nominee, award, blocResult }) => {
+function buildEntries({ kind, listed }: DrawInput): SubmissionEntry[] {
+  return listed.map(({ id, dossierVersion, nominee, award }) => {
     const { name, organisationId, namesake } = nominee;
     const entry = { name, ...(id !== undefined && { nominationId: id, dossierVersion }) };
     if (!kind) return entry;
-    const { awards = [], names = [] } = units.get(organisationId) ?? {};
-    const warnings = listLegalWarnings({
-      award,
-      nominee,
-      year: season.year,
-      isRanked: blocResult !== undefined,
-      history: selectNomineeAwards(nominee, awards, names),
-      unitSince: organisations.find((unit) => unit.id === organisationId)?.from,
-    });
     return {
       ...entry,
       award,
       nominee: { kind: nominee.kind, organisationId, ...(namesake !== undefined && { namesake }) },
-      ...(warnings.length > 0 && { warnings }),
     };
   });
 }

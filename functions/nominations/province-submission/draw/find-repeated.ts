@@ -1,26 +1,28 @@
 import { holdsAward } from "../../../../schemas/rules/award-claims.rules.ts";
+import { isDuplicate } from "../../../../schemas/rules/concerns.rules.ts";
 import type { ProvinceSubmission } from "../../../../schemas/submissions/province-submission.ts";
 import type { UnsubmittedNomination } from "../../../../schemas/submissions/unsubmitted.ts";
-import type { Deps } from "../../../ports/deps.ts";
+import { refreshConcerns, type RefreshDeps } from "../../concerns/refresh-concerns.ts";
 import { listRepeatedProposals, proposalKey } from "../../eligibility/duplicates.rules.ts";
 
 /**
  * Finds a nominee whom a paper would propose for one award a second time, by itself or after a sent
- * one. A flag's runner-up may have a dossier for the certificate too, and earlier releases took duplicates.
+ * one. A flag's runner-up may have a dossier for the certificate too, which no claim shows.
  */
 export async function findRepeatedProposal(
-  { nominations }: Pick<Deps, "nominations">,
+  deps: RefreshDeps,
   listed: readonly UnsubmittedNomination[],
   papers: readonly ProvinceSubmission[],
 ): Promise<UnsubmittedNomination | undefined> {
-  const [repeated] = listRepeatedProposals(listed);
+  const current = await refreshConcerns(deps, await deps.nominations.findMany(listed.map(({ id }) => id)));
+  const [repeated] = [...current.filter(isDuplicate), ...listRepeatedProposals(listed)];
   if (repeated) return repeated;
   const byKey = new Map(listed.map((one) => [proposalKey(one), one]));
   for (const { issue, seasonId, entries } of papers) {
     for (const { nominationId, award, nominee, name } of issue ? entries : []) {
       const again = award && nominee && byKey.get(proposalKey({ award, nominee: { ...nominee, name } }));
       if (again?.seasonId !== seasonId || nominationId === undefined || nominationId === again.id) continue;
-      const first = await nominations.find(nominationId);
+      const first = await deps.nominations.find(nominationId);
       if (first && holdsAward(first, again.award)) return again;
     }
   }

@@ -3,13 +3,15 @@ import { addSeconds } from "../../../../schemas/values/dates.ts";
 import { InvalidInput } from "../../../platform/pure/errors.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../../ports/deps.ts";
+import { loadConcerns } from "../../concerns/load-concerns.ts";
+import { refreshConcerns } from "../../concerns/refresh-concerns.ts";
 import { submittedListId } from "../../people-list/people-list.rules.ts";
 import { loadRecusalCheck } from "../../stages/recusals.ts";
 import { parseReviewPath, type PendingStage } from "../../stages/waiting.rules.ts";
 import { recordReview } from "../record-review.ts";
 import { bindLinkToNomination } from "../resolve-review-link.ts";
-import { requiresScore } from "../review.rules.ts";
-import { hasOpenQuestion, reviewsPerPage, selectInReview, type TableScope } from "./load-review-table.ts";
+import { takesScore } from "../review.rules.ts";
+import { reviewsPerPage, selectInReview, type TableScope } from "./load-review-table.ts";
 import { findApartReason } from "./review-queue.rules.ts";
 
 type ApproveDeps = Pick<Deps, "clock" | "executions" | "nominations" | "registry">;
@@ -47,19 +49,19 @@ export async function loadSelection(
     deps.nominations.findMany(targets.map(({ id }) => id)),
     deps.nominations.findCurrentStages(targets),
   ]);
-  const held = selectInReview(found, seats);
+  const held = await refreshConcerns(deps, selectInReview(found, seats));
+  const concerns = await loadConcerns(deps, held);
   const chosen: PendingStage[] = [];
   const refused: string[] = [];
-  await mapInBatches(targets, async ({ id, visit, dossierHash }) => {
+  for (const { id, visit, dossierHash } of targets) {
     const stage = stages.find((one) => one.nominationId === id && one.visit === visit);
-    if (stage?.answer?.outcome === "advanced") return;
+    if (stage?.answer?.outcome === "advanced") continue;
     const nomination = held.find((one) => one.id === id && one.visit === visit && one.dossierHash === dossierHash);
     const review = nomination && stage?.kind === "review" && !stage.answer && { nomination, stage };
-    const isApart =
-      review && isGroupAnswer && (findApartReason(nomination) !== undefined || (await hasOpenQuestion(deps, review)));
-    if (review && !isApart) chosen.push(review);
+    const apart = nomination && findApartReason(nomination, concerns.get(id) ?? []);
+    if (review && (isGroupAnswer ? !apart : apart !== "concern")) chosen.push(review);
     else refused.push(id);
-  });
+  }
   return { chosen, refused };
 }
 
@@ -75,7 +77,8 @@ export async function approveGroup(deps: ApproveDeps, link: Link, selection: Sel
       deps,
       { link: bindLinkToNomination(link, nomination), nomination, stage },
       // The desk's table also holds the reviews of a silent province, which take no score.
-      { answer: "approve", ...(score !== undefined && requiresScore(stage.stage) && { score }) },
+      { answer: "approve", ...(score !== undefined && takesScore(stage.stage) && { score }) },
+      { isForList: true },
     );
   };
   await mapInBatches(selection.chosen, async (review) => {

@@ -1,7 +1,6 @@
 import type { Link } from "../../../../schemas/auth/link.ts";
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import type { PersonRole } from "../../../../schemas/registry/registry.ts";
-import { mayHaveEvent } from "../../../../schemas/rules/history-summary.rules.ts";
 import {
   awaitsReview,
   selectReviewCounts,
@@ -11,11 +10,10 @@ import {
 import { compareNominees } from "../../../../schemas/values/name-order.ts";
 import { NotFound } from "../../../platform/pure/errors.ts";
 import type { Deps } from "../../../ports/deps.ts";
+import { loadConcerns } from "../../concerns/load-concerns.ts";
 import { sharedDocumentSlots, submittedListId } from "../../people-list/people-list.rules.ts";
-import { findUnansweredQuestions } from "../../questions/offices.rules.ts";
 import { loadReviewingSeats } from "../../stages/pending-work.ts";
-import type { PendingStage } from "../../stages/waiting.rules.ts";
-import type { ListReviewContent, TableReview } from "../review-content.rules.ts";
+import type { ListReviewContent } from "../review-content.rules.ts";
 import { isHeldBy, loadListForReviewer } from "./load-list-for-reviewer.ts";
 import { buildQueueRows, findApartReason, parseTablePath } from "./review-queue.rules.ts";
 
@@ -23,8 +21,8 @@ type TableDeps = Pick<Deps, "clock" | "hasher" | "nominations" | "peopleLists" |
 
 export const reviewsPerPage = 60;
 
-/** Each costs the page a request. */
-const maxRead = { histories: 4, lists: 4 };
+/** Each costs the page two requests. */
+const maxListsRead = 4;
 
 /** What a table's address names: an alliance's reviews at a seat, or a people list. */
 export type TableScope = Pick<ListReviewContent, "name" | "nextTable" | "total"> & {
@@ -96,10 +94,11 @@ export async function loadReviewTable(
 ): Promise<ListReviewContent> {
   const { items, next } = await scope.loadPage(cursor);
   const held = selectInReview(items, scope.seats);
-  const [stages, units, documents] = await Promise.all([
+  const [stages, units, documents, concernsById] = await Promise.all([
     deps.nominations.findCurrentStages(held),
     deps.registry.findOrganisations([...new Set(held.map(({ ownerId }) => ownerId))]),
     loadSharedDocuments(deps, held),
+    loadConcerns(deps, held),
   ]);
   const unanswered = held.flatMap((nomination) => {
     const stage = stages.find(({ nominationId }) => nominationId === nomination.id);
@@ -113,7 +112,10 @@ export async function loadReviewTable(
     name: scope.name,
     nextTable: scope.nextTable,
     now: deps.clock.now(),
-    reviews: await markApart(deps, pending),
+    reviews: pending.map((review) => {
+      const concerns = concernsById.get(review.nomination.id) ?? [];
+      return { ...review, concerns, apart: findApartReason(review.nomination, concerns) };
+    }),
     total: pending.length + (isWhole ? 0 : Math.max(0, scope.total - held.length)),
     recusedCount: unanswered.length - pending.length,
     next,
@@ -122,43 +124,12 @@ export async function loadReviewTable(
   };
 }
 
-const mayHaveQuestion = (nomination: Nomination): boolean =>
-  mayHaveEvent(nomination, ["question-asked", "office-asked"]);
-
-export async function hasOpenQuestion(
-  { clock, nominations }: Pick<Deps, "clock" | "nominations">,
-  { nomination, stage }: PendingStage,
-): Promise<boolean> {
-  if (!mayHaveQuestion(nomination)) return false;
-  const events = await nominations.listEvents(nomination.id);
-  const { offices, questions } = findUnansweredQuestions(events, stage, clock.now());
-  return offices.length + questions.length > 0;
-}
-
-/** A dossier whose history is not read is set apart, since it may have an open question. */
-function markApart(deps: TableDeps, pending: readonly PendingStage[]): Promise<TableReview[]> {
-  // One of an early release has no summary of its history, but a question would have changed it.
-  const doubtful = pending.filter(
-    ({ nomination, stage }) =>
-      !findApartReason(nomination) &&
-      mayHaveQuestion(nomination) &&
-      (nomination.eventKinds !== undefined || nomination.updatedAt > stage.openedAt),
-  );
-  return Promise.all(
-    pending.map(async (review) => {
-      const index = doubtful.indexOf(review);
-      const isAsked = index >= maxRead.histories || (index >= 0 && (await hasOpenQuestion(deps, review)));
-      return { ...review, apart: isAsked ? "question" : findApartReason(review.nomination) };
-    }),
-  );
-}
-
 async function loadSharedDocuments(
   { peopleLists }: TableDeps,
   nominations: readonly Nomination[],
 ): Promise<ListReviewContent["documents"]> {
   const ids = [...new Set(nominations.flatMap((one) => submittedListId(one) ?? []))];
-  const entries = ids.slice(0, maxRead.lists).map(async (id) => {
+  const entries = ids.slice(0, maxListsRead).map(async (id) => {
     const [list, files] = await Promise.all([peopleLists.find(id), peopleLists.listFiles(id)]);
     return [id, list ? sharedDocumentSlots(list, files).flatMap((slot) => slot.files) : []] as const;
   });

@@ -2,7 +2,6 @@ import { shortAwardName } from "../../../../schemas/catalogue/awards.ts";
 import { getStageRule } from "../../../../schemas/catalogue/stages.ts";
 import { toOpenCount } from "../../../../schemas/rules/open-counts.rules.ts";
 import { labelNominee } from "../../../../schemas/rules/registry/namesakes.rules.ts";
-import { lacksSubmission } from "../../../../schemas/submissions/unsubmitted.ts";
 import { Button } from "../../../platform/components/forms/button.tsx";
 import { Layout, PageHead } from "../../../platform/components/layout.tsx";
 import { Notice } from "../../../platform/components/notice.tsx";
@@ -12,6 +11,8 @@ import { usePageContext } from "../../../platform/components/use-page-context.ts
 import { Form, FormFields, FormProblems } from "../../../platform/forms/form.page.tsx";
 import type { StateOf } from "../../../platform/forms/form.rules.ts";
 import { pagePathname } from "../../../platform/pure/page-context.ts";
+import { formatConcern } from "../../concerns/concerns.messages.ts";
+import { ConcernSummary } from "../../concerns/concerns.page.tsx";
 import { SubmissionFold } from "../../dossier/view/dossier-reading.page.tsx";
 import { pendingReviewMessages } from "../../stages/waiting.messages.ts";
 import { buildReviewPath, pendingReviewsUrl } from "../../stages/waiting.rules.ts";
@@ -55,6 +56,7 @@ export const ReviewListPage = (props: Props) => {
       )}
       {reviews.length + recusedCount === 0 && total > 0 && <p>{pendingReviewMessages[language].soonNext}</p>}
       {recusedCount > 0 && <p>{messages.recused(recusedCount)}</p>}
+      <ConcernSummary lists={reviews.map(({ concerns }) => concerns)} />
       <Submissions {...props} />
       <SetApart {...props} />
       <ApprovalForm {...props} />
@@ -94,19 +96,12 @@ const PartialResult = ({ content, result }: Props) => {
 
 const Submissions = ({ content }: Props) => {
   const pageContext = usePageContext();
-  const messages = reviewListMessages[pageContext.language];
   const nominations = content.reviews.map(({ nomination }) => nomination);
-  const missing = nominations.filter(lacksSubmission).length;
   const bySubmission = new Map(
     nominations.flatMap((one) => (one.provinceSubmission ? [[one.provinceSubmission.id, one] as const] : [])),
   );
   return (
     <>
-      {missing > 0 && (
-        <Notice kind="warning" title={messages.unsubmitted(missing)}>
-          <p>{messages.unsubmittedNext}</p>
-        </Notice>
-      )}
       {[...bySubmission.values()].map((nomination) => (
         <SubmissionFold
           nomination={nomination}
@@ -121,7 +116,7 @@ const SetApart = ({ content }: Props) => {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = reviewListMessages[language];
-  const items = content.reviews.flatMap(({ nomination, apart }): Task[] => {
+  const items = content.reviews.flatMap(({ nomination, apart, concerns }): Task[] => {
     if (!apart) return [];
     const { nominee, award, ownerId } = nomination;
     const unit = nominee.kind === "individual" && content.unitNames.get(ownerId);
@@ -129,7 +124,9 @@ const SetApart = ({ content }: Props) => {
       {
         title: labelNominee(nominee),
         href: `${pendingReviewsUrl(pageContext)}/${buildReviewPath(nomination)}`,
-        hint: [shortAwardName(award)[language], unit].filter(Boolean).join(" · "),
+        hint: [shortAwardName(award)[language], unit, ...concerns.map((one) => formatConcern(one, language))]
+          .filter(Boolean)
+          .join(" · "),
         state: apart === "concern" || apart === "resubmitted" ? "fix" : "waiting",
         stateLabel: messages.reasons[apart],
       },

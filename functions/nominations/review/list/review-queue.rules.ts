@@ -1,10 +1,11 @@
 import { getAward } from "../../../../schemas/catalogue/awards.ts";
+import type { Concern } from "../../../../schemas/nominations/concern.ts";
 import type { ListedNomination } from "../../../../schemas/nominations/nomination.ts";
 import type { OpenCount } from "../../../../schemas/nominations/stage.ts";
 import { type LocalDate, Slug } from "../../../../schemas/primitives.ts";
 import type { Seat } from "../../../../schemas/registry/registry.ts";
+import { listConcerns, needsOwnAnswer } from "../../../../schemas/rules/concerns.rules.ts";
 import { toOpenCount } from "../../../../schemas/rules/open-counts.rules.ts";
-import { isFrozen } from "../../eligibility/freeze.rules.ts";
 import { submittedListId } from "../../people-list/people-list.rules.ts";
 import { buildReviewPath } from "../../stages/waiting.rules.ts";
 
@@ -47,12 +48,10 @@ export function buildQueueRows(reviews: readonly OpenCount[]): QueueRow[] {
 }
 
 /** Why a dossier needs an answer of its own. */
-export type ApartReason = "hold" | "concern" | "question" | "resubmitted" | "scored" | "ranked";
+export type ApartReason = "concern" | "resubmitted" | "scored" | "ranked";
 
-/** Leaves out open questions, which only the history shows. */
-export function findApartReason(nomination: ListedNomination): ApartReason | undefined {
-  if (isFrozen(nomination)) return "hold";
-  if (nomination.against !== undefined) return "concern";
+export function findApartReason(nomination: ListedNomination, concerns: readonly Concern[]): ApartReason | undefined {
+  if (concerns.some(needsOwnAnswer)) return "concern";
   if (nomination.dossierVersion > 1) return "resubmitted";
   if (nomination.scoreSheet) return "scored";
   return getAward(nomination.award).perCluster ? "ranked" : undefined;
@@ -61,6 +60,8 @@ export function findApartReason(nomination: ListedNomination): ApartReason | und
 /** Returns where reviewing starts: at a table, if that saves opening several dossiers. */
 export function chooseFirstPath(first: ListedNomination, waiting: readonly ListedNomination[]): string {
   const table = findTablePath(first);
-  const together = waiting.filter((one) => findTablePath(one) === table && !findApartReason(one));
+  const together = waiting.filter(
+    (one) => findTablePath(one) === table && !findApartReason(one, listConcerns(one, { now: one.updatedAt })),
+  );
   return table !== undefined && together.length > 1 ? table : (submittedListId(first) ?? buildReviewPath(first));
 }

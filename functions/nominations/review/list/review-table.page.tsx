@@ -3,8 +3,8 @@ import { slots } from "../../../../schemas/catalogue/documents/slots.ts";
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import { routes } from "../../../../schemas/routes/routes.ts";
 import { labelNominee } from "../../../../schemas/rules/registry/namesakes.rules.ts";
-import { lacksSubmission } from "../../../../schemas/submissions/unsubmitted.ts";
 import { usePageContext } from "../../../platform/components/use-page-context.ts";
+import { ConcernList } from "../../concerns/concerns.page.tsx";
 import { submittedListId } from "../../people-list/people-list.rules.ts";
 import { buildReviewPath, pendingReviewsUrl } from "../../stages/waiting.rules.ts";
 import type { ListReviewContent } from "../review-content.rules.ts";
@@ -78,7 +78,7 @@ const GroupHead = ({ content, nominations }: Props) => {
   );
 };
 
-const Row = ({ content, nominations, nomination, heldIds }: Props & { readonly nomination: Nomination }) => {
+const Row = ({ content, nomination, heldIds }: Props & { readonly nomination: Nomination }) => {
   const pageContext = usePageContext();
   const messages = reviewListMessages[pageContext.language];
   const { id, nominee, merit, achievements, earlierAwards, ownerId } = nomination;
@@ -86,7 +86,6 @@ const Row = ({ content, nominations, nomination, heldIds }: Props & { readonly n
   const facts = [
     nominee.position,
     nominee.kind === "individual" && !submittedListId(nomination) && content.unitNames.get(ownerId),
-    lacksSubmission(nomination) && nominations.some((one) => one.provinceSubmission) && messages.unsubmittedMark,
   ];
   return (
     <tr>
@@ -96,7 +95,10 @@ const Row = ({ content, nominations, nomination, heldIds }: Props & { readonly n
         </a>
         <span class="facts">{facts.filter(Boolean).join(" · ")}</span>
       </th>
-      <td>{merit ?? excerpt(achievements)}</td>
+      <td>
+        {merit ?? excerpt(achievements)}
+        <ConcernList concerns={content.reviews.find((one) => one.nomination.id === id)?.concerns ?? []} />
+      </td>
       <td data-label={`${messages.columns.earlier}: `}>{excerpt(earlierAwards)}</td>
       <td>
         <input type="hidden" name="approve" value={id} />

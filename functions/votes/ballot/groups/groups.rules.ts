@@ -1,9 +1,10 @@
 import { type AwardCode, getAward } from "../../../../schemas/catalogue/awards.ts";
 import { sessionRules } from "../../../../schemas/catalogue/votes/session-rules.ts";
+import { needsOwnAnswer } from "../../../../schemas/rules/concerns.rules.ts";
 import type { VoteChoice, BallotAnswer } from "../../../../schemas/votes/ballot-answer.ts";
-import type { Candidate, EarlierAwards } from "../../../../schemas/votes/session.ts";
+import type { Candidate } from "../../../../schemas/votes/session.ts";
 import type { FieldInput } from "../../../platform/forms/form.rules.ts";
-import { type BallotPaper, type SetApartReason, votableCandidates } from "../ballot.rules.ts";
+import { type BallotPaper, concernsOf, votableCandidates } from "../ballot.rules.ts";
 
 export const groupChoices = ["agree", "disagree", "abstain"] as const;
 /** The value with which a voter undoes a nominee's own answer. */
@@ -14,37 +15,18 @@ export const setApartField = "apartSeen";
 export const takesGroupAnswers = ({ inCouncil, places, candidates }: BallotPaper): boolean =>
   inCouncil === true && places === undefined && candidates.length > sessionRules.maxUngroupedNominees;
 
-/** What the session's snapshot cannot know, by nomination id. */
-type Warnings = {
-  readonly histories: ReadonlyMap<string, EarlierAwards>;
-  readonly objectedIds: readonly string[];
-  readonly requestedIds: readonly string[];
-  readonly shownApartIds: readonly string[];
-};
-
-export function withGroups(paper: BallotPaper, warnings: Warnings): BallotPaper {
+/** `shownApartIds` are those that the voter's form had set apart, which keep their own answers. */
+export function withGroups(paper: BallotPaper, shownApartIds: readonly string[]): BallotPaper {
   const votable = votableCandidates(paper);
-  const setApart = new Map(
-    votable.flatMap((candidate) => {
-      const reason = findSetApartReason(candidate, warnings);
-      return reason ? [[candidate.nominationId, reason] as const] : [];
-    }),
+  const setApart = new Set(
+    votable
+      .filter((one) => concernsOf(paper, one).some(needsOwnAnswer) || shownApartIds.includes(one.nominationId))
+      .map(({ nominationId }) => nominationId),
   );
   const grouped = votable.filter(
     ({ nominationId, award }) => !setApart.has(nominationId) && !getAward(award).forbidsGroupAnswer,
   );
   return { ...paper, setApart, groups: Map.groupBy(grouped, ({ award }) => award) };
-}
-
-function findSetApartReason(
-  { nominationId: id, wasObjected, against }: Candidate,
-  { histories, objectedIds, requestedIds, shownApartIds }: Warnings,
-): SetApartReason | undefined {
-  if (wasObjected || objectedIds.includes(id)) return "objection";
-  if (against !== undefined) return "concern";
-  if (histories.get(id)?.some(({ revokedBy }) => revokedBy !== undefined)) return "revocation";
-  if (requestedIds.includes(id)) return "request";
-  return shownApartIds.includes(id) ? "earlier" : undefined;
 }
 
 export const isGrouped = ({ groups }: BallotPaper, candidate: Candidate): boolean =>

@@ -2,27 +2,24 @@ import type { Session, Voter } from "../../../../schemas/votes/session.ts";
 import { loadCandidateAwards } from "../../../nominations/eligibility/past-awards.ts";
 import type { Deps } from "../../../ports/deps.ts";
 import { type BallotPaper, buildBallotPaper } from "../ballot.rules.ts";
+import { listCandidateConcerns } from "./candidate-concerns.rules.ts";
 import { setApartField, takesGroupAnswers, withGroups } from "./groups.rules.ts";
 
-/** Builds a voter's ballot for the current round, with its groups if it is long. */
+/** Builds a voter's ballot for the current round, with today's concerns, and with its groups if it is long. */
 export async function loadBallotPaper(
-  deps: Pick<Deps, "nominations" | "registry">,
+  deps: Pick<Deps, "clock" | "nominations" | "registry">,
   session: Session,
   voter: Voter,
   posted?: URLSearchParams,
 ): Promise<BallotPaper> {
-  const paper = buildBallotPaper(session, voter, session.round);
-  if (!takesGroupAnswers(paper)) return paper;
-  const [histories, requests, objections] = await Promise.all([
-    loadCandidateAwards(deps, paper.candidates),
-    deps.nominations.listRequestCounts(session.id),
-    // This list may lag. The count holds back a nominee with an open objection in any case.
-    deps.nominations.listOpenObjections(),
+  const listed = buildBallotPaper(session, voter, session.round);
+  const older = listed.candidates.filter(({ concerns }) => !concerns);
+  const [changes, histories, requests] = await Promise.all([
+    deps.nominations.listConcernChanges(session.seasonId),
+    loadCandidateAwards(deps, older),
+    older.length > 0 && listed.inCouncil ? deps.nominations.listRequestCounts(session.id) : [],
   ]);
-  return withGroups(paper, {
-    histories,
-    requestedIds: requests.map(({ nominationId }) => nominationId),
-    objectedIds: objections.map(({ nominationId }) => nominationId),
-    shownApartIds: posted?.get(setApartField)?.split(" ") ?? [],
-  });
+  const concerns = listCandidateConcerns(listed.candidates, { changes, histories, requests, now: deps.clock.now() });
+  const paper = { ...listed, concerns };
+  return takesGroupAnswers(paper) ? withGroups(paper, posted?.get(setApartField)?.split(" ") ?? []) : paper;
 }

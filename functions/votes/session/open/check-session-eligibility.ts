@@ -2,6 +2,7 @@ import type { AwardCode } from "../../../../schemas/catalogue/awards.ts";
 import type { ListedNomination } from "../../../../schemas/nominations/nomination.ts";
 import type { LocalDate } from "../../../../schemas/primitives.ts";
 import type { Organisation, PersonRole, Season } from "../../../../schemas/registry/registry.ts";
+import { listConcerns } from "../../../../schemas/rules/concerns.rules.ts";
 import { findRecusals } from "../../../../schemas/rules/votes/current-voters.rules.ts";
 import { regulationAppliesTo } from "../../../../schemas/rules/votes/regulation-scope.rules.ts";
 import { hasLimitedPlaces } from "../../../../schemas/rules/votes/rounds.rules.ts";
@@ -9,7 +10,7 @@ import { compareNominees } from "../../../../schemas/values/name-order.ts";
 import type { Candidate, Session, Voter } from "../../../../schemas/votes/session.ts";
 import type { VoteRegulation } from "../../../../schemas/votes/vote-regulation.ts";
 import { parseWorkerCounts } from "../../../nominations/achievement-report/reported-figures.rules.ts";
-import { onHoldSince } from "../../../nominations/eligibility/freeze.rules.ts";
+import { loadConcerns } from "../../../nominations/concerns/load-concerns.ts";
 import { sumScoreColumn } from "../../../nominations/scores/scores.rules.ts";
 import type { Deps } from "../../../ports/deps.ts";
 import { resolveVoteRule, resolveSessionRules } from "../applicable-rule.rules.ts";
@@ -40,7 +41,7 @@ export type SessionEligibility = {
 };
 
 /**
- * The session's day and the selected nomination ids. Organisation names are loaded only for
+ * The session's day and the selected nomination ids. Unit names and concerns are loaded only for
  * selected nominations. Until some are selected, recusals consider only the members' offices, not
  * their seats as officers of units.
  */
@@ -51,7 +52,7 @@ type EligibilityOptions = { readonly day: LocalDate; readonly selectedIds: reado
  * and rules.
  */
 export async function checkSessionEligibility(
-  deps: Pick<Deps, "nominations" | "registry">,
+  deps: Pick<Deps, "clock" | "nominations" | "registry">,
   season: Season,
   body: SessionBody,
   { nominations, elsewhere }: WaitingList,
@@ -85,10 +86,9 @@ export async function checkSessionEligibility(
   };
   const regulations = entered.filter((item) => regulationAppliesTo(item, votingBody) && item.from <= day);
   const ineligible = nominations.flatMap((nomination) => {
-    const frozenSince = onHoldSince(nomination);
     const why = findIneligibilityReason({
       candidate: { nominationId: nomination.id },
-      frozen: frozenSince === undefined ? undefined : { at: frozenSince },
+      concerns: listConcerns(nomination, { now: deps.clock.now() }),
       published: nomination.published,
       campaign: allianceId === undefined ? campaign : "none-needed",
       electorate,
@@ -117,14 +117,16 @@ export async function checkSessionEligibility(
 
 /** Converts nominations to session candidates, pinned to their current dossier version. */
 async function buildCandidates(
-  deps: Pick<Deps, "nominations" | "registry">,
+  deps: Pick<Deps, "clock" | "nominations" | "registry">,
   body: SessionBody,
   nominations: readonly ListedNomination[],
   ticked: readonly string[],
 ): Promise<Candidate[]> {
-  const ids = nominations.filter(({ id }) => ticked.includes(id)).map(({ nominee }) => nominee.organisationId);
-  const [organisations, recusedPeople] = await Promise.all([
+  const selected = nominations.filter(({ id }) => ticked.includes(id));
+  const ids = selected.map(({ nominee }) => nominee.organisationId);
+  const [organisations, concerns, recusedPeople] = await Promise.all([
     deps.registry.findOrganisations([...new Set(ids)]),
+    loadConcerns(deps, selected),
     loadRecusedPeople(deps, body.kind === "council" ? nominations : []),
   ]);
   const organisationName = (id: string) => organisations.find((item) => item.id === id)?.name ?? id;
@@ -146,7 +148,7 @@ async function buildCandidates(
             visit,
             dossierVersion: nomination.dossierVersion,
             dossierHash: nomination.dossierHash,
-            ...(nomination.against !== undefined && { against: nomination.against }),
+            concerns: [...(concerns.get(id) ?? [])],
             ...(nomination.merit !== undefined && { merit: nomination.merit }),
             ...(nomination.clusterVotes && { clusterVotes: nomination.clusterVotes }),
             ...(recusedPeople.has(id) && { recusedPeople: recusedPeople.get(id) }),

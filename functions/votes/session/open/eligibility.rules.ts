@@ -1,5 +1,5 @@
 import { sessionRules } from "../../../../schemas/catalogue/votes/session-rules.ts";
-import type { Freeze } from "../../../../schemas/nominations/freeze.ts";
+import type { Concern } from "../../../../schemas/nominations/concern.ts";
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import type { Instant, LocalDate } from "../../../../schemas/primitives.ts";
 import type { Campaign } from "../../../../schemas/registry/registry.ts";
@@ -11,6 +11,7 @@ import { computePassRequirement } from "../../results/thresholds.rules.ts";
 /** Why a waiting nomination cannot be put on a session's list. */
 export type IneligibilityReason =
   | { readonly kind: "frozen"; readonly since: Instant }
+  | { readonly kind: "duplicate" }
   | { readonly kind: "published"; readonly until: Instant }
   | { readonly kind: "on-another-list"; readonly title: string }
   | { readonly kind: "campaign-expired"; readonly until?: LocalDate }
@@ -20,8 +21,7 @@ export type IneligibilityReason =
 /** The facts about a waiting nomination and a planned session that determine eligibility. */
 export type EligibilityFacts = {
   readonly candidate: Pick<Candidate, "nominationId">;
-  /** Set if the nomination is frozen. */
-  readonly frozen: Pick<Freeze, "at"> | undefined;
+  readonly concerns: readonly Concern[];
   /** The end of the public objection period. */
   readonly published?: Pick<NonNullable<Nomination["published"]>, "until"> | undefined;
   /** A province's own season belongs to no campaign. */
@@ -36,8 +36,10 @@ export type EligibilityFacts = {
  * eligible.
  */
 export const findIneligibilityReason = (facts: EligibilityFacts): IneligibilityReason | undefined => {
-  const { candidate, frozen, published, campaign, electorate, rule, day } = facts;
-  if (frozen) return { kind: "frozen", since: frozen.at };
+  const { candidate, concerns, published, campaign, electorate, rule, day } = facts;
+  const hold = concerns.find((one) => one.kind === "hold");
+  if (hold) return { kind: "frozen", since: hold.since };
+  if (concerns.some(({ kind }) => kind === "duplicate")) return { kind: "duplicate" };
   if (published && toLocalDate(published.until) >= day) return { kind: "published", until: published.until };
   if (campaign !== "none-needed" && (campaign === undefined || !isInForce(campaign, day))) {
     const until = campaign?.until;

@@ -169,6 +169,8 @@ const describeIneligibility = (why: IneligibilityReason, language: Language): st
   switch (why.kind) {
     case "frozen":
       return messages.frozen(formatShortDate(toLocalDate(why.since)));
+    case "duplicate":
+      return messages.duplicate;
     case "published":
       return messages.published(formatShortDate(toLocalDate(why.until)));
     case "on-another-list":

@@ -58,8 +58,6 @@ export const openingMessages = defineMessages({
         "no-electorate": () => "Đơn vị này chưa có thành viên nào được ghi trong danh bạ",
         "left-out": (names: string) =>
           `Không đưa được vào danh sách: ${names}. Lý do ở dưới; các đề nghị khác vẫn giữ như đã chọn`,
-        repeated: (names: string) =>
-          `Đã có hồ sơ khác cho cùng hình thức khen thưởng, ở danh sách này hoặc lần bình xét trước: ${names}. Xin bỏ chọn hồ sơ thừa và báo đơn vị rút hồ sơ đó`,
         "kept-missing": (names: string) => `Cần lý do để lại phiên sau: ${names}`,
         "no-places-of-kind": (names: string) =>
           `Cụm không còn Cờ thi đua cho loại đối tượng này trong năm; xin bỏ chọn: ${names}`,
@@ -73,6 +71,7 @@ export const openingMessages = defineMessages({
     why: {
       frozen: (day: string) =>
         `Đang tạm dừng xét từ ${day}, vì có việc liên quan chưa kết luận; khi được xét tiếp thì vào phiên sau.`,
+      duplicate: "Trùng với một hồ sơ khác của cùng đối tượng. Ban Tổ chức cán bộ xử lý ở trang của hồ sơ.",
       published: (day: string) => `Đang được công khai để lấy ý kiến đến hết ngày ${day}; mở phiên sau ngày đó.`,
       "on-another-list": (title: string) => `Đang ở trong danh sách của phiên khác: ${title}.`,
       campaign: "Phong trào thi đua của đợt này không còn hiệu lực vào ngày của phiên.",
@@ -197,8 +196,6 @@ export const openingMessages = defineMessages({
         "no-electorate": () => "The registry lists no members of this body",
         "left-out": (names: string) =>
           `These cannot be put on the list: ${names}. The reasons are shown below. Your other choices have been kept`,
-        repeated: (names: string) =>
-          `These have another dossier for the same award, on this list or an earlier one: ${names}. Untick the second, and ask the unit to withdraw it`,
         "kept-missing": (names: string) => `Say why these are left for a later session: ${names}`,
         "no-places-of-kind": (names: string) =>
           `The cluster has no flags left this year for this kind of nominee. Untick: ${names}`,
@@ -212,6 +209,7 @@ export const openingMessages = defineMessages({
     why: {
       frozen: (day: string) =>
         `On hold since ${day}, because a related matter is unresolved. It can go on a later list once the hold is lifted.`,
+      duplicate: "It duplicates another dossier of the nominee. The desk resolves this on the dossier’s page.",
       published: (day: string) =>
         `Published for public objections until the end of ${day}. Open the session after that.`,
       "on-another-list": (title: string) => `On the list of another session: ${title}.`,

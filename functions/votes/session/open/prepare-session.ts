@@ -4,14 +4,12 @@ import type { Season } from "../../../../schemas/registry/registry.ts";
 import { labelNominee } from "../../../../schemas/rules/registry/namesakes.rules.ts";
 import { addSeconds, toLocalDate, secondsBetween } from "../../../../schemas/values/dates.ts";
 import type { Session } from "../../../../schemas/votes/session.ts";
-import { listCertainRepeats } from "../../../nominations/eligibility/duplicates.rules.ts";
 import type { Deps } from "../../../ports/deps.ts";
 import { toMeeting, validateAttendees } from "../meeting-form.rules.ts";
 import type { SessionBody } from "../session-body.rules.ts";
 import type { WaitingListWithHistory } from "../session-nominations.ts";
 import { voteMessages } from "../votes.messages.ts";
 import { type SessionEligibility, checkSessionEligibility } from "./check-session-eligibility.ts";
-import { loadEarlierProposals } from "./earlier-proposals.ts";
 import { validatePlaces, withFlagPlaces } from "./list-places.rules.ts";
 import { describeMatter } from "./matter.rules.ts";
 import { parseSessionForm, type SessionForm, type SessionFormError } from "./session-form.rules.ts";
@@ -51,7 +49,7 @@ export async function prepareSession(
   const leader = body.kind === "cluster" ? await deps.registry.findOrganisation(body.cluster.leader) : undefined;
   const selectedIds = new Set(parsed.form.nominations);
   const candidates = list.eligible.filter(({ nominationId }) => selectedIds.has(nominationId));
-  const selectionError = validateSelection(selectedIds, list) ?? (await findRepeatError(deps, selectedIds, waiting));
+  const selectionError = validateSelection(selectedIds, list);
   const errors = [...(selectionError ? [selectionError] : []), ...validateAttendees(parsed.form, list.electorate)];
   if (errors.length > 0) return { outcome: "refused", errors };
 
@@ -110,18 +108,6 @@ export async function prepareSession(
     version: 0,
   };
   return { outcome: "prepared", session, list };
-}
-
-async function findRepeatError(
-  deps: Pick<Deps, "nominations">,
-  selectedIds: ReadonlySet<string>,
-  waiting: WaitingListWithHistory,
-): Promise<SessionFormError | undefined> {
-  const names = listCertainRepeats(
-    waiting.nominations.filter(({ id }) => selectedIds.has(id)),
-    await loadEarlierProposals(deps, waiting),
-  ).map(({ nominee }) => labelNominee(nominee));
-  return names.length > 0 ? { field: "nominations", problem: "repeated", names } : undefined;
 }
 
 const programmeFields = (

@@ -4,6 +4,7 @@ import { labelNominee } from "../../../../schemas/rules/registry/namesakes.rules
 import { hasLimitedPlaces, roundVoters } from "../../../../schemas/rules/votes/rounds.rules.ts";
 import { formatDateTime, toLocalDate, formatShortDate } from "../../../../schemas/values/dates.ts";
 import type { Session } from "../../../../schemas/votes/session.ts";
+import { ListedConcerns } from "../../../nominations/concerns/concerns.page.tsx";
 import { awardTitle } from "../../../nominations/eligibility/past-awards.rules.ts";
 import { DataTable } from "../../../platform/components/data-table.tsx";
 import { FoldedList } from "../../../platform/components/folded-list.tsx";
@@ -50,6 +51,9 @@ export const PreviewSessionPage = (props: Props) => {
       <PageHead title={messages.title} caption={seasonName} lead={messages.lead} />
       <SessionSummary session={session} />
       <InvitedVoters session={session} />
+      <ListedConcerns
+        nominees={session.candidates.map((one) => ({ name: labelNominee(one), concerns: one.concerns ?? [] }))}
+      />
       <FoldedList
         items={session.candidates}
         countBy={({ award }) => shortAwardName(award)[language]}

@@ -40,7 +40,6 @@ type ListOrScheduleError = {
     | "not-waiting"
     | "no-electorate"
     | "left-out"
-    | "repeated"
     | "no-places"
     | "no-places-of-kind"
     | "no-places-in-bloc"

@@ -1,11 +1,10 @@
-import { mayHaveEvent } from "../../../../schemas/rules/history-summary.rules.ts";
 import { distinguishNamesakes } from "../../../../schemas/rules/registry/namesakes.rules.ts";
 import { isSessionUnfinished } from "../../../../schemas/rules/votes/rounds.rules.ts";
 import { secondsBetween } from "../../../../schemas/values/dates.ts";
-import type { Session, Candidate } from "../../../../schemas/votes/session.ts";
+import type { Session } from "../../../../schemas/votes/session.ts";
+import { refreshConcerns } from "../../../nominations/concerns/refresh-concerns.ts";
 import { attachPastAwards } from "../../../nominations/eligibility/past-awards.ts";
 import { StaleWrite, Unavailable } from "../../../platform/pure/errors.ts";
-import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import { reportHandledError } from "../../../platform/report-failure.ts";
 import { retryOnConflict } from "../../../platform/retry-on-conflict.ts";
 import type { Deps } from "../../../ports/deps.ts";
@@ -46,9 +45,10 @@ export function openSession(
         const session = findSessionWithAll(input.form.nominations, waiting);
         return session ? { outcome: "elsewhere", session } : prepared;
       }
-      const marked = await markObjected(deps, prepared.session.candidates, selected);
       // Awards are found by the plain names, so they are attached first.
-      const candidates = distinguishNamesakes(await attachPastAwards(deps, marked, selected.nominations));
+      const candidates = distinguishNamesakes(
+        await attachPastAwards(deps, prepared.session.candidates, selected.nominations),
+      );
       const voterChanges = await loadVoterChanges(deps, prepared.session.electorate);
       const complete = { ...prepared.session, candidates, voterChanges };
       const session = await tryStoreSession(deps, complete, selected);
@@ -66,32 +66,18 @@ export function openSession(
   );
 }
 
-/** A ballot sets these nominees apart, and loads no nomination. */
-async function markObjected(
-  deps: Pick<Deps, "nominations">,
-  candidates: readonly Candidate[],
-  { nominations }: WaitingListWithHistory,
-): Promise<Candidate[]> {
-  const objections = await mapInBatches(
-    nominations.filter((one) => one.published !== undefined && mayHaveEvent(one, ["objected"])),
-    ({ id }) => deps.nominations.listObjections(id),
-  );
-  const ids = new Set(objections.flat().map(({ nominationId }) => nominationId));
-  return candidates.map((one) => (ids.has(one.nominationId) ? { ...one, wasObjected: true } : one));
-}
-
-/** Reloads the selected nominations by id, because the listing may be stale. */
+/** Reloads the selected nominations by id and refreshes their concerns, because the listing may be stale. */
 const reloadSelected = async (
-  { nominations }: Pick<Deps, "nominations">,
+  deps: Pick<Deps, "nominations" | "registry">,
   selectedIds: readonly string[],
   waiting: WaitingListWithHistory,
 ): Promise<WaitingListWithHistory> => {
   const listed = waiting.nominations.filter(({ id }) => selectedIds.includes(id));
-  const found = await nominations.findMany(listed.map(({ id }) => id));
+  const found = await deps.nominations.findMany(listed.map(({ id }) => id));
   const stillWaiting = listed.flatMap(({ id, visit }) =>
     found.filter((nomination) => nomination.id === id && nomination.visit === visit && nomination.state === "in-stage"),
   );
-  return { ...waiting, nominations: stillWaiting };
+  return { ...waiting, nominations: await refreshConcerns(deps, stillWaiting) };
 };
 
 /** Stores the new session. Returns undefined if its nominations changed concurrently. */

@@ -138,7 +138,7 @@ const listHrefs = ({ html }: BrowserPage, selector: string): string[] =>
     .querySelectorAll(selector)
     .flatMap((link) => link.getAttribute("href") ?? []);
 
-/** Approves `waiting` reviews: each province's table with one form, and those set apart one by one. */
+/** Approves `waiting` reviews: each province's table with one form and no score, and those set apart one by one. */
 export const reviewAll = async (
   baseUrl: string,
   address: string,
@@ -157,8 +157,7 @@ export const reviewAll = async (
     for (const apart of listHrefs(page, "ul.tasks a")) await approveOne(await reviewer.open(apart));
     const form = page.forms.find(({ fields }) => fields.has("seen"));
     if (form) {
-      const fields = { consent: "yes", ...(answer.score !== undefined && { score: answer.score }) };
-      const { status, text } = await reviewer.send(page, (one) => one === form, fields);
+      const { status, text } = await reviewer.send(page, (one) => one === form, { consent: "yes" });
       if (status >= 400) throw new Error(`Approving “${page.title}” failed: ${text}`);
       remaining -= form.fields.getAll("approve").length - Number(/Còn (\d+) hồ sơ chưa ghi/u.exec(text)?.[1] ?? 0);
     }

@@ -2,6 +2,7 @@
 
 import { unzipSync } from "fflate";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
+import { refreshConcerns } from "../../../../functions/nominations/concerns/refresh-concerns.ts";
 import { discardUpload } from "../../../../functions/nominations/documents/pending/pending-uploads.ts";
 import { findRepeatedProposal } from "../../../../functions/nominations/province-submission/draw/find-repeated.ts";
 import { packBundle } from "../../../../functions/reports/bundle/pack-next-part.ts";
@@ -60,8 +61,9 @@ it("lets the desk propose a State award, and lists the answer in its period", as
 });
 
 it("does not send a dossier that was put on hold after the drawing", async () => {
-  const before = await deps.saveAtDispatch({ id: anId("n", 2) });
-  const id = await deps.drawProposal("lan", before, { number: "2", addressee });
+  const listed = await deps.saveAtDispatch({ id: anId("n", 2) });
+  const id = await deps.drawProposal("lan", listed, { number: "2", addressee });
+  const before = (await deps.nominations.find(listed.id))!;
   const after = { ...before, objected: deps.clock.now() };
   await deps.nominations.save({ before, after, events: [] });
   expect((await send("lan", id)).status).toBe(422);
@@ -90,7 +92,7 @@ it("finishes an interrupted recording, and enters the award once", async () => {
 });
 
 it("keeps a proposal whose sending was interrupted on the sender's home page", async () => {
-  const nomination = await deps.saveAtDispatch({ id: anId("n", 9) });
+  const nomination = await deps.saveAtDispatch({ id: anId("n", 9), nominee: aTeam(9) });
   const id = await deps.drawProposal("lan", nomination, { number: "9", addressee });
   vi.spyOn(deps.nominations, "save").mockRejectedValueOnce(new Error("interrupted"));
   await expect(send("lan", id)).rejects.toThrow("interrupted");
@@ -192,7 +194,8 @@ it("lets the successor of a merged alliance find and answer its proposal", async
 it("proposes a nominee for one award once, in one paper or in two", async () => {
   const first = await deps.saveAtDispatch({ id: anId("n", 71), nominee: aTeam(71) });
   const second = await deps.saveAtDispatch({ id: anId("n", 72), nominee: aTeam(71) });
-  expect(await findRepeatedProposal(deps, [first, second], [])).toBe(second);
+  await refreshConcerns(deps, [first]);
+  expect((await findRepeatedProposal(deps, [first, second], []))?.id).toBe(second.id);
   await send("lan", await deps.drawProposal("lan", first, { number: "71", addressee }));
   const heading = { number: "72", date: "10/10/2022", signer: "Trần Bình", signsAs: "own" };
   const query = `?alliance=${first.allianceId}&season=${first.seasonId}&kind=proposal`;

@@ -1,18 +1,14 @@
-import { jsx } from "hono/jsx";
-import { expect, it } from "vitest";
-import { sha256Hex } from "../../../../functions/adapters/dynamodb/keys.ts";
-import { ProvinceSubmissionFiles } from "../../../../functions/nominations/dossier/view/dossier-parts.page.tsx";
+import { expect, it, onTestFinished } from "vitest";
 import { prepareSubmission } from "../../../../functions/nominations/province-submission/prepare-submission.ts";
 import { prepareForm } from "../../../../functions/nominations/province-submission/submission-forms.rules.ts";
 import { planStageRoute } from "../../../../functions/nominations/stages/routes.rules.ts";
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import { listConcerns } from "../../../../schemas/rules/concerns.rules.ts";
 import { aDraft } from "../../../support/a-nomination.ts";
 import { aPageRequest } from "../../../support/a-request.ts";
 import { parsePage } from "../../../support/page-reader.ts";
-import { registryInMemory } from "../../../support/registry-in-memory.ts";
-import { renderComponent } from "../../../support/render-component.tsx";
 import { sampleRegistry } from "../../../support/sample-registry.ts";
-import { stubDeps } from "../../../support/stub-deps.ts";
+import { storedFixture } from "../../../support/stored-fixture.ts";
 
 const routeOf = (owner: "cooperative" | "provincial-alliance") =>
   planStageRoute({ award: "FLAG_VCA", season: "annual", owner });
@@ -25,8 +21,9 @@ it.each<[string, Partial<Nomination>, boolean]>([
   ["that has ended", { state: "closed" }, false],
 ])("calls the submission of a dossier %s missing only if it is", (_what, change, isMissing) => {
   const nomination = { ...appraised, ...change };
-  const markup = renderComponent(jsx(ProvinceSubmissionFiles, { nomination, at: "/files" }));
-  expect(markup !== "").toBe(isMissing);
+  expect(listConcerns(nomination, { now: nomination.since }).some(({ kind }) => kind === "no-submission")).toBe(
+    isMissing,
+  );
 });
 
 it("refuses to list a merit line that would print with a box", () => {
@@ -44,18 +41,10 @@ it("draws nothing if a name from the registry would print with a box", async () 
     ...one,
     name: `${one.name} 🌾`,
   }));
-  const deps = stubDeps({
-    clock: { now: () => "2022-10-20T02:00:00.000Z" },
-    hasher: (text: unknown) => String(text),
-    hasher: sha256Hex,
-    registry: registryInMemory({ ...sampleRegistry, organisations }),
-    nominations: { findMany: () => Promise.resolve([appraised]) },
-    submissions: {
-      listUnsubmitted: () => Promise.resolve({ items: [appraised] }),
-      listByAlliance: () => Promise.resolve([]),
-      isNumberTaken: () => Promise.resolve(false),
-    },
-  });
+  const deps = await storedFixture({ ...sampleRegistry, organisations });
+  onTestFinished(() => deps.close());
+  deps.setNow("2022-10-20T02:00:00.000Z");
+  await deps.nominations.save({ after: appraised, events: [] });
   const posted = { number: "7", date: "20/10/2022", signer: "Lê An", signsAs: "own" };
   const page = parsePage(
     await prepareSubmission(deps, {

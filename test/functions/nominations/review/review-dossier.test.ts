@@ -300,7 +300,7 @@ describe("an appraisal", () => {
     expect((await deps.nomination(number)).appraisedScore).toBe(87);
   });
 
-  it.each(["", "101", "-1", "8.5", "9e1", "tám"])("refuses the score “%s”", async (score) => {
+  it.each(["101", "-1", "8.5", "9e1", "tám"])("refuses the score “%s”", async (score) => {
     const reply = await openReview({ answer: "approve", score });
     expect(reply.status).toBe(422);
     expect(textOf(reply.body)).toContain("từ 0 đến 100");

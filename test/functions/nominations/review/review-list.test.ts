@@ -100,7 +100,7 @@ describe("a people list, answered with the fields of earlier releases", () => {
     const token = deps.mailedTokens("review").at(-1) ?? "";
     const page = await openList(token);
     expect(page.headings[0]).toContain(`: ${people - 1} hồ sơ chờ`);
-    expect((await openList(token, tickedFields(page))).alerts.join()).toContain("từ 0 đến 100");
+    expect((await openList(token, [...tickedFields(page), ["score", "101"]])).alerts.join()).toContain("từ 0 đến 100");
     await openList(token, [...tickedFields(page).slice(1), ["score", "90"]]);
     const { id } = submitted.at(-1)!;
     expect(await deps.nominations.find(id)).toMatchObject({ appraisedScore: 90 });

@@ -1,8 +1,10 @@
 import { gzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
+import { listAwardConcerns } from "../../../../functions/nominations/concerns/noted.rules.ts";
 import { ballotForm } from "../../../../functions/votes/ballot/ballot-form.rules.ts";
 import { BallotPage } from "../../../../functions/votes/ballot/ballot.page.tsx";
 import { type BallotPaper, buildBallotPaper } from "../../../../functions/votes/ballot/ballot.rules.ts";
+import { listCandidateConcerns } from "../../../../functions/votes/ballot/groups/candidate-concerns.rules.ts";
 import { stableId } from "../../../../infra/scenarios/demo/browser.ts";
 import { sampleCooperative, loadGroupsOf2021 } from "../../../../infra/scenarios/season/clusters.ts";
 import { anId, aCandidate, aSession, aVoter } from "../../../support/a-session.ts";
@@ -13,13 +15,20 @@ const session = aSession(
   { candidates: Array.from({ length: 60 }, (_, index) => aCandidate(index + 1)), flagPlaces: 3 },
 );
 const voter = aVoter(1, [7]);
+const awardedIn = (...years: number[]) =>
+  listAwardConcerns(
+    years.map((year) => ({ award: "MERIT_CHAIR", year })),
+    "FLAG_VCA",
+    2022,
+  );
+const concerns = new Map([[anId("n", 1), awardedIn(2021)]]);
 
 type Overrides = { paper?: BallotPaper; posted?: Record<string, string>; path?: string } & Record<string, unknown>;
 
 const renderBallot = (
   language: "vi" | "en",
   {
-    paper = buildBallotPaper(session, voter, 1),
+    paper = { ...buildBallotPaper(session, voter, 1), concerns },
     posted,
     path = "/ballot/token?from=mail",
     ...overrides
@@ -33,9 +42,6 @@ const renderBallot = (
       form: posted
         ? ballotForm(language, paper).parse(new URLSearchParams(posted))
         : ballotForm(language, paper).blank(),
-      histories: new Map([
-        [anId("n", 1), [{ organisationId: "htx-1", award: "MERIT_CHAIR", nominee: "HTX số 1", year: 2021 }]],
-      ]),
       ...overrides,
     },
     { language, path, csrfToken: "a nonce", mock: true },
@@ -95,14 +101,18 @@ describe("the ballot page with sixty nominees", () => {
     expect(page).not.toContain("checked");
   });
 
-  it("flags nominees to whom a consulted office objected", () => {
-    const candidates = [{ ...aCandidate(1), against: 1 }, aCandidate(2)];
-    const withObjection = aSession({}, { candidates });
-    const page = renderBallot("vi", {
-      session: withObjection,
-      paper: buildBallotPaper(withObjection, voter, 1),
+  it("shows the concerns that a session of an earlier release knew", () => {
+    const candidates = [aCandidate(1, { against: 1 }), aCandidate(2, { wasObjected: true }), aCandidate(3)];
+    const known = listCandidateConcerns(candidates, {
+      changes: [],
+      requests: [],
+      histories: new Map(),
+      now: session.opensAt,
     });
-    expect(captures(page, /<strong>(\d cơ quan)/g)).toEqual(["1 cơ quan"]);
+    const page = renderBallot("vi", {
+      paper: { ...buildBallotPaper(aSession({}, { candidates }), voter, 1), concerns: known },
+    });
+    expect(captures(page, /(\d cơ quan|Có ý kiến phản đối)/g)).toEqual(["1 cơ quan", "Có ý kiến phản đối"]);
   });
 
   it("shows a nominee's merit line", () => {
@@ -139,19 +149,15 @@ describe("the ballot page with sixty nominees", () => {
       };
       return aCandidate(index, { nominationId: stableId("n", id), name, ...unit, ...scores });
     });
-    const histories = new Map(
-      candidates.map(({ nominationId, organisationId, name }, index) => {
-        const before = { organisationId, nominee: name, award: "MERIT_CHAIR" };
-        return [nominationId, [2020, 2018].slice(index % 3).map((year) => ({ ...before, year }))];
-      }),
+    const earlier = new Map(
+      candidates.map(({ nominationId }, index) => [nominationId, awardedIn(...[2020, 2018].slice(index % 3))]),
     );
-    const paper = buildBallotPaper(aSession({}, { candidates }), aVoter(1), 1);
+    const paper = { ...buildBallotPaper(aSession({}, { candidates }), aVoter(1), 1), concerns: earlier };
     const path = `/ballot/${"aB3-_xY9z".repeat(5).slice(0, 43)}`;
     for (const language of ["vi", "en"] as const) {
       const page = renderBallot(language, {
         path,
         paper,
-        histories,
       });
       expect(page.match(/<legend/g)).toHaveLength(60);
       expect(page).toMatch(/: 73\/100 · [^<]*: 68 · [^<]*: 90\/100</);

@@ -34,18 +34,7 @@ beforeEach(async () => {
     await deps.nominations.save({
       before,
       after: { ...before, published: { from: at, until: at } },
-      events: [{ kind: "objected", at, actor: { kind: "system" }, facts: {} }],
-      objections: [
-        {
-          nominationId: before.id,
-          number: 1,
-          nominee: "Tổ 2",
-          at,
-          name: "Người Mẫu",
-          email: "mau@mau.example",
-          text: "Số liệu doanh thu trong báo cáo chưa đúng",
-        },
-      ],
+      events: [{ kind: "objection-answered", at, actor: { kind: "system" }, facts: { to: "1", finding: "unfounded" } }],
     });
   }
   await deps.open(1, {}, "council");
@@ -67,8 +56,6 @@ it("preselects nothing, and asks once for the group and once for each nominee se
   expect(html).toContain("Mã hồ sơ 22-0016");
   const untouched = await send({ ...hidden(html), step: "cast" });
   expect([untouched.status, errors(untouched.html)]).toEqual([422, [choice(1), choice(2), group]]);
-  const { candidates } = await deps.loadSession(1);
-  expect(candidates.filter((one) => one.wasObjected).map((one) => one.name)).toEqual(["Tổ 2"]);
 });
 
 it("counts group answers like single ones, and shows the exception first", async () => {

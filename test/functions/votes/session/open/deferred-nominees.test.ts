@@ -26,7 +26,7 @@ it("requires a reason to defer an eligible nominee, and emails it to the unit", 
     outcome: "opened",
     session: {
       // The count of objections from consulted offices is copied onto the ballot.
-      candidates: [{ against: 2 }],
+      candidates: [{ concerns: expect.arrayContaining([{ kind: "office", count: 2 }]) as unknown }],
       keptBack: { reason: keptReason, nominees: [{ nominationId: anId("n", 2) }] },
     },
   });

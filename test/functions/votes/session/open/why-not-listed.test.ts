@@ -12,7 +12,7 @@ const rule = sessionRule({}, "FLAG_VCA", "2022-10-16");
 const strict = { ...rule, basis: "all-members" } as const;
 const facts: EligibilityFacts = {
   candidate: aCandidate(1),
-  frozen: undefined,
+  concerns: [],
   campaign: { from: "2021-01-01", until: "2022-10-16" },
   electorate: members(5, 1),
   rule,
@@ -33,7 +33,7 @@ describe("a waiting nomination", () => {
   it.each<[string, Partial<EligibilityFacts>, object]>([
     [
       "it is frozen, whatever else is wrong",
-      { frozen: { at: "2022-10-05T03:00:00.000Z" }, campaign: undefined },
+      { concerns: [{ kind: "hold", since: "2022-10-05T03:00:00.000Z" }], campaign: undefined },
       { kind: "frozen", since: "2022-10-05T03:00:00.000Z" },
     ],
     ["its campaign ended the day before", { day: "2022-10-17" }, { kind: "campaign-expired", until: "2022-10-16" }],

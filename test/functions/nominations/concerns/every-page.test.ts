@@ -1,0 +1,124 @@
+// @module-tag full
+
+import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+import { concernMessages } from "../../../../functions/nominations/concerns/concerns.messages.ts";
+import { refreshConcerns, refreshUnitConcerns } from "../../../../functions/nominations/concerns/refresh-concerns.ts";
+import { buildRequestFacts } from "../../../../functions/nominations/questions/council-requests.rules.ts";
+import { recordQuestionOrAnswer } from "../../../../functions/nominations/questions/record-question.ts";
+import type { ConcernKind } from "../../../../schemas/nominations/concern.ts";
+import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
+import type { Organisation, PastAward } from "../../../../schemas/registry/registry.ts";
+import { anId } from "../../../support/a-session.ts";
+import { concernsFixture, id, person, stages, textOf, unitId } from "./concerns-fixture.ts";
+
+let deps: Awaited<ReturnType<typeof concernsFixture>>;
+let restore: () => void;
+beforeAll(async () => {
+  deps = await concernsFixture();
+  restore = deps.keep();
+});
+afterEach(() => {
+  restore();
+});
+afterAll(() => deps.close());
+
+type Cause = {
+  readonly fields?: Partial<Nomination>;
+  /** Happens before the stage opens. */
+  readonly before?: () => Promise<unknown>;
+  /** Happens once the vote is open or the signer is asked. */
+  readonly after?: () => Promise<unknown>;
+  readonly says: string;
+  /** The table offers it with the others. */
+  readonly isOnlyMarked?: true;
+};
+
+const record = (past: Partial<PastAward>) => async () => {
+  const earlier = { organisationId: unitId, nominee: person.name, award: "MERIT_BCH", year: 2019 };
+  await deps.registry.recordAwards([{ ...earlier, ...past }]);
+  await refreshUnitConcerns(deps, [unitId]);
+};
+const ask = (facts: Record<string, string>) => () =>
+  recordQuestionOrAnswer(deps, id, "Người hỏi", { question: "Số liệu?", facts }, () => Promise.resolve([]));
+
+const ofUnit = (unit: Partial<Organisation>): Pick<Cause, "before" | "fields"> => {
+  const listed = { id: "htx-moi", kind: "cooperative", name: "HTX Mới", province: "Kon Tum", from: "2015-01-01" };
+  return {
+    before: () => deps.importRegistryFile(RegistryFile.parse({ organisations: [{ ...listed, ...unit }] })),
+    fields: { ownerId: listed.id, nominee: { kind: "collective", name: "HTX Mới", organisationId: listed.id } },
+  };
+};
+
+async function nominateNamesake() {
+  const other = { id: anId("n", 2), allianceId: "lm-gia-lai", nominee: { ...person, position: "Thủ quỹ" } };
+  await deps.nominateAt("appraisal", other);
+  await refreshConcerns(deps, await deps.nominations.findMany([other.id]));
+}
+
+/** The two kinds that arise only at signing are tested with it. Any other new kind needs a cause here. */
+const causes: Record<Exclude<ConcernKind, "signer-conflict" | "unprintable">, Cause> = {
+  hold: { after: () => deps.change({ objected: deps.clock.now() }), says: "Từ ngày 10/10/2022" },
+  duplicate: { fields: { award: "MEDAL_COOP" }, after: record({ award: "MEDAL_COOP" }), says: "chỉ tặng một lần" },
+  objection: { after: () => deps.upholdObjection(), says: "Đã xem xét: có cơ sở" },
+  office: { after: () => deps.change({ against: 2 }), says: "2 cơ quan được hỏi" },
+  question: { after: ask({}), says: "Có câu hỏi chưa được trả lời" },
+  request: { after: ask(buildRequestFacts(anId("s", 1), "2022-10-16T10:00:00.000Z")), says: "Đơn vị chưa trả lời" },
+  namesake: { before: nominateNamesake, says: "Mã hồ sơ kia: 22-0001" },
+  "same-award": { after: record({ award: "MERIT_CHAIR", year: 2022 }), says: "trong năm" },
+  revocation: { before: record({ revokedBy: "9/QĐ" }), says: "thu hồi theo Quyết định số 9/QĐ" },
+  "unit-ended": { ...ofUnit({ until: "2022-09-30" }), says: "đến hết ngày 30/09/2022" },
+  figure: { fields: { achievements: "Có lãi trong năm 20210." }, says: "20210" },
+  unchecked: { after: () => deps.change({ noted: undefined }), says: "trong vòng một giờ" },
+  citation: {
+    fields: { achievements: "Theo Quyết định 466/QĐ-LMHTXVN." },
+    says: "đã hết hiệu lực",
+    isOnlyMarked: true,
+  },
+  "earlier-awards": { after: record({}), says: "Đã được tặng 1 lần", isOnlyMarked: true },
+  "no-submission": {
+    fields: { route: (["province-review", ...stages] as const).map((name) => ({ name, secondsToAnswer: 1000 })) },
+    says: "vẫn được xét tiếp",
+    isOnlyMarked: true,
+  },
+  "legal-condition": { fields: { award: "MERIT_PM" }, says: "mức liền kề trước đó", isOnlyMarked: true },
+  "new-name": {
+    ...ofUnit({ name: "HTX Đổi Tên", calledBefore: ["HTX Mới"] }),
+    says: "“HTX Mới” nay là “HTX Đổi Tên”",
+    isOnlyMarked: true,
+  },
+  "abolished-address": { ...ofUnit({ place: "xã Ba Vì, tỉnh Hà Tây" }), says: "Tỉnh Hà Tây", isOnlyMarked: true },
+};
+
+describe.each(Object.entries(causes))("the concern %s", (kind, { fields, before, after, says, isOnlyMarked }) => {
+  const arrange = async (stage: (typeof stages)[number], invite?: () => Promise<void>) => {
+    await before?.();
+    await deps.nominateAt(stage, fields);
+    await invite?.();
+    await after?.();
+  };
+  const expectShown = (text: string) => {
+    expect(text.toLowerCase()).toContain(concernMessages.vi.kinds[kind as ConcernKind].toLowerCase());
+    expect(text).toContain(says);
+  };
+
+  it("is on the dossier's pages and in the table", async () => {
+    await arrange("appraisal");
+    expectShown(textOf(await deps.pages.dossier()));
+    // The review checks the records itself.
+    if (kind !== "unchecked") expectShown(textOf(await deps.pages.review()));
+    const table = await deps.pages.table();
+    expectShown(textOf(table));
+    expect(String(table.body).includes('name="approve"')).toBe(isOnlyMarked === true);
+  });
+
+  it("is on the ballot", async () => {
+    await arrange("council-vote", deps.openVote);
+    expectShown(textOf(await deps.pages.ballot()));
+  });
+
+  it("is on the signing page", async () => {
+    await arrange("decision", deps.askSigner);
+    expectShown(textOf(await deps.pages.signing()));
+  });
+});
