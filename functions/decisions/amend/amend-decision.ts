@@ -29,7 +29,7 @@ import { fillAmendForm, listRows, parseAmendForm } from "./amend-form.rules.ts";
 import { amendMessages } from "./amend.messages.ts";
 import { editMerit } from "./edit-merit.ts";
 import { respellAwardees } from "./respell-awardees.ts";
-import { buildAmendment, startAmendment } from "./start-amendment.ts";
+import { buildAmendment, isRepeatOf, startAmendment } from "./start-amendment.ts";
 
 type AmendRequest = Pick<AuthorisedRequest<{ id: string; act: string }>, "pageContext" | "params" | "method" | "form">;
 
@@ -63,10 +63,6 @@ export async function amendDecision(
   const formId = Id.safeParse(form.get("decision"));
   if (!formId.success || !formId.data.startsWith("d-"))
     throw new InvalidInput('Form field "decision" is not a valid decision id');
-  // Duplicate submission: redirect to the decision that the first one created.
-  if (form.get("action") === "send" && (await deps.decisions.find(formId.data))) {
-    return seeOther(`${routes.decision(formId.data)}?said=drafted`);
-  }
   const view = await loadAmendView(deps, pageContext, decision, act.data, form, formId.data);
   const refuse = () => {
     const { language } = pageContext;
@@ -74,12 +70,15 @@ export async function amendDecision(
     const back = { href: decisionPath, label: amendMessages[language].back };
     return htmlReply(pageContext, UnsavedInputPage, { form: view.form, lead, back }, 409);
   };
-  if (findAmendmentBlocker(decision) !== undefined) return refuse();
   const action = form.get("action");
-  if (action === "more" || action === "edit") return htmlReply(pageContext, AmendDecisionPage, view);
   const parsed = parseAmendForm(view, form);
-  if (!parsed.values) return htmlReply(pageContext, AmendDecisionPage, { ...view, form: parsed.form }, 422);
-  const amendment = { ...parsed.values, id: formId.data, original: decision.id, act: act.data };
+  const amendment = parsed.values && { ...parsed.values, id: formId.data, original: decision.id, act: act.data };
+  const drafted = seeOther(`${routes.decision(formId.data)}?said=drafted`);
+  const saved = action === "send" ? await deps.decisions.find(formId.data) : undefined;
+  if (saved) return amendment && isRepeatOf(saved, amendment) ? drafted : refuse();
+  if (findAmendmentBlocker(decision) !== undefined) return refuse();
+  if (action === "more" || action === "edit") return htmlReply(pageContext, AmendDecisionPage, view);
+  if (!amendment) return htmlReply(pageContext, AmendDecisionPage, { ...view, form: parsed.form }, 422);
   if (action === "preview") {
     const built = await buildAmendment(deps, amendment);
     if (built.outcome !== "drafted") return refuse();
@@ -89,9 +88,7 @@ export async function amendDecision(
     });
   }
   if (action !== "send") throw new InvalidInput('Form field "action" must be more, edit, preview or send');
-  return (await startAmendment(deps, amendment)) === "drafted"
-    ? seeOther(`${routes.decision(formId.data)}?said=drafted`)
-    : refuse();
+  return (await startAmendment(deps, amendment)) === "drafted" ? drafted : refuse();
 }
 
 const loadAmendView = async (

@@ -52,13 +52,28 @@ const saveAmendment = (
   input: AmendmentInput,
 ): Promise<StartAmendmentResult> =>
   retryOnConflict(async () => {
-    if (await deps.decisions.find(input.id)) return "drafted"; // Saved by an earlier attempt.
+    const saved = await deps.decisions.find(input.id);
+    if (saved) return isRepeatOf(saved, input) ? "drafted" : "pending";
     const built = await buildAmendment(deps, input);
     if (built.outcome !== "drafted") return built.outcome;
     const original: Decision = { ...built.original, pending: input.id };
     await deps.decisions.saveMany([original, built.decision]);
     return "drafted";
   });
+
+/** The form's id alone does not tell, because its sender can go back and change the text. */
+export const isRepeatOf = ({ amends, awardees }: Decision, input: AmendmentInput): boolean =>
+  amends !== undefined &&
+  (["act", "askedBy", "basis", "reason"] as const).every((name) => amends[name] === input[name]) &&
+  (input.act !== "revoke" ||
+    awardees
+      .map(({ nominationId }) => nominationId)
+      .toSorted()
+      .join() === input.nominationIds.toSorted().join()) &&
+  amends.changes.length === input.changes.length &&
+  amends.changes.every(({ nominationId, part, to }) =>
+    input.changes.some((one) => one.nominationId === nominationId && one.part === part && one.to === to),
+  );
 
 /**
  * Builds the amending decision without saving it. Returns it with the original, or the reason for

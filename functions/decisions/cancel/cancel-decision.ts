@@ -1,13 +1,16 @@
 import { Line } from "../../../schemas/primitives.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import * as providers from "../../adapters/providers.ts";
+import { UnsavedInputPage } from "../../platform/components/forms/unsaved-input.tsx";
 import { serveForm } from "../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { page, type AuthorisedRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import { amendMessages } from "../amend/amend.messages.ts";
 import { isUnsigned } from "../external/signing.rules.ts";
+import { decisionDetailMessages } from "../record/decision.messages.ts";
 import { cancelUnsignedDecision } from "../record/end-decision.ts";
 import { loadDecision } from "../record/find-decision.ts";
 import { CancelDecisionPage, TooLateToCancelPage, cancelDecisionForm } from "./cancel-decision.page.tsx";
@@ -37,8 +40,17 @@ export async function cancelDecision(deps: DepsFrom<typeof dependencies>, reques
     return seeOther(`${routes.decision(id ?? decision.id)}?said=${id === undefined ? "changed" : "redrafted"}`);
   }
   const cancelled = `${routes.decision(decision.id)}?said=cancelled`;
-  if (decision.state === "cancelled") return seeOther(cancelled);
   const definition = cancelDecisionForm(pageContext.language, decision.state === "signing");
+  if (decision.state === "cancelled") {
+    const { by, reason } = decision.cancelled ?? {};
+    const form = definition.parse(request.form);
+    const isRepeat =
+      by?.kind === "person" && by.personId === seat.personId && reason === Line.parse(form.values?.reason ?? "");
+    if (request.method === "GET" || isRepeat) return seeOther(cancelled);
+    const { notices } = decisionDetailMessages[pageContext.language];
+    const back = { href: routes.decision(decision.id), label: amendMessages[pageContext.language].back };
+    return htmlReply(pageContext, UnsavedInputPage, { form, lead: notices.changed.title, back }, 409);
+  }
   const showTooLate = () => {
     const form = request.method === "GET" ? definition.blank() : definition.parse(request.form);
     return htmlReply(pageContext, TooLateToCancelPage, { decision, form }, 409);

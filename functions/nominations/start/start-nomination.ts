@@ -155,11 +155,11 @@ const submitStartForm = async (
     return showErrors([{ field: "season", message: messages.seasonMissing }, ...posted.errors]);
   if (!posted.values) return showErrors(posted.errors);
 
-  const result = await createDraftNomination(deps, {
-    id: id.data,
+  const nominee = toNominee(posted.values, owner);
+  const input = {
     season,
     award,
-    nominee: toNominee(posted.values, owner),
+    nominee,
     answers: {
       anotherPerson: posted.values.anotherPerson,
       // Its options are known only once the name has been looked up.
@@ -167,7 +167,16 @@ const submitStartForm = async (
     },
     owner,
     seat,
-  });
+  };
+  const first = await createDraftNomination(deps, { ...input, id: id.data });
+  // The user went back to a form that was already used, and entered another nomination.
+  const isAnother =
+    first.outcome === "begun" &&
+    (first.nomination.award !== award ||
+      first.nomination.seasonId !== season.id ||
+      first.nomination.nominee.name !== nominee.name ||
+      first.nomination.nominee.position !== nominee.position);
+  const result = isAnother ? await createDraftNomination(deps, { ...input, id: deps.random.id("n") }) : first;
   switch (result.outcome) {
     case "begun":
       return seeOther(routes.nomination(result.nomination.id));

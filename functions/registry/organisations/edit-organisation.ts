@@ -180,17 +180,19 @@ const applyCorrection = (
  */
 async function buildOrganisation(
   { hasher, registry }: Pick<Deps, "hasher" | "registry">,
-  details: Pick<Organisation, "kind" | "name" | "place" | "province" | "registrationNumber">,
+  details: Pick<
+    Organisation,
+    "kind" | "name" | "phone" | "place" | "province" | "registrationNumber" | "representative"
+  >,
   today: LocalDate,
 ): Promise<{ readonly organisation: Organisation; readonly isAlreadyAdded: boolean }> {
   const idParts = [details.kind, normaliseForSearch(details.name), details.province, today];
   for (let seed = JSON.stringify(idParts); ; seed += " again") {
     const id = `o-${hasher(seed).slice(0, 16)}`;
     const found = await registry.findOrganisation(id);
-    const isAlreadyAdded =
-      found?.name === details.name &&
-      found.place === details.place &&
-      found.registrationNumber === details.registrationNumber;
+    const isAlreadyAdded = (["name", "phone", "place", "registrationNumber", "representative"] as const).every(
+      (fact) => found?.[fact] === details[fact],
+    );
     if (!found || isAlreadyAdded) {
       const organisation = { ...details, id, from: today, predecessors: [], sample: false };
       return { organisation, isAlreadyAdded };

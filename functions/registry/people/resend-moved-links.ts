@@ -2,7 +2,6 @@ import type { Link } from "../../../schemas/auth/link.ts";
 import type { Person, PersonRole, RoleName, Seat } from "../../../schemas/registry/registry.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { resentLinkMail } from "../../auth/resent-link.mails.ts";
-import { findIndependentWriter } from "../../nominations/achievement-report/assisted-writing/find-writer.ts";
 import { loadRecusalCheck } from "../../nominations/stages/recusals.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";
@@ -82,13 +81,11 @@ export async function forwardOpenRequests(
   await reissueLinks(deps, newHolder, answerable.flat(), personId, { personId, email });
 }
 
-/** Applies the conflicts of interest by which the first recipients were chosen. */
+/** Applies the recusal by which a cross-check's first recipients were chosen. */
 async function mayAnswer(deps: ReissueDeps, { purpose, subjectId }: Link, person: Person): Promise<boolean> {
-  if (purpose === "question") return true;
+  if (purpose !== "scores") return true;
   const nomination = await deps.nominations.find(subjectId);
-  if (!nomination) return false;
-  if (purpose === "scores") return !(await loadRecusalCheck(deps, nomination, "cluster-vote"))(person);
-  return (await findIndependentWriter(deps, nomination, person)) !== undefined;
+  return nomination !== undefined && !(await loadRecusalCheck(deps, nomination, "cluster-vote"))(person);
 }
 
 async function reissueLinks(
@@ -104,7 +101,7 @@ async function reissueLinks(
     const signed = await deps.links.listUnrevoked(subjectId, purpose);
     const link = signed.find((candidate) => candidate.hash === hash);
     if (!link) return;
-    const work = await loadWorkOfLink(deps, link);
+    const work = await loadWorkOfLink(deps, { ...link, personId: changes.personId ?? link.personId });
     const [row] = groupTasks(
       work.flatMap((one) => listRequests(one, now)),
       now,

@@ -23,7 +23,8 @@ import { belongsToCluster, findOrganiserSeat } from "../session/session-body.rul
 import { applyMeeting } from "./apply-meeting.ts";
 import type { MeetingObstacle } from "./bloc-meeting.messages.ts";
 import { BlocMeetingPage, type MeetingPageProps } from "./bloc-meeting.page.tsx";
-import { isMeetingCurrent, mayConfirmMeeting, meetingAnswerForms } from "./bloc-meeting.rules.ts";
+import { isMeetingCurrent, meetingAnswerForms } from "./bloc-meeting.rules.ts";
+import { mayConfirmMeeting } from "./confirmer.rules.ts";
 import {
   noConfirmerIn,
   type BlocInSeason,
@@ -128,9 +129,14 @@ async function act(deps: MeetingDeps, context: Context): Promise<BlocMeeting | R
   const action = (["send", "return", "confirm"] as const).find((name) => name === form.get("act"));
   if (!action) throw new InvalidInput("The form field act must be send, return or confirm");
   if (action === "confirm" && !mayConfirm) throw new Forbidden(`The viewer may not confirm meeting ${meeting.id}`);
+  const forms = meetingAnswerForms(pageContext.language);
+  const returnForm = forms.return.parse(form);
   const isDone = {
     send: meeting.state !== "draft",
-    return: meeting.state === "draft",
+    return:
+      meeting.state === "draft" &&
+      meeting.returned?.personId === viewer.person.id &&
+      meeting.returned.reason === returnForm.values?.reason,
     confirm: meeting.confirmed !== undefined,
   };
   if (isDone[action]) return meeting;
@@ -138,14 +144,12 @@ async function act(deps: MeetingDeps, context: Context): Promise<BlocMeeting | R
   if (
     form.get("seen") !== String(meeting.version) ||
     meeting.confirmed ||
-    (action === "confirm" && meeting.state === "draft")
+    (action !== "send" && meeting.state === "draft")
   )
     return show(deps, context, { obstacle: "changed" }, 409);
   const by = { personId: viewer.person.id, name: viewer.person.name, at: deps.clock.now() };
   if (action === "send") return send(deps, context, by);
-  const forms = meetingAnswerForms(pageContext.language);
   if (action === "return") {
-    const returnForm = forms.return.parse(form);
     if (!returnForm.values) return show(deps, context, { returnForm }, 422);
     return deps.sessions.saveMeeting({
       ...meeting,

@@ -1,18 +1,14 @@
 import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
 import { defaultClusterRule } from "../../../schemas/catalogue/votes/vote-rules.ts";
-import type { Language, LocalDate, Instant } from "../../../schemas/primitives.ts";
-import type { Cluster, Season, Person } from "../../../schemas/registry/registry.ts";
+import type { Language, LocalDate } from "../../../schemas/primitives.ts";
+import type { Season } from "../../../schemas/registry/registry.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import type { BlocMeeting } from "../../../schemas/votes/bloc-meeting.ts";
 import { field } from "../../platform/forms/field.rules.ts";
 import { type FieldInput, type Fields, type Values, defineForm } from "../../platform/forms/form.rules.ts";
-import type { Viewer } from "../../platform/pure/page-context.ts";
-import { areIndependent } from "../../platform/pure/people/independence.ts";
-import { findDeskSeat } from "../../platform/pure/permissions.ts";
 import { resultAward } from "../results/results.rules.ts";
 import { requiredQuorum } from "../results/thresholds.rules.ts";
 import type { BlocPlaces } from "../session/places.rules.ts";
-import { findBlocReviewerSeat } from "../session/session-body.rules.ts";
 import { blocMeetingMessages } from "./bloc-meeting.messages.ts";
 import {
   checkConference,
@@ -182,17 +178,6 @@ export function isMeetingCurrent(
     )
   );
 }
-
-/** A reviewer or the desk confirms, if independent of the authors and without a seat in a member unit. */
-export const mayConfirmMeeting = (
-  viewer: Viewer,
-  bloc: Cluster,
-  authors: readonly Person[],
-  sentAt: Instant,
-): boolean =>
-  (findBlocReviewerSeat(viewer, bloc) ?? findDeskSeat(viewer)) !== undefined &&
-  authors.every((author) => areIndependent(author, viewer.person, sentAt)) &&
-  !viewer.seats.some(({ organisationId }) => bloc.members.includes(organisationId));
 
 /** Confirming needs the box ticked, and sending back needs a reason. */
 export const meetingAnswerForms = (language: Language) => {

@@ -1,11 +1,14 @@
 import type { Link } from "../../../schemas/auth/link.ts";
 import type { NominationEvent } from "../../../schemas/nominations/event.ts";
+import type { SeatProposal } from "../../../schemas/registry/seat-change.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
 import type { WorkRecords } from "../../../schemas/work/work-records.ts";
+import { findIndependentWriter } from "../../nominations/achievement-report/assisted-writing/find-writer.ts";
 import { extractRequests } from "../../nominations/questions/council-requests.rules.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import { areIndependent } from "../../platform/pure/people/independence.ts";
 import { findViewerSeat } from "../../platform/pure/permissions.ts";
+import { findSecondApprovers } from "../../registry/second-approval/second-approval.ts";
 import { hasOwnBallot } from "../../votes/ballot/own-ballot.rules.ts";
 import { listWork, type Work } from "../kinds.rules.ts";
 import { type ListedWork, markCut } from "../task.rules.ts";
@@ -56,14 +59,11 @@ export async function loadWorkOfLink(
   if (purpose === "seat") {
     const proposal = await taskSources.findProposal(subjectId);
     if (!proposal) return [];
-    const [facts, proposer, approver] = await Promise.all([
+    const [facts, isApprover] = await Promise.all([
       loadProposalFacts(deps, proposal),
-      registry.findPerson(proposal.by.personId),
-      registry.findPerson(link.personId),
+      mayApprove(deps, link, proposal),
     ]);
-    // The proposer may have changed the approver's address since asking.
-    if (proposer && approver && !areIndependent(proposer, approver, proposal.at)) return [];
-    return listWork("link", { link, proposal: facts }, now);
+    return isApprover ? listWork("link", { link, proposal: facts }, now) : [];
   }
   if (purpose === "ballot" || purpose === "chair") {
     const session = await taskSources.findSessionHead(subjectId);
@@ -83,6 +83,11 @@ export async function loadWorkOfLink(
     purpose === "question" || purpose === "office" ? nominations.listEvents(subjectId) : [],
   ]);
   if (!nomination) return [];
+  if (purpose === "facts") {
+    // The officer may have become affiliated with the writer since the email was sent.
+    const officer = await registry.findPerson(link.personId);
+    if (!officer || !(await findIndependentWriter(deps, nomination, officer))) return [];
+  }
   const [draft] = nomination.state === "draft" ? await loadDossiers(deps, [nomination], known) : [];
   const dossier = { ...draft, nomination, events };
   if (purpose === "question")
@@ -90,6 +95,20 @@ export async function loadWorkOfLink(
   if (purpose !== "report") return listWork("link", { link, dossier }, now);
   const isHead = nomination.head?.email.toLowerCase() === email.toLowerCase();
   return isHead ? listWork("dossier", dossier, now).filter(({ kind }) => kind === purpose) : [];
+}
+
+/**
+ * The heads are asked only while nobody else may approve, so they get the page's whole check. For anyone
+ * else it would take a home page beyond its 20 requests, and only their independence is checked again.
+ */
+async function mayApprove(deps: WorkDeps, link: WorkRecords["link"]["link"], proposal: SeatProposal): Promise<boolean> {
+  if (link.role === "chairman" || link.role === "council-chair")
+    return (await findSecondApprovers(deps, proposal)).some(({ person }) => person.id === link.personId);
+  const [proposer, approver] = await Promise.all([
+    deps.registry.findPerson(proposal.by.personId),
+    deps.registry.findPerson(link.personId),
+  ]);
+  return !proposer || !approver || areIndependent(proposer, approver, proposal.at);
 }
 
 /** A request is due when its vote closes, and a vote can be extended. */

@@ -31,7 +31,8 @@ function makeStaffRows(filling: Filling): string[] {
     "Họ và tên;Email;Liên minh;Vai trò;Cụm",
     `${person("reviewer")};${name};Người thẩm định;`,
     `${person("cluster-voter")};${name};Thành viên bình xét của cụm${leads};${groupOf(world, id)?.name ?? ""}`,
-    `${person("newcomer")};${name};${chooser.pick("role", ["Người thẩm định", "Ủy viên Hội đồng"])};`,
+    `${name};;;;`,
+    `${chooser.pick("title", ["", "Đ/c ", "Ông "])}${person("newcomer")};;${chooser.pick("role", ["Người thẩm định", "Ủy viên Hội đồng", "Chủ tịch"])};`,
   ];
 }
 

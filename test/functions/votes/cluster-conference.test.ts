@@ -31,13 +31,12 @@ beforeEach(async () => {
 });
 afterEach(() => deps.close());
 
-const request = (who: string, form?: URLSearchParams, subject = id) => ({
-  ...aSignedInRequest(signedInAs(who), {
+const request = (who: string, form?: URLSearchParams, subject = id) =>
+  aSignedInRequest(signedInAs(who), {
     params: { id: subject },
     query: new URLSearchParams("season=nam-2022&cluster=tay-nguyen"),
-  }),
-  ...(form && ({ method: "POST", form } as const)),
-});
+    ...(form && { method: "POST", form }),
+  });
 
 /** Each result is a rank and the votes, such as "1:4". */
 async function record(results: readonly string[], { present = 5, who = leader, date = "08/10/2022" } = {}) {
@@ -129,6 +128,29 @@ it("leads to a sent record instead of asking for a ballot, and to its minutes af
   expect(await openSessions()).not.toContain("/sessions/new");
   await act("desk", "confirm");
   expect((await openDossier()).links).toContainEqual(link);
+});
+
+it("is a task only for a desk officer whom its page lets confirm", async () => {
+  await record(["1:4", "none:2"]);
+  await send();
+  const { person, seats } = signedInAs("desk");
+  const member = {
+    person,
+    seats: [...seats, { ...seats[0]!, role: "reviewer" as const, organisationId: "lm-gia-lai" }],
+  };
+  expect((await loadTasks(deps, member)).rows.map(({ kind }) => kind)).not.toContain("blocMeeting");
+  expect(await tasksOf("desk")).toContain("blocMeeting");
+});
+
+it("takes a second return as a repeat only from the same person with the same reason", async () => {
+  await record(["1:4", "none:2"]);
+  await send();
+  const seen = String((await deps.sessions.findMeeting(id))?.version);
+  const sendBack = (who: string, reason: string) => open(who, new URLSearchParams({ act: "return", seen, reason }));
+  expect((await sendBack("desk", "Sai ngày họp")).status).toBe(303);
+  expect((await sendBack("desk", "Sai ngày họp")).status).toBe(303);
+  const { status, text } = await sendBack("admin", "Thiếu trang hai");
+  expect([status, text]).toEqual([409, expect.stringMatching(/Thiếu trang hai.*Nguyễn Thị Sổ.*Sai ngày họp/u)]);
 });
 
 it("checks attendance and votes against the rule on the day of the meeting", async () => {

@@ -58,6 +58,8 @@ export const endRoleMessages = defineMessages({
     errors: {
       from: "Chọn người thôi giữ vai trò",
       until: "Ghi ngày đúng dạng, từ hôm qua trở đi và trong vòng một năm tới",
+      endsEarlier: (day: string) =>
+        `Vai trò này đã được ghi là hết ngày ${day}. Muốn giữ lâu hơn, hãy ghi lại vai trò ở trang của đơn vị trước`,
       reason: "Ghi lý do, từ 5 đến 500 ký tự",
     },
   },
@@ -112,6 +114,8 @@ export const endRoleMessages = defineMessages({
     errors: {
       from: "Choose who is leaving",
       until: "Enter a date between yesterday and one year from now",
+      endsEarlier: (day) =>
+        `This role already ends on ${day}. To keep it longer, first assign it again on the organisation’s page`,
       reason: "Enter a reason of 5 to 500 characters",
     },
   },

@@ -1,7 +1,7 @@
 import { Seat } from "../../../../schemas/registry/registry.ts";
 import { routes } from "../../../../schemas/routes/routes.ts";
 import { labelNominee } from "../../../../schemas/rules/registry/namesakes.rules.ts";
-import { toLocalDate } from "../../../../schemas/values/dates.ts";
+import { formatShortDate, toLocalDate } from "../../../../schemas/values/dates.ts";
 import * as providers from "../../../adapters/providers.ts";
 import { serveForm } from "../../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../../platform/inject.ts";
@@ -15,6 +15,7 @@ import { loadManagedOrganisation } from "../../organisations/managed-provinces.t
 import { proposeChange } from "../../second-approval/propose-change.ts";
 import { proposedPath } from "../../second-approval/proposed-path.rules.ts";
 import { findSecondApprovers, loadApprovalNeed } from "../../second-approval/second-approval.ts";
+import { endRoleMessages } from "./end-role.messages.ts";
 import { EndRolePage } from "./end-role.page.tsx";
 import { vacancyAfterLeaving, endRoleForm, holdsStages } from "./end-role.rules.ts";
 import { endSeat } from "./end-seat.ts";
@@ -107,6 +108,11 @@ export async function endRole(
     render: (state) => EndRolePage({ ...pageProps, form: state }),
     save: async ({ until, reason }, posted) => {
       if (!from) return { errors: {} };
+      const { until: lastDay } = from.role;
+      if (lastDay !== undefined && lastDay < until)
+        return {
+          errors: { until: endRoleMessages[pageContext.language].errors.endsEarlier(formatShortDate(lastDay)) },
+        };
       const isLastAdministrator = async () =>
         role === "administrator" && endsLastAdministrator(deps, { personId: from.person.id, until });
       if (await isLastAdministrator()) return rejectLastAdministrator();

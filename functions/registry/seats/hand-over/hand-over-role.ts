@@ -11,6 +11,7 @@ import { NotFound } from "../../../platform/pure/errors.ts";
 import { actorFromSeat } from "../../../platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "../../../platform/reply.ts";
 import type { Deps } from "../../../ports/deps.ts";
+import type { SeatHolder } from "../../../ports/registry/registry.ts";
 import { findOrBuildPerson } from "../../people/find-or-build-person.ts";
 import { proposeChange } from "../../second-approval/propose-change.ts";
 import { findSecondApprovers, loadApprovalNeed } from "../../second-approval/second-approval.ts";
@@ -68,7 +69,7 @@ export async function handOverRole(
   };
   if (people.length === 0) return htmlReply(pageContext, HandOverPage, { ...pageProps, form: definition.blank() });
 
-  const existingSuccessor = method === "GET" || needsApproval ? undefined : findCompletedHandOver(form, people);
+  const existingSuccessor = method === "GET" || needsApproval ? undefined : findCompletedHandOver(form, holders);
   const formerHolder = existingSuccessor && (await deps.registry.findPerson(form.get("from") ?? ""));
   if (formerHolder)
     return finishHandOver(deps, {
@@ -157,14 +158,14 @@ const idempotencyKeyFor = (
 };
 
 /**
- * Detects a resubmitted form: returns the successor if they already hold the role and the outgoing
- * holder no longer does.
+ * Detects a resubmitted form: returns the successor if they already hold the role, not as a
+ * stand-in, and the outgoing holder no longer does.
  */
-const findCompletedHandOver = (form: URLSearchParams, people: readonly Person[]): Person | undefined => {
+const findCompletedHandOver = (form: URLSearchParams, holders: readonly SeatHolder[]): Person | undefined => {
   const typed = readEmail(form.get("email") ?? "");
-  return typed.kind !== "value" || people.some(({ id }) => id === form.get("from"))
+  return typed.kind !== "value" || holders.some(({ person }) => person.id === form.get("from"))
     ? undefined
-    : people.find(({ email }) => email.toLowerCase() === typed.value);
+    : holders.find(({ person, role }) => !role.isStandIn && person.email.toLowerCase() === typed.value)?.person;
 };
 
 export const handler = page({

@@ -38,7 +38,11 @@ export async function cancelSessionRoute(
   const props = { session, form: method === "GET" ? definition.blank() : parsed };
   const successUrl = `${routes.session(session.id)}?said=cancel`;
   if (session.state === "cancelled" && method === "GET") return seeOther(successUrl);
-  if (session.state !== "open" && session.state !== "cancelled") {
+  const isRepeat =
+    session.state === "cancelled" &&
+    session.cancelled?.by === viewer.person.id &&
+    session.cancelled.reason === parsed.values?.reason;
+  if (session.state !== "open" && !isRepeat) {
     return htmlReply(pageContext, SessionActionRefusedPage, { ...props, ...closed }, 409);
   }
   const box = await deps.ballotBoxes.find(session.id, 1);

@@ -13,7 +13,7 @@ import {
   currentStageName,
 } from "../../../nominations/dossier/dossier-work.rules.ts";
 import type { Viewer } from "../../../platform/pure/page-context.ts";
-import { areIndependent } from "../../../platform/pure/people/independence.ts";
+import { mayConfirmMeeting } from "../../bloc-meeting/confirmer.rules.ts";
 import { blocsPath, newBlocSessionPath } from "../bloc-paths.rules.ts";
 import { listOpenableBodies } from "../session-body.rules.ts";
 
@@ -47,9 +47,9 @@ export function voteOpeningWork(dossier: DossierRecord, now: Instant): Obligatio
   const { blocMeeting: meeting } = nomination;
   const own = { ...opening, takesOver: undefined };
   if (meeting && vote.cluster) {
-    const mayAct = ({ person }: Viewer) =>
-      !meeting.authorIds.includes(person.id) &&
-      (meeting.authors ?? []).every((author) => areIndependent(author, person, since));
+    const { cluster } = vote;
+    const mayAct = (viewer: Viewer) =>
+      !meeting.authorIds.includes(viewer.person.id) && mayConfirmMeeting(viewer, cluster, meeting.authors ?? [], since);
     return [{ ...own, kind: "blocMeeting", ...at(routes.meeting(meeting.id), vote.cluster.name), mayAct }];
   }
   if (season.allianceId !== undefined) {

@@ -4,6 +4,7 @@ import { parse } from "node-html-parser";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { amendDecision } from "../../../../functions/decisions/amend/amend-decision.ts";
 import { startAmendment, type AmendmentInput } from "../../../../functions/decisions/amend/start-amendment.ts";
+import { cancelDecision } from "../../../../functions/decisions/cancel/cancel-decision.ts";
 import { issueDecision } from "../../../../functions/decisions/issue/issue-decision.ts";
 import { publishDecision } from "../../../../functions/decisions/issue/publish-decision.ts";
 import { cancelUnsignedDecision } from "../../../../functions/decisions/record/end-decision.ts";
@@ -12,7 +13,7 @@ import { verifyDecision } from "../../../../functions/decisions/verify/verify-de
 import { listNominations } from "../../../../functions/nominations/list/list-nominations.ts";
 import type { Decision } from "../../../../schemas/decision.ts";
 import { formatDecisionNumber } from "../../../../schemas/rules/decisions/decision-number.rules.ts";
-import { aViewer, aPageRequest } from "../../../support/a-request.ts";
+import { aViewer, aPageRequest, aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
 import { withEveryFault } from "../../../support/fault-injection.ts";
 import { anApproval, decisionFixture } from "../decision-fixture.ts";
@@ -110,6 +111,23 @@ describe("amending an issued decision", () => {
     await cancelUnsignedDecision(deps, first!.id, by);
     expect((await deps.getDecision(original.id)).pending).toBeUndefined();
     expect(await start({ ...second!, id: newId() })).toBe("drafted");
+  });
+
+  it("takes a form that comes again as a repeat only if its content is the same", async () => {
+    const original = await createPublishedDecision();
+    const correction = aNameCorrection(original);
+    expect([await start(correction), await start(correction)]).toEqual(["drafted", "drafted"]);
+    expect(await start({ ...aNameCorrection(original, "HTX Tên Khác"), id: correction.id })).toBe("pending");
+  });
+
+  it("takes a second cancellation as a repeat only if its reason is the same", async () => {
+    const correction = aNameCorrection(await createPublishedDecision());
+    await start(correction);
+    const cancel = async (reason: string) => {
+      const request = { method: "POST", params: { id: correction.id }, form: new URLSearchParams({ reason }) } as const;
+      return (await cancelDecision(deps, aSignedInRequest(aViewer("desk"), request))).status;
+    };
+    expect([await cancel("Nhầm tên"), await cancel("Nhầm tên"), await cancel("Sai căn cứ")]).toEqual([303, 303, 409]);
   });
 
   it("refuses an unpublished decision, an amending decision, a revoked decision and an empty change", async () => {

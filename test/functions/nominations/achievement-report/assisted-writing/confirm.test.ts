@@ -6,6 +6,7 @@ import { openStage } from "../../../../../functions/nominations/stages/open-stag
 import { startNomination } from "../../../../../functions/nominations/start/start-nomination.ts";
 import { submitNomination } from "../../../../../functions/nominations/submit/submit-nomination.ts";
 import { showDossier } from "../../../../../functions/tracking/show-dossier.ts";
+import { loadTasks } from "../../../../../functions/work/records/load-tasks.ts";
 import { FactName } from "../../../../../schemas/nominations/assisted-writing.ts";
 import { RegistryFile } from "../../../../../schemas/registry/registry-file.ts";
 import { anAcceptedFile, requiredFlagSlots } from "../../../../support/a-nomination.ts";
@@ -79,6 +80,17 @@ const allConfirmed = Object.fromEntries(FactName.options.map((name) => [name, "r
 const submit = async (who = "lan") => post(submitNomination, who, { seen: String((await deps.nomination(1)).version) });
 
 describe("a dossier that a provincial reviewer writes for a cooperative", () => {
+  it("is an officer's task only while its page lets her confirm it", async () => {
+    await createCompleteDossier();
+    const token = await requestConfirmation();
+    const listKinds = async () => (await loadTasks(deps, signedInAs("hoa"))).rows.map(({ kind }) => kind);
+    expect(await listKinds()).toContain("facts");
+    const people = [{ ...signedInAs("lan").person, name: "Y Hoa" }];
+    await deps.registry.saveEdit({ people }, { kind: "corrected", actor: { kind: "system" }, facts: {} });
+    await expect(confirmByLink(deps, factsRequest(token))).rejects.toMatchObject({ name: "Forbidden" });
+    expect(await listKinds()).not.toContain("facts");
+  });
+
   it("can be submitted only after the officer confirms each current part, and records who did what", async () => {
     await createCompleteDossier();
     expect((await submit()).status).toBe(422);

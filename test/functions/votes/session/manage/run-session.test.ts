@@ -159,7 +159,8 @@ describe("ending a session early", () => {
     expect((await deps.loadSession(1)).state).toBe("open");
     expect((await cancel({ reason: " " })).status).toBe(422);
     expect((await cancel({ reason: "Danh sách thiếu một đề nghị" })).status).toBe(303);
-    expect((await cancel({ reason: "Lần nữa" })).status).toBe(303);
+    expect((await cancel({ reason: "Danh sách thiếu một đề nghị" })).status).toBe(303);
+    expect((await cancel({ reason: "Lần nữa" })).status).toBe(409);
     expect(await deps.loadSession(1)).toMatchObject({
       state: "cancelled",
       keys: [],

@@ -1,0 +1,17 @@
+import type { Instant } from "../../../schemas/primitives.ts";
+import type { Account, Cluster } from "../../../schemas/registry/registry.ts";
+import type { Viewer } from "../../platform/pure/page-context.ts";
+import { areIndependent } from "../../platform/pure/people/independence.ts";
+import { findDeskSeat } from "../../platform/pure/permissions.ts";
+import { findBlocReviewerSeat } from "../session/session-body.rules.ts";
+
+/** A reviewer or the desk confirms, if independent of the authors and without a seat in a member unit. */
+export const mayConfirmMeeting = (
+  viewer: Viewer,
+  bloc: Cluster,
+  authors: readonly Account[],
+  sentAt: Instant,
+): boolean =>
+  (findBlocReviewerSeat(viewer, bloc) ?? findDeskSeat(viewer)) !== undefined &&
+  authors.every((author) => areIndependent(author, viewer.person, sentAt)) &&
+  !viewer.seats.some(({ organisationId }) => bloc.members.includes(organisationId));
