@@ -31,7 +31,7 @@ export const buildSessionWrites = (session: Session): TableWrite[] => [
   },
   ...(isUnfinished(session) ? [] : [buildLeaveWrite(unfinishedSessions, keys.session(session.id), session.closesAt)]),
   ...splitIntoParts(session).map((part): TableWrite => ({
-    put: { ...keys.sessionPart(session.id, buildPartSortKey(part)), ...part },
+    put: { ...keys.sessionPart(session.id, buildPartSortKey(part)), ...part, things: JSON.stringify(part.things) },
   })),
   ...(session.version === 0
     ? [
@@ -80,15 +80,30 @@ export const SessionItem = Session.omit({ electorate: true, candidates: true }).
 
 const part = { item: z.literal("part"), at: z.int().nonnegative() };
 
+/**
+ * A part's list is stored as JSON text, which is much cheaper to read than nested attributes. Data
+ * formats before 8 stored the list itself.
+ */
+const listOf = <Item extends z.ZodType>(item: Item) =>
+  z.preprocess((stored, context): unknown => {
+    if (typeof stored !== "string") return stored;
+    try {
+      return JSON.parse(stored);
+    } catch {
+      context.addIssue("The list is not JSON");
+      return z.NEVER;
+    }
+  }, z.array(item));
+
 /** A chunk of a session's voters, its nominees, or one round's results. */
 const SessionPart = z.discriminatedUnion("of", [
-  z.object({ ...part, of: z.literal("electorate"), things: z.array(Voter) }),
-  z.object({ ...part, of: z.literal("candidates"), things: z.array(Candidate) }),
+  z.object({ ...part, of: z.literal("electorate"), things: listOf(Voter) }),
+  z.object({ ...part, of: z.literal("candidates"), things: listOf(Candidate) }),
   z.object({
     ...part,
     of: z.literal("results"),
     round: z.int().positive(),
-    things: z.array(CandidateResult),
+    things: listOf(CandidateResult),
   }),
 ]);
 type SessionPart = z.infer<typeof SessionPart>;

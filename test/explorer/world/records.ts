@@ -34,7 +34,7 @@ export type Stored = {
   season: registry.Season;
   session: Session;
   /** A session's voters, nominees or results. */
-  part: { PK: string; of: string; round?: number; things: never[] };
+  part: { PK: string; of: string; round?: number; things: string };
   stall: { stall?: Stall };
   submission: ProvinceSubmission;
 };
@@ -95,7 +95,7 @@ export function createRecords() {
     const listOf = (name: string, round?: number) =>
       all("part")
         .filter((part) => part.PK.endsWith(session.id) && part.of === name && part.round === round)
-        .flatMap(({ things }) => things);
+        .flatMap(({ things }) => JSON.parse(things) as never[]);
     if (listOf("electorate").length === 0)
       throw new Error(`The voters of ${session.id} are not stored where the explorer reads them`);
     return {

@@ -195,7 +195,7 @@ describe("a session checkpointed at opening", () => {
     const changed = [expect.stringMatching(/: changed since checkpoint \d+ of /)];
     await season.tamper("work", keys.sessionPart(sessionId, "ELECTORATE#000"), (item) => ({
       ...item,
-      things: (item["things"] as object[]).slice(1),
+      things: JSON.stringify((JSON.parse(String(item["things"])) as object[]).slice(1)),
     }));
     expect(await differences()).toEqual(changed);
     await season.restore();

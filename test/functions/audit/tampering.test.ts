@@ -173,9 +173,7 @@ describe("electorate tampering", () => {
   it("detects the replacement of a member who did not vote", async () => {
     await season.tamper("work", electorate, (item) => ({
       ...item,
-      things: (item["things"] as Record<string, unknown>[]).map((entry) =>
-        entry["personId"] === "voter-6" ? { ...entry, personId: "voter-9" } : entry,
-      ),
+      things: String(item["things"]).replace('"personId":"voter-6"', '"personId":"voter-9"'),
     }));
     expect(await season.findDifferences(sessionId)).toEqual([
       expect.stringMatching(/, as opened: changed since checkpoint 1 of /),
@@ -192,13 +190,26 @@ describe("ballot box tampering", () => {
   });
 });
 
+describe("a session whose lists are nested attributes, as before data format 8", () => {
+  it("reads the same and verifies", async () => {
+    const before = await season.deps.sessions.find(sessionId);
+    for (const name of ["ELECTORATE#000", "CANDIDATES#000", "RESULTS#1#000"])
+      await season.tamper("work", keys.sessionPart(sessionId, name), (item) => ({
+        ...item,
+        things: JSON.parse(String(item["things"])) as unknown,
+      }));
+    expect(await season.deps.sessions.find(sessionId)).toEqual(before);
+    expect(await season.findDifferences()).toEqual([]);
+  });
+});
+
 describe("result tampering", () => {
   const part = keys.sessionPart(sessionId, "RESULTS#1#000");
 
   it("detects an added vote even when the digest is recomputed", async () => {
     const addVote = (item: Record<string, unknown>) => {
-      const [first, ...rest] = item["things"] as Record<string, unknown>[];
-      return { ...item, things: [{ ...first, agree: Number(first!["agree"]) + 1 }, ...rest] };
+      const [first, ...rest] = JSON.parse(String(item["things"])) as Record<string, unknown>[];
+      return { ...item, things: JSON.stringify([{ ...first, agree: Number(first!["agree"]) + 1 }, ...rest]) };
     };
     await season.tamper("work", part, addVote);
     const { digest: _digest, ...result } = (await season.deps.sessions.find(sessionId))!.results[0]!;
