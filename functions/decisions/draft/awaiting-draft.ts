@@ -1,6 +1,7 @@
 import type { Decision } from "../../../schemas/decision.ts";
 import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import type { Id } from "../../../schemas/primitives.ts";
+import { hasCouncilVote } from "../../nominations/stages/routes.rules.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { Page } from "../../ports/paging.ts";
 import { findDrafter } from "./drafting-work.rules.ts";
@@ -38,7 +39,7 @@ export async function loadNominationsAwaitingDraft(
     const claim = claims.get(nomination.decisionId ?? "");
     const isOwn = ownDecisionId !== undefined && nomination.decisionId === ownDecisionId;
     if (!isOwn && findDrafter(nomination, claim, clock.now()) !== "desk") return [];
-    const voted = nomination.route.some(({ name }) => name === "council-vote");
+    const voted = hasCouncilVote(nomination.route);
     return [{ nomination, before: voted ? claim : undefined }];
   });
   return { items, ...rest };

@@ -6,6 +6,7 @@ import { addSeconds } from "../../../schemas/values/dates.ts";
 import { deskSeat, type Obligation } from "../../../schemas/work/obligation.ts";
 import type { DossierRecord } from "../../../schemas/work/work-records.ts";
 import { aboutStage, administratorTakesOver, currentStageName } from "../../nominations/dossier/dossier-work.rules.ts";
+import { hasCouncilVote } from "../../nominations/stages/routes.rules.ts";
 
 /** Longer than any Lambda timeout: by then the claiming request has saved its decision or never will. */
 const claimTimeoutSeconds = 120;
@@ -25,7 +26,7 @@ export function findDrafter(
     return isListed && claim.state !== "cancelled" ? "drafted" : "desk";
   }
   const isBeingSaved = decisionId !== undefined && addSeconds(updatedAt, claimTimeoutSeconds) > now;
-  return isBeingSaved || route.some(({ name }) => name === "council-vote") ? "system" : "desk";
+  return isBeingSaved || hasCouncilVote(route) ? "system" : "desk";
 }
 
 export function draftingWork(dossier: DossierRecord, now: Instant): Obligation<"decision" | "takeOver">[] {

@@ -15,6 +15,7 @@ import { submittedListId } from "../people-list/people-list.rules.ts";
 import { buildScoreCheckMails } from "../scores/score-check-mails.ts";
 import { determineNextHolder } from "./next-holder.ts";
 import { loadRecusedHolders } from "./recusals.ts";
+import { hasCouncilVote } from "./routes.rules.ts";
 import { parkTaskToken } from "./wait.ts";
 
 /** The desk is notified of a signature stage, because it drafts the decision. */
@@ -46,9 +47,11 @@ export async function openStage(
     stage.visit === 1 && submittedListId(nomination) !== undefined ? buildSubmissionReceipts(deps, nomination) : [],
     buildScoreCheckMails(deps, nomination),
   ]);
+  // The system drafts what a council chose. Looking for the desk's news would load all its tasks for each name.
+  const isDraftedBySystem = stage.kind === "signature" && hasCouncilVote(nomination.route);
   await Promise.all([
     deps.mailer.send(...mails.flat()),
-    sendDigestToHolders(deps, stage.kind === "signature" ? desk : stage.holder),
+    isDraftedBySystem ? undefined : sendDigestToHolders(deps, stage.kind === "signature" ? desk : stage.holder),
   ]);
   await recordStallOfStage(deps, nomination, stage);
   return { parked: true };
@@ -80,7 +83,7 @@ const startPublication = async (
   { published, route, seasonId }: Nomination,
   stage: StageName,
 ): Promise<Pick<Nomination, "published">> => {
-  const precedesCouncilVote = stage === "appraisal" && route.some(({ name }) => name === "council-vote");
+  const precedesCouncilVote = stage === "appraisal" && hasCouncilVote(route);
   const days = published || !precedesCouncilVote ? undefined : (await registry.findSeason(seasonId))?.daysPublished;
   const from = clock.now();
   return days === undefined ? {} : { published: { from, until: dueAfterWorkingDays(from, days) } };

@@ -43,3 +43,6 @@ const skippedStages = ({ award, owner }: StageRouteInput): readonly StageName[] 
   const national: readonly StageName[] = isNationalAward(award) ? [] : ["appraisal", "council-vote"];
   return owner === "provincial-alliance" ? ["province-review", ...national] : national;
 };
+
+export const hasCouncilVote = (route: readonly PlannedStage[]): boolean =>
+  route.some(({ name }) => name === "council-vote");

@@ -1,5 +1,5 @@
 import { parse } from "node-html-parser";
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
 import { loadNominationsAwaitingDraft } from "../../../../functions/decisions/draft/awaiting-draft.ts";
 import { draftDecision, draftDecisionForGroup } from "../../../../functions/decisions/draft/draft-decision.ts";
 import { listDecisions } from "../../../../functions/decisions/draft/list-decisions.ts";
@@ -34,6 +34,14 @@ describe("drafting a decision at the desk", () => {
     const reply = await listDecisions(deps, { ...request, viewer });
     return { ...reply, page: parse(String(reply.body)) };
   };
+
+  it("prepares no digest for the desk about a name that a council chose", async () => {
+    const route = (["decision", "council-vote"] as const).map((name) => ({ name, secondsToAnswer: 1 }));
+    const { id } = await deps.nominate({ route });
+    using listHeld = vi.spyOn(deps.mailRecords, "listHeldForDigest");
+    await openStage(deps, { nominationId: id, current: 0, visit: 1, taskToken: "open" });
+    expect(listHeld).not.toHaveBeenCalled();
+  });
 
   it("notifies the desk once a day of waiting nominations, except those that a council decides", async () => {
     const open = ({ id }: { readonly id: string }) =>
