@@ -15,13 +15,20 @@ import { minutesMessages as messages } from "./minutes.messages.ts";
 export const describeThresholds = (session: Session): string[] => {
   const day = toLocalDate(session.opensAt);
   const awards = [...new Set(session.candidates.map(({ award }) => award))];
-  const bases = awards.map((award) => {
+  const awardsByBasis = Map.groupBy(awards, (award) => {
     const { absent, basis } = sessionRule(session, award, day);
     return session.allianceId === undefined ? voteMessages.vi.basis[absent][basis] : blocVoteMessages.vi.basis;
   });
   return [
     ...awards.flatMap((award) => describeAwardThreshold(session, award)),
-    ...new Set(bases),
+    ...Array.from(awardsByBasis, ([basis, own]) =>
+      awardsByBasis.size === 1
+        ? basis
+        : messages.forAwards(
+            own.map((award) => awardNameOn(award, day)),
+            basis,
+          ),
+    ),
     ...(session.placesByKind ? [voteMessages.vi.placesByKind(session.placesByKind)] : []),
   ];
 };

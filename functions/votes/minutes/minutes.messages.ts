@@ -91,6 +91,7 @@ export const minutesMessages = {
     tooFew: `Không công bố số phiếu của đối tượng có dưới ${sessionRules.minVotersForSecrecy} phiếu, để giữ bí mật lá phiếu.`,
   },
 
+  forAwards: (awards: readonly string[], rule: string) => `Đối với ${awards.join("; ")}: ${rule}`,
   atLeast: (share: string) => `từ ${share} tổng số thành viên trở lên`,
   majority: "trên một nửa tổng số thành viên",
   by: (citation: string) => `, theo ${citation}`,
