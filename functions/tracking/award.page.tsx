@@ -18,35 +18,38 @@ export const AwardCeremony = ({ nomination, award }: Props) => {
   const messages = issuedMessages[language];
   const { number, date, verifyUrl } = award.certificate;
   return (
-    <Ceremony
-      caption={messages.congratulations}
-      title={nomination.nominee.name}
-      lead={messages.awarded(getAward(nomination.award).name[language])}
-      facts={[
-        { label: messages.number, value: formatDecisionNumber(number) },
-        { label: messages.date, value: formatShortDate(date) },
-      ]}
-      miniature={<CertificateMiniature {...award} />}
-    >
-      <ButtonLink href={routes.nominationCertificatePdf(nomination.id)} download>
-        {messages.downloadCertificate}
-      </ButtonLink>
-      {award.hasOthers && nomination.decisionId !== undefined && (
-        <ButtonLink href={routes.decisionCertificatesPdf(nomination.decisionId)} kind="secondary" download>
-          {messages.downloadOwnCertificates}
+    <>
+      <Ceremony
+        caption={messages.congratulations}
+        title={nomination.nominee.name}
+        lead={messages.awarded(getAward(nomination.award).name[language])}
+        facts={[
+          { label: messages.number, value: formatDecisionNumber(number) },
+          { label: messages.date, value: formatShortDate(date) },
+        ]}
+        miniature={<CertificateMiniature {...award} />}
+      >
+        <ButtonLink href={routes.nominationCertificatePdf(nomination.id)} download>
+          {messages.downloadCertificate}
         </ButtonLink>
-      )}
-      {nomination.decisionId !== undefined && (
-        <ButtonLink href={routes.decisionAwardeesSheet(nomination.decisionId)} kind="secondary" download>
-          {awardeeMessages[language].download}
+        {award.hasOthers && nomination.decisionId !== undefined && (
+          <ButtonLink href={routes.decisionCertificatesPdf(nomination.decisionId)} kind="secondary" download>
+            {messages.downloadOwnCertificates}
+          </ButtonLink>
+        )}
+        {nomination.decisionId !== undefined && (
+          <ButtonLink href={routes.decisionAwardeesSheet(nomination.decisionId)} kind="secondary" download>
+            {awardeeMessages[language].download}
+          </ButtonLink>
+        )}
+        <ButtonLink href={routes.verifyDecisionPdf(number, yearOf(date))} kind="secondary" download>
+          {messages.downloadDecision}
         </ButtonLink>
-      )}
-      <ButtonLink href={routes.verifyDecisionPdf(number, yearOf(date))} kind="secondary" download>
-        {messages.downloadDecision}
-      </ButtonLink>
-      <ButtonLink href={new URL(verifyUrl).pathname} kind="secondary">
-        {messages.verify}
-      </ButtonLink>
-    </Ceremony>
+        <ButtonLink href={new URL(verifyUrl).pathname} kind="secondary">
+          {messages.verify}
+        </ButtonLink>
+      </Ceremony>
+      {award.certificate.mode !== "mock" && <p class="hint">{messages.unsignedCertificate}</p>}
+    </>
   );
 };

@@ -132,6 +132,7 @@ export const buildAmendment = async (
         subject: decisionSubject(original, season.kind),
         changes: changes.filter((entry) => awardees.some(({ nominationId }) => nominationId === entry.nominationId)),
         lines: affectedLines,
+        citesBriefly: true,
         whole: awardees.length === activeAwardees.length,
       },
       openedAt: now,

@@ -2,7 +2,7 @@ import type { Amendment, Decision, AwardeeLineChange } from "../../../schemas/de
 import type { Article, DecisionDocument, PrintedAwardee } from "../../../schemas/documents/document.ts";
 import type { SeasonKind } from "../../../schemas/registry/registry.ts";
 import { formatAwardeeCount, formatAwardeeKinds } from "../../nominations/letters/grant.rules.ts";
-import { formatFullCitation, decisionSubject } from "./decision-names.rules.ts";
+import { formatBriefCitation, formatFullCitation, decisionSubject } from "./decision-names.rules.ts";
 
 type AmendmentText = Pick<DecisionDocument, "subject" | "bases" | "articles" | "appendix">;
 
@@ -56,17 +56,14 @@ export const buildAmendmentText = (
   };
 };
 
-/**
- * Inserts the provision, the original decision and the requester after the laws and before the
- * proposer, who comes last.
- */
-const buildLegalBases = (decision: Decision, amends: Amendment, bases: readonly string[]): string[] => [
-  ...bases.slice(0, -1),
-  `Căn cứ ${stripBasisPrefix(amends.basis)}`,
-  `Căn cứ ${formatFullCitation(amends, decision)} ${lowerFirst(amends.subject)}`,
-  `Xét đề nghị của ${trimEndPunctuation(amends.askedBy)}`,
-  ...bases.slice(-1),
-];
+/** Inserts the provision and the requester after the laws. The proposer comes last. */
+const buildLegalBases = (decision: Decision, amends: Amendment, bases: readonly string[]): string[] => {
+  const laws = [...bases.slice(0, -1), `Căn cứ ${stripBasisPrefix(amends.basis)}`];
+  const [requester, proposer = ""] = [trimEndPunctuation(amends.askedBy), bases.at(-1)];
+  if (amends.citesBriefly) return [...laws, proposer.replace("của", () => `của ${requester} và của`)];
+  const original = `Căn cứ ${formatFullCitation(amends, decision)} ${lowerFirst(amends.subject)}`;
+  return [...laws, original, `Xét đề nghị của ${requester}`, proposer];
+};
 
 const buildChangesArticle = (decision: Decision, { act, changes, ...amends }: Amendment): Article => {
   const cited = formatFullCitation(amends, decision);
@@ -122,8 +119,10 @@ const buildEffectParagraphs = (decision: Decision, amends: Amendment): string[] 
   const { act, whole, reason } = amends;
   const reasonClause = `Lý do: ${trimEndPunctuation(reason)}.`;
   const effectiveClause = "Quyết định này có hiệu lực kể từ ngày ký.";
-  const unchangedClause = `Các nội dung khác của ${formatFullCitation(amends, decision)} không thay đổi. ${effectiveClause}`;
-  if (act !== "revoke") return [reasonClause, unchangedClause];
+  const cited = amends.citesBriefly ? formatBriefCitation(amends) : formatFullCitation(amends, decision);
+  const unchangedClause = `Các nội dung khác của ${cited} không thay đổi. ${effectiveClause}`;
+  if (act !== "revoke")
+    return amends.citesBriefly ? [`${reasonClause} ${unchangedClause}`] : [reasonClause, unchangedClause];
   const recoveryClause = `Thu hồi hiện vật khen thưởng và tiền thưởng đã trao cho các ${formatAwardeeKinds(decision.awardees)} nêu tại Điều 1; Ban Tổ chức cán bộ chủ trì, phối hợp với các đơn vị có liên quan thực hiện.`;
   return [reasonClause, recoveryClause, whole ? effectiveClause : unchangedClause];
 };

@@ -1,4 +1,4 @@
-import type { Decision, IssuedDocument } from "../../../schemas/decision.ts";
+import type { Decision, IssuedDocument, LegalTerms } from "../../../schemas/decision.ts";
 import type { DocumentMode } from "../../../schemas/documents/document.ts";
 import { buildLegalRegister } from "../../../schemas/law/legal-register.rules.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
@@ -8,6 +8,7 @@ import { NotFound } from "../../platform/pure/errors.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { Signer } from "../sign/signer.rules.ts";
 import { buildDecisionDocument } from "./decision-document.rules.ts";
+import { legalTermsOn } from "./legal-terms.rules.ts";
 
 /**
  * The signer, the day that determines which regulations are cited, and whether the document is a
@@ -28,22 +29,30 @@ export async function composeDecision(
   decision: Decision,
   options: ComposeOptions,
 ): Promise<IssuedDocument> {
-  const [season, legalChanges] = await Promise.all([
+  const [season, legalTerms] = await Promise.all([
     registry.findSeason(decision.seasonId),
     // A signed decision has its own stored terms.
-    decision.approval ? [] : registry.listLegalChanges(),
+    decision.approval ? decision.legalTerms : loadLegalTerms(registry, decision, options.day),
   ]);
   if (!season) throw new NotFound(decision.seasonId);
   const ids = decision.awardees.map(({ nominee }) => nominee.organisationId);
   return buildDecisionDocument({
     ...options,
-    decision,
+    decision: { ...decision, legalTerms },
     season,
     publicUrl,
-    register: buildLegalRegister(legalChanges),
     organisations: await registry.findOrganisations(ids),
     council: await loadCouncilResult(sessions, decision),
   });
+}
+
+export async function loadLegalTerms(
+  registry: Deps["registry"],
+  { award }: Decision,
+  day: LocalDate,
+): Promise<LegalTerms> {
+  const [changes, regulations] = await Promise.all([registry.listLegalChanges(), registry.listRegulations()]);
+  return legalTermsOn(award, day, buildLegalRegister(changes), regulations);
 }
 
 const loadCouncilResult = async (

@@ -2,7 +2,6 @@ import { getAward } from "../../../schemas/catalogue/awards.ts";
 import { signingBodies } from "../../../schemas/catalogue/documents/signing-capacities.ts";
 import type { Decision, IssuedDocument } from "../../../schemas/decision.ts";
 import type { Article, DecisionDocument, PrintedAwardee, DocumentMode } from "../../../schemas/documents/document.ts";
-import type { LegalRegister } from "../../../schemas/law/legal-register.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { Organisation, SeasonKind } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
@@ -25,8 +24,6 @@ export type DecisionFacts = {
   readonly signer: Signer;
   /** The day that determines which regulations are cited: the signing day, or today for a draft. */
   readonly day: LocalDate;
-  /** What a draft cites and pays. A signed decision has its own stored terms. */
-  readonly register?: LegalRegister | undefined;
   readonly mode: DocumentMode;
   readonly publicUrl: string;
 };
@@ -47,7 +44,7 @@ export const buildDecisionDocument = (facts: DecisionFacts): IssuedDocument => {
   const base = { ...text, ...(record && { record }) };
   if (!amends) return { ...base, ...(appendix && { appendix }) };
   const { decidedBy } = signingBodies[getAward(decision.award).signedFor];
-  const { bases, grant } = decisionWording(decision, season.kind, day, facts.register);
+  const { bases, grant } = decisionWording(decision, season.kind, day);
   const context = {
     season: season.kind,
     grant,
@@ -63,7 +60,7 @@ const buildGrantingDocument = (facts: DecisionFacts): DecisionDocument => {
   const { decision, season, council, signer, day, mode, publicUrl } = facts;
   const { authority, decidedBy } = signingBodies[getAward(decision.award).signedFor];
   const { number, date, tallyDigest, chainHead } = decision;
-  const wording = decisionWording(decision, season.kind, day, facts.register);
+  const wording = decisionWording(decision, season.kind, day);
   const { grant, merits } = wording;
   const rows = fillMissingMerits(formatAwardeeLines(decision, facts.organisations), merits);
 

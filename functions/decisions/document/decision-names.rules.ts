@@ -18,6 +18,10 @@ export const formatFullCitation = ({ number, date }: NumberAndDate, { award }: P
   return `Quyết định số ${formatDecisionNumber(number)} ${formatOfficialDate(date)} của ${decidedBy}`;
 };
 
+/** Nghị định 30/2020/NĐ-CP asks for one full citation of a document, and elsewhere only for its kind and number. */
+export const formatBriefCitation = ({ number }: NumberAndDate): string =>
+  `Quyết định số ${formatDecisionNumber(number)}`;
+
 /**
  * Returns the Vietnamese subject line of a decision, whether it grants awards or amends another
  * decision.
@@ -26,7 +30,9 @@ export const decisionSubject = (decision: Decision, season: SeasonKind): string 
   decision.amends ? amendingSubject(decision, decision.amends) : formatGrantSubject(decision, season);
 
 const amendingSubject = (decision: Decision, amends: Amendment): string => {
-  const citation = formatFullCitation(amends, decision);
+  const citation = amends.citesBriefly
+    ? `${formatBriefCitation(amends)} ${formatOfficialDate(amends.date)}`
+    : formatFullCitation(amends, decision);
   switch (amends.act) {
     case "correct":
       return `Về việc đính chính ${citation}`;

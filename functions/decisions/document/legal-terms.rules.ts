@@ -6,6 +6,7 @@ import { catalogueRegister, selectLegalRows } from "../../../schemas/law/legal-r
 import type { LegalRegister } from "../../../schemas/law/legal-register.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import { isInForce } from "../../../schemas/values/dates.ts";
+import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
 import { charterLegalBases, standardLegalBases } from "../../nominations/letters/bases.rules.ts";
 
 /**
@@ -16,11 +17,18 @@ export const legalTermsOn = (
   award: AwardCode,
   day: LocalDate,
   register: LegalRegister = catalogueRegister,
+  regulations: readonly VoteRegulation[] = [],
 ): LegalTerms => {
+  // Rules for voting on other awards do not govern this one, unless they are the general statute.
+  const own = regulations.filter(
+    ({ awards, bodies, subject = "" }) =>
+      /quy chế (?:công tác )?thi đua\W+(?:và )?khen thưởng/iu.test(subject) ||
+      (bodies.includes("council") && awards.some((code) => code === award)),
+  );
   const collective = calculatePrize(award, "collective", day, register);
   const individual = calculatePrize(award, "individual", day, register);
   return {
-    bases: [...charterLegalBases(day, register), ...standardLegalBases(day, register)],
+    bases: [...charterLegalBases(day, register), ...standardLegalBases(day, register, own)],
     ...(listAwardNames(award).length > 1 && { awardName: awardNameOn(award, day) }),
     prizeDong: {
       ...(collective !== undefined && { collective }),

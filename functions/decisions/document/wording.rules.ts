@@ -1,5 +1,4 @@
 import type { Decision, LegalTerms } from "../../../schemas/decision.ts";
-import type { LegalRegister } from "../../../schemas/law/legal-register.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { SeasonKind } from "../../../schemas/registry/registry.ts";
 import { formatAwardeeKinds, formatGrantPhrase, formatMerits } from "../../nominations/letters/grant.rules.ts";
@@ -14,10 +13,9 @@ export const decisionWording = (
   decision: Decision,
   season: SeasonKind,
   day: LocalDate,
-  register?: LegalRegister,
 ): ReturnType<typeof legacyWording> => {
   if (decision.approval && !decision.legalTerms) return legacyWording(decision, season, day);
-  const legalTerms = decision.legalTerms ?? legalTermsOn(decision.award, day, register);
+  const legalTerms = decision.legalTerms ?? legalTermsOn(decision.award, day);
   const { bases, prizeDong } = legalTerms;
   const { awardees } = decision;
   const named = `${awardees.length > 1 ? "các " : ""}${formatAwardeeKinds(awardees)}`;

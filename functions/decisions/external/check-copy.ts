@@ -70,14 +70,15 @@ async function listChangesSinceApproval(
   date: LocalDate,
   seatDays: readonly LocalDate[],
 ): Promise<ChangeSinceApproval[]> {
-  const [changes, seats] = await Promise.all([
+  const [changes, regulations, seats] = await Promise.all([
     registry.listLegalChanges(),
+    registry.listRegulations(),
     registry.listTermsByPerson(decision.approval.personId),
   ]);
   const own = seats.filter(({ role }) => role === signingSeat.role);
   return [
     ...(seatDays.every((day) => own.some((seat) => isInForce(seat, day))) ? [] : ["former-signer" as const]),
-    ...(hasOtherTerms(decision, date, buildLegalRegister(changes)) ? ["other-terms" as const] : []),
+    ...(hasOtherTerms(decision, date, buildLegalRegister(changes), regulations) ? ["other-terms" as const] : []),
   ];
 }
 

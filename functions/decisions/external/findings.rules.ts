@@ -3,6 +3,7 @@ import type { CopyFinding, CopyInspection } from "../../../schemas/documents/ext
 import type { LegalRegister } from "../../../schemas/law/legal-register.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
+import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
 import { legalTermsOn } from "../document/legal-terms.rules.ts";
 
 /** An ordinary office causes these with a correct paper. */
@@ -55,9 +56,13 @@ export function hasOtherTerms(
   { award, amends, legalTerms }: Decision,
   day: LocalDate,
   register: LegalRegister,
+  regulations: readonly VoteRegulation[],
 ): boolean {
   if (!legalTerms) return false;
-  const terms = legalTermsOn(award, day, register);
-  // An amendment prints no prize.
-  return canonicalJson(amends ? { ...legalTerms, bases: terms.bases } : terms) !== canonicalJson(legalTerms);
+  // An approval under data format 7 stored the register's statute, even if the desk had entered a later one.
+  return [regulations, []].every((entered) => {
+    const terms = legalTermsOn(award, day, register, entered);
+    // An amendment prints no prize.
+    return canonicalJson(amends ? { ...legalTerms, bases: terms.bases } : terms) !== canonicalJson(legalTerms);
+  });
 }

@@ -1,4 +1,5 @@
 import type { Decision } from "../../../schemas/decision.ts";
+import type { DocumentMode } from "../../../schemas/documents/document.ts";
 import type { Mail, MailKind } from "../../../schemas/messaging/mail.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Person, Season } from "../../../schemas/registry/registry.ts";
@@ -18,16 +19,14 @@ const messages = {
   award: "Hình thức khen thưởng",
   season: "Đợt xét",
   honoured: "Được khen thưởng",
-  due: "Hạn ký",
   missed: (day: string) => `${day} (đã quá hạn)`,
   number: "Số",
   date: "Ngày ký",
   signer: "Người ký",
+  approver: "Người đồng ý ban hành",
   asked: {
-    subject: (due: string, award: string, count: string) => `Cần ký, ${due}: Quyết định tặng ${award} cho ${count}`,
-    again: (due: string, award: string, count: string) => `Nhắc: cần ký, ${due}: Quyết định tặng ${award} cho ${count}`,
-    amending: (due: string, name: string) => `Cần ký, ${due}: ${name}`,
-    amendingAgain: (due: string, name: string) => `Nhắc: cần ký, ${due}: ${name}`,
+    need: "ký",
+    due: "Hạn ký",
     ask: "Ban Tổ chức cán bộ trình ông/bà ký quyết định dưới đây. Xin mở đường dẫn, đọc toàn văn dự thảo và danh sách, rồi ký.",
     late: "Quyết định dưới đây đang chờ chữ ký của ông/bà. Đường dẫn trong thư này thay cho đường dẫn trong thư trước.",
     button: "Xem dự thảo và ký",
@@ -35,10 +34,23 @@ const messages = {
       "Sau khi ông/bà đồng ý, quyết định được cấp số, ký, đóng dấu và lưu trữ; mọi người có liên quan được báo qua thư.",
     silence: "Đường dẫn này chỉ dành riêng cho ông/bà; không cần tài khoản. Nếu chưa ký, không có gì được ban hành.",
   },
+  /** Where the office signs, the chairman's link only approves. */
+  askedToApprove: {
+    need: "đồng ý ban hành",
+    due: "Hạn cho ý kiến",
+    ask: "Ban Tổ chức cán bộ xin ý kiến ông/bà về quyết định dưới đây. Xin mở đường dẫn, đọc toàn văn dự thảo và danh sách, rồi đồng ý hoặc trả lại.",
+    late: "Quyết định dưới đây đang chờ ý kiến của ông/bà. Đường dẫn trong thư này thay cho đường dẫn trong thư trước.",
+    button: "Xem dự thảo và cho ý kiến",
+    consequence: "Sau khi ông/bà đồng ý, văn phòng trình ký bằng chữ ký số hoặc trên giấy.",
+    silence:
+      "Đường dẫn này chỉ dành riêng cho ông/bà; không cần tài khoản. Nếu ông/bà chưa đồng ý, không có gì được ban hành.",
+  },
   decided: {
     subject: (number: string, award: string) => `Đã ban hành Quyết định số ${number}: ${award}`,
     body: "Quyết định dưới đây đã được ký, cấp số, lưu trữ và công bố. Kết quả đã được ghi vào từng hồ sơ và báo cho cán bộ của các đơn vị. Ông/bà không cần làm gì thêm.",
     wrong: "Quyết định này ghi tên ông/bà là người ký. Nếu ông/bà không ký, xin gọi ngay số điện thoại ở cuối thư.",
+    wrongApproval:
+      "Quyết định này ghi ông/bà là người đồng ý ban hành. Nếu không đúng, xin gọi ngay số điện thoại ở cuối thư.",
     button: "Xem quyết định",
   },
   sentBack: {
@@ -73,22 +85,30 @@ export type DecisionMailFacts = {
 export const signatureRequestEmail = (
   facts: DecisionMailFacts,
   link: string,
-  { occasion, again, now }: { readonly occasion: string; readonly again: boolean; readonly now: Instant },
+  {
+    occasion,
+    again,
+    now,
+    mode,
+  }: { readonly occasion: string; readonly again: boolean; readonly now: Instant; readonly mode: DocumentMode },
 ): Mail => {
   const { decision, to } = facts;
   const due = signatureDue(decision);
   const day = formatLongDate(toLocalDate(due), "vi");
+  const asked = mode === "external" ? messages.askedToApprove : messages.asked;
+  const label = decisionEmailLabel(decision);
+  const name = decision.amends ? label : `Quyết định tặng ${label} cho ${formatAwardeeCount(decision.awardees)}`;
   return buildDecisionEmail(
     "sign-asked",
     `sign-asked-${decision.id}-${occasion}-${to.id}`.slice(0, 120),
     facts,
-    signatureRequestSubject(decision, deadlinePhrase(due, now), again),
+    `${again ? "Nhắc: cần" : "Cần"} ${asked.need}, ${deadlinePhrase(due, now)}: ${name}`,
     [
-      paragraph(again ? messages.asked.late : messages.asked.ask),
-      decisionFactsBlock(facts, [{ label: messages.due, value: due < now ? messages.missed(day) : day }]),
-      { kind: "button", label: messages.asked.button, url: link },
-      paragraph(messages.asked.consequence),
-      paragraph(messages.asked.silence),
+      paragraph(again ? asked.late : asked.ask),
+      decisionFactsBlock(facts, [{ label: asked.due, value: due < now ? messages.missed(day) : day }]),
+      { kind: "button", label: asked.button, url: link },
+      paragraph(asked.consequence),
+      paragraph(asked.silence),
     ],
   );
 };
@@ -99,7 +119,7 @@ export const signatureRequestEmail = (
  */
 export const decisionPublishedEmail = (facts: DecisionMailFacts, publicUrl: string): Mail => {
   const { decision, to } = facts;
-  const { number = 0, date = "", approval } = decision;
+  const { number = 0, date = "", approval, signedCopy } = decision;
   const isSigner = approval?.personId === to.id;
   const mail = buildDecisionEmail(
     "decided",
@@ -111,14 +131,14 @@ export const decisionPublishedEmail = (facts: DecisionMailFacts, publicUrl: stri
       decisionFactsBlock(facts, [
         { label: messages.number, value: formatDecisionNumber(number) },
         { label: messages.date, value: formatLongDate(date, "vi") },
-        ...(approval ? [{ label: messages.signer, value: approval.name }] : []),
+        ...(approval ? [{ label: signedCopy ? messages.approver : messages.signer, value: approval.name }] : []),
       ]),
       {
         kind: "button",
         label: messages.decided.button,
         url: `${publicUrl}${routes.verifyDecision(number, yearOf(date))}`,
       },
-      ...(isSigner ? [paragraph(messages.decided.wrong)] : []),
+      ...(isSigner ? [paragraph(messages.decided[signedCopy ? "wrongApproval" : "wrong"])] : []),
     ],
   );
   return isSigner ? mail : { ...mail, mayWait: true };
@@ -163,15 +183,6 @@ export function draftSentBackEmail(
     ],
   );
 }
-
-const signatureRequestSubject = (decision: Decision, due: string, again: boolean): string => {
-  if (decision.amends) {
-    const name = decisionEmailLabel(decision);
-    return again ? messages.asked.amendingAgain(due, name) : messages.asked.amending(due, name);
-  }
-  const subject = again ? messages.asked.again : messages.asked.subject;
-  return subject(due, decisionEmailLabel(decision), formatAwardeeCount(decision.awardees));
-};
 
 export const decisionEmailLabel = (decision: Decision): string => decisionLabel(decision, "vi");
 

@@ -19,6 +19,7 @@ const dependencies = [
   providers.decisions,
   providers.mailer,
   providers.mailRecords,
+  providers.mode,
   providers.nominations,
   providers.publicUrl,
   providers.registry,

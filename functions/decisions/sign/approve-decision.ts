@@ -1,6 +1,5 @@
 import type { Link } from "../../../schemas/auth/link.ts";
 import type { DecisionApproval, Awardee, Decision } from "../../../schemas/decision.ts";
-import { buildLegalRegister } from "../../../schemas/law/legal-register.rules.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { resolveLink, type DeadLinkReason, type LinkDeps } from "../../auth/resolve-link.ts";
@@ -10,7 +9,7 @@ import { withoutAcademicTitles } from "../../platform/pure/people/academic-title
 import type { Deps } from "../../ports/deps.ts";
 import { findConflictingAwardees } from "../../work/records/signer-conflicts.ts";
 import type { ArchiveDeps } from "../archive/archived-decisions.ts";
-import { legalTermsOn } from "../document/legal-terms.rules.ts";
+import { loadLegalTerms } from "../document/compose-decision.ts";
 import { loadCurrentText } from "../document/load-draft.ts";
 import { releaseForIssue, saveSigningStep } from "../external/signing-steps.ts";
 import { findEarlierIssue } from "../issue/number-decision.ts";
@@ -110,8 +109,7 @@ export async function approveDecision(
   approval: DecisionApproval,
 ): Promise<void> {
   if (decision.state !== "waiting") throw new StaleWrite(`Decision ${decision.id} is ${decision.state}, not waiting`);
-  const register = buildLegalRegister(await deps.registry.listLegalChanges());
-  const legalTerms = legalTermsOn(decision.award, toLocalDate(approval.at), register);
+  const legalTerms = await loadLegalTerms(deps.registry, decision, toLocalDate(approval.at));
   const approved = { ...decision, approval, legalTerms };
   if (deps.mode !== "external" || (await findEarlierIssue(deps, approved))) return releaseForIssue(deps, approved);
   // A paper may have been signed after an approval that the restore has lost.

@@ -24,7 +24,7 @@ const graceSeconds = 60 * 86_400;
  * conflict of interest are skipped; if that leaves no signer, the emails go to the desk instead.
  */
 export async function buildSignatureRequestEmails(
-  deps: Pick<Deps, "clock" | "nominations" | "publicUrl" | "registry">,
+  deps: Pick<Deps, "clock" | "mode" | "nominations" | "publicUrl" | "registry">,
   decision: Decision,
   isReminder: boolean,
   reminder?: string,
@@ -47,6 +47,7 @@ export async function buildSignatureRequestEmails(
       occasion,
       again: isReminder,
       now: clock.now(),
+      mode: deps.mode,
     }),
     link: {
       ...signingSeat,

@@ -11,6 +11,7 @@ const dependencies = [
   providers.decisions,
   providers.executions,
   providers.mailer,
+  providers.mode,
   providers.nominations,
   providers.publicUrl,
   providers.registry,

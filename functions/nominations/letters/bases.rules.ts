@@ -1,4 +1,4 @@
-import { citationRoles, type Regulation } from "../../../schemas/catalogue/votes/regulations.ts";
+import type { citationRoles, Regulation } from "../../../schemas/catalogue/votes/regulations.ts";
 import { catalogueRegister, selectLegalRows } from "../../../schemas/law/legal-register.rules.ts";
 import type { LegalRegister } from "../../../schemas/law/legal-register.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
@@ -49,14 +49,30 @@ export const charterLegalBases = (day: LocalDate, register: LegalRegister): stri
   citeTextsInForce(register, day, ["charter"]);
 
 /**
- * Builds the legal basis lines shared by all award documents: the confirmed laws, decrees and
- * statute in force on a day.
+ * Builds the legal basis lines shared by all award documents: the confirmed laws, decrees and statute in force on a
+ * day. A later statute that the desk entered with the voting rules takes the place of the register's.
  */
-export const standardLegalBases = (day: LocalDate, register: LegalRegister = catalogueRegister): string[] =>
-  citeTextsInForce(
-    register,
-    day,
-    citationRoles.filter((role) => role !== "charter"),
+export function standardLegalBases(
+  day: LocalDate,
+  register: LegalRegister = catalogueRegister,
+  entered: readonly VoteRegulation[] = [],
+): string[] {
+  const registered = listTextsInForce(register, day).find(({ citedAs }) => citedAs === "statute");
+  const later = entered
+    .filter((text) => issuesStatute(text) && text.from <= day && (text.date ?? "") > (registered?.date ?? ""))
+    .toSorted((a, b) => a.from.localeCompare(b.from))
+    .at(-1);
+  return [
+    ...stateLegalBases(day, register),
+    ...(later ? [citeRegulation(later)] : citeTextsInForce(register, day, ["statute"])),
+  ];
+}
+
+/** An amendment of the statute, a council's working rules and one cluster's own rules stand beside it. */
+const issuesStatute = ({ subject = "", clusters }: VoteRegulation): boolean =>
+  clusters === undefined &&
+  /^về việc ban hành quy chế (?!hoạt động|làm việc|tổ chức|quản lý).*(?:thi đua|khen thưởng)/iu.test(
+    formatSubjectClause(subject),
   );
 
 /** Builds the lines that cite only the State's texts. A province's own awards rest on no others. */
@@ -107,10 +123,13 @@ const documentKindOf = (number: string): string =>
 
 type CitationRole = (typeof citationRoles)[number];
 
-const citeTextsInForce = (register: LegalRegister, day: LocalDate, roles: readonly CitationRole[]): string[] => {
-  const texts = selectLegalRows(register, "basis")
+const listTextsInForce = (register: LegalRegister, day: LocalDate) =>
+  selectLegalRows(register, "basis")
     .filter((text) => !text.unconfirmed && isInForce(text, day))
     .toSorted((a, b) => a.date.localeCompare(b.date));
+
+const citeTextsInForce = (register: LegalRegister, day: LocalDate, roles: readonly CitationRole[]): string[] => {
+  const texts = listTextsInForce(register, day);
   return roles.flatMap((role) =>
     texts.filter(({ citedAs }) => citedAs === role).map((text) => formatLegalBasis(text, role)),
   );

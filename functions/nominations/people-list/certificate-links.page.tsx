@@ -6,7 +6,8 @@ import { issuedMessages } from "../../platform/messages/issued.messages.ts";
 
 /** One download for each decision that honours some of the nominees. */
 export const CertificateLinks = ({ nominations }: { readonly nominations: readonly Nomination[] }) => {
-  const label = issuedMessages[usePageContext().language].downloadOwnCertificates;
+  const { language, mock } = usePageContext();
+  const { downloadOwnCertificates: label, unsignedCertificate } = issuedMessages[language];
   const numbers = new Map(
     nominations.flatMap(({ ending, amended, decisionId, decisionNumber }) =>
       ending === "decided" && decisionId !== undefined && amended?.act !== "revoke"
@@ -23,6 +24,7 @@ export const CertificateLinks = ({ nominations }: { readonly nominations: readon
           </ButtonLink>
         </p>
       ))}
+      {numbers.size > 0 && !mock && <p class="hint">{unsignedCertificate}</p>}
     </>
   );
 };

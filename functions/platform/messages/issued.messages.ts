@@ -7,6 +7,8 @@ export const issuedMessages = defineMessages({
     awarded: (award: string) => `được tặng ${award}.`,
     downloadCertificate: "Tải bản in (PDF)",
     downloadOwnCertificates: "Tải tất cả bản in của đơn vị (một tệp PDF)",
+    unsignedCertificate:
+      "Bản in để trống chữ ký và con dấu, vì Liên minh HTX Việt Nam ký tay và đóng dấu trên bản chính. Quyết định đã ký là căn cứ của khen thưởng; mã QR trên bản in dẫn tới quyết định đó.",
     downloadDecision: "Tải quyết định (PDF)",
     number: "Quyết định số",
     date: "Ngày ký",
@@ -20,6 +22,8 @@ export const issuedMessages = defineMessages({
     awarded: (award: string) => `has received: ${award}.`,
     downloadCertificate: "Download the certificate (PDF)",
     downloadOwnCertificates: "Download all your awardees’ certificates (one PDF)",
+    unsignedCertificate:
+      "The certificate has no signature or seal, because the Alliance signs and seals the original by hand. The signed decision proves the award, and the certificate’s QR code leads to it.",
     downloadDecision: "Download the decision (PDF)",
     number: "Decision number",
     date: "Signed on",

@@ -27,6 +27,7 @@ const dependencies = [
   providers.links,
   providers.mailer,
   providers.mailRecords,
+  providers.mode,
   providers.nominations,
   providers.publicUrl,
   providers.registry,

@@ -20,8 +20,9 @@ export async function showLaw(
   { pageContext, query }: SignedInRequest,
 ): Promise<Reply> {
   const day = toLocalDate(clock.now());
-  const [changes, seasons, unfinished] = await Promise.all([
+  const [changes, regulations, seasons, unfinished] = await Promise.all([
     registry.listLegalChanges(),
+    registry.listRegulations(),
     registry.listSeasons(),
     decisions.listUnfinishedPage(maxDecisionsRead),
   ]);
@@ -31,7 +32,7 @@ export async function showLaw(
     register,
     touched: unfinished.items
       .filter(isSigning)
-      .filter((decision) => hasOtherTerms(decision, decision.external.entry?.date ?? day, register)),
+      .filter((decision) => hasOtherTerms(decision, decision.external.entry?.date ?? day, register, regulations)),
     hasMoreDecisions: unfinished.next !== undefined,
     seasons: seasons.filter(({ closes }) => day <= closes),
     isSaved: query.get("said") === "saved",

@@ -65,7 +65,7 @@ export function saveCorrection(
  * the new one, because links sent to the old one are void. Idempotent.
  */
 export async function followUpOnCorrection(
-  deps: DailyDigestDeps & Pick<Deps, "decisions" | "hasher" | "links" | "seatChanges">,
+  deps: DailyDigestDeps & Pick<Deps, "decisions" | "hasher" | "links" | "mode" | "seatChanges">,
   correction: PersonCorrection,
 ): Promise<void> {
   const { was, now, occasion } = correction;

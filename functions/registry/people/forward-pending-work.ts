@@ -30,7 +30,7 @@ const batchSize = 50;
  * resend the list when the recipient cannot open today's email.
  */
 export async function forwardPendingWork(
-  deps: DailyDigestDeps & Pick<Deps, "decisions">,
+  deps: DailyDigestDeps & Pick<Deps, "decisions" | "mode">,
   seat: Seat,
   newHolder: Person,
   occasion?: string,

@@ -7,7 +7,7 @@ import { forwardPendingWork } from "../people/forward-pending-work.ts";
 import { forwardOpenRequests } from "../people/resend-moved-links.ts";
 
 /** Dependencies for sending a newly appointed holder their pending work. */
-export type NotifyNewHolderDeps = DailyDigestDeps & Pick<Deps, "decisions" | "hasher" | "links">;
+export type NotifyNewHolderDeps = DailyDigestDeps & Pick<Deps, "decisions" | "hasher" | "links" | "mode">;
 
 /**
  * Notifies a newly appointed holder of the work pending for their roles, which may have arrived

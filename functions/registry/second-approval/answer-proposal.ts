@@ -143,6 +143,7 @@ export const handler = page({
       providers.links,
       providers.mailer,
       providers.mailRecords,
+      providers.mode,
       providers.nominations,
       providers.passkeys,
       providers.publicUrl,

@@ -28,6 +28,7 @@ export type ProposalAnswerDeps = Pick<
   | "mailer"
   | "mailRecords"
   | "hasher"
+  | "mode"
   | "nominations"
   | "passkeys"
   | "publicUrl"

@@ -105,7 +105,7 @@ const buildLegalBases = (
 ): string[] => {
   const day = toLocalDate(opensAt);
   const register = buildLegalRegister(legalChanges, calledAt);
-  const standard = standardLegalBases(day, register);
+  const standard = standardLegalBases(day, register, enteredRegulations);
   // The national Alliance's own regulations do not bind a province's bloc.
   if (allianceId !== undefined) return stateLegalBases(day, register);
   const clusterRegulation = selectLegalRows(register, "basis").find(({ id }) => id === "vb-172-2021");

@@ -8,7 +8,16 @@ export type ReminderDeps = Parameters<typeof loadSubmissionBlockers>[0] &
   DossierDeps &
   Pick<
     Deps,
-    "clock" | "earlierAwards" | "hasher" | "links" | "mailer" | "mailRecords" | "publicUrl" | "stalls" | "taskSources"
+    | "clock"
+    | "earlierAwards"
+    | "hasher"
+    | "links"
+    | "mailer"
+    | "mailRecords"
+    | "mode"
+    | "publicUrl"
+    | "stalls"
+    | "taskSources"
   >;
 
 /** A reminder that has fallen due. `number` is in the emails' ids, so that each is sent once. */

@@ -29,6 +29,7 @@ const dependencies = [
   providers.links,
   providers.mailer,
   providers.mailRecords,
+  providers.mode,
   providers.nominations,
   providers.publicUrl,
   providers.registry,

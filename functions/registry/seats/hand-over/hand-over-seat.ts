@@ -91,7 +91,8 @@ export const seatChangeLogFacts = (
  * successor. Idempotent.
  */
 export async function followUpOnHandOver(
-  deps: DailyDigestDeps & Pick<Deps, "ballotBoxes" | "decisions" | "hasher" | "links" | "seatChanges" | "seating">,
+  deps: DailyDigestDeps &
+    Pick<Deps, "ballotBoxes" | "decisions" | "hasher" | "links" | "mode" | "seatChanges" | "seating">,
   { seat, from, next, by, occasion }: CompletedHandOver,
 ): Promise<ForwardedWork> {
   await deps.mailer.send(...(await buildHandOverMails(deps, { seat, from, next, occasion })));

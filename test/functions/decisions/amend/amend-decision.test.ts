@@ -323,7 +323,7 @@ describe("the amendment form", () => {
     const number = formatDecisionNumber(original.number!);
     expect(text).toContain(`Hủy bỏ Quyết định số ${number} ngày 10 tháng 11 năm 2022`);
     expect(text).toContain("Căn cứ khoản 1 Điều 96 Luật Thi đua, khen thưởng;");
-    expect(text).toContain("Xét đề nghị của Thanh tra Liên minh;");
+    expect(text).toContain("Theo đề nghị của Thanh tra Liên minh và của Trưởng Ban Tổ chức cán bộ");
     expect(await deps.decisions.find(id)).toBeUndefined();
     for (let time = 0; time < 2; time += 1) {
       const sent = await post(original, "revoke", [...fields, ["action", "send"]]);

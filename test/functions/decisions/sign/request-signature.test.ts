@@ -36,6 +36,14 @@ describe("requesting a signature", () => {
     }
   });
 
+  it("asks for an approval, not a signature, where the office signs", async () => {
+    const { id } = await deps.draft([await deps.nominate()]);
+    await requestSignature({ ...deps, mode: "external" }, { decisionId: id, taskToken: "token" });
+    const { subject, text } = mailsAbout(id)[0]!;
+    expect(subject).toMatch(/^Cần đồng ý ban hành, /u);
+    expect(text).not.toMatch(/Hạn ký|rồi ký|và ký|chưa ký/u);
+  });
+
   it("resumes immediately, without an email, if the decision is already signed", async () => {
     const { id } = await deps.createApproved();
     expect(await request(id, "late")).toEqual({ parked: false });
