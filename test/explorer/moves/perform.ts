@@ -6,6 +6,7 @@ import { describePerson, findByAddress, findPerson, seatHolders } from "../world
 import { needsLink } from "../world/routes.ts";
 import { completeDossier, nominate } from "./dossiers.ts";
 import { openHome, pressButton, sendsEmail, standingKinds } from "./home.ts";
+import { filePaper } from "./papers.ts";
 import type { Play } from "./play.ts";
 import type { Intent, Move } from "./step.ts";
 import { walk } from "./walk.ts";
@@ -32,6 +33,11 @@ export async function perform(play: Play, move: Exclude<Move, MoveOf<"finish">>)
       return play.world.tabs.get(move.tab)?.();
     case "wait":
       return wait(play, move.hours);
+    case "switch-seal-mode":
+      play.world.tell(`Restart the host with SEAL_MODE=${await play.world.switchSealMode()}`);
+      return;
+    case "file-paper":
+      return filePaper(play, move.decision);
     case "roll-call":
       return callRoll(play);
   }

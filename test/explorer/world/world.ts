@@ -1,7 +1,7 @@
 import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { startHost } from "../../../infra/local/host/host.ts";
+import { type Host, type HostOptions, startHost } from "../../../infra/local/host/host.ts";
 import { demoStartMs } from "../../../infra/scenarios/demo/start-demo.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { createChooser } from "../chooser.ts";
@@ -35,6 +35,7 @@ export type Invariant =
   | "ended seats stay ended"
   | "a nominee counts once"
   | "uploads are kept"
+  | "a signed paper can be filed"
   | "texts are whole"
   | "everything finishes";
 
@@ -73,19 +74,26 @@ export async function startWorld({ seed, indexLagMs, traits }: Setting) {
   const records = createRecords();
   // The length of a step, so that waiting for a check keeps clear of the schedules.
   const scanLagMs = traits.includes("scan-lag") ? 120_000 : 0;
-  const host = await startHost({
-    dataDir,
-    port: 0,
+  let sealMode = traits.includes("office-signs") ? "external" : "mock";
+  const start = (options: Pick<HostOptions, "clockStart"> = {}) =>
+    startHost({
+      ...options,
+      dataDir,
+      port: 0,
+      env: {
+        INDEX_LAG_MS: String(indexLagMs),
+        SEAL_MODE: sealMode,
+        SCAN_LAG_MS: String(scanLagMs),
+        ...(traits.includes("two-people") && { PROVINCE: "Đắk Lắk" }),
+      },
+      wrapDatabase: records.watch,
+    });
+  let running = await start({
     clockStart: traits.includes("new-year") ? Date.parse("2026-12-28T01:30:00Z") : demoStartMs,
-    env: {
-      INDEX_LAG_MS: String(indexLagMs),
-      ...(traits.includes("office-signs") && { SEAL_MODE: "external" }),
-      SCAN_LAG_MS: String(scanLagMs),
-      ...(traits.includes("two-people") && { PROVINCE: "Đắk Lắk" }),
-    },
-    wrapDatabase: records.watch,
   });
-  cleanup.defer(host.close);
+  // A setting changes only with a restart, and everybody keeps this one reference. The folder remembers its ports.
+  const host = new Proxy({} as Host, { get: (_, key) => running[key as keyof Host] });
+  cleanup.defer(() => running.close());
   for (const file of buildRegistryFiles(createChooser(seed), traits)) {
     await host.invoke("LoadRegistry", file);
     await host.settled();
@@ -104,7 +112,7 @@ export async function startWorld({ seed, indexLagMs, traits }: Setting) {
     failures.push({ invariant, key, detail: withoutTokens(detail) });
   };
   // At the gateway, so that the requests of the demo's drivers count too.
-  host.extend({
+  const extension: Parameters<Host["extend"]>[0] = {
     pages: {},
     aroundRoute: async ({ method = "GET", url = "/" }, _body, invokeRoute) => {
       const reply = await invokeRoute();
@@ -117,7 +125,8 @@ export async function startWorld({ seed, indexLagMs, traits }: Setting) {
       if (flaw !== undefined) fail("texts are whole", route, `${url} shows “${flaw}”`);
       return reply;
     },
-  });
+  };
+  host.extend(extension);
 
   const resources = cleanup.move();
   return {
@@ -130,6 +139,14 @@ export async function startWorld({ seed, indexLagMs, traits }: Setting) {
     coverage,
     browsers: createBrowsers(host, finishScans),
     finishScans,
+    /** Restarts the host with the other seal mode, and returns that mode. */
+    switchSealMode: async () => {
+      await running.close();
+      sealMode = sealMode === "external" ? "mock" : "external";
+      running = await start();
+      host.extend(extension);
+      return sealMode;
+    },
     /** Those of the current step. */
     postedRoutes,
     /** The files that the bucket took in the current step, with the page of their form. */

@@ -2,12 +2,13 @@ import { byId, type Chooser } from "../../chooser.ts";
 import type { Move } from "../../moves/step.ts";
 import type { World } from "../../world/world.ts";
 import { listWaiting, type Waiting } from "../waiting.ts";
+import { ofPapers } from "./of-papers.ts";
 import { ofPeople } from "./of-people.ts";
 import { ofRecords } from "./of-records.ts";
 import { ofRegistry } from "./of-registry.ts";
 import { aimAt } from "./target.ts";
 
-const disturbances = { ...ofRecords, ...ofPeople, ...ofRegistry };
+const disturbances = { ...ofRecords, ...ofPeople, ...ofRegistry, ...ofPapers };
 export const disturbanceNames = Object.keys(disturbances);
 
 /** One answer creates many earlier awards, which would otherwise take most episodes. */
@@ -19,7 +20,7 @@ const firstDisturbances: Partial<Record<Waiting["kind"], number>> = {
   nomination: 1,
   meeting: 5,
   session: 3,
-  decision: 1,
+  decision: 3,
   submission: 1,
   "earlier award": 2,
 };

@@ -1,0 +1,25 @@
+import { createSampleScan } from "../../../infra/scenarios/demo/steps/submission.ts";
+import { officeFor } from "../../journeys/decisions/office.ts";
+import { administrator, desk } from "../plan/scenes.ts";
+import { describePerson, findPerson } from "../world/directory.ts";
+import type { Play } from "./play.ts";
+
+/** The office has signed an approved decision on paper. Whatever has changed since, the desk can file it. */
+export async function filePaper({ world, settle }: Play, id: string): Promise<void> {
+  const decision = world.records.find("decision", id);
+  const person = findPerson(world, desk) ?? findPerson(world, administrator);
+  if (decision?.state !== "signing" || !person) return;
+  // No other move enters a number with a letter.
+  const position = world.records.all("decision").findIndex((one) => one.id === id);
+  const { number = `${world.records.all("decision").length * 100 + position}a`, date = world.today() } =
+    decision.external?.entry ?? {};
+  const office = officeFor(world.host, `/decisions/${id}`, person.email);
+  await office.startUpload((await createSampleScan("Quyết định")).bytes);
+  await world.finishScans();
+  const { status, text } = await office.send({ number: String(number), date });
+  world.tell(`As ${describePerson(world, person)}, file a scan of ${id} as number ${number} of ${date} → ${status}`);
+  await settle();
+  // A world may have nobody who is independent of the desk.
+  if (world.records.find("decision", id)?.external?.filing || text.includes("Chưa có ai độc lập")) return;
+  world.fail("a signed paper can be filed", String(status), `The scan of ${id} was refused: “${text.slice(0, 400)}”`);
+}

@@ -1,0 +1,59 @@
+import { inventAddress, inventName } from "../../forms/answers.ts";
+import type { Move } from "../../moves/step.ts";
+import { findPerson } from "../../world/directory.ts";
+import { national } from "../../world/registry.ts";
+import { administrator, desk, send, task } from "../scenes.ts";
+import { type Aim, approval, type Disturbances } from "./target.ts";
+
+const chairman = `chairman@${national}`;
+
+/** Makes a change while an approved decision awaits its paper or its confirmation, and then files the paper. */
+const underPaper =
+  (change: (aim: Aim) => Move[]) =>
+  (aim: Aim): Move[] | false =>
+    aim.waiting.kind === "decision" &&
+    aim.waiting.state === "signing" && [...change(aim), { move: "file-paper", decision: aim.waiting.id }];
+
+export const ofPapers: Disturbances = {
+  "change the law under a paper": [
+    20,
+    underPaper(({ world, chooser, day }) => [
+      send(desk, "/registry/law/basis/new", {
+        title: ["Thông tư hướng dẫn công tác khen thưởng"],
+        number: [`${chooser.integer("number", 1, 999)}/${world.year}/TT-BNV`],
+        date: day(-60),
+        from: day(-30),
+        until: [""],
+        citedAs: ["guidance"],
+        confirmed: ["yes"],
+      }),
+    ]),
+  ],
+  "replace the chairman under a paper": [
+    20,
+    underPaper(({ world, chooser }) => [
+      send(administrator, `/registry/roles/${national}/chairman`, {
+        from: [findPerson(world, chairman)?.id ?? ""],
+        email: [inventAddress(chooser)],
+        name: [inventName(chooser)],
+      }),
+      approval,
+      { move: "wait", hours: 26 },
+    ]),
+  ],
+  "let the system number decisions under a paper": [
+    20,
+    underPaper(({ world, waiting, day }) => {
+      // The number that the system would give next.
+      const plain = world.records.all("decision").flatMap(({ number }) => (typeof number === "number" ? number : []));
+      const entry = { number: [String(Math.max(0, ...plain) + 1)], date: day(0) };
+      return [
+        send(desk, `/decisions/${waiting.id}/issue`, entry),
+        { move: "switch-seal-mode" },
+        task(desk, "decision"),
+        task(chairman, "sign"),
+        { move: "switch-seal-mode" },
+      ];
+    }),
+  ],
+};
