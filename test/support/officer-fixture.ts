@@ -142,13 +142,15 @@ export const nominationsInMemory = () => {
   const files = new Map<string, DossierFile>();
   const stages = new Map<string, StageRecord>();
   const dossiers = new Map<string, DossierVersion>();
+  const claimHolders = new Map<string, string>();
   const listed = (fits: (nomination: Nomination) => boolean) =>
     Promise.resolve({ items: [...nominations.values()].filter(fits) });
 
   const store: NominationStore = {
     find: (id) => Promise.resolve(nominations.get(id)),
     findMany: (ids) => Promise.resolve(ids.flatMap((id) => nominations.get(id) ?? [])),
-    save: ({ before, after, events: newEvents, stage, files: changed = [], dossier }) => {
+    findClaimHolder: ({ kind, value }) => store.find(claimHolders.get(`${kind} ${value}`) ?? ""),
+    save: ({ before, after, events: newEvents, stage, files: changed = [], dossier, exclusive }) => {
       const stored = nominations.get(after.id);
       const stageKey = `${after.id} ${stage?.visit ?? 0}`;
       const stageChanged = stage !== undefined && (stages.get(stageKey)?.version ?? 0) !== stage.version;
@@ -164,6 +166,7 @@ export const nominationsInMemory = () => {
         chainHead: chained.at(-1)?.hash ?? after.chainHead,
       };
       nominations.set(after.id, saved);
+      if (exclusive) claimHolders.set(`${exclusive.kind} ${exclusive.value}`, after.id);
       for (const file of changed) files.set(file.id, file);
       if (stage) stages.set(stageKey, { ...stage, version: stage.version + 1 });
       if (dossier) dossiers.set(`${dossier.nominationId} ${dossier.number}`, dossier);
