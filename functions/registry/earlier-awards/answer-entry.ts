@@ -87,7 +87,10 @@ export function answerEntry(
       throw new Forbidden(`The viewer may not confirm or refuse entry ${entry.id}`);
     if (entry.state === state) {
       await markVoidedGrant(deps, entry);
-      return seeOther(path);
+      const { by, reason } = entry[recordedAs] ?? {};
+      const isRepeat =
+        reason === undefined || (by?.id === viewer.person.id && reason === definition.parse(form).values?.reason);
+      return isRepeat ? seeOther(path) : htmlReply(pageContext, EntryPage, { ...props, problem: "changed" }, 409);
     }
     if (!actions.includes(action)) return htmlReply(pageContext, EntryPage, { ...props, problem: "changed" }, 409);
     if (action === "send") {

@@ -12,7 +12,8 @@ type Comparison<Name extends string, Input, Outcome> = {
   readonly circumstances: Readonly<Record<Name, (input: Input) => unknown>>;
   readonly inputs: readonly [Input, ...Input[]];
   readonly mixedRuns: number;
-  readonly prepare?: (input: Input) => Promise<unknown>;
+  /** Runs after the circumstances. */
+  readonly settle?: () => Promise<unknown>;
   readonly first: (input: Input) => Promise<Outcome>;
   readonly second: (input: Input) => Promise<Outcome>;
   /** The first that applies replaces the comparison. `expected` gives the second way's outcome. */
@@ -27,7 +28,7 @@ type Comparison<Name extends string, Input, Outcome> = {
 export async function compareWays<Name extends string, Input, Outcome extends object>(
   comparison: Comparison<Name, Input, Outcome>,
 ): Promise<void> {
-  const { deps, seed, circumstances, inputs, mixedRuns, prepare, first, second, meantDifferences } = comparison;
+  const { deps, seed, circumstances, inputs, mixedRuns, settle, first, second, meantDifferences } = comparison;
   const names = Object.keys(circumstances) as Name[];
   const examples = [
     ...inputs.map((input) => ({ history: [], input })),
@@ -41,8 +42,8 @@ export async function compareWays<Name extends string, Input, Outcome extends ob
   const unmet = new Set(meantDifferences.map(({ reason }) => reason));
   for (const situation of [...examples, ...fc.sample(mixed, { seed, numRuns: mixedRuns })]) {
     const { history, input } = situation;
-    await prepare?.(input);
     for (const name of history) await circumstances[name](input);
+    await settle?.();
     const restoreSituation = deps.keep();
     const outcome = await first(input);
     restoreSituation();

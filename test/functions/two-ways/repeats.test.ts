@@ -108,6 +108,16 @@ it("starts another draft when a used form names another nominee", async () => {
   expect(items.map(({ nominee }) => nominee.name).toSorted()).toEqual(["A Ba", "Y Tư"]);
 });
 
+it("does not call a session opened when its used form has another title", async () => {
+  const { id } = await deps.nominate(1, "kon-tum");
+  const open = async (title: string) => (await deps.open(1, { title, nominations: [id] })).outcome;
+  expect([await open("Lần một"), await open("Lần một"), await open("Lần hai")]).toEqual([
+    "opened",
+    "opened",
+    "elsewhere",
+  ]);
+});
+
 it("tells a second person that their reason for cancelling a session was not recorded", async () => {
   await deps.nominate(1, "kon-tum");
   await deps.open(1);

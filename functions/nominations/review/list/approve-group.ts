@@ -1,5 +1,7 @@
 import type { Link } from "../../../../schemas/auth/link.ts";
+import { labelNominee } from "../../../../schemas/rules/registry/namesakes.rules.ts";
 import { addSeconds } from "../../../../schemas/values/dates.ts";
+import { seatKey } from "../../../../schemas/work/obligation.ts";
 import { InvalidInput } from "../../../platform/pure/errors.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../../ports/deps.ts";
@@ -8,11 +10,11 @@ import { refreshConcerns } from "../../concerns/refresh-concerns.ts";
 import { submittedListId } from "../../people-list/people-list.rules.ts";
 import { loadRecusalCheck } from "../../stages/recusals.ts";
 import { parseReviewPath, type PendingStage } from "../../stages/waiting.rules.ts";
-import { recordReview } from "../record-review.ts";
+import { isRepeatedAnswer, recordReview } from "../record-review.ts";
 import { bindLinkToNomination } from "../resolve-review-link.ts";
 import { takesScore } from "../review.rules.ts";
 import { reviewsPerPage, selectInReview, type TableScope } from "./load-review-table.ts";
-import { findApartReason } from "./review-queue.rules.ts";
+import { findApartReason, type GroupResult } from "./review-queue.rules.ts";
 
 type ApproveDeps = Pick<Deps, "clock" | "executions" | "nominations" | "registry">;
 
@@ -21,14 +23,13 @@ const timeBudgetSeconds = 20;
 
 type Selection = {
   readonly chosen: readonly PendingStage[];
+  /** Those that a person has answered already: the same one, if the form arrives twice. */
+  readonly answered: readonly PendingStage[];
   /** The ids of those that have changed since they were shown, or now need an answer of their own. */
   readonly refused: readonly string[];
 };
 
-/**
- * Loads the reviews that a form approves: each `approve` without a `hold`, in the version that `seen`
- * names. One that is already approved is left out, because a form can arrive twice.
- */
+/** Loads the reviews that a form approves: each `approve` without a `hold`, in the version that `seen` names. */
 export async function loadSelection(
   deps: ApproveDeps,
   { seats, members }: TableScope,
@@ -52,32 +53,45 @@ export async function loadSelection(
   const held = await refreshConcerns(deps, selectInReview(found, seats));
   const concerns = await loadConcerns(deps, held);
   const chosen: PendingStage[] = [];
+  const answered: PendingStage[] = [];
   const refused: string[] = [];
   for (const { id, visit, dossierHash } of targets) {
     const stage = stages.find((one) => one.nominationId === id && one.visit === visit);
-    if (stage?.answer?.outcome === "advanced") continue;
+    const stored = found.find((one) => one.id === id);
+    const isOwnSeat = stage && seats.some((seat) => seatKey(seat) === seatKey(stage.holder));
+    if (stored && isOwnSeat && stage.answeredBy?.kind === "person" && stage.answer?.outcome !== "withdrawn") {
+      answered.push({ nomination: stored, stage });
+      continue;
+    }
     const nomination = held.find((one) => one.id === id && one.visit === visit && one.dossierHash === dossierHash);
     const review = nomination && stage?.kind === "review" && !stage.answer && { nomination, stage };
     const apart = nomination && findApartReason(nomination, concerns.get(id) ?? []);
     if (review && (isGroupAnswer ? !apart : apart !== "concern")) chosen.push(review);
     else refused.push(id);
   }
-  return { chosen, refused };
+  return { chosen, answered, refused };
 }
 
-/** Approves until the time budget runs out. `left` counts those that were not reached. */
-export async function approveGroup(deps: ApproveDeps, link: Link, selection: Selection, score: number | undefined) {
+/** Approves until the time budget runs out. */
+export async function approveGroup(
+  deps: ApproveDeps,
+  link: Link,
+  selection: Selection,
+  score: number | undefined,
+): Promise<GroupResult> {
   const deadline = addSeconds(deps.clock.now(), timeBudgetSeconds);
   const person = await deps.registry.findPerson(link.personId);
   const result = { approved: 0, left: 0, refused: [...selection.refused] };
+  // The desk's table also holds the reviews of a silent province, which take no score.
+  const answerFor = ({ stage }: PendingStage) =>
+    ({ answer: "approve", ...(score !== undefined && takesScore(stage.stage) && { score }) }) as const;
   const approve = async ({ nomination, stage }: PendingStage) => {
     const isRecused = await loadRecusalCheck(deps, nomination, stage.stage);
     if (!person || isRecused(person)) return false;
     return recordReview(
       deps,
       { link: bindLinkToNomination(link, nomination), nomination, stage },
-      // The desk's table also holds the reviews of a silent province, which take no score.
-      { answer: "approve", ...(score !== undefined && takesScore(stage.stage) && { score }) },
+      answerFor({ nomination, stage }),
       { isForList: true },
     );
   };
@@ -86,5 +100,10 @@ export async function approveGroup(deps: ApproveDeps, link: Link, selection: Sel
     else if (await approve(review)) result.approved += 1;
     else result.refused.push(review.nomination.id);
   });
-  return result;
+  const others = selection.answered.filter((review) => !isRepeatedAnswer({ link, ...review }, answerFor(review)));
+  const standing = await mapInBatches(others, async ({ nomination, stage: { answeredBy } }) => {
+    const author = answeredBy?.kind === "person" ? await deps.registry.findPerson(answeredBy.personId) : undefined;
+    return { nominee: labelNominee(nomination.nominee), by: author?.name ?? "" };
+  });
+  return { ...result, approved: result.approved + selection.answered.length - others.length, standing };
 }

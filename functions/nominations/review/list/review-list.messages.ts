@@ -37,6 +37,8 @@ export const reviewListMessages = defineMessages({
     left: (count: number) => `Còn ${count} hồ sơ chưa ghi`,
     leftNext: "Chưa ghi hết trong một lần. Bấm nút đồng ý lần nữa để ghi tiếp.",
     refused: (count: number) => `${count} hồ sơ chưa đồng ý được`,
+    standing: (count: number) => `${count} hồ sơ đã có ý kiến từ trước; ý kiến và điểm vừa gửi không được ghi`,
+    answeredBy: (name: string, nominees: string) => `Giữ nguyên ý kiến của ${name}: ${nominees}.`,
     refusedNext:
       "Hồ sơ đã thay đổi, đã có ý kiến khác hoặc cần xét riêng. Hồ sơ nào còn chờ ông/bà thì vẫn có trong danh sách.",
     queue: {
@@ -84,6 +86,8 @@ export const reviewListMessages = defineMessages({
     left: (count) => `${count} not yet recorded`,
     leftNext: "Not all could be recorded at once. Press the button again to continue.",
     refused: (count) => `${count} could not be approved`,
+    standing: (count) => `Already answered, so this answer and its score were not recorded: ${count}`,
+    answeredBy: (name, nominees) => `The answer of ${name} stands: ${nominees}.`,
     refusedNext:
       "They have changed, have another answer or need a separate review. Those that still wait for you remain on the list.",
     queue: {

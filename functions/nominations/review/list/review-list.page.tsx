@@ -21,6 +21,7 @@ import type { listReviewForm } from "../review-form.rules.ts";
 import { reviewMessages } from "../review.messages.ts";
 import { reviewListMessages } from "./review-list.messages.ts";
 import { EarliestDue, LastAnswerNotice } from "./review-queue.page.tsx";
+import type { GroupResult } from "./review-queue.rules.ts";
 import { ReviewTable } from "./review-table.page.tsx";
 
 type Props = {
@@ -29,9 +30,7 @@ type Props = {
   readonly query: URLSearchParams;
   readonly form: StateOf<typeof listReviewForm>;
   /** Set after an answer that was not recorded for all. */
-  readonly result?:
-    | { readonly approved: number; readonly left: number; readonly refused: readonly string[] }
-    | undefined;
+  readonly result?: GroupResult | undefined;
 };
 
 export const ReviewListPage = (props: Props) => {
@@ -72,7 +71,7 @@ export const ReviewListPage = (props: Props) => {
 const PartialResult = ({ content, result }: Props) => {
   const messages = reviewListMessages[usePageContext().language];
   if (!result) return null;
-  const { approved, left, refused } = result;
+  const { approved, left, refused, standing } = result;
   const names = content.reviews.flatMap(({ nomination: { id, nominee } }) =>
     refused.includes(id) ? [labelNominee(nominee)] : [],
   );
@@ -83,6 +82,13 @@ const PartialResult = ({ content, result }: Props) => {
         <Notice kind="warning" title={messages.refused(refused.length)}>
           {names.length > 0 && <p>{names.join("; ")}.</p>}
           <p>{messages.refusedNext}</p>
+        </Notice>
+      )}
+      {standing.length > 0 && (
+        <Notice kind="warning" title={messages.standing(standing.length)}>
+          {[...Map.groupBy(standing, ({ by }) => by)].map(([by, own]) => (
+            <p>{messages.answeredBy(by, own.map(({ nominee }) => nominee).join("; "))}</p>
+          ))}
         </Notice>
       )}
       {left > 0 && (

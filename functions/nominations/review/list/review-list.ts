@@ -54,16 +54,14 @@ export async function reviewTable(deps: DepsFrom<typeof dependencies>, request: 
   const input = new URLSearchParams(request.form);
   if (input.has("seen")) input.set("consentAsked", "yes");
   const selection = await loadSelection(deps, scope, input);
-  const parsed = defineFor(selection.chosen).parse(input);
+  const parsed = defineFor([...selection.chosen, ...selection.answered]).parse(input);
   const isEmpty = input.getAll("approve").every((id) => input.has("hold", id));
   const { errors } = withErrors(parsed, {
     consent: isEmpty && reviewListMessages[language].nobody,
   });
   const result = parsed.values && !isEmpty ? await approveGroup(deps, link, selection, parsed.values.score) : undefined;
-  if (result?.left === 0 && result.refused.length === 0) {
-    const approved = new Set(input.getAll("approve")).difference(new Set(input.getAll("hold"))).size;
-    return seeOther(buildNextUrl(request, scope, approved));
-  }
+  const isPartial = result !== undefined && result.refused.length + result.standing.length > 0;
+  if (result?.left === 0 && !isPartial) return seeOther(buildNextUrl(request, scope, result.approved));
 
   const shown = await loadPage();
   // The box is still ticked, so whatever the reviewer has not yet seen is held back.
@@ -72,7 +70,7 @@ export async function reviewTable(deps: DepsFrom<typeof dependencies>, request: 
     if (!isSeen || !input.has("approve", nomination.id) || result?.refused.includes(nomination.id))
       input.append("hold", nomination.id);
   }
-  const status = result ? (result.refused.length > 0 ? 409 : 200) : 422;
+  const status = result ? (isPartial ? 409 : 200) : 422;
   return htmlReplyWithFrames(
     pageContext,
     ReviewListPage,

@@ -57,6 +57,17 @@ export function findApartReason(nomination: ListedNomination, concerns: readonly
   return getAward(nomination.award).perCluster ? "ranked" : undefined;
 }
 
+/** What became of one answer for many dossiers. */
+export type GroupResult = {
+  /** How many carry this very answer, whether it was written now or by the same form before. */
+  readonly approved: number;
+  /** How many the time budget did not reach. */
+  readonly left: number;
+  readonly refused: readonly string[];
+  /** Those on which another answer stands, with its author. */
+  readonly standing: readonly { readonly nominee: string; readonly by: string }[];
+};
+
 /** Returns where reviewing starts: at a table, if that saves opening several dossiers. */
 export function chooseFirstPath(first: ListedNomination, waiting: readonly ListedNomination[]): string {
   const table = findTablePath(first);

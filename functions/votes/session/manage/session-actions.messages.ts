@@ -99,7 +99,8 @@ export const sessionActionMessages = defineMessages({
       recordReason: "Lý do",
     },
     elsewhere: {
-      success: "Các đề nghị vừa chọn đã nằm trong phiên này, nên không mở thêm phiên nào.",
+      success:
+        "Biểu mẫu đã được dùng cho phiên này, hoặc các đề nghị vừa chọn đã nằm trong phiên này, nên không mở thêm phiên nào.",
     },
     facts: {
       cancelledBefore: "Phiên trước đã hủy khi có phiếu",
@@ -214,7 +215,7 @@ export const sessionActionMessages = defineMessages({
       recordReason: "Reason",
     },
     elsewhere: {
-      success: "This session already includes the nominations you chose, so no new session was opened.",
+      success: "No new session was opened: the form has already opened this one, or the chosen nominations are in it.",
     },
     facts: {
       cancelledBefore: "Previously cancelled after ballots were cast",

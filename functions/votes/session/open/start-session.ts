@@ -36,7 +36,10 @@ export function openSession(
       // A resubmitted form returns the existing session, even though its nominations are no
       // longer waiting.
       const existing = await deps.sessions.find(input.id);
-      if (existing) return startWorkflow(deps, existing, input);
+      if (existing) {
+        const started = await startWorkflow(deps, existing, input);
+        return isRepeatOf(existing, input.form) ? started : { outcome: "elsewhere", session: existing };
+      }
       const selected = await reloadSelected(deps, input.form.nominations, waiting);
       const unselected = listUnselected(input.form, waiting, deps.clock.now());
       const all = { ...selected, nominations: [...selected.nominations, ...unselected] };
@@ -65,6 +68,11 @@ export function openSession(
     },
   );
 }
+
+/** The form's id alone does not tell, because its sender can go back and change the title or the list. */
+const isRepeatOf = ({ title, candidates }: Session, form: OpenSessionInput["form"]): boolean =>
+  title === form.title &&
+  new Set(form.nominations).symmetricDifference(new Set(candidates.map(({ nominationId }) => nominationId))).size === 0;
 
 /** Reloads the selected nominations by id and refreshes their concerns, because the listing may be stale. */
 const reloadSelected = async (

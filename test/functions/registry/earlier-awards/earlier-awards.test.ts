@@ -133,6 +133,8 @@ it("needs a scan, takes the first answer, and can be entered again after a refus
   });
   expect((await act(1, "lan", "refuse")).status).toBe(422);
   await act(1, "lan", "refuse", "Ảnh mờ");
+  expect((await act(1, "lan", "refuse", "Ảnh mờ")).status).toBe(303);
+  expect((await act(1, "desk", "refuse", "Sai năm")).status).toBe(409);
   expect([(await act(1, "desk", "confirm")).status, await stateOf(1)]).toEqual([409, "refused"]);
   expect(deps.mails.at(-1)?.text).toContain("Lý do: Ảnh mờ");
   expect((await enter(2, { number: "1/QĐ-HTX" })).status).toBe(303);
