@@ -33,7 +33,7 @@ export type SheetDataRow<Column extends string> = {
   readonly cell: (column: Column) => TableCell | undefined;
   /** Returns a cell's address, such as `B7`, or only the row number if the column is missing. */
   readonly at: (column: Column) => string;
-  /** The texts of the rows skipped since the previous record, such as a group heading. */
+  /** The cells of the rows skipped since the previous record, such as a group heading. */
   readonly skippedAbove: readonly string[];
 };
 
@@ -80,7 +80,7 @@ export const readRowsByHeader = <Column extends string>(
     ...toDataRow(row, { spec, indexes, converted }),
     skippedAbove: shapes
       .slice((positions[index - 1] ?? -1) + 1, positions[index])
-      .flatMap(({ texts, repeatsHeader }) => (repeatsHeader ? [] : convertLegacyFont(texts.join(" ")))),
+      .flatMap(({ texts, repeatsHeader }) => (repeatsHeader ? [] : texts.map((text) => convertLegacyFont(text)))),
   }));
   const describeColumn = (index: number) => ({
     at: columnName(index),

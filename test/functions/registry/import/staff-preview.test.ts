@@ -45,11 +45,12 @@ it.each([
   ";Liên minh HTX tỉnh Gia Lai;;",
   "II. Liên minh HTX tỉnh Gia Lai (3 người);;;",
   "Tỉnh Gia Lai;;;",
+  "II. Tỉnh Gia Lai;;;;đã đối chiếu",
   "2. Gia Lai;;;",
   "LIÊN MINH HTX TỈNH GIA LAI:",
 ])("gives the province of the group row %s to the rows below", async (groupRow) => {
   const { save, under } = await preview(
-    header,
+    `${header};Ghi chú`,
     groupRow,
     "Lê Thị Mai;;Chủ tịch;mai@gialai.example",
     "Ban Kiểm tra;;;",
