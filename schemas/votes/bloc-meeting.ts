@@ -48,6 +48,12 @@ export const BlocMeeting = z.object({
       agree: NonNegativeInt.optional(),
     }),
   ),
+  /** Set if a conference's ranks are not what a ballot's count makes of its votes. */
+  departure: z
+    .object({ counted: z.array(z.object({ nominationId: Id, isTied: z.boolean() })), reason: NonEmptyString })
+    .optional(),
+  /** Nominees that the form gave a result for, although they could not be considered. */
+  ignored: z.array(z.object({ nominationId: Id, name: NonEmptyString })).optional(),
   /** Everyone who entered or sent the result. None of them may confirm it. */
   authorIds: z.array(Slug),
   sent: ByPerson.optional(),

@@ -34,15 +34,16 @@ export async function saveCluster(
   return "saved";
 }
 
+/** A session fixes a cluster's members, as does a record of a conference unless it was sent back. */
 export const hasOpenedSession = async (
   { registry, sessions }: Pick<Deps, "registry" | "sessions">,
   { id: clusterId, year }: Cluster,
 ): Promise<boolean> => {
   const seasons = (await registry.listSeasons()).filter((season) => season.year === year);
   const sessionsBySeason = await mapInBatches(seasons, ({ id: seasonId }) =>
-    sessions.listByBody({ seasonId, body: "cluster", clusterId }, () => false),
+    sessions.listByBody({ seasonId, body: "cluster", clusterId }, () => true),
   );
-  return sessionsBySeason.some(({ openings }) => openings > 0);
+  return sessionsBySeason.some((votes) => votes.sessions.length + votes.meetings.length > 0);
 };
 
 const toLogFacts = ({ name, year, members, leader, deputy }: Cluster) => ({

@@ -1,8 +1,10 @@
 import type { DossierFile } from "../../../schemas/files/dossier.ts";
 import { Id } from "../../../schemas/primitives.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { isBlocked } from "../../../schemas/rules/concerns.rules.ts";
 import type { BlocMeeting } from "../../../schemas/votes/bloc-meeting.ts";
 import * as providers from "../../adapters/providers.ts";
+import { refreshConcerns } from "../../nominations/concerns/refresh-concerns.ts";
 import { currentFiles } from "../../nominations/documents/file-order.rules.ts";
 import { uploadReturnQuery } from "../../nominations/documents/files.rules.ts";
 import {
@@ -31,6 +33,7 @@ import {
   hasConfirmer,
   loadBlocInSeason,
   loadMeetingChoices,
+  loadNomineeConcerns,
 } from "./meeting-context.ts";
 import { listRepeatedRanks } from "./repeated-ranks.rules.ts";
 
@@ -159,12 +162,15 @@ async function act(deps: MeetingDeps, context: Context): Promise<BlocMeeting | R
   }
   const confirmForm = forms.confirm.parse(form);
   if (!confirmForm.values) return show(deps, context, { confirmForm }, 422);
-  const nominations = await deps.nominations.findMany(meeting.entries.map((one) => one.nominationId));
-  if (nominations.some((one) => one.state === "in-stage" && isFrozen(one)))
-    return show(deps, context, { obstacle: "frozen" }, 409);
-  const waiting = nominations.filter(({ state }) => state === "in-stage");
+  const waiting = await loadWaitingNominees(deps, meeting);
+  if (waiting.some(isFrozen)) return show(deps, context, { obstacle: "frozen" }, 409);
   if (listRepeatedRanks(meeting, { waiting }).length > 0) return show(deps, context, { obstacle: "repeated" }, 409);
   return deps.sessions.saveMeeting({ ...meeting, state: "confirming", confirmed: by });
+}
+
+async function loadWaitingNominees({ nominations }: MeetingDeps, { entries }: BlocMeeting) {
+  const found = await nominations.findMany(entries.map(({ nominationId }) => nominationId));
+  return found.filter(({ state }) => state === "in-stage");
 }
 
 async function send(
@@ -187,6 +193,9 @@ async function send(
       throw new StaleWrite(`Meeting ${meeting.id} was sent meanwhile`);
     return refuse("outdated");
   }
+  // As when a ballot opens, because the list above comes from an index.
+  if ((await refreshConcerns(deps, await loadWaitingNominees(deps, meeting))).some(isBlocked))
+    return refuse("outdated");
   return deps.sessions.saveMeeting({ ...meeting, state: "waiting", authorIds, sent }, { opened: choices });
 }
 
@@ -205,6 +214,7 @@ async function show(
     ...context,
     ...problems,
     isOrganiser,
+    nominees: meeting.confirmed ? [] : await loadNomineeConcerns(deps, await loadWaitingNominees(deps, meeting)),
     uploadStatus: isOrganiser ? await loadUploadStatus(deps, request, uploadOwner) : undefined,
     uploadForm:
       isOrganiser && meeting.state === "draft"

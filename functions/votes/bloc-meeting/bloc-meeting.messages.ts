@@ -27,6 +27,14 @@ export const blocMeetingMessages = defineMessages({
       cooperative: (count: number, name: string) =>
         `Không còn suất cho ${name}: năm này cụm còn ${count} Cờ cho hợp tác xã`,
     },
+    winner: (name: string, agree: number, isTied: boolean) =>
+      `${name} (${agree} phiếu${isTied ? ", bằng nhau ở suất cuối" : ""})`,
+    counted: (winners: string) => `Theo số phiếu và quy chế, các suất còn lại lần lượt thuộc về: ${winners}.`,
+    explainDeparture: "Xin sửa thứ hạng hoặc số phiếu, hoặc ghi lý do hội nghị quyết định khác",
+    departure: "Lý do xếp hạng khác với số phiếu",
+    departureHint: "Chỉ ghi khi hội nghị quyết định khác với kết quả kiểm phiếu. Người xác nhận sẽ đọc lý do này.",
+    departs: "Thứ hạng khác với kết quả kiểm phiếu",
+    ignored: "Không ghi kết quả của các hồ sơ sau, vì lúc lưu chúng không còn trong danh sách được bình xét",
     fromMeeting: "Cụm bình xét tại hội nghị",
     minutesLead: (day: string, present: number, members: number) =>
       `Hội nghị ngày ${day} có ${present}/${members} Liên minh dự. Kết quả được ghi theo biên bản, không qua bỏ phiếu kín trên hệ thống.`,
@@ -103,6 +111,13 @@ export const blocMeetingMessages = defineMessages({
       cooperative: (count, name) =>
         `No place is left for ${name}: the year’s remaining flags for cooperatives are ${count}`,
     },
+    winner: (name, agree, isTied) => `${name} (${agree} in favour${isTied ? ", tied for the last place" : ""})`,
+    counted: (winners) => `By the votes and the rule, the free places go in this order to: ${winners}.`,
+    explainDeparture: "Correct the ranks or the votes, or say why the conference decided otherwise",
+    departure: "Why the ranks differ from the votes",
+    departureHint: "Fill this in only if the conference departed from the count. The person who confirms reads it.",
+    departs: "The ranks differ from the count",
+    ignored: "No result was recorded for these nominees, because they were no longer on the list when it was saved",
     fromMeeting: "Chosen at the cluster’s conference",
     minutesLead: (day, present, members) =>
       `${present} of ${members} alliances attended on ${day}. The result comes from the minutes, not from a secret ballot in this system.`,

@@ -3,6 +3,7 @@ import type { Cluster, Season } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { formatDateTime, formatLongDate } from "../../../schemas/values/dates.ts";
 import type { BlocMeeting } from "../../../schemas/votes/bloc-meeting.ts";
+import { ListedConcerns, type NomineeConcerns } from "../../nominations/concerns/concerns.page.tsx";
 import type { UploadStatus } from "../../nominations/documents/files.rules.ts";
 import { PendingUploads } from "../../nominations/documents/pending/pending-uploads.page.tsx";
 import { DataTable } from "../../platform/components/data-table.tsx";
@@ -19,12 +20,15 @@ import { MinutesFiles } from "../minutes/minutes-files.page.tsx";
 import { blocsPath, newMeetingPath } from "../session/bloc-paths.rules.ts";
 import { type MeetingObstacle, blocMeetingMessages } from "./bloc-meeting.messages.ts";
 import { describeEntry, meetingAnswerForms } from "./bloc-meeting.rules.ts";
+import { describeCount } from "./conference-form.rules.ts";
 
 export type MeetingPageProps = {
   readonly season: Season;
   readonly bloc: Cluster;
   readonly meeting: BlocMeeting;
   readonly files: readonly DossierFile[];
+  /** Empty once the result is confirmed. */
+  readonly nominees: readonly NomineeConcerns[];
   readonly isOrganiser: boolean;
   readonly mayConfirm: boolean;
   readonly uploadStatus: UploadStatus | undefined;
@@ -40,7 +44,7 @@ export const BlocMeetingPage = (props: MeetingPageProps) => {
   const { season, bloc, meeting, uploadStatus, obstacle } = props;
   const { language } = pageContext;
   const messages = blocMeetingMessages[language];
-  const { state, returned, sent, confirmed, conference } = meeting;
+  const { state, returned, sent, confirmed, conference, departure, ignored } = meeting;
   const absent = conference?.alliances.flatMap(({ name, isPresent }) => (isPresent ? [] : [name])) ?? [];
   const invalid = props.confirmForm ?? props.returnForm;
   const describe = (label: string, by: BlocMeeting["sent"]) =>
@@ -58,6 +62,17 @@ export const BlocMeetingPage = (props: MeetingPageProps) => {
       {state === "draft" && returned && (
         <Notice kind="warning" title={messages.returned(returned.name)}>
           <p class="as-typed">{returned.reason}</p>
+        </Notice>
+      )}
+      {ignored && !confirmed && (
+        <Notice kind="warning" title={messages.ignored}>
+          <p>{ignored.map(({ name }) => name).join("; ")}</p>
+        </Notice>
+      )}
+      {departure && (
+        <Notice kind="warning" title={messages.departs}>
+          <p>{describeCount(departure.counted, meeting.entries, language)}</p>
+          <p class="as-typed">{departure.reason}</p>
         </Notice>
       )}
       <SummaryList
@@ -83,6 +98,7 @@ export const BlocMeetingPage = (props: MeetingPageProps) => {
         }))}
       />
       {meeting.entries.some(({ withdrawn }) => withdrawn) && <p>{messages.withdrawalRule}</p>}
+      <ListedConcerns nominees={props.nominees} />
       {state === "draft" && (
         <p>
           <a href={newMeetingPath(season, bloc)}>{messages.edit}</a>

@@ -1,6 +1,6 @@
 import { shortAwardName } from "../../../schemas/catalogue/awards.ts";
 import { defaultClusterRule } from "../../../schemas/catalogue/votes/vote-rules.ts";
-import type { Language, LocalDate } from "../../../schemas/primitives.ts";
+import { Id, type Language, type LocalDate } from "../../../schemas/primitives.ts";
 import type { Season } from "../../../schemas/registry/registry.ts";
 import { canonicalJson } from "../../../schemas/values/audit-chain.ts";
 import type { BlocMeeting } from "../../../schemas/votes/bloc-meeting.ts";
@@ -17,6 +17,7 @@ import {
   toConferenceTerms,
   votesFieldName,
 } from "./conference-form.rules.ts";
+import { findDeparture } from "./conference.rules.ts";
 import { listRepeatedRanks, type MeetingProposals } from "./repeated-ranks.rules.ts";
 
 type Entry = BlocMeeting["entries"][number];
@@ -32,7 +33,8 @@ export type MeetingChoices = {
   readonly conference?: ConferenceChoices | undefined;
 };
 
-const fieldName = ({ nominationId }: Entry): string => `rank-${nominationId}`;
+const rankPrefix = "rank-";
+const fieldName = ({ nominationId }: Entry): string => `${rankPrefix}${nominationId}`;
 const notProposed = "none";
 
 export const describeEntry = (entry: Omit<Entry, "name" | "nominationId" | "visit">, language: Language): string => {
@@ -99,6 +101,12 @@ export const blocMeetingForm = (language: Language, choices: MeetingChoices) => 
     date: field.date({ label: messages.date, min: `${season.year}-01-01`, max: today }),
     ...attendance,
     ...Object.fromEntries(ranks),
+    departure: field.when(
+      conference !== undefined,
+      field.optional(
+        field.prose({ label: messages.departure, hint: messages.departureHint, minChars: 5, maxChars: 1000, rows: 3 }),
+      ),
+    ),
   };
   return defineForm<Fields>(language, fields, (values) => {
     const rankErrors = nominees.map((nominee) => {
@@ -107,7 +115,7 @@ export const blocMeetingForm = (language: Language, choices: MeetingChoices) => 
       const isTwice = typeof rank === "string" && rank !== notProposed && first !== nominee;
       return [fieldName(nominee), isTwice && messages.rankTwice(rank, first.name)] as const;
     });
-    const isComplete = Object.keys(fields).every((name) => values[name] !== undefined);
+    const isComplete = Object.keys(fields).every((name) => name in values);
     if (!isComplete) return Object.fromEntries(rankErrors);
     const result = toMeetingResult(values, choices);
     const repeatErrors = listRepeatedRanks(result, choices.proposals).map(
@@ -123,7 +131,7 @@ export const blocMeetingForm = (language: Language, choices: MeetingChoices) => 
 export function toMeetingResult(
   values: Values<Fields>,
   { season, members, nominees, conference: choices }: MeetingChoices,
-): Pick<BlocMeeting, "conference" | "date" | "entries" | "members" | "present"> {
+): Pick<BlocMeeting, "conference" | "date" | "departure" | "entries" | "members" | "present"> {
   const entries = nominees.map((nominee): Entry => {
     const rank = values[fieldName(nominee)];
     return {
@@ -135,8 +143,11 @@ export function toMeetingResult(
   const date = String(values["date"]);
   const conference =
     choices && entries[0] && toConferenceTerms(choices, entries[0], date, [values["attendees"]].flat());
+  const reason = values["departure"];
+  const counted = choices && findDeparture({ conference, entries }, choices.standings, choices.freePlaces);
   return {
     date,
+    departure: counted && typeof reason === "string" ? { counted, reason } : undefined,
     ...(conference && { conference }),
     present: conference ? listAttendeeIds(conference).length : Number(values["present"]),
     members,
@@ -144,8 +155,15 @@ export function toMeetingResult(
   };
 }
 
-export const toMeetingInput = ({ date, present, entries, conference }: BlocMeeting): FieldInput => ({
+/** Returns the nominations that a posted form ranks, although they are not on the list. */
+export const listUnlistedIds = (form: URLSearchParams, { nominees }: MeetingChoices): Id[] =>
+  [...new Set(form.keys())]
+    .filter((name) => name.startsWith(rankPrefix) && !nominees.some((one) => fieldName(one) === name))
+    .flatMap((name) => Id.safeParse(name.slice(rankPrefix.length)).data ?? []);
+
+export const toMeetingInput = ({ date, present, entries, conference, departure }: BlocMeeting): FieldInput => ({
   date,
+  departure: departure?.reason,
   present: String(present),
   ...(conference && {
     attendees: listAttendeeIds(conference),
@@ -154,9 +172,9 @@ export const toMeetingInput = ({ date, present, entries, conference }: BlocMeeti
   ...Object.fromEntries(entries.map((entry) => [fieldName(entry), String(entry.rank ?? notProposed)])),
 });
 
-/** Whether a draft still fits the members, the rule, the waiting nominations and the free places. */
+/** Whether a draft still fits the members, the rule, the waiting nominations, the free places and the count. */
 export function isMeetingCurrent(
-  { entries, members, date, conference }: BlocMeeting,
+  { entries, members, date, conference, departure }: BlocMeeting,
   choices: MeetingChoices,
 ): boolean {
   const free = listFreeRanks(choices);
@@ -166,8 +184,10 @@ export function isMeetingCurrent(
     choices.conference &&
     entries[0] &&
     toConferenceTerms(choices.conference, entries[0], date, listAttendeeIds(conference));
+  const { standings = [], freePlaces = 0 } = choices.conference ?? {};
+  const counted = findDeparture({ conference, entries }, standings, freePlaces);
   return (
-    canonicalJson({ terms }) === canonicalJson({ terms: conference }) &&
+    canonicalJson({ terms, counted }) === canonicalJson({ terms: conference, counted: departure?.counted }) &&
     members === choices.members &&
     remaining.length > 0 &&
     listRepeatedRanks({ entries }, choices.proposals).length === 0 &&

@@ -4,10 +4,11 @@ import { isInForce } from "../../../schemas/values/dates.ts";
 import type { BlocMeeting, ConferenceTerms } from "../../../schemas/votes/bloc-meeting.ts";
 import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";
 import { VoteRule } from "../../../schemas/votes/vote-rule.ts";
+import type { Standing } from "../results/ranking.rules.ts";
 import { resolveVoteRule } from "../session/applicable-rule.rules.ts";
 import { type PlaceHolders, remainingFlagPlaces } from "../session/places.rules.ts";
 import { blocMeetingMessages } from "./bloc-meeting.messages.ts";
-import { findConferenceFaults } from "./conference.rules.ts";
+import { type CountedPlaces, findConferenceFaults, findDeparture } from "./conference.rules.ts";
 
 type Entry = BlocMeeting["entries"][number];
 
@@ -19,6 +20,8 @@ export type ConferenceChoices = {
   readonly regulations: readonly VoteRegulation[];
   readonly campaign: Campaign | undefined;
   readonly ofYear: PlaceHolders;
+  readonly freePlaces: number;
+  readonly standings: readonly Standing[];
 };
 
 export const votesFieldName = ({ nominationId }: Entry): string => `agree-${nominationId}`;
@@ -46,16 +49,28 @@ export function toConferenceTerms(
   };
 }
 
+export function describeCount(counted: CountedPlaces, entries: readonly Entry[], language: Language): string {
+  const messages = blocMeetingMessages[language];
+  const winners = counted.flatMap(({ nominationId, isTied }) => {
+    const entry = entries.find((one) => one.nominationId === nominationId);
+    return entry ? messages.winner(entry.name, entry.agree ?? 0, isTied) : [];
+  });
+  return messages.counted(winners.join("; "));
+}
+
 /** Returns the form's errors by field. */
 export function checkConference(
-  result: Pick<BlocMeeting, "conference" | "date" | "entries">,
-  { campaign }: ConferenceChoices,
+  result: Pick<BlocMeeting, "conference" | "date" | "departure" | "entries">,
+  { campaign, standings, freePlaces }: ConferenceChoices,
   language: Language,
 ): Record<string, string> {
   const messages = blocMeetingMessages[language];
   if (!campaign || !isInForce(campaign, result.date)) return { date: messages.noCampaign };
+  const faults = findConferenceFaults(result);
+  const counted = faults.length === 0 && !result.departure && findDeparture(result, standings, freePlaces);
+  if (counted) return { departure: `${describeCount(counted, result.entries, language)} ${messages.explainDeparture}` };
   return Object.fromEntries(
-    findConferenceFaults(result).map(({ kind, count, entry }) => [
+    faults.map(({ kind, count, entry }) => [
       entry ? votesFieldName(entry) : "attendees",
       messages.faults[kind](count, entry?.name ?? ""),
     ]),

@@ -1,12 +1,17 @@
+import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import type { Cluster, Season } from "../../../schemas/registry/registry.ts";
+import { listConcerns } from "../../../schemas/rules/concerns.rules.ts";
 import { competitorIn, overseerSeat } from "../../../schemas/rules/registry/cluster.rules.ts";
 import { isInForce, toLocalDate } from "../../../schemas/values/dates.ts";
 import { compareUnitNames } from "../../../schemas/values/name-order.ts";
-import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
+import { parseWorkerCounts } from "../../nominations/achievement-report/reported-figures.rules.ts";
+import type { NomineeConcerns } from "../../nominations/concerns/concerns.page.tsx";
+import { loadConcerns } from "../../nominations/concerns/load-concerns.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { mustRepeatBallot } from "../session/cancellation.rules.ts";
 import { loadEarlierProposals } from "../session/open/earlier-proposals.ts";
+import { findNomineeExclusion, type IneligibleNomination, listIneligible } from "../session/open/eligibility.rules.ts";
 import { remainingBlocPlaces } from "../session/places.rules.ts";
 import { findSecondPersons } from "../session/second-persons.ts";
 import { type WaitingListWithHistory, loadWaitingListWithHistory } from "../session/session-nominations.ts";
@@ -35,9 +40,12 @@ export async function loadMeetingChoices(
   MeetingChoices &
     Pick<WaitingListWithHistory, "clusterYear" | "meetings" | "openings"> & {
       readonly needsBallot: boolean;
+      readonly listed: readonly ListedNomination[];
+      readonly ineligible: readonly IneligibleNomination[];
     }
 > {
-  const today = toLocalDate(deps.clock.now());
+  const now = deps.clock.now();
+  const today = toLocalDate(now);
   const [waiting, units] = await Promise.all([
     loadWaitingListWithHistory(deps, season, { kind: "cluster", cluster: bloc }),
     deps.registry.findOrganisations(bloc.members),
@@ -48,7 +56,11 @@ export async function loadMeetingChoices(
     (unit) => isInForce(unit, today) || waiting.nominations.some((one) => competitorIn(bloc, one) === unit.id),
   );
   const isCluster = bloc.allianceId === undefined;
-  const listed = waiting.nominations.filter((one) => !isFrozen(one));
+  // The ballot's other reasons depend on the day and on who votes, which only the record states.
+  const ineligible = listIneligible(waiting, (one) =>
+    findNomineeExclusion({ concerns: listConcerns(one, { now }), published: one.published, day: today }),
+  );
+  const listed = waiting.nominations.filter((one) => !ineligible.some(({ nomination }) => nomination === one));
   const places = remainingBlocPlaces(season, waiting.ofYear);
   return {
     season,
@@ -61,8 +73,16 @@ export async function loadMeetingChoices(
           regulations: await deps.registry.listRegulations(),
           campaign: await deps.registry.findSeasonCampaign(season),
           ofYear: waiting.ofYear,
+          freePlaces: places.flags,
+          standings: listed.map(({ id, appraisedScore, report }) => ({
+            nominationId: id,
+            appraisedScore,
+            workers: parseWorkerCounts(report?.figures ?? {}),
+          })),
         }
       : undefined,
+    listed,
+    ineligible,
     needsBallot: listed.some(({ id }) => mustRepeatBallot(waiting.earlier, id)),
     proposals: { waiting: listed, earlier: await loadEarlierProposals(deps, waiting) },
     nominees: listed
@@ -84,6 +104,16 @@ export async function loadMeetingChoices(
     openings: waiting.openings,
     clusterYear: waiting.clusterYear,
   };
+}
+
+export async function loadNomineeConcerns(
+  deps: Pick<Deps, "clock" | "registry">,
+  nominations: readonly ListedNomination[],
+): Promise<NomineeConcerns[]> {
+  const concerns = await loadConcerns(deps, nominations);
+  return nominations
+    .map(({ id, nominee }) => ({ name: nominee.name, concerns: concerns.get(id) ?? [] }))
+    .toSorted((a, b) => compareUnitNames(a.name, b.name));
 }
 
 /** Whether anybody could confirm what these people wrote. */

@@ -9,7 +9,7 @@ export function hashMeeting(
   files: readonly DossierFile[],
   sha256: (text: string) => string,
 ): string {
-  const { id, date, present, members, conference, entries, authorIds, sent, confirmed } = meeting;
+  const { id, date, present, members, conference, entries, departure, authorIds, sent, confirmed } = meeting;
   const minutes = currentFiles(files)
     .map((file) => file.sha256)
     .toSorted();
@@ -21,6 +21,7 @@ export function hashMeeting(
       members,
       conference,
       entries,
+      departure,
       authorIds,
       sent,
       confirmed,

@@ -1,20 +1,25 @@
 import type { Cluster, Season } from "../../../schemas/registry/registry.ts";
+import { ListedConcerns, type NomineeConcerns } from "../../nominations/concerns/concerns.page.tsx";
 import { ConfirmStep } from "../../platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "../../platform/components/layout.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { FormFields, FormProblems } from "../../platform/forms/form.page.tsx";
 import type { FormState } from "../../platform/forms/form.rules.ts";
 import { blocsPath, newBlocSessionPath, newMeetingPath } from "../session/bloc-paths.rules.ts";
+import type { IneligibleNomination } from "../session/open/eligibility.rules.ts";
+import { IneligibleNominationList } from "../session/open/open-session.page.tsx";
 import { type MeetingObstacle, blocMeetingMessages } from "./bloc-meeting.messages.ts";
 
 type Props = {
   readonly season: Season;
   readonly bloc: Cluster;
+  readonly ineligible: readonly IneligibleNomination[];
+  readonly nominees?: readonly NomineeConcerns[];
   readonly form?: FormState;
   readonly obstacle?: MeetingObstacle;
 };
 
-export const RecordMeetingPage = ({ season, bloc, form, obstacle }: Props) => {
+export const RecordMeetingPage = ({ season, bloc, ineligible, nominees = [], form, obstacle }: Props) => {
   const { language } = usePageContext();
   const messages = blocMeetingMessages[language];
   return (
@@ -31,6 +36,8 @@ export const RecordMeetingPage = ({ season, bloc, form, obstacle }: Props) => {
           <a href={newBlocSessionPath(season, bloc)}>{messages.ballotInstead}</a>
         </p>
       )}
+      <ListedConcerns nominees={nominees} />
+      <IneligibleNominationList ineligible={ineligible} />
       {form && (
         <ConfirmStep action={newMeetingPath(season, bloc)} submitLabel={messages.next}>
           <FormFields form={form} />

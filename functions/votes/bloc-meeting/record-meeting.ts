@@ -1,4 +1,5 @@
 import { routes } from "../../../schemas/routes/routes.ts";
+import { competesIn } from "../../../schemas/rules/registry/cluster.rules.ts";
 import * as providers from "../../adapters/providers.ts";
 import { serveForm } from "../../platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
@@ -8,11 +9,20 @@ import { NotFound } from "../../platform/pure/errors.ts";
 import { type Reply, htmlReply, seeOther } from "../../platform/reply.ts";
 import { retryOnConflict } from "../../platform/retry-on-conflict.ts";
 import { findOrganiserSeat } from "../session/session-body.rules.ts";
-import { blocMeetingForm, toMeetingInput, toMeetingResult } from "./bloc-meeting.rules.ts";
-import { noConfirmerIn, hasConfirmer, loadBlocInSeason, loadMeetingChoices } from "./meeting-context.ts";
+import { blocMeetingForm, listUnlistedIds, toMeetingInput, toMeetingResult } from "./bloc-meeting.rules.ts";
+import {
+  noConfirmerIn,
+  hasConfirmer,
+  loadBlocInSeason,
+  loadMeetingChoices,
+  loadNomineeConcerns,
+} from "./meeting-context.ts";
 import { RecordMeetingPage } from "./record-meeting.page.tsx";
 
 const dependencies = [providers.clock, providers.hasher, providers.nominations, providers.registry, providers.sessions];
+
+/** As many as one vote can list. */
+const maxIgnored = 250;
 
 /** Enters or corrects the draft of what a bloc or a cluster decided in a meeting. Each has one draft at a time. */
 export function recordMeeting(deps: DepsFrom<typeof dependencies>, request: SignedInRequest): Promise<Reply> {
@@ -30,7 +40,7 @@ export function recordMeeting(deps: DepsFrom<typeof dependencies>, request: Sign
       hasConfirmer(deps, bloc, authorIds),
     ]);
     if (draft && draft.state !== "draft") return seeOther(routes.meeting(id));
-    const props = { season, bloc };
+    const props = { season, bloc, ineligible: choices.ineligible };
     const obstacle =
       (choices.nominees.length === 0 && "empty") ||
       (choices.needsBallot && "cancelled") ||
@@ -40,8 +50,14 @@ export function recordMeeting(deps: DepsFrom<typeof dependencies>, request: Sign
     return serveForm(request, {
       form: blocMeetingForm(pageContext.language, choices),
       defaults: draft ? toMeetingInput(draft) : {},
-      render: (form) => RecordMeetingPage({ ...props, form }),
+      show: async (form, status) => {
+        const nominees = await loadNomineeConcerns(deps, choices.listed);
+        return htmlReply(pageContext, RecordMeetingPage, { ...props, nominees, form }, status);
+      },
       save: async (values) => {
+        const ignored = (await deps.nominations.findMany(listUnlistedIds(request.form, choices).slice(0, maxIgnored)))
+          .filter((one) => one.seasonId === season.id && one.state !== "draft" && competesIn(bloc, one))
+          .map((one) => ({ nominationId: one.id, name: one.nominee.name }));
         const blank = {
           id,
           seasonId: season.id,
@@ -52,6 +68,7 @@ export function recordMeeting(deps: DepsFrom<typeof dependencies>, request: Sign
         await deps.sessions.saveMeeting({
           ...(draft ?? blank),
           ...toMeetingResult(values, choices),
+          ignored: ignored.length > 0 ? ignored : undefined,
           authorIds,
         });
         return routes.meeting(id);

@@ -7,8 +7,17 @@ type Contender = Pick<Candidate, "nominationId" | "appraisedScore"> & {
   readonly preferred: boolean;
 };
 
-export const isPreferred = ({ workers }: Candidate, { womenFirst }: VoteRule): boolean =>
+const isPreferred = ({ workers }: Pick<Candidate, "workers">, { womenFirst }: VoteRule): boolean =>
   workers !== undefined && womenFirst !== undefined && workers.women * 100 >= womenFirst.percent * workers.all;
+
+export type Standing = Pick<Candidate, "nominationId" | "appraisedScore" | "workers">;
+
+export const toContender = (nominee: Standing, rule: VoteRule, agree: number): Contender => ({
+  nominationId: nominee.nominationId,
+  appraisedScore: rule.ties === "by-score" ? nominee.appraisedScore : undefined,
+  agree,
+  preferred: isPreferred(nominee, rule),
+});
 
 /**
  * The rank of a nominee who passed the threshold, and whether it wins one of the limited places.

@@ -8,7 +8,7 @@ import {
 import type { BallotAnswer } from "../../../schemas/votes/ballot-answer.ts";
 import type { Candidate, CandidateResult, Session } from "../../../schemas/votes/session.ts";
 import { sessionRule } from "../session/applicable-rule.rules.ts";
-import { type Placement, allocatePlaces, isPreferred } from "./ranking.rules.ts";
+import { type Placement, allocatePlaces, toContender } from "./ranking.rules.ts";
 import { type VoteCount, countVotes, quorumForList } from "./thresholds.rules.ts";
 
 /**
@@ -89,12 +89,7 @@ export const tallyRound = (input: TallyInput): TallyResult => {
   const contenders = counts
     .filter(({ enoughBallots }) => enoughBallots)
     .filter(({ candidate, count }) => hasLimitedPlaces(candidate) && mayWin(count, candidate, exclusions))
-    .map(({ candidate, rule, count }) => ({
-      ...candidate,
-      appraisedScore: rule.ties === "by-score" ? candidate.appraisedScore : undefined,
-      agree: count.agree,
-      preferred: isPreferred(candidate, rule),
-    }));
+    .map(({ candidate, rule, count }) => toContender(candidate, rule, count.agree));
   const placements = new Map(
     roundPlacePools(session, round).flatMap(({ nominationIds, places }) => [
       ...allocatePlaces(

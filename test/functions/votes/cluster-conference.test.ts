@@ -2,6 +2,7 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import { verifyMeeting } from "../../../functions/audit/verify/verify-meeting.ts";
 import { loadUploadDestination } from "../../../functions/nominations/documents/upload-destination.ts";
 import { Forbidden, NotFound } from "../../../functions/platform/pure/errors.ts";
+import { saveCluster } from "../../../functions/registry/clusters/save-cluster.ts";
 import { showDossier } from "../../../functions/tracking/show-dossier.ts";
 import { answerMeeting } from "../../../functions/votes/bloc-meeting/answer-meeting.ts";
 import { recordMeeting } from "../../../functions/votes/bloc-meeting/record-meeting.ts";
@@ -11,6 +12,7 @@ import { loadTasks } from "../../../functions/work/records/load-tasks.ts";
 import { anAcceptedFile } from "../../support/a-nomination.ts";
 import { aSignedInRequest } from "../../support/a-request.ts";
 import { anId } from "../../support/a-session.ts";
+import { freezeAsDesk } from "../../support/freezing.ts";
 import { parsePage } from "../../support/page-reader.ts";
 import { signedInAs } from "../../support/sample-registry.ts";
 import { agreeTo, voteFixture } from "./vote-fixture.ts";
@@ -39,8 +41,11 @@ const request = (who: string, form?: URLSearchParams, subject = id) =>
   });
 
 /** Each result is a rank and the votes, such as "1:4". */
-async function record(results: readonly string[], { present = 5, who = leader, date = "08/10/2022" } = {}) {
-  const form = new URLSearchParams({ date });
+async function record(
+  results: readonly string[],
+  { present = 5, who = leader, date = "08/10/2022", departure = "" } = {},
+) {
+  const form = new URLSearchParams({ date, ...(departure && { departure }) });
   for (const alliance of alliances.slice(0, present)) form.append("attendees", alliance);
   for (const [index, result] of results.entries()) {
     const [rank = "", votes = ""] = result.split(":");
@@ -180,6 +185,55 @@ it("shares the year's places with ballots, kind by kind", async () => {
   await send();
   await deps.nominate(3, "dak-lak");
   expect(await deps.open(1)).toMatchObject({ errors: [{ problem: "no-places-of-kind" }] });
+});
+
+it.each([[["none:4", "none:2"]], [["1:3", "2:4"]]])("asks why %j is not what the votes give", async (results) => {
+  const { status, alerts } = await record(results);
+  expect([status, alerts[0]]).toEqual([422, expect.stringMatching(/thuộc về: HTX [a-z-]+ \(4 phiếu\)/u)]);
+});
+
+it("shows the confirmer the count and the reason for leaving it, and `verify` notices another reason", async () => {
+  const departure = "Hội nghị để lại vì còn nợ thuế";
+  await record(["1:4", "none:4"], { departure });
+  await send();
+  expect((await open("desk")).text).toMatch(/HTX kon-tum \(4 phiếu\).*còn nợ thuế/u);
+  await act("desk", "confirm");
+  const nomination = (await deps.nominations.find(anId("n", 1)))!;
+  const events = await deps.nominations.listEvents(nomination.id);
+  const records = [{ nomination, events, dossiers: [], files: [], stages: [] }];
+  const verify = async () => (await verifyMeeting({ ...deps, files }, id, records)).differences;
+  expect(await verify()).toEqual([]);
+  const meeting = (await deps.sessions.findMeeting(id))!;
+  await deps.sessions.saveMeeting({ ...meeting, departure: { ...meeting.departure!, reason: "Lý do khác" } });
+  expect(await verify()).toHaveLength(1);
+});
+
+it("drops the reason once the ranks follow the count", async () => {
+  const departure = "Hội nghị để lại vì còn nợ thuế";
+  await record(["1:4", "none:4"], { departure });
+  await record(["1:4", "2:4"], { departure });
+  expect((await deps.sessions.findMeeting(id))?.departure).toBeUndefined();
+});
+
+it("says that it ignored the result of a nominee who was frozen meanwhile", async () => {
+  await freezeAsDesk(deps, anId("n", 2));
+  await record(["1:4", "2:4"]);
+  expect((await deps.sessions.findMeeting(id))?.entries).toMatchObject([{ name: "HTX kon-tum" }]);
+  expect((await open(leader)).text).toMatch(/Không ghi kết quả.*HTX gia-lai/u);
+});
+
+it("locks the members while a record waits, and not once it is sent back", async () => {
+  const dropMember = async () => {
+    const yearClusters = await deps.registry.listClusters(2022);
+    const cluster = { ...yearClusters[0]!, members: alliances.filter((one) => one !== "lm-dak-nong") };
+    return saveCluster(deps, { cluster, yearClusters, actor: { kind: "system" } });
+  };
+  await record(["1:4", "none:2"]);
+  await send();
+  expect(await dropMember()).toBe("voted");
+  const seen = String((await deps.sessions.findMeeting(id))?.version);
+  await open("desk", new URLSearchParams({ act: "return", seen, reason: "Sai thành viên" }));
+  expect(await dropMember()).toBe("saved");
 });
 
 it("leaves a later ballot the remaining places", async () => {

@@ -17,14 +17,8 @@ import { resolveVoteRule, resolveSessionRules } from "../applicable-rule.rules.t
 import type { SessionBody } from "../session-body.rules.ts";
 import type { WaitingList } from "../session-nominations.ts";
 import { loadBlocVoters } from "./bloc-voters.ts";
-import { findIneligibilityReason, type IneligibilityReason } from "./eligibility.rules.ts";
+import { findIneligibilityReason, type IneligibleNomination, listIneligible } from "./eligibility.rules.ts";
 import { loadRecusedPeople } from "./recused-people.ts";
-
-/** A waiting nomination that cannot be voted on now, with the reason. */
-type IneligibleNomination = {
-  readonly nomination: ListedNomination;
-  readonly why: IneligibilityReason;
-};
 
 /** The nominations that a new session may and may not vote on, with its electorate and rules. */
 export type SessionEligibility = {
@@ -85,8 +79,8 @@ export async function checkSessionEligibility(
     clusterId: body.kind === "cluster" ? body.cluster.id : undefined,
   };
   const regulations = entered.filter((item) => regulationAppliesTo(item, votingBody) && item.from <= day);
-  const ineligible = nominations.flatMap((nomination) => {
-    const why = findIneligibilityReason({
+  const ineligible = listIneligible({ nominations, elsewhere }, (nomination) =>
+    findIneligibilityReason({
       candidate: { nominationId: nomination.id },
       concerns: listConcerns(nomination, { now: deps.clock.now() }),
       published: nomination.published,
@@ -94,20 +88,13 @@ export async function checkSessionEligibility(
       electorate,
       rule: resolveVoteRule(votingBody, nomination.award, day, regulations),
       day,
-    });
-    return why ? [{ nomination, why }] : [];
-  });
+    }),
+  );
   const ineligibleIds = new Set(ineligible.map(({ nomination }) => nomination.id));
   const eligible = candidates.filter(({ nominationId }) => !ineligibleIds.has(nominationId)).toSorted(compareNominees);
   return {
     eligible,
-    ineligible: [
-      ...ineligible,
-      ...elsewhere.map(({ nomination, title }) => ({
-        nomination,
-        why: { kind: "on-another-list", title } as const,
-      })),
-    ],
+    ineligible,
     electorate,
     unrepresented: bloc?.unrepresented ?? [],
     regulations,

@@ -1,6 +1,6 @@
 import { sessionRules } from "../../../../schemas/catalogue/votes/session-rules.ts";
 import type { Concern } from "../../../../schemas/nominations/concern.ts";
-import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import type { ListedNomination, Nomination } from "../../../../schemas/nominations/nomination.ts";
 import type { Instant, LocalDate } from "../../../../schemas/primitives.ts";
 import type { Campaign } from "../../../../schemas/registry/registry.ts";
 import { toLocalDate, isInForce } from "../../../../schemas/values/dates.ts";
@@ -31,16 +31,46 @@ export type EligibilityFacts = {
   readonly day: LocalDate;
 };
 
+export type IneligibleNomination = { readonly nomination: ListedNomination; readonly why: IneligibilityReason };
+
+/** Lists the waiting nominations that a vote leaves out: those with a reason, and those on another list. */
+export const listIneligible = (
+  waiting: {
+    readonly nominations: readonly ListedNomination[];
+    readonly elsewhere: readonly { readonly nomination: ListedNomination; readonly title: string }[];
+  },
+  findReason: (nomination: ListedNomination) => IneligibilityReason | undefined,
+): IneligibleNomination[] => [
+  ...waiting.nominations.flatMap((nomination) => {
+    const why = findReason(nomination);
+    return why ? [{ nomination, why }] : [];
+  }),
+  ...waiting.elsewhere.map(({ nomination, title }) => ({
+    nomination,
+    why: { kind: "on-another-list", title } as const,
+  })),
+];
+
+/** Returns what keeps a nominee out of any vote, whether by ballot or in a meeting. */
+export function findNomineeExclusion({
+  concerns,
+  published,
+  day,
+}: Pick<EligibilityFacts, "concerns" | "day" | "published">): IneligibilityReason | undefined {
+  const hold = concerns.find((one) => one.kind === "hold");
+  if (hold) return { kind: "frozen", since: hold.since };
+  if (concerns.some(({ kind }) => kind === "duplicate")) return { kind: "duplicate" };
+  return published && toLocalDate(published.until) >= day ? { kind: "published", until: published.until } : undefined;
+}
+
 /**
  * Returns the first reason a nomination cannot be put on a session's list, or undefined if it is
  * eligible.
  */
 export const findIneligibilityReason = (facts: EligibilityFacts): IneligibilityReason | undefined => {
-  const { candidate, concerns, published, campaign, electorate, rule, day } = facts;
-  const hold = concerns.find((one) => one.kind === "hold");
-  if (hold) return { kind: "frozen", since: hold.since };
-  if (concerns.some(({ kind }) => kind === "duplicate")) return { kind: "duplicate" };
-  if (published && toLocalDate(published.until) >= day) return { kind: "published", until: published.until };
+  const { candidate, campaign, electorate, rule, day } = facts;
+  const exclusion = findNomineeExclusion(facts);
+  if (exclusion) return exclusion;
   if (campaign !== "none-needed" && (campaign === undefined || !isInForce(campaign, day))) {
     const until = campaign?.until;
     return { kind: "campaign-expired", ...(until !== undefined && { until }) };

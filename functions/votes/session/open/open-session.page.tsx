@@ -21,7 +21,7 @@ import { abridgeNames } from "../../../platform/messages/long-list.messages.ts";
 import { blocVoteMessages } from "../bloc-votes.messages.ts";
 import { meetingFieldNames } from "../meeting-fields.page.tsx";
 import { meetingMessages } from "../meeting.messages.ts";
-import type { IneligibilityReason } from "./eligibility.rules.ts";
+import type { IneligibilityReason, IneligibleNomination } from "./eligibility.rules.ts";
 import type { openSessionForm } from "./open-form.rules.ts";
 import { openingMessages } from "./opening.messages.ts";
 
@@ -120,11 +120,6 @@ const ElectorateTable = ({ eligible, electorate, quorum }: Props) => {
       />
     </Fold>
   );
-};
-
-type IneligibleNomination = {
-  readonly nomination: ListedNomination;
-  readonly why: IneligibilityReason;
 };
 
 type IneligibleListProps = {

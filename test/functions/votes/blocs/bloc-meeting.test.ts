@@ -2,6 +2,7 @@
 
 import { afterEach, expect, it, vi } from "vitest";
 import { withdrawDossier } from "../../../../functions/desk/actions/withdraw-dossier.ts";
+import { refreshConcerns } from "../../../../functions/nominations/concerns/refresh-concerns.ts";
 import { loadUploadDestination } from "../../../../functions/nominations/documents/upload-destination.ts";
 import { loadBlocRankings } from "../../../../functions/nominations/province-submission/draw/load-bloc-rankings.ts";
 import { startNomination } from "../../../../functions/nominations/start/start-nomination.ts";
@@ -348,6 +349,9 @@ it("ranks a unit with two stored dossiers once, also in a result that was alread
   expect((await act("can-bo-1", "send")).status).toBe(422);
   expect((await record("can-bo-1", ["3", "1", "2"])).text).toContain("HTX mẫu 02 đã được đề nghị");
   await record("can-bo-1", ["2", "1", "none"]);
+  // Sending looks for duplicates afresh, and the form then leaves one of the two out.
+  expect((await act("can-bo-1", "send")).status).toBe(422);
+  await record("can-bo-1", ["2", "1", "1"]);
   await act("can-bo-1", "send");
   await act("lan", "confirm", { checked: "yes" });
   expect((await deps.sessions.findMeeting(id))?.state).toBe("confirmed");
@@ -356,10 +360,11 @@ it("ranks a unit with two stored dossiers once, also in a result that was alread
 it("puts a unit with two stored dossiers on one ballot, once", async () => {
   await start();
   await storeDuplicate();
-  const advice = "HTX mẫu 02. Xin bỏ chọn hồ sơ thừa";
+  await refreshConcerns(deps, [await deps.findNomination(2)]);
+  const advice = "Không đưa được vào danh sách: HTX mẫu 02.";
   expect((await deps.openVote("lan", [1, 2, 3])).text).toContain(advice);
   expect((await deps.openVote("lan", [2])).status).toBe(303);
   expect((await deps.openVote("lan", [3], anId("s", 2))).text).toContain(advice);
-  expect((await record("can-bo-1", ["none", "", "4"])).text).toContain("HTX mẫu 02 đã được đề nghị");
-  expect((await record("can-bo-1", ["4", "", "none"])).status).toBe(303);
+  expect((await record("can-bo-1", ["4", "", "3"])).status).toBe(303);
+  expect((await deps.sessions.findMeeting(id))?.entries).toMatchObject([{ name: "HTX mẫu 01" }]);
 });
