@@ -47,7 +47,7 @@ export const verificationCodeMail = (
       ],
     },
     { kind: "paragraph", text: messages.orLink },
-    { kind: "button", label: messages.button, url: `${url}?code=${linkTokenPlaceholder}` },
+    { kind: "button", followsCode: true, label: messages.button, url: `${url}?code=${linkTokenPlaceholder}` },
     { kind: "paragraph", text: ifUnexpected },
   ]),
 });

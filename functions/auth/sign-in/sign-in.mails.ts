@@ -77,6 +77,7 @@ export const signInCodeMail = (
     { kind: "paragraph", text: messages.orLink },
     {
       kind: "button",
+      followsCode: true,
       label: messages.button,
       url: `${publicUrl}${routes.signInCode()}?code=${linkTokenPlaceholder}`,
     },

@@ -8,7 +8,13 @@ export type MailBlock =
       readonly rows: readonly { readonly label: string; readonly value: string }[];
     }
   | { readonly kind: "list"; readonly items: readonly string[] }
-  | { readonly kind: "button"; readonly label: string; readonly url: string };
+  | {
+      readonly kind: "button";
+      readonly label: string;
+      readonly url: string;
+      /** Keeps it below the table, which holds the code that the reader came for. */
+      readonly followsCode?: true;
+    };
 
 /** An email body as plain text and as HTML. `withMailLayout` adds the header and footer. */
 type MailBody = { readonly text: string; readonly html: string };
@@ -53,8 +59,8 @@ const openingBlocks = 2;
 
 /** Moves an email's only button above its tables and lists, so that it is on a phone's first screen. */
 function raiseButton(blocks: readonly MailBlock[]): readonly MailBlock[] {
-  const [button, ...otherButtons] = blocks.filter(({ kind }) => kind === "button");
-  if (!button || otherButtons.length > 0) return blocks;
+  const [button, ...otherButtons] = blocks.filter((block) => block.kind === "button");
+  if (!button || button.followsCode || otherButtons.length > 0) return blocks;
   const isCaption = (block: MailBlock | undefined) => block?.kind === "paragraph" && block.text.endsWith(":");
   const place = blocks
     .slice(0, blocks.indexOf(button))

@@ -36,6 +36,7 @@ export const buildBallotReceiptMail = (
       paragraph(messages.use),
       {
         kind: "button",
+        followsCode: true,
         label: messages.button,
         url: `${publicUrl}${routes.receipts()}?session=${session.id}`,
       },

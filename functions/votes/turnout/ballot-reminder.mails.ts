@@ -20,7 +20,7 @@ const messages = {
   intro: {
     own: () => "Nếu chưa bỏ phiếu, xin ông/bà dành ít phút bỏ phiếu trước hạn.",
     deputed: (deputy: string) =>
-      `Ông/bà đã cử ${deputy} bỏ phiếu thay; ${deputy} cũng được nhắc. Nếu muốn tự bỏ phiếu, ông/bà mở đường dẫn dưới đây và bấm “Tự bỏ phiếu trở lại” trước.`,
+      `Ông/bà đã cử ${deputy} bỏ phiếu thay; ${deputy} cũng được nhắc. Nếu muốn tự bỏ phiếu, ông/bà mở đường dẫn trong thư này và bấm “Tự bỏ phiếu trở lại” trước.`,
     deputy: (member: string) => `Nếu chưa bỏ phiếu thay ${member}, xin ông/bà dành ít phút bỏ phiếu trước hạn.`,
   },
   everyone:

@@ -25,7 +25,7 @@ const messages = {
     next: {
       own: () => "Nếu chưa bỏ phiếu, xin ông/bà bỏ phiếu trước hạn mới.",
       deputed: (deputy: string) =>
-        `Ông/bà đã cử ${deputy} bỏ phiếu thay; ${deputy} cũng được báo giờ đóng mới. Nếu muốn tự bỏ phiếu, ông/bà mở đường dẫn dưới đây và bấm “Tự bỏ phiếu trở lại” trước.`,
+        `Ông/bà đã cử ${deputy} bỏ phiếu thay; ${deputy} cũng được báo giờ đóng mới. Nếu muốn tự bỏ phiếu, ông/bà mở đường dẫn trong thư này và bấm “Tự bỏ phiếu trở lại” trước.`,
       deputy: (member: string) => `Nếu chưa bỏ phiếu thay ${member}, xin ông/bà bỏ phiếu trước hạn mới.`,
     },
     everyone:

@@ -6,6 +6,7 @@ import { closeNomination } from "../../../../functions/nominations/stages/close-
 import { nominationEndedMail } from "../../../../functions/nominations/stages/stages.mails.ts";
 import { withMailLayout } from "../../../../functions/platform/mails/mail-body.ts";
 import { buildBallotInvitationMail } from "../../../../functions/votes/ballot/ballot-invitation.mails.ts";
+import { buildBallotReceiptMail } from "../../../../functions/votes/ballot/ballot.mails.ts";
 import { buildDailyDigestMail } from "../../../../functions/work/digest/digest.mails.ts";
 import { Decision } from "../../../../schemas/decision.ts";
 import type { Mail } from "../../../../schemas/messaging/mail.ts";
@@ -111,4 +112,9 @@ it("puts an email's button above its table, and keeps a list with its caption", 
   expect(returnedMail({ ...context, nomination }, 1).text).toMatch(
     /\/nominations\/\S+\n\nChỉ cần sửa những điểm sau:\n\n- /u,
   );
+});
+
+it("keeps a receipt's code above its button", () => {
+  const { html } = buildBallotReceiptMail(aSession(), aVoter(1), "ABCDEFGHJKLM2345", publicUrl);
+  expect(html.match(/<(?:a|table)\b/gu)).toEqual(["<table", "<a"]);
 });
