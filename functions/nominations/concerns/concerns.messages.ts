@@ -47,7 +47,6 @@ export const concernMessages = defineMessages({
     answered: "Đơn vị đã trả lời.",
     unanswered: "Đơn vị chưa trả lời.",
     unchecked: "Hệ thống sẽ đối chiếu trong vòng một giờ. Trong lúc chờ, xin mở riêng hồ sơ.",
-    goesOn: "Hồ sơ vẫn được xét tiếp.",
     more: (count: number) => `Còn ${count} chỗ khác.`,
     renamed: (before: string, name: string) => `“${before}” nay là “${name}”.`,
     warnings: {
@@ -96,7 +95,6 @@ export const concernMessages = defineMessages({
     answered: "The unit has answered.",
     unanswered: "The unit has not answered yet.",
     unchecked: "The system checks it within an hour. Until then, open the dossier itself.",
-    goesOn: "The review goes on regardless.",
     more: (count) => `There are ${count} more.`,
     renamed: (before, name) => `“${before}” is now “${name}”.`,
     warnings: {
@@ -143,8 +141,6 @@ export function formatConcernDetails(concern: Concern, language: Language): stri
       const more = concern.count - concern.doubts.length;
       return [...concern.doubts.map((one) => formatDoubt(one, language)), ...(more > 0 ? [messages.more(more)] : [])];
     }
-    case "no-submission":
-      return [messages.goesOn];
     case "unchecked":
       return [messages.unchecked];
     case "legal-condition":
@@ -156,6 +152,7 @@ export function formatConcernDetails(concern: Concern, language: Language): stri
     case "signer-conflict":
     case "unprintable":
     case "question":
+    case "no-submission":
       return [];
   }
 }

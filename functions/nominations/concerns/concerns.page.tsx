@@ -21,7 +21,9 @@ export const ConcernList = ({ concerns }: Props) => {
       {concerns.map((concern) => (
         <li>
           <StateTag shape={shapes[getEffect(concern)]} text={formatConcernMark(concern, language)} />{" "}
-          {formatConcernDetails(concern, language).join(" ")}{" "}
+          {formatConcernDetails(concern, language).map((sentence) => (
+            <div>{sentence} </div>
+          ))}
           {"otherId" in concern && concern.otherId !== undefined && findDeskSeat(viewer) && (
             <a href={routes.nomination(concern.otherId)}>{concernMessages[language].openOther}</a>
           )}

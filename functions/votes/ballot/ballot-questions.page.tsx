@@ -2,7 +2,7 @@ import type { Child } from "hono/jsx";
 import { type AwardCode, getAward, shortAwardName } from "../../../schemas/catalogue/awards.ts";
 import { hasLimitedPlaces } from "../../../schemas/rules/votes/rounds.rules.ts";
 import type { Candidate } from "../../../schemas/votes/session.ts";
-import { formatConcern, formatConcernCounts } from "../../nominations/concerns/concerns.messages.ts";
+import { formatConcernCounts, formatConcernDetails } from "../../nominations/concerns/concerns.messages.ts";
 import { ConcernList, ConcernMarks } from "../../nominations/concerns/concerns.page.tsx";
 import { withReference } from "../../nominations/dossier/nomination.messages.ts";
 import { NameFolds } from "../../platform/components/folded-list.tsx";
@@ -151,7 +151,11 @@ const NomineeFold = (props: NomineeProps) => {
         <OwnAnswerBadge />
       </summary>
       <p class="facts">{withReference(candidate.province, candidate, form.language)}</p>
-      {concerns.length > 0 && <p>{concerns.map((one) => formatConcern(one, form.language)).join(" ")}</p>}
+      {concerns
+        .flatMap((one) => formatConcernDetails(one, form.language))
+        .map((sentence) => (
+          <p>{sentence}</p>
+        ))}
       <NomineeAnswer {...props} isFolded />
     </details>
   );

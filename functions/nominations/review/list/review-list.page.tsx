@@ -130,7 +130,7 @@ const SetApart = ({ content }: Props) => {
       {
         title: labelNominee(nominee),
         href: `${pendingReviewsUrl(pageContext)}/${buildReviewPath(nomination)}`,
-        hint: [shortAwardName(award)[language], unit, ...concerns.map((one) => formatConcern(one, language))]
+        hint: [shortAwardName(award)[language], unit, concerns.map((one) => formatConcern(one, language)).join(" ")]
           .filter(Boolean)
           .join(" · "),
         state: apart === "concern" || apart === "resubmitted" ? "fix" : "waiting",

@@ -78,7 +78,7 @@ const causes: Record<Exclude<ConcernKind, "signer-conflict" | "unprintable">, Ca
   "earlier-awards": { after: record({}), says: "Đã được tặng 1 lần", isOnlyMarked: true },
   "no-submission": {
     fields: { route: (["province-review", ...stages] as const).map((name) => ({ name, secondsToAnswer: 1000 })) },
-    says: "vẫn được xét tiếp",
+    says: "Chưa có tờ trình của tỉnh",
     isOnlyMarked: true,
   },
   "legal-condition": { fields: { award: "MERIT_PM" }, says: "mức liền kề trước đó", isOnlyMarked: true },
