@@ -6,6 +6,7 @@ import { addSeconds } from "../../../schemas/values/dates.ts";
 import { deskSeat, type Obligation } from "../../../schemas/work/obligation.ts";
 import type { DossierRecord } from "../../../schemas/work/work-records.ts";
 import { aboutNomination, aboutStage, askAuthors, hasOwnerEnded } from "../dossier/dossier-work.rules.ts";
+import { mayBeInGrace } from "./timely-press.rules.ts";
 
 /** How long a draft that missed its season stays listed, since the desk may extend the season. */
 export const missedDraftDays = 60;
@@ -33,7 +34,8 @@ export function draftWork(
   const deadline = draftDeadline(nomination, season, now);
   if (addSeconds(deadline.due, missedDraftDays * 86_400) < now) return [];
   const draft = { ...aboutNomination(nomination), deadline, digest: "never" } as const;
-  if (!deadline.isOverdue) return [{ ...draft, ...askAuthors(nomination), kind: "draft" }];
+  if (!deadline.isOverdue || mayBeInGrace(nomination, deadline.due, now))
+    return [{ ...draft, ...askAuthors(nomination), kind: "draft" }];
   const missed = { ...draft, isOptional: true };
   const { allianceId } = season;
   const organiser: Seat = allianceId === undefined ? deskSeat : { role: "reviewer", organisationId: allianceId };

@@ -5,6 +5,7 @@
 
 import type { DossierFile } from "../../../schemas/files/dossier.ts";
 import type { Actor, NewEvent } from "../../../schemas/nominations/event.ts";
+import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Season } from "../../../schemas/registry/registry.ts";
 import { addSeconds, toLocalDate } from "../../../schemas/values/dates.ts";
@@ -18,6 +19,13 @@ export const graceEndsAt = (pressedAt: Instant): Instant => addSeconds(pressedAt
 
 /** The grace period of an earlier press would end before the season does. */
 export const isClosingDay = ({ closes }: Pick<Season, "closes">, now: Instant): boolean => toLocalDate(now) === closes;
+
+/** Judges without its events and files whether a draft of a closed season may still be submitted. */
+export const mayBeInGrace = (
+  { eventKinds = [] }: Pick<Nomination, "eventKinds">,
+  closedAt: Instant,
+  now: Instant,
+): boolean => eventKinds.includes("submit-pressed") && closedAt < now && now <= graceEndsAt(closedAt);
 
 /** Leaves out the missing documents for which an upload is being checked. */
 export const excludeAwaitedGaps = (

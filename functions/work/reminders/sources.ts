@@ -11,7 +11,7 @@ import { isUnsigned } from "../../decisions/external/signing.rules.ts";
 import { loadFrozenAwardees } from "../../decisions/record/listed-nominations.ts";
 import { alignSignatureDeadline } from "../../decisions/sign/align-signature-deadline.ts";
 import { confirmationWork } from "../../nominations/achievement-report/head-confirmation/confirmation-work.rules.ts";
-import { loadTimelyPress } from "../../nominations/eligibility/submission-blockers.ts";
+import { mayBeInGrace } from "../../nominations/submit/timely-press.rules.ts";
 import { groupObjections } from "../../objections/answer/objection-work.rules.ts";
 import { completeUnitJoin } from "../../registry/join/complete-unit-join.ts";
 import { loadJoinRecord } from "../../registry/join/join-approval.ts";
@@ -172,12 +172,9 @@ async function followUpDrafts(deps: ReminderDeps, { findings, attemptEach, isOut
       const page = await deps.nominations.listByStage(season.id, "draft", paging);
       const drafts = await deps.nominations.findMany(page.items.map(({ id }) => id));
       const counts = await attemptEach("Remind of draft", drafts, async (nomination) => {
-        if (nomination.state !== "draft") return 0;
+        if (nomination.state !== "draft" || mayBeInGrace(nomination, due, now)) return 0;
         const owner = await deps.registry.findOrganisation(nomination.ownerId);
-        const wasFinished =
-          due < now &&
-          !(await loadTimelyPress(deps, nomination)) &&
-          (await loadDraftProgress(deps, nomination)) !== "incomplete";
+        const wasFinished = due < now && (await loadDraftProgress(deps, nomination)) !== "incomplete";
         if (wasFinished) missedIds.push(nomination.id);
         return followUpDossier(deps, findings, { nomination, season, owner, wasFinished });
       });
