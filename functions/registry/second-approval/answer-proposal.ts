@@ -10,6 +10,7 @@ import { page, type PageRequest } from "../../platform/page.ts";
 import { derivePasskeyChallenge } from "../../platform/pure/challenge.ts";
 import { IllegalMove, InvalidInput, NotFound, StaleWrite } from "../../platform/pure/errors.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
+import { findSecondApprovers } from "../../work/records/load-approvers.ts";
 import { mergerRefusedMail } from "../merge/merger.mails.ts";
 import { seatEndingRefusedMail } from "../seats/end-role/ending.mails.ts";
 import { seatRefusedMail } from "../seats/seat-changes.mails.ts";
@@ -19,7 +20,6 @@ import { type ProposalAnswerDeps, applyProposal, followUpOnProposal, recordPropo
 import { proposalForm } from "./proposal-form.rules.ts";
 import { loadProposalState } from "./proposal-state.ts";
 import { ProposalPage } from "./proposal.page.tsx";
-import { findSecondApprovers } from "./second-approval.ts";
 
 type LinkRequest = Pick<PageRequest, "method" | "form" | "pageContext" | "query"> & {
   readonly token: string;

@@ -12,6 +12,7 @@ import { StaleWrite } from "../../platform/pure/errors.ts";
 import { actorFromSeat } from "../../platform/pure/permissions.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { SeatHolder } from "../../ports/registry/registry.ts";
+import { findSecondApprovers } from "../../work/records/load-approvers.ts";
 import { mergerProposedMail } from "../merge/merger.mails.ts";
 import { seatEndingProposedMail } from "../seats/end-role/ending.mails.ts";
 import { seatChangeLogFacts } from "../seats/hand-over/hand-over-seat.ts";
@@ -19,7 +20,6 @@ import { seatProposedMail, markUrgent } from "../seats/seat-changes.mails.ts";
 import { regulationProposedMail } from "../vote-regulations/regulation.mails.ts";
 import { regulationLogFacts } from "../vote-regulations/regulation.rules.ts";
 import { loadProposalState } from "./proposal-state.ts";
-import { findSecondApprovers } from "./second-approval.ts";
 
 /**
  * The change being proposed. `formVersion` identifies one rendering of the form, so that

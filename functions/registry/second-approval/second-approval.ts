@@ -1,51 +1,11 @@
 import { nationalAllianceId } from "../../../schemas/catalogue/national-alliance.ts";
-import type { LocalDate } from "../../../schemas/primitives.ts";
-import type { Person, RoleName, Seat } from "../../../schemas/registry/registry.ts";
+import type { Person, Seat } from "../../../schemas/registry/registry.ts";
 import type { OpenVote } from "../../../schemas/registry/seat-change.ts";
 import { isDecidingRole, isGuardedSeat } from "../../../schemas/rules/registry/seat-log.rules.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { Deps } from "../../ports/deps.ts";
-import type { SeatHolder } from "../../ports/registry/registry.ts";
 import { findOpenVote } from "../../votes/seats/open-ballots.ts";
-import { isInitialSetup, selectSecondApprovers, type ProposalParties } from "./second-approval.rules.ts";
-
-/** Loads the people who may currently give the second approval for a proposal. */
-export async function findSecondApprovers(
-  { registry, clock }: Pick<Deps, "clock" | "registry">,
-  parties: ProposalParties,
-): Promise<SeatHolder[]> {
-  const today = toLocalDate(clock.now());
-  const [holders, guarded, proposer] = await Promise.all([
-    registry.listSeatHolders(parties.seat, today),
-    registry.listNonOfficerHolders(today, isGuardedSeat),
-    registry.findPeople([parties.by.personId]),
-  ]);
-  const holdersOfRoles = (...roles: readonly RoleName[]) =>
-    roles.flatMap((roleName) => guarded.filter(({ role }) => role.role === roleName));
-  const accounts = [...proposer, ...guarded.map(({ person }) => person)];
-  const overseers = isDecidingRole(parties.seat.role)
-    ? holdersOfRoles("administrator")
-    : holdersOfRoles("administrator", "desk");
-  const pool = isGuardedSeat(parties.seat)
-    ? { holders, overseers, heads: holdersOfRoles("chairman", "council-chair") }
-    : {
-        // A reviewer appoints a unit's other officers alone, so they are no second person.
-        holders: holders.filter(({ person }) => person.id === parties.from),
-        overseers: [...(await loadReviewers({ registry }, parties.seat, today)), ...overseers],
-        heads: [],
-      };
-  return selectSecondApprovers(parties, { ...pool, accounts }, parties.at ?? clock.now());
-}
-
-async function loadReviewers(
-  { registry }: Pick<Deps, "registry">,
-  { organisationId }: Seat,
-  today: LocalDate,
-): Promise<SeatHolder[]> {
-  const unit = await registry.findOrganisation(organisationId);
-  const alliance = unit && (await registry.findAllianceByProvince(unit.province, today));
-  return alliance ? registry.listSeatHolders({ role: "reviewer", organisationId: alliance.id }, today) : [];
-}
+import { isInitialSetup } from "./second-approval.rules.ts";
 
 /**
  * Loads whether handing over or ending a seat needs a second approval: always if the seat is

@@ -3,7 +3,7 @@ import type { Person } from "../../../schemas/registry/registry.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../ports/deps.ts";
-import { findSecondApprovers } from "../second-approval/second-approval.ts";
+import { findSecondApprovers } from "../../work/records/load-approvers.ts";
 
 /** Anyone who may enter a regulation may also approve another person's. */
 export const regulationSeat = { role: "desk", organisationId: nationalAllianceId } as const;

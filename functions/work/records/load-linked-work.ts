@@ -3,16 +3,16 @@ import type { NominationEvent } from "../../../schemas/nominations/event.ts";
 import type { SeatProposal } from "../../../schemas/registry/seat-change.ts";
 import type { Session } from "../../../schemas/votes/session.ts";
 import type { WorkRecords } from "../../../schemas/work/work-records.ts";
-import { findIndependentWriter } from "../../nominations/achievement-report/assisted-writing/find-writer.ts";
+import { mayConfirmFacts } from "../../nominations/achievement-report/assisted-writing/confirmer.rules.ts";
 import { extractRequests } from "../../nominations/questions/council-requests.rules.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import { areIndependent } from "../../platform/pure/people/independence.ts";
 import { findViewerSeat } from "../../platform/pure/permissions.ts";
-import { findSecondApprovers } from "../../registry/second-approval/second-approval.ts";
 import { hasOwnBallot } from "../../votes/ballot/own-ballot.rules.ts";
 import { listWork, type Work } from "../kinds.rules.ts";
 import { type ListedWork, markCut } from "../task.rules.ts";
 import { selectCurrentLinks } from "./current-links.rules.ts";
+import { findSecondApprovers } from "./load-approvers.ts";
 import { type KnownRecords, loadDossiers } from "./load-dossiers.ts";
 import { loadProposalFacts } from "./load-proposal.ts";
 import type { WorkDeps } from "./work-deps.ts";
@@ -83,10 +83,12 @@ export async function loadWorkOfLink(
     purpose === "question" || purpose === "office" ? nominations.listEvents(subjectId) : [],
   ]);
   if (!nomination) return [];
-  if (purpose === "facts") {
+  if (purpose === "facts" && nomination.writing) {
     // The officer may have become affiliated with the writer since the email was sent.
-    const officer = await registry.findPerson(link.personId);
-    if (!officer || !(await findIndependentWriter(deps, nomination, officer))) return [];
+    const [writer, officer] = await Promise.all(
+      [nomination.writing.personId, link.personId].map((id) => registry.findPerson(id)),
+    );
+    if (!mayConfirmFacts(nomination, writer, officer)) return [];
   }
   const [draft] = nomination.state === "draft" ? await loadDossiers(deps, [nomination], known) : [];
   const dossier = { ...draft, nomination, events };

@@ -8,7 +8,6 @@ import { type DepsFrom, inject } from "../../../platform/inject.ts";
 import { page, type SignedInRequest } from "../../../platform/page.ts";
 import { audiences } from "../../../platform/pure/audiences.ts";
 import { NotFound } from "../../../platform/pure/errors.ts";
-import { areIndependent } from "../../../platform/pure/people/independence.ts";
 import { findOwnerSeat } from "../../../platform/pure/permissions.ts";
 import { seeOther, type Reply } from "../../../platform/reply.ts";
 import { isEditable } from "../../dossier/editing.rules.ts";
@@ -16,6 +15,7 @@ import { loadNominationForAuthor } from "../../dossier/find-nomination.ts";
 import { buildMailsForOfficers } from "../../dossier/recipients.ts";
 import { handleFactConfirmation } from "./check-facts.ts";
 import { factsAskedMail } from "./confirm.mails.ts";
+import { mayConfirmFacts } from "./confirmer.rules.ts";
 
 const dependencies = [
   providers.clock,
@@ -77,7 +77,7 @@ const buildConfirmationMails = async (
     },
   }));
   const officers = await deps.registry.findPeople(mails.map(({ to }) => to.personId));
-  const independent = officers.filter((one) => areIndependent(one, writer, nomination.createdAt));
+  const independent = officers.filter((one) => mayConfirmFacts(nomination, writer, one));
   return mails.filter(({ to }) => independent.some(({ id }) => id === to.personId));
 };
 

@@ -7,11 +7,12 @@ import { toLocalDate } from "../../../../schemas/values/dates.ts";
 import { normalisePersonName } from "../../../../schemas/values/normalise-text.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import type { Deps } from "../../../ports/deps.ts";
+import { findSecondApprovers } from "../../../work/records/load-approvers.ts";
 import { clusterMessages } from "../../clusters/cluster.messages.ts";
 import { hasOpenedSession } from "../../clusters/save-cluster.ts";
 import { appointMessages } from "../../seats/appoint/appoint.messages.ts";
 import { filterOpenProposals } from "../../second-approval/proposal-state.ts";
-import { findSecondApprovers, needsSecondApproval } from "../../second-approval/second-approval.ts";
+import { needsSecondApproval } from "../../second-approval/second-approval.ts";
 import { planStaffClusters } from "./staff-clusters.rules.ts";
 import { planStaffSeats } from "./staff-seats.rules.ts";
 

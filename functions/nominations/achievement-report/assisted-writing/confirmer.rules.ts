@@ -1,0 +1,10 @@
+import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import type { Person } from "../../../../schemas/registry/registry.ts";
+import { areIndependent } from "../../../platform/pure/people/independence.ts";
+
+/** No writer confirms their own work, under any account. An affiliation counts from the start of the writing. */
+export const mayConfirmFacts = (
+  { createdAt }: Pick<Nomination, "createdAt">,
+  writer: Person | undefined,
+  officer: Person | undefined,
+): boolean => writer !== undefined && officer !== undefined && areIndependent(writer, officer, createdAt);
