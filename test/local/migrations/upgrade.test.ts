@@ -10,8 +10,11 @@ import { reviewByLink } from "../../../infra/scenarios/demo/steps/reviews.ts";
 import { signByLink } from "../../../infra/scenarios/demo/steps/sign.ts";
 import { castByLink } from "../../../infra/scenarios/demo/steps/vote.ts";
 import { VerifyRecordOutput } from "../../../schemas/audit/verification.ts";
+import { Decision } from "../../../schemas/decision.ts";
 import { currentDataFormat, formatMarkerKey } from "../../../schemas/runtime/data-format.ts";
 import { isErasedAddress } from "../../../schemas/values/erased.ts";
+import { officeFor } from "../../journeys/decisions/office.ts";
+import { accepted } from "../../rehearsal/cases.ts";
 import { type FixtureName, readFormatMarker, unpackOldFolder, type Row, readRows } from "./old-folder.ts";
 
 /**
@@ -80,6 +83,14 @@ const openEmailedLinks = async ({ url }: Host) => {
 const blocSessionIds: Partial<Record<FixtureName, string>> = {
   "format-5-open-vote": "s-ac3wyge5t6atdt27",
   "format-6-open-vote": "s-2jin7woo5djfn399",
+  "format-7-open-vote": "s-6t2426tab73i11vt",
+};
+
+/** How many members of all open votes have yet to vote, if not the three of the cluster. */
+const openBallots: Partial<Record<FixtureName, number>> = {
+  "format-5-open-vote": 6,
+  "format-6-open-vote": 17,
+  "format-7-open-vote": 14,
 };
 
 const withoutIndexKeys = (row: Row) =>
@@ -92,6 +103,7 @@ describe.each<FixtureName>([
   "format-4-open-vote",
   "format-5-open-vote",
   "format-6-open-vote",
+  "format-7-open-vote",
 ])("%s", (name) => {
   let upgraded: Awaited<ReturnType<typeof upgrade>>;
   beforeAll(async () => {
@@ -104,7 +116,7 @@ describe.each<FixtureName>([
   const blocSessionId = blocSessionIds[name];
   const hasBlocVote = blocSessionId !== undefined;
   const hasErasedPerson = name === "format-6-open-vote";
-  const hasCouncilVote = name === "format-6-open-vote";
+  const hasOfficePapers = name === "format-7-open-vote";
   const linksOf = (purpose: string) =>
     Object.keys(upgraded.folder.facts().links).filter((path) => path.startsWith(`/${purpose}/`));
 
@@ -123,7 +135,8 @@ describe.each<FixtureName>([
       const migrated = after.find(({ PK, SK }) => PK === row.PK && SK === row.SK);
       // An issued decision gains the mode of its signed file, and the status row notes the go-live.
       const isResaved = migrated?.["signedMode"] !== undefined || row.PK === "OPERATION";
-      const resaved = isResaved && { version: expect.any(Number) as number };
+      const liveSince = "liveSince" in row && { liveSince: expect.any(String) as string };
+      const resaved = isResaved && { version: expect.any(Number) as number, ...liveSince };
       expect(migrated).toMatchObject({ ...withoutIndexKeys(row), ...resaved });
     }
     expect(readRows(folder.data, "ballots")).toEqual(ballotsBefore);
@@ -165,7 +178,14 @@ describe.each<FixtureName>([
       const get = await createApiClient(upgraded.host, demoUsers.desk);
       const submitted = Object.entries(nominations).filter(([, { state }]) => state !== "draft");
       expect(submitted.length).toBeGreaterThan(7);
-      for (const [id, facts] of submitted) expect(await get(`nominations/${id}`)).toMatchObject(facts);
+      for (const [id, facts] of submitted) {
+        // The first sweep gives an awardee the deadline of the office's step, as its release would have.
+        const { due: _due, daysLeft: _daysLeft, ...undated } = facts;
+        const isInOffice = upgraded.before.some(
+          (row) => row["state"] === "signing" && JSON.stringify(row).includes(id),
+        );
+        expect(await get(`nominations/${id}`)).toMatchObject(isInOffice ? undated : facts);
+      }
       for (const [id, facts] of Object.entries(sessions)) {
         expect(await get(`sessions/${id}`)).toMatchObject(facts);
       }
@@ -270,21 +290,37 @@ describe.each<FixtureName>([
     });
   }
 
+  if (hasOfficePapers) {
+    it("confirms the signed copy that was filed before the upgrade", async () => {
+      const { host, after } = upgraded;
+      const { id, external } = Decision.parse(
+        after.find((row) => row["state"] === "signing" && Decision.parse(row).external?.filing),
+      );
+      const entry = { number: "6", date: external?.entry?.date ?? "" };
+      accepted(await officeFor(host, `/decisions/${id}`).confirm(demoUsers.administrator, entry));
+      const get = await createApiClient(host, demoUsers.desk);
+      await expect.poll(() => get("decisions/6/2022")).toMatchObject({ state: "published", proof: "confirmed" });
+    });
+  }
+
   it("finishes the open vote and signs the waiting decision through the old links", async () => {
     const { host, folder } = upgraded;
     const { links } = folder.facts();
     const unused = linksOf("ballot").filter((path) => links[path]?.title.startsWith("Phiếu bầu"));
     // A council member has a second link, from the email about a unit's answer.
     const onePerVoter = [...new Map(unused.map((path) => [links[path]?.to, path])).values()];
-    expect(onePerVoter).toHaveLength((hasBlocVote ? 6 : 3) + (hasCouncilVote ? 11 : 0));
+    expect(onePerVoter).toHaveLength(openBallots[name] ?? 3);
     for (const link of onePerVoter) expect(await castByLink(host.url, link, () => "agree")).toBe(true);
     for (const link of unused) expect(await castByLink(host.url, link, () => "agree")).toBe(false);
     for (const link of linksOf("sign")) await signByLink(host.url, link);
 
     const get = await createApiClient(host, demoUsers.desk);
-    const [sessionId] = Object.keys(folder.facts().sessions);
-    await expect.poll(() => get(`sessions/${sessionId}`)).toMatchObject({ state: "announced", turnout: { cast: 5 } });
-    await expect.poll(() => get("decisions/2/2022")).toMatchObject({ state: "published", proof: "confirmed" });
+    for (const [id, { turnout }] of Object.entries(folder.facts().sessions)) {
+      const { of: cast } = turnout as { of: number };
+      await expect.poll(() => get(`sessions/${id}`)).toMatchObject({ state: "announced", turnout: { cast } });
+    }
+    const signed = `decisions/${hasOfficePapers ? 7 : 2}/2022`;
+    await expect.poll(() => get(signed)).toMatchObject({ state: "published", proof: "confirmed" });
     await host.settled();
     if (hasBlocVote)
       expect(readRows(folder.data)).toContainEqual(
