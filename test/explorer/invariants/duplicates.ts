@@ -2,8 +2,18 @@ import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Change } from "../world/records.ts";
 import type { World } from "../world/world.ts";
 
-const keyOf = ({ seasonId, award, nominee }: Nomination) =>
-  [seasonId, award, nominee.organisationId, nominee.name, nominee.namesake].join();
+/** These are not read from the catalogue, so that a wrong row there is found. */
+const lifeAwards = /^MEDAL_/u;
+const yearAwards = /^(FLAG_(VCA|PROVINCE)$|FIGHTER_|WORKER_|TEAM_)/u;
+
+function keyOf({ records }: World, { seasonId, award, nominee }: Nomination) {
+  const season = records.find("season", seasonId);
+  const isYearly = yearAwards.test(award) && season?.kind === "annual";
+  const period = lifeAwards.test(award) ? "life" : isYearly ? season.year : seasonId;
+  const unit = records.find("organisation", nominee.organisationId);
+  const isUnit = nominee.kind === "collective" && [unit?.name, ...(unit?.calledBefore ?? [])].includes(nominee.name);
+  return [period, award, nominee.organisationId, isUnit ? "" : nominee.name, nominee.namesake].join();
+}
 
 const isLive = ({ state, ending = "decided", amended, grantorAnswer, voidedGrantId }: Nomination) =>
   state !== "draft" &&
@@ -12,13 +22,14 @@ const isLive = ({ state, ending = "decided", amended, grantorAnswer, voidedGrant
   (!grantorAnswer || grantorAnswer.award !== undefined) &&
   voidedGrantId === undefined;
 
-/** Within a season, a nominee has at most one dossier for an award that is under way or awarded. */
-export function checkDuplicates({ records, fail }: World, changes: readonly Change[]) {
+/** Within an award's scope, a nominee has at most one dossier that is under way or awarded, under any of its names. */
+export function checkDuplicates(world: World, changes: readonly Change[]) {
+  const { records, fail } = world;
   for (const { kind, after } of changes) {
     if (kind !== "nomination" || !isLive(after)) continue;
     const twin = records
       .all("nomination")
-      .find((one) => one.id !== after.id && isLive(one) && keyOf(one) === keyOf(after));
+      .find((one) => one.id !== after.id && isLive(one) && keyOf(world, one) === keyOf(world, after));
     if (twin)
       fail(
         "a nominee counts once",

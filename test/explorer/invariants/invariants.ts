@@ -8,6 +8,7 @@ import { checkDuplicates } from "./duplicates.ts";
 import { watchEmails } from "./emails.ts";
 import { checkEndings } from "./endings.ts";
 import { watchErrors } from "./errors.ts";
+import { checkPrintedNames } from "./names.ts";
 import { watchPlaces } from "./places.ts";
 import { checkOpenQuestions } from "./requests.ts";
 import { watchScores } from "./scores.ts";
@@ -64,6 +65,7 @@ export function watchInvariants(world: World) {
       checkEndings(world, changes);
       checkEndedSeats(world, changes);
       checkDuplicates(world, changes);
+      checkPrintedNames(world, changes);
       checkConfirmations(changes, actorId);
       checkPlaces(changes, await checkEmails(changes));
       await checkScores(changes);

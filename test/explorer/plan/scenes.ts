@@ -251,8 +251,17 @@ const nationalScene =
     ];
   };
 
+/** One nominee is put forward in every national season that offers the award. Its scope decides how many get in. */
+const everySeasonScene: Scene = (world, chooser) => {
+  const award = chooser.pick<AwardCode>("award", ["MEDAL_COOP", "TEAM_ADV", "MERIT_BCH"])!;
+  const unit = chooser.pick("unit", unitsOf(world, dakLak), byId)?.id ?? "";
+  const seasons = world.records.all("season").filter((one) => !one.allianceId && one.awards.includes(award));
+  return [seasons.map(({ id }) => nominate(chooser, award === "TEAM_ADV" ? national : unit, id, award))];
+};
+
 const scenes: Record<string, Scene> = {
   preparation: preparationScene,
+  everySeason: everySeasonScene,
   blocBallot: blocScene("ballot"),
   blocMeeting: blocScene("meeting"),
   proposal: proposalScene,

@@ -72,7 +72,7 @@ export function buildRegistryFiles(chooser: Chooser, traits: readonly Trait[]): 
     .replaceAll(String(demoYear), String(year));
   return [
     { organisations, clusters, campaigns },
-    JSON.parse(demo) as object,
+    withSecondSeason(JSON.parse(demo) as { seasons: { id: string; awards: string[] }[] }, year),
     seatsOf([
       ["officer", national, "Văn Phòng"],
       ...(chooser.chance("second reviewer", 0.5) ? [["reviewer", dakLak, "Soát Lại"]] : []),
@@ -80,6 +80,14 @@ export function buildRegistryFiles(chooser: Chooser, traits: readonly Trait[]): 
     ]),
     ...provinces.map((province) => buildProvince(province, year)),
   ];
+}
+
+/** Two open seasons offer an award of each scope, so that a nominee can wait in both. */
+function withSecondSeason(demo: { seasons: { id: string; awards: string[] }[] }, year: number) {
+  const first = demo.seasons.find(({ awards }) => awards.includes("MEDAL_COOP"));
+  const awards = ["MEDAL_COOP", "TEAM_ADV", "MERIT_BCH"];
+  const second = { ...first, id: `cuoi-nam-${year}`, name: `Đợt xét cuối năm ${year}`, awards };
+  return { ...demo, seasons: [...demo.seasons, second] };
 }
 
 /** A run that starts in December also submits dossiers in the next year. */

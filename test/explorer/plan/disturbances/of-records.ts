@@ -1,3 +1,5 @@
+import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import { byId } from "../../chooser.ts";
 import type { Move } from "../../moves/step.ts";
 import { administrator, desk, send, task, visit } from "../scenes.ts";
 import type { Waiting } from "../waiting.ts";
@@ -17,6 +19,14 @@ const manage =
   ({ waiting: { kind, id }, organiser }: Aim) =>
     kind === "session" && [send(organiser, `/sessions/${id}/${act}`)];
 
+const nominateAgain = ({ ownerId, award, nominee }: Nomination, season: string): Move => ({
+  move: "nominate",
+  unit: ownerId,
+  season,
+  award,
+  ...(nominee.kind === "individual" && { person: nominee.name }),
+});
+
 export const ofRecords: Disturbances = {
   withdraw: [
     9,
@@ -26,17 +36,36 @@ export const ofRecords: Disturbances = {
         send(`officer@${nomination.ownerId}`, `/nominations/${nomination.id}/withdraw`),
       ],
   ],
-  "nominate again": [
+  "nominate again": [8, ({ nomination }) => nomination && [nominateAgain(nomination, nomination.seasonId)]],
+  "nominate in another season": [
     8,
-    ({ nomination }) =>
+    ({ world, chooser, nomination, isProvincial }) => {
+      if (!nomination || isProvincial) return false;
+      const others = world.records
+        .all("season")
+        .filter(
+          ({ id, allianceId, awards }) =>
+            id !== nomination.seasonId && !allianceId && awards.includes(nomination.award),
+        );
+      const season = chooser.pick("season", others, byId);
+      return season && [nominateAgain(nomination, season.id)];
+    },
+  ],
+  "hold an awardee and draft again": [
+    6,
+    ({ waiting: { kind, id, nominationIds }, nomination }) =>
+      kind === "decision" &&
+      nominationIds.length > 1 &&
       nomination && [
-        {
-          move: "nominate",
-          unit: nomination.ownerId,
-          season: nomination.seasonId,
-          award: nomination.award,
-          ...(nomination.nominee.kind === "individual" && { person: nomination.nominee.name }),
-        },
+        send(desk, `/desk/nominations/${nomination.id}/freeze`),
+        visit(desk, `/decisions/${id}`, { goal: "/decisions/{id}/cancel" }),
+      ],
+  ],
+  "resolve a duplicate": [
+    4,
+    ({ nomination }) =>
+      nomination?.noted?.some(({ kind }) => kind === "duplicate" || kind === "namesake") === true && [
+        send(desk, `/desk/nominations/${nomination.id}/duplicate`),
       ],
   ],
   "ask the unit or an office": [

@@ -55,7 +55,7 @@ export const ofRegistry: Disturbances = {
   "upload a staff list": [1.5, () => [send(administrator, "/registry/sheet", { file: [] }), approval]],
   "upload a list of units": [1, ({ reviewer }) => [send(reviewer, "/registry/sheet", { file: [] })]],
   "rename a unit": [
-    1,
+    4,
     ({ world, unitId, reviewer, chooser }) => [
       send(reviewer, `/registry/organisations/${unitId}`, {
         name: chooser.chance("known name", 0.5)
