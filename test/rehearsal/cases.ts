@@ -15,6 +15,7 @@ import { readSampleDossier } from "../../infra/scenarios/demo/sample-documents.t
 import { uploadAndWaitForChecks } from "../../infra/scenarios/demo/steps/nominate.ts";
 import { officerOf } from "../browser/cooperatives.ts";
 import type { BrowserSeason } from "../browser/seed-browser-season.ts";
+import { createSubmittedNomination } from "../journeys/create-nomination.ts";
 import { anAuthenticator } from "../support/an-authenticator.ts";
 
 export const administrator = "quantri@lmhtxvn.example";
@@ -75,6 +76,14 @@ export const registerWebhook = async (url: string): Promise<Disposable> => {
 export const cases: Readonly<Record<string, (season: BrowserSeason) => Promise<unknown>>> = {
   "check a receipt": ({ url, sessions, receipt }) =>
     submit(url, undefined, `/receipts?session=${sessions.announced}`, { receipt }),
+
+  "tell two namesakes apart": async ({ url }) => {
+    const host = { url, settled: () => Promise.resolve() };
+    await createSubmittedNomination(host, { person: "Ksor Trùng Tên", position: "Kế toán" });
+    const { id } = await createSubmittedNomination(host, { person: "Ksor TRÙNG TÊN", position: "Thủ quỹ" });
+    const reason = "Đã đối chiếu căn cước của hai người.";
+    await submit(url, desk, `/desk/nominations/${id}/duplicate`, { act: "another-person", reason });
+  },
 
   "find a person's data": ({ url }) => submit(url, administrator, "/registry/personal-data", { who: desk }),
 

@@ -42,6 +42,8 @@ describe("checkDecision with a chosen nominee omitted", () => {
     ["who was frozen when it was drafted", [frozen], []],
     ["who was unfrozen before it was drafted", [frozen, event("unfrozen", "2022-10-31T03:00:00.000Z")], missing],
     ["whom another decision over the same vote honours", [event("decided", signedAt, { decision: anId("d", 2) })], []],
+    ["who was last listed in another draft", [event("decision-drafted", draftedAt, { decision: anId("d", 2) })], []],
+    ["who was last listed in this draft", [event("decision-drafted", draftedAt, { decision: anId("d", 1) })], missing],
     ["whom no other decision honours", [event("decided", signedAt, { decision: anId("d", 1) })], missing],
   ])("%s", (_when, events, expected) => {
     expect(differences([], events)).toEqual(expected);

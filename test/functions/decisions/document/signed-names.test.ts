@@ -42,7 +42,7 @@ it("warns of a district and of unconfirmed laws, and keeps the signed province a
   const open = (fields?: Record<string, string>) =>
     signDecision(deps, linkRequestBuilder("sign")(deps.signToken(), fields));
   for (const page of [await readPage(draft), (await open()).body]) {
-    expect(page).toContain(": huyện Di Linh</li>");
+    expect(page).toContain("Huyện Di Linh.");
     expect(page).toContain("368/2026/NĐ-CP");
   }
   await moveUnit("xã An Lạc");

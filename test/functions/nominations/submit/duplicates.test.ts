@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, it } from "vitest";
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { submitNomination } from "../../../../functions/nominations/submit/submit-nomination.ts";
 import { showDossier } from "../../../../functions/tracking/show-dossier.ts";
 import { getAward } from "../../../../schemas/catalogue/awards.ts";
@@ -53,8 +53,17 @@ it("takes one of two that are sent at once, although the index shows neither", a
   expect(pages.find(({ status }) => status === 409)?.text).toContain(linkToFirst.text);
 });
 
-it("takes one of four that are sent at once", async () => {
-  await draft({}, {}, {}, {});
+it("takes one of four that have each read the others as drafts", async () => {
+  await draft(...Array.from({ length: 4 }, () => ({ award: "MERIT_CHAIR" as const })));
+  const { save } = deps.nominations;
+  const allChecked = Promise.withResolvers<undefined>();
+  const saves: Promise<unknown>[] = [];
+  // Each saves only when all have checked, and the one before it has finished.
+  vi.spyOn(deps.nominations, "save").mockImplementation((change) => {
+    const saved = Promise.allSettled([allChecked.promise, ...saves]).then(() => save(change));
+    if (saves.push(saved) === 4) allChecked.resolve(undefined);
+    return saved;
+  });
   const pages = await Promise.all([1, 2, 3, 4].map(submit));
   expect(pages.filter(({ status }) => status === 303)).toHaveLength(1);
 });
