@@ -3,13 +3,13 @@ import type { Change } from "../world/records.ts";
 import type { World } from "../world/world.ts";
 
 /** These are not read from the catalogue, so that a wrong row there is found. */
-const lifeAwards = /^MEDAL_/u;
+const lifeAward = "MEDAL_COOP";
 const yearAwards = /^(FLAG_(VCA|PROVINCE)$|FIGHTER_|WORKER_|TEAM_)/u;
 
 function keyOf({ records }: World, { seasonId, award, nominee }: Nomination) {
   const season = records.find("season", seasonId);
   const isYearly = yearAwards.test(award) && season?.kind === "annual";
-  const period = lifeAwards.test(award) ? "life" : isYearly ? season.year : seasonId;
+  const period = award === lifeAward ? "life" : isYearly ? season.year : seasonId;
   const unit = records.find("organisation", nominee.organisationId);
   const isUnit = nominee.kind === "collective" && [unit?.name, ...(unit?.calledBefore ?? [])].includes(nominee.name);
   return [period, award, nominee.organisationId, isUnit ? "" : nominee.name, nominee.namesake].join();

@@ -93,6 +93,14 @@ const openBallots: Partial<Record<FixtureName, number>> = {
   "format-7-open-vote": 14,
 };
 
+/** The host sends what waited for the day's digest when it starts. */
+const withQueuedMailsSent = (facts: object) =>
+  JSON.parse(JSON.stringify(facts), (_key, value: unknown) =>
+    typeof value === "string" && value.endsWith("(đang gửi)")
+      ? (expect.stringContaining(value.replace("(đang gửi)", "")) as string)
+      : value,
+  ) as object;
+
 const withoutIndexKeys = (row: Row) =>
   Object.fromEntries(Object.entries(row).filter(([name]) => !/^[a-z]+[PS]K$/u.test(name)));
 
@@ -184,7 +192,7 @@ describe.each<FixtureName>([
         const isInOffice = upgraded.before.some(
           (row) => row["state"] === "signing" && JSON.stringify(row).includes(id),
         );
-        expect(await get(`nominations/${id}`)).toMatchObject(isInOffice ? undated : facts);
+        expect(await get(`nominations/${id}`)).toMatchObject(withQueuedMailsSent(isInOffice ? undated : facts));
       }
       for (const [id, facts] of Object.entries(sessions)) {
         expect(await get(`sessions/${id}`)).toMatchObject(facts);
