@@ -10,7 +10,7 @@ import type { Deps } from "../../ports/deps.ts";
 import { refreshConcerns } from "../concerns/refresh-concerns.ts";
 import { listRepeatedProposals } from "../eligibility/duplicates.rules.ts";
 import { completeDispatch } from "../stages/complete-dispatch.ts";
-import { type AnswerDeps, applyAnswer, buildAnswer } from "./answers/apply-answer.ts";
+import { type AnswerDeps, applyAnswer, buildAnswer, startWriteBudget } from "./answers/apply-answer.ts";
 import { buildSubmissionReference, uploadsOfPart } from "./province-submission.rules.ts";
 import type { IssueFault } from "./submission-forms.rules.ts";
 
@@ -55,7 +55,8 @@ async function areStagesOpen({ nominations }: FinishDeps, listed: readonly Nomin
 
 /**
  * Adds an `issuing` submission to each open nomination and its audit chain, which completes a
- * `dispatch` stage, then marks it issued. A decision's signed copy is also its answer.
+ * `dispatch` stage, then marks it issued. It stays `issuing` if the time budget runs out. A decision's
+ * signed copy is also its answer.
  */
 export async function finishIssue(
   deps: FinishDeps,
@@ -75,23 +76,28 @@ export async function finishIssue(
     through: issue.through,
   };
   const updateNomination = (before: Nomination) => ({ ...before, provinceSubmission: reference });
-  await mapInBatches(listNominationIds(submission), (nominationId) =>
-    retryOnConflict(async () => {
-      const before = await deps.nominations.find(nominationId);
-      if (!before || before.state === "closed" || before.provinceSubmission) return;
-      const actor = issue.by;
-      if (kind) {
-        await completeDispatch(deps, { nomination: before, actor, facts, updateNomination });
-        return;
-      }
-      const at = deps.clock.now();
-      await deps.nominations.save({
-        before,
-        after: { ...updateNomination(before), updatedAt: at },
-        events: [{ kind: "submission-issued", at, actor, facts }],
-      });
-    }),
-  );
+  const deadline = startWriteBudget(deps);
+  const addToNomination = async (nominationId: string) => {
+    const before = await deps.nominations.find(nominationId);
+    if (!before || before.state === "closed" || before.provinceSubmission) return;
+    const actor = issue.by;
+    if (kind) {
+      await completeDispatch(deps, { nomination: before, actor, facts, updateNomination });
+      return;
+    }
+    const at = deps.clock.now();
+    await deps.nominations.save({
+      before,
+      after: { ...updateNomination(before), updatedAt: at },
+      events: [{ kind: "submission-issued", at, actor, facts }],
+    });
+  };
+  const done = await mapInBatches(listNominationIds(submission), async (nominationId) => {
+    if (deps.clock.now() > deadline) return false;
+    await retryOnConflict(() => addToNomination(nominationId));
+    return true;
+  });
+  if (!done.every(Boolean)) return;
   const issued = { ...submission, state: "issued" } as const;
   if (kind !== "decision") {
     await deps.submissions.save(issued);
@@ -106,5 +112,5 @@ export async function finishIssue(
     actor: issue.by,
   });
   await deps.submissions.save({ ...issued, answeredEntries: entries.length }, [], answer);
-  await applyAnswer(deps, submission, answer);
+  await applyAnswer(deps, submission, answer, deadline);
 }

@@ -1,7 +1,9 @@
 import type { AcceptedFile } from "../../../../schemas/files/dossier.ts";
 import type { Actor } from "../../../../schemas/nominations/event.ts";
+import type { Instant } from "../../../../schemas/primitives.ts";
 import type { ProvinceSubmission } from "../../../../schemas/submissions/province-submission.ts";
 import { listGrantedEntries, type SubmissionAnswer } from "../../../../schemas/submissions/submission-answer.ts";
+import { addSeconds } from "../../../../schemas/values/dates.ts";
 import { NotFound } from "../../../platform/pure/errors.ts";
 import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "../../../platform/retry-on-conflict.ts";
@@ -15,6 +17,12 @@ export type AnswerDeps = Pick<
   Deps,
   "clock" | "earlierAwards" | "hasher" | "mailer" | "nominations" | "publicUrl" | "registry" | "submissions"
 >;
+
+/** Leaves a page time for its last batch and its reply. The reviewer's next press continues the work. */
+const writeBudgetSeconds = 15;
+
+export const startWriteBudget = ({ clock }: Pick<Deps, "clock">): Instant =>
+  addSeconds(clock.now(), writeBudgetSeconds);
 
 type NewAnswer = Pick<SubmissionAnswer, "date" | "issuer" | "number"> & {
   readonly scan: readonly AcceptedFile[];
@@ -56,22 +64,28 @@ function getEntry({ id, entries, year }: ProvinceSubmission, index: number) {
   return { ...entry, nominee: entry.nominee, year };
 }
 
-/** Enters a saved answer in the units' histories and on the nominations, with emails. Idempotent. */
+/**
+ * Enters a saved answer in the units' histories and on the nominations, with emails. It stays
+ * `recording` if the deadline passes first. Idempotent.
+ */
 export async function applyAnswer(
   deps: AnswerDeps,
   submission: ProvinceSubmission,
   answer: SubmissionAnswer,
+  deadline: Instant,
 ): Promise<void> {
   if (answer.state === "recorded") return;
   // After an interruption, the first entries may have been answered already.
   const grants = listGrantedEntries(submission, answer);
   const answered = (await deps.earlierAwards.findMany(grants)).filter(({ state }) => state !== "waiting");
   const firstId = grants.find(({ id }) => !answered.some((one) => one.id === id))?.id;
-  await mapInBatches(answer.outcomes, async (outcome) => {
+  const done = await mapInBatches(answer.outcomes, async (outcome) => {
+    if (deps.clock.now() > deadline) return false;
     await enterInHistory(deps, submission, answer, outcome, firstId);
     await recordOnNomination(deps, submission, answer, outcome);
+    return true;
   });
-  await deps.submissions.finishAnswer(answer);
+  if (done.every(Boolean)) await deps.submissions.finishAnswer(answer);
 }
 
 type StoredOutcome = SubmissionAnswer["outcomes"][number];

@@ -16,7 +16,7 @@ import { submissionSlots, uploadsOfPart } from "../province-submission.rules.ts"
 import type { SenderRequest, SenderSeat } from "../sender.ts";
 import { answerForm, hasSameNumber, listOutcomes, type Outcome } from "./answer-form.rules.ts";
 import { answerMessages } from "./answers.messages.ts";
-import { type AnswerDeps, applyAnswer, buildAnswer } from "./apply-answer.ts";
+import { type AnswerDeps, applyAnswer, buildAnswer, startWriteBudget } from "./apply-answer.ts";
 import type { RemainingProps } from "./remaining.page.tsx";
 import { type AnswerFormProps, SettledSubmissionPage } from "./settled-submission.page.tsx";
 
@@ -75,7 +75,8 @@ export async function followSubmission(
   if (method === "GET")
     return show(awaitsAnswer(submission) ? { form: definition().blank({ issuer: usualIssuer }) } : undefined);
 
-  for (const answer of answers) await applyAnswer(deps, submission, answer);
+  const deadline = startWriteBudget(deps);
+  for (const answer of answers) await applyAnswer(deps, submission, answer, deadline);
   if (kind !== "proposal" || submission.state !== "issued" || !posted.has("number")) return seeOther(path);
   const messages = answerMessages[pageContext.language];
   const form = definition().parse(posted);
@@ -110,7 +111,7 @@ export async function followSubmission(
   // The answer keeps its scan, and the slot is emptied for the next one.
   const emptied = scan.map((page) => ({ ...page, removed: true }));
   await deps.submissions.save({ ...submission, answeredEntries }, emptied, answer);
-  await applyAnswer(deps, submission, answer);
+  await applyAnswer(deps, submission, answer, deadline);
   return seeOther(`${path}#answers`);
 }
 

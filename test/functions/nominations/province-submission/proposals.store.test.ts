@@ -3,12 +3,15 @@
 import { unzipSync } from "fflate";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { refreshConcerns } from "../../../../functions/nominations/concerns/refresh-concerns.ts";
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { discardUpload } from "../../../../functions/nominations/documents/pending/pending-uploads.ts";
 import { findRepeatedProposal } from "../../../../functions/nominations/province-submission/draw/find-repeated.ts";
+import { mapInBatches } from "../../../../functions/platform/pure/map-in-batches.ts";
 import { packBundle } from "../../../../functions/reports/bundle/pack-next-part.ts";
 import { loadTasks } from "../../../../functions/work/records/load-tasks.ts";
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
+import { addSeconds } from "../../../../schemas/values/dates.ts";
 import { deskSeat } from "../../../../schemas/work/obligation.ts";
 import { aPageRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
@@ -99,6 +102,46 @@ it("keeps a proposal whose sending was interrupted on the sender's home page", a
   expect(await listKinds("lan")).toContain("unfinishedPaper");
   await deps.request("lan", id, { fields: {} });
   expect(await listKinds("lan")).not.toContain("unfinishedPaper");
+});
+
+it("stops at its time budget, and the next press finishes the paper and then its answer", async () => {
+  const numbers = Array.from({ length: 14 }, (_, index) => 200 + index);
+  const all = await mapInBatches(numbers, (one) => deps.saveAtDispatch({ id: anId("n", one), nominee: aTeam(one) }));
+  const ids = all.map(({ id }) => id);
+  const heading = { date: "10/10/2022", signer: "Trần Bình", signsAs: "own", number: "200", addressee };
+  const { allianceId, seasonId } = all[0]!;
+  const { headers } = await deps.request("lan", `?alliance=${allianceId}&season=${seasonId}&kind=proposal`, {
+    fields: [...Object.entries(heading), ...ids.map((one): [string, string] => ["listed", one])],
+  });
+  const id = headers!["location"]!.split("/").at(-1)!;
+  await deps.uploadScan(id, "submission-letter");
+  const [nominations, start] = [deps.nominations, deps.clock.now()];
+  const save: typeof nominations.save = async (change) => {
+    const saved = await nominations.save(change);
+    deps.setNow(addSeconds(deps.clock.now(), 2));
+    return saved;
+  };
+  Object.assign(deps, { nominations: { ...nominations, save } });
+  onTestFinished(() => {
+    Object.assign(deps, { nominations });
+    deps.setNow(start);
+  });
+  const countWith = async (field: "grantorAnswer" | "provinceSubmission") => [
+    (await deps.nominations.findMany(ids)).filter((one) => one[field]).length,
+    String((await deps.request("lan", id)).body).includes("Ghi tiếp vào"),
+  ];
+  await send("lan", id);
+  expect(await countWith("provinceSubmission")).toEqual([12, true]);
+  await deps.request("lan", id, { fields: {} });
+  expect(await countWith("provinceSubmission")).toEqual([14, false]);
+
+  await deps.uploadScan(id, "evidence");
+  const { fields } = answerFields(ids[0]!);
+  const granted = ids.slice(1).map((one): [string, string] => ["granted", one]);
+  await deps.request("lan", id, { fields: [...Object.entries(fields), ...granted] });
+  expect(await countWith("grantorAnswer")).toEqual([12, true]);
+  await deps.request("lan", id, { fields: {} });
+  expect(await countWith("grantorAnswer")).toEqual([14, false]);
 });
 
 const pack = (id: string, part: number) =>

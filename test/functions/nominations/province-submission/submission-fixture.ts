@@ -17,7 +17,7 @@ import { storedFixture } from "../../../support/stored-fixture.ts";
 
 export type SubmissionFixture = Awaited<ReturnType<typeof submissionFixture>>;
 
-type Posted = { readonly fields: Readonly<Record<string, string>>; readonly file?: Uint8Array };
+type Posted = { readonly fields: Readonly<Record<string, string>> | [string, string][]; readonly file?: Uint8Array };
 
 const sha256 = (bytes: Uint8Array) => createHash("sha256").update(bytes).digest("hex");
 
@@ -93,7 +93,7 @@ export async function submissionFixture() {
       return deps.nominations.save({ after, stage, files, dossier, events: [] });
     },
     /** Draws a proposal of one nomination, uploads its signed copy, and returns its id. */
-    drawProposal: async (person: string, nomination: Nomination, fields: Posted["fields"]) => {
+    drawProposal: async (person: string, nomination: Nomination, fields: Readonly<Record<string, string>>) => {
       const { id, allianceId, seasonId } = nomination;
       const heading = { date: "10/10/2022", signer: "Trần Bình", signsAs: "own", listed: id };
       const query = `?alliance=${allianceId}&season=${seasonId}&kind=proposal`;
