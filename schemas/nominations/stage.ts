@@ -113,6 +113,9 @@ export const OpenCount = WaitingCount.extend({
   clusterId: Slug.optional(),
   /** On hold, or left undecided by a session. */
   mark: z.enum(["held", "undecided"]).optional(),
-  submission: z.literal("missing").optional(),
+  /** The decision that lists them, or did until it was cancelled. */
+  decisionId: Id.optional(),
+  /** The days of the desk's reminders in this stage, oldest first. */
+  remindedOn: z.array(LocalDate).optional(),
 });
 export type OpenCount = z.infer<typeof OpenCount>;

@@ -3,28 +3,38 @@ import type { ListedNomination } from "../nominations/nomination.ts";
 import type { OpenCount } from "../nominations/stage.ts";
 import type { Instant } from "../primitives.ts";
 import type { Seat } from "../registry/registry.ts";
-import { canBeSubmitted } from "../submissions/unsubmitted.ts";
 import { toLocalDate } from "../values/dates.ts";
+import { deskSeat } from "../work/obligation.ts";
+import { awaitsVote } from "./registry/cluster.rules.ts";
+
+/** A cluster's vote that has passed on is listed for the desk, although its leader can still open it. */
+export const awaitedSeat = ({ wait }: Pick<ListedNomination, "wait">, holder: Seat): Seat =>
+  holder.role === "cluster-voter" && wait?.passedOn ? deskSeat : holder;
 
 /** Returns the counter to which a nomination adds one. A draft and a closed one have none. */
 export function toOpenCount(nomination: ListedNomination): OpenCount | undefined {
-  const { seasonId, allianceId, award, holder, route, current, state, due, wait } = nomination;
+  const { seasonId, allianceId, award, holder, route, current, state, wait } = nomination;
   const stage = route[current]?.name;
   if (!holder || !stage || state === "closed" || state === "draft") return undefined;
   const isHeld = nomination.frozen !== undefined || nomination.objected !== undefined;
   const isUndecided = wait?.extensions?.some(({ reason }) => reason === "vote-undecided");
+  // A vote cannot be opened, and so is not late, while the public may still object.
+  const publishedUntil = awaitsVote(nomination) ? nomination.published?.until : undefined;
+  const due = nomination.due && publishedUntil && publishedUntil > nomination.due ? publishedUntil : nomination.due;
+  const seat = awaitedSeat(nomination, holder);
   return {
     seasonId,
     allianceId,
     award,
     awaited: state === "returned" ? "revision" : stage,
-    role: holder.role,
-    placeId: state === "returned" ? allianceId : holder.organisationId,
+    role: seat.role,
+    placeId: state === "returned" ? allianceId : seat.organisationId,
     clusterId: stage === "cluster-vote" ? nomination.clusterId : undefined,
     since: toLocalDate(nomination.since),
     due: due === undefined || isHeld ? undefined : toLocalDate(due),
     mark: isHeld ? "held" : isUndecided ? "undecided" : undefined,
-    submission: canBeSubmitted(nomination) ? "missing" : undefined,
+    decisionId: nomination.decisionId,
+    remindedOn: wait?.remindedAt?.length ? wait.remindedAt.map(toLocalDate) : undefined,
     count: 1,
   };
 }

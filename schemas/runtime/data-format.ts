@@ -61,6 +61,8 @@ export const migrations = [
   { name: "retain-people-lists", to: 7, scope: "table" },
   { name: "claim-awards", to: 8, scope: "table" },
   { name: "index-closed-names", to: 8, scope: "table" },
+  { name: "queue-returned", to: 8, scope: "table" },
+  { name: "recount-open-nominations", to: 8, scope: "table" },
 ] as const;
 
 type Migration = (typeof migrations)[number];

@@ -79,6 +79,11 @@ const fileExtension = /\.\w+$/;
 const attachmentRoute = /\{file\}$|\/scan$/;
 
 /** Searches that match hundreds of records in a large table. */
-const searches = ["/desk?name=po+ko", "/registry?q=po+ko", "/registry/organisations?province=Kon+Tum&q=htx"];
+const searches = [
+  "/desk?province=kon+tum",
+  "/desk?holder=reviewer@lien-minh-htx-gia-lai",
+  "/registry?q=po+ko",
+  "/registry/organisations?province=Kon+Tum&q=htx",
+];
 
 const apiPaths = ["/api/v1/nominations?list=open", "/api/v1/sessions", "/api/v1/awards"];

@@ -249,6 +249,7 @@ export const productPages = (stage: BrowserSeason): readonly ProductPage[] => {
     { name: "answer", path: objectionAnswerPath, as: desk },
     { name: "answer-mistaken", path: objectionAnswerPath, as: desk, act: submitConfirmForm },
     { name: "show-objected-to-desk", path: nominationPath("objected"), as: desk },
+    { name: "desk-holder", path: "/desk?holder=returned", as: desk },
     { name: "desk-frozen", path: "/desk?frozen=yes", as: desk },
     { name: "show-frozen", path: nominationPath("frozen"), as: officerOf("htx-nam-yang") },
     { name: "show-frozen-to-desk", path: nominationPath("frozen"), as: desk },

@@ -135,6 +135,7 @@ const pageRequests = (seen: typeof deps): Readonly<Record<string, () => Promise<
     "several nominations to be helped at once": () =>
       handleBulkAction(seen, requestAs("desk", `/desk/several?n=${anId("n", 3)}&n=${anId("n", 5)}`)),
     "the desk, narrowed": () => showDesk(deskDeps, requestAs("desk", "/desk?province=kon")),
+    "the desk, at one holder": () => showDesk(deskDeps, requestAs("desk", "/desk?holder=reviewer@lm-kon-tum")),
     "the desk, by a name": () => showDesk(deskDeps, requestAs("desk", "/desk?name=lan")),
     "the desk, narrowed to what is frozen": () => showDesk(deskDeps, requestAs("desk", "/desk?frozen=yes")),
     "the desk's sessions": () => listSessions(seen, requestAs("desk", "/sessions")),

@@ -6,6 +6,7 @@ import { demoUsers } from "../../infra/scenarios/demo/demo-users.ts";
 import { fetchEmailsTo } from "../../infra/scenarios/demo/mailbox.ts";
 import { signByMail } from "../../infra/scenarios/demo/steps/sign.ts";
 import { castByMail, openSession } from "../../infra/scenarios/demo/steps/vote.ts";
+import { readWholeBoard } from "../support/board-pages.ts";
 import { createSubmittedNomination, type TestNomination } from "./create-nomination.ts";
 import { findEmailedLinks, postForm, waitForReviewUrl } from "./http-helpers.ts";
 import { startSeasonHost, type SeasonHost } from "./season-host.ts";
@@ -74,7 +75,7 @@ it("keeps a frozen nomination off the session list, and notifies its officer wit
   const [mail] = await fetchEmailsTo(season.url, firstNominee.officer);
   expect(mail?.subject).toBe(`Tạm dừng xét hồ sơ: ${firstNominee.name}`);
   expect(mail?.text).not.toMatch(/bà H\.|Đơn đề ngày|khiếu nại/);
-  expect((await (await desk()).open("/desk?frozen=yes")).text).toContain(firstNominee.name);
+  expect((await readWholeBoard(await desk(), "/desk?frozen=yes")).text).toContain(firstNominee.name);
   await expectVerified(firstNominee.id);
 
   await lift(firstNominee);

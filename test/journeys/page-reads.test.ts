@@ -50,7 +50,8 @@ const withoutRecord = [
 
 /** Searches that match hundreds of records, or none. */
 const searches = [
-  "/desk?name=po+ko",
+  "/desk?province=kon+tum",
+  "/desk?holder=reviewer@lien-minh-htx-gia-lai",
   "/search?q=htx+po+ko",
   "/search?q=nguyen+thi+so",
   "/search?q=mau",

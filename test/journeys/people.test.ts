@@ -135,7 +135,7 @@ describe("markup in a text field", () => {
       await owner.open(`/nominations/${draft.id}/submit`),
       await own.open("/nominations"),
       await own.open(`/nominations/${theirs.id}`),
-      await desk.open("/desk"),
+      await desk.open("/desk?holder=reviewer@lien-minh-htx-gia-lai"),
       await createBrowser(season.url).open(link),
     ];
     for (const { html, url, status } of pages) {

@@ -1,7 +1,6 @@
 // @module-tag full
 
 import { readFileSync } from "node:fs";
-import { parse } from "node-html-parser";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { manifest } from "../../functions/manifest.ts";
 import { signedInBrowser, type Form, pollUntil } from "../../infra/scenarios/demo/browser.ts";
@@ -10,6 +9,7 @@ import { fetchEmailsTo } from "../../infra/scenarios/demo/mailbox.ts";
 import { reviewByMail } from "../../infra/scenarios/demo/steps/reviews.ts";
 import { openSession, type SessionPlan } from "../../infra/scenarios/demo/steps/vote.ts";
 import { RegistryFile } from "../../schemas/registry/registry-file.ts";
+import { openBoardPages } from "../support/board-pages.ts";
 import { createSubmittedNomination, type TestNomination } from "./create-nomination.ts";
 import { postForm, waitForReviewUrl } from "./http-helpers.ts";
 import { startSeasonHost, type SeasonHost } from "./season-host.ts";
@@ -31,13 +31,18 @@ const demoPeople = RegistryFile.parse(
 ).people;
 const personOf = (address: string) => demoPeople.find(({ email }) => email === address)?.id;
 
-/**
- * Returns a nomination's row in the desk's list of stalled nominations, or "" if it is not listed.
- */
+/** Returns what the opened board says of a nomination that is late or stalled, and otherwise "". */
 const stalledRow = async ({ name }: Pick<TestNomination, "name">, on = season): Promise<string> => {
-  const { html } = await (await signedInBrowser(on.url, demoUsers.desk)).open("/desk");
-  const rows = parse(html).querySelectorAll(".stalls > li");
-  return rows.map((row) => row.structuredText).find((row) => row.includes(name)) ?? "";
+  const desk = await signedInBrowser(on.url, demoUsers.desk);
+  const pages = await openBoardPages(async (path) => (await desk.open(path)).html);
+  const texts = pages.flatMap((page) => {
+    const readText = (selector: string) => page.querySelectorAll(selector).map((one) => one.structuredText);
+    const named = readText(".cause").filter((cause) => cause.includes(name));
+    const row = readText("tbody tr").find((one) => one.includes(name)) ?? "";
+    const isStalled = named.length > 0 || /Quá hạn|Thư gửi/u.test(row) || page.text.includes("chưa có ai phụ trách");
+    return row !== "" && isStalled ? [row, ...readText(".cause")] : named;
+  });
+  return texts.join("\n");
 };
 const remind = async ({ id }: TestNomination) => {
   const desk = await signedInBrowser(season.url, demoUsers.desk);
@@ -110,7 +115,9 @@ it("lists nominations with no eligible holder and offers a way to assign one", a
   const reassignToDesk = async (one: TestNomination) => {
     const path = `/desk/nominations/${one.id}/reassign`;
     const board = await desk.open("/desk");
-    expect(board.links.map(({ href }) => href)).toContain(url + path);
+    const offers = board.links.filter(({ text }) => text.startsWith("Chuyển nơi khác thẩm định"));
+    const pages = await Promise.all(offers.map(({ href }) => desk.open(href)));
+    expect(pages.some(({ text }) => text.includes(one.name))).toBe(true);
     await desk.send(await desk.open(path), postsTo(path), {
       to: "desk@lien-minh-htx-viet-nam",
       reason: "Không có ai khác.",

@@ -203,8 +203,7 @@ export const nominationsInMemory = () => {
       ),
     listByStage: (seasonId, stage) =>
       listed((nomination) => nomination.seasonId === seasonId && nomination.route[nomination.current]?.name === stage),
-    listOpen: (_cursor, { matches = () => true } = {}) =>
-      listed((nomination) => isOpen(nomination) && matches(nomination)),
+    listOpen: () => listed(isOpen),
     sweep: async (visitBatch) => {
       await visitBatch([...nominations.values()].filter(isOpen), { isFirst: true, isLast: true });
     },

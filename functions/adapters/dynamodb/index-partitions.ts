@@ -46,6 +46,8 @@ export const indexPartitions = {
    */
   queueOfStage: (seasonId: string, stage: string, clusterId?: string) =>
     `QUEUE#${seasonId}#${stage}${clusterId === undefined ? "" : `#${clusterId}`}`,
+  /** The national nominations that wait for their units. */
+  queueOfReturned: () => "RETURNED",
   /** The drafts that a person is writing on behalf of cooperatives. */
   holderOfDrafts: (personId: string) => `WRITER#${personId}`,
   /** Bounced emails, the desk's notices and unanswered objections. */

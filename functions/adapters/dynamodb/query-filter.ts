@@ -1,7 +1,5 @@
-/** The attribute contains one of `anyOf`, or equals none of `noneOf`. Neither list may be empty. */
-export type TextFilter =
-  | { readonly attribute: string; readonly anyOf: readonly string[] }
-  | { readonly attribute: string; readonly noneOf: readonly string[] };
+/** The attribute contains one of `anyOf`, which must not be empty. */
+type TextFilter = { readonly attribute: string; readonly anyOf: readonly string[] };
 
 /** DynamoDB filters after it has applied a query's limit, so a page may be short and not the last. */
 export type QueryFilter = {
@@ -9,9 +7,6 @@ export type QueryFilter = {
   readonly where?: readonly TextFilter[] | undefined;
   readonly inForceOn?: string | undefined;
 };
-
-/** DynamoDB's limit on the operands of IN. */
-export const maxExcludedTexts = 100;
 
 type FilterParts = {
   readonly expression: string | undefined;
@@ -26,9 +21,7 @@ export function buildFilter({ hasAttribute, where = [], inForceOn }: QueryFilter
   const value = (text: string) => addPlaceholder(values, ":f", text);
   const conditions = where.map((filter) => {
     const path = name(filter.attribute);
-    return "anyOf" in filter
-      ? `(${filter.anyOf.map((text) => `contains(${path}, ${value(text)})`).join(" OR ")})`
-      : `NOT (${path} IN (${filter.noneOf.map(value).join(", ")}))`;
+    return `(${filter.anyOf.map((text) => `contains(${path}, ${value(text)})`).join(" OR ")})`;
   });
   if (hasAttribute !== undefined) conditions.push(`attribute_exists(${name(hasAttribute)})`);
   if (inForceOn !== undefined) {
@@ -53,9 +46,7 @@ export function passesFilter(
     (hasAttribute === undefined || hasAttribute in row) &&
     where.every((filter) => {
       const stored = row[filter.attribute];
-      return "anyOf" in filter
-        ? typeof stored === "string" && filter.anyOf.some((text) => stored.includes(text))
-        : filter.noneOf.every((text) => text !== stored);
+      return typeof stored === "string" && filter.anyOf.some((text) => stored.includes(text));
     })
   );
 }

@@ -1,21 +1,10 @@
 import { type Nomination, ReportedNomination } from "../../../schemas/nominations/nomination.ts";
-import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
 import { canBeSubmitted, UnsubmittedNomination } from "../../../schemas/submissions/unsubmitted.ts";
 import { indexPartitions } from "./index-partitions.ts";
 import { keys } from "./keys.ts";
-import { buildNameIndexKeys } from "./nominations/name-index.ts";
 import { buildReviewQueueKeys } from "./nominations/review-queue.ts";
 import { buildNominationSumWrites } from "./report-sums.ts";
 import type { TableWrite } from "./table-writes.ts";
-
-/** Returns the index keys for the board's filter by name, which covers open national nominations. */
-export const buildNomineeNameKeys = (entry: ReportedNomination) =>
-  entry.ending === undefined && !isProvincial(entry)
-    ? buildNameIndexKeys("NOMINEES", {
-        id: entry.id,
-        name: entry.nominee.name,
-      })
-    : {};
 
 /**
  * Returns what a report row holds while its nomination awaits a submission. The
@@ -49,7 +38,6 @@ export const buildReportWrites = (before: Nomination | undefined, after: Nominat
     {
       put: {
         ...keys.nominated(after.seasonId, after.id),
-        ...buildNomineeNameKeys(entry),
         ...listed,
         ...entry,
       },

@@ -1,5 +1,6 @@
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { StageRecord } from "../../../schemas/nominations/stage.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
 import { nominationFormId, canReassignStage } from "../../nominations/stages/desk-actions.rules.ts";
 import type { DeskRow } from "../board/desk.rules.ts";
 import type { SeatChoice } from "./reassign.rules.ts";
@@ -10,8 +11,13 @@ export type BulkAction = (typeof bulkActions)[number];
 
 export const parseBulkAction = (text: string | null): BulkAction | undefined => bulkActions.find((act) => act === text);
 
-/** Maximum number of nominations in one bulk action: one page of the board. */
+/** Maximum number of nominations in one bulk action: one page of a holder's queue. */
 export const maxBulkSelection = 50;
+
+export function bulkUrl(rows: readonly DeskRow[]): string {
+  const ids = rows.slice(0, maxBulkSelection).map(({ nomination }) => `n=${nomination.id}`);
+  return `${routes.deskBulkAction()}?${ids.join("&")}`;
+}
 
 /** A nomination selected for a bulk action, with its current stage and recorded stall. */
 export type SelectedNomination = DeskRow & {

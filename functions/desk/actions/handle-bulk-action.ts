@@ -21,9 +21,10 @@ import {
   type BulkAction,
   parseBulkAction,
 } from "./bulk-action.rules.ts";
+import { listReassignableIds, remindOfOverdue } from "./holder-actions.ts";
 import { reassignReview, loadReassignmentChoices } from "./reassign-review.ts";
 import { reassignForm, type Reassignment, type SeatChoice, toReassignment } from "./reassign.rules.ts";
-import { sendReminders } from "./remind.ts";
+import { buildOutcomeUrl, sendReminders } from "./remind.ts";
 
 const dependencies = [
   providers.clock,
@@ -43,14 +44,21 @@ const dependencies = [
 type BulkActionDeps = DepsFrom<typeof dependencies>;
 
 /**
- * Handles bulk actions on nominations selected on the board. GET previews them; POST applies one
- * action to all. A duplicate submission has no further effect.
+ * Handles bulk actions on nominations that are selected by id (`n`) or by their `holder`. GET previews
+ * them; POST applies one action to all. A duplicate submission has no further effect.
  */
 export async function handleBulkAction(
   deps: BulkActionDeps,
   { pageContext, seat, method, query, form }: AuthorisedRequest,
 ): Promise<Reply> {
-  const values = (method === "GET" ? query : form).getAll("n").slice(0, maxBulkSelection);
+  const fields = method === "GET" ? query : form;
+  const holder = fields.get("holder");
+  if (holder !== null && method === "POST" && form.get("act") === "remind")
+    return seeOther(buildOutcomeUrl(await remindOfOverdue(deps, holder, seat), form.get("to")));
+  const values =
+    holder === null
+      ? fields.getAll("n").slice(0, maxBulkSelection)
+      : await listReassignableIds(deps, holder, fields.get("overdue") === "yes");
   if (values.length === 0) return seeOther(`${routes.desk()}?said=none`);
   const chosen = await loadSelection(deps, values, seat.personId);
   if (chosen.length === 0) return seeOther(`${routes.desk()}?said=changed`);

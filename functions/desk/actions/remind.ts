@@ -1,7 +1,7 @@
 import type { Mail, MailRecord } from "../../../schemas/messaging/mail.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { StageRecord } from "../../../schemas/nominations/stage.ts";
-import type { LocalDate } from "../../../schemas/primitives.ts";
+import type { Instant, LocalDate } from "../../../schemas/primitives.ts";
 import type { Person, PersonRole } from "../../../schemas/registry/registry.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { buildQuestionReminders } from "../../nominations/questions/question-reminders.ts";
@@ -17,11 +17,13 @@ import { loadAsked } from "../../work/load-asked.ts";
 import { loadDossiers } from "../../work/records/load-dossiers.ts";
 import { wasRemindedToday, isRemindable } from "../../work/stalls/help.rules.ts";
 import type { WaitDeps } from "../../work/stalls/load-waits.ts";
+import { recordStallOfStage } from "../../work/stalls/record-stalls.ts";
+import { deskReturnUrl } from "../board/desk.rules.ts";
 import { applyReminderLimit } from "./reminder-limit.ts";
 
-type RemindDeps = WaitDeps & Pick<Deps, "links" | "mailer" | "publicUrl">;
+export type RemindDeps = WaitDeps & Pick<Deps, "links" | "mailer" | "publicUrl" | "stalls">;
 
-type RemindResult = {
+export type RemindResult = {
   /** Number of nominations for which a reminder was sent. */
   readonly count: number;
   /**
@@ -35,17 +37,26 @@ type RemindResult = {
   readonly hasReachedLimit: boolean;
 };
 
+type RemindOptions = {
+  /** For a stale form, nothing is sent, and only today's earlier reminders are returned. */
+  readonly isStale?: boolean;
+  /** After it, no further nomination records the reminder. */
+  readonly deadline?: Instant;
+  /** How many wait for the one seat that holds the nominations, if these are only the first. */
+  readonly total?: number | undefined;
+};
+
 /**
  * Reminds the holders of the given nominations, with at most one email per person per day, and
  * anyone consulted who has not answered. The `reminded` event is saved first, on condition that the
- * nomination is unchanged; a failed send is retried from the outbox. With `isCurrent`
- * false (a stale form), it sends nothing and only returns today's earlier reminders.
+ * nomination is unchanged; a failed send is retried from the outbox.
+ * An email also names its recipient's nominations whose own reminders are used up.
  */
 export async function sendReminders(
   deps: RemindDeps,
   nominations: readonly Nomination[],
   seat: PersonRole,
-  isCurrent = true,
+  { isStale = false, deadline, total }: RemindOptions = {},
 ): Promise<RemindResult> {
   const remindable = (await loadDossiers(deps, nominations))
     .filter((dossier) => isRemindable(findStageWork(dossier, deps.clock.now())))
@@ -54,17 +65,23 @@ export async function sendReminders(
   const pending = (await mapInBatches(allowed, (nomination) => planReminder(deps, nomination))).flat();
   const plans = pending.filter(({ people }) => people.length > 0);
   await mapInBatches(
-    pending.filter(({ people }) => isCurrent && people.length === 0),
+    pending.filter(({ people }) => !isStale && people.length === 0),
     (plan) => saveRecusals(deps, plan),
   );
   const { idFor, recordsOf } = await loadTodaysReminders(deps, plans);
   const unsent = plans.filter((plan) => recordsOf(plan).includes(undefined));
-  const recorded = isCurrent ? (await mapInBatches(unsent, (plan) => recordReminder(deps, plan, seat))).flat() : [];
+  const record = async (plan: ReminderPlan) =>
+    isStale || (deadline !== undefined && deps.clock.now() > deadline) ? [] : recordReminder(deps, plan, seat);
+  const recorded = (await mapInBatches(unsent, record)).flat();
+  const spent = recorded.length === 0 ? [] : remindable.filter(({ id }) => !allowed.some((one) => one.id === id));
+  const named = [...(await mapInBatches(spent, (nomination) => planReminder(deps, nomination))).flat(), ...unsent];
   const people = new Map(recorded.flatMap((plan) => plan.people.map((person) => [person.id, person])));
   const reminderEmails = [...people.values()].map((to) =>
     manualReminderMail(
       { id: idFor(to), to, publicUrl: deps.publicUrl, now: deps.clock.now() },
-      recorded.filter((plan) => plan.people.some(({ id }) => id === to.id)).map(({ work }) => work),
+      named
+        .filter((plan) => plan.people.some(({ id }) => id === to.id))
+        .map(({ work }) => ({ ...work, total, hasMore: total !== undefined })),
     ),
   );
   await deps.mailer.send(...reminderEmails, ...recorded.flatMap(({ others }) => others));
@@ -75,6 +92,14 @@ export async function sendReminders(
     unheld: pending.length - plans.length,
     earlier: earlierRecords.filter((record) => record !== undefined),
   };
+}
+
+/** Builds the URL of the page that says what a reminder came to. */
+export function buildOutcomeUrl({ count, earlier, unheld, hasReachedLimit }: RemindResult, to: string | null): string {
+  if (count > 0) return deskReturnUrl(to, "reminded");
+  if (unheld > 0) return deskReturnUrl(to, "unheld");
+  if (hasReachedLimit) return deskReturnUrl(to, "enough");
+  return deskReturnUrl(to, earlier.length > 0 ? "before" : "changed", [...new Set(earlier.map(({ id }) => id))]);
 }
 
 /** A waiting nomination, the people to remind, and the emails to those consulted about it. */
@@ -153,10 +178,11 @@ const recordReminder = async (
 };
 
 /** Stores the recusals that leave nobody to remind, so that the desk's pages show the cause. */
-const saveRecusals = async ({ nominations }: RemindDeps, { nomination, stage }: ReminderPlan): Promise<void> => {
+const saveRecusals = async (deps: RemindDeps, { nomination, stage }: ReminderPlan): Promise<void> => {
   if (!stage.recused?.length) return;
   try {
-    await nominations.save({ before: nomination, after: nomination, stage, events: [] });
+    const saved = await deps.nominations.save({ before: nomination, after: nomination, stage, events: [] });
+    await recordStallOfStage(deps, saved, stage);
   } catch (error) {
     // The nomination has moved on, so these recusals no longer matter.
     if (!(error instanceof StaleWrite)) throw error;

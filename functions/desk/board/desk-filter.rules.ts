@@ -2,6 +2,7 @@ import { isStage, type StageName } from "../../../schemas/catalogue/stages.ts";
 import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Person, Seat } from "../../../schemas/registry/registry.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
 import {
   matchesSearch,
   normaliseForSearch,
@@ -10,6 +11,7 @@ import {
 } from "../../../schemas/values/normalise-text.ts";
 import { seatKey } from "../../../schemas/work/obligation.ts";
 import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
+import type { HeldCount } from "../../work/stalls/held-counts.rules.ts";
 
 /** Filters of the desk's list. An empty string means no filter. */
 export type DeskFilter = {
@@ -35,6 +37,33 @@ export const parseDeskFilter = (query: URLSearchParams): DeskFilter => {
   };
 };
 
+/** Builds the URL of the board, or of another page that takes its filters. */
+export function deskUrl(
+  filter: DeskFilter,
+  others: Readonly<Record<string, string>> = {},
+  path = routes.desk(),
+): string {
+  const { overdueOnly, frozenOnly, ...texts } = filter;
+  const values = { ...texts, overdue: overdueOnly ? "yes" : "", frozen: frozenOnly ? "yes" : "", ...others };
+  const query = new URLSearchParams(Object.entries(values).filter(([, value]) => value !== ""));
+  return query.size === 0 ? path : `${path}?${query.toString()}`;
+}
+
+export const toFilterStage = ({ awaited }: HeldCount): StageName | "returned" =>
+  awaited === "revision" ? "returned" : awaited;
+
+/** A counter names no province, so the caller gives the alliances that match that filter, if it is set. */
+export const matchesCount = (
+  count: HeldCount,
+  { season, stage, overdueOnly, frozenOnly }: DeskFilter,
+  allianceIds: readonly string[] | undefined,
+): boolean =>
+  (season === "" || count.seasonId === season) &&
+  (stage === "" || toFilterStage(count) === stage) &&
+  (allianceIds?.includes(count.allianceId) ?? true) &&
+  (!overdueOnly || count.isLate) &&
+  (!frozenOnly || count.mark === "held");
+
 export const isFiltered = (filter: DeskFilter): boolean =>
   filter.season !== "" ||
   filter.stage !== "" ||
@@ -46,12 +75,9 @@ export const isFiltered = (filter: DeskFilter): boolean =>
 export const matchesProvince = (province: string, text: string): boolean =>
   matchesSearch(province, text) || normaliseProvince(province) === normaliseProvince(text);
 
-/** Ignores freezes, unlike `isOverdue`. */
-const isPastDue = ({ due }: Pick<ListedNomination, "due">, now: Instant): boolean => due !== undefined && due < now;
-
 /** Returns whether a nomination is past its due date. A frozen nomination is never overdue. */
 export const isOverdue = (nomination: Pick<ListedNomination, "due" | "state" | "frozen">, now: Instant): boolean =>
-  isPastDue(nomination, now) && !isFrozen(nomination);
+  nomination.due !== undefined && nomination.due < now && !isFrozen(nomination);
 
 /**
  * Returns the keys of the seats whose holder matches the name filter. Only whole words match,

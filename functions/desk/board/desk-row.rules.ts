@@ -19,17 +19,11 @@ export const stageTitle = ({ nomination }: DeskRow, language: Language): string 
 /** Stall kinds that a row detects from its own data, so its stall would repeat them. */
 const kindsShownByRow: ReadonlySet<StallKind> = new Set(["no-cluster", "recused", "unreached", "vacant"]);
 
-/** Returns who holds a row's nomination: the people, then their organisation. */
-export const formatHolder = ({ holder }: DeskRow, language: Language): string =>
-  [holder.people.join(", ") || deskMessages[language].nobody, holder.organisation]
-    .filter((part) => part !== "")
-    .join(", ");
-
 export const formatStallSince = ({ since }: Stall, language: Language): string =>
   stallMessages[language].since(formatShortDate(toLocalDate(since)));
 
 /** Says for each holder without an email whether it bounced or is still being retried. */
-export const describeUnreached = ({ unreached }: DeskRow, language: Language): readonly string[] => {
+export const describeUnreached = ({ unreached }: Pick<DeskRow, "unreached">, language: Language): readonly string[] => {
   const messages = deskMessages[language];
   return unreached.map(({ name, mail }) => (mail === "bounced" ? messages.bounced : messages.notSent)(name));
 };

@@ -7,13 +7,15 @@ import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import { StateTag } from "../../platform/components/state-tag.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { uiMessages } from "../../platform/messages/ui.messages.ts";
-import { formatHolder, stageTitle, describeDossier } from "./desk-row.rules.ts";
+import { stallMessages } from "../../work/stalls/stalls.messages.ts";
+import { describeRowProblems, stageTitle, describeDossier } from "./desk-row.rules.ts";
 import { deskMessages } from "./desk.messages.ts";
 import type { DeskRow } from "./desk.rules.ts";
+import { Contact } from "./holders/holder-rows.page.tsx";
 
 type Props = { readonly rows: readonly DeskRow[] };
 
-/** Renders the nominations that need no help. Their actions are on each nomination's page. */
+/** Renders a holder's nominations. Their actions are on each nomination's page. */
 export const DeskTable = ({ rows }: Props) => {
   const { language } = usePageContext();
   const { columns, caption } = deskMessages[language];
@@ -23,7 +25,7 @@ export const DeskTable = ({ rows }: Props) => {
       <thead>
         <tr>
           <th scope="col">{columns.nominee}</th>
-          <th scope="col">{columns.holder}</th>
+          <th scope="col">{columns.stage}</th>
           <th scope="col">{columns.due}</th>
         </tr>
       </thead>
@@ -36,7 +38,10 @@ export const DeskTable = ({ rows }: Props) => {
             </th>
             <td>
               <RouteDots nomination={row.nomination} />
-              {stageTitle(row, language)} <span class="facts">{formatHolder(row, language)}</span>
+              {stageTitle(row, language)}
+              {row.nomination.state === "returned" && row.wait.holders.map((person) => <Contact {...person} />)}
+              {row.stall?.kind !== "overdue" &&
+                describeRowProblems(row, language).map((problem) => <span class="facts">{problem}</span>)}
             </td>
             <td>
               <DueCell row={row} />
@@ -60,8 +65,8 @@ const DueCell = ({ row: { nomination, overdue, daysLeft } }: CellProps) => {
     <>
       <span class="on-phone">{messages.columns.due} </span>
       {formatShortDate(toLocalDate(nomination.due))} {overdue && <StateTag shape="alert" text={messages.late} />}
-      {overdue && remindedAt !== undefined && (
-        <span class="facts">{messages.remindedOn(formatShortDate(toLocalDate(remindedAt)))}</span>
+      {remindedAt !== undefined && (
+        <span class="facts">{stallMessages[language].reminded(formatShortDate(toLocalDate(remindedAt)))}</span>
       )}
       {!overdue && daysLeft !== undefined && <span class="facts">{uiMessages[language].daysLeft(daysLeft)}</span>}
     </>

@@ -1,26 +1,36 @@
+import type { RoleName } from "../../../schemas/registry/registry.ts";
 import { nominationMessages } from "../../nominations/dossier/nomination.messages.ts";
 import { defineMessages } from "../../platform/messages/catalogue.ts";
 
-/** Messages for the appraisal desk's list of open nominations. */
+/** Messages for the desk's board and its download. */
 export const deskMessages = defineMessages({
   vi: {
     title: "Hồ sơ đang xét",
     pipeline: {
       label: "Hồ sơ theo từng bước",
-      returned: "Đơn vị bổ sung",
       onTime: "Đúng hạn",
       overdue: (count: number) => `${count} quá hạn`,
-      stalled: (count: number, isCut: boolean) => `${isCut ? "Ít nhất " : ""}${count} đang vướng`,
+      stalled: (count: number) => `${count} đang vướng`,
       held: (count: number) => `${count} tạm dừng`,
     },
-    caption: "Hồ sơ không vướng, hạn gần nhất ở trên",
+    holders: {
+      late: (count: number, places: number) => `${count} hồ sơ quá hạn ở ${places} nơi`,
+      stalled: (places: number) =>
+        places === 0 ? "Không có nơi nào quá hạn hay vướng mắc" : `${places} nơi có vướng mắc`,
+      others: (places: number, late: number) => `${places} nơi khác${late === 0 ? "" : `, ${late} hồ sơ quá hạn`}`,
+      onTime: (places: number, count: number) => `Đúng hạn: ${places} nơi, ${count} hồ sơ`,
+      delay: (count: number, days: number) => `${count} quá hạn${days > 0 ? `, lâu nhất ${days} ngày` : ""}`,
+      total: (count: number) => `Đang giữ ${count} hồ sơ`,
+      returned: "Đơn vị bổ sung",
+      system: "Hệ thống",
+      national: (role: RoleName): string =>
+        role === "chairman" ? "Chủ tịch" : role === "administrator" ? "Người quản trị danh bạ" : "Ban Tổ chức cán bộ",
+      bulk: "Xử lý cùng lúc các hồ sơ ở trang này",
+      back: "Xem tất cả các nơi",
+    },
+    caption: "Hồ sơ ở nơi này, hạn gần nhất ở trên",
     season: "Toàn cảnh đợt xét và dự báo hồ sơ trễ hạn",
-    counts: (shown: number, late: number) =>
-      late === 0 ? `${shown} hồ sơ không vướng` : `${shown} hồ sơ khác, ${late} quá hạn`,
-    part: (shown: number, total: number | undefined) =>
-      total === undefined ? `Trang này có ${shown} hồ sơ` : `${total} hồ sơ đang xét, dưới đây là ${shown}`,
-    more: "Xem tiếp",
-    first: "Về đầu danh sách",
+    part: (shown: number, total: number) => `${total} hồ sơ đang xét${shown < total ? `, dưới đây là ${shown}` : ""}`,
     download: "Tải bảng Excel",
     csv: "Tải tệp CSV cho phần mềm khác",
     fileName: (day: string) => `ho-so-dang-xet-${day}`,
@@ -28,10 +38,6 @@ export const deskMessages = defineMessages({
     truncated: (limit: number) => `Bảng chỉ có ${limit} hồ sơ đầu tiên. Hãy lọc bớt để thấy những hồ sơ khác.`,
     none: "Không có hồ sơ nào đang xét.",
     noMatches: "Không có hồ sơ nào khớp với điều đang lọc.",
-    noMatchesYet: (named: boolean): string =>
-      named
-        ? "Chưa thấy hồ sơ nào khớp. Gõ đến hết tên của đối tượng thì tìm thấy ngay; nếu tìm theo người đang giữ thì xem tiếp."
-        : "Chưa thấy hồ sơ nào khớp; xem tiếp để tìm trong phần sau của danh sách.",
     filter: {
       label: "Lọc hồ sơ",
       others: "Lọc theo đợt xét, bước, tỉnh",
@@ -62,15 +68,12 @@ export const deskMessages = defineMessages({
     notSent: (name: string) => `Thư gửi ${name} chưa đi được, hệ thống đang gửi lại`,
     recused: "Không được tự thẩm định: hãy chuyển nơi khác thẩm định",
     noCluster: "Chưa có cụm thi đua: hãy xếp cụm",
-    remindedOn: (day: string) => `đã nhắc ${day}`,
-    desk: "Ban Tổ chức cán bộ",
     moreObjections: "Còn ý kiến khác chưa trả lời.",
     objections: "Có ý kiến phản đối chờ trả lời",
     objected: (day: string, count: number) => (count === 1 ? `từ ${day}` : `từ ${day}, ${count} ý kiến`),
     waiting: {
       unreached: (names: string) => `Thư chưa tới: ${names}`,
-      sessions: (count: number) => `${count} phiên chưa xong`,
-      session: (title: string, closes: string) => `${title}, đóng ${closes}`,
+      closes: (at: string) => `đang bỏ phiếu, đóng ${at}`,
       decisions: (count: number, isCut: boolean) => `${isCut ? "Ít nhất " : ""}${count} quyết định chưa ban hành`,
       decision: (award: string, people: number, state: string) => `${award}, ${people} đối tượng: ${state}`,
       states: {
@@ -107,7 +110,7 @@ export const deskMessages = defineMessages({
       enough: nominationMessages.vi.said.enough,
       none: {
         title: "Chưa chọn hồ sơ nào",
-        next: "Hãy bấm nút của một nhóm hồ sơ đang vướng.",
+        next: "Hãy bấm nút ở dòng của một nơi đang giữ hồ sơ.",
       },
     },
   },
@@ -115,19 +118,31 @@ export const deskMessages = defineMessages({
     title: "Open nominations",
     pipeline: {
       label: "Nominations by stage",
-      returned: "Returned",
       onTime: "On time",
       overdue: (count: number) => `${count} overdue`,
-      stalled: (count, isCut) => `${isCut ? "At least " : ""}${count} stalled`,
+      stalled: (count) => `${count} stalled`,
       held: (count) => `${count} on hold`,
     },
-    caption: "Nominations that are not stalled, earliest due date first",
+    holders: {
+      late: (count, places) => `${count} overdue with ${places} ${places === 1 ? "holder" : "holders"}`,
+      stalled: (places) =>
+        places === 0
+          ? "No holder is late or stalled"
+          : `${places} ${places === 1 ? "holder has" : "holders have"} stalled`,
+      others: (places, late) => `${places} more${late === 0 ? "" : `, with ${late} overdue`}`,
+      onTime: (places, count) => `On time: ${count} with ${places} ${places === 1 ? "holder" : "holders"}`,
+      delay: (count, days) => `${count} overdue${days > 0 ? `, up to ${days} ${days === 1 ? "day" : "days"}` : ""}`,
+      total: (count) => `Holds ${count}`,
+      returned: "Returned",
+      system: "The system",
+      national: (role) =>
+        role === "chairman" ? "Chairman" : role === "administrator" ? "Administrators" : "Appraisal desk",
+      bulk: "Act on this page’s nominations at once",
+      back: "See all holders",
+    },
+    caption: "This holder’s nominations, earliest due date first",
     season: "The season at a glance, and what will be late",
-    counts: (shown: number, late: number) => (late === 0 ? `${shown} not stalled` : `${shown} more, ${late} overdue`),
-    part: (shown, total) =>
-      total === undefined ? `${shown} on this page` : `${total} open, of which ${shown} are below`,
-    more: "See more",
-    first: "Back to the start",
+    part: (shown, total) => `${total} open${shown < total ? `, of which ${shown} are below` : ""}`,
     download: "Download as a spreadsheet",
     csv: "Download as CSV for other programs",
     fileName: (day) => `open-nominations-${day}`,
@@ -135,10 +150,6 @@ export const deskMessages = defineMessages({
     truncated: (limit) => `These are the first ${limit} nominations. Narrow the list to see others.`,
     none: "There are no open nominations.",
     noMatches: "No nominations match the filter.",
-    noMatchesYet: (named) =>
-      named
-        ? "No matches so far. Enter the nominee’s name through to its last word for an immediate match; to search by holder, choose “See more”."
-        : "No matches so far. Choose “See more” to search the rest of the list.",
     filter: {
       label: "Filter nominations",
       others: "Filter by season, stage or province",
@@ -169,15 +180,12 @@ export const deskMessages = defineMessages({
     notSent: (name: string) => `Mail to ${name} has not been sent yet and will be retried`,
     recused: "Conflict of interest: please reassign",
     noCluster: "Not in a cluster yet: please assign one",
-    remindedOn: (day) => `reminded on ${day}`,
-    desk: "Appraisal desk",
     moreObjections: "More objections await an answer.",
     objections: "Objections awaiting an answer",
     objected: (day: string, count: number) => (count === 1 ? `since ${day}` : `since ${day}, ${count} of them`),
     waiting: {
       unreached: (names: string) => `No mail has reached ${names}`,
-      sessions: (count: number) => `${count} unfinished ${count === 1 ? "session" : "sessions"}`,
-      session: (title: string, closes: string) => `${title}, closes ${closes}`,
+      closes: (at) => `voting closes ${at}`,
       decisions: (count, isCut) =>
         `${isCut ? "At least " : ""}${count} unpublished ${count === 1 ? "decision" : "decisions"}`,
       decision: (award: string, people: number, state: string) =>
@@ -216,7 +224,7 @@ export const deskMessages = defineMessages({
       enough: nominationMessages.en.said.enough,
       none: {
         title: "Nothing was selected",
-        next: "Use the button of a group of stalled nominations.",
+        next: "Use the button in a holder’s row.",
       },
     },
   },

@@ -1,11 +1,8 @@
 import type { Decision } from "../../../schemas/decision.ts";
 import type { MailRecord } from "../../../schemas/messaging/mail.ts";
 import type { Objection } from "../../../schemas/nominations/objection.ts";
-import type { Instant } from "../../../schemas/primitives.ts";
 import type { Season } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { formatDateTime } from "../../../schemas/values/dates.ts";
-import type { SessionSummary } from "../../../schemas/votes/session.ts";
 import { decisionLabel } from "../../decisions/document/decision-names.rules.ts";
 import { ActionList } from "../../platform/components/action-list.tsx";
 import { Fold } from "../../platform/components/fold.tsx";
@@ -18,54 +15,35 @@ import { AlreadyRemindedNotice } from "../../work/stalls/reminded.page.tsx";
 import { stallMessages } from "../../work/stalls/stalls.messages.ts";
 import type { TaskRow } from "../../work/task.rules.ts";
 import { LateWork } from "./alerts/late-work.page.tsx";
+import { OpenObjections } from "./alerts/objections.page.tsx";
 import { OperationNotices, type OperationWarnings } from "./alerts/operation.page.tsx";
-import type { StallGroup } from "./alerts/stall-groups.rules.ts";
-import { StalledSection } from "./alerts/stalled.page.tsx";
 import { FilterForm } from "./desk-filter.page.tsx";
-import { isFiltered, type DeskFilter } from "./desk-filter.rules.ts";
-import { DeskTable } from "./desk-table.page.tsx";
+import { deskUrl, isFiltered } from "./desk-filter.rules.ts";
 import { deskMessages } from "./desk.messages.ts";
-import type { DeskRow } from "./desk.rules.ts";
-import { Pipeline, type PipelineProps } from "./pipeline.page.tsx";
+import { type HolderListProps, HolderRows } from "./holders/holder-rows.page.tsx";
+import { OpenedHolder, type OpenedQueue } from "./holders/holder.page.tsx";
+import { Pipeline } from "./pipeline.page.tsx";
+import type { PipelineColumn } from "./pipeline.rules.ts";
 
 /** Notices shown on the desk's list after an action, passed in the `said` query parameter. */
 export const deskNotices = ["reminded", "reassigned", "changed", "several", "none", "unheld", "enough"] as const;
 export type DeskNotice = (typeof deskNotices)[number];
 
-type Props = {
-  readonly now: Instant;
-  /** False while the user filters or pages through the list. */
-  readonly showsOverview: boolean;
-  readonly pipeline?: PipelineProps | undefined;
-  readonly groups: readonly StallGroup[];
-  /** More nominations may be stalled than this page shows. */
-  readonly hasMoreStalled: boolean;
+type Props = HolderListProps & {
+  /** Set if one holder's row is opened. */
+  readonly queue: OpenedQueue | undefined;
+  readonly columns: readonly PipelineColumn[];
+  /** The cursor of further recorded stalls. */
+  readonly nextStalls: string | undefined;
   /** Late work other than a stage. */
-  readonly lateWork?: readonly TaskRow[];
-  /** URL of the next page of stalls. */
-  readonly moreStalled: string | undefined;
-  readonly warnings?: OperationWarnings;
-  /** The nominations that are not stalled. */
-  readonly rows: readonly DeskRow[];
-  /** How many match the filter on all pages, if that is known. */
-  readonly total?: number | undefined;
-  /** Stalled nominations that the counters know of, beyond those in `groups`. */
-  readonly unlistedStalls?: number;
-  readonly filter: DeskFilter;
+  readonly lateWork: readonly TaskRow[];
+  readonly warnings: OperationWarnings;
   readonly seasons: readonly Season[];
-  readonly sessions: readonly SessionSummary[];
   readonly decisions: readonly Decision[];
-  readonly nextDecisions?: string | undefined;
-  /** Unanswered objections, oldest first. */
-  readonly objections: readonly Objection[];
-  readonly nextObjections?: string | undefined;
-  /** Names of the recipients whom emails have not reached, by session or decision id. */
+  readonly nextDecisions: string | undefined;
+  readonly objections: { readonly items: readonly Objection[]; readonly next?: string };
+  /** Names of the signers whom emails have not reached, by decision id. */
   readonly unreached: ReadonlyMap<string, readonly string[]>;
-  /** URLs of the next page and, on later pages, of the first page. */
-  readonly more: string | undefined;
-  readonly first: string | undefined;
-  /** URL of the same list as a spreadsheet. */
-  readonly sheetHref: string;
   readonly notice: DeskNotice | undefined;
   /** Reminders already sent today, when the desk has just tried to send another. */
   readonly remindedBefore: readonly MailRecord[] | undefined;
@@ -73,49 +51,56 @@ type Props = {
   readonly bulkResult: { readonly done: number; readonly left: number };
 };
 
-/** Renders the desk's board: the pipeline, the stalled nominations, then the other open ones. */
+/** Renders the desk's board: the piles and one row per holder, or else one holder's nominations. */
 export const DeskPage = (props: Props) => {
   const { language } = usePageContext();
-  const { rows, groups, filter, showsOverview, more, first, notice } = props;
+  const { notice, queue } = props;
   const messages = deskMessages[language];
-  const overdueCount = rows.filter(({ overdue }) => overdue).length;
-  const isEmpty = rows.length + groups.length + props.objections.length === 0;
-  const empty = !isFiltered(filter)
-    ? messages.none
-    : more === undefined
-      ? messages.noMatches
-      : messages.noMatchesYet(filter.name.trim() !== "");
   return (
     <Layout title={messages.title} width="board">
       {notice !== undefined && <ActionNotice {...props} notice={notice} />}
       {props.remindedBefore && <AlreadyRemindedNotice mails={props.remindedBefore} />}
       <PageHead title={messages.title} />
-      {props.warnings && <OperationNotices {...props.warnings} />}
-      {props.pipeline && <Pipeline {...props.pipeline} />}
-      {!showsOverview && <FilterForm {...props} />}
-      {(showsOverview || groups.length > 0) && <StalledSection {...props} more={props.moreStalled} />}
-      <LateWork rows={props.lateWork ?? []} />
-      {rows.length > 0 && (
-        <h2>
-          {more === undefined && first === undefined
-            ? messages.counts(rows.length, overdueCount)
-            : messages.part(rows.length, props.total)}
-        </h2>
-      )}
-      {showsOverview && <FilterForm {...props} />}
-      {rows.length > 0 && <DeskTable rows={rows} />}
-      {isEmpty && <p class="empty">{empty}</p>}
-      {showsOverview && <InProgressFolds {...props} />}
-      <div class="acts">
-        {more !== undefined && <a href={more}>{messages.more}</a>}
-        {first !== undefined && <a href={first}>{messages.first}</a>}
-        <a href={routes.deskSeason()}>{messages.season}</a>
-        {!isEmpty && <a href={props.sheetHref}>{messages.download}</a>}
-        {!isEmpty && (
-          <a href={`${props.sheetHref}${props.sheetHref.includes("?") ? "&" : "?"}as=csv`}>{messages.csv}</a>
-        )}
-      </div>
+      <OperationNotices {...props.warnings} />
+      {queue ? <OpenedHolder {...props} queue={queue} /> : <AllHolders {...props} />}
     </Layout>
+  );
+};
+
+const AllHolders = (props: Props) => {
+  const { language } = usePageContext();
+  const { rows, filter } = props;
+  const messages = deskMessages[language];
+  const isNarrowed = isFiltered(filter);
+  return (
+    <>
+      <Pipeline columns={props.columns} />
+      {isNarrowed && <FilterForm {...props} />}
+      {rows.length > 0 ? (
+        <HolderRows {...props} />
+      ) : (
+        <p class="empty">{isNarrowed ? messages.noMatches : messages.none}</p>
+      )}
+      <PageLinks
+        next={props.nextStalls}
+        parameter="stalled"
+        label={messages.columns.why}
+        note={stallMessages[language].more}
+      />
+      {!isNarrowed && (
+        <>
+          <OpenObjections {...props.objections} />
+          <LateWork rows={props.lateWork} />
+          <DecisionsFold {...props} />
+          <FilterForm {...props} />
+        </>
+      )}
+      <div class="acts">
+        <a href={routes.deskSeason()}>{messages.season}</a>
+        {rows.length > 0 && <a href={deskUrl(filter, {}, routes.deskSheet())}>{messages.download}</a>}
+        {rows.length > 0 && <a href={deskUrl(filter, { as: "csv" }, routes.deskSheet())}>{messages.csv}</a>}
+      </div>
+    </>
   );
 };
 
@@ -138,34 +123,15 @@ const ActionNotice = ({ notice, bulkResult }: Props & { readonly notice: DeskNot
   );
 };
 
-type InProgressProps = Pick<Props, "sessions" | "decisions" | "nextDecisions" | "unreached">;
-
-/** Renders a summary of the sessions and decisions in progress, or nothing if there are none. */
-const InProgressFolds = ({ sessions, decisions, nextDecisions, unreached }: InProgressProps) => {
+const DecisionsFold = ({ decisions, nextDecisions, unreached }: Props) => {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = deskMessages[language].waiting;
   const isLaterPage = /[?&]decisions=/u.test(pageContext.path);
   const decisionsTitle = messages.decisions(decisions.length, isLaterPage || nextDecisions !== undefined);
   const hasUnreached = ({ id }: { readonly id: string }) => (unreached.get(id) ?? []).length > 0;
-  const UnreachedTag = ({ id }: { readonly id: string }) =>
-    hasUnreached({ id }) ? (
-      <StateTag shape="alert" text={messages.unreached((unreached.get(id) ?? []).join(", "))} />
-    ) : null;
   return (
     <>
-      {sessions.length > 0 && (
-        <Fold title={messages.sessions(sessions.length)} open={sessions.some(hasUnreached)}>
-          <ul>
-            {sessions.map(({ id, title, closesAt }) => (
-              <li>
-                <a href={routes.session(id)}>{messages.session(title, formatDateTime(closesAt, language))}</a>{" "}
-                <UnreachedTag id={id} />
-              </li>
-            ))}
-          </ul>
-        </Fold>
-      )}
       {decisions.length > 0 && (
         <Fold title={decisionsTitle} open={decisions.some(hasUnreached) || isLaterPage}>
           <ul>
@@ -178,7 +144,9 @@ const InProgressFolds = ({ sessions, decisions, nextDecisions, unreached }: InPr
                     messages.states[decision.state],
                   )}
                 </a>
-                <UnreachedTag id={decision.id} />
+                {hasUnreached(decision) && (
+                  <StateTag shape="alert" text={messages.unreached((unreached.get(decision.id) ?? []).join(", "))} />
+                )}
                 {decision.state === "waiting" && hasUnreached(decision) && (
                   <ActionList
                     actions={[

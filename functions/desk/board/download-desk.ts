@@ -30,8 +30,7 @@ const maxExportRows = 2_000;
 const batchSize = 300;
 
 /**
- * Exports all pages of the desk's list, with the same filters as the board, as a spreadsheet or
- * CSV.
+ * Exports the open nominations by due date, with the board's filters, as a spreadsheet or CSV.
  */
 export async function downloadDesk(
   deps: DepsFrom<typeof dependencies>,

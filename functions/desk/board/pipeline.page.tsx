@@ -1,24 +1,17 @@
-import { getStageRule } from "../../../schemas/catalogue/stages.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { StateTag } from "../../platform/components/state-tag.tsx";
 import { usePageContext } from "../../platform/components/use-page-context.ts";
 import { deskMessages } from "./desk.messages.ts";
-import { countSheets, type PipelineColumn } from "./pipeline.rules.ts";
+import { countSheets, formatPileTitle, type PipelineColumn } from "./pipeline.rules.ts";
 
-export type PipelineProps = {
-  readonly columns: readonly PipelineColumn[];
-  /** Not all stalls were read, so no column is called on time. */
-  readonly areStallsCut: boolean;
-};
-
-export const Pipeline = ({ columns, areStallsCut }: PipelineProps) => {
+export const Pipeline = ({ columns }: { readonly columns: readonly PipelineColumn[] }) => {
   const { language } = usePageContext();
   const messages = deskMessages[language].pipeline;
   return (
     <nav class="card" aria-label={messages.label}>
       <ol class="pipeline">
-        {columns.map(({ stage, count, overdue, held, stalled }) => {
-          const title = stage === "returned" ? messages.returned : getStageRule(stage).shortTitle[language];
+        {columns.map(({ stage, count, overdue, held, undecided }) => {
+          const title = formatPileTitle(stage, language);
           const href = `${routes.desk()}?stage=${stage}`;
           return (
             <li>
@@ -26,7 +19,7 @@ export const Pipeline = ({ columns, areStallsCut }: PipelineProps) => {
                 <b>{count}</b>
                 <Pile
                   sheets={countSheets(count, columns)}
-                  late={countSheets(Math.max(overdue, stalled), columns)}
+                  late={countSheets(Math.max(overdue, undecided), columns)}
                 />{" "}
                 <strong>{title}</strong>
               </a>
@@ -37,11 +30,9 @@ export const Pipeline = ({ columns, areStallsCut }: PipelineProps) => {
                     <span class="hidden"> – {title}</span>
                   </a>
                 )}
-                {stalled > 0 && <StateTag shape="alert" text={messages.stalled(stalled, areStallsCut)} />}
+                {undecided > 0 && <StateTag shape="alert" text={messages.stalled(undecided)} />}
                 {held > 0 && <StateTag shape="pause" text={messages.held(held)} />}
-                {count > 0 && overdue + stalled + held === 0 && !areStallsCut && (
-                  <span class="facts">{messages.onTime}</span>
-                )}
+                {count > 0 && overdue + undecided + held === 0 && <span class="facts">{messages.onTime}</span>}
               </span>
             </li>
           );

@@ -66,25 +66,6 @@ export type NominationChange = {
 /** An optimistic lock on a unit's dossiers in progress. It leaves out those of earlier releases. */
 export type SubmissionCount = { readonly ownerId: string; readonly count: number };
 
-/** Filters for listing open nominations. Without `dueBefore`, any due date matches. */
-export type OpenNominationFilter = {
-  /**
-   * A nominee name suffix. Matches are looked up in the name index and come before all other
-   * results.
-   */
-  readonly nomineeName?: string;
-  readonly matches?: (nomination: ListedNomination) => boolean;
-  /** These three let DynamoDB drop most of what `matches` would, so that a page reaches further. */
-  readonly seasonId?: string | undefined;
-  readonly stage?: StageName | "returned" | undefined;
-  readonly exceptProvinces?: readonly string[];
-  /** Returns only frozen nominations. DynamoDB applies this filter, since very few match. */
-  readonly frozen?: boolean;
-  readonly dueBefore?: Instant | undefined;
-  /** The maximum number of results; defaults to the page size. */
-  readonly limit?: number | undefined;
-};
-
 /** Stores nominations with their events, stages, files, dossier versions and objections. */
 export type NominationStore = {
   readonly find: (id: Id) => Promise<Nomination | undefined>;
@@ -154,6 +135,8 @@ export type NominationStore = {
    * those to vote on.
    */
   readonly listByHolder: (seat: Seat, cursor?: string, votes?: boolean) => Lagging<Page<Nomination>>;
+  /** Lists the national nominations that were returned to their units, by due date. */
+  readonly listReturned: (cursor?: string) => Lagging<Page<Nomination>>;
   /** Lists the first page of `listByHolder` with a few fields. */
   readonly listQueuedReviews: (seat: Seat) => Lagging<Page<QueuedReview>>;
   /**
@@ -185,11 +168,8 @@ export type NominationStore = {
       readonly cursor?: string | undefined;
     },
   ) => Lagging<Page<ListedNomination>>;
-  /**
-   * Lists one page of open nominations by due date. A filtered call scans a bounded number of rows,
-   * so a short page may still have a cursor.
-   */
-  readonly listOpen: (cursor?: string, filter?: OpenNominationFilter) => Lagging<Page<ListedNomination>>;
+  /** Lists one page of the open national nominations, by due date. */
+  readonly listOpen: (cursor?: string, limit?: number) => Lagging<Page<ListedNomination>>;
   /**
    * Passes all open nominations to `processBatch` in batches, resuming where the previous sweep
    * stopped. The batches are `Lagging`. Stops at the end of the list, or when `processBatch` returns true.

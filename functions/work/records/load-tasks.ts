@@ -2,6 +2,7 @@ import type { ListedNomination } from "../../../schemas/nominations/nomination.t
 import type { MissedDrafts } from "../../../schemas/nominations/stage.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import type { Organisation, Seat } from "../../../schemas/registry/registry.ts";
+import { isCountOverdue } from "../../../schemas/rules/open-counts.rules.ts";
 import { addSeconds, endOfDay, isInForce, toLocalDate } from "../../../schemas/values/dates.ts";
 import { maxListed } from "../../../schemas/work/list-limits.ts";
 import { seatKey } from "../../../schemas/work/obligation.ts";
@@ -10,11 +11,12 @@ import { isInReview } from "../../nominations/stages/desk-actions.rules.ts";
 import { missedDraftDays } from "../../nominations/submit/submit-work.rules.ts";
 import { groupObjections } from "../../objections/answer/objection-work.rules.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
-import { canReadNomination, findViewerSeat } from "../../platform/pure/permissions.ts";
+import { canReadNomination, findDeskSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
 import { listWarnedSeats } from "../../votes/turnout/turnout-work.rules.ts";
 import { findStageWork, listWork, type Work } from "../kinds.rules.ts";
+import { loadHeldCounts } from "../stalls/load-held-counts.ts";
 import { findProvinceSilence, silentProvinceWork } from "../stalls/silent-province.rules.ts";
-import { stallWork } from "../stalls/stall-work.rules.ts";
+import { overdueWork, stallWork } from "../stalls/stall-work.rules.ts";
 import { findCurrentStall } from "../stalls/stall.rules.ts";
 import { findResponsibleSeat, groupTasks, type ListedWork, markCut, type TaskRow, toTask } from "../task.rules.ts";
 import { addContacts } from "./load-contacts.ts";
@@ -57,7 +59,7 @@ export async function loadTasks(deps: WorkDeps, viewer: Viewer): Promise<TaskOve
     deps.nominations.findMany([...new Set(lists.appraised.flatMap(({ ids }) => ids))]),
     loadDossierWork(deps, lists),
     loadStalledWork(deps, lists),
-
+    loadOverdueWork(deps, viewer, lists),
     loadLinkedWork(deps, viewer, lists.links, lists.known).then((linked) =>
       // Work with a group, such as a ballot, has a row of its own and no count.
       linked.map((one) => ({
@@ -109,7 +111,8 @@ export async function loadTasks(deps: WorkDeps, viewer: Viewer): Promise<TaskOve
     ...appraised.filter((one) => !held.has(one.id) && !mayWait(one) && canReadNomination(viewer, one)),
     ...loaded.filter(({ id, decisionId }) => decisionId !== undefined && !held.has(id)),
   ];
-  const known = { counts: lists.counts, seats: viewer.seats, loaded };
+  const unsubmitted = new Map(lists.appraised.map((one) => [one.allianceId, one.unsubmitted?.total ?? 0]));
+  const known = { counts: lists.counts, seats: viewer.seats, loaded, unsubmitted };
   const rows = groupTasks(tasks, now).map((row) => withTotal(row, known));
   return {
     rows: await addContacts(deps, rows),
@@ -119,7 +122,7 @@ export async function loadTasks(deps: WorkDeps, viewer: Viewer): Promise<TaskOve
   };
 }
 
-/** Lists a dossier's work, and the desk's if that is late or obstructed. */
+/** Lists a dossier's work, and the desk's if that is obstructed. */
 function listWithStall(dossier: DossierRecord, now: Instant): Work[] {
   const work = listWork("dossier", dossier, now);
   const stage = work.find(({ isStage }) => isStage);
@@ -135,6 +138,12 @@ async function loadDossierWork(deps: WorkDeps, { dossiers, known }: PersonLists)
     );
   });
   return (await Promise.all(perList)).flat();
+}
+
+async function loadOverdueWork(deps: WorkDeps, viewer: Viewer, { counts, known }: PersonLists): Promise<ListedWork[]> {
+  if (!findDeskSeat(viewer)) return [];
+  const overdue = counts.filter((count) => isCountOverdue(count, deps.clock.now()));
+  return overdueWork(await loadHeldCounts(deps, overdue, known), viewer);
 }
 
 /** A recorded stall may be out of date, so the nomination and the seats decide whether it applies. */

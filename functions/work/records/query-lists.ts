@@ -1,3 +1,4 @@
+import { isNationalAward } from "../../../schemas/catalogue/awards.ts";
 import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import type { OpenCount } from "../../../schemas/nominations/stage.ts";
 import type { RoleName, Seat } from "../../../schemas/registry/registry.ts";
@@ -90,10 +91,8 @@ export async function queryLists(deps: WorkDeps, { person, seats }: Viewer) {
   const room = has("reviewer")
     ? maxRows.earlierAwards
     : Math.max(0, maxRows.reviewsAndAwards - held.flatMap(({ items }) => items).length);
-  const isCut = [...held, ...queues, ...appraised.map(({ unsubmitted }) => unsubmitted)].some((list) => list?.hasMore);
-  const counters = withRole("reviewer", "desk", "administrator");
-  const needsCounts = isCut || (has("administrator") && !has("desk"));
-  const counts = needsCounts ? await nominations.countOpen(counters) : [];
+  const needsCounts = oversees || [...held, ...queues].some(({ hasMore }) => hasMore);
+  const counts = needsCounts ? await nominations.countOpen(withRole("reviewer", "desk", "administrator")) : [];
   const hidden = await queryHiddenGroups(deps, seats, counts, queues);
   const dossiers: CutList<ListedNomination>[] = [
     ...held,
@@ -174,8 +173,15 @@ async function queryAppraisals(deps: WorkDeps, allianceId: string) {
   };
 }
 
-export const queryUnsubmitted = ({ taskSources }: WorkDeps, allianceId: string) =>
-  firstOf(maxRows.unsubmitted, (limit) => taskSources.listUnsubmittedIds(allianceId, limit));
+/** `total` leaves out the dispatches, which are a stage and so have counters. */
+export async function queryUnsubmitted({ taskSources }: WorkDeps, allianceId: string) {
+  const all = await taskSources.listUnsubmitted(allianceId);
+  return {
+    items: all.slice(0, maxRows.unsubmitted).map(({ id }) => id),
+    hasMore: all.length > maxRows.unsubmitted,
+    total: all.filter(({ award }) => isNationalAward(award)).length,
+  };
+}
 
 /** Most units' nominations fit one page, which then holds their drafts and returns too. */
 async function queryUnit({ nominations, taskSources }: WorkDeps, officer: Seat) {

@@ -9,19 +9,25 @@ type Known = {
   readonly seats: readonly Seat[];
   /** The nominations from which the tasks were derived. */
   readonly loaded: readonly ListedNomination[];
+  /** How many nominations lack a submission, by the id of their alliance. */
+  readonly unsubmitted: ReadonlyMap<string, number>;
 };
 
 /** Gives a row of a cut list its total: its own tasks, and what the counters hold beyond the loaded rows. */
-export function withTotal(row: TaskRow, { counts, seats, loaded }: Known): TaskRow {
-  const counted = row.hasMore ? selectCounts(row, counts, seats) : [];
-  if (counted.length === 0) return row;
+export function withTotal(row: TaskRow, known: Known): TaskRow {
+  const total = row.hasMore ? findTotal(row, known) : undefined;
+  // The lists and the counters can lag behind each other, and the row then keeps its "at least".
+  if (total === undefined || total < row.tasks.length) return row;
+  return { ...row, total, tasks: row.tasks.map((task) => ({ ...task, total })) };
+}
+
+function findTotal(row: TaskRow, { counts, seats, loaded, unsubmitted }: Known): number | undefined {
+  if (row.kind === "submission") return unsubmitted.get(row.nomination?.allianceId ?? "");
+  const counted = selectCounts(row, counts, seats);
+  if (counted.length === 0) return undefined;
   const all = [...loaded, ...row.tasks.flatMap(({ nomination }) => nomination ?? [])];
   const seen = [...new Map(all.map((one) => [one.id, one])).values()].flatMap((one) => toOpenCount(one) ?? []);
-  const unseen = sumCounts(counted) - selectCounts(row, seen, seats).length;
-  // The lists lag behind the counters, so the row keeps its "at least".
-  if (unseen < 0) return row;
-  const total = row.tasks.length + unseen;
-  return { ...row, total, tasks: row.tasks.map((task) => ({ ...task, total })) };
+  return row.tasks.length + sumCounts(counted) - selectCounts(row, seen, seats).length;
 }
 
 function selectCounts(
@@ -41,11 +47,6 @@ function selectCounts(
         awaited === nomination.route[nomination.current]?.name &&
         (clusterId === undefined || clusterId === nomination.clusterId),
     );
-  if (kind !== "submission" && kind !== "dispatch") return [];
-  return counts.filter(
-    ({ submission, allianceId, awaited }) =>
-      submission === "missing" &&
-      allianceId === nomination?.allianceId &&
-      (awaited === "dispatch") === (kind === "dispatch"),
-  );
+  if (kind !== "dispatch") return [];
+  return active.filter(({ allianceId, awaited }) => awaited === "dispatch" && allianceId === nomination?.allianceId);
 }

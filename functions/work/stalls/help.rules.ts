@@ -1,6 +1,7 @@
 import type { ListedNomination, Nomination } from "../../../schemas/nominations/nomination.ts";
 import type { Stall } from "../../../schemas/nominations/stage.ts";
 import type { Instant, Language } from "../../../schemas/primitives.ts";
+import type { Seat } from "../../../schemas/registry/registry.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { hasNoReminderLeft } from "../../../schemas/rules/deadline.rules.ts";
 import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
@@ -21,6 +22,8 @@ export type HelpAction = {
   readonly href?: string;
   /** If set, the action is a form that posts these fields to `href`. */
   readonly fields?: Readonly<Record<string, string>>;
+  /** How many nominations a reminder names, if it goes to a holder of several. */
+  readonly count?: number;
 };
 
 /** Adds the localised text to each action. */
@@ -28,7 +31,10 @@ export const labelHelpActions = (
   actions: readonly HelpAction[],
   language: Language,
 ): (HelpAction & { readonly text: string })[] =>
-  actions.map((action) => ({ ...action, text: stallMessages[language].actions[action.name] }));
+  actions.map((action) => ({ ...action, text: labelAction(action, stallMessages[language]) }));
+
+const labelAction = ({ name, count = 1 }: HelpAction, messages: typeof stallMessages.vi): string =>
+  name === "remind" && count > 1 ? messages.remindAll(count) : messages.actions[name];
 
 export type HelpFacts = {
   readonly wait: DossierWait;
@@ -72,10 +78,17 @@ function withoutOwnReminder({ wait, viewerId }: HelpFacts, steps: readonly HelpA
 
 /** Lists the actions that remove the cause of a stall. */
 function listRemedies({ wait: { nomination, seat }, stall, isAdministrator }: HelpFacts): HelpAction[] {
-  if (stall?.kind === "adrift") {
-    const fields = { n: `${nomination.id} ${nominationFormId(nomination)}`, act: "run" };
-    return [{ name: "run", href: routes.deskBulkAction(), fields }];
-  }
+  if (stall?.kind !== "adrift") return listRegistryRemedies(seat, stall, isAdministrator);
+  const fields = { n: `${nomination.id} ${nominationFormId(nomination)}`, act: "run" };
+  return [{ name: "run", href: routes.deskBulkAction(), fields }];
+}
+
+/** Lists the corrections of the registry that remove a cause. They help all that the seat holds. */
+export function listRegistryRemedies(
+  seat: Seat | undefined,
+  stall: Pick<Stall, "kind" | "personId" | "sessionId"> | undefined,
+  isAdministrator: boolean,
+): HelpAction[] {
   if (stall?.kind === "no-cluster") return [{ name: "cluster", href: `${routes.registry()}#clusters` }];
   if (stall?.kind === "vacant" && seat) {
     const href = `${routes.registryOrganisationPeople(seat.organisationId)}?role=${seat.role}`;
@@ -124,7 +137,7 @@ function listNextSteps(facts: HelpFacts, work: Work): HelpAction[] {
   return offerReminder(isOffered ? undefined : refusal, routes.deskNominationRemind(nomination.id), fields);
 }
 
-function offerReminder(
+export function offerReminder(
   refusal: ReminderRefusal | undefined,
   href: string,
   fields: Readonly<Record<string, string>>,
@@ -134,9 +147,14 @@ function offerReminder(
   return refusal ? [] : [{ name: "remind", href, fields }];
 }
 
-/** An administrator can name a stand-in for the desk or the chairman once they are late. */
 function listStandIn({ wait: { seat, holders }, isAdministrator, now }: HelpFacts, work: Work): HelpAction[] {
-  if (!seat || holders.length === 0 || work.blockedBy || !isLate(work, now)) return [];
+  return !seat || holders.length === 0 || work.blockedBy || !isLate(work, now)
+    ? []
+    : offerStandIn(seat, isAdministrator);
+}
+
+/** An administrator can name a stand-in for the desk or the chairman once they are late. */
+export function offerStandIn(seat: Seat, isAdministrator: boolean): HelpAction[] {
   if (isAdministrator && (seat.role === "desk" || seat.role === "chairman"))
     return [{ name: "standIn", href: standInPath(seat) }];
   return seat.role === "chairman" ? [{ name: "standInBy" }] : [];

@@ -10,7 +10,7 @@ import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
 import { listHolderIds } from "../list-holder-ids.ts";
 import { isLate } from "../task.rules.ts";
 import { loadWaits } from "./load-waits.ts";
-import { detectStall, findCurrentStall } from "./stall.rules.ts";
+import { detectStallToRecord, findCurrentStall } from "./stall.rules.ts";
 
 export const stallDependencies = [
   providers.clock,
@@ -46,7 +46,7 @@ async function recordNewStalls(
   const found = await mapInBatches(waits, async (wait) => {
     const { nomination, work } = wait;
     const events = work && isLate(work, now) ? await deps.nominations.listEvents(nomination.id) : undefined;
-    const stall = detectStall({ ...wait, events, stall: findCurrentStall(recorded, nomination) }, now);
+    const stall = detectStallToRecord({ ...wait, events, stall: findCurrentStall(recorded, nomination) }, now);
     return stall ? [{ nominationId: nomination.id, stall }] : [];
   });
   await deps.stalls.saveMany(found.flat());

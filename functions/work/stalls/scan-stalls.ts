@@ -11,7 +11,7 @@ import { loadWaits } from "./load-waits.ts";
 import type { StallDeps } from "./record-stalls.ts";
 import {
   buildStall,
-  detectStall,
+  detectStallToRecord,
   type DossierWait,
   isStallCurrent,
   mayHistoryShowStall,
@@ -61,7 +61,7 @@ export async function createStallRecorder(
         : needsHistoryReload(nomination, clock.now(), lastScanAt)
           ? await nominations.listEvents(id)
           : undefined;
-    return detectStall({ ...wait, events, stall }, clock.now());
+    return detectStallToRecord({ ...wait, events, stall }, clock.now());
   };
 
   /** Reloads the nomination, because the recovery attempt may have written to it. */

@@ -1,28 +1,29 @@
 import type { StallKind } from "../../../schemas/nominations/stage.ts";
 import type { Instant } from "../../../schemas/primitives.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import { toOpenCount } from "../../../schemas/rules/open-counts.rules.ts";
+import { sumCounts, toOpenCount } from "../../../schemas/rules/open-counts.rules.ts";
 import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
+import { endOfDay } from "../../../schemas/values/dates.ts";
 import { isVoteObstacle } from "../../../schemas/values/wait.ts";
-import { administratorSeat, deskSeat, type Obligation } from "../../../schemas/work/obligation.ts";
+import { administratorSeat, deskSeat, type Obligation, seatKey } from "../../../schemas/work/obligation.ts";
 import type { DossierRecord } from "../../../schemas/work/work-records.ts";
 import { aboutNomination } from "../../nominations/dossier/dossier-work.rules.ts";
 import { isFrozen } from "../../nominations/eligibility/freeze.rules.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import { findViewerSeat } from "../../platform/pure/permissions.ts";
 import type { Work } from "../kinds.rules.ts";
-import { isLate, toTask } from "../task.rules.ts";
-import { isWithinGrace } from "./stall.rules.ts";
+import { type ListedWork, toTask } from "../task.rules.ts";
+import type { HeldCount } from "./held-counts.rules.ts";
 
 /** The stalls that only the desk or an administrator can remove. */
 const obstacles: readonly StallKind[] = ["adrift", "vacant", "recused", "unreached", "short"];
 
-/** The desk and the administrators remove what obstructs a stage, and the desk chases a late one. */
+/** The desk and the administrators remove what obstructs a stage. */
 export function stallWork(
   { nomination, stall }: DossierRecord,
   stage: Work | undefined,
   now: Instant,
-): Obligation<"overdue" | "stalled" | "undecided">[] {
+): Obligation<"stalled" | "undecided">[] {
   if (isFrozen(nomination) || nomination.state === "closed") return [];
   const due = stage?.deadline?.due ?? nomination.due;
   const request = {
@@ -49,26 +50,36 @@ export function stallWork(
   if (stall?.kind === "no-cluster") return [{ ...administrators, stalledSince: stall.since, mayAct: isNotDesk }];
   if (isProvincial(nomination)) return [];
   const count = toOpenCount(nomination);
-  const work: Obligation<"overdue" | "undecided">[] = [];
-  if (count?.mark === "undecided" && stage && !stage.blockedBy)
-    work.push({
+  if (count?.mark !== "undecided" || !stage || stage.blockedBy) return [];
+  return [
+    {
       ...administrators,
       kind: "undecided",
       stalledSince: stage.stalledSince,
       mayAct: (viewer) => isNotDesk(viewer) && !toTask(stage, viewer, now),
       listHref: `${routes.desk()}?season=${count.seasonId}&stage=${count.awaited}`,
       group: { key: `${count.seasonId} ${count.awaited} ${count.clusterId}`, name: "" },
-    });
-  if (!stage || !isLate(stage, now) || stage.deadline?.party === "desk") return work;
-  if (isWithinGrace(nomination.wait?.remindedAt?.at(-1), now)) return work;
-  return [
-    ...work,
-    {
-      ...request,
-      kind: "overdue",
-      responsible: [deskSeat],
-      mayAct: (viewer) => !toTask(stage, viewer, now),
-      listHref: `${routes.desk()}?overdue=yes`,
     },
   ];
+}
+
+/**
+ * One row has the total of what is late with other people than the viewer. Each missed day is a task
+ * of it, so that the desk's digest reports that day once.
+ */
+export function overdueWork(counts: readonly HeldCount[], viewer: Viewer): ListedWork[] {
+  const ownKeys = viewer.seats.map(seatKey);
+  const late = counts.filter(({ isLate, holder }) => isLate && !ownKeys.includes(holder));
+  const total = sumCounts(late);
+  return [...new Set(late.flatMap(({ due }) => due ?? []))].map(endOfDay).map((due) => ({
+    kind: "overdue",
+    subject: { id: due, name: "" },
+    responsible: [deskSeat, administratorSeat],
+    since: due,
+    deadline: { due },
+    href: routes.desk(),
+    digest: findViewerSeat(viewer, ["desk"]) ? "always" : "never",
+    hasMore: true,
+    total,
+  }));
 }

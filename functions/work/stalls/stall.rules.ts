@@ -22,10 +22,9 @@ import { isLate, isPaused } from "../task.rules.ts";
 import { findProvinceSilence } from "./silent-province.rules.ts";
 
 /*
- * The trace and the board's first page detect stalls when they are opened. The home page and the
- * rest of the board read recorded stalls, which are written:
- * - At once by the workflow, for a missed deadline and for a stage that opens with a vacant seat,
- *   recused holders or no cluster.
+ * The trace and an opened row of the board detect stalls when they are shown. The home page and the
+ * board's rows take lateness from the counters, and read recorded stalls, which are written:
+ * - At once by the workflow, for a stage that opens with a vacant seat, recused holders or no cluster.
  * - At once for a bounce or an ended role, for the seat's first 50 reviews and 50 votes.
  * - By the next sweep otherwise. No event marks a term that runs out, an email unsent for an hour
  *   or an import, and a check for earlier bounces would make opening a stage expensive.
@@ -34,7 +33,7 @@ import { findProvinceSilence } from "./silent-province.rules.ts";
  * flag is left. Between sweeps, pages read four histories and the latest 100 bounced emails.
  */
 
-/** Working days after recent activity before a nomination counts as stalled, and between two chases. */
+/** Working days after recent activity before a nomination counts as stalled. */
 const graceWorkingDays = 2;
 
 /**
@@ -52,9 +51,8 @@ const stallFingerprint = (
 export const isStallCurrent = ({ kind, seen }: Stall, nomination: ListedNomination): boolean =>
   nomination.state !== "closed" && stallFingerprint(kind, nomination) === seen;
 
-/** Returns whether a reminder or an activity is too recent for its nomination to count as stalled. */
-export const isWithinGrace = (at: Instant | undefined, now: Instant): boolean =>
-  at !== undefined && workingDaysBetween(at, now) < graceWorkingDays;
+/** Returns whether an activity is too recent for its nomination to count as stalled. */
+export const isWithinGrace = (at: Instant, now: Instant): boolean => workingDaysBetween(at, now) < graceWorkingDays;
 
 /** Longest expected duration of a full scan. */
 const maxScanSeconds = 600;
@@ -144,6 +142,14 @@ export function detectStall(wait: DossierWait, now: Instant): Stall | undefined 
   // Nobody chases a province's own season, until its reviewer has ignored every reminder.
   const silentSince = findProvinceSilence(nomination, now);
   return silentSince === undefined ? undefined : buildStall(nomination, "overdue", silentSince);
+}
+
+/** The counters show lateness. Only that which the administrators must take up needs a record. */
+export function detectStallToRecord(wait: DossierWait, now: Instant): Stall | undefined {
+  const { nomination } = wait;
+  const stall = detectStall(wait, now);
+  const isForAdministrators = isProvincial(nomination) || nomination.wait?.passedOn?.to === "administrator";
+  return stall?.kind === "overdue" && !isForAdministrators ? undefined : stall;
 }
 
 /** Detects the stalls in which the holder could act but has not. */

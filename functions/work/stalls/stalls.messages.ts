@@ -1,4 +1,4 @@
-import type { Stall, StallKind, UndecidedReason } from "../../../schemas/nominations/stage.ts";
+import type { OpenCount, Stall, StallKind, UndecidedReason } from "../../../schemas/nominations/stage.ts";
 import type { Language } from "../../../schemas/primitives.ts";
 import type { WaitingNomination } from "../../../schemas/rules/deadline.rules.ts";
 import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
@@ -10,11 +10,7 @@ type StallReasonMessage = (names: string) => string;
 
 export const stallMessages = defineMessages({
   vi: {
-    count: (count: number, hasMore: boolean) => `${hasMore ? "Ít nhất " : ""}${count} hồ sơ đang vướng`,
-    unlisted: (count: number) =>
-      `Trang này chưa nêu tên ${count} hồ sơ trong số đó. Xin xem các trang khác của danh sách, hoặc lọc theo bước.`,
-    none: "Không có hồ sơ nào đang vướng",
-    more: "Xem tiếp các hồ sơ vướng",
+    more: "Còn hồ sơ vướng khác chưa nêu ở đây.",
     since: (day: string) => `từ ${day}`,
     kinds: {
       adrift: () => "Hệ thống không tự chuyển bước được cho hồ sơ",
@@ -78,17 +74,12 @@ export const stallMessages = defineMessages({
       reassign: "Chuyển nơi khác thẩm định",
       objection: "Trả lời ý kiến",
     },
-    others: (count: number, isCut: boolean) => `và ${count} hồ sơ khác${isCut ? " ở trang này" : ""}`,
-    about: (name: string, others: number) => (others === 0 ? name : `${name} và ${others} hồ sơ khác`),
+    others: (count: number) => `và ${count} hồ sơ khác ở trang này`,
     lateWork: "Việc khác đã quá hạn",
     allLateWork: "Xem tất cả",
-    all: "Xử lý nhiều hồ sơ vướng cùng lúc",
   },
   en: {
-    count: (count, hasMore) => `${hasMore ? "At least " : ""}${count} stalled`,
-    unlisted: (count) => `${count} of them are not named on this page. See the list’s other pages, or filter by stage.`,
-    none: "No nomination has stalled",
-    more: "See more stalled nominations",
+    more: "More nominations have stalled than are named here.",
     since: (day) => `since ${day}`,
     kinds: {
       adrift: () => "The system cannot advance it automatically",
@@ -152,11 +143,9 @@ export const stallMessages = defineMessages({
       reassign: "Reassign",
       objection: "Answer the objection",
     },
-    others: (count, isCut) => `and ${count} more${isCut ? " on this page" : ""}`,
-    about: (name, others) => (others === 0 ? name : `${name} and ${others} more`),
+    others: (count) => `and ${count} more on this page`,
     lateWork: "Other overdue work",
     allLateWork: "See all",
-    all: "Act on several stalled nominations at once",
   },
 });
 
@@ -171,19 +160,26 @@ export const formatStallReason = (
   return why === undefined ? messages.kinds[kind](names.join(", ")) : messages.undecided[why];
 };
 
-/** Says who has not done what, for a nomination that is overdue. */
-export function describeDelay(nomination: WaitingNomination, language: Language): string {
-  const { state, route, current, holder, decisionId } = nomination;
-  const { delays } = stallMessages[language];
-  if (state === "returned") return delays.revision;
-  const signature = awaitsSignedCopy(nomination.wait) ? delays.signedCopy : delays.signature;
-  const review = holder?.role === "desk" ? delays.appraisal : delays.province;
-  return {
+export type Delay = keyof typeof stallMessages.vi.delays;
+
+/** Names who has not done what in a stage that is overdue. */
+export function findDelay(count: Pick<OpenCount, "allianceId" | "awaited" | "award" | "decisionId" | "role">): Delay {
+  const review = count.role === "desk" ? "appraisal" : "province";
+  const delays = {
+    revision: "revision",
     "province-review": review,
     appraisal: review,
-    "cluster-vote": isProvincial(nomination) ? delays.bloc : delays.cluster,
-    "council-vote": delays.council,
-    dispatch: delays.dispatch,
-    decision: decisionId === undefined ? delays.draft : signature,
-  }[route[current]?.name ?? "province-review"];
+    "cluster-vote": isProvincial(count) ? "bloc" : "cluster",
+    "council-vote": "council",
+    dispatch: "dispatch",
+    decision: count.decisionId === undefined ? "draft" : "signature",
+  } as const;
+  return delays[count.awaited];
+}
+
+export function describeDelay(nomination: WaitingNomination, language: Language): string {
+  const { state, route, current, holder, wait } = nomination;
+  const awaited = state === "returned" ? "revision" : (route[current]?.name ?? "province-review");
+  const delay = findDelay({ ...nomination, awaited, role: holder?.role ?? "reviewer" });
+  return stallMessages[language].delays[delay === "signature" && awaitsSignedCopy(wait) ? "signedCopy" : delay];
 }

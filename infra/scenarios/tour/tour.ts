@@ -181,11 +181,12 @@ async function fetchSessionCookies({ url }: Host, email: string): Promise<readon
 /** The morning after the seeded season's first deadline, which a provincial reviewer misses. */
 const firstOverdueMorning = "2022-10-11T08:30";
 
-/** The board lists objections before other stalls. Without any, the board itself is shown. */
+/** Returns the oldest dossier of the board's first holder, or else the board itself. */
 async function findStalledDossier({ url }: Host): Promise<string> {
   await advanceClockTo(url, firstOverdueMorning);
   closeBrowsers();
-  const { html } = await (await signedInBrowser(url, demoUsers.administrator)).open("/desk");
-  const stalls = /class="stalls".*?<\/[ou]l>/s.exec(html)?.[0] ?? "";
-  return stalls.match(/\/nominations\/n-\w+(?=")/g)?.at(-1) ?? "/desk";
+  const browser = await signedInBrowser(url, demoUsers.administrator);
+  const holder = (await browser.open("/desk")).links.find(({ href }) => href.includes("/desk?holder="));
+  const { html } = await browser.open(holder?.href ?? "/desk");
+  return /<tbody>.*?(\/nominations\/n-\w+)"/s.exec(html)?.[1] ?? "/desk";
 }

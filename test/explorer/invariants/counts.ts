@@ -5,6 +5,7 @@ import {
   locateCounter,
 } from "../../../functions/adapters/dynamodb/nominations/open-counts.ts";
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
+import { toOpenCount } from "../../../schemas/rules/open-counts.rules.ts";
 import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
 import { isInForce, toLocalDate } from "../../../schemas/values/dates.ts";
 import { type Page, textOf } from "../forms/page.ts";
@@ -43,6 +44,16 @@ export async function checkLists(world: World, browser: Browser, tasks: readonly
       const { length } = all.filter((one) => !isProvincial(one) && stageOf(one) === stage);
       if (Number(textOf(figure)) !== length)
         world.fail("counts are true", "board", `The board shows ${textOf(figure)} at ${stage}, where ${length} wait`);
+    }
+    for (const link of main.querySelectorAll('.holders h3 a[href*="holder=reviewer"]')) {
+      const organisationId = link.getAttribute("href")!.split("%40")[1];
+      const shown = Number(/(\d+) quá hạn/u.exec(textOf(link.parentNode))?.[1] ?? 0);
+      const { length } = all
+        .flatMap((one) => toOpenCount(one) ?? [])
+        .filter((one) => !isProvincial(one) && one.role === "reviewer" && one.placeId === organisationId)
+        .filter(({ due = today }) => due < today);
+      if (shown !== length)
+        world.fail("counts are true", "board", `The board shows ${shown} late at ${organisationId}, not ${length}`);
     }
   }
   const editable = all.filter(

@@ -55,19 +55,19 @@ async function listUnplaced(world: World): Promise<string[]> {
   return ids;
 }
 
-/** Returns the links on all pages of the list, as the desk or else an administrator sees them. */
+/** Returns the links of the board and of all its opened rows, as the desk or else an administrator sees them. */
 async function readStalledList(world: World): Promise<string> {
   const person = findPerson(world, desk) ?? findPerson(world, administrator);
   const browser = person && (await world.browsers.signIn(person));
-  const paths: string[] = [];
-  let next: string | undefined = "/desk";
-  while (browser && next !== undefined) {
-    const page = await browser.open(next);
+  if (!browser) return "";
+  const paths = new Set(["/desk"]);
+  const found: string[] = [];
+  for (const path of paths) {
+    const page = await browser.open(path);
     await checkOfferedLinks(world, browser, page);
-    const list = page.main.querySelector('[aria-labelledby="stalled"]');
-    const links: string[] = list ? readLinks(page, list).map(({ path }) => path) : [];
-    paths.push(...links);
-    next = links.find((path) => path.startsWith("/desk?stalled="));
+    const links = readLinks(page, page.main).map((link) => link.path);
+    found.push(...links);
+    for (const link of links) if (/^\/desk\?.*(?:holder|stalled)=/u.test(link)) paths.add(link);
   }
-  return paths.join();
+  return found.join();
 }

@@ -30,9 +30,9 @@ const sweepOn = async (day: string) => {
 async function readRows(who: string) {
   const { html } = parsePage(await showDesk(deps, aSignedInRequest(signedInAs(who))));
   return parse(html)
-    .querySelectorAll(".stalls > li")
+    .querySelectorAll(".holders > li")
     .map((row) => ({
-      heading: row.querySelector("h3")!.textContent,
+      heading: row.querySelector(".cause p")!.textContent,
       text: row.textContent,
       buttons: row.querySelectorAll(".help :is(a, button)").map(({ firstChild }) => firstChild!.text),
     }));
@@ -49,7 +49,7 @@ describe("a stalled row", () => {
     const both = [await deps.nomination(1), await deps.nomination(2)];
     await sendReminders(deps, both, signedInAs("desk").seats[0]!);
     expect(await readRows("desk")).toMatchObject([
-      { text: expect.stringMatching(/22-0001.*Đã nhắc 18\/10\/2022/), buttons: ["Gọi điện"] },
+      { text: expect.stringMatching(/Kon Tum.*Đã nhắc 18\/10\/2022/), buttons: ["Gọi điện"] },
     ]);
     await sweepOn("10-19");
     expect(await readRows("desk")).toMatchObject([{ buttons: ["Chuyển nơi khác thẩm định"] }]);

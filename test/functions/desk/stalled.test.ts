@@ -10,12 +10,14 @@ import { recordBounce } from "../../../functions/jobs/email/record-bounce.ts";
 import { sweepDeadlines } from "../../../functions/jobs/sweep-deadlines.ts";
 import { reviewDossier } from "../../../functions/nominations/review/serve-review.ts";
 import { escalateStage } from "../../../functions/nominations/stages/escalate-stage.ts";
-import { needsHistoryReload } from "../../../functions/work/stalls/stall.rules.ts";
+import { openStage } from "../../../functions/nominations/stages/open-stage.ts";
+import { loadTasks } from "../../../functions/work/records/load-tasks.ts";
+import { buildStall, needsHistoryReload } from "../../../functions/work/stalls/stall.rules.ts";
 import { addSeconds } from "../../../schemas/values/dates.ts";
-import { normaliseForSearch } from "../../../schemas/values/normalise-text.ts";
-import { aViewer, aReviewRequest, aSignedInRequest } from "../../support/a-request.ts";
+import { aReviewRequest, aSignedInRequest } from "../../support/a-request.ts";
 import { anId } from "../../support/a-session.ts";
 import { deskFixture } from "../../support/desk-fixture.ts";
+import { signedInAs } from "../../support/sample-registry.ts";
 
 let deps: Awaited<ReturnType<typeof deskFixture>>;
 
@@ -25,36 +27,40 @@ beforeEach(async () => {
 });
 afterEach(() => deps.close());
 
-const viewer = async () => ({
-  ...aViewer(),
-  seats: await deps.registry.listSeatsByPerson("desk", "2022-10-10"),
-});
+const viewer = signedInAs("desk");
 const sweepAt = async (now: string) => {
   deps.setNow(now);
   return sweepDeadlines(deps);
 };
 const stallKinds = async () => (await deps.stalls.listBySeverity(10)).items.map(({ kind }) => kind);
 const renderBoard = async (query = "") =>
-  String((await showDesk(deps, aSignedInRequest(await viewer(), { query: new URLSearchParams(query) }))).body);
+  String((await showDesk(deps, aSignedInRequest(viewer, { query: new URLSearchParams(query) }))).body);
 
 describe("the sweep records why a nomination is stalled", () => {
-  it("records an overdue stage and clears it once answered", async () => {
+  it("records no plain lateness, which the board has from the counters", async () => {
     await sweepAt("2022-10-14T03:00:00.000Z");
     expect(await stallKinds()).toEqual([]);
     await sweepAt("2022-10-18T03:00:00.000Z");
-    expect(await stallKinds()).toEqual(["overdue"]);
+    expect(await stallKinds()).toEqual([]);
     expect(await renderBoard()).toContain("Tỉnh chưa thẩm định");
     await reviewDossier(deps, aReviewRequest(deps.tokens("lan").at(-1)!, { answer: "approve" }));
-    expect(await renderBoard()).toContain("Không có hồ sơ nào đang vướng");
-    await sweepAt("2022-10-18T04:00:00.000Z");
-    expect(await stallKinds()).toEqual([]);
+    await openStage(deps, { nominationId: anId("n", 1), current: 1, visit: 2, taskToken: "next" });
+    expect(await renderBoard()).toContain("Không có nơi nào quá hạn hay vướng mắc");
+  });
+
+  it("records lateness that has passed to the administrators, who are then asked to take it up", async () => {
+    await deps.nominate(2, { route: [{ name: "appraisal", secondsToAnswer: 1 }] });
+    await sweepAt("2022-11-21T03:00:00.000Z");
+    await sweepAt("2022-11-21T04:00:00.000Z");
+    expect(await deps.stalls.listAll()).toMatchObject([{ nominationId: anId("n", 2), kind: "overdue" }]);
+    expect((await loadTasks(deps, signedInAs("admin"))).rows.map(({ kind }) => kind)).toContain("takeOver");
   });
 
   it("dates undelivered email from the first bounce after the last delivery", async () => {
     const remindAt = async (now: string) => {
       deps.setNow(now);
       const one = [await deps.nomination(1)];
-      const seat = (await viewer()).seats[0]!;
+      const seat = viewer.seats[0]!;
       expect((await sendReminders(deps, one, seat)).count).toBe(1);
       return deps.mails.findLast(({ to }) => to.personId === "lan")!.id;
     };
@@ -66,13 +72,10 @@ describe("the sweep records why a nomination is stalled", () => {
     expect(await deps.stalls.listAll()).toMatchObject([{ kind: "unreached", since: "2022-10-12T03:00:00.000Z" }]);
   });
 
-  it("finds the nomination by whole words of its holder's name", async () => {
-    const none = "Không có hồ sơ nào khớp";
-    const { name } = (await deps.registry.findPerson("lan"))!;
-    const [last = ""] = normaliseForSearch(name).split(" ").slice(-1);
-    expect(await renderBoard(`name=${normaliseForSearch(name)}`)).toContain("HTX Pô Kô");
-    expect(await renderBoard(`name=${last}`)).not.toContain(none);
-    expect(await renderBoard(`name=${last.slice(0, -1)}`)).toContain(none);
+  it("finds a row by whole words of its holder's name, and leaves other names to the search", async () => {
+    expect(await renderBoard("name=y lan")).toContain("Y Lan");
+    const request = aSignedInRequest(viewer, { query: new URLSearchParams("name=la") });
+    expect((await showDesk(deps, request)).headers).toEqual({ location: "/search?q=la" });
   });
 
   it("shows the reason in each row of the filtered board and of its downloads", async () => {
@@ -81,12 +84,11 @@ describe("the sweep records why a nomination is stalled", () => {
     const query = new URLSearchParams("province=kon tum&as=csv");
     const download = downloadDesk.bind(undefined, { ...deps, makeWorkbook: writeWorkbook });
     const asFile = async () =>
-      new TextDecoder().decode((await download(aSignedInRequest(await viewer(), { query }))).body as Uint8Array);
+      new TextDecoder().decode((await download(aSignedInRequest(viewer, { query }))).body as Uint8Array);
     expect(await asFile()).toContain(`,${why}\r\n`);
     deps.setNow("2022-10-14T03:00:00.000Z");
-    const [stall] = await deps.stalls.listAll();
-    const { nominationId } = stall!;
-    await deps.stalls.saveMany([{ nominationId, stall: { ...stall!, kind: "begun" } }]);
+    const stall = buildStall(await deps.nomination(1), "begun", "2022-10-17T03:00:00.000Z");
+    await deps.stalls.saveMany([{ nominationId: stall.nominationId, stall }]);
     const begun = "Đang làm dở, chưa hoàn thành từ 17/10/2022";
     expect(await renderBoard("province=kon tum")).toMatch(/Đang làm dở, chưa hoàn thành.*từ 17\/10\/2022/);
     expect(await asFile()).toContain(begun);
@@ -106,7 +108,7 @@ it("keeps a nomination on the overdue list when its workflow extends the deadlin
   deps.setNow("2022-10-17T17:00:01.000Z");
   await escalateStage(deps, { nominationId: anId("n", 1), visit: 1 });
   const filtered = await renderBoard("overdue=yes");
-  for (const text of ["HTX Pô Kô", "lưu dấu trang"]) expect(filtered).toContain(text);
+  for (const text of ["1 hồ sơ quá hạn ở 1 nơi", "lưu dấu trang"]) expect(filtered).toContain(text);
   await sweepAt("2022-10-18T03:00:00.000Z");
   expect(await renderBoard()).toContain("Tỉnh chưa thẩm định");
   const digest = deps.mails.findLast(({ to }) => to.personId === "desk")?.text ?? "";
@@ -117,15 +119,11 @@ describe("a decision that has not been drafted", () => {
   it("is assigned to the desk until drafted, and then gives the chairman the full period", async () => {
     await deps.nominate(3, { route: [{ name: "decision", secondsToAnswer: 1 }] });
     await sweepAt("2022-10-26T03:00:00.000Z");
-    const row = (page: string) =>
-      parse(page)
-        .querySelectorAll(".stalls > li, tbody tr")
-        .map(String)
-        .find((one) => one.includes(anId("n", 3)))!;
-    const stalled = row(await renderBoard());
+    const row = (page: string) => String(parse(page).querySelector(".holders > li"));
+    const stalled = row(await renderBoard("stage=decision"));
     expect(stalled).toContain("Ban Tổ chức cán bộ chưa lập quyết định");
-    expect(stalled).toContain('href="/decisions?season=dot-xuat"');
-    expect(stalled).toContain("Lập quyết định");
+    expect(stalled).toContain("Mở việc của tôi");
+    expect(await renderBoard("holder=desk@lien-minh-htx-viet-nam&stage=decision")).toContain(anId("n", 3));
     const signer = "Nguyễn Văn Ký";
     expect(stalled).not.toContain(signer);
     const id = anId("d", 3);
@@ -141,14 +139,14 @@ describe("a decision that has not been drafted", () => {
     // The overdue review of the first nomination has passed to the desk, with a new deadline.
     expect((await deps.nomination(1)).holder?.role).toBe("desk");
     expect(await deps.stalls.listAll()).toEqual([]);
-    expect(row(await renderBoard())).toContain(signer);
+    expect(row(await renderBoard("stage=decision"))).toContain(signer);
   });
 });
 
 describe("bulk actions on nominations", () => {
   const bulkRequest = async (method: "GET" | "POST", fields: readonly (readonly [string, string])[]) => {
     const query = new URLSearchParams(fields.map(([name, value]): [string, string] => [name, value]));
-    const request = aSignedInRequest(await viewer(), { path: "/desk/several" });
+    const request = aSignedInRequest(viewer, { path: "/desk/several" });
     const given = method === "GET" ? { query } : { form: query };
     return handleBulkAction(deps, { ...request, method, ...given });
   };

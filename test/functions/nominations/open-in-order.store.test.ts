@@ -1,7 +1,8 @@
 // @module-tag full
 
 import { afterAll, beforeAll, expect, it } from "vitest";
-import type { OpenNominationFilter } from "../../../functions/ports/nominations/nominations.ts";
+import { parseDeskFilter } from "../../../functions/desk/board/desk-filter.rules.ts";
+import { loadOpenNominations } from "../../../functions/desk/board/list-desk.ts";
 import { aNominationInStage } from "../../support/a-nomination.ts";
 import { anId } from "../../support/a-session.ts";
 import { storedFixture, type StoredFixture } from "../../support/stored-fixture.ts";
@@ -22,11 +23,11 @@ beforeAll(async () => {
 });
 afterAll(() => deps.close());
 
-const loadPages = async (filter?: OpenNominationFilter) => {
+const loadPages = async (query = "") => {
   const result: string[][] = [];
   let cursor: string | undefined;
   do {
-    const { items, next } = await deps.nominations.listOpen(cursor, filter);
+    const { items, next } = await loadOpenNominations(deps, parseDeskFilter(new URLSearchParams(query)), cursor);
     result.push(items.map(({ due = "", id }) => `${due} ${id}`));
     cursor = next;
   } while (cursor !== undefined);
@@ -42,10 +43,11 @@ it("lists open nominations by due date, each once, across all index partitions",
 
 it("filters open nominations and stops paging after the last possible match", async () => {
   const matches = ({ due = "" }: { readonly due?: string | undefined }) => due < "2022-10-15";
-  const [only = [], ...more] = await loadPages({ matches, dueBefore: "2022-10-15" });
-  expect([only.length, more]).toEqual([
+  deps.setNow("2022-10-15T00:00:00.000Z");
+  const pages = await loadPages("overdue=yes");
+  expect([pages.flat().length, pages.length]).toEqual([
     Array.from({ length: total }, (_, index) => dueDateFor(index + 1)).filter((due) => matches({ due })).length,
-    [],
+    2,
   ]);
 });
 

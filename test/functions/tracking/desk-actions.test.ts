@@ -9,6 +9,7 @@ import { nominationFormId } from "../../../functions/nominations/stages/desk-act
 import { showDossier } from "../../../functions/tracking/show-dossier.ts";
 import { aReviewRequest, aSignedInRequest } from "../../support/a-request.ts";
 import { anId } from "../../support/a-session.ts";
+import { listBoardNominees, openBoardPages } from "../../support/board-pages.ts";
 import { deskFixture } from "../../support/desk-fixture.ts";
 import { signedInAs } from "../../support/sample-registry.ts";
 
@@ -206,7 +207,7 @@ describe("a bounced email", () => {
     expect(await bounce()).toEqual({ noted: 0 });
     expect(await deps.kinds(number)).toEqual(["stage-opened", "reminded", "mail-bounced"]);
     const page = parse(String((await showBoard()).body));
-    const row = page.querySelectorAll(".stalls > li").find((one) => one.toString().includes(anId("n", number)))!;
+    const row = page.querySelector(".holders > li")!;
     expect(row.textContent).toContain("Thư gửi Y Lan bị trả lại");
   });
 
@@ -217,16 +218,14 @@ describe("a bounced email", () => {
 
 describe("the desk’s list", () => {
   let listFixture: Awaited<ReturnType<typeof deskFixture>>;
-  const list = async (query = "", now = "2022-10-18T03:00:00.000Z") => {
-    listFixture.setNow(now);
-    const reply = await showDesk(
-      listFixture,
-      aSignedInRequest(desk, { path: "/desk", query: new URLSearchParams(query) }),
-    );
-    return parse(String(reply.body));
+  const list = (query = "") => {
+    listFixture.setNow("2022-10-18T03:00:00.000Z");
+    const open = async (path: string) => {
+      const request = aSignedInRequest(desk, { path, query: new URLSearchParams(path.split("?")[1]) });
+      return String((await showDesk(listFixture, request)).body);
+    };
+    return openBoardPages(open, `/desk?${query}`);
   };
-  const nomineeNames = (page: ReturnType<typeof parse>) =>
-    page.querySelectorAll(".stalls a[href^=/nominations/], tbody th a").map(({ textContent }) => textContent);
 
   beforeAll(async () => {
     listFixture = await deskFixture();
@@ -234,7 +233,7 @@ describe("the desk’s list", () => {
       nominee: { kind: "collective" as const, name, organisationId: "htx-po-ko" },
     });
     listFixture.setNow("2022-10-10T03:00:00.000Z");
-    await listFixture.nominate(1, { ...nominee("HTX Thẩm định"), current: 1, province: "Đắk Lắk" });
+    await listFixture.nominate(1, { ...nominee("HTX Thẩm định"), current: 1, allianceId: "lm-dak-lak" });
     await listFixture.nominate(2, nominee("HTX Quá hạn"));
     listFixture.setNow("2022-10-14T03:00:00.000Z");
     await listFixture.nominate(3, nominee(`HTX <img src=x onerror=alert(1)> & "mới"`));
@@ -242,17 +241,16 @@ describe("the desk’s list", () => {
   afterAll(() => listFixture.close());
 
   it("lists overdue nominations first, with holder and dates", async () => {
-    const page = await list();
-    expect(nomineeNames(page)).toEqual(["HTX Quá hạn", `HTX <img src=x onerror=alert(1)> & "mới"`, "HTX Thẩm định"]);
-    const [first] = page.querySelectorAll(".stalls > li");
-    for (const expected of ["Liên minh HTX tỉnh Kon Tum", "Y Lan", "17/10/2022", "Quá hạn"]) {
-      expect(first?.textContent).toContain(expected);
-    }
-    expect(page.querySelectorAll("main h2").map(({ textContent }) => textContent)).toEqual([
-      "1 hồ sơ đang vướng",
-      "2 hồ sơ không vướng",
+    const pages = await list();
+    expect(listBoardNominees(pages)).toEqual([
+      "HTX Quá hạn",
+      `HTX <img src=x onerror=alert(1)> & "mới"`,
+      "HTX Thẩm định",
     ]);
-    expect(page.toString()).not.toContain("<img");
+    for (const expected of ["Kon Tum", "Y Lan", "17/10/2022", "Quá hạn"])
+      expect(pages[1]?.textContent).toContain(expected);
+    expect(pages[0]?.querySelector("main h2")?.textContent).toBe("1 hồ sơ quá hạn ở 1 nơi");
+    expect(pages.join("")).not.toContain("<img");
   });
 
   it.each([
@@ -262,13 +260,13 @@ describe("the desk’s list", () => {
     ["season=nam-2021", []],
     ["stage=' or 1=1", ["HTX Quá hạn", `HTX <img src=x onerror=alert(1)> & "mới"`, "HTX Thẩm định"]],
   ])("is filtered by %s", async (query, names) => {
-    expect(nomineeNames(await list(query))).toEqual(names);
+    expect(listBoardNominees(await list(query))).toEqual(names);
   });
 
-  it("offers one action labelled with the nominee, with a CSRF token in the form", async () => {
-    const row = (await list()).querySelector(".stalls > li");
-    const form = row?.querySelector("form[action$=/remind]");
-    expect(form?.querySelector("button")?.textContent).toContain("Nhắc lại – HTX Quá hạn");
+  it("offers one action labelled with the holder, with a CSRF token in the form", async () => {
+    const row = (await list())[0]?.querySelector(".holders > li");
+    const form = row?.querySelector("form");
+    expect(form?.querySelector("button")?.textContent).toContain("Nhắc lại – Kon Tum");
     expect(form?.querySelector("[name=nonce]")?.getAttribute("value")).toBe("n0nce");
     expect(row?.querySelectorAll(".help :is(a, button)")).toHaveLength(1);
   });

@@ -38,9 +38,9 @@ const readTrace = async (viewer = desk) => {
   };
 };
 
-const readStalls = async () =>
-  parse(String((await showDesk(deps, aSignedInRequest(desk, { path: "/desk" }))).body))
-    .querySelectorAll(".stalls > li")
+const readStalls = async (query = "") =>
+  parse(String((await showDesk(deps, aSignedInRequest(desk, { query: new URLSearchParams(query) }))).body))
+    .querySelectorAll(".holders > li:has(.cause)")
     .map((row) => row.structuredText);
 
 const post = async (fields: Record<string, string> = {}) => {
@@ -108,7 +108,7 @@ describe("a review", () => {
   it("shares one row of the board with those stalled for the same reason and holder", async () => {
     await deps.nominate(2, { nominee: { ...(await deps.nomination(1)).nominee, name: "HTX Hai" } });
     deps.setNow("2022-10-18T03:00:00.000Z");
-    expect(await readStalls()).toEqual([expect.stringMatching(/HTX Pô Kô.*HTX Hai.*Nhắc cả 2 hồ sơ/s)]);
+    expect(await readStalls()).toEqual([expect.stringMatching(/Kon Tum.*2 quá hạn.*Nhắc cả 2 hồ sơ/s)]);
   });
 
   it("reports that nobody was reminded when nobody holds the role", async () => {
@@ -172,7 +172,7 @@ describe("a council vote that has not been opened", () => {
     deps.setNow("2022-12-20T03:00:00.000Z");
     const why = "Chưa mở được phiên: phong trào thi đua của đợt này không còn hiệu lực";
     expect(await readTrace()).toMatchObject({ why, buttons: ["Mở danh bạ"] });
-    const [row] = await readStalls();
+    const [row] = await readStalls("holder=desk@lien-minh-htx-viet-nam");
     expect(row).toContain(why);
     expect(row).not.toContain("Mở phiên bỏ phiếu");
   });

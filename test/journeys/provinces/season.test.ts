@@ -133,7 +133,7 @@ it("keeps a silent province's dossiers from the desk and from the national sums"
   await host.advanceTime(18 * 86_400_000);
   expect(await findStored(id)).toMatchObject({ holder: { role: "reviewer" } });
   expect(await findStored(id)).not.toHaveProperty("wait.passedOn");
-  for (const path of ["/", "/desk", "/desk?name=Lâu"])
+  for (const path of ["/", "/desk", "/desk?holder=reviewer@lien-minh-htx-gia-lai"])
     expect((await openAs(host, demoUsers.desk, path)).html, path).not.toContain("Siu");
   for (const path of ["/", "/desk"])
     expect((await openAs(host, demoUsers.administrator, path)).text, path).toContain("Siu");

@@ -12,6 +12,7 @@ import { signedInBrowser } from "../../../infra/scenarios/demo/browser.ts";
 import { demoUsers } from "../../../infra/scenarios/demo/demo-users.ts";
 import { fetchEmailsTo } from "../../../infra/scenarios/demo/mailbox.ts";
 import { demoProvince } from "../../../infra/scenarios/demo/province/seed-bloc.ts";
+import { readWholeBoard } from "../../support/board-pages.ts";
 import { spawnHostProcess, hostCommands } from "./spawn-host-process.ts";
 import { createTempFolder, startTestHost } from "./test-host.ts";
 
@@ -105,7 +106,7 @@ describe("the demo", () => {
     await using host = spawnHostProcess(hostCommands.main, { DATA_DIR: folder.path, DEMO: "1" });
     const url = await host.ready();
     const desk = await signedInBrowser(url, demoUsers.desk);
-    expect((await desk.open("/desk")).text).toContain("HTX đan len Quý Anh");
+    expect((await readWholeBoard(desk)).text).toContain("HTX đan len Quý Anh");
     const { links } = await desk.open("/decisions");
     expect(links.filter(({ href }) => href.includes("/decisions/d-")).length).toBeGreaterThan(1);
     expect(await fetchEmailsTo(url, demoUsers.chairman)).not.toEqual([]);

@@ -40,7 +40,7 @@ const isUnrevoked = (link: Link): boolean => link.void === undefined;
 export const dynamoTaskSources = (table: WorkTable, clock: Clock, ownAlliance: OwnAllianceStore): TaskSources => {
   const { chairDecision, chairWait } = Session.shape;
   const SessionHead = SessionSummary.extend({ chairDecision, chairWait });
-  const IdRow = Nomination.pick({ id: true });
+  const UnsubmittedRow = Nomination.pick({ id: true, award: true });
   const AnswerRow = StageRecord.pick({ nominationId: true });
   return {
     listLinksSentTo: async (email, now) =>
@@ -78,14 +78,12 @@ export const dynamoTaskSources = (table: WorkTable, clock: Clock, ownAlliance: O
       const rows = await table.queryAllLagging(AnswerRow, { index: "byHolder", ...query }, limit);
       return rows.map(({ nominationId }) => nominationId);
     },
-    listUnsubmittedIds: async (allianceId, limit) => {
-      const query = {
+    listUnsubmitted: (allianceId) =>
+      table.queryAllLagging(UnsubmittedRow, {
+        index: "byPlace",
         partition: indexPartitions.placeOfUnsubmitted(allianceId),
-        projection: ["id"],
-      };
-      const rows = await table.queryAllLagging(IdRow, { index: "byPlace", ...query }, limit);
-      return rows.map(({ id }) => id);
-    },
+        projection: Object.keys(UnsubmittedRow.shape),
+      }),
     listAwaitedAnswers: (allianceId) => listAwaitedAnswers(table, allianceId),
     listQuestionedIds: (ownerId) => listQuestionedIds(table, ownerId),
     findSessionHead: (id) => table.get(SessionHead, keys.session(id)),

@@ -1,5 +1,4 @@
 import { type Link, linkedTaskKinds } from "../../../../schemas/auth/link.ts";
-import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
 import type { StageRecord } from "../../../../schemas/nominations/stage.ts";
 import type { Seat } from "../../../../schemas/registry/registry.ts";
@@ -19,10 +18,6 @@ export const taskPartitions = {
 /** Returns the index partition of a draft: that of its assisting writer, or else of its own unit. */
 export const draftPartition = ({ writing, ownerId }: Nomination): string =>
   writing ? indexPartitions.holderOfDrafts(writing.personId) : taskPartitions.ownDrafts(ownerId);
-
-/** A cluster's vote that has passed on is listed for the desk, although its leader can still open it. */
-export const awaitedSeat = ({ wait }: Nomination, holder: Seat): Seat =>
-  holder.role === "cluster-voter" && wait?.passedOn ? { role: "desk", organisationId: nationalAllianceId } : holder;
 
 /** Starts the sort key of a leader's votes in the desk's queue. It sorts before any date. */
 export const passedOnPrefix = ({ organisationId }: Seat): string => `0#${organisationId}#`;

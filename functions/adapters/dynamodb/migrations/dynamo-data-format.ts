@@ -57,6 +57,8 @@ const implementations: Readonly<Record<TableMigrationName, (context: MigrationCo
   "list-open-questions": listOpenQuestions,
   "count-open-nominations": countOpenNominations,
   "claim-awards": claimAwards,
+  "queue-returned": indexNominations,
+  "recount-open-nominations": countOpenNominations,
 };
 
 /** Creates the store that reads the table's data format version and runs its migrations. */

@@ -202,6 +202,14 @@ export const dynamoNominations = (table: WorkTable): NominationStore => ({
       limit: pageSize,
       cursor,
     }),
+  listReturned: (cursor) =>
+    table.queryLagging(Nomination, {
+      index: "byQueue",
+      partition: indexPartitions.queueOfReturned(),
+      isRechecked: true,
+      limit: pageSize,
+      cursor,
+    }),
   listQueuedReviews: (seat) =>
     table.queryLagging(QueuedReview, {
       index: "byHolder",

@@ -1,7 +1,8 @@
 import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import { awaitedSeat } from "../../../../schemas/rules/open-counts.rules.ts";
 import { awaitsDispatch, isProvincial } from "../../../../schemas/rules/provincial.rules.ts";
 import { awaitsVote } from "../../../../schemas/rules/registry/cluster.rules.ts";
-import { awaitedSeat, buildQueueSortKey, draftPartition } from "../desk/task-keys.ts";
+import { buildQueueSortKey, draftPartition } from "../desk/task-keys.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { buildDueSortKey } from "./open-nominations.ts";
 
@@ -32,6 +33,11 @@ export const buildIndexKeys = (nomination: Nomination) => ({
     queuePK: getQueuePartition(nomination),
     queueSK: `${nomination.since}#${nomination.id}`,
   }),
+  ...(nomination.state === "returned" &&
+    !isProvincial(nomination) && {
+      queuePK: indexPartitions.queueOfReturned(),
+      queueSK: buildDueSortKey(nomination),
+    }),
 });
 
 const getQueuePartition = ({ seasonId, state, route, current, clusterId }: Nomination): string => {

@@ -1,11 +1,7 @@
 import { stripTitles, toSearchKey, toSearchWords } from "../../../../schemas/values/normalise-text.ts";
 import type { TableWrite } from "../table-writes.ts";
 
-/**
- * The kinds of record that can be searched by name. Nominees are indexed only while their
- * nomination is open.
- */
-type NameIndexKind = "NOMINEES" | "PEOPLE" | "UNITS";
+type NameIndexKind = "PEOPLE" | "UNITS";
 type NamedRecord = { readonly id: string; readonly name: string };
 
 /**
@@ -90,7 +86,3 @@ export function buildMiddleNameQuery(search: string) {
   const word = toNameWords(search).findLast(isTellingWord);
   return word === undefined ? undefined : { partition: getMiddleNamePartition(word) };
 }
-
-export const matchesNameSuffix = (name: string, suffix: string): boolean =>
-  getNamePartition("PEOPLE", name) === getNamePartition("PEOPLE", suffix) &&
-  reverseName(name).startsWith(reverseName(stripTitles(suffix)));

@@ -7,7 +7,7 @@ import { keys } from "../keys.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
 
-/** A counter's attribute name is these fields, joined by spaces. Append only. */
+/** A counter's attribute name is these fields, joined by spaces. Append only. Format 7 wrote `retired`. */
 const nameFields = [
   "seasonId",
   "award",
@@ -19,7 +19,9 @@ const nameFields = [
   "since",
   "due",
   "mark",
-  "submission",
+  "retired",
+  "decisionId",
+  "remindedOn",
 ] as const;
 
 /** Stands for the row's own alliance in a name, because a write is charged by the row's size. */
@@ -47,7 +49,8 @@ export function locateCounter(nomination: Nomination | undefined) {
   const count = nomination && toOpenCount(nomination);
   if (!count) return undefined;
   const rowId = count.role === "reviewer" ? count.placeId : count.allianceId;
-  const parts = nameFields.map((field) => (count[field] === rowId ? ownAlliance : count[field]));
+  const values = { ...count, retired: "", remindedOn: count.remindedOn?.join() };
+  const parts = nameFields.map((field) => (values[field] === rowId ? ownAlliance : values[field]));
   return { rowId, name: parts.join(" ").trimEnd() };
 }
 
@@ -57,7 +60,8 @@ function parseCounters({ rowId, counters }: CountRow): OpenCount[] {
     .map(([name, count]) => {
       const parts = name.split(" ").map((part) => (part === ownAlliance ? rowId : part));
       const fields = nameFields.flatMap((field, index) => (parts[index] ? [[field, parts[index]] as const] : []));
-      return OpenCount.parse({ ...Object.fromEntries(fields), count });
+      const values = Object.fromEntries(fields);
+      return OpenCount.parse({ ...values, remindedOn: values["remindedOn"]?.split(","), count });
     });
 }
 

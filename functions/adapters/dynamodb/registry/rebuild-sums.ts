@@ -26,7 +26,6 @@ import { mapInBatches } from "../../../platform/pure/map-in-batches.ts";
 import { dynamoSessions } from "../dynamo-sessions.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { type ItemKey, keys } from "../keys.ts";
-import { buildNomineeNameKeys } from "../report-rows.ts";
 import { buildComparisonWrites } from "../report-sums.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
@@ -65,10 +64,6 @@ export const rebuildNominationSums = async (table: WorkTable): Promise<TableWrit
     partition: keys.nominationSum("", "", "").PK,
   });
   return [
-    ...batches.flat().flatMap((entry): TableWrite[] => {
-      const set = buildNomineeNameKeys(entry);
-      return "queuePK" in set ? [{ at: keys.nominated(entry.seasonId, entry.id), set }] : [];
-    }),
     ...buildReplacementWrites(
       before.map(zeroNominationSum),
       aggregateNominations(counted),

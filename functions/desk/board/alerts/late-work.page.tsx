@@ -20,7 +20,7 @@ export const LateWork = ({ rows }: { readonly rows: readonly TaskRow[] }) => {
   return (
     <section aria-labelledby="late-work">
       <h2 id="late-work">{stallMessages[language].lateWork}</h2>
-      <ol class="stalls">
+      <ol class="holders">
         {rows.map((row) => (
           <li>
             <div>

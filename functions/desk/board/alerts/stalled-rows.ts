@@ -10,7 +10,7 @@ import { buildDeskRows } from "../desk-rows.ts";
 import type { DeskRow } from "../desk.rules.ts";
 
 /** What the rows depend on besides their nominations. */
-type Surroundings = Required<Pick<WaitOptions, "seasons" | "sessions" | "undelivered">> &
+export type Surroundings = Required<Pick<WaitOptions, "seasons" | "sessions" | "undelivered">> &
   WaitOptions &
   Pick<DossierWait, "areMailsCut">;
 
@@ -32,7 +32,8 @@ export async function loadRowsWithStalls(
   const [stalls, rows, histories] = await Promise.all([
     known ?? deps.stalls.findMany(nominations.map(({ id }) => id)),
     buildDeskRows(deps, nominations, surroundings),
-    loadRecentHistories(deps, nominations),
+    // A record is valid only while its nomination, and so its history, is unchanged.
+    loadRecentHistories(deps, known ? [] : nominations),
   ]);
   return rows.map((row) => {
     const { nomination, wait } = row;
@@ -60,13 +61,17 @@ const loadRecentHistories = async (deps: RowDeps, nominations: readonly ListedNo
   return new Map(await mapInBatches(changed, async ({ id }) => [id, await deps.nominations.listEvents(id)] as const));
 };
 
-/** Builds the rows of the open nominations that have a recorded stall, checking each again. */
+/**
+ * Builds the rows of the nominations that have a recorded stall, checking each again, and of
+ * `otherIds`.
+ */
 export async function loadRecordedRows(
   deps: RowDeps,
   stalls: readonly Stall[],
+  otherIds: readonly string[],
   surroundings: Surroundings,
 ): Promise<DeskRow[]> {
-  const found = await deps.nominations.findMany(stalls.map(({ nominationId }) => nominationId));
-  const unchanged = found.filter((nomination) => findCurrentStall(stalls, nomination));
-  return loadRowsWithStalls(deps, unchanged, surroundings, stalls);
+  const found = await deps.nominations.findMany([...new Set([...stalls.map((one) => one.nominationId), ...otherIds])]);
+  const wanted = found.filter((nomination) => otherIds.includes(nomination.id) || findCurrentStall(stalls, nomination));
+  return loadRowsWithStalls(deps, wanted, surroundings, stalls);
 }

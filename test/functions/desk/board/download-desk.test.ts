@@ -29,11 +29,13 @@ describe("the desk’s list as a spreadsheet", () => {
     return read.outcome === "read" ? read.rows.map(({ cells }) => cells) : [];
   };
 
-  it("has a row for each nomination, in the order of the board", async () => {
+  it("has a row for each nomination, in the order of their holder's list", async () => {
     const names = (await downloadRows("")).map(([name]) => name);
     const page = String((await showDesk(deps, aSignedInRequest(await viewer(), { path: "/desk" }))).body);
+    const query = new URLSearchParams("holder=reviewer@lm-kon-tum");
+    const list = String((await showDesk(deps, aSignedInRequest(await viewer(), { query }))).body);
     const shown = ["HTX Đăk La", "HTX Quý Anh", "HTX Diên Hồng"].toSorted(
-      (one, other) => page.indexOf(`>${one}<`) - page.indexOf(`>${other}<`),
+      (one, other) => list.indexOf(`>${one}<`) - list.indexOf(`>${other}<`),
     );
     expect(names.filter((name) => typeof name === "string" && name.startsWith("HTX"))).toEqual(shown);
     expect(page).toContain('href="/desk/sheet.xlsx"');

@@ -3,12 +3,20 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { keys } from "../../../../functions/adapters/dynamodb/keys.ts";
 import { countOpenNominations } from "../../../../functions/adapters/dynamodb/migrations/count-open-nominations.ts";
-import { loadCountRows } from "../../../../functions/adapters/dynamodb/nominations/open-counts.ts";
+import { indexNominations } from "../../../../functions/adapters/dynamodb/migrations/to-format-2.ts";
+import {
+  buildCountRowWrite,
+  buildOpenCountWrites,
+  loadCountRows,
+  locateCounter,
+} from "../../../../functions/adapters/dynamodb/nominations/open-counts.ts";
+import { buildReportWrites } from "../../../../functions/adapters/dynamodb/report-rows.ts";
 import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
 import { mapInBatches } from "../../../../functions/platform/pure/map-in-batches.ts";
 import { localConfig } from "../../../../infra/local/host/local-config.ts";
 import { type Nomination, ReportedNomination } from "../../../../schemas/nominations/nomination.ts";
 import { sumCounts } from "../../../../schemas/rules/open-counts.rules.ts";
+import { lacksSubmission } from "../../../../schemas/submissions/unsubmitted.ts";
 import { addSeconds } from "../../../../schemas/values/dates.ts";
 import { deskSeat } from "../../../../schemas/work/obligation.ts";
 import type { DatabaseInterceptor } from "../../../support/embedded-stores.ts";
@@ -82,6 +90,34 @@ it("counts each nomination once when the migration is repeated", async () => {
     await countOpenNominations({ table: table(), scanner: scanFromStart() });
     expect([await total(), (await listQueue()).length]).toEqual([1, 1]);
   }
+});
+
+it("recounts what format 7 counted apart for lacking a submission", async () => {
+  const one = await deps.waitAt(1, "appraisal");
+  const { rowId, name } = locateCounter(one)!;
+  const stored = (await loadCountRows(table())).get(rowId);
+  await table().write([buildCountRowWrite(rowId, { [`${name}  missing`]: 1 }, stored)]);
+  expect(await total()).toBe(1);
+  await countOpenNominations({ table: table(), scanner: scanFromStart() });
+  await change(one, { state: "closed", ending: "withdrawn" });
+  expect(await total()).toBe(0);
+});
+
+it("lists a dossier that was returned before the list of returned ones existed", async () => {
+  const one = await deps.waitAt(1, "appraisal", { state: "returned" });
+  await table().write([{ put: { ...keys.nomination(one.id), ...one } }]);
+  expect((await deps.nominations.listReturned()).items).toEqual([]);
+  await indexNominations({ table: table(), scanner: scanFromStart() });
+  expect((await deps.nominations.listReturned()).items).toMatchObject([{ id: one.id }]);
+});
+
+it("writes no shared row when a national submission is added to a nomination", async () => {
+  const route = (["province-review", "appraisal"] as const).map((name) => ({ name, secondsToAnswer: 1 }));
+  const before = await deps.waitAt(1, "appraisal", { route, current: 1 });
+  const after = { ...before, provinceSubmission: { id: "t-0000000000000001" } } as Nomination;
+  expect([lacksSubmission(before), lacksSubmission(after)]).toEqual([true, false]);
+  expect(buildOpenCountWrites(before, after)).toEqual([]);
+  expect(buildReportWrites(before, after)).toMatchObject([{ put: keys.nominated(before.seasonId, before.id) }]);
 });
 
 it("corrects what an earlier release wrote after the migration", async () => {

@@ -5,6 +5,7 @@ import { showDesk } from "../../../../functions/desk/board/show-desk.ts";
 import { showDossier } from "../../../../functions/tracking/show-dossier.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
+import { openBoardPages } from "../../../support/board-pages.ts";
 import { deskFixture } from "../../../support/desk-fixture.ts";
 import { signedInAs } from "../../../support/sample-registry.ts";
 
@@ -37,13 +38,14 @@ it("counts each stage, and each count filters the board to as many nominations",
     "0 Chủ tịch ký",
   ]);
   for (const link of links) {
-    const listed = (await openBoard(link.getAttribute("href"))).querySelectorAll('main a[href^="/nominations/"]');
+    const pages = await openBoardPages(async (path) => String(await openBoard(path)), link.getAttribute("href"));
+    const listed = pages.flatMap((page) => page.querySelectorAll("tbody tr"));
     expect(listed).toHaveLength(Number.parseInt(link.textContent, 10));
   }
 });
 
 it("shows a late holder's phone to the desk, and not to the cooperative", async () => {
-  expect((await openBoard()).querySelector('.stalls [href^="tel:"]')?.textContent).toBe("0912 345 678");
+  expect((await openBoard()).querySelector('.holders [href^="tel:"]')?.textContent).toBe("0912 345 678");
   const openDossier = async (personId: string) => {
     const request = aSignedInRequest(signedInAs(personId), { params: { id: anId("n", 1) } });
     return String((await showDossier(deps, request)).body);
@@ -53,14 +55,13 @@ it("shows a late holder's phone to the desk, and not to the cooperative", async 
 });
 
 it("scales the piles of a national season alike, and keeps a sheet for one nomination", () => {
-  const now = deps.clock.now();
   const waiting = { seasonId: "2022", since: "2022-10-01", due: "2022-10-20" };
   const counts = [
-    { ...waiting, placeId: "kon-tum", awaited: "revision", count: 1, due: "2022-10-19" },
+    { ...waiting, placeId: "kon-tum", awaited: "revision", count: 1, isLate: true },
     { ...waiting, placeId: "kon-tum", awaited: "province-review", count: 400 },
     { ...waiting, placeId: "gia-lai", awaited: "province-review", count: 500 },
   ];
-  const columns = buildPipeline(counts, [], now);
+  const columns = buildPipeline(counts);
   expect(columns[1]?.count).toBe(900);
   const piles = columns.map(({ count, overdue }) => [countSheets(count, columns), overdue]);
   expect(piles.slice(0, 3)).toEqual([

@@ -1,9 +1,8 @@
 // @module-tag full
 
 import { unzipSync } from "fflate";
-import { afterAll, beforeAll, expect, it, vi } from "vitest";
-import { refreshConcerns } from "../../../../functions/nominations/concerns/refresh-concerns.ts";
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
+import { refreshConcerns } from "../../../../functions/nominations/concerns/refresh-concerns.ts";
 import { discardUpload } from "../../../../functions/nominations/documents/pending/pending-uploads.ts";
 import { findRepeatedProposal } from "../../../../functions/nominations/province-submission/draw/find-repeated.ts";
 import { mapInBatches } from "../../../../functions/platform/pure/map-in-batches.ts";

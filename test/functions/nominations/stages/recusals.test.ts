@@ -108,7 +108,7 @@ describe("a review with a conflict of interest", () => {
     await deps.nominate(1);
     expect([recipientsOf("daily"), recipientsOf("review-recused")]).toEqual([[], ["desk"]]);
     expect(deps.mails.find(({ kind }) => kind === "review-recused")?.subject).toContain("Chưa có người thẩm định");
-    expect(await renderBoard()).toContain("Chưa có ai giữ vai trò này");
+    expect(await renderBoard()).toContain("Nơi đang giữ chưa có ai phụ trách");
     expect(await renderBoard()).not.toContain("Không được tự thẩm định");
   });
 

@@ -211,7 +211,7 @@ describe("the home page", () => {
     const stage = await deps.nominations.findStage(nomination.id, nomination.visit);
     const recordStalls = await createStallRecorder(deps, []);
     await recordStalls([{ nomination, stage, adrift: false }]);
-    expect(await deps.rows("desk")).toEqual(["Đôn đốc nơi đang giữ: HTX Số 1"]);
+    expect(await deps.rows("desk")).toEqual(["Đôn đốc nơi đang giữ: 1 hồ sơ"]);
     for (const personId of ["desk", "lan", "hoa"])
       expect((await deps.home(personId)).text).toContain("Đã hết hạn thứ Năm, 20/10/2022");
   });

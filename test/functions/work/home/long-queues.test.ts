@@ -8,6 +8,7 @@ import { loadOwnNominations } from "../../../../functions/nominations/list/own-n
 import { forwardPendingWork } from "../../../../functions/registry/people/forward-pending-work.ts";
 import { sendDigestNow } from "../../../../functions/work/digest/send-digest.ts";
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
+import { deskSeat } from "../../../../schemas/work/obligation.ts";
 import { aDraft } from "../../../support/a-nomination.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
 import { anId } from "../../../support/a-session.ts";
@@ -34,10 +35,28 @@ it("counts every review on the home page and the board, without a sweep", async 
   expect(await deps.rows("lan")).toContain("Thẩm định: 75 hồ sơ");
   await sendDigestNow(deps, signedInAs("lan").person);
   expect(deps.mails.at(-1)?.text).toMatch(/Có 75 hồ sơ.*và những hồ sơ khác/su);
-  expect(await readBoard()).toMatch(/75\s*Tỉnh thẩm định.*75 hồ sơ đang xét, dưới đây là 50/su);
+  expect(await readBoard()).toMatch(/75\s*Tỉnh thẩm định.*Đúng hạn: 1 nơi, 75 hồ sơ/su);
+  expect(await readBoard("holder=reviewer@lm-kon-tum")).toContain("75 hồ sơ đang xét, dưới đây là 50");
   deps.setNow("2022-10-24T03:00:00.000Z");
   for (const query of ["", "overdue=yes"])
-    expect(await readBoard(query)).toMatch(/75 hồ sơ đang vướng.*và 47 hồ sơ khác ở trang này/su);
+    expect(await readBoard(query)).toMatch(/75 hồ sơ quá hạn ở 1 nơi.*Nhắc cả 75 hồ sơ/su);
+});
+
+it("counts all that lack the province's submission, beyond the rows that the home page reads", async () => {
+  const route = (["province-review", "appraisal"] as const).map((name) => ({ name, secondsToAnswer: 1 }));
+  const holder = { role: "reviewer", organisationId: "lm-kon-tum" } as const;
+  for (let number = 1; number <= 45; number += 1) {
+    const before = await deps.waitAt(number, "province-review", { route });
+    const answered = (await deps.nominations.findStage(before.id, before.visit))!;
+    const answeredBy = { kind: "person", personId: "lan", ...holder } as const;
+    await deps.nominations.save({
+      before,
+      after: { ...before, current: 1, visit: before.visit + 1, holder: deskSeat },
+      events: [],
+      stage: { ...answered, answer: { outcome: "advanced" }, answeredBy },
+    });
+  }
+  expect(await deps.rows("lan")).toContain("Lập tờ trình của tỉnh: 45 hồ sơ");
 });
 
 it("asks the desk for the session of a season that another season's dossiers hide", async () => {
@@ -83,9 +102,9 @@ it("shows all that a failed quorum left undecided, to the administrator too", as
   } as const;
   await storeMany(62, "council-vote", { wait: { extensions: [extension] } });
   const board = await readBoard();
-  expect(board).toMatch(/62 đang vướng.*62 hồ sơ đang vướng/su);
+  expect(board).toMatch(/62 đang vướng.*Đang giữ 62 hồ sơ.*chưa quyết định gì/su);
   expect(board).not.toContain("Đúng hạn");
-  expect(await readBoard("stage=council-vote")).toContain("62 hồ sơ đang vướng");
+  expect(await readBoard("stage=council-vote")).toContain("Đang giữ 62 hồ sơ");
   expect(await deps.rows("admin")).toContain("Phiên chưa có kết quả, cần mở lại: 62 hồ sơ");
 });
 

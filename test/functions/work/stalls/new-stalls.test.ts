@@ -38,7 +38,7 @@ describe("without a sweep, the desk's home page lists", () => {
     deps.setNow("2022-10-17T17:00:01.000Z");
     await escalateStage(deps, stageInput);
     await openStage(deps, stageInput);
-    expect([await readHome(), await readRecorded()]).toEqual([[["overdue", 1]], ["overdue"]]);
+    expect([await readHome(), await readRecorded()]).toEqual([[["overdue", 1]], []]);
   });
 
   it("a returned dossier that is late", async () => {
@@ -74,7 +74,7 @@ describe("without a sweep, the desk's home page lists", () => {
   });
 });
 
-it("the board calls a dossier unfinished as soon as its grace period ends", async () => {
+it("an opened row calls a dossier unfinished as soon as its grace period ends", async () => {
   await awaitRevision(deps, { ...stageInput, visit: 2 });
   const [before, at] = [await deps.nomination(1), "2022-10-10T08:00:00.000Z"];
   await deps.nominations.save({
@@ -84,7 +84,9 @@ it("the board calls a dossier unfinished as soon as its grace period ends", asyn
   });
   const readBoardAt = async (now: string) => {
     deps.setNow(now);
-    return String((await showDesk(deps, aSignedInRequest(desk))).body);
+    return String(
+      (await showDesk(deps, aSignedInRequest(desk, { query: new URLSearchParams("holder=returned") }))).body,
+    );
   };
   expect(await readBoardAt("2022-10-11T16:59:00.000Z")).not.toContain("Đang làm dở");
   expect(await readBoardAt("2022-10-11T17:01:00.000Z")).toContain("Đang làm dở");

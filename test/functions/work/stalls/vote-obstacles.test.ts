@@ -39,7 +39,7 @@ const stalled = (reason: string) => ({
   isDeskAsked: true,
 });
 const waiting = {
-  board: expect.stringContaining("Không có hồ sơ nào đang vướng"),
+  board: expect.stringContaining("Không có nơi nào quá hạn hay vướng mắc"),
   isLeaderAsked: true,
   isDeskAsked: false,
 };

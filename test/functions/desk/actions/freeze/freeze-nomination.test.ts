@@ -169,7 +169,7 @@ describe("while a nomination is frozen", () => {
     expect(waited).toMatchObject({ outcome: "waiting" });
     expect(await eventKinds()).toEqual(["stage-opened", "frozen"]);
     expect((await deps.stage(number)).escalations).toBe(0);
-    const query = new URLSearchParams("frozen=yes");
+    const query = new URLSearchParams("frozen=yes&holder=reviewer@lm-kon-tum");
     const board = await showDesk(deps, aSignedInRequest(desk, { path: "/desk", query }));
     const row = parse(String(board.body))
       .querySelectorAll("tbody tr")

@@ -1,0 +1,52 @@
+import { type PersonRole, Seat } from "../../../schemas/registry/registry.ts";
+import { hasNoReminderLeft } from "../../../schemas/rules/deadline.rules.ts";
+import { sumCounts } from "../../../schemas/rules/open-counts.rules.ts";
+import { addSeconds } from "../../../schemas/values/dates.ts";
+import { canReassignStage } from "../../nominations/stages/desk-actions.rules.ts";
+import { NotFound } from "../../platform/pure/errors.ts";
+import { returnedHolder, selectOverdueToRemind } from "../../work/stalls/held-counts.rules.ts";
+import { wasRemindedToday } from "../../work/stalls/help.rules.ts";
+import { loadHeldCounts } from "../../work/stalls/load-held-counts.ts";
+import { loadHeldNominations } from "../board/holders/holder-queue.ts";
+import { maxBulkSelection } from "./bulk-action.rules.ts";
+import { type RemindDeps, type RemindResult, sendReminders } from "./remind.ts";
+
+/** Leaves the page time to send the emails. */
+const recordBudgetSeconds = 10;
+
+/** A seat gets one email however many it holds. Each unit gets its own, and a second press reaches the next. */
+const maxReminded = { ofSeat: 500, ofUnits: 100 };
+
+/** Returns undefined for the units with a returned dossier. */
+function parseHolder(key: string): Seat | undefined {
+  if (key === returnedHolder) return undefined;
+  const [role, organisationId] = key.split("@");
+  const seat = Seat.safeParse({ role, organisationId });
+  if (!seat.success) throw new NotFound("The holder named in the request is not a seat");
+  return seat.data;
+}
+
+/** Lists the first reviews of a holder that one bulk action can reassign. */
+export async function listReassignableIds(deps: RemindDeps, holder: string, isOverdueOnly: boolean): Promise<string[]> {
+  const query = { seat: parseHolder(holder), isOverdueOnly, isWanted: canReassignStage, limit: maxBulkSelection };
+  return (await loadHeldNominations(deps, query)).map(({ id }) => id);
+}
+
+/** Reminds a holder of all that is overdue, and records that on the oldest nominations first. */
+export async function remindOfOverdue(deps: RemindDeps, holder: string, by: PersonRole): Promise<RemindResult> {
+  const now = deps.clock.now();
+  const seat = parseHolder(holder);
+  const limit = seat ? maxReminded.ofSeat : maxReminded.ofUnits;
+  const overdue = await loadHeldNominations(deps, {
+    seat,
+    isOverdueOnly: true,
+    isWanted: (one) => seat !== undefined || !(wasRemindedToday(one, now) || hasNoReminderLeft(one, now)),
+    limit,
+  });
+  const counts = seat && overdue.length === limit ? await loadHeldCounts(deps, await deps.nominations.countOpen()) : [];
+  const total = sumCounts(selectOverdueToRemind(counts.filter((count) => count.holder === holder)));
+  return sendReminders(deps, overdue, by, {
+    deadline: addSeconds(now, recordBudgetSeconds),
+    total: total > limit ? total : undefined,
+  });
+}

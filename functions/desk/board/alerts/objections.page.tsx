@@ -1,0 +1,49 @@
+import type { Objection } from "../../../../schemas/nominations/objection.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { formatShortDate, toLocalDate } from "../../../../schemas/values/dates.ts";
+import { ActionList } from "../../../platform/components/action-list.tsx";
+import { Fold } from "../../../platform/components/fold.tsx";
+import { PageLinks } from "../../../platform/components/page-links.tsx";
+import { usePageContext } from "../../../platform/components/use-page-context.ts";
+import { stallMessages } from "../../../work/stalls/stalls.messages.ts";
+import { deskMessages } from "../desk.messages.ts";
+
+const maxUnfolded = 2;
+
+/** Renders the unanswered objections by nomination, oldest first. */
+export const OpenObjections = ({ items, next }: { readonly items: readonly Objection[]; readonly next?: string }) => {
+  const { language } = usePageContext();
+  const messages = deskMessages[language];
+  const lists = [...Map.groupBy(items, ({ nominationId }) => nominationId).values()];
+  return (
+    <>
+      {lists.length > 0 && (
+        <Fold title={messages.objections} open={lists.length <= maxUnfolded}>
+          {lists.flatMap((list) =>
+            list.slice(0, 1).map(({ nominationId, nominee, at }) => (
+              <div class="cause">
+                <p>
+                  <a href={routes.nomination(nominationId)}>{nominee}</a>{" "}
+                  <span class="facts">{messages.objected(formatShortDate(toLocalDate(at)), list.length)}</span>
+                </p>
+                <div class="help">
+                  <ActionList
+                    actions={[
+                      {
+                        text: stallMessages[language].actions.objection,
+                        href: routes.deskNominationObjections(nominationId),
+                      },
+                    ]}
+                    about={nominee}
+                    isPrimary={false}
+                  />
+                </div>
+              </div>
+            )),
+          )}
+        </Fold>
+      )}
+      <PageLinks next={next} parameter="objections" label={messages.objections} note={messages.moreObjections} />
+    </>
+  );
+};

@@ -1,0 +1,171 @@
+import { rankStall, type StallKind } from "../../../../schemas/nominations/stage.ts";
+import type { Instant, Language } from "../../../../schemas/primitives.ts";
+import type { Person, Seat } from "../../../../schemas/registry/registry.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { awaitsReview, sumCounts } from "../../../../schemas/rules/open-counts.rules.ts";
+import { isProvincial } from "../../../../schemas/rules/provincial.rules.ts";
+import { toLocalDate } from "../../../../schemas/values/dates.ts";
+import type { UnreachedRecipient } from "../../../platform/mails/unreached.rules.ts";
+import { type HeldCount, hasReminderLeft, selectOverdueToRemind } from "../../../work/stalls/held-counts.rules.ts";
+import {
+  type HelpAction,
+  listHelpActions,
+  listRegistryRemedies,
+  offerReminder,
+  offerStandIn,
+} from "../../../work/stalls/help.rules.ts";
+import { findDelay, formatStallReason, stallMessages } from "../../../work/stalls/stalls.messages.ts";
+import { bulkUrl } from "../../actions/bulk-action.rules.ts";
+import { describeUnreached } from "../desk-row.rules.ts";
+import type { StalledRow } from "../desk.rules.ts";
+
+/** A seat, a vote in progress, or all units with a returned dossier. */
+export type Holder = {
+  readonly key: string;
+  readonly name: string;
+  readonly seat: Seat | undefined;
+  readonly people: readonly Pick<Person, "id" | "name" | "phone">[];
+  readonly unreached: readonly UnreachedRecipient[];
+  readonly isRemindedToday: boolean;
+  /** All that it holds, whatever the board's filter. */
+  readonly counts: readonly HeldCount[];
+};
+
+/** One reason why a holder's nominations do not move, and what helps. */
+export type Cause = {
+  readonly kind: StallKind;
+  readonly text: string;
+  readonly notes?: readonly string[];
+  /** The nominations that this page has read and found stalled for it. There may be more. */
+  readonly examples: readonly StalledRow[];
+  readonly actions: readonly HelpAction[];
+};
+
+export type CauseContext = {
+  readonly language: Language;
+  readonly isAdministrator: boolean;
+  readonly viewerId: string;
+  readonly returnTo: string;
+  readonly now: Instant;
+};
+
+/** An obstacle keeps a holder from acting, whereas the other causes are the holder's own delay. */
+export const isObstacle = ({ kind }: Pick<Cause, "kind">): boolean => rankStall(kind) < rankStall("overdue");
+
+/** Lists a holder's causes, most serious first. `shown` are its counters that pass the board's filter. */
+export function listCauses(
+  holder: Holder,
+  shown: readonly HeldCount[],
+  stalled: readonly StalledRow[],
+  context: CauseContext,
+): Cause[] {
+  const ofSeat = shown.length === 0 ? [] : listSeatCauses(holder, context);
+  // The counters cover other lateness. A signature's reminder and a province's own season need the dossier.
+  const isCounted = ({ stall, nomination, wait }: StalledRow) =>
+    stall.kind === "overdue" && !isProvincial(nomination) && (!wait.decision || wait.work?.kind === "decision");
+  const examples = stalled.filter((row) => !isCounted(row) && !ofSeat.some(({ kind }) => kind === row.stall.kind));
+  const causes = [...ofSeat, ...groupExamples(examples, context)];
+  const has = (...kinds: readonly StallKind[]) => causes.some(({ kind }) => kinds.includes(kind));
+  const undecided = holder.seat !== undefined && !has("undecided") && shown.some(({ mark }) => mark === "undecided");
+  if (undecided)
+    causes.push({
+      kind: "undecided",
+      text: stallMessages[context.language].kinds.undecided(),
+      examples: [],
+      actions: [],
+    });
+  const late = shown.filter(({ isLate, decision }) => isLate && !decision);
+  const obstructed = examples.filter(
+    ({ stall, overdue }) => overdue && isObstacle(stall) && stall.kind !== "unreached",
+  );
+  if (sumCounts(late) > obstructed.length && !has("vacant", "voters", "campaign"))
+    causes.push({
+      kind: "overdue",
+      text: describeDelays(late, context.language),
+      examples: [],
+      actions: listOverdueActions(holder, context),
+    });
+  return causes.toSorted((a, b) => rankStall(a.kind) - rankStall(b.kind));
+}
+
+function listSeatCauses(holder: Holder, { language, isAdministrator }: CauseContext): Cause[] {
+  const { seat, people, unreached } = holder;
+  const [first] = unreached;
+  const kind = seat && people.length === 0 ? "vacant" : first ? "unreached" : undefined;
+  if (!kind) return [];
+  return [
+    {
+      kind,
+      text: stallMessages[language].kinds[kind](unreached.map(({ name }) => name).join(", ")),
+      notes: describeUnreached(holder, language),
+      examples: [],
+      actions: [
+        ...listRegistryRemedies(seat, { kind, personId: first?.personId }, isAdministrator),
+        ...offerReassignment(holder.key, holder.counts, false),
+      ],
+    },
+  ];
+}
+
+/** One button must help a whole group, so its members also share their vote or decision. */
+function groupExamples(examples: readonly StalledRow[], context: CauseContext): Cause[] {
+  const sorted = examples.toSorted((a, b) => a.stall.since.localeCompare(b.stall.since));
+  const groups = Map.groupBy(sorted, ({ stall: { kind, why, names }, wait: { work, seat }, nomination }) =>
+    JSON.stringify([kind, why, names, seat, work?.kind, work?.group?.key, nomination.clusterId, nomination.decisionId]),
+  );
+  return [...groups.values()].flatMap((group) =>
+    group.slice(0, 1).map((first) => {
+      const { stall, wait, nomination } = first;
+      const actions = listHelpActions({ ...context, wait, stall }).map((action) =>
+        group.length > 1 && action.href?.startsWith(`${routes.desk()}/`)
+          ? { name: action.name, href: bulkUrl(group) }
+          : action,
+      );
+      return {
+        kind: stall.kind,
+        text: formatStallReason(stall, nomination, context.language),
+        notes: describeUnreached(first, context.language),
+        examples: group,
+        actions,
+      };
+    }),
+  );
+}
+
+function describeDelays(late: readonly HeldCount[], language: Language): string {
+  // A cancelled decision leaves its id on the nominations.
+  const groups = [...Map.groupBy(late, (count) => findDelay({ ...count, decisionId: undefined }))];
+  const { delays } = stallMessages[language];
+  return groups
+    .map(([delay, counts]) => delays[delay] + (groups.length > 1 ? ` (${sumCounts(counts)})` : ""))
+    .join("; ");
+}
+
+function listOverdueActions(holder: Holder, { viewerId, isAdministrator, returnTo, now }: CauseContext): HelpAction[] {
+  const { key, seat, people, counts, isRemindedToday } = holder;
+  if (people.some(({ id }) => id === viewerId)) return [{ name: "own", href: routes.home() }];
+  const overdue = selectOverdueToRemind(counts);
+  // The oldest nomination in a vote's queue counts the reminders of all.
+  const spentVotes = overdue.filter((count) => count.awaited.endsWith("-vote") && !hasReminderLeft(count, now));
+  const open = overdue.filter(
+    (count) =>
+      hasReminderLeft(count, now) &&
+      !spentVotes.some(({ seasonId, awaited }) => seasonId === count.seasonId && awaited === count.awaited),
+  );
+  // A seat's email names all that is late. Each unit gets one only if it has not had its own today.
+  const named = seat ? overdue : open.filter(({ remindedOn }) => !remindedOn?.includes(toLocalDate(now)));
+  const refusal = isRemindedToday ? "before" : open.length === 0 ? "enough" : named.length === 0 ? "before" : undefined;
+  const reminder = offerReminder(refusal, routes.deskBulkAction(), { act: "remind", holder: key, to: returnTo });
+  return [
+    ...(overdue.length === 0 ? [] : reminder.map((action) => ({ ...action, count: sumCounts(named) }))),
+    ...offerReassignment(key, overdue, true),
+    ...(seat ? offerStandIn(seat, isAdministrator) : []),
+  ];
+}
+
+function offerReassignment(holder: string, counts: readonly HeldCount[], isOverdueOnly: boolean): HelpAction[] {
+  const query = new URLSearchParams({ holder, ...(isOverdueOnly && { overdue: "yes" }) });
+  return counts.some(awaitsReview)
+    ? [{ name: "reassign", href: `${routes.deskBulkAction()}?${query.toString()}` }]
+    : [];
+}

@@ -1,0 +1,72 @@
+import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import type { Seat } from "../../../../schemas/registry/registry.ts";
+import { awaitsReview } from "../../../../schemas/rules/open-counts.rules.ts";
+import { isProvincial } from "../../../../schemas/rules/provincial.rules.ts";
+import { signingSeat } from "../../../decisions/sign/signature-work.rules.ts";
+import type { Deps } from "../../../ports/deps.ts";
+import type { Page } from "../../../ports/paging.ts";
+import { type HeldCount, returnedHolder } from "../../../work/stalls/held-counts.rules.ts";
+import { isOverdue } from "../desk-filter.rules.ts";
+import { findMostUrgent } from "./holder-rows.rules.ts";
+
+type QueueDeps = Pick<Deps, "clock" | "nominations">;
+
+const pageSize = 50;
+
+/**
+ * Loads one page of the queue that has the most urgent of a holder's counters. The queue may also have
+ * nominations of other holders, which the caller leaves out.
+ */
+export async function loadQueuePage(
+  { nominations }: QueueDeps,
+  shown: readonly HeldCount[],
+  { cursor, isOneProvince }: { readonly cursor: string | undefined; readonly isOneProvince: boolean },
+): Promise<Page<Nomination>> {
+  const first = findMostUrgent(shown);
+  if (first?.holder === returnedHolder) return nominations.listReturned(cursor);
+  if (!first?.seat) return { items: [] };
+  if (first.awaited === "decision") return nominations.listByHolder(signingSeat, cursor);
+  return isOneProvince && awaitsReview(first)
+    ? nominations.listReviewsOfAlliance(first.seat, first.allianceId, { limit: pageSize, cursor })
+    : nominations.listByHolder(first.seat, cursor, !awaitsReview(first));
+}
+
+type HeldQuery = {
+  /** Undefined for the units with a returned dossier. */
+  readonly seat: Seat | undefined;
+  readonly isOverdueOnly: boolean;
+  readonly isWanted: (nomination: Nomination) => boolean;
+  readonly limit: number;
+};
+
+/** Loads the national nominations that a holder has to review, put to a vote or revise, oldest deadline first. */
+export async function loadHeldNominations(
+  { clock, nominations }: QueueDeps,
+  { seat, isOverdueOnly, isWanted, limit }: HeldQuery,
+): Promise<Nomination[]> {
+  const readQueue = async (listPage: (cursor: string | undefined) => Promise<Page<Nomination>>) => {
+    const found: Nomination[] = [];
+    let cursor: string | undefined;
+    do {
+      const { items, next } = await listPage(cursor);
+      found.push(
+        ...items.filter(
+          (one) => !isProvincial(one) && isWanted(one) && (!isOverdueOnly || isOverdue(one, clock.now())),
+        ),
+      );
+      // Votes that have passed to the desk sort before the order by deadline begins.
+      const isPastOverdue = items.some(({ due = "9", wait }) => due >= clock.now() && !wait?.passedOn);
+      cursor = isOverdueOnly && isPastOverdue ? undefined : next;
+    } while (cursor !== undefined && found.length < limit);
+    return found;
+  };
+  const queues = await Promise.all(
+    seat
+      ? [false, true].map((votes) => readQueue((cursor) => nominations.listByHolder(seat, cursor, votes)))
+      : [readQueue(nominations.listReturned)],
+  );
+  return queues
+    .flat()
+    .toSorted((a, b) => (a.due ?? "9").localeCompare(b.due ?? "9"))
+    .slice(0, limit);
+}

@@ -1,0 +1,177 @@
+import type { Instant } from "../../../../schemas/primitives.ts";
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { sumCounts } from "../../../../schemas/rules/open-counts.rules.ts";
+import { labelNominee } from "../../../../schemas/rules/registry/namesakes.rules.ts";
+import { endOfDay, formatDateTime, formatShortDate } from "../../../../schemas/values/dates.ts";
+import { workingDaysBetween } from "../../../../schemas/values/working-days.ts";
+import type { SessionSummary } from "../../../../schemas/votes/session.ts";
+import { ActionList } from "../../../platform/components/action-list.tsx";
+import { Fold } from "../../../platform/components/fold.tsx";
+import { PhoneLink, phoneHref } from "../../../platform/components/phone-link.tsx";
+import { StateTag } from "../../../platform/components/state-tag.tsx";
+import { usePageContext } from "../../../platform/components/use-page-context.ts";
+import { uiMessages } from "../../../platform/messages/ui.messages.ts";
+import { type HelpAction, labelHelpActions } from "../../../work/stalls/help.rules.ts";
+import { stallMessages } from "../../../work/stalls/stalls.messages.ts";
+import { type DeskFilter, deskUrl, isFiltered } from "../desk-filter.rules.ts";
+import { formatStallSince } from "../desk-row.rules.ts";
+import { deskMessages } from "../desk.messages.ts";
+import type { Cause } from "./causes.rules.ts";
+import { type HolderRow, needsAttention } from "./holder-rows.rules.ts";
+
+export type HolderListProps = {
+  readonly rows: readonly HolderRow[];
+  readonly filter: DeskFilter;
+  readonly sessions: readonly SessionSummary[];
+  readonly now: Instant;
+};
+
+/** Keeps the board within four phone screens. */
+const maxUnfoldedRows = 8;
+const maxExamples = 3;
+
+/** Renders the holders that are late or obstructed, worst first, and folds those on time. */
+export const HolderRows = (props: HolderListProps) => {
+  const { language } = usePageContext();
+  const messages = deskMessages[language].holders;
+  const troubled = props.rows.filter(needsAttention);
+  const onTime = props.rows.filter((row) => !needsAttention(row));
+  const late = troubled.filter((row) => row.late > 0);
+  const folded = troubled.slice(maxUnfoldedRows);
+  const countLate = (rows: readonly HolderRow[]) => rows.reduce((sum, row) => sum + row.late, 0);
+  return (
+    <section aria-labelledby="stalled">
+      <h2 id="stalled">
+        {late.length > 0 ? messages.late(countLate(late), late.length) : messages.stalled(troubled.length)}
+      </h2>
+      <HolderList {...props} rows={troubled.slice(0, maxUnfoldedRows)} isFirst />
+      {folded.length > 0 && (
+        <Fold title={messages.others(folded.length, countLate(folded))}>
+          <HolderList {...props} rows={folded} />
+        </Fold>
+      )}
+      {onTime.length > 0 && (
+        <Fold
+          title={messages.onTime(onTime.length, sumCounts(onTime.flatMap(({ shown }) => shown)))}
+          open={isFiltered(props.filter) || troubled.length === 0}
+        >
+          <HolderList {...props} rows={onTime} />
+        </Fold>
+      )}
+    </section>
+  );
+};
+
+export const HolderList = (props: HolderListProps & { readonly isFirst?: boolean }) =>
+  props.rows.length === 0 ? null : (
+    <ol class="holders">
+      {props.rows.map((row, index) => (
+        <HolderItem {...props} row={row} isPrimary={props.isFirst === true && index === 0} />
+      ))}
+    </ol>
+  );
+
+type ItemProps = HolderListProps & { readonly row: HolderRow; readonly isPrimary: boolean };
+
+const HolderItem = ({ row, filter, sessions, now, isPrimary }: ItemProps) => {
+  const { language } = usePageContext();
+  const { holders: messages, pipeline, waiting } = deskMessages[language];
+  const { key, name, shown, late, earliestDue, people, causes } = row;
+  const session = sessions.find(({ id }) => id === key);
+  const href = session ? routes.session(key) : deskUrl(filter, { holder: key });
+  const held = sumCounts(shown.filter(({ mark }) => mark === "held"));
+  const remindedOn = shown
+    .flatMap((count) => count.remindedOn ?? [])
+    .toSorted()
+    .at(-1);
+  const due = earliestDue && uiMessages[language].due(formatShortDate(earliestDue));
+  const facts = [
+    shown.length > 0 && late === 0 && messages.total(sumCounts(shown)),
+    held > 0 && pipeline.held(held),
+    session ? waiting.closes(formatDateTime(session.closesAt, language)) : late === 0 && due,
+    remindedOn && stallMessages[language].reminded(formatShortDate(remindedOn)),
+  ].filter(Boolean);
+  return (
+    <li>
+      <div>
+        <h3>
+          {shown.length > 0 ? <a href={href}>{name}</a> : name}{" "}
+          {late > 0 && earliestDue !== undefined && (
+            <StateTag shape="alert" text={messages.delay(late, -workingDaysBetween(now, endOfDay(earliestDue)))} />
+          )}
+        </h3>
+        {people.map((person) => (
+          <Contact {...person} />
+        ))}
+        {facts.length > 0 && <p class="facts">{facts.join(" · ")}</p>}
+      </div>
+      <div>
+        {causes.map((cause, index) => (
+          <CauseLine cause={cause} row={row} isPrimary={isPrimary && index === 0} />
+        ))}
+      </div>
+    </li>
+  );
+};
+
+export const Contact = ({ name, phone }: { readonly name: string; readonly phone?: string | undefined }) => (
+  <p>
+    {name}
+    {phone && (
+      <>
+        {" · "}
+        <PhoneLink phone={phone} />
+      </>
+    )}
+  </p>
+);
+
+type CauseProps = Pick<ItemProps, "isPrimary" | "row"> & { readonly cause: Cause };
+
+const CauseLine = ({ cause: { text, notes = [], examples, actions }, row, isPrimary }: CauseProps) => {
+  const { language } = usePageContext();
+  const [first] = examples;
+  const advice = labelHelpActions(actions, language).flatMap((one) => (one.href === undefined ? [one.text] : []));
+  return (
+    <div class="cause">
+      <div>
+        <p>
+          {text} {first && formatStallSince(first.stall, language)}
+        </p>
+        {examples.slice(0, maxExamples).map(({ nomination }) => (
+          <p>
+            <a href={routes.nomination(nomination.id)}>{labelNominee(nomination.nominee)}</a>
+          </p>
+        ))}
+        {examples.length > maxExamples && (
+          <p class="facts">{stallMessages[language].others(examples.length - maxExamples)}</p>
+        )}
+        {!row.seat && first?.nomination.state === "returned" && first.wait.holders.map((one) => <Contact {...one} />)}
+        {[...notes, ...advice].map((note) => (
+          <p class="facts">{note}</p>
+        ))}
+      </div>
+      <div class="help">
+        <ActionList
+          actions={labelHelpActions(chooseButton(actions, first?.wait.holders ?? row.people), language)}
+          about={examples.length === 1 && first ? first.nomination.nominee.name : row.name}
+          isPrimary={isPrimary}
+        />
+      </div>
+    </div>
+  );
+};
+
+/**
+ * A cause has one button; the other actions are on the dossier's page. When the reminders are used up
+ * it hands the work over, or else phones. After today's reminder it phones.
+ */
+function chooseButton(actions: readonly HelpAction[], people: HolderRow["people"]): HelpAction[] {
+  const has = (name: HelpAction["name"]) => actions.some((action) => action.name === name);
+  const buttons = actions.filter(({ href }) => href !== undefined);
+  const calls = people.flatMap(({ phone }): HelpAction[] => (phone ? [{ name: "call", href: phoneHref(phone) }] : []));
+  if (!has("phone") && !has("remindedToday")) return buttons.slice(0, 1);
+  const remedies = buttons.filter(({ name }) => name === "address" || name === "run");
+  const handOvers = buttons.filter(({ name }) => name === "reassign" || name === "standIn");
+  return [...remedies, ...(has("phone") ? handOvers : []), ...calls, ...buttons].slice(0, 1);
+}

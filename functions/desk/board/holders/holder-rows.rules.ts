@@ -1,0 +1,60 @@
+import type { ListedNomination } from "../../../../schemas/nominations/nomination.ts";
+import type { LocalDate } from "../../../../schemas/primitives.ts";
+import { sumCounts, toOpenCount } from "../../../../schemas/rules/open-counts.rules.ts";
+import { type HeldCount, type HolderFacts, toHeldCount } from "../../../work/stalls/held-counts.rules.ts";
+import type { StalledRow } from "../desk.rules.ts";
+import { type Cause, type CauseContext, type Holder, isObstacle, listCauses } from "./causes.rules.ts";
+
+/** A holder's row of the board. Its figures follow the board's filter. */
+export type HolderRow = Holder & {
+  readonly shown: readonly HeldCount[];
+  readonly late: number;
+  readonly earliestDue: LocalDate | undefined;
+  readonly causes: readonly Cause[];
+};
+
+/** Stands for the holder of a nomination whose workflow has opened no stage. */
+export const systemHolder = "system";
+
+/** Returns the key of the row that has a nomination. */
+export function findHolderKey(nomination: ListedNomination, facts: HolderFacts): string {
+  const count = toOpenCount(nomination);
+  return count ? toHeldCount(count, facts).holder : systemHolder;
+}
+
+type Selection = {
+  readonly isShown: (count: HeldCount) => boolean;
+  readonly stalledByHolder: ReadonlyMap<string, readonly StalledRow[]>;
+};
+
+/** Obstacles come first, then the most late nominations, then the oldest. */
+export function buildHolderRows(
+  holders: readonly Holder[],
+  { isShown, stalledByHolder }: Selection,
+  context: CauseContext,
+): HolderRow[] {
+  return holders
+    .map((holder) => {
+      const shown = holder.counts.filter(isShown);
+      return {
+        ...holder,
+        shown,
+        late: sumCounts(shown.filter(({ isLate }) => isLate)),
+        earliestDue: findMostUrgent(shown)?.due,
+        causes: listCauses(holder, shown, stalledByHolder.get(holder.key) ?? [], context),
+      };
+    })
+    .filter(({ shown, causes }) => shown.length + causes.length > 0)
+    .toSorted(
+      (a, b) =>
+        Number(b.causes.some(isObstacle)) - Number(a.causes.some(isObstacle)) ||
+        b.late - a.late ||
+        (a.earliestDue ?? "9").localeCompare(b.earliestDue ?? "9") ||
+        a.name.localeCompare(b.name, "vi"),
+    );
+}
+
+export const findMostUrgent = (counts: readonly HeldCount[]): HeldCount | undefined =>
+  counts.toSorted((a, b) => Number(b.isLate) - Number(a.isLate) || (a.due ?? "9").localeCompare(b.due ?? "9"))[0];
+
+export const needsAttention = ({ late, causes }: HolderRow): boolean => late + causes.length > 0;

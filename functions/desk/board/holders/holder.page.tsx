@@ -1,0 +1,43 @@
+import { routes } from "../../../../schemas/routes/routes.ts";
+import { sumCounts } from "../../../../schemas/rules/open-counts.rules.ts";
+import { PageLinks } from "../../../platform/components/page-links.tsx";
+import { usePageContext } from "../../../platform/components/use-page-context.ts";
+import { bulkUrl } from "../../actions/bulk-action.rules.ts";
+import { deskUrl, toFilterStage } from "../desk-filter.rules.ts";
+import { DeskTable } from "../desk-table.page.tsx";
+import { deskMessages } from "../desk.messages.ts";
+import type { DeskRow } from "../desk.rules.ts";
+import { formatPileTitle } from "../pipeline.rules.ts";
+import { HolderList, type HolderListProps } from "./holder-rows.page.tsx";
+
+export type OpenedQueue = { readonly items: readonly DeskRow[]; readonly next: string | undefined };
+
+/** Renders one holder's row, and below it a page of that holder's nominations. */
+export const OpenedHolder = (props: HolderListProps & { readonly queue: OpenedQueue }) => {
+  const { language } = usePageContext();
+  const { rows, filter, queue } = props;
+  const messages = deskMessages[language];
+  const [row] = rows;
+  const stages = [...Map.groupBy(row?.shown ?? [], toFilterStage)];
+  return (
+    <>
+      <h2>{row ? messages.part(queue.items.length, sumCounts(row.shown)) : messages.noMatches}</h2>
+      <HolderList {...props} isFirst />
+      {row && stages.length > 1 && (
+        <div class="acts">
+          {stages.map(([stage, counts]) => (
+            <a href={deskUrl({ ...filter, stage }, { holder: row.key })}>
+              {formatPileTitle(stage, language)} ({sumCounts(counts)})
+            </a>
+          ))}
+        </div>
+      )}
+      {queue.items.length > 0 && <DeskTable rows={queue.items} />}
+      <PageLinks next={queue.next} />
+      <div class="acts">
+        {queue.items.length > 1 && <a href={bulkUrl(queue.items)}>{messages.holders.bulk}</a>}
+        <a href={routes.desk()}>{messages.holders.back}</a>
+      </div>
+    </>
+  );
+};

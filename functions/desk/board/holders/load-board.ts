@@ -1,0 +1,107 @@
+import type { Stall } from "../../../../schemas/nominations/stage.ts";
+import { toOpenCount } from "../../../../schemas/rules/open-counts.rules.ts";
+import { isProvincial } from "../../../../schemas/rules/provincial.rules.ts";
+import type { Deps } from "../../../ports/deps.ts";
+import { type HeldCount, toHeldCount } from "../../../work/stalls/held-counts.rules.ts";
+import type { WaitDeps } from "../../../work/stalls/load-waits.ts";
+import { loadRecordedRows, loadRowsWithStalls, type Surroundings } from "../alerts/stalled-rows.ts";
+import {
+  type DeskFilter,
+  matchesCount,
+  matchesDeskFilter,
+  matchesProvince,
+  seatKeysByHolderName,
+} from "../desk-filter.rules.ts";
+import type { DeskRow, StalledRow } from "../desk.rules.ts";
+import type { CauseContext } from "./causes.rules.ts";
+import { loadQueuePage } from "./holder-queue.ts";
+import { buildHolderRows, findHolderKey, type HolderRow } from "./holder-rows.rules.ts";
+import { type BoardRecords, loadHolders, toUncountedHolder } from "./load-holders.ts";
+
+type BoardDeps = WaitDeps & Pick<Deps, "stalls">;
+
+export type BoardFacts = {
+  readonly counts: readonly HeldCount[];
+  readonly filter: DeskFilter;
+  readonly surroundings: Surroundings & BoardRecords;
+  readonly context: CauseContext;
+};
+
+/** Each late decision costs the reads that check its signers' conflicts of interest. */
+const maxLateDecisions = 5;
+
+/** Loads the rows of all holders. The counters give their figures, and `stalls` some of their causes. */
+export async function loadAllHolders(
+  deps: BoardDeps,
+  facts: BoardFacts,
+  stalls: readonly Stall[],
+): Promise<HolderRow[]> {
+  const { counts, filter, surroundings, context } = facts;
+  const lateDecisions = new Set(counts.flatMap(({ isLate, decision }) => (isLate && decision ? [decision] : [])));
+  const awardeeIds = [...lateDecisions]
+    .slice(0, maxLateDecisions)
+    .flatMap(({ awardees }) => awardees[0]?.nominationId ?? []);
+  const [counted, recorded, allianceIds] = await Promise.all([
+    loadHolders(deps, counts, surroundings, context.language),
+    loadRecordedRows(deps, stalls, awardeeIds, surroundings),
+    findAllianceIds(deps, facts),
+  ]);
+  const stalled = selectStalled(recorded).filter(
+    ({ nomination, stall }) =>
+      matchesDeskFilter(nomination, { ...filter, name: "" }, context.now) &&
+      // A province's own season never passes to the national desk.
+      (context.isAdministrator || stall.kind !== "overdue" || !isProvincial(nomination)),
+  );
+  const stalledByHolder = Map.groupBy(stalled, ({ nomination }) => findHolderKey(nomination, toHolderFacts(facts)));
+  const uncounted = [...stalledByHolder].flatMap(([key, [first]]) =>
+    first && !counted.some((one) => one.key === key) ? [toUncountedHolder(key, first, context.language)] : [],
+  );
+  const holders = [...counted, ...uncounted];
+  const people = holders.flatMap(({ seat: role, people }) => (role ? people.map((person) => ({ person, role })) : []));
+  const named = filter.name.trim() === "" ? undefined : seatKeysByHolderName(filter, people);
+  return buildHolderRows(
+    holders.filter(({ key }) => named?.has(key) ?? true),
+    { isShown: (count) => matchesCount(count, filter, allianceIds), stalledByHolder },
+    context,
+  );
+}
+
+/** Loads one holder's row and a page of its nominations, in which it detects the causes afresh. */
+export async function loadOneHolder(deps: BoardDeps, facts: BoardFacts, key: string, cursor: string | undefined) {
+  const { filter, surroundings, context } = facts;
+  const allianceIds = await findAllianceIds(deps, facts);
+  const isShown = (count: HeldCount) => count.holder === key && matchesCount(count, filter, allianceIds);
+  const { items, next } = await loadQueuePage(deps, facts.counts.filter(isShown), {
+    cursor,
+    isOneProvince: allianceIds?.length === 1,
+  });
+  const listed = items.filter((nomination) => {
+    const count = toOpenCount(nomination);
+    return count && !isProvincial(count) && isShown(toHeldCount(count, toHolderFacts(facts)));
+  });
+  const own = facts.counts.filter(({ holder }) => holder === key);
+  const [holders, dossiers] = await Promise.all([
+    loadHolders(deps, own, surroundings, context.language),
+    loadRowsWithStalls(deps, listed, surroundings),
+  ]);
+  const stalledByHolder = new Map([[key, selectStalled(dossiers)]]);
+  return { rows: buildHolderRows(holders, { isShown, stalledByHolder }, context), queue: { items: dossiers, next } };
+}
+
+const selectStalled = (rows: readonly DeskRow[]): StalledRow[] =>
+  rows.flatMap(({ stall, ...row }) => (stall ? [{ ...row, stall }] : []));
+
+const toHolderFacts = ({ surroundings: { sessions, decisions = [] }, context: { now } }: BoardFacts) => ({
+  sessions,
+  decisions,
+  now,
+});
+
+/** Undefined without a filter by province. */
+async function findAllianceIds({ registry }: BoardDeps, { counts, filter }: BoardFacts): Promise<string[] | undefined> {
+  if (filter.province.trim() === "") return undefined;
+  const alliances = await registry.findOrganisations([...new Set(counts.map(({ allianceId }) => allianceId))]);
+  return alliances
+    .filter(({ kind, province }) => kind === "provincial-alliance" && matchesProvince(province, filter.province))
+    .map(({ id }) => id);
+}

@@ -1,0 +1,68 @@
+import { maxReminders, type WaitParty } from "../../../schemas/catalogue/reminder-policy.ts";
+import type { Decision } from "../../../schemas/decision.ts";
+import type { OpenCount } from "../../../schemas/nominations/stage.ts";
+import type { Instant } from "../../../schemas/primitives.ts";
+import type { RoleName, Seat } from "../../../schemas/registry/registry.ts";
+import { countDueReminders, deadlineFacts } from "../../../schemas/rules/deadline.rules.ts";
+import { isCountOverdue } from "../../../schemas/rules/open-counts.rules.ts";
+import { endOfDay, toLocalDate } from "../../../schemas/values/dates.ts";
+import type { SessionSummary } from "../../../schemas/votes/session.ts";
+import { deskSeat, seatKey } from "../../../schemas/work/obligation.ts";
+import { signatureWork } from "../../decisions/sign/signature-work.rules.ts";
+import { isCoveredBySession } from "../../nominations/stages/waiting.rules.ts";
+import { findResponsibleSeat, isLate } from "../task.rules.ts";
+
+/** All units that have a returned dossier count as one holder. */
+export const returnedHolder = "returned";
+
+/** A counter with whom its nominations wait for now. */
+export type HeldCount = OpenCount & {
+  /** A seat's key, the id of a vote in progress, or `returnedHolder`. */
+  readonly holder: string;
+  readonly seat?: Seat | undefined;
+  /** Set while a decision lists them. */
+  readonly decision?: Decision;
+  readonly isLate: boolean;
+};
+
+export type HolderFacts = {
+  readonly sessions: readonly SessionSummary[];
+  readonly decisions: readonly Decision[];
+  readonly now: Instant;
+};
+
+/** A counter does not change when a vote opens or a decision moves on, so those records overrule it. */
+export function toHeldCount(count: OpenCount, { sessions, decisions, now }: HolderFacts): HeldCount {
+  const { awaited, role, placeId, decisionId, mark } = count;
+  const held = { ...count, isLate: isCountOverdue(count, now) };
+  if (awaited === "revision") return { ...held, holder: returnedHolder };
+  const session = sessions.find((one) => isCoveredBySession([one], count, awaited));
+  if (session) return { ...count, holder: session.id, isLate: false };
+  const heldBy = (seat: Seat) => ({ ...held, seat, holder: seatKey(seat) });
+  if (awaited !== "decision") return heldBy({ role, organisationId: placeId });
+  const decision = decisions.find(({ id }) => id === decisionId);
+  const [work] = decision ? signatureWork({ decision, isOnHold: mark === "held" }, now) : [];
+  if (!decision || !work) return heldBy(deskSeat);
+  const due = work.deadline && mark !== "held" ? toLocalDate(work.deadline.due) : undefined;
+  return { ...heldBy(findResponsibleSeat(work) ?? deskSeat), decision, due, isLate: isLate(work, now) };
+}
+
+/** Selects what the desk's reminder names. A signature has its own, and a passed-on vote has had its last. */
+export const selectOverdueToRemind = (counts: readonly HeldCount[]): HeldCount[] =>
+  counts.filter(
+    (count) =>
+      count.isLate && count.awaited !== "decision" && !(count.awaited === "cluster-vote" && count.role === "desk"),
+  );
+
+const partyByRole: Partial<Record<RoleName, WaitParty>> = {
+  officer: "revision",
+  reviewer: "reviewer",
+  "cluster-voter": "cluster-leader",
+};
+
+/** Applies the limit of reminders to a counter. Today's is left out, because a bounced one may be repeated. */
+export function hasReminderLeft({ role, since, due = since, remindedOn = [] }: OpenCount, now: Instant): boolean {
+  const wait = { party: partyByRole[role] ?? "desk", since: endOfDay(since), due: endOfDay(due) };
+  const earlier = remindedOn.filter((day) => day < toLocalDate(now));
+  return countDueReminders(deadlineFacts(wait, now), now) + earlier.length < maxReminders;
+}

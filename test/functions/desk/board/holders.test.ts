@@ -1,0 +1,203 @@
+// @module-tag full
+
+import { parse } from "node-html-parser";
+import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
+import {
+  buildCountRowWrite,
+  type Counters,
+  addToCounters,
+  loadCountRows,
+  locateCounter,
+} from "../../../../functions/adapters/dynamodb/nominations/open-counts.ts";
+import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-table.ts";
+import { handleBulkAction } from "../../../../functions/desk/actions/handle-bulk-action.ts";
+import { showDesk } from "../../../../functions/desk/board/show-desk.ts";
+import { mapInBatches } from "../../../../functions/platform/pure/map-in-batches.ts";
+import { withRequestCache } from "../../../../functions/platform/request-cache.ts";
+import { localConfig } from "../../../../infra/local/host/local-config.ts";
+import type { Nomination } from "../../../../schemas/nominations/nomination.ts";
+import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
+import { addSeconds } from "../../../../schemas/values/dates.ts";
+import { aSignedInRequest } from "../../../support/a-request.ts";
+import { anId } from "../../../support/a-session.ts";
+import { parsePage } from "../../../support/page-reader.ts";
+import { pageReadBudget } from "../../../support/read-budget.ts";
+import { inProcessReadMeter } from "../../../support/read-meter.ts";
+import { sampleRegistry, signedInAs } from "../../../support/sample-registry.ts";
+import { realStores } from "../../../support/stored-fixture.ts";
+import { homeFixture } from "../../work/home/home-fixture.ts";
+
+const meter = inProcessReadMeter();
+let deps: Awaited<ReturnType<typeof homeFixture>>;
+const provinces = Array.from({ length: 34 }, (_, index) => index + 1);
+const dueOn = (day: number) => `2022-10-${day}T16:59:59.999Z`;
+const atProvince = (number: number) => ({
+  allianceId: `lm-${number}`,
+  province: `Tỉnh Số ${number} Bắc`,
+  holder: { role: "reviewer", organisationId: `lm-${number}` } as const,
+});
+
+/** Province 22 is the worst, although the others' dossiers fell due earlier. The last twelve are on time. */
+const countLate = (province: number) => (province === 22 ? 60 : province > 22 ? 0 : 3 + (province % 7));
+
+beforeAll(async () => {
+  deps = await homeFixture(meter.through);
+  const alliance = sampleRegistry.organisations.find(({ id }) => id === "lm-kon-tum");
+  await deps.importRegistryFile(
+    RegistryFile.parse({
+      organisations: provinces.map((n) => ({
+        ...alliance,
+        id: `lm-${n}`,
+        name: `Liên minh ${n}`,
+        province: atProvince(n).province,
+      })),
+      people: provinces.map((n) => ({
+        id: `p-${n}`,
+        name: "Rơ Châm Thị Duyệt",
+        email: `p${n}@lm.example`,
+        phone: `02400000${n + 10}`,
+      })),
+      roles: provinces.map((n) => ({ ...atProvince(n).holder, personId: `p-${n}`, from: "2021-01-01" })),
+    }),
+  );
+  await deps.registry.savePhone("hoa", "0912345678");
+  const returned = {
+    state: "returned",
+    holder: { role: "officer", organisationId: "htx-po-ko" },
+    due: dueOn(20),
+  } as const;
+  const all: Partial<Nomination>[] = [
+    ...provinces.flatMap((n) => [
+      ...Array.from({ length: countLate(n) }, () => ({ ...atProvince(n), due: dueOn(n === 22 ? 20 : 19) })),
+      { ...atProvince(n), due: dueOn(28) },
+    ]),
+    { ...atProvince(22), ...returned },
+    { ...atProvince(1), ...returned },
+  ];
+  await mapInBatches([...all.entries()], ([index, one]) => deps.waitAt(index + 1, "province-review", one));
+  deps.setNow("2022-10-21T03:00:00.000Z");
+});
+afterAll(() => deps.close());
+
+const requestWith = (query: string) => aSignedInRequest(signedInAs("desk"), { query: new URLSearchParams(query) });
+const openBoard = async (query = "") => parse(String((await showDesk(deps, requestWith(query))).body));
+const readHeadings = async (query = "") =>
+  (await openBoard(query)).querySelectorAll(".holders h3").map((one) => one.text.trim());
+const remind = (holder: string, through: Parameters<typeof handleBulkAction>[0] = deps) => {
+  const form = new URLSearchParams({ act: "remind", holder });
+  return withRequestCache(() =>
+    handleBulkAction(through, aSignedInRequest(signedInAs("desk"), { method: "POST", form })),
+  );
+};
+/** Undoes the test's writes and its clock. */
+function restoreAfterTest() {
+  const [restore, now] = [deps.keep(), deps.clock.now()];
+  const sentBefore = deps.mails.length;
+  onTestFinished(() => {
+    restore();
+    deps.setNow(now);
+  });
+  return () => deps.mails.slice(sentBefore);
+}
+
+it("gives every province its true count, worst first, and folds all after the eighth", async () => {
+  const board = await openBoard();
+  expect(board.querySelector("#stalled")?.text).toBe("188 hồ sơ quá hạn ở 23 nơi");
+  const headings = await readHeadings();
+  for (const n of provinces.filter(countLate))
+    expect(headings).toContain(`Tỉnh Số ${n} Bắc ${countLate(n)} quá hạn, lâu nhất ${n === 22 ? 1 : 2} ngày`);
+  const unfolded = board.querySelectorAll("section > .holders > li");
+  expect(unfolded).toHaveLength(8);
+  expect(unfolded[0]?.text).toMatch(/Tỉnh Số 22.*Duyệt · 0240 000 032.*Tỉnh chưa thẩm định.*Nhắc cả 60 hồ sơ/su);
+  expect(board.text).toContain("Đúng hạn: 12 nơi, 12 hồ sơ");
+});
+
+it("gives the desk's and the administrator's home pages the board's total", async () => {
+  for (const who of ["desk", "admin"]) expect(await deps.rows(who)).toContain("Đôn đốc nơi đang giữ: 188 hồ sơ");
+});
+
+it("shows one province's share of each row, while a button still counts all that it sends", async () => {
+  expect(await readHeadings("province=so 22")).toEqual([
+    "Tỉnh Số 22 Bắc 60 quá hạn, lâu nhất 1 ngày",
+    "Đơn vị bổ sung 1 quá hạn, lâu nhất 1 ngày",
+  ]);
+  expect((await openBoard("province=so 22")).text).toContain("Nhắc cả 2 hồ sơ");
+});
+
+it("opens a row into all its dossiers, page by page", async () => {
+  const first = await openBoard("holder=reviewer@lm-22");
+  const second = await openBoard(
+    first.querySelector("a[rel=next]")!.getAttribute("href")!.split("?")[1]! + "&holder=reviewer@lm-22",
+  );
+  const ids = [first, second].flatMap((page) =>
+    page.querySelectorAll("tbody th a").map((one) => one.getAttribute("href")),
+  );
+  expect([ids.length, new Set(ids).size]).toEqual([61, 61]);
+});
+
+it("names the units and their phones in the opened row of returned dossiers", async () => {
+  const rows = (await openBoard("holder=returned")).querySelectorAll("tbody tr");
+  expect(rows.map(({ text }) => text)).toEqual(Array(2).fill(expect.stringContaining("0912 345 678")));
+});
+
+it("reminds a holder of all that is late in one email, once a day", async () => {
+  const listSent = restoreAfterTest();
+  expect((await remind("reviewer@lm-22")).headers).toEqual({ location: "/desk?said=reminded" });
+  expect((await remind("reviewer@lm-22")).headers?.["location"]).toContain("said=enough");
+  expect(listSent()).toMatchObject([{ to: { personId: "p-22" }, subject: expect.stringContaining(": 60 hồ sơ") }]);
+  expect((await openBoard()).querySelector(".holders > li")?.text).toMatch(/Đã nhắc 21\/10.*Gọi điện/su);
+});
+
+it("names all in the email although time ran out before each had recorded it", async () => {
+  const listSent = restoreAfterTest();
+  const save: typeof deps.nominations.save = async (change) => {
+    const saved = await deps.nominations.save(change);
+    deps.setNow(addSeconds(deps.clock.now(), 1));
+    return saved;
+  };
+  await remind("reviewer@lm-22", { ...deps, nominations: { ...deps.nominations, save } });
+  expect(listSent()).toMatchObject([{ subject: expect.stringContaining(": 60 hồ sơ") }]);
+  const reminded = (await deps.nominations.countOpen()).filter(({ remindedOn }) => remindedOn);
+  expect(reminded).toMatchObject([{ count: 12 }]);
+});
+
+it("offers no second reminder to the units, and a hand-over once a seat's reminders are used up", async () => {
+  const listSent = restoreAfterTest();
+  await remind("returned");
+  expect(listSent()).toMatchObject([{ to: { personId: "hoa" } }]);
+  expect((await openBoard("stage=returned")).querySelector(".holders form")).toBeNull();
+  deps.setNow("2022-10-25T03:00:00.000Z");
+  expect((await remind("reviewer@lm-1")).headers).toEqual({ location: "/desk?said=enough" });
+  const href = (await openBoard("province=so 1 bac")).querySelector(".help a")!.getAttribute("href")!;
+  expect(parsePage(await handleBulkAction(deps, requestWith(href.split("?")[1]!))).text).toContain("Chuyển 4 hồ sơ");
+});
+
+it("refuses a holder that is no seat, and opens no list for it", async () => {
+  await expect(remind("<b>@")).rejects.toThrow("not a seat");
+  expect((await openBoard("holder=<b>@")).text).toContain("Không có hồ sơ nào khớp");
+});
+
+it("stays within its requests with 30,000 open nominations in the counters, and reads no list of them", async () => {
+  restoreAfterTest();
+  const one = (await deps.nominations.find(anId("n", 1)))!;
+  const rows: Record<string, Counters> = {};
+  for (const n of provinces)
+    for (let day = 0; day < 300; day += 1) {
+      const [since, due] = [day, day + 7].map((days) => addSeconds("2022-01-01T03:00:00.000Z", days * 86_400));
+      addToCounters(rows, locateCounter({ ...one, ...atProvince(n), since: since!, due }), 3);
+    }
+  const table = dynamoWorkTable(localConfig.tables.work);
+  const stored = await loadCountRows(table);
+  await mapInBatches(Object.entries(rows), ([id, counters]) =>
+    table.write([buildCountRowWrite(id, counters, stored.get(id))]),
+  );
+  const stores = { ...deps, ...realStores(deps.clock) };
+  for (const query of ["", "province=so 22", "frozen=yes", "overdue=yes", "holder=reviewer@lm-22"]) {
+    const reads = await meter.measure(async () => {
+      const { text } = parsePage(await withRequestCache(() => showDesk(stores, requestWith(query))));
+      expect(text).toContain(query.startsWith("holder") ? "900 hồ sơ" : "30600 Tỉnh thẩm định");
+    });
+    expect(reads.requests, query).toBeLessThanOrEqual(pageReadBudget.requests);
+    expect(reads.items, query).toBeLessThanOrEqual(pageReadBudget.items);
+  }
+});
