@@ -1,6 +1,7 @@
-import type { Decision, IssuedDocument, LegalTerms } from "../../../schemas/decision.ts";
+import type { Decision, IssuedDocument } from "../../../schemas/decision.ts";
 import type { DocumentMode } from "../../../schemas/documents/document.ts";
 import { buildLegalRegister } from "../../../schemas/law/legal-register.rules.ts";
+import type { LegalTerms } from "../../../schemas/law/legal-terms.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { CouncilResult } from "../../nominations/letters/bases.rules.ts";

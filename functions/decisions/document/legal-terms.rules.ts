@@ -1,9 +1,9 @@
 import { awardNameOn, listAwardNames } from "../../../schemas/catalogue/award-names.ts";
 import type { AwardCode, NomineeKind } from "../../../schemas/catalogue/awards.ts";
 import { prizeRoundingDong } from "../../../schemas/catalogue/prizes.ts";
-import type { LegalTerms } from "../../../schemas/decision.ts";
 import { catalogueRegister, selectLegalRows } from "../../../schemas/law/legal-register.rules.ts";
 import type { LegalRegister } from "../../../schemas/law/legal-register.ts";
+import type { LegalTerms } from "../../../schemas/law/legal-terms.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import { isInForce } from "../../../schemas/values/dates.ts";
 import type { VoteRegulation } from "../../../schemas/votes/vote-regulation.ts";

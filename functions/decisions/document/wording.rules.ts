@@ -1,4 +1,5 @@
-import type { Decision, LegalTerms } from "../../../schemas/decision.ts";
+import type { Decision } from "../../../schemas/decision.ts";
+import type { LegalTerms } from "../../../schemas/law/legal-terms.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { SeasonKind } from "../../../schemas/registry/registry.ts";
 import { formatAwardeeKinds, formatGrantPhrase, formatMerits } from "../../nominations/letters/grant.rules.ts";

@@ -1,0 +1,14 @@
+import * as z from "zod";
+import { NonEmptyString, PositiveInt } from "../primitives.ts";
+
+/** The laws cited and the prize per awardee. A prize is absent if its amount is not confirmed. */
+export const LegalTerms = z.object({
+  bases: z.array(NonEmptyString),
+  /** The printed name of an award that was renamed. If absent, its oldest name was printed. */
+  awardName: NonEmptyString.optional(),
+  prizeDong: z.object({
+    collective: PositiveInt.optional(),
+    individual: PositiveInt.optional(),
+  }),
+});
+export type LegalTerms = z.infer<typeof LegalTerms>;
