@@ -116,7 +116,6 @@ export type Deps = {
   readonly opinionEncryptor: TranscriptionEncryptor;
   readonly readClaimedDocument: ClaimedDocumentReader;
   readonly readSignature: SignatureReader;
-  /** Reads what the certificates of a PDF's intact signatures claim. */
   readonly readTable: SpreadsheetReader;
   readonly readWordText: WordTextReader;
   readonly receipts: ReceiptStore;

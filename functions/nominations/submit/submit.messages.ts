@@ -28,7 +28,7 @@ export const submitMessages = defineMessages({
       invite: "Hôm nay là hạn cuối mà còn tệp đang kiểm tra. Hãy bấm nộp ngay để hệ thống ghi nhận giờ nộp.",
       recorded: (at: string) => `Hồ sơ chưa được nộp, nhưng đã ghi nhận lần bấm nộp trong hạn lúc ${at}`,
       pressAgain: (until: string) =>
-        `Khi tệp kiểm tra xong, hãy bấm nộp lần nữa trước ${until}. Lần đó vẫn được tính là đúng hạn, nếu ông/bà không sửa nội dung và không gửi thêm tệp.`,
+        `Khi tệp kiểm tra xong, hãy bấm nộp lần nữa, chậm nhất ${until}. Lần đó vẫn được tính là đúng hạn, nếu ông/bà không sửa nội dung và không gửi thêm tệp.`,
     },
     act: "Nộp hồ sơ",
     actAgain: "Nộp lại hồ sơ",
