@@ -14,7 +14,7 @@ export type HolderRow = Holder & {
 };
 
 /** Stands for the holder of a nomination whose workflow has opened no stage. */
-export const systemHolder = "system";
+const systemHolder = "system";
 
 /** Returns the key of the row that has a nomination. */
 export function findHolderKey(nomination: ListedNomination, facts: HolderFacts): string {
