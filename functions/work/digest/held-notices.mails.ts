@@ -65,6 +65,9 @@ export function summariseNotices(held: readonly Mail[], detail: DigestDetail, pu
   });
 }
 
+export const findButtonUrl = ({ text }: Mail, publicUrl: string): string | undefined =>
+  text.split("\n").findLast((line) => line.startsWith(`${publicUrl}/`));
+
 /** Leads to the emails' common page, or else to the list that holds their pages. */
 function buildButtons(
   kind: MailKind,
@@ -72,7 +75,7 @@ function buildButtons(
   { maxNames }: DigestDetail,
   publicUrl: string,
 ): MailBlock[] {
-  const urls = mails.map(({ text }) => text.split("\n").findLast((line) => line.startsWith(`${publicUrl}/`)));
+  const urls = mails.map((mail) => findButtonUrl(mail, publicUrl));
   const commonUrl = new Set(urls).size === 1 ? urls[0] : undefined;
   // No page lists a province's decisions, so each keeps its own link.
   if (kind === "province-awarded")

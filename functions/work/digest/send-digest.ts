@@ -10,6 +10,7 @@ import { loadTasks } from "../records/load-tasks.ts";
 import type { WorkDeps } from "../records/work-deps.ts";
 import { dailyDigestId, buildDailyDigestMail } from "./digest.mails.ts";
 import { isUntold, type LastDigest, listRecentNews, selectDigest } from "./digest.rules.ts";
+import { selectOutdatedNews } from "./outdated-news.ts";
 
 export type DailyDigestDeps = WorkDeps & Pick<Deps, "mailer" | "mailRecords" | "publicUrl">;
 
@@ -102,15 +103,13 @@ const sendDigest = async (deps: DailyDigestDeps, to: Person, last: LastDigest, o
   const { clock, mailer, mailRecords, publicUrl, registry } = deps;
   const now = clock.now();
   const seats = await registry.listSeatsByPerson(to.id, toLocalDate(now));
-  const [{ rows }, held] = await Promise.all([
+  const [{ rows }, allHeld] = await Promise.all([
     loadTasks(deps, { person: to, seats }),
     mailRecords.listHeldForDigest(to.id),
   ]);
-  // The news was for the holder of a seat, and its links would no longer open.
-  if (seats.length === 0 && held.length > 0 && (await registry.findPerson(to.id))) {
-    await mailer.dropHeld(held);
-    return false;
-  }
+  const outdated = await selectOutdatedNews(deps, { person: to, seats }, allHeld);
+  if (outdated.length > 0) await mailer.dropHeld(outdated);
+  const held = allHeld.filter((one) => !outdated.includes(one));
   const id = dailyDigestId(to.id, toLocalDate(now)) + (occasion === undefined ? "" : `-${occasion}`);
   const mail = buildDailyDigestMail({ id, to, publicUrl, now }, selectDigest(rows, last, now), held);
   if (mail) await mailer.sendDigest(held, { ...mail, recentNews: listRecentNews(rows, now) });

@@ -5,6 +5,7 @@ import { dynamoWorkTable } from "../../../../functions/adapters/dynamodb/work-ta
 import { sendDigestsForHeldMails } from "../../../../functions/work/digest/send-digest.ts";
 import { localConfig } from "../../../../infra/local/host/local-config.ts";
 import type { Mail, MailRecord } from "../../../../schemas/messaging/mail.ts";
+import { anId } from "../../../support/a-session.ts";
 import { homeFixture } from "../home/home-fixture.ts";
 import { play } from "../season-events.ts";
 
@@ -19,21 +20,56 @@ const newsFor = (personId: string): Mail => ({
   mayWait: true,
 });
 
+type Fixture = Awaited<ReturnType<typeof homeFixture>>;
+
+const hold = (deps: Fixture, news: readonly Mail[]) =>
+  dynamoWorkTable(localConfig.tables.work).write(buildOutboxWrites(news, deps.clock.now()));
+
+/** Returns the ids of the held emails that were dropped. */
+async function sendDigests(deps: Fixture): Promise<string[]> {
+  const dropped: MailRecord[] = [];
+  const dropHeld = (held: readonly MailRecord[]) => Promise.resolve(void dropped.push(...held));
+  const mailRecords = dynamoMailRecords(dynamoWorkTable(localConfig.tables.work));
+  await sendDigestsForHeldMails({ ...deps, mailer: { ...deps.mailer, dropHeld }, mailRecords }, () => false);
+  return dropped.map(({ id }) => id).sort();
+}
+
 it("sends no held news to somebody whose last seat has ended meanwhile", async ({ onTestFinished }) => {
   const deps = await homeFixture();
   onTestFinished(() => deps.close());
   deps.setNow("2022-10-11T01:00:00.000Z");
-  const news = ["lan", "hoa", "deputy-without-account"].map(newsFor);
-  const table = dynamoWorkTable(localConfig.tables.work);
-  await table.write(buildOutboxWrites(news, deps.clock.now()));
+  await hold(deps, ["lan", "hoa", "deputy-without-account"].map(newsFor));
   await play(deps, { act: "leave", personId: "lan" }, 1);
 
-  const dropped: MailRecord[] = [];
-  const dropHeld = (held: readonly MailRecord[]) => Promise.resolve(void dropped.push(...held));
-  await sendDigestsForHeldMails(
-    { ...deps, mailer: { ...deps.mailer, dropHeld }, mailRecords: dynamoMailRecords(table) },
-    () => false,
-  );
+  expect(await sendDigests(deps)).toEqual(["news-for-lan"]);
   expect(deps.mails.map(({ to }) => to.personId).sort()).toEqual(["deputy-without-account", "hoa"]);
-  expect(dropped.map(({ id }) => id)).toEqual(["news-for-lan"]);
+});
+
+it("leaves out the held news whose page none of a person's present seats can open", async ({ onTestFinished }) => {
+  const deps = await homeFixture();
+  onTestFinished(() => deps.close());
+  await deps.waitAt(1, "appraisal");
+  await deps.waitAt(2, "appraisal", { ownerId: "htx-former" });
+  await deps.waitAt(3, "council-vote", { award: "MERIT_CHAIR" });
+  await deps.startVote(1, "council");
+  deps.setNow("2022-10-11T01:00:00.000Z");
+  const paths = {
+    "own-dossier": `/nominations/${anId("n", 1)}`,
+    "public-page": "/receipts",
+    "former-dossier": `/nominations/${anId("n", 2)}`,
+    "former-entry": `/earlier-awards/${anId("e", 1)}`,
+    "former-session": `/sessions/${anId("s", 1)}`,
+  };
+  await hold(
+    deps,
+    Object.entries(paths).map(([id, path]) => ({
+      ...newsFor("hoa"),
+      id,
+      text: `Kính gửi,\n\n${deps.publicUrl}${path}`,
+    })),
+  );
+
+  expect(await sendDigests(deps)).toEqual(["former-dossier", "former-entry", "former-session"]);
+  const { text } = deps.mails.find(({ kind, to }) => kind === "daily" && to.personId === "hoa")!;
+  expect(Object.values(paths).filter((path) => text.includes(path))).toEqual([paths["own-dossier"], "/receipts"]);
 });

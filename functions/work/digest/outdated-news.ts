@@ -1,0 +1,43 @@
+import type { MailRecord } from "../../../schemas/messaging/mail.ts";
+import { routes } from "../../../schemas/routes/routes.ts";
+import { mapInBatches } from "../../platform/pure/map-in-batches.ts";
+import type { Viewer } from "../../platform/pure/page-context.ts";
+import { canReadNomination, findDeskSeat, findViewerSeat } from "../../platform/pure/permissions.ts";
+import type { Deps } from "../../ports/deps.ts";
+import { maySeeSession } from "../../votes/session/session-body.rules.ts";
+import { findButtonUrl } from "./held-notices.mails.ts";
+
+type NewsDeps = Pick<Deps, "nominations" | "publicUrl" | "registry" | "taskSources">;
+
+/** Selects the held emails that were meant for a seat which their recipient has left, so that their links no longer open. */
+export async function selectOutdatedNews(
+  deps: NewsDeps,
+  viewer: Viewer,
+  held: readonly MailRecord[],
+): Promise<readonly MailRecord[]> {
+  if (held.length === 0 || findDeskSeat(viewer)) return [];
+  // A deputy is not in the registry, and never had a seat.
+  if (viewer.seats.length === 0) return (await deps.registry.findPerson(viewer.person.id)) ? held : [];
+  const opens = await mapInBatches(held, ({ waiting }) =>
+    mayOpen(deps, viewer, (waiting && findButtonUrl(waiting, deps.publicUrl))?.slice(deps.publicUrl.length) ?? ""),
+  );
+  return held.filter((_, index) => !opens[index]);
+}
+
+async function mayOpen({ nominations, registry, taskSources }: NewsDeps, viewer: Viewer, path: string) {
+  const id = path.slice(path.lastIndexOf("/") + 1);
+  if (path === routes.nomination(id)) {
+    const nomination = await nominations.find(id);
+    return !nomination || canReadNomination(viewer, nomination);
+  }
+  if (path === routes.session(id)) {
+    const session = await taskSources.findSessionHead(id);
+    const season = session && (await registry.findSeason(session.seasonId));
+    if (!session || !season) return true;
+    const cluster = session.clusterId && (await registry.findCluster(session.clusterId, season.year));
+    return maySeeSession(viewer, session, cluster ? [cluster] : []);
+  }
+  if (path !== routes.earlierAward(id) || findViewerSeat(viewer, ["reviewer"])) return true;
+  const entries = viewer.seats.map(({ organisationId }) => taskSources.findEarlierAward(organisationId, id));
+  return (await Promise.all(entries)).some(Boolean);
+}
