@@ -108,6 +108,9 @@ function choose(control: Control, filling: Filling, isWrong: boolean, taken: Set
   // The sample files carry no digital signature.
   if (options.includes("scan")) return ["scan"];
   if (name.startsWith("rank-")) {
+    // A conference may pass over a nominee who has the votes, and must then give its reason.
+    const mayDepart = filling.form.controls.some((one) => one.name === "departure");
+    if (mayDepart && !isWrong && chooser.chance(`${name} departs`, 0.5)) return options.slice(-1);
     const rank = options.find((option) => !taken.has(option)) ?? options.at(-1)!;
     taken.add(rank);
     return [rank];

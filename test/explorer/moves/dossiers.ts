@@ -8,7 +8,7 @@ import { uploadInHaste } from "./uploads.ts";
 import { walk } from "./walk.ts";
 
 /** A driver throws a plain error when the product refuses it, which a disturbance may rightly cause. */
-async function drive<Result>(play: Play, action: () => Promise<Result>) {
+export async function drive<Result>(play: Play, action: () => Promise<Result>) {
   try {
     return await action();
   } catch (error) {
@@ -20,12 +20,13 @@ async function drive<Result>(play: Play, action: () => Promise<Result>) {
   }
 }
 
+/** Returns the id of the draft, unless the product refuses it. */
 export async function nominate(play: Play, move: Extract<Move, { move: "nominate" }>) {
   const { world } = play;
   const { unit, season, person, isDraft = false } = move;
   const award = move.award as AwardCode;
   const officer = findPerson(world, `officer@${unit}`);
-  if (!officer) return;
+  if (!officer) return undefined;
   world.tell(`As ${describePerson(world, officer)}, draft ${award} in ${season} for ${person ?? "the unit"}`);
   const id = await drive(play, () =>
     draftNomination(world.host.url, {
@@ -41,6 +42,7 @@ export async function nominate(play: Play, move: Extract<Move, { move: "nominate
     }),
   );
   if (id !== undefined) await completeDossier(play, id, !isDraft);
+  return id;
 }
 
 /** Scores a draft or a returned dossier, uploads what it lacks and, if asked to, submits it. */

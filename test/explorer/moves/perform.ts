@@ -4,16 +4,16 @@ import { checkLists } from "../invariants/counts.ts";
 import { checkHome, checkTaskPage } from "../invariants/offers.ts";
 import { describePerson, findByAddress, findPerson, seatHolders } from "../world/directory.ts";
 import { needsLink } from "../world/routes.ts";
+import { submitAtClosing } from "./closing-night.ts";
 import { completeDossier, nominate } from "./dossiers.ts";
 import { openHome, pressButton, sendsEmail, standingKinds } from "./home.ts";
 import { filePaper } from "./papers.ts";
 import type { Play } from "./play.ts";
 import type { Intent, Move } from "./step.ts";
+import { wait } from "./wait.ts";
 import { walk } from "./walk.ts";
 
 type MoveOf<Name> = Extract<Move, { move: Name }>;
-
-const hourMs = 3_600_000;
 
 export async function perform(play: Play, move: Exclude<Move, MoveOf<"finish">>): Promise<void> {
   // The demo's drivers keep their sign-ins, which an earlier step may have ended.
@@ -26,9 +26,12 @@ export async function perform(play: Play, move: Exclude<Move, MoveOf<"finish">>)
     case "email":
       return followEmail(play, move);
     case "nominate":
-      return nominate(play, move);
+      await nominate(play, move);
+      return;
     case "submit":
       return completeDossier(play, move.nomination, true);
+    case "submit-at-closing":
+      return submitAtClosing(play, move.unit);
     case "send-tab":
       return play.world.tabs.get(move.tab)?.();
     case "wait":
@@ -97,19 +100,6 @@ async function followEmail(play: Play, move: MoveOf<"email"> & Intent) {
   const page = await browser.open(link.path);
   world.tell(`As ${email.to}, open ${link.path} in the email “${email.subject}” → ${page.status}`);
   await walk(play, browser, page, move);
-}
-
-/** Reads the new emails every hour, because their links may rightly expire before the wait ends. */
-async function wait({ world, settle }: Play, hours: number) {
-  const { clock } = world.host;
-  world.tell(`Let ${hours} hours pass`);
-  const endMs = clock.now() + hours * hourMs;
-  const firstMs = Math.ceil(clock.now() / hourMs) * hourMs + 60_000;
-  const errors: unknown[] = [];
-  for (let dueMs = firstMs; dueMs < endMs; dueMs += hourMs)
-    clock.at(dueMs, () => settle().catch((error: unknown) => errors.push(error)));
-  await clock.advance(endMs - clock.now());
-  if (errors.length > 0) throw errors[0];
 }
 
 async function callRoll({ world, chooser }: Play) {

@@ -41,6 +41,7 @@ const Action = z.discriminatedUnion("move", [
     isDraft: z.boolean().optional(),
   }),
   z.object({ move: z.literal("submit"), nomination: z.string() }),
+  z.object({ move: z.literal("submit-at-closing"), unit: z.string() }),
   z.object({ move: z.literal("send-tab"), tab: z.string() }),
   z.object({ move: z.literal("wait"), hours: z.number().positive().max(2400) }),
   z.object({ move: z.literal("switch-seal-mode") }),

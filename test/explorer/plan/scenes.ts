@@ -1,5 +1,6 @@
 import { getAward, type AwardCode } from "../../../schemas/catalogue/awards.ts";
 import type { Season } from "../../../schemas/registry/registry.ts";
+import { formatShortDate } from "../../../schemas/values/dates.ts";
 import { byId, type Chooser, subChooser } from "../chooser.ts";
 import { chooseName, inventName } from "../forms/answers.ts";
 import type { Intent, Move } from "../moves/step.ts";
@@ -39,6 +40,7 @@ function pickProvince(world: World, chooser: Chooser, award: AwardCode) {
     "season",
     world.records.all("season").filter(({ allianceId, awards }) => allianceId !== undefined && awards.includes(award)),
     byId,
+    ({ closes }) => (closes < world.today() ? 0.05 : 1),
   );
   const allianceId = season?.allianceId ?? "";
   const units = chooser.order("units", unitsOf(world, allianceId), byId);
@@ -169,6 +171,15 @@ const assistedScene: Scene = (world, chooser) => {
   return [[visit(reviewer, `${goal}?season=${season}&award=COMMENDATION&unit=${units[0]?.id}`, { goal })]];
 };
 
+/** A province opens a season for one day, and a unit submits in its last minute. */
+const closingNightScene: Scene = (world, chooser) => {
+  if (!world.traits.includes("scan-lag")) return [];
+  const { units, reviewer } = pickProvince(world, chooser, "COMMENDATION");
+  const today = [formatShortDate(world.today())];
+  const season = { name: [`Đợt xét ngày ${today[0]}`], kind: ["thematic"], opens: today, closes: today };
+  return [[send(reviewer, "/province/seasons", season), { move: "submit-at-closing", unit: units[0]?.id ?? "" }]];
+};
+
 const newcomerScene: Scene = () => [[visit(undefined, "/join", { goal: "/join" })]];
 
 const campaignScene: Scene = () => [[visit(desk, "/campaigns/new", { goal: "/campaigns/new" })]];
@@ -192,7 +203,10 @@ const aftermathScene: Scene = (world, chooser) => {
           goal: "/submissions/{id}/bundle",
         }),
       ),
-      ...pick("decision", "published").map(({ id }) => send(desk, `/decisions/${id}/amend/${act}`)),
+      ...pick("decision", "published").flatMap(({ id }) => [
+        send(desk, `/decisions/${id}/amend/${act}`),
+        visit(desk, `/decisions/${id}`, { goal: "/decisions/{id}/awardees.xlsx" }),
+      ]),
     ],
   ];
 };
@@ -291,6 +305,7 @@ const scenes: Record<string, Scene> = {
   ],
   unreviewed: (world, chooser) => nationalScene(["MERIT_BCH", "MEDAL_COOP"])(world, chooser).slice(0, 1),
   aftermath: aftermathScene,
+  closingNight: closingNightScene,
 };
 export const sceneNames = Object.keys(scenes);
 

@@ -36,6 +36,7 @@ export type Invariant =
   | "a nominee counts once"
   | "uploads are kept"
   | "a signed paper can be filed"
+  | "a timely press counts"
   | "texts are whole"
   | "everything finishes";
 

@@ -154,6 +154,17 @@ export const ofRecords: Disturbances = {
       nomination?.writing &&
       ["details", "confirm"].map((part) => send(nomination.writing?.personId, `/nominations/${id}/${part}`)),
   ],
+  "ask for the invitation to another vote": [
+    20,
+    ({ world, waiting, person }) => {
+      const own = world.records
+        .all("session")
+        .filter(({ state, electorate }) => state === "open" && electorate.some((one) => one.personId === person?.id));
+      if (waiting.kind !== "session" || !person || own.length < 2) return false;
+      const toBallot = { ...ballot, to: person.email, goal: ballot.link, sending: "once" } as const;
+      return [toBallot, { ...toBallot, fields: { session: [] } }];
+    },
+  ],
   "name a deputy": [5, (aim) => besideBallot(aim, "deputy")],
   "ask the unit from a ballot": [
     8,
@@ -180,6 +191,13 @@ export const ofRecords: Disturbances = {
       kind === "decision"
         ? [visit(desk, `/decisions/${id}`, { goal: "/decisions/{id}/remind" })]
         : kind === "nomination" && [visit(desk, `/nominations/${id}`, { goal: "/desk/nominations/{id}/remind" })],
+  ],
+  "remind a holder of all that is overdue": [
+    6,
+    ({ world, nomination, isProvincial }) => {
+      const isLate = !isProvincial && Date.parse(nomination?.due ?? "") < world.host.clock.now();
+      return isLate && [visit(desk, "/desk", { goal: "/desk/several", fields: { holder: [] }, sending: "once" })];
+    },
   ],
   "let days pass": [1.5, ({ chooser }) => [{ move: "wait", hours: 24 * chooser.integer("days", 3, 12) }]],
 };

@@ -1,0 +1,40 @@
+import { closeBrowsers } from "../../../infra/scenarios/demo/browser.ts";
+import { submitNomination, uploadFiles } from "../../../infra/scenarios/demo/steps/nominate.ts";
+import { createSampleScan } from "../../../infra/scenarios/demo/steps/submission.ts";
+import { inventName } from "../forms/answers.ts";
+import { textOf } from "../forms/page.ts";
+import { allianceOf, findPerson } from "../world/directory.ts";
+import { drive, nominate } from "./dossiers.ts";
+import type { Play } from "./play.ts";
+import { hourMs, wait } from "./wait.ts";
+
+/** In the last minute of a season, an officer presses Submit while a file is being checked. That press is on time. */
+export async function submitAtClosing(play: Play, unit: string): Promise<void> {
+  const { world, chooser } = play;
+  const { clock, url } = world.host;
+  const today = world.today();
+  const season = world.records
+    .all("season")
+    .find(({ closes, allianceId }) => closes === today && allianceId === allianceOf(world, unit)?.id);
+  // The check of the draft's own files takes two of the last three minutes.
+  const leftMs = Date.parse(`${today}T23:57:05+07:00`) - clock.now();
+  if (!season || leftMs <= 0) return;
+  await wait(play, leftMs / hourMs);
+  closeBrowsers();
+  const nominee = { unit, person: inventName(chooser), award: "COMMENDATION" };
+  const id = await nominate(play, { move: "nominate", ...nominee, season: season.id, isDraft: true });
+  const officer = findPerson(world, `officer@${unit}`);
+  if (id === undefined || !officer) return;
+  const letter = { slot: "submission-letter", ...(await createSampleScan("submission-letter")) } as const;
+  const submit = () => drive(play, () => submitNomination(url, id, officer.email));
+  world.tell("upload the letter at 23:59, press Submit at once, and press it again at 00:01");
+  await drive(play, () => uploadFiles(url, id, officer.email, [letter]));
+  await submit();
+  await world.finishScans();
+  await submit();
+  if (world.records.find("nomination", id)?.state !== "draft") return;
+  // Something else may rightly stop it, such as a seat that ended at midnight.
+  const page = await (await world.browsers.signIn(officer))?.open(`/nominations/${id}/submit`);
+  if (textOf(page?.main).includes("đã hết hạn nhận hồ sơ"))
+    world.fail("a timely press counts", "late", `${id} is refused as late, although only a scan stopped it in time`);
+}
