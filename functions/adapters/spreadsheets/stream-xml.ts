@@ -5,6 +5,8 @@ import { Refusal } from "../inspection/refusal.ts";
 import { streamZipEntry, type ZipEntry } from "../inspection/zip-entries.ts";
 import type { TableBudget } from "./table-limits.ts";
 
+// Sheets are streamed because SheetJS loads a whole workbook, and 60,000 rows would take 142 MB.
+
 export type AttributeReader = (name: string) => string | undefined;
 
 /** Callbacks for XML elements, named without their namespace prefix. */

@@ -8,7 +8,11 @@ import { codeRoot, fontsFolder } from "../../../../infra/installation.ts";
 
 /*
  * Writes the fonts and their coverage table. The argument is a `node_modules` folder with
- * the packages that `fonts/NOTICE.md` lists.
+ * the packages that `fonts/NOTICE.md` lists. They are not dependencies, because the Chinese one alone is 68 MB.
+ *
+ *   pip install fonttools
+ *   npm install --prefix ../fonts <the packages>
+ *   node test/functions/adapters/pdf/make-fonts.ts ../fonts/node_modules
  */
 const packages = process.argv[2] ?? "node_modules";
 
