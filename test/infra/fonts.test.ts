@@ -8,8 +8,8 @@ it("gives the fonts to exactly the functions that draw a PDF", () => {
   // Handlers that draw the same document share their list of providers in a file beside them.
   const withNeighbours = (path: string) => [
     path,
-    ...[...readFileSync(path, "utf8").matchAll(/(?:Providers|Dependencies)[^;]*from "(\.\/[^"]+)"/gu)].map(([, name = ""]) =>
-      join(dirname(path), name),
+    ...[...readFileSync(path, "utf8").matchAll(/(?:Providers|Dependencies)[^;]*from "(\.\/[^"]+)"/gu)].map(
+      ([, name = ""]) => join(dirname(path), name),
     ),
   ];
   const drawsPdf = (path: string) =>

@@ -53,7 +53,7 @@ describe("a dossier whose scan outlasts the closing day", () => {
     const { officer, press } = await uploadLastDocument();
     const { status, text } = await press();
     expect([status, (await officer.read()).state]).toEqual([409, "draft"]);
-    expect(text).toContain("bấm nộp lần nữa trước 23:58, thứ Sáu, 16/12/2022");
+    expect(text).toContain("bấm nộp lần nữa, chậm nhất 23:58, thứ Sáu, 16/12/2022");
   });
 
   it("takes the second press after midnight, to which the draft's page leads", async () => {
@@ -132,7 +132,7 @@ describe("a list whose submission outlasts the closing day", () => {
   it("takes the second press after midnight", async () => {
     const { open, press, endScan } = await uploadDocuments();
     expect((await open()).buttons).toContain("Nộp cả 2 hồ sơ");
-    expect((await press()).text).toContain("bấm nộp lần nữa trước 23:58");
+    expect((await press()).text).toContain("bấm nộp lần nữa, chậm nhất 23:58");
     deps.setNow(afterMidnight);
     await endScan();
     await press();
