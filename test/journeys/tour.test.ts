@@ -2,14 +2,17 @@
 
 import { expect, it } from "vitest";
 import { startHost } from "../../infra/local/host/host.ts";
+import { uploadScoringScale } from "../../infra/scenarios/demo/score.ts";
+import { completeDossier, draftNomination, submitNomination } from "../../infra/scenarios/demo/steps/nominate.ts";
 import { readProgress, stepNames } from "../../infra/scenarios/tour/progress.ts";
 import { playStep } from "../../infra/scenarios/tour/steps.ts";
+import { buildTourDossier } from "../../infra/scenarios/tour/tour-dossier.ts";
 import { createRun } from "../../infra/scenarios/tour/tour-run.ts";
 import { findTourYear, openTourSeason } from "../../infra/scenarios/tour/tour-season.ts";
 import { unpackOldFolder } from "../local/migrations/old-folder.ts";
 import { startSeasonHost } from "./season-host.ts";
 
-it("finishes the tour five times, within the cluster's three flags a year", async () => {
+it("finishes the tour several times, each for a year in which its nominee has no flag", async () => {
   await using host = await startSeasonHost();
   const finish = async () => {
     const run = createRun();
@@ -21,12 +24,21 @@ it("finishes the tour five times, within the cluster's three flags a year", asyn
     const { nomination } = await readProgress(host.url, run);
     return `${nomination?.decision?.number.slice(0, 2)} for ${await findTourYear(host, run)}`;
   };
-  for (const expected of ["01 for 2022", "02 for 2021", "03 for 2021", "04 for 2021"])
-    expect(await finish()).toBe(expected);
-  // Abandoned runs keep their places, so the next needs a year without a registered cluster.
-  for (let count = 0; count < 3; count += 1) await openTourSeason(host, createRun());
-  expect(await finish()).toBe("05 for 2018");
+  for (const expected of ["01 for 2022", "02 for 2021"]) expect(await finish()).toBe(expected);
+  // Abandoned runs keep their years, so the next needs a year without a registered cluster.
+  await openTourSeason(host, createRun());
+  expect(await finish()).toBe("03 for 2018");
 }, 900_000);
+
+it("begins with an earlier year if its nominee has already submitted a dossier for the flag", async () => {
+  await using host = await startSeasonHost();
+  const dossier = buildTourDossier("co-thi-dua-2022");
+  await uploadScoringScale(host.url, 2022);
+  const id = await draftNomination(host.url, dossier);
+  await completeDossier(host.url, id, dossier);
+  await submitNomination(host.url, id, dossier.officer);
+  expect(await findTourYear(host, createRun())).toBe(2021);
+}, 300_000);
 
 it("begins with an earlier year if the cluster has already given its flags", async () => {
   await using folder = await unpackOldFolder("format-1-played");

@@ -14,22 +14,18 @@ const yearsWithoutCluster = Array.from({ length: 19 }, (_, index) => 2018 - inde
 
 const demoYear = 2022;
 
-/**
- * All seasons of a year share the cluster's flags, so the tour takes at most one of the demo's year,
- * leaves the others to the seeded season, and goes on with these years in turn.
- */
-const earlierYears = [2021, 2020, ...yearsWithoutCluster].flatMap((year) =>
-  Array.from({ length: flagsPerCluster }, () => year),
-);
+/** A unit can win the flag only once a year, so each run takes a year of its own. */
+const earlierYears = [2021, 2020, ...yearsWithoutCluster];
 
 const Seasons = z.object({ items: z.array(z.object({ id: z.string(), year: z.int() })) });
+const Nominations = z.object({ items: z.array(z.object({ award: z.string(), state: z.string() })) });
 const Sessions = z.object({ items: z.array(z.object({ body: z.string() })) });
 
-/** Returns the year of the run's season, or for a new run one in which the cluster has a flag left. */
+/** Returns the year of the run's season, or for a new run one in which its nominee can still win a flag. */
 export async function findTourYear({ url }: Host, run: TourRun): Promise<number> {
   const { html } = await (await signedInBrowser(url, actors.submit)).open("/api/v1/seasons");
   const runs = Seasons.parse(JSON.parse(html)).items.filter(({ id }) => id.startsWith(tourSeasonPrefix));
-  if (runs.length === 0 && !(await hasClusterVote(url))) return demoYear;
+  if (runs.length === 0 && !(await hasClusterVote(url)) && !(await hasSubmittedFlag(url))) return demoYear;
   const year =
     runs.find(({ id }) => id === run.seasonId)?.year ??
     earlierYears[runs.filter((one) => one.year !== demoYear).length];
@@ -41,6 +37,12 @@ export async function findTourYear({ url }: Host, run: TourRun): Promise<number>
 async function hasClusterVote(url: string): Promise<boolean> {
   const { html } = await (await signedInBrowser(url, demoUsers.desk)).open("/api/v1/sessions");
   return Sessions.parse(JSON.parse(html)).items.some(({ body }) => body === "cluster");
+}
+
+/** A visitor may have submitted the nominee's seeded draft before the first tour. */
+async function hasSubmittedFlag(url: string): Promise<boolean> {
+  const { html } = await (await signedInBrowser(url, actors.submit)).open("/api/v1/nominations");
+  return Nominations.parse(JSON.parse(html)).items.some(({ award, state }) => award === tourAward && state !== "draft");
 }
 
 const today = (host: Host) => toLocalDate(new Date(host.clock.now()).toISOString());

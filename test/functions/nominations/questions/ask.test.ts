@@ -66,7 +66,7 @@ describe("a question to the unit", () => {
     expect(deps.mails.map(({ kind }) => kind)).not.toContain("question-answered");
   });
 
-  it("is answered to another province's reviewer without a link that they may not open", async () => {
+  it("is answered to another province's reviewer with a link, because they hold the dossier", async () => {
     await ask({ question });
     const before = await deps.nomination(1);
     await deps.nominations.save({
@@ -77,7 +77,7 @@ describe("a question to the unit", () => {
     await answer({ to: "1", "answer-1": "3,5 tỷ." });
     const { text } = deps.mails.find(({ kind }) => kind === "question-answered")!;
     expect(text).toContain("3,5 tỷ.");
-    expect(text).not.toContain("/nominations/");
+    expect(text).toContain(`/nominations/${before.id}`);
   });
 
   it("is resent with the desk's reminders until it is answered", async () => {

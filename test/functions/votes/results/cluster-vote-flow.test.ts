@@ -22,8 +22,9 @@ describe("a cluster's vote on flags, end to end", () => {
       outcome: "refused",
       errors: [{ field: "nominations", problem: "nobody-listed" }],
     });
-    expect(await deps.open(1)).toMatchObject({ outcome: "opened" });
-    expect(await deps.open(1)).toMatchObject({ outcome: "opened" });
+    const form = { nominations: [1, 2, 3].map((number) => anId("n", number)) };
+    expect(await deps.open(1, form)).toMatchObject({ outcome: "opened" });
+    expect(await deps.open(1, form)).toMatchObject({ outcome: "opened" });
     expect(deps.started.filter(({ id: sessionId }) => sessionId === anId("s", 1))).toHaveLength(1);
     const session = await deps.loadSession(1);
     expect(session).toMatchObject({ flagPlaces: 2, closesAt: "2022-10-16T10:00:00.000Z" });
