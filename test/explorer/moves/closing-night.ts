@@ -1,6 +1,7 @@
 import { closeBrowsers } from "../../../infra/scenarios/demo/browser.ts";
 import { submitNomination, uploadFiles } from "../../../infra/scenarios/demo/steps/nominate.ts";
 import { createSampleScan } from "../../../infra/scenarios/demo/steps/submission.ts";
+import { getAward } from "../../../schemas/catalogue/awards.ts";
 import { inventName } from "../forms/answers.ts";
 import { textOf } from "../forms/page.ts";
 import { allianceOf, findPerson } from "../world/directory.ts";
@@ -21,14 +22,15 @@ export async function submitAtClosing(play: Play, unit: string): Promise<void> {
   if (!season || leftMs <= 0) return;
   await wait(play, leftMs / hourMs);
   closeBrowsers();
-  const nominee = { unit, person: inventName(chooser), award: "COMMENDATION" };
+  const nominee = { unit, person: inventName(chooser), award: "MERIT_PROVINCE" } as const;
   const id = await nominate(play, { move: "nominate", ...nominee, season: season.id, isDraft: true });
   const officer = findPerson(world, `officer@${unit}`);
   if (id === undefined || !officer) return;
-  const letter = { slot: "submission-letter", ...(await createSampleScan("submission-letter")) } as const;
+  const { required } = getAward(nominee.award);
+  const files = await Promise.all(required.map(async (slot) => ({ slot, ...(await createSampleScan(`${slot} 2`)) })));
   const submit = () => drive(play, () => submitNomination(url, id, officer.email));
-  world.tell("upload the letter at 23:59, press Submit at once, and press it again at 00:01");
-  await drive(play, () => uploadFiles(url, id, officer.email, [letter]));
+  world.tell("upload the last pages at 23:59, press Submit at once, and press it again at 00:01");
+  await drive(play, () => uploadFiles(url, id, officer.email, files));
   await submit();
   await world.finishScans();
   await submit();

@@ -174,7 +174,7 @@ const assistedScene: Scene = (world, chooser) => {
 /** A province opens a season for one day, and a unit submits in its last minute. */
 const closingNightScene: Scene = (world, chooser) => {
   if (!world.traits.includes("scan-lag")) return [];
-  const { units, reviewer } = pickProvince(world, chooser, "COMMENDATION");
+  const { units, reviewer } = pickProvince(world, chooser, "MERIT_PROVINCE");
   const today = [formatShortDate(world.today())];
   const season = { name: [`Đợt xét ngày ${today[0]}`], kind: ["thematic"], opens: today, closes: today };
   return [[send(reviewer, "/province/seasons", season), { move: "submit-at-closing", unit: units[0]?.id ?? "" }]];
