@@ -149,6 +149,9 @@ function UploadStep({ decision, uploadForm }: Props) {
   const upload = findCurrentUpload(decision);
   const last = decision.external.files.at(-1);
   const refusal = last?.state === "refused" && describeFileRefusal(last.reason, language, last.details);
+  // The usual advice for these is to send Word or a photo, which cannot be filed here.
+  const isOtherType = last?.state === "refused" && ["unknown-type", "legacy-word"].includes(last.reason);
+  const advice = isOtherType ? messages.refusals["not-pdf"] : refusal && `${refusal.why} ${refusal.next}`;
   return (
     <section class="card" aria-labelledby="upload">
       <h2 id="upload">{messages.uploadTitle}</h2>
@@ -163,7 +166,7 @@ function UploadStep({ decision, uploadForm }: Props) {
           />
         </FileList>
       )}
-      {refusal && <p class="field-error">{`${last.name}: ${refusal.why} ${refusal.next}`}</p>}
+      {refusal && <p class="field-error">{`${last.name}: ${advice}`}</p>}
       <UploadForm
         name="signed"
         label={messages.signedCopy}

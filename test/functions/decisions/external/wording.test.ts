@@ -6,6 +6,7 @@ import { buildQrCode } from "../../../../functions/adapters/pdf/drawing/qr-code.
 import { startAmendment } from "../../../../functions/decisions/amend/start-amendment.ts";
 import { composeDecision } from "../../../../functions/decisions/document/compose-decision.ts";
 import { legalTermsOn } from "../../../../functions/decisions/document/legal-terms.rules.ts";
+import { addToDecision } from "../../../../functions/nominations/documents/decision-copy.ts";
 import { showDossier } from "../../../../functions/tracking/show-dossier.ts";
 import { catalogueRegister } from "../../../../schemas/law/legal-register.rules.ts";
 import type { VoteRegulation } from "../../../../schemas/votes/vote-regulation.ts";
@@ -131,4 +132,26 @@ it("the email about the publication names the chairman as the approver", async (
   const { text } = deps.mails.findLast(({ kind, to }) => kind === "decided" && to.personId === "chu-tich")!;
   expect(text).toContain("Người đồng ý ban hành");
   expect(text).not.toMatch(/người ký/iu);
+});
+
+it.each([
+  ["unknown-type", "Xin quét tất cả các trang thành một tệp PDF."],
+  ["legacy-word", "Xin quét tất cả các trang thành một tệp PDF."],
+  ["encrypted", "Bỏ mật khẩu"],
+] as const)("the desk is not advised to send Word or a photo after an upload refused as %s", async (reason, advice) => {
+  const office = await deps.approve();
+  await addToDecision(deps, {
+    id: anId("f", 1),
+    nominationId: office.id,
+    slot: "evidence",
+    name: "da-ky",
+    size: 10,
+    receivedAt: deps.clock.now(),
+    state: "refused",
+    reason,
+    details: [],
+  });
+  const { text } = await office.desk();
+  expect(text).toContain(advice);
+  expect(text).not.toContain(".docx");
 });
