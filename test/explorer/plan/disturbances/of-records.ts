@@ -161,8 +161,8 @@ export const ofRecords: Disturbances = {
         .all("session")
         .filter(({ state, electorate }) => state === "open" && electorate.some((one) => one.personId === person?.id));
       if (waiting.kind !== "session" || !person || own.length < 2) return false;
-      const toBallot = { ...ballot, to: person.email, goal: ballot.link, sending: "once" } as const;
-      return [toBallot, { ...toBallot, fields: { session: [] } }];
+      const vote = { ...ballot, to: person.email };
+      return [vote, { ...vote, goal: ballot.link, fields: { session: [] }, sending: "once" }];
     },
   ],
   "name a deputy": [5, (aim) => besideBallot(aim, "deputy")],
