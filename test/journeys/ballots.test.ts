@@ -224,7 +224,8 @@ it("lists every answer under a unique code and stores no receipt", async () => {
     expect(receipt).toMatch(/^[0-9A-Z]{4}/);
     expect(text).not.toContain(receipt.replaceAll(/[- ]/g, ""));
   }
-  const codes = [...text.matchAll(/"code":"([^"]+)"/g)].map(([, code]) => code);
+  // A session's lists are stored as JSON text, whose quotes are escaped here.
+  const codes = [...text.replaceAll('\\"', '"').matchAll(/"code":"([^"]+)"/g)].map(([, code]) => code);
   expect(new Set(codes).size).toBe(codes.length);
   expect(codes.length).toBeGreaterThanOrEqual(29 * 2);
 });

@@ -189,8 +189,8 @@ it("cites both in the decision, and tells the signer who has none without blocki
   await season.settled();
   await draftDecision(season.url, demoUsers.desk, "dot-xuat-2022", "MERIT_CHAIR");
   const link = await waitForEmailedLink(season.url, demoUsers.chairman, "sign", "");
-  expect((await createBrowser(season.url).open(link)).text).toContain(
-    "chưa có tên trong tờ trình nào: Siu Sót (Gia Lai).",
+  expect((await createBrowser(season.url).open(link)).text).toMatch(
+    /1 chưa có tờ trình của tỉnh[^]*Siu Sót[^]{0,80}chưa có tờ trình của tỉnh/iu,
   );
   await signByMail(season.url, demoUsers.chairman, "Bằng khen của Chủ tịch");
   await season.settled();
