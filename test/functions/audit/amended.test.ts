@@ -56,7 +56,7 @@ beforeAll(async () => {
     reason: "Kê khai gian dối thành tích.",
     nominationIds: [anId("n", 1)],
   });
-}, 60_000);
+});
 afterEach(() => season.restore());
 afterAll(async () => {
   await season.close();

@@ -174,4 +174,4 @@ it("keeps issued documents, separate records and doable tasks, whenever in a sea
     }),
     { seed: 36, numRuns: 8, endOnFailure: true },
   );
-}, 120_000);
+});

@@ -116,4 +116,4 @@ it("no sequence of changes gives one person a decision-making seat or its mailbo
     }),
     { seed: 27, numRuns: 30 },
   );
-}, 120_000);
+});

@@ -151,7 +151,7 @@ describe("the registry's pages with many cooperatives", () => {
       expect(requests, name).toBeLessThanOrEqual(budget.requests);
       expect(items, name).toBeLessThanOrEqual(budget.items);
     }
-  }, 60_000);
+  });
 
   it("check for a duplicate unit by name lookup, not by a scan", async () => {
     const joinRequest = {

@@ -27,7 +27,7 @@ beforeAll(async () => {
   for (const [index, province] of provinces.entries()) await deps.nominate(index + 1, province);
   await deps.open(1);
   run = await startSessionWorkflow(deps, 1);
-}, 30_000);
+});
 afterAll(async () => {
   await run.close();
   await deps.close();

@@ -137,7 +137,7 @@ describe("the layout checks", () => {
     }
     expect(allCheckNames(decision).filter((row) => !failed.has(row))).toEqual([]);
     expect(failedChecks(renderPages(pdf, 150), decision)).toEqual([]);
-  }, 60_000);
+  });
 });
 
 const allCheckNames = (decision: DecisionDocument) => [

@@ -57,7 +57,7 @@ describe("rendering a document again", () => {
     } finally {
       await rm(folder, { recursive: true });
     }
-  }, 60_000);
+  });
 
   it("stays under 40 KB for one page and 115 KB for 419 awardees, including tags and data", async () => {
     expect((await drawDecision(flagDecision())).length).toBeLessThan(40_000);

@@ -155,7 +155,7 @@ describe("amending an issued decision", () => {
       },
     );
     expect(faults).toBeGreaterThan(5);
-  }, 60_000);
+  });
 
   it("takes effect exactly once, with one number, when any single call fails", async () => {
     let signed: Pick<Decision, "number"> = {};
@@ -179,7 +179,7 @@ describe("amending an issued decision", () => {
       },
     );
     expect(faults).toBeGreaterThan(8);
-  }, 60_000);
+  });
 
   it("takes its date and number series from the day of signing in Vietnam time", async () => {
     const original = await createPublishedDecision(1);

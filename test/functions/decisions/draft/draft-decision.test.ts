@@ -148,7 +148,7 @@ describe("drafting a decision at the desk", () => {
       },
     );
     expect(faults).toBeGreaterThan(10);
-  }, 60_000);
+  });
 
   it("reports that nothing is left, and skips nominations that a council decides", async () => {
     await deps.nominate({

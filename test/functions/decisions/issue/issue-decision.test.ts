@@ -49,7 +49,7 @@ describe("issuing a decision", () => {
       },
     );
     expect(faults).toBeGreaterThan(20);
-  }, 60_000);
+  });
 
   it("takes the date and number series from the day of signing in Vietnam time", async () => {
     deps.setNow("2023-01-03T03:00:00.000Z");

@@ -108,5 +108,5 @@ describe("publishing a decision", () => {
       },
     );
     expect(faults).toBeGreaterThan(10);
-  }, 60_000);
+  });
 });

@@ -64,7 +64,7 @@ describe("requesting a signature", () => {
       },
     );
     expect(faults).toBeGreaterThan(8);
-  }, 60_000);
+  });
 
   it("keeps a missed deadline, reminds three times and no more", async () => {
     deps.setNow("2022-11-10T03:00:00.000Z");

@@ -129,7 +129,7 @@ it("shows a dossier that arrives behind a long list on the first page, and pages
   const { location } = await open([...first.served, ...agree]);
   expect((await open(undefined, { query: location.split("?")[1] })).text).toContain("3 hồ sơ xét theo danh sách");
   expect(deps.resumed).toHaveLength(60);
-}, 120_000);
+});
 
 it("gives a dossier's holder, and nobody else, the button that opens its review", async () => {
   for (const number of [1, 2]) await deps.nominate(number);

@@ -89,4 +89,4 @@ it("publishes identical minutes, pages and workbook regardless of casting order"
   const changed = { ...first!, answers: [{ ...first!.answers[0]!, choice: "disagree" as const }] };
   const other = await publishedDigests([changed, ...rest], markers);
   expect([0, 2].map((index) => other[index] === baseline[index])).toEqual([false, false]);
-}, 60_000);
+});

@@ -87,7 +87,7 @@ it("every role's home page stays within its budget, however many nominations are
     measured.push(counts);
   }
   expect(measured[2]).toEqual(measured[1]);
-}, 120_000);
+});
 
 it("the desk's home page and queue stay within the budget when long queues hide many seasons", async () => {
   cloneRecords(deps.databaseFile, 3_000);
@@ -102,4 +102,4 @@ it("the desk's home page and queue stay within the budget when long queues hide 
   const { requests } = await meter.measure(() => withRequestCache(() => showPendingReviews(deps, request)));
   // A link needs no session lookup.
   expect(requests).toBeLessThanOrEqual(pageReadBudget.requests + 1);
-}, 120_000);
+});

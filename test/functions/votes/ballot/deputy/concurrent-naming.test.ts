@@ -33,7 +33,7 @@ beforeAll(async () => {
   });
   await deps.open(1);
   await deps.steps.invite({ sessionId: anId("s", 1), round: 1, taskToken: "one" });
-}, 30_000);
+});
 afterAll(() => deps.close());
 
 it("never leaves a nominee with too few voters when deputies are named concurrently", async () => {

@@ -25,7 +25,7 @@ beforeAll(async () => {
     const form = { name: `Thay ${personId}`, position: "Phó", email: addressOf(personId) };
     await nameDeputy(deps, session, member, form);
   }
-}, 30_000);
+});
 afterAll(() => deps.close());
 
 const mailsOf = (kind: string) => deps.mails.filter((mail) => mail.kind === kind);
