@@ -25,6 +25,8 @@ const wholeLists = [
   "GET /desk/sheet.xlsx",
   // Up to 1,200 names, which it sorts into one alphabet.
   "GET /nominees",
+  // The first release's address of a file names no dossier, so the reviewer's waiting ones are searched.
+  "GET /review/{link}/files/{file}",
 ];
 
 /** Partitions that are read whole, because nominations that have been decided add nothing to them. */

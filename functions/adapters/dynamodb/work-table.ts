@@ -16,7 +16,7 @@ import { isStorableKey, truncateIndexKeys } from "./key-limits.ts";
 import type { ItemKey } from "./keys.ts";
 import { encodeCursor } from "./list-cursor.ts";
 import { createTableClient } from "./table-client.ts";
-import { createQueryRunner, readAllPages, type RowPage, type TableQuery } from "./table-query.ts";
+import { createQueryRunner, readAllPages, type RowPage, type IndexQuery, type TableQuery } from "./table-query.ts";
 import {
   toTransactItem,
   getWriteKey,
@@ -127,6 +127,12 @@ export const dynamoWorkTable = (TableName: string) => {
         cursor = encodeCursor(page.lastKey);
       } while (cursor !== undefined);
       return { matched, scanned };
+    },
+
+    /** Counts the matches in an index. Undefined if more than the query's `limit` would have to be scanned. */
+    countLagging: async (request: IndexQuery): Promise<number | undefined> => {
+      const { matched, lastKey } = await runQuery(request, "COUNT");
+      return lastKey ? undefined : matched;
     },
 
     queryAll: collectPages<TableQuery>(runQuery),

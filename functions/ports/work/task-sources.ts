@@ -31,8 +31,10 @@ export type TaskSources = {
   readonly listOwnDrafts: (ownerId: string, limit: number) => Lagging<Nomination[]>;
   /** Lists the nominations that a province's reviewers answered most recently. */
   readonly listAppraisedIds: (allianceId: string, limit: number) => Lagging<Id[]>;
-  /** Lists all appraised nominations that lack their province's submission, oldest first. */
-  readonly listUnsubmitted: (allianceId: string) => Lagging<Pick<Nomination, "award" | "id">[]>;
+  /** Lists the oldest appraised nominations that lack their province's submission. */
+  readonly listUnsubmittedIds: (allianceId: string, limit: number) => Lagging<Id[]>;
+  /** Counts those of them that are for a national award. Undefined if more than `limit` lack a submission. */
+  readonly countUnsubmitted: (allianceId: string, limit: number) => Lagging<number | undefined>;
   /** Lists the latest proposals of an alliance that have unanswered entries, and its unsigned lists. */
   readonly listAwaitedAnswers: (allianceId: string) => Lagging<AwaitedAnswer[]>;
   /** Finds a session without its lists of voters and nominees. */

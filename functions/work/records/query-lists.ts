@@ -1,4 +1,3 @@
-import { isNationalAward } from "../../../schemas/catalogue/awards.ts";
 import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
 import type { OpenCount } from "../../../schemas/nominations/stage.ts";
 import type { RoleName, Seat } from "../../../schemas/registry/registry.ts";
@@ -20,6 +19,8 @@ export const maxRows = {
   /** Of a cut list of answers, enough to fill the rows of what was sent. */
   sent: 16,
   unsubmitted: 25,
+  /** More than one submission can list. */
+  countedUnsubmitted: 500,
   decisions: 20,
   stalls: 20,
   hiddenGroups: 2,
@@ -175,12 +176,9 @@ async function queryAppraisals(deps: WorkDeps, allianceId: string) {
 
 /** `total` leaves out the dispatches, which are a stage and so have counters. */
 export async function queryUnsubmitted({ taskSources }: WorkDeps, allianceId: string) {
-  const all = await taskSources.listUnsubmitted(allianceId);
-  return {
-    items: all.slice(0, maxRows.unsubmitted).map(({ id }) => id),
-    hasMore: all.length > maxRows.unsubmitted,
-    total: all.filter(({ award }) => isNationalAward(award)).length,
-  };
+  const list = await firstOf(maxRows.unsubmitted, (limit) => taskSources.listUnsubmittedIds(allianceId, limit));
+  const total = list.hasMore ? await taskSources.countUnsubmitted(allianceId, maxRows.countedUnsubmitted) : undefined;
+  return { ...list, total };
 }
 
 /** Most units' nominations fit one page, which then holds their drafts and returns too. */

@@ -1,4 +1,5 @@
 import { Link } from "../../../../schemas/auth/link.ts";
+import { nationalAwardCodes } from "../../../../schemas/catalogue/awards.ts";
 import { nationalAllianceId } from "../../../../schemas/catalogue/national-alliance.ts";
 import { EarlierAward } from "../../../../schemas/earlier-awards/earlier-award.ts";
 import {
@@ -40,7 +41,9 @@ const isUnrevoked = (link: Link): boolean => link.void === undefined;
 export const dynamoTaskSources = (table: WorkTable, clock: Clock, ownAlliance: OwnAllianceStore): TaskSources => {
   const { chairDecision, chairWait } = Session.shape;
   const SessionHead = SessionSummary.extend({ chairDecision, chairWait });
-  const UnsubmittedRow = Nomination.pick({ id: true, award: true });
+  const IdRow = Nomination.pick({ id: true });
+  const unsubmittedOf = (allianceId: string) =>
+    ({ index: "byPlace", partition: indexPartitions.placeOfUnsubmitted(allianceId) }) as const;
   const AnswerRow = StageRecord.pick({ nominationId: true });
   return {
     listLinksSentTo: async (email, now) =>
@@ -78,11 +81,15 @@ export const dynamoTaskSources = (table: WorkTable, clock: Clock, ownAlliance: O
       const rows = await table.queryAllLagging(AnswerRow, { index: "byHolder", ...query }, limit);
       return rows.map(({ nominationId }) => nominationId);
     },
-    listUnsubmitted: (allianceId) =>
-      table.queryAllLagging(UnsubmittedRow, {
-        index: "byPlace",
-        partition: indexPartitions.placeOfUnsubmitted(allianceId),
-        projection: Object.keys(UnsubmittedRow.shape),
+    listUnsubmittedIds: async (allianceId, limit) => {
+      const query = { ...unsubmittedOf(allianceId), projection: ["id"] };
+      return (await table.queryAllLagging(IdRow, query, limit)).map(({ id }) => id);
+    },
+    countUnsubmitted: (allianceId, limit) =>
+      table.countLagging({
+        ...unsubmittedOf(allianceId),
+        limit,
+        where: [{ attribute: "award", anyOf: nationalAwardCodes }],
       }),
     listAwaitedAnswers: (allianceId) => listAwaitedAnswers(table, allianceId),
     listQuestionedIds: (ownerId) => listQuestionedIds(table, ownerId),

@@ -43,7 +43,7 @@ describe("issuing a decision", () => {
       (faulty, { id }) => issueDecision(faulty, { decisionId: id }),
       async ({ id }) => {
         const { number = 0, file, state } = await deps.getDecision(id);
-        expect([state, number]).toEqual(["issued", last + 1]);
+        expect([state, number]).toEqual(["issued", Number(last) + 1]);
         expect(deps.kept.size).toBe(files + 1);
         expect(file?.sha256).toBe(deps.kept.get(`${decisionArchiveFolder(number, 2022)}/${id}.pdf`)?.file.sha256);
       },

@@ -110,12 +110,15 @@ describe("a second dossier", () => {
     expect(page.text).toContain("Nếu đây là người khác trùng tên");
   });
 
-  it("is accepted for a namesake, whom the deciders are told of", async () => {
-    await submit(1, medal);
-    const nominee = { ...person, position: "Thủ quỹ", namesake: "Thủ quỹ" };
-    expect((await submit(2, { ...medal, nominee, seasonId: "nam-2023" })).status).toBe(303);
-    expect(await listRivalNotes(1, 2)).toEqual([undefined, "namesake"]);
-  });
+  it.each(["Thủ quỹ", "Kế toán"])(
+    "is accepted for a namesake who is %s, whom the deciders are told of",
+    async (position) => {
+      await submit(1, medal);
+      const nominee = { ...person, position, namesake: position };
+      expect((await submit(2, { ...medal, nominee, seasonId: "nam-2023" })).status).toBe(303);
+      expect(await listRivalNotes(1, 2)).toEqual([undefined, "namesake"]);
+    },
+  );
 
   it("recognises a namesake who waits in another season", async () => {
     await submit(1, { ...medal, nominee: { ...person, namesake: "Kế toán" } });
