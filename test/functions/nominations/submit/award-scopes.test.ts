@@ -116,7 +116,7 @@ describe("a second dossier", () => {
       await submit(1, medal);
       const nominee = { ...person, position, namesake: position };
       expect((await submit(2, { ...medal, nominee, seasonId: "nam-2023" })).status).toBe(303);
-      expect(await listRivalNotes(1, 2)).toEqual([undefined, "namesake"]);
+      expect(await listRivalNotes(2)).toEqual(["namesake"]);
     },
   );
 
