@@ -13,6 +13,7 @@ import { VerifyRecordOutput } from "../../../schemas/audit/verification.ts";
 import { Decision } from "../../../schemas/decision.ts";
 import { currentDataFormat, formatMarkerKey } from "../../../schemas/runtime/data-format.ts";
 import { isErasedAddress } from "../../../schemas/values/erased.ts";
+import { sum } from "../../../schemas/values/sum.ts";
 import { officeFor } from "../../journeys/decisions/office.ts";
 import { accepted } from "../../rehearsal/cases.ts";
 import { type FixtureName, readFormatMarker, unpackOldFolder, type Row, readRows } from "./old-folder.ts";
@@ -101,6 +102,9 @@ const withQueuedMailsSent = (facts: object) =>
       : value,
   ) as object;
 
+const sumCounters = (row: Row | undefined) =>
+  sum(Object.entries(row ?? {}).flatMap(([name, value]) => (name.includes(" ") ? Number(value) : [])));
+
 const withoutIndexKeys = (row: Row) =>
   Object.fromEntries(Object.entries(row).filter(([name]) => !/^[a-z]+[PS]K$/u.test(name)));
 
@@ -141,6 +145,11 @@ describe.each<FixtureName>([
     const { before, after, ballotsBefore, folder } = upgraded;
     for (const row of before.filter(({ PK, ttl }) => ttl === undefined && PK !== formatMarkerKey.PK)) {
       const migrated = after.find(({ PK, SK }) => PK === row.PK && SK === row.SK);
+      // The counters are counted again under new names.
+      if (row.PK === "OPEN-COUNTS") {
+        expect(sumCounters(migrated), row.SK).toBe(sumCounters(row));
+        continue;
+      }
       // An issued decision gains the mode of its signed file, and the status row notes the go-live.
       const isResaved = migrated?.["signedMode"] !== undefined || row.PK === "OPERATION";
       const liveSince = "liveSince" in row && { liveSince: expect.any(String) as string };
