@@ -26,8 +26,8 @@ beforeAll(async () => {
   season = await startSeasonHost();
   const registry = join(import.meta.dirname, "votes/council-of-fifteen.json");
   const file = JSON.parse(await readFile(registry, "utf8"));
-  // Places count per year, and the first vote takes three. The tie needs two more.
-  file.seasons[0].flagsPerCluster = 5;
+  // Two of the tie's nominees win the first vote, and a unit gets only one flag a year.
+  file.seasons[0].year = 2021;
   await season.invoke("LoadRegistry", file);
   cluster = await playCluster(season);
   tie = await playTie(season);
