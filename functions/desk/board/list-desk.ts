@@ -1,4 +1,5 @@
 import type { ListedNomination } from "../../../schemas/nominations/nomination.ts";
+import { isProvincial } from "../../../schemas/rules/provincial.rules.ts";
 import { toLocalDate } from "../../../schemas/values/dates.ts";
 import type { Deps } from "../../ports/deps.ts";
 import type { Page } from "../../ports/paging.ts";
@@ -22,7 +23,10 @@ export async function listDesk(deps: WaitDeps, filter: DeskFilter, cursor?: stri
   return { items: rows, ...(found.next !== undefined && { next: found.next }) };
 }
 
-/** Loads one page of the open nominations by due date, and keeps those that match. It may keep none. */
+/**
+ * Loads one page of the open nominations by due date, and keeps those that match. It may keep none.
+ * The nominees that the search finds for `name` are all on the first page, wherever their due dates lie.
+ */
 export async function loadOpenNominations(
   { clock, nominations, registry }: Pick<Deps, "clock" | "nominations" | "registry">,
   filter: DeskFilter,
@@ -30,14 +34,20 @@ export async function loadOpenNominations(
   limit?: number,
 ): Promise<Page<ListedNomination>> {
   const now = clock.now();
-  const [{ items, next }, holders] = await Promise.all([
+  const hasName = filter.name.trim() !== "";
+  const [{ items, next }, holders, { items: found }] = await Promise.all([
     nominations.listOpen(cursor, limit),
-    filter.name.trim() === "" ? [] : registry.listNonOfficerHolders(toLocalDate(now)),
+    hasName ? registry.listNonOfficerHolders(toLocalDate(now)) : [],
+    hasName ? nominations.searchByNominee(filter.name) : { items: [] },
   ]);
   const named = seatKeysByHolderName(filter, holders);
   const isPastOverdue = filter.overdueOnly && items.some(({ due = "9" }) => due >= now);
+  const listed = [
+    ...(cursor ? [] : found.filter((one) => one.state !== "closed" && !isProvincial(one))),
+    ...items.filter(({ id }) => !found.some((one) => one.id === id)),
+  ];
   return {
-    items: items.filter((nomination) => matchesDeskFilter(nomination, filter, now, named)),
+    items: listed.filter((nomination) => matchesDeskFilter(nomination, filter, now, named)),
     ...(next !== undefined && !isPastOverdue && { next }),
   };
 }

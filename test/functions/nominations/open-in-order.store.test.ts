@@ -51,6 +51,14 @@ it("filters open nominations and stops paging after the last possible match", as
   ]);
 });
 
+it("lists a named nominee on the first page and no other, although it is due last", async () => {
+  const before = (await deps.nominations.find(anId("n", 17 * 31)))!;
+  const after = { ...before, nominee: { ...before.nominee, name: "HTX Măng Đen" } };
+  await deps.nominations.save({ before, after, events: [] });
+  const [first, ...later] = await loadPages("name=mang+den");
+  expect([first, later.flat()]).toEqual([[`2022-10-29T16:59:59.999Z ${before.id}`], []]);
+});
+
 it("starts from the beginning for an invalid cursor", async () => {
   const { items } = await deps.nominations.listOpen("made#up");
   expect(items[0]?.due).toBe("2022-10-10T16:59:59.999Z");
