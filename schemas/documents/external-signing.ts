@@ -74,7 +74,7 @@ export const Filing = z.object({
   askedRole: z.enum(["desk", "administrator", "chairman"]),
   /** The first fault of the file. Data format 7 stored it instead of `checked`. */
   outcome: z.string().optional(),
-  /** What the file itself shows. The law, the seat and other decisions can still change, and are read anew. */
+  /** Only findings about the file. Those about the law, the seat and other decisions are recomputed until confirmation. */
   checked: CheckedCopy.optional(),
   signers: z.array(CertificateClaims),
 });

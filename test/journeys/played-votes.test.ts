@@ -85,8 +85,7 @@ describe("a tie that remains after the second round", () => {
     const text = await pageOf(tie, leader);
     expect(text).toMatch(/Nam Yang[\s\d/]+Được chọn. Vẫn bằng phiếu \(3\/3\)/);
     expect(text).toMatch(/Quý Anh[\s\d/]+Không được chọn. Vẫn bằng phiếu \(3\/3\)/);
-    const again = await settleTie(season.url, tie.chair, chosenByChair(), "Ý khác.").catch(() => undefined);
-    expect(again).toBeUndefined();
+    await expect(settleTie(season.url, tie.chair, chosenByChair(), "Ý khác.")).rejects.toThrow("no such form");
     expect((await rawRequest(season.url + tie.chair)).text).toContain(chairReason);
   });
 

@@ -10,6 +10,7 @@ import {
   type PDFPage,
   PDFRawStream,
 } from "pdf-lib";
+import { sum } from "../../../schemas/values/sum.ts";
 import { reportHandledError } from "../../platform/report-failure.ts";
 import { listContentStreams, listMarks, readOperators } from "./page-marks.ts";
 
@@ -44,7 +45,7 @@ export const isScan = async (pdf: Uint8Array): Promise<boolean> => {
   try {
     return (await loadPages(pdf)).every((page) => {
       const marks = listMarks(listContentStreams(page).map(readOperators).join("\n"), page.node.Resources());
-      const area = marks.reduce((sum, { pictureArea = 0 }) => sum + pictureArea, 0);
+      const area = sum(marks.map(({ pictureArea = 0 }) => pictureArea));
       return area >= minScanAreaShare * page.getWidth() * page.getHeight();
     });
   } catch (error) {
@@ -83,7 +84,7 @@ const rectangleOf = (annotation: PDFDict) => annotation.lookup(PDFName.of("Rect"
 
 const hasSmallSignatures = (page: PDFPage): boolean => {
   const boxes = listAnnotations(page).filter(isSignatureField).map(rectangleOf);
-  const area = boxes.reduce((sum, { width, height }) => sum + Math.abs(width * height), 0);
+  const area = sum(boxes.map(({ width, height }) => Math.abs(width * height)));
   return area <= maxSignatureAreaShare * page.getWidth() * page.getHeight();
 };
 

@@ -6,6 +6,7 @@ import type { Organisation } from "../../../schemas/registry/registry.ts";
 import { formatDecisionNumber } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import type { NumberedDecision } from "../../../schemas/rules/decisions/issued-award.rules.ts";
 import { formatShortDate } from "../../../schemas/values/dates.ts";
+import { sum } from "../../../schemas/values/sum.ts";
 import { currentAwardeeLines } from "../document/awardee-lines.rules.ts";
 import { decisionLabel } from "../document/decision-names.rules.ts";
 import { awardeeMessages } from "./awardees.messages.ts";
@@ -21,7 +22,7 @@ export function describePrizeTotal(decision: Decision, awardees: readonly Awarde
   const messages = awardeeMessages[language];
   const prizes = awardees.flatMap((awardee) => findPrizeDong(decision, awardee) ?? []);
   if (prizes.length < awardees.length) return messages.unconfirmed;
-  return messages.amount(prizes.reduce((sum, dong) => sum + dong, 0));
+  return messages.amount(sum(prizes));
 }
 
 /** A person's line prints the unit and its address as one text, which a correction replaces whole. */

@@ -3,6 +3,7 @@ import { routes } from "../../../../schemas/routes/routes.ts";
 import { sumCounts } from "../../../../schemas/rules/open-counts.rules.ts";
 import { labelNominee } from "../../../../schemas/rules/registry/namesakes.rules.ts";
 import { endOfDay, formatDateTime, formatShortDate } from "../../../../schemas/values/dates.ts";
+import { sum } from "../../../../schemas/values/sum.ts";
 import { workingDaysBetween } from "../../../../schemas/values/working-days.ts";
 import type { SessionSummary } from "../../../../schemas/votes/session.ts";
 import { ActionList } from "../../../platform/components/action-list.tsx";
@@ -38,7 +39,7 @@ export const HolderRows = (props: HolderListProps) => {
   const onTime = props.rows.filter((row) => !needsAttention(row));
   const late = troubled.filter((row) => row.late > 0);
   const folded = troubled.slice(maxUnfoldedRows);
-  const countLate = (rows: readonly HolderRow[]) => rows.reduce((sum, row) => sum + row.late, 0);
+  const countLate = (rows: readonly HolderRow[]) => sum(rows.map((row) => row.late));
   return (
     <section aria-labelledby="stalled">
       <h2 id="stalled">

@@ -2,6 +2,7 @@ import { parse } from "node-html-parser";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { reviewDossier } from "../../../../functions/nominations/review/serve-review.ts";
 import { handleStageTimeout } from "../../../../functions/nominations/stages/wait.ts";
+import { StaleWrite } from "../../../../functions/platform/pure/errors.ts";
 import type { Nominee } from "../../../../schemas/nominations/nomination.ts";
 import { RegistryFile } from "../../../../schemas/registry/registry-file.ts";
 import { aReviewRequest } from "../../../support/a-request.ts";
@@ -103,7 +104,12 @@ describe("a review through an emailed link", () => {
 
   it("stays consistent with the workflow when the answer races with the timeout", async () => {
     const lapse = await missDeadline();
-    const [reply] = await Promise.all([openReview({ answer: "approve" }), lapse().catch(() => undefined)]);
+    // The timeout may lose the write, and the workflow then tries it again.
+    const racingLapse = () =>
+      lapse().catch((error: unknown) => {
+        expect(error).toBeInstanceOf(StaleWrite);
+      });
+    const [reply] = await Promise.all([openReview({ answer: "approve" }), racingLapse()]);
     const { answer } = await deps.stage(number);
     expect(await lapse()).toEqual(answer);
     expect(reply.status).toBe(answer?.outcome === "advanced" ? 303 : 410);
