@@ -79,6 +79,7 @@ export async function loadOneHolder(deps: BoardDeps, facts: BoardFacts, key: str
     const count = toOpenCount(nomination);
     return count && !isProvincial(count) && isShown(toHeldCount(count, toHolderFacts(facts)));
   });
+  // An answered dossier stays in its stage's counter until the workflow opens the next stage.
   const own = facts.counts.filter(({ holder }) => holder === key);
   const [holders, dossiers] = await Promise.all([
     loadHolders(deps, own, surroundings, context.language),
