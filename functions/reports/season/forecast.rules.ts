@@ -2,6 +2,7 @@ import { revisionWorkingDays, getStageRule } from "../../../schemas/catalogue/st
 import type { WaitingCount } from "../../../schemas/nominations/stage.ts";
 import type { LocalDate } from "../../../schemas/primitives.ts";
 import type { StageSum } from "../../../schemas/report-sums.ts";
+import { sum } from "../../../schemas/values/sum.ts";
 import { workingDaysBetween } from "../../../schemas/values/working-days.ts";
 
 /** Historical totals of one stage and alliance: the outcomes, and how many were late. */
@@ -37,7 +38,7 @@ const priorWeight = 4;
 const holderCorrelation = 1;
 
 const countAnswers = (sums: readonly StageHistory[]): number =>
-  sumOf(sums.map((entry) => entry.advanced + entry.returned + entry.rejected + entry["not-chosen"]));
+  sum(sums.map((entry) => entry.advanced + entry.returned + entry.rejected + entry["not-chosen"]));
 
 /** Fewer past answers than this give no reliable forecast. */
 const minAnswers = 20;
@@ -54,7 +55,7 @@ const lateRate = (history: readonly StageHistory[], awaited: WaitingCount["await
   // Totals are stored by the nominee's alliance, which identifies the holder only in these stages.
   const isPerAlliance = awaited === "province-review" || awaited === "revision";
   const allianceHistory = isPerAlliance ? stageHistory.filter(({ allianceId }) => allianceId === placeId) : [];
-  const countLate = (sums: readonly StageHistory[]) => sumOf(sums.map((entry) => entry.late));
+  const countLate = (sums: readonly StageHistory[]) => sum(sums.map((entry) => entry.late));
   // Without any history, assume that one in ten is late.
   const overallRate = (countLate(stageHistory) + 0.1) / (countAnswers(stageHistory) + 1);
   return isPerAlliance
@@ -92,9 +93,9 @@ export const forecastLateNominations = (
           return [{ awaited, placeId, count, expected: count * chance, variance }];
         },
       );
-      const count = sumOf(places.map((place) => place.count));
-      const expected = sumOf(places.map((place) => place.expected));
-      const margin = 1.28 * Math.sqrt(sumOf(places.map((place) => place.variance)));
+      const count = sum(places.map((place) => place.count));
+      const expected = sum(places.map((place) => place.expected));
+      const margin = 1.28 * Math.sqrt(sum(places.map((place) => place.variance)));
       return [
         {
           due,
@@ -108,5 +109,3 @@ export const forecastLateNominations = (
     })
     .toSorted((entry, other) => (entry.due < other.due ? -1 : 1));
 };
-
-const sumOf = (numbers: readonly number[]): number => numbers.reduce((sum, entry) => sum + entry, 0);

@@ -2,6 +2,7 @@ import type { Instant } from "../../../schemas/primitives.ts";
 import type { Season } from "../../../schemas/registry/registry.ts";
 import { countDueReminders, deadlineFacts } from "../../../schemas/rules/deadline.rules.ts";
 import { addSeconds, endOfDay, toLocalDate } from "../../../schemas/values/dates.ts";
+import { sum } from "../../../schemas/values/sum.ts";
 import { isWorkingHour, workingDaysBetween } from "../../../schemas/values/working-days.ts";
 import type { DossierRecord } from "../../../schemas/work/work-records.ts";
 import { findResponsibleAlliance } from "../../campaigns/home-alliance.ts";
@@ -44,8 +45,6 @@ type SourceRun = {
   readonly isOutOfTime: () => boolean;
 };
 
-const total = (counts: readonly number[]): number => counts.reduce((sum, count) => sum + count, 0);
-
 /** Also completes the requests that were answered. */
 async function followUpJoinRequests(deps: ReminderDeps, { findings, attemptEach }: SourceRun) {
   const units = await deps.registry.listOpenJoinRequests();
@@ -57,7 +56,7 @@ async function followUpJoinRequests(deps: ReminderDeps, { findings, attemptEach 
     await completeUnitJoin(deps, unit);
     return 0;
   });
-  return total(sent);
+  return sum(sent);
 }
 
 /** Only the alliances of the year's clusters are invited and reminded. */
@@ -74,9 +73,9 @@ async function followUpPledges(deps: ReminderDeps, { findings, attemptEach }: So
     const reminded = await attemptEach("Remind of pledge", records, (one) => followUp(deps, findings, one));
     // After the reminders, which carry a link too.
     const missing = await buildMissingPledgeInvitations(deps, year, invitees);
-    return total(reminded) + (await sendNewMails(deps, missing));
+    return sum(reminded) + (await sendNewMails(deps, missing));
   });
-  return total(perYear);
+  return sum(perYear);
 }
 
 /** The sweep has no access to the ballot boxes, so neither its emails nor its log can show who voted. */
@@ -98,7 +97,7 @@ async function followUpVotes(deps: ReminderDeps, { findings, attemptEach }: Sour
       record: { session, voters, roundStartedAt },
     });
   });
-  return total(sent);
+  return sum(sent);
 }
 
 async function followUpEarlierAwards(deps: ReminderDeps, { findings, attemptEach }: SourceRun) {
@@ -118,7 +117,7 @@ async function followUpEarlierAwards(deps: ReminderDeps, { findings, attemptEach
       record,
     });
   });
-  return total(sent);
+  return sum(sent);
 }
 
 async function followUpSignatures(deps: ReminderDeps, { findings, attemptEach }: SourceRun) {
@@ -130,7 +129,7 @@ async function followUpSignatures(deps: ReminderDeps, { findings, attemptEach }:
     const isOnHold = (await loadFrozenAwardees(deps, decision)).length > 0;
     return followUp(deps, findings, { type: "decision", id, record: { decision, isOnHold } });
   });
-  return total(sent);
+  return sum(sent);
 }
 
 async function followUpObjections(deps: ReminderDeps, { findings, attemptEach }: SourceRun) {
@@ -140,7 +139,7 @@ async function followUpObjections(deps: ReminderDeps, { findings, attemptEach }:
     const record = { objections, nomination: await deps.nominations.find(id) };
     return followUp(deps, findings, { type: "objection", id, record });
   });
-  return total(sent);
+  return sum(sent);
 }
 
 /** Working days after a season's end in which its drafts are still read, to allow for an outage. */
@@ -178,7 +177,7 @@ async function followUpDrafts(deps: ReminderDeps, { findings, attemptEach, isOut
         if (wasFinished) missedIds.push(nomination.id);
         return followUpDossier(deps, findings, { nomination, season, owner, wasFinished });
       });
-      sent += total(counts);
+      sent += sum(counts);
       cursor = page.next;
     } while (cursor !== undefined && !isOutOfTime());
     const nominationIds = missedIds.toSorted().slice(0, maxMissedDrafts);
