@@ -1,5 +1,6 @@
 import type { Nomination } from "../../../schemas/nominations/nomination.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
+import { findVoteClosing } from "../../nominations/stages/waiting.rules.ts";
 import type { Viewer } from "../../platform/pure/page-context.ts";
 import { findDeskSeat, findViewerSeat, canContactHolder } from "../../platform/pure/permissions.ts";
 import type { Deps } from "../../ports/deps.ts";
@@ -57,11 +58,13 @@ export async function loadTrace(
     href: routes.openTask(),
     fields: { task: "dossier", subject: id },
   } as const;
+  const closesAt = vote?.session && findVoteClosing(nomination, [vote.session], now);
+  const deadline = closesAt === undefined ? work?.deadline : { due: closesAt };
   return {
     work,
     people: listContacts(viewer, status),
     since: work?.since ?? nomination.since,
-    deadline: work?.blockedBy === "hold" ? undefined : work?.deadline,
+    deadline: work?.blockedBy === "hold" ? undefined : deadline,
     remindedAt:
       work?.kind === "sign"
         ? decision?.remindedAt

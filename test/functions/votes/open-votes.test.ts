@@ -1,6 +1,7 @@
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { listNominations } from "../../../functions/nominations/list/list-nominations.ts";
 import { searchDossiers } from "../../../functions/tracking/search/search-dossiers.ts";
+import { showDossier } from "../../../functions/tracking/show-dossier.ts";
 import { nameDeputy } from "../../../functions/votes/ballot/deputy/give-mandate.ts";
 import { listSessions } from "../../../functions/votes/session/view/list-sessions.ts";
 import { showHome } from "../../../functions/work/home/show-home.ts";
@@ -36,6 +37,10 @@ afterAll(() => deps.close());
 describe.each([
   ["the officer's home", () => showHome(deps, aSignedInRequest(signedInAs("hoa")))],
   ["the officer's list", () => listNominations(deps, aSignedInRequest(signedInAs("hoa")))],
+  [
+    "the dossier's page",
+    () => showDossier(deps, aSignedInRequest(signedInAs("hoa"), { params: { id: anId("n", 1) } })),
+  ],
   [
     "the search",
     () => searchDossiers(deps, aSignedInRequest(signedInAs("lan"), { query: new URLSearchParams({ q: "Pô Kô" }) })),
