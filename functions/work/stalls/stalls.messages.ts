@@ -40,6 +40,7 @@ export const stallMessages = defineMessages({
       signedCopy: "Đã đồng ý ban hành, chưa có bản đã ký được xác nhận",
     },
     reminded: (day: string) => `Đã nhắc ${day}`,
+    heldAwardees: (count: number) => `Chưa ban hành được quyết định: có ${count} hồ sơ đang tạm dừng xét`,
     remindAll: (count: number) => `Nhắc cả ${count} hồ sơ`,
     undecided: {
       "no-quorum": "Phiên bỏ phiếu không đủ người, nên chưa quyết định gì",
@@ -109,6 +110,8 @@ export const stallMessages = defineMessages({
       signedCopy: "Approved, but no signed copy is confirmed",
     },
     reminded: (day) => `Reminded ${day}`,
+    heldAwardees: (count) =>
+      `A decision cannot be issued: ${count} of its dossiers ${count === 1 ? "is" : "are"} on hold`,
     remindAll: (count) => `Remind of all ${count}`,
     undecided: {
       "no-quorum": "Its vote had no quorum and decided nothing",

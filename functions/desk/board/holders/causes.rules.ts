@@ -33,7 +33,7 @@ export type Holder = {
 
 /** One reason why a holder's nominations do not move, and what helps. */
 export type Cause = {
-  readonly kind: StallKind;
+  readonly kind: StallKind | "held-awardee";
   readonly text: string;
   readonly notes?: readonly string[];
   /** The nominations that this page has read and found stalled for it. There may be more. */
@@ -49,8 +49,10 @@ export type CauseContext = {
   readonly now: Instant;
 };
 
+const rankCause = ({ kind }: Pick<Cause, "kind">): number => rankStall(kind === "held-awardee" ? "recused" : kind);
+
 /** An obstacle keeps a holder from acting, whereas the other causes are the holder's own delay. */
-export const isObstacle = ({ kind }: Pick<Cause, "kind">): boolean => rankStall(kind) < rankStall("overdue");
+export const isObstacle = (cause: Pick<Cause, "kind">): boolean => rankCause(cause) < rankStall("overdue");
 
 /** Lists a holder's causes, most serious first. `shown` are its counters that pass the board's filter. */
 export function listCauses(
@@ -64,8 +66,8 @@ export function listCauses(
   const isCounted = ({ stall, nomination, wait }: StalledRow) =>
     stall.kind === "overdue" && !isProvincial(nomination) && (!wait.decision || wait.work?.kind === "decision");
   const examples = stalled.filter((row) => !isCounted(row) && !ofSeat.some(({ kind }) => kind === row.stall.kind));
-  const causes = [...ofSeat, ...groupExamples(examples, context)];
-  const has = (...kinds: readonly StallKind[]) => causes.some(({ kind }) => kinds.includes(kind));
+  const causes = [...ofSeat, ...listHeldDecisions(shown, context), ...groupExamples(examples, context)];
+  const has = (...kinds: readonly Cause["kind"][]) => causes.some(({ kind }) => kinds.includes(kind));
   const undecided = holder.seat !== undefined && !has("undecided") && shown.some(({ mark }) => mark === "undecided");
   if (undecided)
     causes.push({
@@ -85,7 +87,7 @@ export function listCauses(
       examples: [],
       actions: listOverdueActions(holder, context),
     });
-  return causes.toSorted((a, b) => rankStall(a.kind) - rankStall(b.kind));
+  return causes.toSorted((a, b) => rankCause(a) - rankCause(b));
 }
 
 function listSeatCauses(holder: Holder, { language, isAdministrator }: CauseContext): Cause[] {
@@ -105,6 +107,21 @@ function listSeatCauses(holder: Holder, { language, isAdministrator }: CauseCont
       ],
     },
   ];
+}
+
+/** A hold is no stall of its own nomination, but it keeps the whole decision from being signed. */
+function listHeldDecisions(shown: readonly HeldCount[], { language }: CauseContext): Cause[] {
+  const held = shown.flatMap(({ mark, decision, count }) =>
+    mark === "held" && (decision?.state === "waiting" || decision?.state === "signing")
+      ? [{ id: decision.id, count }]
+      : [],
+  );
+  return [...Map.groupBy(held, ({ id }) => id)].map(([id, counts]) => ({
+    kind: "held-awardee",
+    text: stallMessages[language].heldAwardees(sumCounts(counts)),
+    examples: [],
+    actions: [{ name: "decision", href: routes.decision(id) }],
+  }));
 }
 
 /** One button must help a whole group, so its members also share their vote or decision. */

@@ -164,8 +164,8 @@ const CauseLine = ({ cause: { text, notes = [], examples, actions }, row, isPrim
 };
 
 /**
- * A cause has one button; the other actions are on the dossier's page. When the reminders are used up
- * it hands the work over, or else phones. After today's reminder it phones.
+ * A cause has one button; the other actions are on the dossier's page. After today's reminder the button calls the
+ * holder. Once no reminder is left, it offers reassignment or a stand-in, and the call only if neither is possible.
  */
 function chooseButton(actions: readonly HelpAction[], people: HolderRow["people"]): HelpAction[] {
   const has = (name: HelpAction["name"]) => actions.some((action) => action.name === name);
