@@ -1,21 +1,19 @@
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
-import { manifest } from "../../functions/manifest.ts";
 import { seedBrowserSeason } from "../browser/seed-browser-season.ts";
 import { startSeasonHost } from "../journeys/season-host.ts";
 import { cloneRecords } from "../support/many-records.ts";
 import { startReadMeter } from "../support/read-meter.ts";
+import { unscheduledFunctions } from "../support/unscheduled-functions.ts";
 
 /** Starts a host with the browser tests' season and a meter in front of its database. */
 export const startMeteredSeason = async () => {
-  // Leaves out the background jobs, which would read every copied nomination.
-  const { SweepDeadlines: _sweep, SealRecords: _seal, ...functions } = manifest;
   const meters: Awaited<ReturnType<typeof startReadMeter>>[] = [];
   // Closed even when seeding fails: a listening meter keeps the bench from exiting.
   await using starting = new AsyncDisposableStack();
   const season = starting.use(
     await startSeasonHost({
-      functions,
+      functions: unscheduledFunctions,
       overrideEndpoints: async (endpoints) => {
         const meter = await startReadMeter(endpoints.dynamodb);
         meters.push(meter);

@@ -159,10 +159,7 @@ async function measureVisits({ season: host, meter }: Metered, visits: readonly 
     const user = as === undefined ? createBrowser(host.url) : await signedInBrowser(host.url, as);
     const first = await user.open(path);
     if (mustOpen) expectAccepted(first);
-    // A warm function keeps some reads for a minute, so one of the two loads may repeat them.
-    const one = await meter.measure(() => user.open(path));
-    const other = await meter.measure(() => user.open(path));
-    measured.set(name, one.requests <= other.requests ? one : other);
+    measured.set(name, await meter.measure(() => user.open(path)));
   }
   return measured;
 }

@@ -11,6 +11,7 @@ import { startSeasonCopy } from "../browser/season-copy.ts";
 import { routeOf } from "../rehearsal/coverage.ts";
 import type { Visit } from "../rehearsal/explore.ts";
 import { cloneRecords } from "../support/many-records.ts";
+import { unscheduledFunctions } from "../support/unscheduled-functions.ts";
 import { findEveryPage, openPage } from "./find-every-page.ts";
 import { seedOtherPages, storeBounces } from "./page-reads-records.ts";
 import type { SeasonHost } from "./season-host.ts";
@@ -109,9 +110,7 @@ let host: SeasonHost;
 let found: Awaited<ReturnType<typeof findEveryPage>>;
 
 beforeAll(async () => {
-  // These would work on every copied nomination.
-  const { SweepDeadlines: _sweep, SealRecords: _seal, ...functions } = manifest;
-  const copy = await startSeasonCopy({ functions, wrapDatabase: recordReads });
+  const copy = await startSeasonCopy({ functions: unscheduledFunctions, wrapDatabase: recordReads });
   host = copy.host;
   const pages = productPages(copy.stage).filter(({ act }) => !act);
   found = await findEveryPage(host.url, [...pages, ...searches, ...(await seedOtherPages(host))]);
@@ -130,11 +129,7 @@ async function measure(visits: readonly Visit[], nominations: number): Promise<R
   cloneRecords(join(host.folder, "dynamodb/tables.sqlite"), nominations);
   await storeBounces(host, nominations / nominationsPerBounce);
   const measured: Reads[] = [];
-  for (const visit of visits) {
-    const first = await measureVisit(visit);
-    // The limits are for a warm function, whose recent reads may have just expired.
-    measured.push(describeExcess(first).length > 0 ? await measureVisit(visit) : first);
-  }
+  for (const visit of visits) measured.push(await measureVisit(visit));
   return measured;
 }
 
@@ -147,7 +142,7 @@ function describeGrowth(few: Reads, many: Reads): string[] {
   const grown = [...many.unbounded].filter(([key, items]) => items > (few.unbounded.get(key) ?? items));
   return [
     ...grown.map(([key, items]) => `${key}: ${few.unbounded.get(key)} items, then ${items}`),
-    // A read that a warm function keeps for a minute may have expired in between.
+    // A list that has filled up may need a second query to reach its limit.
     ...(many.queries > few.queries + 1 ? [`${few.queries} queries, then ${many.queries}`] : []),
   ];
 }
