@@ -65,7 +65,7 @@ export const runHost = async (): Promise<void> => {
     }
     await appointAdministrator(host, process.env["ADMIN_EMAIL"]);
     // Seed before printing `ready`, so that the first page shows data.
-    if (demo) await finishDemo(host, demo);
+    if (demo) await finishDemo(host, demo, () => isShuttingDown);
     const lines = [`ready ${host.url}`, serverMode ? `site  ${serverMode.publicUrl}` : `mail  ${host.url}/_local/mail`];
     // The tour reads the local mailbox, which an external SES endpoint replaces.
     if (host.demo && host.mailbox) {

@@ -47,13 +47,19 @@ const maxAttempts = 5;
  * Plays a demonstration to its end, or throws `StartFailure` with the way out. A busy machine may ask
  * for a file or a form a second time, so it gives up only when a failure repeats.
  */
-export async function finishDemo({ folder }: Pick<Host, "folder">, demo: UnfinishedDemo): Promise<void> {
+export async function finishDemo(
+  { folder }: Pick<Host, "folder">,
+  demo: UnfinishedDemo,
+  isShuttingDown: () => boolean,
+): Promise<void> {
   const failures: string[] = [];
   for (;;) {
     try {
       await demo.play();
       return;
     } catch (error) {
+      // A host that is closing refuses every request. The next start continues the demonstration.
+      if (isShuttingDown()) throw error;
       const cause = error instanceof Error && error.cause ? ` (${describeError(error.cause)})` : "";
       const scene = demo.listScenes().find(({ isCompleted }) => !isCompleted)?.what ?? "the last sweep";
       const failure = `the demonstration stopped at "${scene}": ${describeError(error)}${cause}`;

@@ -42,6 +42,14 @@ it("exits with the page's words and the way out if the demonstration fails, also
   }
 }, 600_000);
 
+it("reports no failure when it is stopped during the demonstration", async () => {
+  await using folder = await createTempFolder();
+  await using host = spawnHostProcess(hostCommands.main, { DATA_DIR: folder.path, DEMO: "1" });
+  await vi.waitUntil(() => host.stderr().includes("dossiers are written and sent in"), 300_000);
+  expect(await host.kill("SIGINT")).toBe(0);
+  expect(host.stderr()).not.toContain("the demonstration stopped");
+}, 600_000);
+
 it("can play each scene again, as a start after an interruption does", async () => {
   await using host = await startSeasonHost();
   const { baseUrl, scene } = createScenarioContext(host.url);
