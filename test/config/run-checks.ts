@@ -29,5 +29,6 @@ for (const name of checks) {
 }
 if (failed.length > 0) {
   process.stderr.write(`FAILED: ${failed.join(", ")}\n`);
+  if (failed.includes("format")) process.stderr.write("To correct the format, run: npm run format:write\n");
   process.exitCode = 1;
 }
