@@ -1,6 +1,5 @@
 import type { Decision } from "../../../schemas/decision.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
-import type { ReminderRefusal } from "../../../schemas/work/obligation.ts";
 import { Button, ButtonLink } from "../../platform/components/forms/button.tsx";
 import { CsrfField } from "../../platform/components/forms/field.tsx";
 import { LinkList } from "../../platform/components/link-list.tsx";
@@ -11,12 +10,13 @@ import { grantsAwards } from "../awardees/awardees.rules.ts";
 import { confirmCopyMessages } from "../external/confirm-copy.messages.ts";
 import { signingMessages } from "../external/signing.messages.ts";
 import { isSecondPerson } from "../external/signing.rules.ts";
+import type { SignerReminderRefusal } from "../sign/signature-work.rules.ts";
 import { decisionDetailMessages } from "./decision.messages.ts";
 import { decisionListMessages } from "./decisions.messages.ts";
 
 type Props = {
   readonly decision: Decision;
-  readonly reminderRefusal?: ReminderRefusal | undefined;
+  readonly reminderRefusal?: SignerReminderRefusal | undefined;
 };
 
 /** Renders the desk's actions: remind or cancel before signing, amend once published. */

@@ -91,6 +91,7 @@ export const decisionDetailMessages = defineMessages({
       before: "Hôm nay đã nhắc người ký rồi.",
       enough: "Đã hết lượt nhắc qua thư; xin gọi điện, hoặc đề nghị người quản trị danh bạ cử người ký thay.",
       unheld: "Chưa có ai được ký quyết định này, nên chưa nhắc được.",
+      onHold: "Chủ tịch chỉ ký được khi hồ sơ đang tạm dừng được xét tiếp, nên chưa nhắc được.",
       changed: "Quyết định không còn chờ ký.",
     },
     remindNext: "Chủ tịch nhận thư mới; đường dẫn trong thư trước hết tác dụng.",
@@ -113,6 +114,7 @@ export const decisionDetailMessages = defineMessages({
         title: "Hôm nay đã nhắc rồi, nên không gửi thêm thư",
         next: "Giờ gửi thư nhắc được ghi ở phần Diễn biến. Từ ngày mai có thể nhắc lại; việc gấp, xin gọi điện.",
       },
+      onHold: { title: "Chưa gửi thư nhắc", next: "Dự thảo có hồ sơ đang tạm dừng xét, nên Chủ tịch chưa ký được." },
       redrafted: { title: "Đã lập lại dự thảo", next: "Chủ tịch nhận được thư có đường dẫn ký mới trong ít phút." },
       drafted: {
         title: "Đã lập dự thảo và trình Chủ tịch ký",
@@ -222,6 +224,7 @@ export const decisionDetailMessages = defineMessages({
       before: "The signer was reminded today.",
       enough: "The email reminders are used up. Please phone, or ask an administrator to name another signer.",
       unheld: "Nobody may sign this decision yet, so nobody can be reminded.",
+      onHold: "The chairman cannot sign until the hold is lifted, so no reminder can be sent.",
       changed: "The decision no longer awaits its signature.",
     },
     remindNext: "The chairman receives a new email, and the link in the previous one stops working.",
@@ -244,6 +247,7 @@ export const decisionDetailMessages = defineMessages({
         title: "A reminder was already sent today, so no new email was sent",
         next: "See “What happened” for the time. You can send another reminder tomorrow; if it is urgent, please phone.",
       },
+      onHold: { title: "No reminder was sent", next: "The chairman cannot sign while a listed dossier is on hold." },
       redrafted: { title: "Drafted again", next: "The chairman will receive a new link within minutes." },
       drafted: {
         title: "Drawn up and sent to the chairman",

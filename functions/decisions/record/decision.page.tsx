@@ -5,7 +5,6 @@ import { routes } from "../../../schemas/routes/routes.ts";
 import { signatureDue } from "../../../schemas/rules/deadline.rules.ts";
 import { formatDecisionNumber, yearOf } from "../../../schemas/rules/decisions/decision-number.rules.ts";
 import { formatDateTime } from "../../../schemas/values/dates.ts";
-import type { ReminderRefusal } from "../../../schemas/work/obligation.ts";
 import { formatAwardeeCount } from "../../nominations/letters/grant.rules.ts";
 import { DataTable } from "../../platform/components/data-table.tsx";
 import { FoldedList } from "../../platform/components/folded-list.tsx";
@@ -26,6 +25,7 @@ import { decisionCaption } from "../document/decision-names.rules.ts";
 import { UnconfirmedTextsNotice } from "../document/unconfirmed-texts.page.tsx";
 import { SigningHoldNotice } from "../external/hold-notice.page.tsx";
 import { ExpiredCertificateNotice } from "../keys/certificate-notice.page.tsx";
+import type { SignerReminderRefusal } from "../sign/signature-work.rules.ts";
 import { DecisionActions, SigningActions, AwardeeDownloads } from "./decision-actions.page.tsx";
 import { DecisionHistory } from "./decision-history.page.tsx";
 import { decisionDetailMessages } from "./decision.messages.ts";
@@ -41,7 +41,7 @@ export type DecisionNotice = keyof typeof decisionDetailMessages.vi.notices;
 type DecisionView = {
   readonly decision: Decision;
   /** Why the signer cannot be reminded now. */
-  readonly reminderRefusal?: ReminderRefusal | undefined;
+  readonly reminderRefusal?: SignerReminderRefusal | undefined;
   readonly unconfirmedTexts: readonly LegalRowOf<"basis">[];
   readonly certificateExpiresAt?: Instant | undefined;
   readonly subject: string;
@@ -69,7 +69,7 @@ export const DecisionPage = (view: DecisionView) => {
     <Layout title={title}>
       {notice !== undefined && (
         <Notice
-          kind={["changed", "before", "unheld", "enough"].includes(notice) ? "warning" : "done"}
+          kind={["changed", "before", "unheld", "enough", "onHold"].includes(notice) ? "warning" : "done"}
           title={messages.notices[notice].title}
         >
           <p>{messages.notices[notice].next}</p>

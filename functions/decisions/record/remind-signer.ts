@@ -1,7 +1,6 @@
 import type { Decision } from "../../../schemas/decision.ts";
 import { routes } from "../../../schemas/routes/routes.ts";
 import { listManualReminders } from "../../../schemas/rules/deadline.rules.ts";
-import type { ReminderRefusal } from "../../../schemas/work/obligation.ts";
 import * as providers from "../../adapters/providers.ts";
 import { type DepsFrom, inject } from "../../platform/inject.ts";
 import { latestMailPerRecipient } from "../../platform/mails/unreached.rules.ts";
@@ -11,8 +10,9 @@ import { StaleWrite } from "../../platform/pure/errors.ts";
 import { seeOther, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { loadEligibleSigners, buildSignatureRequestEmails } from "../sign/ask-signer.ts";
-import { findSignerReminderRefusal } from "../sign/signature-work.rules.ts";
+import { findSignerReminderRefusal, type SignerReminderRefusal } from "../sign/signature-work.rules.ts";
 import { loadDecision } from "./find-decision.ts";
+import { loadFrozenAwardees } from "./listed-nominations.ts";
 
 const dependencies = [
   providers.clock,
@@ -34,14 +34,15 @@ export async function remindSigner(
   { params, form }: Pick<SignedInRequest<{ id: string }>, "params" | "form">,
 ): Promise<Reply> {
   const decision = await loadDecision(deps, params.id);
-  const redirectWith = (notice: ReminderRefusal | "reminded") =>
+  const redirectWith = (notice: SignerReminderRefusal | "reminded") =>
     seeOther(`${routes.decision(decision.id)}?said=${notice}`);
   const { version } = decision;
   if (form.get("form") !== String(version)) return redirectWith("changed");
   const now = deps.clock.now();
   const signers = (await loadEligibleSigners(deps, decision)).eligible.map(({ person }) => person.id);
   const hasBounced = await hasBouncedEmail(deps, decision, signers);
-  const refusal = findSignerReminderRefusal(decision, { hasSigner: signers.length > 0, hasBounced }, now);
+  const isOnHold = (await loadFrozenAwardees(deps, decision)).length > 0;
+  const refusal = findSignerReminderRefusal(decision, { hasSigner: signers.length > 0, hasBounced, isOnHold }, now);
   if (refusal) return redirectWith(refusal);
   const mails = await buildSignatureRequestEmails(deps, decision, true, `m${version}`);
   // A reminder that replaces a bounced one does not count again.

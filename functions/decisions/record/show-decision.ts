@@ -6,6 +6,7 @@ import { page, type SignedInRequest } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { htmlReply, type Reply } from "../../platform/reply.ts";
+import { selectHeld } from "../concerns/awardee-concerns.rules.ts";
 import { loadAwardeeConcerns } from "../concerns/load-awardee-concerns.ts";
 import { decisionSubject } from "../document/decision-names.rules.ts";
 import { loadCurrentText, loadUnconfirmedTexts } from "../document/load-draft.ts";
@@ -43,13 +44,14 @@ export async function showDecision(
   const hasBounced = latestMailPerRecipient(mails).some(
     ({ state, personId }) => state === "bounced" && signers.includes(personId),
   );
+  const listed = await loadAwardeeConcerns(deps, decision, decision.approval ? {} : { conflicting });
   return htmlReply(pageContext, DecisionPage, {
     decision,
     subject: decisionSubject(decision, season.kind),
     season: season.name,
     lines,
     unconfirmedTexts,
-    listed: await loadAwardeeConcerns(deps, decision, decision.approval ? {} : { conflicting }),
+    listed,
     certificateExpiresAt,
     signer: eligible[0]?.person.name,
     // While the signature is pending, failed emails to former seat holders are irrelevant.
@@ -58,7 +60,7 @@ export async function showDecision(
       .map(({ name }) => name),
     reminderRefusal: findSignerReminderRefusal(
       decision,
-      { hasSigner: signers.length > 0, hasBounced },
+      { hasSigner: signers.length > 0, hasBounced, isOnHold: selectHeld(listed).length > 0 },
       deps.clock.now(),
     ),
     conflictingNames: decision.state === "waiting" ? conflictingNames : [],
@@ -86,6 +88,7 @@ const notices: readonly DecisionNotice[] = [
   "merit",
   "unheld",
   "enough",
+  "onHold",
 ];
 
 export const handler = page({

@@ -17,7 +17,7 @@ export const signMessages = defineMessages({
       ownTitle: "Người khác phải ký quyết định này",
       lead: "Lý do ghi ở dưới. Chưa có gì được ghi.",
       next: {
-        hold: "Ban Tổ chức cán bộ đã được báo và lập lại dự thảo cho các đối tượng còn lại. Khi đó ông/bà nhận thư mới.",
+        hold: "Ban Tổ chức cán bộ đã được báo. Nếu dự thảo được lập lại cho các đối tượng còn lại, ông/bà nhận thư mới.",
         duplicate: "Xin báo Ban Tổ chức cán bộ xử lý hồ sơ trùng, hoặc lập lại dự thảo cho các đối tượng còn lại.",
         "signer-conflict":
           "Trong danh sách có chính ông/bà, đơn vị của ông/bà hoặc hồ sơ ông/bà đã thẩm định. Xin báo Ban Tổ chức cán bộ để một Phó Chủ tịch ký thay.",
@@ -97,7 +97,7 @@ export const signMessages = defineMessages({
       ownTitle: "Somebody else has to sign this decision",
       lead: "The reasons are below. Nothing was recorded.",
       next: {
-        hold: "The appraisal desk has been notified and will draft a new decision for the others. You will then receive a new email.",
+        hold: "The appraisal desk has been notified. If it drafts a new decision for any other names, you will receive a new email.",
         duplicate: "Please ask the appraisal desk to resolve the duplicate, or to draft a new decision for the others.",
         "signer-conflict":
           "The list includes you, one of your units or a dossier that you appraised. Please tell the appraisal desk, so that a vice chairman signs instead.",

@@ -63,16 +63,19 @@ export function awaitedSignatureWork(dossier: DossierRecord, now: Instant): Sign
   }));
 }
 
+export type SignerReminderRefusal = ReminderRefusal | "onHold";
+
 /**
  * Says why the desk cannot remind the signer now. The pages that offer the button and its handler all
  * ask here. After a bounce a second reminder may go the same day, since the address may be corrected.
  */
 export function findSignerReminderRefusal(
   decision: Decision,
-  { hasSigner, hasBounced }: { readonly hasSigner: boolean; readonly hasBounced: boolean },
+  { hasSigner, hasBounced, isOnHold }: Readonly<Record<"hasBounced" | "hasSigner" | "isOnHold", boolean>>,
   now: Instant,
-): ReminderRefusal | undefined {
+): SignerReminderRefusal | undefined {
   if (decision.state !== "waiting") return "changed";
+  if (isOnHold) return "onHold";
   if (!hasSigner) return "unheld";
   const byHand = listManualReminders(decision);
   if (byHand.some((at) => toLocalDate(at) === toLocalDate(now))) return hasBounced ? undefined : "before";

@@ -128,7 +128,7 @@ export const deskMessages = defineMessages({
       stalled: (places) =>
         places === 0
           ? "No holder is late or stalled"
-          : `${places} ${places === 1 ? "holder has" : "holders have"} stalled`,
+          : `Work is stalled with ${places} ${places === 1 ? "holder" : "holders"}`,
       others: (places, late) => `${places} more${late === 0 ? "" : `, with ${late} overdue`}`,
       onTime: (places, count) => `On time: ${count} with ${places} ${places === 1 ? "holder" : "holders"}`,
       delay: (count, days) => `${count} overdue${days > 0 ? `, up to ${days} ${days === 1 ? "day" : "days"}` : ""}`,

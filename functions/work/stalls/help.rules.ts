@@ -9,7 +9,7 @@ import { toLocalDate } from "../../../schemas/values/dates.ts";
 import { isVoteObstacle } from "../../../schemas/values/wait.ts";
 import { type ReminderRefusal, standInPath } from "../../../schemas/work/obligation.ts";
 import { isSigningWork } from "../../decisions/external/signing-work.rules.ts";
-import { findSignerReminderRefusal } from "../../decisions/sign/signature-work.rules.ts";
+import { findSignerReminderRefusal, type SignerReminderRefusal } from "../../decisions/sign/signature-work.rules.ts";
 import { nominationFormId } from "../../nominations/stages/desk-actions.rules.ts";
 import type { Work } from "../kinds.rules.ts";
 import { findResponsibleSeat, isLate, listRequests } from "../task.rules.ts";
@@ -113,6 +113,8 @@ function listNextSteps(facts: HelpFacts, work: Work): HelpAction[] {
     const signer = {
       hasSigner: eligible.length > 0,
       hasBounced: unreached.some(({ mail }) => mail === "bounced"),
+      // The other awardees are not read here. If one is on hold, the handler refuses and says so.
+      isOnHold: work.blockedBy === "hold",
     };
     const fields = { form: String(decision.version) };
     return [
@@ -138,7 +140,7 @@ function listNextSteps(facts: HelpFacts, work: Work): HelpAction[] {
 }
 
 export function offerReminder(
-  refusal: ReminderRefusal | undefined,
+  refusal: SignerReminderRefusal | undefined,
   href: string,
   fields: Readonly<Record<string, string>>,
 ): HelpAction[] {

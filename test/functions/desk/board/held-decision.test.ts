@@ -1,6 +1,8 @@
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { draftDecisionForGroup } from "../../../../functions/decisions/draft/draft-decision.ts";
+import { remindSigner } from "../../../../functions/decisions/record/remind-signer.ts";
+import { showDecision } from "../../../../functions/decisions/record/show-decision.ts";
 import { requestSignature } from "../../../../functions/decisions/sign/request-signature.ts";
 import { showDesk } from "../../../../functions/desk/board/show-desk.ts";
 import { aSignedInRequest } from "../../../support/a-request.ts";
@@ -47,4 +49,18 @@ it("shows no obstacle for a name on hold that no decision lists", async () => {
   await nominate(3);
   await freezeAsDesk(deps, anId("n", 3));
   expect((await readBoard()).heading).toBe(allClear);
+});
+
+it.each([
+  ["neither offers nor sends the chairman's reminder during the hold", false],
+  ["offers and sends the chairman's reminder after the hold", true],
+])("%s", async (_name, isLifted) => {
+  await freezeAsDesk(deps, anId("n", 2));
+  if (isLifted) await unfreezeAsDesk(deps, anId("n", 2));
+  const form = new URLSearchParams({ form: String((await deps.decisions.find(id))?.version) });
+  const request = aSignedInRequest(signedInAs("desk"), { params: { id }, form });
+  const isOffered = String((await showDecision(deps, request)).body).includes(`/decisions/${id}/remind`);
+  const sentBefore = deps.mails.length;
+  await remindSigner(deps, request);
+  expect({ isOffered, isSent: deps.mails.length > sentBefore }).toEqual({ isOffered: isLifted, isSent: isLifted });
 });
