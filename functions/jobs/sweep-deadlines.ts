@@ -87,9 +87,10 @@ export async function sweepDeadlines(
   await runStep("Write registry sheets", () =>
     deps.registrySheets.resumeImport(stepBudgetSeconds["Write registry sheets"]),
   );
+  // Before the emails, because a merger ends the seats that their links are issued for.
+  const applyMergers = await runStep("Apply mergers", (steps) => applyAllianceMergers(deps, steps));
   // Early, because a link that someone is waiting for matters more than a reminder.
   const mails = await sendWaitingEmails();
-  const applyMergers = await runStep("Apply mergers", (steps) => applyAllianceMergers(deps, steps));
   const unfinished = await deps.sessions.listUnfinished();
   const findings: Findings = { news: new Map(), escalations: new Map() };
   const reminders: (number | undefined)[] = [];

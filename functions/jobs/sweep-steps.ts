@@ -11,8 +11,8 @@ import type { Clock } from "../ports/system.ts";
  */
 export const stepBudgetSeconds = {
   "Write registry sheets": 60,
-  "Send waiting emails": 300,
   "Apply mergers": 30,
+  "Send waiting emails": 300,
   "Remind of join requests": 15,
   "Remind of pledges": 15,
   "Remind of votes": 45,

@@ -212,3 +212,16 @@ it("moves everything to the successors exactly once when 63 provinces merge into
   );
   expect(left).toEqual([]);
 });
+
+it.each([
+  ["sends a queued link on the day before a merger", "2025-06-30T03:00:00.000Z", true],
+  ["drops a queued link whose seat the same sweep ends", "2025-07-01T03:00:00.000Z", false],
+])("%s", async (_name, moment, isSent) => {
+  const queued = deps.mails.find(({ to, link }) => to.personId === "duyet-kon-tum" && link)!;
+  const outcomes: boolean[] = [];
+  const retryPending: typeof deps.mailer.retryPending = async (refresh) =>
+    outcomes.push((await refresh(queued)) !== undefined);
+  deps.setNow(moment);
+  await sweepDeadlines({ ...deps, mailer: { ...deps.mailer, retryPending } });
+  expect(outcomes).toEqual([isSent]);
+});
