@@ -20,7 +20,7 @@ import { findSecondPersons } from "../session/second-persons.ts";
 import { getOpinionReaderRole, type OpinionReaderRole } from "../session/session-body.rules.ts";
 import type { SessionMailRecipient } from "../session/session.mails.ts";
 import { buildOpinionEnteredMail, buildCheckOpinionMail } from "./opinion.mails.ts";
-import { getOpinionStatus } from "./opinion.rules.ts";
+import { getOpinionStatus, isOwnOpinion } from "./opinion.rules.ts";
 
 export type OpinionMailDeps = Pick<Deps, "ballotBoxes" | "clock" | "mailer" | "publicUrl" | "registry" | "seating">;
 
@@ -148,27 +148,23 @@ async function loadFirstReaders(
 const loadSecondReaders = async (
   deps: Pick<Deps, "clock" | "registry">,
   session: Session,
-  { personId: member }: Voter,
+  member: Voter,
   { by, at }: WrittenOpinion["entered"],
 ): Promise<SessionMailRecipient[]> => {
   const firstReaders = await deps.registry.findPeople([by]);
+  const loadAdmitted = async (ids: readonly string[]) =>
+    (await loadReaders(deps, session, "compares", ids)).filter((person) => !isOwnOpinion(member, person));
   if (session.body === "cluster") {
+    const selectAdmitted = (holders: readonly Person[]) => loadAdmitted(holders.map(({ id }) => id));
     const overseer = await loadOverseerSeat(deps, session);
-    const { people = [] } = (await findSecondPersons(deps, overseer, firstReaders, { at })) ?? {};
+    const { people = [] } = (await findSecondPersons(deps, overseer, firstReaders, { at, selectAdmitted })) ?? {};
     return people.map(toRecipient);
   }
   const { electorate } = withCurrentHolders(session);
-  const independentIds = (
-    await loadReaders(
-      deps,
-      session,
-      "compares",
-      electorate.map((one) => one.personId),
-    )
-  )
+  const independentIds = (await loadAdmitted(electorate.map((one) => one.personId)))
     .filter((person) => firstReaders.every((first) => areIndependent(first, person, at)))
     .map(({ id }) => id);
-  const others = electorate.filter(({ personId }) => personId !== member && independentIds.includes(personId));
+  const others = electorate.filter(({ personId }) => independentIds.includes(personId));
   const chairs = others.filter(({ role }) => role === "council-chair");
   return chairs.length > 0 ? chairs : others;
 };

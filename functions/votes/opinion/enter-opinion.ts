@@ -15,7 +15,6 @@ import { page } from "../../platform/page.ts";
 import { audiences } from "../../platform/pure/audiences.ts";
 import { NotFound } from "../../platform/pure/errors.ts";
 import { type PageContext, pagePathname } from "../../platform/pure/page-context.ts";
-import { mayBeSamePerson } from "../../platform/pure/people/same-person.ts";
 import { seeOther, htmlReply, type Reply } from "../../platform/reply.ts";
 import type { Deps } from "../../ports/deps.ts";
 import { ballotForm, parseBallotAnswers } from "../ballot/ballot-form.rules.ts";
@@ -34,7 +33,7 @@ import {
 import { OpinionStatusPage } from "./opinion-status.page.tsx";
 import { opinionMessages } from "./opinion.messages.ts";
 import { OpinionPage } from "./opinion.page.tsx";
-import { getOpinionStatus } from "./opinion.rules.ts";
+import { getOpinionStatus, isOwnOpinion } from "./opinion.rules.ts";
 import { recordReading } from "./record-reading.ts";
 import { getRequestedScanPage } from "./scan-pages.rules.ts";
 
@@ -70,8 +69,7 @@ export async function enterOpinionRoute(deps: OpinionDeps, request: OpinionReque
   );
   if (!member) throw new NotFound(`The requested person is not a voter in session ${session.id}`);
   const opinion = await deps.ballotBoxes.findOpinion(session.id, session.round, member.personId);
-  const isOwnOpinion = member.personId === viewer.person.id || mayBeSamePerson(member, viewer.person);
-  if (reader === "compares" && (!opinion || isOwnOpinion))
+  if (reader === "compares" && (!opinion || isOwnOpinion(member, viewer.person)))
     throw new NotFound(`The viewer has no written opinion to check for this member in session ${session.id}`);
   const scans = reader === "enters" ? await deps.opinionScans.listByMember(session.id, member.personId) : [];
   const scan = (opinion?.ready === undefined ? latestAcceptedScan(scans) : undefined) ?? opinion?.scan;

@@ -10,7 +10,7 @@ import type { Deps } from "../../ports/deps.ts";
 import { absenceRuleFor } from "../seats/seats.rules.ts";
 import { loadSessionForOpinions } from "../session/find-session.ts";
 import { ListOpinionsPage, type AbsentMember } from "./list-opinions.page.tsx";
-import { getOpinionStatus } from "./opinion.rules.ts";
+import { getOpinionStatus, isOwnOpinion } from "./opinion.rules.ts";
 
 type ListOpinionsRequest = Pick<SignedInRequest<{ id: string }>, "params" | "pageContext" | "viewer">;
 
@@ -36,7 +36,7 @@ export async function listOpinions(
   // The first reader of an open session sees every member. Otherwise, list only entered opinions,
   // except the viewer's own.
   const members = all.filter(
-    ({ personId, opinionStatus }) => (open && reader === "enters") || (opinionStatus && personId !== viewer.person.id),
+    (member) => (open && reader === "enters") || (member.opinionStatus && !isOwnOpinion(member, viewer.person)),
   );
   const counted = absenceRuleFor(session).written === "counted";
   return htmlReply(pageContext, ListOpinionsPage, { session, reader, open, counted, members });

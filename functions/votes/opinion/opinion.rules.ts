@@ -1,6 +1,9 @@
 import type { WrittenOpinion } from "../../../schemas/ballots/written-opinion.ts";
+import type { Person } from "../../../schemas/registry/registry.ts";
 import { normaliseForMatch } from "../../../schemas/values/normalise-text.ts";
 import type { BallotAnswer } from "../../../schemas/votes/ballot-answer.ts";
+import type { Voter } from "../../../schemas/votes/session.ts";
+import { mayBeSamePerson } from "../../platform/pure/people/same-person.ts";
 
 /**
  * The status of a written opinion: read once (`entered`), read twice with differences (`differs`),
@@ -47,3 +50,7 @@ const normalizeReason = (text: string): string =>
   normaliseForMatch(text)
     .replaceAll(/[^\p{L}\p{M}\p{N}]+/gu, " ")
     .trim();
+
+/** Nobody checks their own opinion, even from a second account. */
+export const isOwnOpinion = (member: Pick<Voter, "name" | "personId"> & Partial<Voter>, reader: Person): boolean =>
+  member.personId === reader.id || mayBeSamePerson(member, reader);

@@ -10,6 +10,8 @@ type Options = {
   readonly at?: Instant | undefined;
   /** A person with a seat in one of these units is not asked. */
   readonly barredUnitIds?: readonly string[];
+  /** Keeps those of a seat's holders for whom the page of the check opens. */
+  readonly selectAdmitted?: (people: readonly Person[]) => Promise<readonly Person[]>;
 };
 
 /**
@@ -20,7 +22,7 @@ export async function findSecondPersons(
   { clock, registry }: Pick<Deps, "clock" | "registry">,
   overseer: Seat,
   authors: readonly Account[],
-  { at = clock.now(), barredUnitIds = [] }: Options = {},
+  { at = clock.now(), barredUnitIds = [], selectAdmitted }: Options = {},
 ): Promise<{ readonly seat: Seat; readonly people: readonly Person[] } | undefined> {
   const today = toLocalDate(clock.now());
   const barredIds = (await Promise.all(barredUnitIds.map((id) => registry.listSeatsByOrganisation(id))))
@@ -28,10 +30,11 @@ export async function findSecondPersons(
     .filter((term) => isInForce(term, today))
     .map(({ personId }) => personId);
   for (const seat of [overseer, deskSeat, administratorSeat]) {
-    const people = (await registry.listSeatHolders(seat, today))
+    const independent = (await registry.listSeatHolders(seat, today))
       .map(({ person }) => person)
       .filter(({ id }) => !barredIds.includes(id))
       .filter((person) => authors.every((author) => areIndependent(author, person, at)));
+    const people = (await selectAdmitted?.(independent)) ?? independent;
     if (people.length > 0) return { seat, people };
   }
   return undefined;
