@@ -159,7 +159,10 @@ async function measureVisits({ season: host, meter }: Metered, visits: readonly 
     const user = as === undefined ? createBrowser(host.url) : await signedInBrowser(host.url, as);
     const first = await user.open(path);
     if (mustOpen) expectAccepted(first);
-    measured.set(name, await meter.measure(() => user.open(path)));
+    // Reads by key share a request only if they begin in the same tick, so one load's count can be too high.
+    const one = await meter.measure(() => user.open(path));
+    const other = await meter.measure(() => user.open(path));
+    measured.set(name, one.requests <= other.requests ? one : other);
   }
   return measured;
 }
