@@ -91,7 +91,7 @@ export const decisionDetailMessages = defineMessages({
       before: "Hôm nay đã nhắc người ký rồi.",
       enough: "Đã hết lượt nhắc qua thư; xin gọi điện, hoặc đề nghị người quản trị danh bạ cử người ký thay.",
       unheld: "Chưa có ai được ký quyết định này, nên chưa nhắc được.",
-      onHold: "Chủ tịch chỉ ký được khi hồ sơ đang tạm dừng được xét tiếp, nên chưa nhắc được.",
+      onHold: "Chưa nhắc ký được, vì dự thảo có hồ sơ đang tạm dừng xét.",
       changed: "Quyết định không còn chờ ký.",
     },
     remindNext: "Chủ tịch nhận thư mới; đường dẫn trong thư trước hết tác dụng.",

@@ -152,16 +152,15 @@ const loadSecondReaders = async (
   { by, at }: WrittenOpinion["entered"],
 ): Promise<SessionMailRecipient[]> => {
   const firstReaders = await deps.registry.findPeople([by]);
-  const loadAdmitted = async (ids: readonly string[]) =>
+  const loadAllowed = async (ids: readonly string[]) =>
     (await loadReaders(deps, session, "compares", ids)).filter((person) => !isOwnOpinion(member, person));
   if (session.body === "cluster") {
-    const selectAdmitted = (holders: readonly Person[]) => loadAdmitted(holders.map(({ id }) => id));
     const overseer = await loadOverseerSeat(deps, session);
-    const { people = [] } = (await findSecondPersons(deps, overseer, firstReaders, { at, selectAdmitted })) ?? {};
+    const { people = [] } = (await findSecondPersons(deps, overseer, firstReaders, { at, loadAllowed })) ?? {};
     return people.map(toRecipient);
   }
   const { electorate } = withCurrentHolders(session);
-  const independentIds = (await loadAdmitted(electorate.map((one) => one.personId)))
+  const independentIds = (await loadAllowed(electorate.map((one) => one.personId)))
     .filter((person) => firstReaders.every((first) => areIndependent(first, person, at)))
     .map(({ id }) => id);
   const others = electorate.filter(({ personId }) => independentIds.includes(personId));

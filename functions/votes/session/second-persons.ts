@@ -10,8 +10,8 @@ type Options = {
   readonly at?: Instant | undefined;
   /** A person with a seat in one of these units is not asked. */
   readonly barredUnitIds?: readonly string[];
-  /** Keeps those of a seat's holders for whom the page of the check opens. */
-  readonly selectAdmitted?: (people: readonly Person[]) => Promise<readonly Person[]>;
+  /** Loads those of the given people who may open the page on which they would check the work. */
+  readonly loadAllowed?: (personIds: readonly string[]) => Promise<readonly Person[]>;
 };
 
 /**
@@ -22,7 +22,7 @@ export async function findSecondPersons(
   { clock, registry }: Pick<Deps, "clock" | "registry">,
   overseer: Seat,
   authors: readonly Account[],
-  { at = clock.now(), barredUnitIds = [], selectAdmitted }: Options = {},
+  { at = clock.now(), barredUnitIds = [], loadAllowed }: Options = {},
 ): Promise<{ readonly seat: Seat; readonly people: readonly Person[] } | undefined> {
   const today = toLocalDate(clock.now());
   const barredIds = (await Promise.all(barredUnitIds.map((id) => registry.listSeatsByOrganisation(id))))
@@ -34,7 +34,7 @@ export async function findSecondPersons(
       .map(({ person }) => person)
       .filter(({ id }) => !barredIds.includes(id))
       .filter((person) => authors.every((author) => areIndependent(author, person, at)));
-    const people = (await selectAdmitted?.(independent)) ?? independent;
+    const people = loadAllowed ? await loadAllowed(independent.map(({ id }) => id)) : independent;
     if (people.length > 0) return { seat, people };
   }
   return undefined;

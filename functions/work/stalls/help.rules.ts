@@ -113,8 +113,8 @@ function listNextSteps(facts: HelpFacts, work: Work): HelpAction[] {
     const signer = {
       hasSigner: eligible.length > 0,
       hasBounced: unreached.some(({ mail }) => mail === "bounced"),
-      // The other awardees are not read here. If one is on hold, the handler refuses and says so.
-      isOnHold: work.blockedBy === "hold",
+      // This nomination is not on hold, and the other awardees are not read here. The handler checks them all.
+      isOnHold: false,
     };
     const fields = { form: String(decision.version) };
     return [

@@ -61,6 +61,7 @@ it.each([
   const request = aSignedInRequest(signedInAs("desk"), { params: { id }, form });
   const isOffered = String((await showDecision(deps, request)).body).includes(`/decisions/${id}/remind`);
   const sentBefore = deps.mails.length;
-  await remindSigner(deps, request);
+  const { headers } = await remindSigner(deps, request);
+  expect(headers?.["location"]).toBe(`/decisions/${id}?said=${isLifted ? "reminded" : "onHold"}`);
   expect({ isOffered, isSent: deps.mails.length > sentBefore }).toEqual({ isOffered: isLifted, isSent: isLifted });
 });
