@@ -87,15 +87,26 @@ const unrelatedErrorNames =
 
 /**
  * Runs a read of data that may have been tampered with, and returns a failure as `corrupt` instead
- * of throwing. Infrastructure and programming errors are rethrown.
+ * of throwing. Infrastructure and programming errors are rethrown, unless named `evidenceName`.
  */
-export const tryRead = async <Value>(label: string, read: () => Promise<Value>): Promise<ReadResult<Value>> => {
+export const tryRead = async <Value>(
+  label: string,
+  read: () => Promise<Value>,
+  evidenceName?: string,
+): Promise<ReadResult<Value>> => {
   try {
     return { outcome: "read", found: await read() };
   } catch (error) {
     const name = error instanceof Error ? error.name : "unknown";
-    if (unrelatedErrorNames.test(name)) throw error;
+    if (name !== evidenceName && unrelatedErrorNames.test(name)) throw error;
     reportHandledError(error, "Read record to verify");
     return { outcome: "corrupt", why: `${label} is corrupt or unreadable (${name})` };
   }
 };
+
+/**
+ * For a file whose key comes from a record. S3 denies access if the key was altered to one outside the grant, and
+ * also if the file is missing, because no function has `s3:ListBucket` (see the permissions of GetObject).
+ */
+export const tryReadFile = <Value>(label: string, read: () => Promise<Value>): Promise<ReadResult<Value>> =>
+  tryRead(label, read, "AccessDenied");

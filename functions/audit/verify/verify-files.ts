@@ -4,7 +4,7 @@ import type { VerificationCheck } from "#schemas/audit/verification.ts";
 import type { AcceptedFile } from "#schemas/files/dossier.ts";
 import type { NominationRecord } from "../checks/check-nominations.rules.ts";
 import { listDifferences } from "../checks/differences.rules.ts";
-import { tryRead } from "./read-records.ts";
+import { tryReadFile } from "./read-records.ts";
 
 /** Rehashes every stored file of the submitted dossiers and compares the hash with its record. */
 export async function verifyDossierFiles(
@@ -21,19 +21,21 @@ export async function verifyDossierFiles(
   };
 }
 
-export async function diffStoredFiles(
-  { files: store }: Pick<Deps, "files">,
-  files: readonly AcceptedFile[],
-): Promise<string[]> {
+export async function diffStoredFiles(deps: Pick<Deps, "files">, files: readonly AcceptedFile[]): Promise<string[]> {
   const differences = await mapInBatches(
     files,
-    async (file) => {
-      const what = `the file ${file.name} (${file.id})`;
-      const result = await tryRead(what, () => store.computeHash(file));
-      if (result.outcome === "corrupt") return [result.why];
-      return listDifferences([{ what, recorded: file.sha256, found: result.found }]);
-    },
+    (file) => diffStoredFile(deps, file, `the file ${file.name} (${file.id})`),
     4,
   );
   return differences.flat();
+}
+
+export async function diffStoredFile(
+  deps: Pick<Deps, "files">,
+  file: Pick<AcceptedFile, "key" | "sha256" | "versionId">,
+  what: string,
+): Promise<readonly string[]> {
+  const result = await tryReadFile(what, () => deps.files.computeHash(file));
+  if (result.outcome === "corrupt") return [result.why];
+  return listDifferences([{ what, recorded: file.sha256, found: result.found }]);
 }

@@ -7,7 +7,8 @@ import type { ProvinceSubmission } from "#schemas/submissions/province-submissio
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import type { NominationRecord } from "../checks/check-nominations.rules.ts";
 import { listDifferences } from "../checks/differences.rules.ts";
-import { tryRead } from "./read-records.ts";
+import { tryRead, tryReadFile } from "./read-records.ts";
+import { diffStoredFile } from "./verify-files.ts";
 
 type SubmissionDeps = Pick<Deps, "checkSignedCopy" | "hasher" | "files" | "submissions">;
 
@@ -73,12 +74,7 @@ const diffFiles = async (deps: SubmissionDeps, { drawn, issue }: ProvinceSubmiss
   const files = [drawn, ...(issue?.signed ?? []), ...(issue?.minutes ?? [])];
   const differences = await mapInBatches(
     files,
-    async (file) => {
-      const what = `the submission's file ${file.name}`;
-      const result = await tryRead(what, () => deps.files.computeHash(file));
-      if (result.outcome === "corrupt") return [result.why];
-      return listDifferences([{ what, recorded: file.sha256, found: result.found }]);
-    },
+    (file) => diffStoredFile(deps, file, `the submission's file ${file.name}`),
     4,
   );
   return differences.flat();
@@ -88,7 +84,7 @@ const diffSignatures = async (deps: SubmissionDeps, { drawn, issue }: ProvinceSu
   const signed = issue?.signed[0];
   if (!signed || issue.certificates.length === 0) return [];
   const what = "the submission's signature";
-  const result = await tryRead(what, async () => {
+  const result = await tryReadFile(what, async () => {
     const [copy, original] = await Promise.all(
       [signed, drawn].map(({ key, versionId }) => deps.files.download(key, versionId)),
     );

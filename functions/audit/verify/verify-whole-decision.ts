@@ -14,7 +14,7 @@ import { checkAmendments } from "../checks/check-amendments.rules.ts";
 import { checkDecision } from "../checks/check-decision.rules.ts";
 import { checkArchivedPdf, type InspectedPdf } from "../checks/check-pdf.rules.ts";
 import { listDifferences } from "../checks/differences.rules.ts";
-import { tryRead, loadNominationRecords } from "./read-records.ts";
+import { tryRead, tryReadFile, loadNominationRecords } from "./read-records.ts";
 import { verifyRowsOfDecision } from "./verify-award-rows.ts";
 import { verifyNominations } from "./verify-nominations.ts";
 import { verifyNumberSeries } from "./verify-numbers.ts";
@@ -123,7 +123,7 @@ async function verifyArchivedPdf(deps: ArchiveDeps, decision: Decision): Promise
       },
     ];
   }
-  const result = await tryRead("the archived PDF", () => deps.archive.read(file));
+  const result = await tryReadFile("the archived PDF", () => deps.archive.read(file));
   if (result.outcome === "corrupt") return [{ checked: "Archived PDF.", differences: [result.why] }];
   return checkArchivedPdf(decision, await inspectPdf(deps, result.found), await deps.signingKey());
 }

@@ -479,21 +479,15 @@ describe("a damaged or missing row", () => {
     [`the nomination ${id} is missing`, sessionId, remove(keys.nomination(id))],
     [`the nomination ${id} ${corrupt}`, sessionId, set(() => keys.nomination(id), { state: "none" })],
     [`(${anId("f", 1)}) ${corrupt}`, id, set(() => keys.file(id, anId("f", 1)), { key: `dossiers/${id}/elsewhere` })],
+    [`(${anId("f", 1)}) ${corrupt} (AccessDenied)`, id, set(() => keys.file(id, anId("f", 1)), { key: "incoming/a" })],
     [`the decision 01/QĐ-LMHTXVN of 2022 ${corrupt}`, number, set(decision, { state: "none" })],
     [
       "the record refers to no PDF",
       number,
       () => season.tamper("work", decision(), ({ file: _file, ...item }) => item),
     ],
-    [
-      `the archived PDF ${corrupt}`,
-      number,
-      () =>
-        season.tamper("work", decision(), (item) => ({
-          ...item,
-          file: { ...Object(item["file"]), key: "decisions/elsewhere" },
-        })),
-    ],
+    [`the archived PDF ${corrupt}`, number, () => movePdf("decisions/elsewhere")],
+    [`the archived PDF ${corrupt} (AccessDenied)`, number, () => movePdf("passkeys/elsewhere")],
     [`the draft ${corrupt}`, number, remove(keys.season("nam-2022"))],
     ["expected exactly one file with the number 02/QĐ-LMHTXVN", "02/2022", set(decision, { number: 2 })],
     ["02/QĐ-LMHTXVN/2022: there is no signed file", "decisions", set(decision, { number: 2 })],
@@ -513,6 +507,10 @@ describe("a damaged or missing row", () => {
       expect.stringContaining(finding),
     );
   });
+
+  function movePdf(key: string) {
+    return season.tamper("work", decision(), (item) => ({ ...item, file: { ...Object(item["file"]), key } }));
+  }
 
   async function addBrokenAmendment() {
     await season.tamper("work", keys.decision(otherId), () => ({ id: otherId }));
