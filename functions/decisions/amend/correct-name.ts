@@ -1,3 +1,4 @@
+import { refreshConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";
 import { buildMailsForOfficers } from "#functions/nominations/dossier/recipients.ts";
 import { loadAwardsByUnit } from "#functions/nominations/eligibility/past-awards.ts";
 import { findRivals } from "#functions/nominations/eligibility/rivals.ts";
@@ -59,8 +60,9 @@ async function saveName(deps: CorrectDeps, decision: Decision, awardee: Awardee,
   const line = { ...otherParts, ...(correctedName !== undefined && { name }) };
   const corrected = { ...awardee, respelled: Object.keys(line).length > 0 ? { at, by, line } : undefined };
   const units = await loadAwardsByUnit(deps, [nominee.organisationId]);
+  const renamed = { ...before, nominee: { ...nominee, name }, correctedName: undefined };
   const [rivals, { conflicting }] = await Promise.all([
-    findRivals(deps, { ...before, nominee: { ...nominee, name } }, units.get(nominee.organisationId) ?? "submitting"),
+    findRivals(deps, renamed, units.get(nominee.organisationId) ?? "submitting"),
     loadEligibleSigners(deps, { ...decision, awardees: [corrected] }),
   ]);
   // Going back to the submitted name is always possible.
@@ -68,13 +70,15 @@ async function saveName(deps: CorrectDeps, decision: Decision, awardee: Awardee,
   if (correctedName !== undefined && conflicting.length > 0) return "signer";
 
   // First, because it claims the award under the new name. Publication drops a name that was not printed.
-  if (before.correctedName !== correctedName)
-    await deps.nominations.save({
+  if (before.correctedName !== correctedName) {
+    const saved = await deps.nominations.save({
       before,
       after: { ...before, correctedName, updatedAt: at },
       events: [{ kind: "described", at, actor: by, facts: { fields: "nomineeName", formerName, name } }],
       exclusive: rivals.freeClaim,
     });
+    await refreshConcerns(deps, [saved]);
+  }
   const mails = await buildMailsForOfficers(deps, before, (facts) =>
     nameCorrectedEmail(facts, decision, formerName, name),
   );

@@ -4,7 +4,7 @@ import { loadLineages } from "#functions/work/load-lineages.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import type { Nomination, Nominee } from "#schemas/nominations/nomination.ts";
 import type { PastAward } from "#schemas/registry/registry.ts";
-import { type AwardClaim, buildAwardClaim } from "#schemas/rules/award-claims.rules.ts";
+import { type AwardClaim, buildAwardClaim, listClaimants } from "#schemas/rules/award-claims.rules.ts";
 import { organisationLineage, selectNamesakeAwards, selectNomineeAwards } from "#schemas/rules/award-history.rules.ts";
 import { isSamePosition } from "#schemas/rules/registry/namesakes.rules.ts";
 import type { Rival } from "./duplicates.rules.ts";
@@ -52,8 +52,12 @@ export async function findRivals(
   const isToldApart = ({ award, year, citation = "" }: PastAward, kind: RecordKind) =>
     award === nomination.award &&
     (distinctFrom.includes(`${kind}-${year}`) || othersDecisions.some((number) => citation.startsWith(number)));
-  const history = selectNomineeAwards(nominee, awards, names).filter((past) => !isToldApart(past, "award"));
-  const ofNamesakes = selectNamesakeAwards(nominee, awards).filter((past) => !isToldApart(past, "namesake"));
+  const selectUnderEachName = (kind: RecordKind, select: typeof selectNomineeAwards) =>
+    [...new Set(listClaimants(nomination).flatMap((claimant) => select(claimant, awards, names)))].filter(
+      (past) => !isToldApart(past, kind),
+    );
+  const history = selectUnderEachName("award", selectNomineeAwards);
+  const ofNamesakes = selectUnderEachName("namesake", selectNamesakeAwards);
   const duplicate = open.find(({ isDuplicate }) => isDuplicate) ?? findLifeAward(nomination, history, "award");
   const wanted = own.rival && isUnmarked ? alike : own;
   return {

@@ -179,6 +179,29 @@ describe("an award under a corrected name", () => {
   });
 });
 
+describe("a medal that is recorded under the corrected name afterwards", () => {
+  beforeEach(async () => {
+    const award = "MEDAL_COOP";
+    const before = (await deps.nominations.find(nomination.id))!;
+    await deps.nominations.save({ before, after: { ...before, award }, events: [] });
+    await correct(right);
+    await deps.registry.recordAwards([{ organisationId: "htx-po-ko", nominee: right, award, year: 2015 }]);
+  });
+
+  it("stops the signature", async () => {
+    const { status, text } = await sign();
+    expect([status, (await deps.getDecision(id)).state]).toEqual([409, "waiting"]);
+    expect(text).toContain("Đã được tặng năm 2015");
+  });
+
+  it.each([typo, "Nguyễn Văn Kình"])("no longer stops it once the name is %s", async (name) => {
+    await sign();
+    expect((await correct(name)).status).toBe(303);
+    await sign();
+    expect((await deps.getDecision(id)).approval).toBeDefined();
+  });
+});
+
 describe("the desk cannot", () => {
   it("reach another name in small steps", async () => {
     await correct("Nguyễn Văn Tình");
