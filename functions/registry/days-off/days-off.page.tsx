@@ -1,6 +1,7 @@
 import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { Button } from "#functions/platform/components/forms/button.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
+import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { Form, FormFields, FormProblems } from "#functions/platform/forms/form.page.tsx";
 import type { FormState } from "#functions/platform/forms/form.rules.ts";
@@ -18,7 +19,13 @@ export type ComingDayOff = {
   readonly closingVotes: readonly SessionSummary[];
 };
 
-export function DaysOffPage({ days, form }: { readonly days: readonly ComingDayOff[]; readonly form: FormState }) {
+type Props = {
+  readonly days: readonly ComingDayOff[];
+  readonly added: LocalDate | undefined;
+  readonly form: FormState;
+};
+
+export function DaysOffPage({ days, added, form }: Props) {
   const { language } = usePageContext();
   const messages = daysOffMessages[language];
   const rows = days.map(({ date, notice, dossiersDue, closingVotes }) => ({
@@ -42,6 +49,7 @@ export function DaysOffPage({ days, form }: { readonly days: readonly ComingDayO
   return (
     <Layout title={messages.title}>
       <FormProblems form={form} />
+      {added !== undefined && <Notice kind="done" title={messages.added(formatLongDate(added, language))} />}
       <PageHead title={messages.title} lead={messages.lead} />
       <DataTable caption={messages.listTitle} columns={columns} rows={rows} />
       <h2>{messages.addTitle}</h2>

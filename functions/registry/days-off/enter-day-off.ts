@@ -24,13 +24,14 @@ const horizonSeconds = 16 * 31 * 86_400;
 
 /** An entry only adds a day off and shortens no deadline, so it needs no second approval. */
 export async function enterDayOff(deps: DaysOffDeps, request: SignedInRequest): Promise<Reply> {
-  const { pageContext, viewer } = request;
+  const { pageContext, viewer, method, query } = request;
   const messages = daysOffMessages[pageContext.language];
   const at = deps.clock.now();
   const [min, max] = [toLocalDate(at), toLocalDate(addSeconds(at, horizonSeconds))];
   const { days, version } = await deps.daysOff.load();
   // This instance's calendar may be a minute old.
   setEnteredDaysOff(days.map(({ date }) => date));
+  const added = method === "GET" ? days.find(({ date }) => date === query.get("added"))?.date : undefined;
   return serveForm(request, {
     form: defineForm(pageContext.language, {
       date: field.date({ label: messages.date, min, max }),
@@ -40,14 +41,15 @@ export async function enterDayOff(deps: DaysOffDeps, request: SignedInRequest): 
       htmlReply(
         pageContext,
         DaysOffPage,
-        { form, days: await loadComingDays(deps, listWeekdaysOff(min, max), days) },
+        { form, added, days: await loadComingDays(deps, listWeekdaysOff(min, max), days) },
         status,
       ),
     save: async ({ date, notice }) => {
-      if (days.some((day) => day.date === date && day.notice === notice)) return routes.registryDaysOff();
+      const savedPath = `${routes.registryDaysOff()}?added=${date}`;
+      if (days.some((day) => day.date === date && day.notice === notice)) return savedPath;
       if (!isWorkingDay(date)) return { errors: { date: messages.alreadyOff } };
       await deps.daysOff.save({ days: [...days, { date, notice, enteredBy: viewer.person.id, at }], version });
-      return routes.registryDaysOff();
+      return savedPath;
     },
   });
 }

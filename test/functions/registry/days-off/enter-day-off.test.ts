@@ -52,6 +52,16 @@ describe("an entered day off", () => {
     expect(toLocalDate(dueAfterWorkingDays("2022-10-17T02:00:00.000Z", 1))).toBe("2022-10-19");
   });
 
+  it("is confirmed on the page that follows, unlike a day that nobody entered", async () => {
+    const { location = "" } = await open({ date: tuesday, notice });
+    const follow = async (path: string) => {
+      const query = new URLSearchParams(path.split("?")[1]);
+      return parsePage(await enterDayOff(deps, { ...requestOf("admin"), query })).text;
+    };
+    expect(await follow(location)).toMatch(/Đã ghi ngày nghỉ: \D*18/u);
+    expect(await follow(location.replace(tuesday, "2022-10-19"))).not.toContain("Đã ghi ngày nghỉ");
+  });
+
   it("is listed with the votes that close on it", async () => {
     await open({ date: "2022-10-14", notice });
     const { html, text } = await open();
