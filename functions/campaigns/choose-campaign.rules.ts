@@ -44,6 +44,13 @@ export const resolveCampaign = (
     : { id: idForName(name, campaigns), name, from, until };
 };
 
+/** For values that have passed the form's checks, which always name a campaign. */
+export function getChosenCampaign(values: CampaignValues, campaigns: readonly Campaign[]): Campaign {
+  const campaign = resolveCampaign(values, campaigns);
+  if (!campaign) throw new TypeError("The campaign's fields were not validated");
+  return campaign;
+}
+
 /**
  * Checks a new campaign's name and dates. The name of an existing campaign is allowed with its
  * dates, because the form may be submitted twice.

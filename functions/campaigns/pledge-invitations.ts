@@ -1,8 +1,7 @@
 import type { Deps } from "#functions/ports/deps.ts";
-import type { SeatHolder } from "#functions/ports/registry/registry.ts";
 import { linkTokenPlaceholder, type Mail } from "#schemas/messaging/mail.ts";
 import type { CampaignYear } from "#schemas/registry/pledge.ts";
-import type { Organisation } from "#schemas/registry/registry.ts";
+import type { Organisation, SeatHolder } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { addSeconds, toLocalDate, endOfDay } from "#schemas/values/dates.ts";
 import { type InvitationRound, pledgeInvitationMail } from "./pledge.mails.ts";

@@ -129,6 +129,8 @@ export const PersonRole = Validity.extend({
 });
 export type PersonRole = z.infer<typeof PersonRole>;
 
+export type SeatHolder = { readonly person: Person; readonly role: PersonRole };
+
 /**
  * The provincial alliances that compete and vote together in one year. With `allianceId` it is a
  * bloc, whose members are that province's units.

@@ -11,7 +11,7 @@ import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import { toCampaignYearId } from "#schemas/registry/pledge.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate, formatShortDate } from "#schemas/values/dates.ts";
-import { resolveCampaign } from "../choose-campaign.rules.ts";
+import { getChosenCampaign } from "../choose-campaign.rules.ts";
 import { buildPledgeInvitations } from "../pledge-invitations.ts";
 import { launchMessages } from "./launch.messages.ts";
 import { LaunchCampaignPage } from "./launch.page.tsx";
@@ -45,8 +45,7 @@ async function serveLaunchForm(deps: DepsFrom<typeof dependencies>, request: Aut
     defaults: openYear ? undefined : defaultLaunchForm({ campaigns, seasons }, pledge, today),
     render: (state) => LaunchCampaignPage({ form: state }),
     save: async (values, posted) => {
-      const campaign = resolveCampaign(values, campaigns);
-      if (!campaign) return { errors: {} };
+      const campaign = getChosenCampaign(values, campaigns);
       const { errors } = launchMessages[pageContext.language];
       const year = {
         campaignId: campaign.id,

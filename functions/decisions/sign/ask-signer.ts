@@ -1,9 +1,9 @@
 import type { Deps } from "#functions/ports/deps.ts";
-import type { SeatHolder } from "#functions/ports/registry/registry.ts";
 import { findConflictingAwardees } from "#functions/work/records/signer-conflicts.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Decision, Awardee } from "#schemas/decision.ts";
 import { linkTokenPlaceholder, type Mail } from "#schemas/messaging/mail.ts";
+import type { SeatHolder } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { signatureDue } from "#schemas/rules/deadline.rules.ts";
 import { addSeconds, toLocalDate } from "#schemas/values/dates.ts";

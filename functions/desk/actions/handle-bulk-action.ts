@@ -23,7 +23,7 @@ import {
 } from "./bulk-action.rules.ts";
 import { listReassignableIds, remindOfOverdue } from "./holder-actions.ts";
 import { reassignReview, loadReassignmentChoices } from "./reassign-review.ts";
-import { reassignForm, type Reassignment, type SeatChoice, toReassignment } from "./reassign.rules.ts";
+import { reassignForm, type Reassignment, type SeatChoice } from "./reassign.rules.ts";
 import { buildOutcomeUrl, sendReminders } from "./remind.ts";
 
 const dependencies = [
@@ -70,7 +70,7 @@ export async function handleBulkAction(
   if (!act) return htmlReply(pageContext, BulkActionPage, { ...props, isActMissing: true }, 422);
   // Eligible seats are loaded only once reassignment is chosen, so show the form again with them.
   if (choices && !form.has("to")) return htmlReply(pageContext, BulkActionPage, props);
-  const reassignment = choices && toReassignment(parsed, choices);
+  const reassignment = parsed.values;
   if (choices && !reassignment) return htmlReply(pageContext, BulkActionPage, { ...props, form: parsed }, 422);
 
   // Skip nominations that changed after the page was shown, which makes a duplicate submission

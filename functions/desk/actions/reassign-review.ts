@@ -12,7 +12,7 @@ import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { compareUnitNames } from "#schemas/values/name-order.ts";
 import { seatKey } from "#schemas/work/obligation.ts";
-import type { SeatChoice } from "./reassign.rules.ts";
+import type { Reassignment, SeatChoice } from "./reassign.rules.ts";
 
 /**
  * Reassigns a review to another seat and notifies its holders through the daily digest. Throws
@@ -22,23 +22,23 @@ export async function reassignReview(
   deps: DailyDigestDeps,
   nomination: Nomination,
   stage: StageRecord,
-  { choice, reason }: { readonly choice: SeatChoice; readonly reason: string },
+  { to, reason }: Reassignment,
   by: PersonRole,
 ): Promise<void> {
   const at = deps.clock.now();
-  const next = applyReassignment(nomination, stage, choice.seat, {
+  const next = applyReassignment(nomination, stage, to.seat, {
     actor: actorFromSeat(by),
     at,
     reason,
   });
-  const recused = await loadRecusedHolders(deps, nomination, stage.stage, choice.seat);
+  const recused = await loadRecusedHolders(deps, nomination, stage.stage, to.seat);
   await deps.nominations.save({
     before: nomination,
     after: next.after,
     events: [next.event],
     stage: { ...next.stage, recused },
   });
-  await sendDigestToHolders(deps, choice.seat);
+  await sendDigestToHolders(deps, to.seat);
 }
 
 /**

@@ -13,7 +13,7 @@ import { deskReturnUrl } from "../board/desk.rules.ts";
 import { reassignReview, loadReassignmentChoices } from "./reassign-review.ts";
 import { reassignMessages } from "./reassign.messages.ts";
 import { ReassignPage } from "./reassign.page.tsx";
-import { reassignForm, toReassignment } from "./reassign.rules.ts";
+import { reassignForm } from "./reassign.rules.ts";
 
 /**
  * Shows the reassignment form on GET and reassigns the review on POST. A duplicate submission has
@@ -47,9 +47,7 @@ export async function reassignStage(
   return serveForm(request, {
     form: reassignForm(language, choices),
     render: (state) => ReassignPage({ ...props, form: state }),
-    save: async (values) => {
-      const reassignment = toReassignment({ values }, choices);
-      if (!reassignment) return { errors: {} };
+    save: async (reassignment) => {
       await reassignReview(deps, nomination, stage, reassignment, seat);
       return deskReturnUrl(routes.desk(), "reassigned");
     },

@@ -1,5 +1,5 @@
 import { field } from "#functions/platform/forms/field.rules.ts";
-import { defineForm } from "#functions/platform/forms/form.rules.ts";
+import { defineForm, type ValuesOf } from "#functions/platform/forms/form.rules.ts";
 import type { Language } from "#schemas/primitives.ts";
 import type { Seat } from "#schemas/registry/registry.ts";
 import { reassignFieldMessages } from "./reassign-fields.messages.ts";
@@ -16,16 +16,11 @@ export type SeatChoice = {
 export const reassignForm = (language: Language, choices: readonly SeatChoice[]) => {
   const messages = reassignFieldMessages[language];
   return defineForm(language, {
-    to: field.choice({
-      label: messages.to,
-      hint: messages.toHint,
-      error: messages.errors.to,
-      as: "select",
-      options: choices.map(({ value, organisation, people }) => ({
-        value,
-        label: messages.seat(organisation, people.join(", ")),
-      })),
-    }),
+    to: field.oneOf(
+      choices,
+      ({ value, organisation, people }) => ({ value, label: messages.seat(organisation, people.join(", ")) }),
+      { label: messages.to, hint: messages.toHint, error: messages.errors.to, as: "select" },
+    ),
     reason: field.note({
       label: messages.reason,
       hint: messages.reasonHint,
@@ -35,14 +30,4 @@ export const reassignForm = (language: Language, choices: readonly SeatChoice[])
   });
 };
 
-/** The chosen seat and the reason. */
-export type Reassignment = { readonly choice: SeatChoice; readonly reason: string };
-
-/** Returns the reassignment that a posted form asks for, if it is valid. */
-export const toReassignment = (
-  { values }: { readonly values?: { readonly to: string; readonly reason: string } },
-  choices: readonly SeatChoice[],
-): Reassignment | undefined => {
-  const choice = choices.find(({ value }) => value === values?.to);
-  return values && choice && { choice, reason: values.reason };
-};
+export type Reassignment = ValuesOf<typeof reassignForm>;

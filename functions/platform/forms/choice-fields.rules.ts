@@ -1,27 +1,37 @@
 import { uiMessages } from "../messages/ui.messages.ts";
 import { readConsent } from "../pure/consent.ts";
 import type { FieldDefinition, FieldTexts, Option } from "./field-types.rules.ts";
+import { refine } from "./field-wrappers.rules.ts";
 import { formMessages } from "./form.messages.ts";
 
 type ChoiceOptions<Value extends string> = FieldTexts & {
   readonly options: readonly Option<Value>[];
 };
 
-export const choice = <const Value extends string>(
-  options: ChoiceOptions<Value> & {
-    readonly as?: "radios" | "inline" | "select";
-    readonly required?: boolean;
-  },
-): FieldDefinition<Value> => ({
-  control: { ...options, kind: "choice" },
+type ChoiceControl = FieldTexts & { readonly as?: "radios" | "inline" | "select"; readonly required?: boolean };
+
+export const oneOf = <Item>(
+  items: readonly Item[],
+  toOption: (item: Item) => Option,
+  control: ChoiceControl,
+): FieldDefinition<Item> => ({
+  control: { ...control, kind: "choice", options: items.map(toOption) },
   read: (input, name, language) => {
     // A program that submits every option has chosen none.
     const text = input.getAll(name).join();
-    const chosen = options.options.find(({ value }) => value === text);
-    const error = options.error ?? formMessages[language].unchosen(options.label);
-    return chosen ? { value: chosen.value } : { error, isEmpty: text === "" };
+    const value = items.find((item) => toOption(item).value === text);
+    const error = control.error ?? formMessages[language].unchosen(control.label);
+    return value === undefined ? { error, isEmpty: text === "" } : { value };
   },
 });
+
+export const choice = <const Value extends string>(
+  control: ChoiceOptions<Value> & ChoiceControl,
+): FieldDefinition<Value> =>
+  refine(
+    oneOf(control.options, (option) => option, control),
+    ({ value }) => ({ value }),
+  );
 
 export const checkboxes = <const Value extends string>(
   options: ChoiceOptions<Value>,

@@ -4,7 +4,7 @@ import { readPersonName } from "#schemas/values/person-name.ts";
 import { numberMessages } from "../messages/numbers.messages.ts";
 import { unprintableError } from "../messages/unprintable.messages.ts";
 import { formatFigure, normaliseNumberInput, type NumberField, parseNumber } from "../pure/number-input.ts";
-import { checkbox, checkboxes, choice, consent } from "./choice-fields.rules.ts";
+import { checkbox, checkboxes, choice, consent, oneOf } from "./choice-fields.rules.ts";
 import type { FieldDefinition, FieldResult, FieldTexts } from "./field-types.rules.ts";
 import { ifAbsent, ifEmpty, onlyIf, optional, refine, when } from "./field-wrappers.rules.ts";
 import { formMessages } from "./form.messages.ts";
@@ -179,6 +179,8 @@ export const field = {
   phone,
   /** One of several options, with none preselected. */
   choice,
+  /** A choice between records. Its value is the record, so the handler need not look it up. */
+  oneOf,
   /** At least one of several options. */
   checkboxes,
   /** A yes-or-no setting. */

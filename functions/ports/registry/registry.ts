@@ -14,6 +14,7 @@ import type {
   Season,
   Seat,
   UnitName,
+  SeatHolder,
 } from "#schemas/registry/registry.ts";
 import type { NewSeatEvent, SeatProposal } from "#schemas/registry/seat-change.ts";
 import type { UnitNamePart } from "#schemas/registry/unit-search.ts";
@@ -22,9 +23,6 @@ import type { SubmissionCount } from "../nominations/nominations.ts";
 import type { Lagging, Page } from "../paging.ts";
 import type { PledgeStore } from "./pledges.ts";
 import type { Precondition, SeatChangeContext } from "./seat-log.ts";
-
-/** A person together with the seat that they hold. */
-export type SeatHolder = { readonly person: Person; readonly role: PersonRole };
 
 /** The registry rows to write in one change, grouped by kind. */
 export type RegistryRows = Partial<Omit<RegistryFile, "pastAwards">>;

@@ -1,5 +1,5 @@
 import * as providers from "#functions/adapters/providers.ts";
-import { resolveCampaign } from "#functions/campaigns/choose-campaign.rules.ts";
+import { getChosenCampaign } from "#functions/campaigns/choose-campaign.rules.ts";
 import { serveForm } from "#functions/platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { page, type AuthorisedRequest } from "#functions/platform/page.ts";
@@ -51,8 +51,7 @@ export function openSeason(deps: DepsFrom<typeof dependencies>, request: Authori
           form: state,
         }),
       save: async (values) => {
-        const campaign = resolveCampaign(values, campaigns);
-        if (!campaign) return { errors: {} };
+        const campaign = getChosenCampaign(values, campaigns);
         if (isWarningUnseen(findPledgeWarning(form, campaignYears), form))
           return { errors: { pledge: errors.warning } };
         const season = toSeason(

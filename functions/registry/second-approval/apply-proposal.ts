@@ -1,10 +1,9 @@
 import { IllegalMove } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import type { SeatHolder } from "#functions/ports/registry/registry.ts";
 import type { Precondition } from "#functions/ports/registry/seat-log.ts";
 import type { Link } from "#schemas/auth/link.ts";
-import type { Person } from "#schemas/registry/registry.ts";
+import type { Person, SeatHolder } from "#schemas/registry/registry.ts";
 import type { SeatProposal } from "#schemas/registry/seat-change.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { type PersonCorrection, followUpOnCorrection, saveCorrection } from "../people/correct-record.ts";

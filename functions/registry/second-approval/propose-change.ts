@@ -1,13 +1,12 @@
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import type { SeatHolder } from "#functions/ports/registry/registry.ts";
 import { findSecondApprovers } from "#functions/work/records/load-approvers.ts";
 import type { SigningCapacity } from "#schemas/catalogue/documents/signing-capacities.ts";
 import { seatRules } from "#schemas/catalogue/seat-rules.ts";
 import { linkTokenPlaceholder, type Mail } from "#schemas/messaging/mail.ts";
 import type { Id } from "#schemas/primitives.ts";
-import type { Person, PersonRole, Seat } from "#schemas/registry/registry.ts";
+import type { Person, PersonRole, Seat, SeatHolder } from "#schemas/registry/registry.ts";
 import type { NewSeatEvent, SeatProposal } from "#schemas/registry/seat-change.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { mergerLogFacts, type Merger } from "#schemas/rules/registry/merger.rules.ts";

@@ -1,9 +1,8 @@
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findDeskSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import type { SeatHolder } from "#functions/ports/registry/registry.ts";
 import { loadManagedProvinces } from "#functions/registry/organisations/managed-provinces.ts";
-import type { Organisation } from "#schemas/registry/registry.ts";
+import type { Organisation, SeatHolder } from "#schemas/registry/registry.ts";
 import { successorsOn } from "#schemas/rules/registry/successors.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { matchesSearch, normaliseProvince } from "#schemas/values/normalise-text.ts";

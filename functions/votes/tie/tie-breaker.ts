@@ -1,11 +1,10 @@
 import type { Deps } from "#functions/ports/deps.ts";
-import type { SeatHolder } from "#functions/ports/registry/registry.ts";
 import { selectCurrentLinks } from "#functions/work/records/current-links.rules.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { chairPolicy } from "#schemas/catalogue/reminder-policy.ts";
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
 import { linkTokenPlaceholder, type Mail } from "#schemas/messaging/mail.ts";
-import type { Seat } from "#schemas/registry/registry.ts";
+import type { Seat, SeatHolder } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { findRecusals } from "#schemas/rules/votes/current-voters.rules.ts";
 import { addSeconds, toLocalDate } from "#schemas/values/dates.ts";

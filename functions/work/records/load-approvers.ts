@@ -1,12 +1,11 @@
 import type { Deps } from "#functions/ports/deps.ts";
-import type { SeatHolder } from "#functions/ports/registry/registry.ts";
 import {
   type ProposalParties,
   rolesAskedAfterLapse,
   selectSecondApprovers,
 } from "#functions/registry/second-approval/second-approval.rules.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
-import type { RoleName, Seat } from "#schemas/registry/registry.ts";
+import type { RoleName, Seat, SeatHolder } from "#schemas/registry/registry.ts";
 import { isDecidingRole, isGuardedSeat } from "#schemas/rules/registry/seat-log.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 

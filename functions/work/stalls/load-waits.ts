@@ -4,9 +4,8 @@ import { votingScopes } from "#functions/nominations/stages/desk-actions.rules.t
 import { findUnreachedRecipients } from "#functions/platform/mails/unreached.rules.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { UndeliveredMails } from "#functions/ports/mail.ts";
-import type { SeatHolder } from "#functions/ports/registry/registry.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
-import type { PersonRole } from "#schemas/registry/registry.ts";
+import type { PersonRole, SeatHolder } from "#schemas/registry/registry.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
 import { deskSeat, seatKey, administratorSeat } from "#schemas/work/obligation.ts";

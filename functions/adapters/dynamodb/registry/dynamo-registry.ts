@@ -1,6 +1,6 @@
-import type { Registry, SeatHolder } from "#functions/ports/registry/registry.ts";
+import type { Registry } from "#functions/ports/registry/registry.ts";
 import type { Clock } from "#functions/ports/system.ts";
-import { Organisation, Person, PersonRole } from "#schemas/registry/registry.ts";
+import { Organisation, Person, PersonRole, type SeatHolder } from "#schemas/registry/registry.ts";
 import { isDecidingRole, serialiseSeats } from "#schemas/rules/registry/seat-log.rules.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { isInForce } from "#schemas/values/dates.ts";

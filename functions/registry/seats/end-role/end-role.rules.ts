@@ -2,7 +2,7 @@ import { field } from "#functions/platform/forms/field.rules.ts";
 import { defineForm } from "#functions/platform/forms/form.rules.ts";
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
 import type { LocalDate, Language } from "#schemas/primitives.ts";
-import type { Person, PersonRole, RoleName } from "#schemas/registry/registry.ts";
+import type { PersonRole, RoleName, SeatHolder } from "#schemas/registry/registry.ts";
 import { dayBefore } from "#schemas/values/dates.ts";
 import { reasonField } from "../../reason-field.rules.ts";
 import { toHolderOption } from "../hand-over/hand-over.rules.ts";
@@ -11,16 +11,12 @@ import { endRoleMessages } from "./end-role.messages.ts";
 const maxNoticeMs = 366 * 86_400_000;
 
 /** The form that ends a role. For an immediate departure, the last day is yesterday. */
-export const endRoleForm = (language: Language, holders: readonly Person[], today: LocalDate) => {
+export const endRoleForm = (language: Language, holders: readonly SeatHolder[], today: LocalDate) => {
   const messages = endRoleMessages[language];
   return defineForm(
     language,
     {
-      from: field.choice({
-        label: messages.from,
-        error: messages.errors.from,
-        options: holders.map(toHolderOption),
-      }),
+      from: field.oneOf(holders, toHolderOption, { label: messages.from, error: messages.errors.from }),
       until: field.date({ label: messages.until, hint: messages.untilHint }),
       reason: reasonField({
         label: messages.reason,

@@ -69,7 +69,7 @@ export async function endRole(
   const approvers = needsApproval ? await findSecondApprovers(deps, draftProposal) : undefined;
   const holders = organisationHolders.filter((entry) => entry.role.role === role);
   const people = holders.map((entry) => entry.person);
-  const definition = endRoleForm(pageContext.language, people, today);
+  const definition = endRoleForm(pageContext.language, holders, today);
   const leavingId = form.get("from");
   const back = administrator ? routes.registry() : routes.registryOrganisation(organisationId);
   const redirect = seeOther(`${back}?said=ended`);
@@ -93,22 +93,20 @@ export async function endRole(
   };
   const rejectLastAdministrator = () =>
     htmlReply(pageContext, EndRolePage, { ...pageProps, form: definition.parse(form), vacancy: "administrator" }, 409);
-  const from = holders.find((entry) => entry.person.id === leavingId);
   if (method === "POST") {
     // The form was resubmitted and the role has already ended.
     const allTerms = await registry.listSeatsByOrganisation(organisationId);
     const hasEnded = allTerms.some(
       (entry) => entry.role === role && entry.personId === leavingId && entry.until !== undefined,
     );
-    if (hasEnded && !from) return redirect;
+    if (hasEnded && !people.some(({ id }) => id === leavingId)) return redirect;
     if (pageProps.vacancy === "administrator") return rejectLastAdministrator();
   }
   return serveForm(request, {
     form: definition,
     defaults: { from: people.length === 1 ? people[0]?.id : (request.query.get("from") ?? undefined), until: today },
     render: (state) => EndRolePage({ ...pageProps, form: state }),
-    save: async ({ until, reason }, posted) => {
-      if (!from) return { errors: {} };
+    save: async ({ from, until, reason }, posted) => {
       const { until: lastDay } = from.role;
       if (lastDay !== undefined && lastDay < until)
         return {

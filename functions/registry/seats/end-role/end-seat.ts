@@ -1,5 +1,4 @@
 import type { Deps } from "#functions/ports/deps.ts";
-import type { SeatHolder } from "#functions/ports/registry/registry.ts";
 import type { Precondition } from "#functions/ports/registry/seat-log.ts";
 import {
   refreshVoterChangesAtSeats,
@@ -8,6 +7,7 @@ import {
 import { type StallDeps, recordStallsAtSeats } from "#functions/work/stalls/record-stalls.ts";
 import type { Actor } from "#schemas/nominations/event.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
+import type { SeatHolder } from "#schemas/registry/registry.ts";
 import type { SeatProposal } from "#schemas/registry/seat-change.ts";
 import { dayBefore, toLocalDate } from "#schemas/values/dates.ts";
 import { seatEndedMail } from "./ending.mails.ts";

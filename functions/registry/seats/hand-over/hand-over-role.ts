@@ -8,9 +8,8 @@ import { NotFound } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import type { SeatHolder } from "#functions/ports/registry/registry.ts";
 import { findSecondApprovers } from "#functions/work/records/load-approvers.ts";
-import { Seat, type Person } from "#schemas/registry/registry.ts";
+import { Seat, type Person, type SeatHolder } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { findOrBuildPerson } from "../../people/find-or-build-person.ts";
@@ -62,7 +61,7 @@ export async function handOverRole(
   if (!organisation) throw new NotFound(`Organisation ${seat.organisationId} was not found`);
   const people = holders.map(({ person }) => person);
   const by = { person: viewer.person, seat: administrator };
-  const definition = handOverForm(pageContext.language, seat.role, people, needsApproval);
+  const definition = handOverForm(pageContext.language, seat.role, holders, needsApproval);
   const pageProps = {
     seat,
     organisation: organisation.name,
@@ -85,9 +84,7 @@ export async function handOverRole(
     defaults: { from: people.length === 1 ? people[0]?.id : undefined },
     render: (state) => HandOverPage({ ...pageProps, form: state }),
     save: async (values, posted) => {
-      // The same value as decided whether an approval is needed.
-      const holding = holders.find(({ person }) => person.id === form.get("from"));
-      if (!holding) return { errors: {} };
+      const { from: holding, signsAs, reason = "" } = values;
       const next = await findOrBuildPerson(deps, values);
       const target = { organisation, roles: [seat.role] };
       const successorSeats = await deps.registry.listSeatsByPerson(next.id, toLocalDate(deps.clock.now()));
@@ -96,7 +93,6 @@ export async function handOverRole(
         const explain = ineligibilityMessages[pageContext.language][ineligibility.reason];
         return { errors: { email: explain(ineligibility.name) } };
       }
-      const { signsAs, reason = "" } = values;
       if (needsApproval) {
         const formVersion = form.get("shown") ?? "";
         const proposalInput = {

@@ -1,5 +1,4 @@
 import type { Deps } from "#functions/ports/deps.ts";
-import type { SeatHolder } from "#functions/ports/registry/registry.ts";
 import type { Precondition } from "#functions/ports/registry/seat-log.ts";
 import { refreshVoterChangesAtSeats } from "#functions/votes/seats/changed-voters/refresh-voter-changes.ts";
 import { handOverSeatInSessions } from "#functions/votes/seats/hand-over-seats.ts";
@@ -7,7 +6,7 @@ import type { DailyDigestDeps } from "#functions/work/digest/send-digest.ts";
 import type { SigningCapacity } from "#schemas/catalogue/documents/signing-capacities.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Actor } from "#schemas/nominations/event.ts";
-import type { Person, Seat } from "#schemas/registry/registry.ts";
+import type { Person, Seat, SeatHolder } from "#schemas/registry/registry.ts";
 import type { SeatProposal } from "#schemas/registry/seat-change.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { type ForwardedWork, forwardPendingWork } from "../../people/forward-pending-work.ts";

@@ -1,9 +1,10 @@
+import type { Option } from "#functions/platform/forms/field-types.rules.ts";
 import { field } from "#functions/platform/forms/field.rules.ts";
 import { defineForm } from "#functions/platform/forms/form.rules.ts";
 import { legacyFormReason } from "#functions/platform/pure/legacy-form-reason.ts";
 import { decisionSigningCapacities } from "#schemas/catalogue/documents/signing-capacities.ts";
 import type { LocalDate, Language } from "#schemas/primitives.ts";
-import type { Person, PersonRole, RoleName } from "#schemas/registry/registry.ts";
+import type { PersonRole, RoleName, SeatHolder } from "#schemas/registry/registry.ts";
 import { dayBefore } from "#schemas/values/dates.ts";
 import { reasonField } from "../../reason-field.rules.ts";
 import { registryMessages } from "../../registry.messages.ts";
@@ -12,23 +13,24 @@ import { registryMessages } from "../../registry.messages.ts";
 const isSigningRole = (role: RoleName): boolean => role === "chairman";
 
 /** Names repeat, so the address says who is meant. */
-export const toHolderOption = ({ id, name, email }: Person) => ({
-  value: id,
-  label: name,
-  hint: email,
+export const toHolderOption = ({ person }: SeatHolder): Option => ({
+  value: person.id,
+  label: person.name,
+  hint: person.email,
 });
 
 /** The form that names the outgoing holder and the successor. */
-export const handOverForm = (language: Language, role: RoleName, holders: readonly Person[], needsReason: boolean) => {
+export const handOverForm = (
+  language: Language,
+  role: RoleName,
+  holders: readonly SeatHolder[],
+  needsReason: boolean,
+) => {
   const { handOver: messages, signing } = registryMessages[language];
   return defineForm(
     language,
     {
-      from: field.choice({
-        label: messages.from,
-        error: messages.errors.from,
-        options: holders.map(toHolderOption),
-      }),
+      from: field.oneOf(holders, toHolderOption, { label: messages.from, error: messages.errors.from }),
       name: field.personName({
         label: messages.name,
         hint: messages.nameHint,
@@ -63,7 +65,7 @@ export const handOverForm = (language: Language, role: RoleName, holders: readon
       ),
     },
     ({ email }) => ({
-      email: holders.some((holder) => holder.email.toLowerCase() === email) && messages.errors.same,
+      email: holders.some(({ person }) => person.email.toLowerCase() === email) && messages.errors.same,
     }),
   );
 };

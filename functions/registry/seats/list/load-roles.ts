@@ -1,8 +1,7 @@
 import type { Deps } from "#functions/ports/deps.ts";
-import type { SeatHolder } from "#functions/ports/registry/registry.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
-import { type Organisation, RoleName } from "#schemas/registry/registry.ts";
+import { type Organisation, RoleName, type SeatHolder } from "#schemas/registry/registry.ts";
 import { isListedOrganisation } from "#schemas/rules/registry/join-status.rules.ts";
 import { comparePersonNames, compareUnitNames } from "#schemas/values/name-order.ts";
 import { normaliseUnitName } from "#schemas/values/normalise-text.ts";

@@ -62,9 +62,7 @@ export async function nameStandIn(deps: StandInDeps, request: SignedInRequest): 
     form: standInForm(language, described, today),
     defaults: { seat: query.get("seat") ?? undefined },
     render: (form) => StandInPage({ ...props, form }),
-    save: async (values) => {
-      const seat = seats.find((one) => seatKey(one) === values.seat);
-      if (!seat) return { errors: {} };
+    save: async ({ seat, ...values }) => {
       const outcome = await appointStandIn(deps, viewer.person, seat, values);
       if (outcome === "done" || outcome === "proposed")
         return `${routes.standIn()}?said=${outcome === "done" ? "named" : outcome}`;
@@ -89,7 +87,7 @@ const describeSeat = async ({ registry }: StandInDeps, seat: CoveredSeat, langua
     const name = people.find(({ id }) => id === personId)?.name ?? personId;
     return `${name} (${label}): ${standInRow({ from, until }, language).value}`;
   });
-  return { value: seatKey(seat), label, standIns };
+  return { ...seat, label, standIns };
 };
 
 type StandInInput = Omit<Person, "id"> & { readonly from: LocalDate; readonly until: LocalDate };

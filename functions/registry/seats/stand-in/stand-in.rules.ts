@@ -5,6 +5,7 @@ import { maxStandInDays } from "#schemas/catalogue/reminder-policy.ts";
 import type { Language, LocalDate } from "#schemas/primitives.ts";
 import type { PersonRole, RoleName, Seat } from "#schemas/registry/registry.ts";
 import { formatLongDate } from "#schemas/values/dates.ts";
+import { seatKey } from "#schemas/work/obligation.ts";
 import { standInMessages } from "./stand-in.messages.ts";
 
 /** A seat for which the viewer may name a stand-in, until the viewer's own term ends. */
@@ -39,14 +40,14 @@ export const listCoveredSeats = (seats: readonly PersonRole[]): CoveredSeat[] =>
 
 export const standInForm = (
   language: Language,
-  options: readonly { readonly value: string; readonly label: string }[],
+  seats: readonly (CoveredSeat & { readonly label: string })[],
   today: LocalDate,
 ) => {
   const messages = standInMessages[language];
   return defineForm(
     language,
     {
-      seat: field.choice({ label: messages.seat, options }),
+      seat: field.oneOf(seats, (seat) => ({ value: seatKey(seat), label: seat.label }), { label: messages.seat }),
       name: field.personName({ label: messages.name, maxChars: 120 }),
       email: field.email({ label: messages.email }),
       from: field.date({ label: messages.from, min: today }),

@@ -12,7 +12,7 @@ import { addSeconds, toLocalDate, secondsBetween } from "#schemas/values/dates.t
 import { isHoliday, nextWorkingTime } from "#schemas/values/working-days.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { loadManagedSession } from "../find-session.ts";
-import { parseVietnamDateTime } from "../open/session-form.rules.ts";
+import { toVietnamInstant } from "../open/session-form.rules.ts";
 import { changeClosingTime } from "../update-session.ts";
 import { extendSessionForm } from "./session-action-forms.rules.ts";
 import { sessionActionMessages } from "./session-actions.messages.ts";
@@ -53,8 +53,7 @@ export async function extendSessionRoute(deps: DepsFrom<typeof dependencies>, re
     defaults: { date, time: "17:00" },
     render: (form) => ExtendSessionPage({ ...props, form }),
     save: async (values, form) => {
-      const to = parseVietnamDateTime(values.date, values.time);
-      if (to === undefined) return { errors: {} };
+      const to = toVietnamInstant(values.date, values.time);
       // A client of an earlier release does not send the field, and is not warned.
       const isUnwarned = (request.form.get("warnedOf") ?? values.date) !== values.date;
       if (isUnwarned && isHoliday(values.date))

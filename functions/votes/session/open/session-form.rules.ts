@@ -152,8 +152,12 @@ const lowerFirst = (text: string): string => text.slice(0, 1).toLocaleLowerCase(
 export const parseVietnamDateTime = (day: string, text: string): Instant | undefined => {
   const time = readTime(text);
   if (!LocalDate.safeParse(day).success || time === undefined) return;
-  return new Date(`${day}T${time}:00.000+07:00`).toISOString();
+  return toVietnamInstant(day, time);
 };
+
+/** `time` is `HH:MM`, as `readTime` returns it. */
+export const toVietnamInstant = (day: LocalDate, time: string): Instant =>
+  new Date(`${day}T${time}:00.000+07:00`).toISOString();
 
 const defaultSessionDays = 5;
 
