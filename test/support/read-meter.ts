@@ -12,8 +12,27 @@ export type ReadMetrics = {
   readonly kilobytes: number;
 };
 
-/** Concurrent requests are answered together, so that machine load cannot change how reads are batched. */
 const responseDelayMs = 25;
+
+/** Concurrent requests are answered together, so that machine load cannot change how reads are batched. */
+const createGate = <Answer>() => {
+  let batch: ReturnType<typeof startBatch> | undefined;
+  const startBatch = () => {
+    const queued: (() => Promise<Answer>)[] = [];
+    const answered = pause(responseDelayMs).then(async () => {
+      batch = undefined;
+      const answers = queued.map((send) => send());
+      await Promise.allSettled(answers);
+      return answers;
+    });
+    return { queued, answered };
+  };
+  return async (send: () => Promise<Answer>): Promise<Answer> => {
+    const { queued, answered } = (batch ??= startBatch());
+    const index = queued.push(send) - 1;
+    return (await answered)[index]!;
+  };
+};
 
 /** Records database requests while a function runs. */
 const createRecorder = () => {
@@ -35,20 +54,21 @@ const createRecorder = () => {
  */
 export const startReadMeter = async (database: string) => {
   const { found, measure } = createRecorder();
+  const sendTogether = createGate<{ upstream: IncomingMessage; answer: Buffer }>();
   const proxy = await startLoopbackServer(async (request, response) => {
     const requestBody = await buffer(request);
     const { method, url, headers } = request;
     const requests = found();
-    const answered = Promise.withResolvers<IncomingMessage>();
-    ask(new URL(url ?? "/", database), { method, headers }, answered.resolve)
-      .once("error", answered.reject)
-      .end(requestBody);
-    const upstream = await answered.promise;
-    const answer = await buffer(upstream);
-    if (requests) {
-      await pause(responseDelayMs);
-      requests.push(answer);
-    }
+    const forward = async () => {
+      const answered = Promise.withResolvers<IncomingMessage>();
+      ask(new URL(url ?? "/", database), { method, headers }, answered.resolve)
+        .once("error", answered.reject)
+        .end(requestBody);
+      const upstream = await answered.promise;
+      return { upstream, answer: await buffer(upstream) };
+    };
+    const { upstream, answer } = await (requests ? sendTogether(forward) : forward());
+    requests?.push(answer);
     response.writeHead(upstream.statusCode ?? 502, upstream.headers).end(answer);
   });
   return { ...proxy, measure };
@@ -57,23 +77,11 @@ export const startReadMeter = async (database: string) => {
 /** Measures the reads of stores that call the embedded database in process. */
 export const inProcessReadMeter = () => {
   const { found, measure } = createRecorder();
-  let batch: ReturnType<typeof startBatch> | undefined;
-  const startBatch = () => {
-    const queued: (() => ReturnType<SendDynamodbRequest>)[] = [];
-    const answered = pause(responseDelayMs).then(async () => {
-      batch = undefined;
-      const answers = queued.map((send) => send());
-      await Promise.allSettled(answers);
-      return answers;
-    });
-    return { queued, answered };
-  };
+  const sendTogether = createGate<Awaited<ReturnType<SendDynamodbRequest>>>();
   const through: DatabaseInterceptor = (database) => async (operation, input) => {
     const requests = found();
     if (!requests) return database(operation, input);
-    const { queued, answered } = (batch ??= startBatch());
-    const index = queued.push(() => database(operation, input)) - 1;
-    const answer = await (await answered)[index]!;
+    const answer = await sendTogether(() => database(operation, input));
     requests.push(Buffer.from(JSON.stringify(answer.body)));
     return answer;
   };
