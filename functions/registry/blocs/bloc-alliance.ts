@@ -1,8 +1,8 @@
-import { Forbidden, NotFound } from "#functions/platform/pure/errors.ts";
+import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { actorFromSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { Cluster, type Organisation } from "#schemas/registry/registry.ts";
+import { Cluster, type Organisation, type PersonRole } from "#schemas/registry/registry.ts";
 import { assertUnchanged } from "../assert-unchanged.ts";
 import type { BlocYear } from "./bloc.rules.ts";
 
@@ -11,21 +11,20 @@ export async function findReviewedAlliance(
   { registry }: Pick<Deps, "registry">,
   viewer: Viewer,
   query: URLSearchParams,
-): Promise<Organisation | undefined> {
+): Promise<{ readonly alliance: Organisation; readonly seat: PersonRole } | undefined> {
   const seat = findViewerSeat(viewer, ["reviewer"], query.get("alliance") ?? undefined);
-  return seat && registry.findOrganisation(seat.organisationId);
+  const alliance = seat && (await registry.findOrganisation(seat.organisationId));
+  return alliance && { alliance, seat };
 }
 
 /** Saves blocs, unless the year's blocs have changed since they were read. */
 export function saveBlocs(
   { registry }: Pick<Deps, "registry">,
-  viewer: Viewer,
+  seat: PersonRole,
   before: Pick<BlocYear, "allianceId" | "blocs" | "year">,
   clusters: Cluster[],
 ): Promise<void> {
   const { allianceId, year, blocs } = before;
-  const seat = findViewerSeat(viewer, ["reviewer"], allianceId);
-  if (!seat) throw new Forbidden(`The viewer does not review for ${allianceId}`);
   const [only] = clusters.length === 1 ? clusters : [];
   return registry.saveEdit(
     { clusters },

@@ -19,8 +19,9 @@ export function copyBlocs(
 ): Promise<Reply> {
   const { registry, clock } = deps;
   return retryOnConflict(async () => {
-    const alliance = await findReviewedAlliance(deps, viewer, query);
-    if (!alliance) throw new NotFound("The viewer does not review for the requested alliance");
+    const reviewed = await findReviewedAlliance(deps, viewer, query);
+    if (!reviewed) throw new NotFound("The viewer does not review for the requested alliance");
+    const { alliance, seat } = reviewed;
     const target = { allianceId: alliance.id, year: parseBlocYear(form.get("year") ?? undefined) };
     const [blocs, previous] = await Promise.all([
       registry.listClusters(target.year, alliance.id),
@@ -32,7 +33,7 @@ export function copyBlocs(
     const copies = previous.flatMap((bloc) => copyBloc(bloc, target.year, activeIds) ?? []);
     if (copies.length > blocLimits.maxPerYear)
       throw new InvalidInput(`A year has at most ${blocLimits.maxPerYear} blocs`);
-    if (copies.length > 0) await saveBlocs(deps, viewer, { ...target, blocs }, copies);
+    if (copies.length > 0) await saveBlocs(deps, seat, { ...target, blocs }, copies);
     return seeOther(blocsPath(target));
   });
 }

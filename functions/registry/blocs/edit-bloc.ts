@@ -30,8 +30,9 @@ export function editBloc(deps: EditDeps, request: SignedInRequest<{ year: string
   const { pageContext, params, query, viewer, form, method } = request;
   const { language } = pageContext;
   return retryOnConflict(async () => {
-    const alliance = await findReviewedAlliance(deps, viewer, query);
-    if (!alliance) throw new NotFound("The viewer does not review for the requested alliance");
+    const reviewed = await findReviewedAlliance(deps, viewer, query);
+    if (!reviewed) throw new NotFound("The viewer does not review for the requested alliance");
+    const { alliance, seat } = reviewed;
     const stored = await loadBlocYear(deps, alliance.id, parseBlocYear(params.year));
     const { allianceId, year, blocs } = stored;
     const before = blocs.find(({ id }) => id === params.bloc);
@@ -78,7 +79,7 @@ export function editBloc(deps: EditDeps, request: SignedInRequest<{ year: string
         const bloc = before && dissolve ? { ...before, dissolved: true as const } : toBloc(name, leader, deputy, kept);
         const errors = checkBloc(bloc, stored, new Map(added.units.map((unit) => [unit.id, unit.name])), language);
         if (errors) return { errors };
-        await saveBlocs(deps, viewer, stored, [bloc]);
+        await saveBlocs(deps, seat, stored, [bloc]);
         return blocsPath(stored);
       },
     });

@@ -24,7 +24,7 @@ const daysShownAfterClosing = 120;
 export async function showBlocs(deps: ShowDeps, { pageContext, viewer, query }: SignedInRequest): Promise<Reply> {
   const { clock, registry } = deps;
   const reviewed = await findReviewedAlliance(deps, viewer, query);
-  const alliance = reviewed ?? (await loadOfficerAlliance(deps, viewer, query));
+  const alliance = reviewed?.alliance ?? (await loadOfficerAlliance(deps, viewer, query));
   const all = (await registry.listSeasons(alliance.id)).filter(hasBlocVote);
   const recent = all.find(
     ({ closes }) => closes >= toLocalDate(addSeconds(clock.now(), -daysShownAfterClosing * 86_400)),
