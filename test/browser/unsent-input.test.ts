@@ -2,6 +2,7 @@
 
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
 import { fetchEmailsTo } from "#infra/scenarios/demo/mailbox.ts";
 import { type SeasonHost, startSeasonHost } from "#test/journeys/season-host.ts";
 import { launchBrowser } from "./browser.ts";
@@ -171,4 +172,18 @@ it("restores a draft after a closed tab, beside text saved since, until it is di
   await page.getByRole("link", { name: "Mục lục", exact: true }).click();
   await Promise.all([page.waitForEvent("load"), page.getByRole("button", { name: "Đăng xuất" }).click()]);
   expect(await countDrafts(page)).toBe(0);
+});
+
+it("shows how a date was understood only beside the text that was understood", async () => {
+  await using visit = await openBrowserPage(browser, host.url, { as: demoUsers.desk });
+  const { page } = visit;
+  const isShown = () => page.locator("#until-understood").isVisible();
+  await page.goto("/campaigns/new");
+  expect(await isShown()).toBe(true);
+  await page.locator("#until").fill("25/01/2029");
+  expect(await isShown()).toBe(false);
+  await page.reload();
+  expect([await valueOf(page, "until"), await isShown()]).toEqual(["25/01/2029", false]);
+  await page.locator("form .notice button").click();
+  expect(await isShown()).toBe(true);
 });

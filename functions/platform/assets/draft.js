@@ -60,10 +60,14 @@
     if (!served) return first.value;
     return first.defaultValue ?? (first.querySelector("[selected]") ?? first[0])?.value;
   };
+  /** The server's reading of a date or a number is true only of the text that it served. */
+  const hideStaleReading = ({ name, value, defaultValue }) =>
+    document.getElementById(`${name}-understood`)?.toggleAttribute("hidden", value !== defaultValue);
   const setValue = (group, value) => {
     for (const control of group) {
       if (isChoice(control)) control.checked = value.split("\n").includes(control.value);
       else control.value = value;
+      hideStaleReading(control);
     }
   };
   const element = (tag, className, textContent) =>
@@ -156,6 +160,8 @@
     );
     return groups.size > 0;
   };
+
+  addEventListener("input", ({ target }) => hideStaleReading(target));
 
   // A one-line field would join a pasted column with spaces, which makes 120 and 350 one number.
   addEventListener("paste", (event) => {

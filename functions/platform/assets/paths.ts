@@ -6,7 +6,7 @@ export const assetPaths = {
   upload: "/assets/upload.ca0b7bc6e949.js",
   compare: "/assets/compare.ebff311a1b0d.js",
   back: "/assets/back.e9ad3fce9875.js",
-  draft: "/assets/draft.69ebba6ef924.js",
+  draft: "/assets/draft.32d64843cc47.js",
   passkey: "/assets/passkey.467c4a71da14.js",
   pending: "/assets/pending.d00f34ccb9b7.js",
   points: "/assets/points.53998647550f.js",
