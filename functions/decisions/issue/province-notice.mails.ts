@@ -25,14 +25,12 @@ export function buildProvinceNotice(facts: NoticeFacts, publicUrl: string): Mail
   const { decision, season, to, number, awardees, allianceId } = facts;
   const grant = `${formatAwardeeCount(awardees)} được tặng ${decisionEmailLabel(decision)}`;
   const id = `province-awarded-${decision.id}-${to.id}-${allianceId}`.slice(0, 120);
+  // A sign-in must end on a page, and only the desk may open the decision's. Any awardee's offers the province's list.
+  const path = awardees[0] ? routes.nomination(awardees[0].nominationId) : routes.home();
   return {
     ...buildDecisionEmail("province-awarded", id, facts, `Quyết định số ${number}: ${grant}`, [
       paragraph(`Theo Quyết định số ${number} (${season.name}), địa phương của ông/bà có ${grant}. Xin chúc mừng!`),
-      {
-        kind: "button",
-        label: "Tải danh sách được khen thưởng",
-        url: `${publicUrl}${routes.decisionAwardeesSheet(decision.id)}`,
-      },
+      { kind: "button", label: "Xem kết quả và tải danh sách", url: publicUrl + path },
       { kind: "list", items: abridgeList(awardees.map(labelAwardee), "vi") },
     ]),
     // The decision's page would otherwise read one for each province.

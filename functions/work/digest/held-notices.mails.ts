@@ -110,7 +110,7 @@ function buildButtons(
   if (kind === "province-awarded")
     return mails.slice(0, maxNames).map(({ subject }, index) => ({
       kind: "button",
-      label: `Tải danh sách: ${subject.split(": ")[0]}`,
+      label: `Xem kết quả: ${subject.split(": ")[0]}`,
       url: urls[index] ?? publicUrl,
     }));
   // A deputy has no account, and this page needs none.

@@ -37,7 +37,7 @@ async function mayOpen({ nominations, registry, taskSources }: NewsDeps, viewer:
     const cluster = session.clusterId && (await registry.findCluster(session.clusterId, season.year));
     return maySeeSession(viewer, session, cluster ? [cluster] : []);
   }
-  // Only reviewers are sent a decision's list of awardees.
+  // Data format 8 held notices to reviewers that link a decision's list of awardees.
   const isForReviewers = path === routes.decisionAwardeesSheet(path.split("/")[2] ?? "");
   if (isForReviewers) return findViewerSeat(viewer, ["reviewer"]) !== undefined;
   if (path !== routes.earlierAward(id) || findViewerSeat(viewer, ["reviewer"])) return true;

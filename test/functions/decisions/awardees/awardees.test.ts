@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { buildQrCode } from "#functions/adapters/pdf/drawing/qr-code.ts";
 import { readSpreadsheet } from "#functions/adapters/spreadsheets/read-table.ts";
 import { writeWorkbook } from "#functions/adapters/spreadsheets/write-workbook.ts";
 import { buildAwardeeSheet } from "#functions/decisions/awardees/awardees.rules.ts";
@@ -7,6 +8,8 @@ import { listDecisions } from "#functions/decisions/draft/list-decisions.ts";
 import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
 import { publishDecision } from "#functions/decisions/issue/publish-decision.ts";
 import { showDecision } from "#functions/decisions/record/show-decision.ts";
+import { closeNomination } from "#functions/nominations/stages/close-nomination.ts";
+import { showDossier } from "#functions/tracking/show-dossier.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
@@ -129,8 +132,19 @@ it("holds one notice for a province's reviewer, with only its own awardees, howe
   const notices = deps.mails.filter(({ kind }) => kind === "province-awarded");
   expect(notices).toMatchObject([{ to: { personId: "lan" }, mayWait: true }]);
   expect(notices[0]?.subject).toMatch(/^Quyết định số 01\/QĐ-LMHTXVN: 0?2 tập thể được tặng Cờ thi đua/u);
-  expect(notices[0]?.text).toContain(`/decisions/${decision.id}/awardees.xlsx\n\n- ${formula}\n- HTX Pô Kô`);
+  expect(notices[0]?.text).toContain(`\n\n- ${formula}\n- HTX Pô Kô`);
   expect(notices[0]?.text).not.toMatch(/HTX số 1|Trường/u);
+});
+
+it("leads the reviewer from the notice to a page that offers the list", async () => {
+  const { text } = deps.mails.find(({ kind }) => kind === "province-awarded")!;
+  const id = /\/nominations\/(\S+)/u.exec(text)?.[1] ?? "";
+  await closeNomination(deps, { nominationId: id, outcome: { outcome: "advanced" } });
+  const reply = await showDossier(
+    { ...deps, drawCode: buildQrCode },
+    aSignedInRequest(signedInAs("lan"), { params: { id } }),
+  );
+  expect(parsePage(reply).links.map(({ href }) => href)).toContain(`/decisions/${decision.id}/awardees.xlsx`);
 });
 
 it("lists last year's latest decision in January", async () => {
