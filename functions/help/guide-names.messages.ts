@@ -14,6 +14,8 @@ import { pendingReviewMessages } from "#functions/nominations/stages/waiting.mes
 import { uiMessages } from "#functions/platform/messages/ui.messages.ts";
 import { type Audience, audiences } from "#functions/platform/pure/audiences.ts";
 import { daysOffMessages } from "#functions/registry/days-off/days-off.messages.ts";
+import { earlierAwardMessages } from "#functions/registry/earlier-awards/earlier-awards.messages.ts";
+import { lawMessages } from "#functions/registry/law/law.messages.ts";
 import { registryMessages } from "#functions/registry/registry.messages.ts";
 import { seasonMessages } from "#functions/registry/season/season.messages.ts";
 import { standInMessages } from "#functions/registry/seats/stand-in/stand-in.messages.ts";
@@ -36,13 +38,15 @@ export type HelpLink = readonly [label: string, href: string, audience?: Audienc
 export function namePages(language: Language) {
   const { nav } = uiMessages[language];
   const { titles, links } = subjectMessages[language];
-  const { desk, administrators, reportReaders, reviewers } = audiences;
+  const { desk, administrators, dossierAuthors, reportReaders, reviewers } = audiences;
   return {
     home: [nav.home, routes.home()],
     registry: [nav.registry, routes.registry(), desk],
     roles: [titles.roles, routes.registrySubject("roles"), desk],
     clusters: [titles.clusters, routes.registrySubject("clusters"), desk],
     regulations: [titles.regulations, routes.registrySubject("regulations"), desk],
+    law: [lawMessages[language].title, routes.registryLaw(), desk],
+    earlierAwards: [earlierAwardMessages[language].title, routes.earlierAwards(), dossierAuthors],
     seasons: [registryMessages[language].seasons.title, routes.registrySubject("seasons"), desk],
     newSeason: [links.newSeason, routes.newSeason(), desk],
     daysOff: [daysOffMessages[language].title, routes.registryDaysOff(), administrators],
@@ -61,6 +65,7 @@ export function namePages(language: Language) {
 /** The guide quotes each label from its own page's messages, so that the two cannot drift apart. */
 export const nameButtons = (language: Language) => ({
   checklist: setupMessages[language].title,
+  confirmLaw: lawMessages[language].confirmed,
   launch: launchMessages[language].act,
   admitLate: lateAdmissionMessages[language].title,
   season: seasonMessages[language],
