@@ -13,6 +13,7 @@ import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { aPageRequest, aSignedInRequest } from "#test/support/a-request.ts";
 import { signAsProvince as sign } from "#test/support/a-submission.ts";
 import { parsePage } from "#test/support/page-reader.ts";
+import { withoutWrites } from "#test/support/refusals.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
 import { officeFixture } from "../external/office-fixture.ts";
 import { aScan } from "../external/papers.ts";
@@ -154,6 +155,17 @@ describe("a waiting replacement", () => {
     expect(await hasTask("chu-tich")).toBe(true);
     await confirm(right, "chu-tich");
     expect(await publicHash()).toBe(hashOf(right));
+  });
+
+  const sendBack = () => answer("admin", { answer: "return", reason: "Thiếu dấu", sha256: hashOf(right) });
+
+  it.each([
+    ["confirmed after it was sent back", sendBack, () => confirm(right)],
+    ["sent back after it was confirmed", () => confirm(right), sendBack],
+  ])("cannot be %s", async (_, first, second) => {
+    await send(right);
+    expect((await first()).status).toBe(303);
+    expect((await withoutWrites(deps, second)).status).toBe(409);
   });
 
   it("cannot be confirmed by its sender", async () => {

@@ -42,28 +42,32 @@ describe("the documents page of a dossier", () => {
     expect(received.html).not.toContain("http-equiv");
   });
 
-  it("explains why a file was refused and what to do, and escapes its name", async () => {
-    const { ask, nominations, read } = await officerRoutes();
-    const refused: DossierFile = {
-      id: anId("f", 5),
-      nominationId: id,
-      slot: "minutes",
-      name: "<b>x.doc",
-      size: 1,
-      receivedAt: "2022-10-03T02:00:00.000Z",
-      removed: false,
-      state: "refused",
-      reason: "legacy-word",
-      details: [],
-    };
-    const before = await read();
-    await nominations.save({ before, after: before, events: [], files: [refused] });
-    const page = await ask("files");
-    expect(page.alerts.join()).toContain("tệp Word kiểu cũ (.doc)");
-    expect(page.alerts.join()).toContain("Lưu thành .docx hoặc PDF");
-    expect(page.html).not.toContain("<b>x.doc");
-    expect((await ask("show")).text).toContain("tệp Word kiểu cũ (.doc)");
-  });
+  it.each(["draft", "returned"] as const)(
+    "explains why a %s dossier's file was refused, and escapes its name",
+    async (state) => {
+      const route = [{ name: "province-review", secondsToAnswer: 1 } as const];
+      const { ask, nominations, read } = await officerRoutes({ state, route });
+      const refused: DossierFile = {
+        id: anId("f", 5),
+        nominationId: id,
+        slot: "minutes",
+        name: "<b>x.doc",
+        size: 1,
+        receivedAt: "2022-10-03T02:00:00.000Z",
+        removed: false,
+        state: "refused",
+        reason: "legacy-word",
+        details: [],
+      };
+      const before = await read();
+      await nominations.save({ before, after: before, events: [], files: [refused] });
+      const page = await ask("files");
+      expect(page.alerts.join()).toContain("tệp Word kiểu cũ (.doc)");
+      expect(page.alerts.join()).toContain("Lưu thành .docx hoặc PDF");
+      expect(page.html).not.toContain("<b>x.doc");
+      expect((await ask("show")).text).toContain("tệp Word kiểu cũ (.doc)");
+    },
+  );
 
   it("names the active content for which a file was refused", () => {
     expect(describeFileRefusal("active-content", "en", ["JavaScript"]).why).toContain("(JavaScript).");
