@@ -1,5 +1,6 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 import type { decisionSigningCapacities } from "#schemas/catalogue/documents/signing-capacities.ts";
+import { seatRules } from "#schemas/catalogue/seat-rules.ts";
 import type { OrganisationKind, RoleName, SeasonKind } from "#schemas/registry/registry.ts";
 
 type RegistryMessages = {
@@ -47,6 +48,7 @@ type RegistryMessages = {
   readonly notices: Readonly<
     Record<
       | "appointed"
+      | "cluster"
       | "held"
       | "corrected"
       | "days"
@@ -182,13 +184,14 @@ export const registryMessages = defineMessages<RegistryMessages>({
       otherYears: "Năm khác:",
       again: (year) => `Có trong năm ${year}, chưa lập lại cho năm này:`,
       add: (year) => `Lập cụm mới cho năm ${year}`,
-      next: (year) => `Tiếp theo: lập lại cụm thi đua cho năm ${year}`,
+      next: (year) => `Tiếp theo: lập lại các cụm thi đua còn thiếu của năm ${year}`,
     },
     organisations: {
       title: "Hợp tác xã và đơn vị",
       hint: "Thêm, sửa, tìm đơn vị; ghi thêm người giữ vai trò ở đó.",
     },
     notices: {
+      cluster: { title: "Đã lưu cụm thi đua", next: "Các cụm của năm này ở cuối trang." },
       held: { title: "Người này đã giữ vai trò từ trước", next: "Không có gì được ghi thêm." },
       appointed: {
         title: "Đã ghi vai trò",
@@ -277,8 +280,7 @@ export const registryMessages = defineMessages<RegistryMessages>({
         `Vai trò này có quyền quyết định hoặc bỏ phiếu, nên việc bàn giao cần người thứ hai đồng ý. Khi ông/bà gửi đề nghị, chưa có gì thay đổi: người đang giữ vai trò vẫn tiếp tục cho đến khi một trong những người sau đồng ý qua đường dẫn trong thư: ${approvers}. Người đề nghị và người nhận không trả lời được. Cả người bàn giao lẫn người nhận được báo qua thư, và mọi việc được ghi vào nhật ký vai trò.`,
       propose: "Gửi đề nghị",
       alone: "Không còn ai có thể đồng ý",
-      aloneNext:
-        "Vai trò quyết định chỉ chuyển khi có người thứ hai đồng ý, mà ngoài ông/bà và người nhận thì không còn ai có quyền đó. Xin nhờ người vận hành hệ thống nạp tệp danh bạ; việc nạp cũng được ghi vào nhật ký vai trò.",
+      aloneNext: `Vai trò quyết định chỉ chuyển khi có người thứ hai đồng ý, mà ngoài ông/bà và người nhận thì chưa ai có quyền đó. Người do ông/bà ghi vào vai trò thì sau ${seatRules.coolingOffDays} ngày mới trả lời được. Nếu không chờ được, xin nhờ người vận hành hệ thống nạp tệp danh bạ; việc nạp cũng được ghi vào nhật ký vai trò.`,
       back: "Về danh bạ",
       doneTitle: (name) => `Đã bàn giao cho ${name}`,
       done: (count) =>
@@ -356,13 +358,14 @@ export const registryMessages = defineMessages<RegistryMessages>({
       otherYears: "Other years:",
       again: (year) => `Clusters from ${year} that are not yet set up for this year:`,
       add: (year) => `Set up a new cluster for ${year}`,
-      next: (year) => `Next: carry the clusters over to ${year}`,
+      next: (year) => `Next: carry the remaining clusters over to ${year}`,
     },
     organisations: {
       title: "Cooperatives and units",
       hint: "Add, correct and find units, and record their role holders.",
     },
     notices: {
+      cluster: { title: "The cluster was saved", next: "This year’s clusters are at the end of the page." },
       held: { title: "This person already held the role", next: "Nothing was recorded." },
       appointed: {
         title: "The role was recorded",
@@ -448,8 +451,7 @@ export const registryMessages = defineMessages<RegistryMessages>({
         `No one can hand over this role alone, because it decides or votes. Sending the proposal changes nothing yet: the current holder keeps the role until one of the following agrees using an emailed link: ${approvers}. Neither you nor the successor can agree. Both the outgoing and the incoming holder are notified by email, and everything is recorded in the log of roles.`,
       propose: "Send the proposal",
       alone: "No one is available to agree",
-      aloneNext:
-        "A decision-making role is handed over only when a second person agrees, and no one other than you and the successor is eligible. Ask the system operator to load a registry file; that is also recorded in the log of roles.",
+      aloneNext: `A decision-making role is handed over only when a second person agrees, and no one other than you and the successor is eligible. People whom you appointed may answer after ${seatRules.coolingOffDays} days. If you cannot wait, ask the system operator to load a registry file; that is also recorded in the log of roles.`,
       back: "Back to the registry",
       doneTitle: (name) => `Handed over to ${name}`,
       done: (count) =>

@@ -145,7 +145,7 @@ type NumberSeries = {
 
 /** Checks that a year's decision numbers have no gaps or duplicates. */
 export const checkNumberSeries = ({ year, only, given, all, archived = [] }: NumberSeries): VerificationCheck => ({
-  checked: `Numbers of ${year} ${only ? `that the system has used (${only.length})` : `from 1 to ${given.length}`}: each belongs to exactly one decision.`,
+  checked: `Numbers of ${year} ${only ? `that the system has used, up to this one (${only.length})` : `from 1 to ${given.length}`}: each belongs to exactly one decision.`,
   differences: given.flatMap((decision, index) => {
     const number = only?.[index] ?? index + 1;
     const name = formatDecisionNumber(number);

@@ -3,12 +3,14 @@ import { ListedConcerns, type NomineeConcerns } from "#functions/nominations/con
 import { ConfirmStep } from "#functions/platform/components/forms/confirm-step.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import { abridgeNames } from "#functions/platform/messages/long-list.messages.ts";
 import type { PageContext } from "#functions/platform/pure/page-context.ts";
 import { findDeskSeat } from "#functions/platform/pure/permissions.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { Concern } from "#schemas/nominations/concern.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { isAboutUnit, needsOwnAnswer } from "#schemas/rules/concerns.rules.ts";
+import { printedName } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { awardeeConcernMessages } from "./awardee-concerns.messages.ts";
 import { type AwardeeConcerns, selectBlocked } from "./awardee-concerns.rules.ts";
@@ -56,19 +58,20 @@ export function toRoster({ listed, dossierUrl }: Omit<Props, "decision">, pageCo
 }
 
 export const RedraftNotice = ({ decision, listed }: Props) => {
-  const messages = awardeeConcernMessages[usePageContext().language];
-  const blocked = selectBlocked(listed).length;
-  if (blocked === 0 || decision.state !== "waiting" || decision.amends) return null;
+  const { language } = usePageContext();
+  const messages = awardeeConcernMessages[language];
+  const blocked = selectBlocked(listed).map(({ awardee }) => printedName(awardee));
+  if (blocked.length === 0 || decision.state !== "waiting" || decision.amends) return null;
   return (
     <Notice kind="warning" title={messages.blockedTitle}>
-      <p>{messages.blocked(blocked)}</p>
-      {blocked < listed.length && (
+      <p>{messages.blocked(abridgeNames(blocked, language))}</p>
+      {blocked.length < listed.length && (
         <ConfirmStep
           action={routes.decisionCancel(decision.id)}
           submitLabel={messages.redraft}
           values={{ without: "blocked" }}
         >
-          <p>{messages.redraftNext(listed.length - blocked)}</p>
+          <p>{messages.redraftNext(listed.length - blocked.length)}</p>
         </ConfirmStep>
       )}
     </Notice>

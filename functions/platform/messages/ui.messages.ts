@@ -8,7 +8,7 @@ export const uiMessages = defineMessages({
     purpose: "Thi đua, khen thưởng – Liên minh Hợp tác xã Việt Nam",
     skip: "Đến nội dung chính",
     mainMenu: "Mục lục",
-    search: { label: "Tìm hồ sơ", hint: "Mã hồ sơ, tên đơn vị hoặc tên người", act: "Tìm" },
+    search: { label: "Tìm hồ sơ", hint: "Mã hồ sơ, đơn vị, họ tên", act: "Tìm" },
     closeMenu: "Đóng mục lục",
     signOut: "Đăng xuất",
     otherLanguage: "English",

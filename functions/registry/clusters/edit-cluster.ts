@@ -68,7 +68,7 @@ export function editCluster(
         const actor = actorFromSeat(seat);
         return (await saveCluster(deps, { cluster, yearClusters, actor })) === "voted"
           ? { errors: { members: clusterMessages[pageContext.language].errors.voted } }
-          : `${routes.registry()}?year=${year}#clusters`;
+          : `${routes.registry()}?year=${year}&said=cluster`;
       },
     });
   });

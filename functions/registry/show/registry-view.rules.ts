@@ -5,6 +5,7 @@ import type { SeatProposal } from "#schemas/registry/seat-change.ts";
 /** The values of the `said` parameter: the action just completed. */
 export const registryNotices = [
   "appointed",
+  "cluster",
   "held",
   "corrected",
   "days",

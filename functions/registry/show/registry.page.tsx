@@ -112,7 +112,7 @@ const CompletedAction = ({ handedOver, proposed, notice, selectedYear }: Props) 
       {notice && (
         <Notice kind="done" title={messages.notices[notice].title}>
           <p>{messages.notices[notice].next}</p>
-          {notice === "season" && selectedYear && selectedYear.missingClusters.length > 0 && (
+          {(notice === "season" || notice === "cluster") && selectedYear && selectedYear.missingClusters.length > 0 && (
             <p>
               <a href="#clusters">{messages.clusters.next(selectedYear.year)}</a>
             </p>

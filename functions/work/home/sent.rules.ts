@@ -1,3 +1,4 @@
+import { decisionCaption } from "#functions/decisions/document/decision-names.rules.ts";
 import { formatProposalOutcome } from "#functions/nominations/dossier/submission-facts.messages.ts";
 import { formatBlock } from "#functions/nominations/eligibility/freeze.messages.ts";
 import { isFrozen } from "#functions/nominations/eligibility/freeze.rules.ts";
@@ -96,12 +97,12 @@ export const describeJoinRequests = (units: readonly Organisation[], now: Instan
 export const describeSigned = (decisions: readonly Decision[], language: Language): SentRow[] =>
   decisions
     .filter(({ state }) => state !== "waiting" && state !== "cancelled")
-    .map(({ award, awardees, state, number, date }) => {
+    .map(({ award, amends, awardees, state, number, date }) => {
       const names = awardees.map(printedName).join(", ");
       const isIssued = state === "published" && date !== undefined;
       const messages = taskMessages[language];
       return {
-        title: `${shortAwardName(award)[language]}: ${shorten(names)}`,
+        title: `${decisionCaption({ award, amends }, language)}: ${shorten(names)}`,
         href: isIssued ? routes.verifyDecision(String(number), date.slice(0, 4)) : routes.toSign(),
         status: isIssued ? messages.signed(formatLongDate(date, language)) : messages.issuing,
       };

@@ -11,6 +11,7 @@ import { cancelUnsignedDecision } from "#functions/decisions/record/end-decision
 import { showDecision } from "#functions/decisions/record/show-decision.ts";
 import { verifyDecision } from "#functions/decisions/verify/verify-decision.ts";
 import { listNominations } from "#functions/nominations/list/list-nominations.ts";
+import { describeSigned } from "#functions/work/home/sent.rules.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { aViewer, aPageRequest, aSignedInRequest } from "#test/support/a-request.ts";
@@ -81,6 +82,11 @@ describe("amending an issued decision", () => {
     expect((await loadEventKinds(revokedId!)).at(-1)).toBe("revoked");
     expect((await loadEventKinds(remainingId!)).at(-1)).toBe("decided");
     expect(await loadAwards(original)).toMatchObject([{ revokedBy: expect.stringContaining("10/11/2022") }]);
+  });
+
+  it("is listed as a revocation, not as an award, among what the chairman has signed", async () => {
+    const revoking = await completeAmendment(aRevocation(await createPublishedDecision(1)));
+    expect(describeSigned([revoking], "vi")[0]?.title).toMatch(/^Thu hồi/u);
   });
 
   it("lets the search find an awardee by the corrected name", async () => {

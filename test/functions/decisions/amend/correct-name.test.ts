@@ -8,6 +8,7 @@ import { draftDecision } from "#functions/decisions/draft/draft-decision.ts";
 import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
 import { publishDecision } from "#functions/decisions/issue/publish-decision.ts";
 import { cancelUnsignedDecision } from "#functions/decisions/record/end-decision.ts";
+import { showDecision } from "#functions/decisions/record/show-decision.ts";
 import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
 import { signDecision } from "#functions/decisions/sign/sign-decision.ts";
 import { findRivals } from "#functions/nominations/eligibility/rivals.ts";
@@ -192,6 +193,12 @@ describe("a medal that is recorded under the corrected name afterwards", () => {
     const { status, text } = await sign();
     expect([status, (await deps.getDecision(id)).state]).toEqual([409, "waiting"]);
     expect(text).toContain("Đã được tặng năm 2015");
+  });
+
+  it("is named where the desk reads that the draft is blocked", async () => {
+    await sign();
+    const reply = await showDecision(deps, aSignedInRequest(signedInAs("desk"), { params: { id } }));
+    expect(parsePage(reply).text).toContain(`Chưa đủ điều kiện ký: ${right}.`);
   });
 
   it.each([typo, "Nguyễn Văn Kình"])("no longer stops it once the name is %s", async (name) => {
