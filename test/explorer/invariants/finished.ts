@@ -10,9 +10,11 @@ export const listUnfinished = (world: World): Waiting[] =>
  * for lack of a bloc. Only its unit, or a hold by the desk, can end it.
  */
 function hasNoBlocLeft(world: World, id: string): boolean {
-  const { records, year } = world;
-  const { allianceId } = listWithoutBloc(world).find((nomination) => nomination.id === id) ?? {};
-  if (allianceId === undefined) return false;
+  const { records } = world;
+  const nomination = listWithoutBloc(world).find((one) => one.id === id);
+  if (!nomination) return false;
+  const { allianceId, seasonId } = nomination;
+  const { year } = inSeason(world, seasonId);
   const voted = new Set([...records.all("session"), ...records.all("meeting")].map(({ clusterId }) => clusterId));
   return records
     .all("cluster")
@@ -20,11 +22,20 @@ function hasNoBlocLeft(world: World, id: string): boolean {
     .every((bloc) => voted.has(bloc.id));
 }
 
-export const listWithoutBloc = (world: Pick<World, "records" | "today" | "year">) =>
+type Directory = Pick<World, "records" | "today" | "year">;
+
+/** A province may have opened next year's season, which has its own blocs. */
+const inSeason = (world: Directory, seasonId: string): Directory => ({
+  ...world,
+  year: world.records.find("season", seasonId)?.year ?? world.year,
+});
+
+export const listWithoutBloc = (world: Directory) =>
   world.records
     .all("nomination")
     .filter(({ award, state }) => award === "FLAG_PROVINCE" && state === "in-stage")
-    .filter(({ route, current, ownerId }) => route[current]?.name === "cluster-vote" && !groupOf(world, ownerId));
+    .filter(({ route, current }) => route[current]?.name === "cluster-vote")
+    .filter(({ seasonId, ownerId }) => !groupOf(inSeason(world, seasonId), ownerId));
 
 /** All work has ended, and the successor of the holder who is gone has the seat. */
 export function checkFinished(world: World): void {

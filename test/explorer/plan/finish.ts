@@ -80,11 +80,21 @@ async function* doTasks(
       const task = { move: "task", who: person.id, kind, title, isDutiful: true } as const;
       if (kind === "sign") markUnfitDossier(world, chooser);
       if (kind === "decision") yield* planRefusal(world, task);
+      if (kind === "stalled") yield* endWithoutFlag(world, task);
       if (kind === "earlierAward" && idleRounds > 0) yield { ...task, ...refusingEntry };
       // A bloc without enough voters or places can only meet.
       const goal = kind === "blocSession" && round % 2 === 1 ? "/meetings/new" : goals[kind];
       yield { ...task, ...(goal !== undefined && { goal }), ...(kind === "hold" && { toward: listHoldPaths(world) }) };
     }
+  }
+}
+
+/** A dutiful person avoids the refusal, but it is the task's remedy once a cluster has no flag left. */
+function* endWithoutFlag({ records }: World, task: Extract<Move, { move: "task" }>): Generator<Move> {
+  for (const { id, state, wait } of records.all("nomination")) {
+    if (state !== "in-stage" || wait?.voteObstacle !== "places") continue;
+    const toward = [`/nominations/${id}`, `/desk/nominations/${id}/refuse`];
+    yield { ...task, toward, goal: "/desk/nominations/{id}/refuse", sending: "once" };
   }
 }
 
