@@ -1,3 +1,4 @@
+import { awardeeMessages } from "#functions/decisions/awardees/awardees.messages.ts";
 import { isOpenPoint } from "#functions/nominations/dossier/checklist.rules.ts";
 import { amendmentMessages, nominationMessages } from "#functions/nominations/dossier/nomination.messages.ts";
 import { freezeMessages } from "#functions/nominations/eligibility/freeze.messages.ts";
@@ -153,7 +154,7 @@ const InStage = (view: NominationView) => {
   );
 };
 
-const Closed = ({ nomination, amended }: NominationView) => {
+const Closed = ({ nomination, amended, is }: NominationView) => {
   const { language } = usePageContext();
   const messages = nominationMessages[language];
   const ending = nomination.ending ?? "lapsed";
@@ -190,6 +191,10 @@ const Closed = ({ nomination, amended }: NominationView) => {
           .
         </p>
       ))}
+      {/* The province's notice of the decision may lead here. */}
+      {revoked && is.reviewer && nomination.decisionId !== undefined && (
+        <a href={routes.decisionAwardeesSheet(nomination.decisionId)}>{awardeeMessages[language].download}</a>
+      )}
     </Notice>
   );
 };

@@ -11,6 +11,7 @@ import { cancelUnsignedDecision } from "#functions/decisions/record/end-decision
 import { showDecision } from "#functions/decisions/record/show-decision.ts";
 import { verifyDecision } from "#functions/decisions/verify/verify-decision.ts";
 import { listNominations } from "#functions/nominations/list/list-nominations.ts";
+import { showDossier } from "#functions/tracking/show-dossier.ts";
 import { describeSigned } from "#functions/work/home/sent.rules.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
@@ -18,6 +19,7 @@ import { aViewer, aPageRequest, aSignedInRequest } from "#test/support/a-request
 import { anId } from "#test/support/a-session.ts";
 import { withEveryFault } from "#test/support/fault-injection.ts";
 import { loseRace, withoutWrites } from "#test/support/refusals.ts";
+import { signedInAs } from "#test/support/sample-registry.ts";
 import { anApproval, decisionFixture } from "../decision-fixture.ts";
 
 const at = "2022-11-10T03:00:00.000Z";
@@ -87,6 +89,16 @@ describe("amending an issued decision", () => {
   it("is listed as a revocation, not as an award, among what the chairman has signed", async () => {
     const revoking = await completeAmendment(aRevocation(await createPublishedDecision(1)));
     expect(describeSigned([revoking], "vi")[0]?.title).toMatch(/^Thu hồi/u);
+  });
+
+  it("still offers the reviewer the decision's list on a revoked awardee's page", async () => {
+    const original = await createPublishedDecision();
+    await completeAmendment(aRevocation(original));
+    const before = (await deps.nominations.find(original.awardees[0]!.nominationId))!;
+    const after = { ...before, state: "closed", ending: "decided", allianceId: "lm-kon-tum" } as const;
+    await deps.nominations.save({ before, after, events: [] });
+    const { body } = await showDossier(deps, aSignedInRequest(signedInAs("lan"), { params: { id: before.id } }));
+    expect(String(body)).toContain(`href="/decisions/${original.id}/awardees.xlsx"`);
   });
 
   it("lets the search find an awardee by the corrected name", async () => {
