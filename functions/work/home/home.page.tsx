@@ -29,6 +29,7 @@ export type HomeView = {
   readonly areAwardsCut: boolean;
   readonly sent: readonly SentRow[];
   readonly isSentCut: boolean;
+  readonly isSignedCut: boolean;
   readonly now: Instant;
   readonly said: ResendOutcome | undefined;
 };
@@ -100,6 +101,7 @@ export const TasksPage = (props: Props) => {
               </div>
             ))}
           </dl>
+          {props.isSignedCut && <p class="hint">{messages.signedCut}</p>}
           {props.isSentCut && (
             <p class="hint">
               {messages.sentCut} <a href={fullListPath(viewer, linkPath)}>{messages.sentMore}</a>

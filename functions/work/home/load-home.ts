@@ -30,7 +30,7 @@ export const loadHome = async (
   const now = deps.clock.now();
   const [{ rows, areRowsCut, sent, owned, organisations }, signed, sessions] = await Promise.all([
     loadTasks(deps, viewer),
-    findViewerSeat(viewer, ["chairman"]) ? loadRecentDecisions(deps) : [],
+    findViewerSeat(viewer, ["chairman"]) ? loadRecentDecisions(deps) : { items: [], isCut: false },
     findViewerSeat(viewer, ["cluster-voter"]) ? deps.sessions.listUnfinished("national") : [],
   ]);
   const awards = selectNewAwards(owned.items, now);
@@ -46,21 +46,27 @@ export const loadHome = async (
     awards,
     areAwardsCut: owned.hasMore,
     isSentCut: new Set(others.map(({ id }) => id)).size > maxSentRows,
+    isSignedCut: signed.isCut,
     sent: [
       ...describeJoinRequests(organisations, now, language),
       ...describeOpened(opened, now, language),
       ...describeSentDossiers(shown, votes, now, language),
-      ...describeSigned(signed, language),
+      ...describeSigned(signed.items, language),
     ],
     now,
     said: resendOutcomes.find((outcome) => outcome === query.get("said")),
   };
 };
 
-const loadRecentDecisions = async ({ registry, decisions }: WorkDeps): Promise<Decision[]> => {
-  const seasons = (await registry.listSeasons()).slice(0, maxRows.seasons);
+const loadRecentDecisions = async ({
+  registry,
+  decisions,
+}: WorkDeps): Promise<{ items: Decision[]; isCut: boolean }> => {
+  const all = await registry.listSeasons();
+  const seasons = all.slice(0, maxRows.seasons);
   const pages = await Promise.all(seasons.map(({ id }) => decisions.listPageBySeason(id, maxRows.decisionsPerSeason)));
-  return pages.flatMap(({ items }) => items);
+  const isCut = all.length > seasons.length || pages.some(({ next }) => next !== undefined);
+  return { items: pages.flatMap(({ items }) => items), isCut };
 };
 
 /** Loads the recipient of a live link with all their current seats. */
