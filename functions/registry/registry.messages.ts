@@ -191,7 +191,7 @@ export const registryMessages = defineMessages<RegistryMessages>({
       hint: "Thêm, sửa, tìm đơn vị; ghi thêm người giữ vai trò ở đó.",
     },
     notices: {
-      cluster: { title: "Đã lưu cụm thi đua", next: "Các cụm của năm này ở cuối trang." },
+      cluster: { title: "Đã lưu cụm thi đua", next: "Danh sách cụm ở cuối trang." },
       held: { title: "Người này đã giữ vai trò từ trước", next: "Không có gì được ghi thêm." },
       appointed: {
         title: "Đã ghi vai trò",
@@ -365,7 +365,7 @@ export const registryMessages = defineMessages<RegistryMessages>({
       hint: "Add, correct and find units, and record their role holders.",
     },
     notices: {
-      cluster: { title: "The cluster was saved", next: "This year’s clusters are at the end of the page." },
+      cluster: { title: "The cluster was saved", next: "The clusters are listed at the end of the page." },
       held: { title: "This person already held the role", next: "Nothing was recorded." },
       appointed: {
         title: "The role was recorded",

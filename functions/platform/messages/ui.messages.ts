@@ -73,7 +73,7 @@ export const uiMessages = defineMessages({
       `Tệp này lớn hơn ${megabytes} MB nên chưa được gửi. Hãy chụp hoặc quét lại với chất lượng thấp hơn, rồi chọn tệp mới.`,
   },
   en: {
-    search: { label: "Find a dossier", hint: "Reference, unit or person", act: "Find" },
+    search: { label: "Find a dossier", hint: "Reference or name", act: "Find" },
     product: "Suy Tôn",
     privacy: "Privacy notice",
     purpose: "Emulation and commendation – Vietnam Cooperative Alliance",

@@ -10,7 +10,7 @@ export const authorityMessages = defineMessages({
     title: "Việc nào cần người thứ hai đồng ý",
     deciding:
       "Vai trò quyết định hoặc bỏ phiếu (Chủ tịch ký quyết định, Ban Tổ chức cán bộ, Quản trị danh bạ, Hội đồng, người bỏ phiếu của cụm): việc giao hoặc chuyển cần người thứ hai đồng ý. Quản trị danh bạ đề nghị; người đang giữ vai trò, một người khác cùng vai trò hoặc một quản trị khác phải đồng ý. Người đề nghị và người nhận không trả lời được. Với vai trò quyết định, nếu không ai trả lời thì Chủ tịch và Hội đồng được hỏi thêm.",
-    firstAdministrator: `Riêng người quản trị đầu tiên của hệ thống mới được tự thay đổi vai trò, cho đến ${seatRules.coolingOffDays} ngày sau khi ghi người khác vào một vai trò quyết định, hoặc đến khi có người nhận vai trò đó bằng cách khác.`,
+    firstAdministrator: `Riêng khi mới lập hệ thống, người quản trị đầu tiên được tự thay đổi vai trò, cho đến ${seatRules.coolingOffDays} ngày sau khi ghi người khác vào một vai trò quyết định, hoặc đến khi có người nhận vai trò đó bằng cách khác.`,
     others:
       "Vai trò khác (cán bộ lập hồ sơ, người thẩm định của tỉnh): quản trị danh bạ tự quyết định việc bàn giao. Thành viên của cụm thi đua do Ban Tổ chức cán bộ ghi, và giữ nguyên từ phiên bình xét đầu tiên trong năm.",
     rules:
