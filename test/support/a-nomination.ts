@@ -80,7 +80,8 @@ export const requiredFlagSlots: readonly Slot[] = [
   "tax-confirmation",
 ];
 
-let fileNumber = 0;
+/** Test files share this counter, so it starts above the numbers that they choose themselves. */
+let fileNumber = 1_000_000;
 
 /** Builds a dossier file that passed the file check. */
 export const anAcceptedFile = (
