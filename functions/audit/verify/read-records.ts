@@ -87,18 +87,18 @@ const unrelatedErrorNames =
 
 /**
  * Runs a read of data that may have been tampered with, and returns a failure as `corrupt` instead
- * of throwing. Infrastructure and programming errors are rethrown, unless named `evidenceName`.
+ * of throwing. Infrastructure and programming errors are rethrown, except one named `reportedErrorName`.
  */
 export const tryRead = async <Value>(
   label: string,
   read: () => Promise<Value>,
-  evidenceName?: string,
+  reportedErrorName?: string,
 ): Promise<ReadResult<Value>> => {
   try {
     return { outcome: "read", found: await read() };
   } catch (error) {
     const name = error instanceof Error ? error.name : "unknown";
-    if (name !== evidenceName && unrelatedErrorNames.test(name)) throw error;
+    if (name !== reportedErrorName && unrelatedErrorNames.test(name)) throw error;
     reportHandledError(error, "Read record to verify");
     return { outcome: "corrupt", why: `${label} is corrupt or unreadable (${name})` };
   }

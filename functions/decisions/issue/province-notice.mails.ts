@@ -25,7 +25,8 @@ export function buildProvinceNotice(facts: NoticeFacts, publicUrl: string): Mail
   const { decision, season, to, number, awardees, allianceId } = facts;
   const grant = `${formatAwardeeCount(awardees)} được tặng ${decisionEmailLabel(decision)}`;
   const id = `province-awarded-${decision.id}-${to.id}-${allianceId}`.slice(0, 120);
-  // A sign-in must end on a page, and only the desk may open the decision's. Any awardee's offers the province's list.
+  // A direct download would leave a signed-out reviewer on the sign-in form, and the decision's page is for the desk
+  // only. Each awardee's page offers the province's list.
   const path = awardees[0] ? routes.nomination(awardees[0].nominationId) : routes.home();
   return {
     ...buildDecisionEmail("province-awarded", id, facts, `Quyết định số ${number}: ${grant}`, [

@@ -13,7 +13,7 @@ import type { FormState } from "#functions/platform/forms/form.rules.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import type { Instant } from "#schemas/primitives.ts";
-import type { Organisation, Person, PersonRole } from "#schemas/registry/registry.ts";
+import type { Organisation, PersonRole, SeatHolder } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import type { DuplicateUnit } from "#schemas/rules/registry/duplicate-unit.rules.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
@@ -27,7 +27,7 @@ type Props = {
   /** The stored organisation; undefined when adding a new one. */
   readonly existing: Organisation | undefined;
   /** Its current role holders. */
-  readonly people: readonly { readonly person: Person; readonly role: PersonRole }[];
+  readonly people: readonly SeatHolder[];
   readonly dossiers?:
     | {
         readonly items: readonly LocatedDossier[];

@@ -1,11 +1,9 @@
 import { seatRules } from "#schemas/catalogue/seat-rules.ts";
 import type { Instant, LocalDate } from "#schemas/primitives.ts";
-import type { Person, PersonRole, RoleName } from "#schemas/registry/registry.ts";
+import type { Person, PersonRole, RoleName, SeatHolder } from "#schemas/registry/registry.ts";
 import type { SeatProposal } from "#schemas/registry/seat-change.ts";
 import { areIndependent } from "#schemas/rules/registry/independence.rules.ts";
 import { mayBeSamePerson } from "#schemas/rules/registry/same-person.rules.ts";
-
-type Holder = { readonly person: Person; readonly role: PersonRole };
 
 /**
  * The parts of a proposal that determine who may approve it. `from` and `to` may not be known yet.
@@ -15,12 +13,12 @@ export type ProposalParties = Pick<SeatProposal, "seat" | "by"> &
 
 /** The role holders from whom second approvers are chosen. */
 type ApproverPool = {
-  readonly holders: readonly Holder[];
-  readonly overseers: readonly Holder[];
+  readonly holders: readonly SeatHolder[];
+  readonly overseers: readonly SeatHolder[];
   /** Fallback when no one else is eligible: the chairman and the council chair. */
-  readonly heads: readonly Holder[];
+  readonly heads: readonly SeatHolder[];
   /** Asked once a proposal has lapsed unanswered. */
-  readonly afterLapse: readonly Holder[];
+  readonly afterLapse: readonly SeatHolder[];
   /** The proposer's record, and those of all who decide or vote: one person may have several. */
   readonly accounts: readonly Person[];
 };
@@ -35,16 +33,16 @@ export const selectSecondApprovers = (
   parties: ProposalParties,
   { holders, overseers, heads, afterLapse, accounts }: ApproverPool,
   at: Instant,
-): Holder[] => {
+): SeatHolder[] => {
   const accountsOf = (one: Pick<Person, "email" | "name">) =>
     accounts.filter((account) => mayBeSamePerson(account, one));
   const proposers = [{ ...parties.by, id: parties.by.personId }, ...accountsOf(parties.by)];
-  const isLinkedToProposer = ({ person }: Holder) =>
+  const isLinkedToProposer = ({ person }: SeatHolder) =>
     [person, ...accountsOf(person)].some((account) =>
       proposers.some((proposer) => !areIndependent(proposer, account, at)),
     );
   const leaving = holders.filter((candidate) => candidate.person.id === parties.from && !isLinkedToProposer(candidate));
-  const withoutRecipient = (approvers: readonly Holder[]) =>
+  const withoutRecipient = (approvers: readonly SeatHolder[]) =>
     uniqueByPerson(approvers.filter((other) => !isRecipient(other, parties)));
   const others = [...holders, ...overseers, ...afterLapse].filter((candidate) => !isLinkedToProposer(candidate));
   const approvers = withoutRecipient([...leaving, ...others]);
@@ -62,7 +60,7 @@ export const selectSecondApprovers = (
  * The outgoing holder is asked even if the recipient has the same name, since that may be an
  * impersonator.
  */
-const isRecipient = ({ person }: Holder, { to, from }: ProposalParties): boolean =>
+const isRecipient = ({ person }: SeatHolder, { to, from }: ProposalParties): boolean =>
   to !== undefined && person.id !== from && (to.personId === person.id || mayBeSamePerson(to, person));
 
 /** The roles that are asked in addition once a proposal has been renewed. */
@@ -85,7 +83,7 @@ export const isInitialSetup = (decidingTerms: readonly PersonRole[], personId: s
 const isRecentAppointment = ({ from }: PersonRole, today: LocalDate): boolean =>
   Date.parse(today) - Date.parse(from) < seatRules.coolingOffDays * 86_400_000;
 
-const uniqueByPerson = (approvers: readonly Holder[]): Holder[] =>
+const uniqueByPerson = (approvers: readonly SeatHolder[]): SeatHolder[] =>
   approvers.filter(({ person }, index) => approvers.findIndex((other) => other.person.id === person.id) === index);
 
 /**

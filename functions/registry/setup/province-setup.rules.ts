@@ -1,5 +1,5 @@
 import type { Instant } from "#schemas/primitives.ts";
-import type { Cluster, Organisation, Person, PersonRole, Season } from "#schemas/registry/registry.ts";
+import type { Cluster, Organisation, Person, Season, SeatHolder } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { areIndependent } from "#schemas/rules/registry/independence.rules.ts";
 import { isListedOrganisation } from "#schemas/rules/registry/join-status.rules.ts";
@@ -17,7 +17,7 @@ export type ProvinceSetup = {
   readonly now: Instant;
   readonly alliance: Organisation;
   /** Everyone who holds a seat other than an officer's. */
-  readonly holders: readonly { readonly person: Person; readonly role: PersonRole }[];
+  readonly holders: readonly SeatHolder[];
   readonly blocs: readonly Cluster[];
   readonly seasons: readonly Season[];
 };

@@ -1,5 +1,5 @@
 import { listWaiting, type Waiting } from "../plan/waiting.ts";
-import { currentRoles, findByAddress, groupOf } from "../world/directory.ts";
+import { currentRoles, type Directory, findByAddress, groupOf } from "../world/directory.ts";
 import type { World } from "../world/world.ts";
 
 export const listUnfinished = (world: World): Waiting[] =>
@@ -21,8 +21,6 @@ function hasNoBlocLeft(world: World, id: string): boolean {
     .filter((bloc) => bloc.allianceId === allianceId && bloc.year === year && !bloc.dissolved)
     .every((bloc) => voted.has(bloc.id));
 }
-
-type Directory = Pick<World, "records" | "today" | "year">;
 
 /** A province may have opened next year's season, which has its own blocs. */
 const inSeason = (world: Directory, seasonId: string): Directory => ({

@@ -2,7 +2,7 @@ import type { Cluster, Organisation, Person } from "#schemas/registry/registry.t
 import { isInForce } from "#schemas/values/dates.ts";
 import type { World } from "./world.ts";
 
-type Directory = Pick<World, "records" | "today" | "year">;
+export type Directory = Pick<World, "records" | "today" | "year">;
 
 export const currentRoles = ({ records, today }: Directory) =>
   records.all("role").filter((role) => isInForce(role, today()));

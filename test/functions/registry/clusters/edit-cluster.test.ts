@@ -56,9 +56,10 @@ describe("the clusters of a year", () => {
       expect(String(reply.body)).toContain(message);
     }
     const validForm = clusterForm("Cụm hai", "lam-dong", "lam-dong", "dak-nong");
-    expect((await requestCluster("2023", "new", validForm)).headers?.["location"]).toBe(
-      "/registry?year=2023&said=cluster",
-    );
+    expect(await requestCluster("2023", "new", validForm)).toMatchObject({
+      status: 303,
+      headers: { location: "/registry?year=2023&said=cluster" },
+    });
     expect(await deps.registry.findCluster("cum-hai", 2023)).toMatchObject({
       members: { length: 2 },
     });
