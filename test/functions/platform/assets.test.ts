@@ -23,6 +23,22 @@ describe("the assets", () => {
     expect(bytesAt(assetPaths.upload).length).toBeLessThan(4 * 1024);
   });
 
+  it("list no plain selector beside one with :has(), which would make an old browser drop both", () => {
+    const css = bytesAt(assetPaths.stylesheet).toString();
+    // Reduces `a:not(b,:has(c))` to `a!`. `:is()` and `:where()` drop only the argument that they do not know.
+    const flatten = (selector: string): string => {
+      const flatter = selector.replace(/:([\w-]+)\(([^()]*)\)/, (_, name: string, inner: string) =>
+        name === "has" || (inner.includes("!") && name !== "is" && name !== "where") ? "!" : "",
+      );
+      return flatter === selector ? selector : flatten(flatter);
+    };
+    const mixed = [...css.matchAll(/[^{}@]+(?=\{)/g)].flat().filter((list) => {
+      const selectors = flatten(list).split(",");
+      return new Set(selectors.map((selector) => selector.includes("!"))).size > 1;
+    });
+    expect(mixed).toEqual([]);
+  });
+
   it("load no external resources and only fonts that exist", () => {
     const css = bytesAt(assetPaths.stylesheet).toString();
     const urls = [...css.matchAll(/url\("?([^")]+)"?\)/g)].map(([, url]) => url!);
