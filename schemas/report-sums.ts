@@ -20,6 +20,8 @@ export const NominationSum = z.object({
   chosen: z.int(),
   chosenFirstTime: z.int(),
   chosenCooperative: z.int(),
+  /** How many of `chosen` were revoked later. */
+  revoked: z.int().optional(),
   /**
    * Nominations scored by both their unit and an appraiser. The next two fields total those scores.
    */

@@ -194,6 +194,11 @@ export const Nomination = z.object({
   correctedName: z.string().optional(),
   /** The latest amendment of its award. */
   amended: z.object({ act: AmendingAct, number: z.string(), date: LocalDate }).optional(),
+  /**
+   * The name and award as an amendment or a province's confirmed correction last gave them. No hash
+   * covers this copy, so `verify` recomputes it. Read it through `awardStanding`.
+   */
+  correction: z.object({ name: NonEmptyString, award: AwardCodeSchema }).optional(),
   /** How many times its workflow was started. Set if an execution failed. */
   runs: PositiveInt.optional(),
   createdAt: Instant,
@@ -235,6 +240,8 @@ export const NominationSummary = Nomination.pick({
   ending: true,
   blocResult: true,
   grantorAnswer: true,
+  voidedGrantId: true,
   amended: true,
+  correction: true,
 });
 export type NominationSummary = z.infer<typeof NominationSummary>;

@@ -14,6 +14,7 @@ export const ReportedNomination = Nomination.pick({
   province: true,
   standing: true,
   ending: true,
+  amended: true,
   blocResult: true,
   ownScore: true,
   appraisedScore: true,

@@ -12,6 +12,8 @@ export const routes = {
   api: defineRoute("/api/v1"),
   apiResource: defineRoute("/api/v1/{path+}"),
   asset: defineRoute("/assets/{name}"),
+  awards: defineRoute("/awards"),
+  awardsSheet: defineRoute("/awards/sheet.xlsx"),
   ballot: defineRoute("/ballot/{link}"),
   ballotDeputy: defineRoute("/ballot/{link}/deputy"),
   ballotNomination: defineRoute("/ballot/{link}/nominations/{id}"),

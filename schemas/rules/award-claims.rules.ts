@@ -2,6 +2,7 @@ import { type AwardCode, getAward, isMeritCertificate } from "../catalogue/award
 import type { Nomination, NominationSummary, Nominee } from "../nominations/nomination.ts";
 import type { Organisation, Season } from "../registry/registry.ts";
 import { normalisePersonName, normaliseUnitForMatch } from "../values/normalise-text.ts";
+import { awardStanding } from "./award-standing.rules.ts";
 import { proposedAward } from "./registry/cluster.rules.ts";
 
 /** The period in which a nominee can receive an award only once. */
@@ -31,11 +32,9 @@ export function nomineeKey(
 
 /** Whether a nomination can still win an award, or has one that stands. A runner-up also holds its lower one. */
 export function holdsAward(nomination: NominationSummary, award: AwardCode = nomination.award): boolean {
-  const { state, ending, grantorAnswer, amended } = nomination;
-  if (amended?.act === "revoke") return false;
-  const isDeclined = grantorAnswer !== undefined && grantorAnswer.award === undefined;
-  const isAlive = state !== "closed" || ending === "decided" || (ending === "proposed" && !isDeclined);
-  return isAlive && [nomination.award, proposedAward(nomination), grantorAnswer?.award].includes(award);
+  const standing = awardStanding(nomination);
+  const isAlive = standing.state === "awaited" || standing.state === "held";
+  return isAlive && [nomination.award, proposedAward(nomination), standing.award].includes(award);
 }
 
 /** A corrected dossier claims its award under both names until the decision is published. */

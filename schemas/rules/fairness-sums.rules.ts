@@ -11,6 +11,7 @@ const countFields = [
   "chosen",
   "chosenFirstTime",
   "chosenCooperative",
+  "revoked",
   "scored",
   "ownPoints",
   "appraisedPoints",
@@ -33,7 +34,7 @@ export const aggregateNominations = (nominated: readonly ReportedNomination[]): 
   mergeSums(nominated.filter(({ award }) => isNationalAward(award)).map(toNominationSum));
 
 const toNominationSum = (nominated: ReportedNomination): NominationSum => {
-  const { seasonId, award, allianceId, ending, standing, ownScore, appraisedScore } = nominated;
+  const { seasonId, award, allianceId, ending, amended, standing, ownScore, appraisedScore } = nominated;
   const scored = ownScore !== undefined && appraisedScore !== undefined;
   const firstTime = Number(standing?.firstTime === true);
   const cooperative = Number(standing?.cooperative === true);
@@ -49,6 +50,7 @@ const toNominationSum = (nominated: ReportedNomination): NominationSum => {
     chosen,
     chosenFirstTime: chosen * firstTime,
     chosenCooperative: chosen * cooperative,
+    revoked: Number(amended?.act === "revoke"),
     scored: Number(scored),
     ownPoints: scored ? ownScore : 0,
     appraisedPoints: scored ? appraisedScore : 0,
@@ -57,7 +59,7 @@ const toNominationSum = (nominated: ReportedNomination): NominationSum => {
 
 const negateSum = (sum: NominationSum): NominationSum => ({
   ...sum,
-  ...Object.fromEntries(countFields.map((name) => [name, -sum[name]])),
+  ...Object.fromEntries(countFields.map((name) => [name, -(sum[name] ?? 0)])),
 });
 
 /** Returns a nomination total with the same key and all counts set to zero. */
@@ -71,7 +73,8 @@ const mergeSums = (sums: readonly NominationSum[]): NominationSum[] => {
   for (const sum of sums) {
     const key = `${sum.seasonId} ${sum.award} ${sum.allianceId}`;
     const existing = byKey.get(key);
-    const added = existing && Object.fromEntries(countFields.map((name) => [name, existing[name] + sum[name]]));
+    const added =
+      existing && Object.fromEntries(countFields.map((name) => [name, (existing[name] ?? 0) + (sum[name] ?? 0)]));
     byKey.set(key, { ...sum, ...added });
   }
   return [...byKey.values()];

@@ -28,6 +28,8 @@ const bookkeepingFields = [
   "press",
   // Only repeats the state of an earlier award, which the seat log covers.
   "voidedGrantId",
+  // Only repeats an amendment or a confirmed entry, with which `verify` compares it.
+  "correction",
 ] as const;
 /**
  * An open nomination's position, which the workflow changes between events. Left out of the hash.

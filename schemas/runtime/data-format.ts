@@ -2,7 +2,7 @@ import * as z from "zod";
 import { PositiveInt, NonEmptyString } from "../primitives.ts";
 
 /** The format of stored data that this release writes. */
-export const currentDataFormat = 9;
+export const currentDataFormat = 10;
 
 /**
  * The first package version that wrote each format. Append only. From format 5 on, each format has
@@ -18,6 +18,7 @@ export const firstVersionByFormat: Readonly<Record<number, string>> = {
   7: "0.6.0",
   8: "0.7.0",
   9: "0.8.0",
+  10: "0.9.0",
 };
 
 /** Whether a version has a higher major or minor number than another. */

@@ -36,10 +36,10 @@ export const buildNominationSumWrites = (
   before: ReportedNomination | undefined,
   after: ReportedNomination,
 ): TableWrite[] =>
-  nominationSumDeltas(before, after).map(({ seasonId, award, allianceId, ...add }) => ({
+  nominationSumDeltas(before, after).map(({ seasonId, award, allianceId, revoked = 0, ...counts }) => ({
     at: keys.nominationSum(seasonId, award, allianceId),
     set: { seasonId, award, allianceId },
-    add,
+    add: { ...counts, revoked },
   }));
 
 export const buildAwardSumWrite = ({ awarded, ...set }: AwardSum): TableWrite => ({

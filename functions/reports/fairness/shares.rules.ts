@@ -16,7 +16,7 @@ export type NomineeShares = {
 /** Computes the shares of first-time nominees and of cooperatives, including their staff. */
 export const computeShares = (sums: readonly NominationSum[]): NomineeShares => {
   const sumOf = (name: Exclude<keyof NominationSum, "allianceId" | "award" | "seasonId">) =>
-    sums.reduce((total, sum) => total + sum[name], 0);
+    sums.reduce((total, sum) => total + (sum[name] ?? 0), 0);
   const [nominated, chosen] = [sumOf("nominated"), sumOf("chosen")];
   return {
     firstTime: {

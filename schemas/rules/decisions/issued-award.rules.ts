@@ -1,7 +1,8 @@
 import type { Awardee, Decision } from "../../decision.ts";
-import type { Nomination, Nominee } from "../../nominations/nomination.ts";
+import type { Nominee } from "../../nominations/nomination.ts";
 import type { DecisionNumber } from "../../primitives.ts";
 import type { PastAward } from "../../registry/registry.ts";
+import { awardStanding, type StandingFields } from "../award-standing.rules.ts";
 import { formatShortCitation } from "./decision-citation.rules.ts";
 import { formatDecisionNumber } from "./decision-number.rules.ts";
 
@@ -14,13 +15,11 @@ export const printedName = ({
   respelled,
 }: Pick<Awardee, "nominee" | "renamed" | "respelled">): string => respelled?.line.name ?? renamed?.name ?? nominee.name;
 
-/** The desk's correction of a typo replaces the submitted name once the award is made. */
-export const printedNominee = ({
-  nominee,
-  correctedName,
-  ending,
-}: Pick<Nomination, "correctedName" | "ending" | "nominee">): Nominee =>
-  ending === "decided" && correctedName !== undefined ? { ...nominee, name: correctedName } : nominee;
+/** The nominee under the name that the award's papers give today. */
+export const printedNominee = (dossier: StandingFields): Nominee => ({
+  ...dossier.nominee,
+  name: awardStanding(dossier).name,
+});
 
 /**
  * Builds the registry's record of an award: the name at the time of the award, plus any later

@@ -1,0 +1,104 @@
+import type { AwardCode } from "../catalogue/awards.ts";
+import type { EarlierAward } from "../earlier-awards/earlier-award.ts";
+import type { Nomination } from "../nominations/nomination.ts";
+import type { LocalDate } from "../primitives.ts";
+import type { PastAward } from "../registry/registry.ts";
+import { proposedAward } from "./registry/cluster.rules.ts";
+
+/** The paper that granted or refused an award. A registry file's citation is all in `number`. */
+export type AwardPaper = {
+  readonly number: string;
+  readonly date?: LocalDate;
+  /** Absent for the national Alliance's own decisions. */
+  readonly issuer?: string;
+};
+
+/** Who holds which award today, and by which paper. */
+export type AwardStanding<State, Award> = {
+  readonly state: State;
+  readonly name: string;
+  readonly award: Award;
+  readonly paper: AwardPaper | undefined;
+};
+
+/**
+ * `awaited` is an open dossier or an unanswered proposal, and `refused` any end without an award.
+ * `voided` is a grant whose entry was refused or withdrawn as a mistake.
+ */
+export type DossierAwardState = "awaited" | "held" | "refused" | "revoked" | "voided";
+
+export type RowAwardState = "held" | "revoked" | "unconfirmed";
+
+export type StandingFields = Pick<
+  Nomination,
+  | "amended"
+  | "award"
+  | "blocResult"
+  | "correctedName"
+  | "correction"
+  | "decisionNumber"
+  | "ending"
+  | "grantorAnswer"
+  | "nominee"
+  | "state"
+  | "voidedGrantId"
+>;
+
+/** What has become of a dossier's award. Every page, email and export reads it here. */
+export function awardStanding(dossier: StandingFields): AwardStanding<DossierAwardState, AwardCode> {
+  const { nominee, ending, correctedName, correction, grantorAnswer, decisionNumber } = dossier;
+  // The desk's correction of a typo replaces the submitted name once the award is made.
+  const decidedName = ending === "decided" ? correctedName : undefined;
+  const answer = grantorAnswer && {
+    number: grantorAnswer.number,
+    date: grantorAnswer.date,
+    issuer: grantorAnswer.issuer,
+  };
+  return {
+    state: dossierAwardState(dossier),
+    name: correction?.name ?? decidedName ?? nominee.name,
+    award: correction?.award ?? grantorAnswer?.award ?? proposedAward(dossier),
+    paper: ending === "decided" && decisionNumber !== undefined ? { number: decisionNumber } : answer,
+  };
+}
+
+function dossierAwardState(dossier: StandingFields): DossierAwardState {
+  const { state, ending, amended, grantorAnswer, correction, voidedGrantId } = dossier;
+  if (amended?.act === "revoke") return "revoked";
+  if (ending === "decided") return "held";
+  if (state !== "closed") return "awaited";
+  if (ending !== "proposed") return "refused";
+  if (!grantorAnswer) return "awaited";
+  if (voidedGrantId !== undefined) return "voided";
+  return (correction ?? grantorAnswer).award === undefined ? "refused" : "held";
+}
+
+/** A draft, a mistake and a declaration that nobody has checked are not in the register. */
+export const isListedEntry = ({ state, source }: Pick<EarlierAward, "source" | "state">): boolean =>
+  state === "confirmed" || (state === "waiting" && source !== undefined);
+
+/** The same answer for an award's row under its unit. An entry must pass `isListedEntry`. */
+export function awardRowStanding(row: EarlierAward | PastAward): AwardStanding<RowAwardState, string> {
+  const { nominee, award } = row;
+  if ("issuer" in row) {
+    const { state, number, date, issuer } = row;
+    return {
+      state: state === "confirmed" ? "held" : "unconfirmed",
+      name: nominee,
+      award,
+      paper: { number, date, issuer },
+    };
+  }
+  return {
+    state: row.revokedBy === undefined ? "held" : "revoked",
+    name: row.correctedTo ?? nominee,
+    award,
+    paper: row.citation === undefined ? undefined : parseCitation(row.citation),
+  };
+}
+
+/** Reads what `buildPastAward` writes, such as `12/QĐ-LMHTXVN, 2022-10-03`. */
+function parseCitation(citation: string): AwardPaper {
+  const [, number, date] = /^(.+), (\d{4}-\d{2}-\d{2})$/u.exec(citation) ?? [];
+  return number === undefined || date === undefined ? { number: citation } : { number, date };
+}
