@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { exitIfHelpAsked } from "#infra/command-help.ts";
+import { readArguments } from "#infra/command-arguments.ts";
 import { commandLine } from "#infra/installation.ts";
 import { checkCertificate } from "./deployment/check-certificate.ts";
 import { checkHostName } from "./deployment/check-host-name.ts";
@@ -34,6 +34,7 @@ import { checkSettings, deployOptionNames, readRawSettings, type Settings, type 
 const parseContext = (): ReadonlyMap<string, string> => {
   try {
     const { values } = parseArgs({
+      args: [...readArguments("deploy")],
       options: { context: { type: "string", short: "c", multiple: true, default: [] } },
     });
     return parseContextPairs(values.context);
@@ -42,7 +43,6 @@ const parseContext = (): ReadonlyMap<string, string> => {
     return exitWithError(`suy-ton: ${reason}; usage: ${commandLine("deploy")} -c name=value ...`);
   }
 };
-exitIfHelpAsked("deploy");
 const context = parseContext();
 
 /** Makes CloudFormation run the first administrator's step again, once per run of this command. */

@@ -1,3 +1,4 @@
+import { readArguments } from "#infra/command-arguments.ts";
 import { commandLine } from "#infra/installation.ts";
 import { describeError } from "#infra/local/errors.ts";
 import { makeBackup } from "#infra/local/host/backup/make-backup.ts";
@@ -7,7 +8,7 @@ const usage = `usage: ${commandLine("backup")} <folder> [${replaceArgument}]
 Copies everything in DATA_DIR, keys included, also while the system runs.
 The folder must be new or empty. With "${replaceArgument}", it may hold an earlier backup.`;
 
-const [destination, confirmation, ...extraArgs] = process.argv.slice(2);
+const [destination, confirmation, ...extraArgs] = readArguments("backup");
 const replaces = confirmation === replaceArgument;
 if (destination === undefined || (confirmation !== undefined && !replaces) || extraArgs.length > 0) {
   console.error(usage);

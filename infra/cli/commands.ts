@@ -9,6 +9,8 @@ export type Command = {
   readonly nodeOptions: readonly string[];
   /** The arguments as the help shows them; empty if the command takes none. */
   readonly synopsis: string;
+  /** The flags that the command reads, besides help and version. Any other is refused. */
+  readonly flags?: readonly string[];
   readonly summary: string;
   readonly details: string;
 };
@@ -150,6 +152,7 @@ Variables:
     script: "infra/scenarios/season/play-season",
     nodeOptions: [],
     synopsis: "2021-H1|provinces [--scale N] [--until STAGE] [--json]",
+    flags: ["--scale", "--until", "--json"],
     summary: "Play real seasons and compare them with the published figures",
     details: `2021-H1 is a national half-year. It writes the decisions and a report to out/season.
 provinces is three provinces' own awards and the national staff's State awards.
@@ -168,6 +171,7 @@ Variables:
     script: "infra/cli/trial",
     nodeOptions: [],
     synopsis: "[-c domain=NAME] | mail [address] | destroy",
+    flags: ["-c", "--context"],
     summary: "Try the product on AWS with invented people, or remove that trial",
     details: `Needs credentials, a region and a bootstrapped account. Deploys the stack suy-ton-trial
 without asking, carries one nomination to its decision, and saves it in out/trial.
@@ -191,6 +195,7 @@ out/certificate-request.pem. The name has at most 64 characters.`,
     script: "infra/aws/deploy",
     nodeOptions: [],
     synopsis: "-c name=value ...",
+    flags: ["-c", "--context"],
     summary: "Deploy to the AWS account of the current credentials",
     details: `Checks the account first and lists all that is missing. Writes templates to cdk.out.
 A change of the host name ends every passkey, and needs -c changeHostName=yes.

@@ -4,7 +4,7 @@ import { listStackResources } from "#infra/aws/deployment/deployed-stack.ts";
 import { findStack, productStackName } from "#infra/aws/deployment/find-stack.ts";
 import { asError } from "#infra/aws/deployment/preflight-issue.ts";
 import { invokeDeployed } from "#infra/aws/deployment/stack-functions.ts";
-import { exitIfHelpAsked } from "#infra/command-help.ts";
+import { readArguments } from "#infra/command-arguments.ts";
 import { commandLine } from "#infra/installation.ts";
 import { CertificateRequestInput, CertificateRequestOutput } from "#schemas/runtime/steps.ts";
 
@@ -19,10 +19,9 @@ async function writeRequest(input: CertificateRequestInput): Promise<void> {
   console.log(`Saved ${file}. Send it to your certificate authority.`);
 }
 
-exitIfHelpAsked("csr");
-const [name = "", ...extraArgs] = process.argv.slice(2);
+const [name = "", ...extraArgs] = readArguments("csr");
 const input = CertificateRequestInput.safeParse({ requestCertificateFor: name });
-if (!input.success || name.startsWith("-") || extraArgs.length > 0) {
+if (!input.success || extraArgs.length > 0) {
   console.error(`usage: ${commandLine("csr")} "<the organisation's name, at most 64 characters>"`);
   process.exitCode = 2;
 } else {

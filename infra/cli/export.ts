@@ -1,6 +1,6 @@
 import { join, resolve } from "node:path";
 import * as z from "zod";
-import { exitIfHelpAsked } from "#infra/command-help.ts";
+import { readArguments } from "#infra/command-arguments.ts";
 import { type ExportJob, writeExport } from "#infra/export/write-export.ts";
 import { commandLine } from "#infra/installation.ts";
 import { describeError, isDiskFullError, StartFailure } from "#infra/local/errors.ts";
@@ -61,10 +61,9 @@ async function runExport(folder: string, { year, alliance, stack }: z.infer<type
   return faults.length === 0 ? 0 : 1;
 }
 
-exitIfHelpAsked("export");
-const [folder = "", ...settings] = process.argv.slice(2);
+const [folder = "", ...settings] = readArguments("export");
 const options = Options.safeParse(Object.fromEntries(settings.map((setting) => [...setting.split(/=(.*)/u), ""])));
-if (/^(?:$|-|(?:year|alliance|stack)=)/u.test(folder) || !options.success) {
+if (/^(?:$|(?:year|alliance|stack)=)/u.test(folder) || !options.success) {
   console.error(options.error ? `${z.prettifyError(options.error)}\n${usage}` : usage);
   process.exitCode = 2;
 } else {

@@ -1,4 +1,4 @@
-import { exitIfHelpAsked } from "#infra/command-help.ts";
+import { readArguments } from "#infra/command-arguments.ts";
 import { commandLine } from "#infra/installation.ts";
 import { describeError, StartFailure } from "#infra/local/errors.ts";
 import { FolderInUse, lockDataFolder } from "#infra/local/host/data-folder/data-folder.ts";
@@ -28,8 +28,7 @@ function readPayload(file: string | undefined): unknown {
   return parseJsonFile(text);
 }
 
-exitIfHelpAsked("invoke");
-const [name = "", file, ...extraArgs] = process.argv.slice(2);
+const [name = "", file, ...extraArgs] = readArguments("invoke");
 if (!operatorFunctions.includes(name) || extraArgs.length > 0) {
   console.error(usage);
   process.exitCode = 2;

@@ -1,3 +1,4 @@
+import { readArguments } from "#infra/command-arguments.ts";
 import { commandLine } from "#infra/installation.ts";
 import { describeError } from "#infra/local/errors.ts";
 import { invokeOnFolder } from "#infra/local/host/verification-host.ts";
@@ -38,7 +39,7 @@ async function reviewKeys(accept: string | undefined): Promise<0 | 1 | 2> {
   return unknownKeys.length === 0 ? 0 : 1;
 }
 
-const [action, fingerprint, ...extraArgs] = process.argv.slice(2);
+const [action, fingerprint, ...extraArgs] = readArguments("keys");
 const isAccepting = action === "accept" && Digest.safeParse(fingerprint).success;
 if ((action !== undefined && !isAccepting) || extraArgs.length > 0) {
   console.error(usage);

@@ -1,8 +1,11 @@
 import { enableCompileCache } from "node:module";
 import { join } from "node:path";
+import { readArguments } from "#infra/command-arguments.ts";
 import { codeRoot, isPackaged } from "#infra/installation.ts";
 
-// Must precede the other imports, so that their types are stripped and their code compiled once.
+readArguments("start");
+
+// Must precede the host's imports, so that their types are stripped and their code compiled once.
 if (!isPackaged) enableCompileCache(join(codeRoot, "node_modules/.cache/node"));
 
 const { runHost } = await import("./run-host.ts");

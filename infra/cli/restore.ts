@@ -1,3 +1,4 @@
+import { readArguments } from "#infra/command-arguments.ts";
 import { commandLine, inDataFolder, startCommandLine } from "#infra/installation.ts";
 import { describeError } from "#infra/local/errors.ts";
 import { describeLaterDecisions } from "#infra/local/host/backup/carry-issued.ts";
@@ -7,7 +8,7 @@ import { isServerFolder } from "#infra/local/host/data-folder/server-folder.ts";
 const usage = `usage: ${commandLine("restore")} <folder of a backup> [${replaceArgument}]
 Puts a backup into DATA_DIR. Existing data is moved aside, and only with the argument "${replaceArgument}".`;
 
-const [backupFolder, confirmation, ...extraArgs] = process.argv.slice(2);
+const [backupFolder, confirmation, ...extraArgs] = readArguments("restore");
 if (backupFolder === undefined || extraArgs.length > 0) {
   console.error(usage);
   process.exitCode = 2;

@@ -1,7 +1,6 @@
 #!/usr/bin/env node
-import { productVersion } from "#infra/product-version.ts";
 import { stopWhenOrphaned } from "#infra/signals.js";
-import { parseArguments } from "./parse-arguments.ts";
+import { exitUnlessRunnable, parseArguments } from "./parse-arguments.ts";
 import { runCommand } from "./run-command.ts";
 
 /*
@@ -9,27 +8,12 @@ import { runCommand } from "./run-command.ts";
  * commands that it starts run on Node 24.
  */
 
-const main = async (): Promise<number> => {
-  const action = parseArguments(process.argv.slice(2));
-  switch (action.kind) {
-    case "help":
-      process.stdout.write(`${action.text}\n`);
-      return 0;
-    case "version":
-      process.stdout.write(`${productVersion}\n`);
-      return 0;
-    case "refuse":
-      process.stderr.write(`suy-ton: ${action.reason}\n`);
-      return 2;
-    case "run":
-      // npm forwards signals to a shell between it and this process; dash exits without passing them on.
-      if (process.env["npm_lifecycle_event"] === "npx") stopWhenOrphaned();
-      return await runCommand(action.command, action.args);
-  }
-};
+const { command, args } = exitUnlessRunnable(parseArguments(process.argv.slice(2)));
+// npm forwards signals to a shell between it and this process; dash exits without passing them on.
+if (process.env["npm_lifecycle_event"] === "npx") stopWhenOrphaned();
 
 try {
-  process.exitCode = await main();
+  process.exitCode = await runCommand(command, args);
 } catch (error) {
   process.stderr.write(`suy-ton: ${error instanceof Error ? error.message : String(error)}\n`);
   process.exitCode = 1;

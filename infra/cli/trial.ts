@@ -9,7 +9,7 @@ import { readRawSettings, readTrialDomain } from "#infra/aws/settings.ts";
 import { deployTrial } from "#infra/aws/trial/deploy-trial.ts";
 import { connectToTrial } from "#infra/aws/trial/deployed-trial.ts";
 import { destroyTrial } from "#infra/aws/trial/destroy-trial.ts";
-import { exitIfHelpAsked } from "#infra/command-help.ts";
+import { readArguments } from "#infra/command-arguments.ts";
 import { commandLine } from "#infra/installation.ts";
 import { checkSes, playTrial } from "#infra/scenarios/trial/play-trial.ts";
 import { createStepRunner, StepFailure } from "#infra/scenarios/trial/run-step.ts";
@@ -62,6 +62,7 @@ The CDK's bootstrap stack stays, with the uploaded code in its bucket.`
 
 function parseCommand(): () => Promise<void> {
   const { values, positionals } = parseArgs({
+    args: [...readArguments("trial")],
     allowPositionals: true,
     options: { context: { type: "string", short: "c", multiple: true, default: [] } },
   });
@@ -84,7 +85,6 @@ function exitWithFailure(error: unknown): never {
     : exitWithError(`suy-ton: ${name === "Error" ? "" : `${name}: `}${message}`);
 }
 
-exitIfHelpAsked("trial");
 try {
   await parseCommand()().catch(exitWithFailure);
 } catch (error) {

@@ -1,3 +1,4 @@
+import { readArguments } from "#infra/command-arguments.ts";
 import { commandLine } from "#infra/installation.ts";
 import { describeError } from "#infra/local/errors.ts";
 import { invokeOnFolder } from "#infra/local/host/verification-host.ts";
@@ -42,7 +43,7 @@ const formatReport = (record: string, output: VerifyRecordOutput): Report => {
   }
 };
 
-const [record, ...extraArgs] = process.argv.slice(2);
+const [record, ...extraArgs] = readArguments("verify");
 if (record === undefined || extraArgs.length > 0) {
   console.error(usage);
   process.exitCode = 2;

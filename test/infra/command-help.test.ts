@@ -1,24 +1,52 @@
-import { execFile } from "node:child_process";
+// @module-tag full
+import { spawnSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { promisify } from "node:util";
-import { expect, it } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { commands } from "#infra/cli/commands.ts";
+import { scriptPath } from "#infra/installation.ts";
 import { operatorFunctions } from "#infra/operator-functions.ts";
+import { minimalEnv } from "#test/support/child-env.ts";
 
-const root = join(import.meta.dirname, "../../");
+/** Runs a script beside a data folder, and lists what it has added there. */
+function run(script: string, ...args: string[]) {
+  const cwd = mkdtempSync(join(tmpdir(), "command-help-"));
+  onTestFinished(() => {
+    rmSync(cwd, { recursive: true });
+  });
+  mkdirSync(join(cwd, "data"));
+  writeFileSync(join(cwd, "data/secret.txt"), "secret");
+  const list = () => readdirSync(cwd, { recursive: true });
+  const before = list();
+  const env = { ...minimalEnv, DATA_DIR: join(cwd, "data"), PORT: "0", AWS_EC2_METADATA_DISABLED: "true" };
+  // The time limit ends a host that was started by mistake.
+  const options = { cwd, env, encoding: "utf8", timeout: 120_000 } as const;
+  const { status, stdout, stderr } = spawnSync(process.execPath, [scriptPath(script), ...args], options);
+  return { status, stdout, stderr, written: list().filter((path) => !before.includes(path)) };
+}
 
-it.each([
-  ["trial", "infra/cli/trial.ts"],
-  ["csr", "infra/cli/csr.ts"],
-  ["export", "infra/cli/export.ts"],
-  ["deploy", "infra/aws/deploy.ts"],
-  ["season", "infra/scenarios/season/play-season.ts"],
-])("npm run %s -- --help prints the usage and exits with 0", async (name, script) => {
-  const options = { cwd: root, env: { AWS_EC2_METADATA_DISABLED: "true" } };
-  const { stdout } = await promisify(execFile)(process.execPath, [script, "--help"], options);
-  expect(stdout).toContain(`Usage: npm run ${name} --`);
+describe.each(commands)("$name", ({ name, script }) => {
+  const ways = [
+    { line: `npm run ${name} --`, start: (flag: string) => run(script, flag) },
+    { line: `npx suy-ton ${name}`, start: (flag: string) => run("infra/cli/suy-ton", name, flag) },
+  ];
+
+  it.each(ways)("$line --help prints the usage and writes nothing", ({ line, start }) => {
+    expect(start("--help")).toMatchObject({
+      status: 0,
+      stdout: expect.stringContaining(`Usage: ${line}`),
+      written: [],
+    });
+  });
+
+  it.each(ways)("$line --dry-run is refused and writes nothing", ({ line, start }) => {
+    const stderr = expect.stringContaining(`"${line} --help"`);
+    expect(start("--dry-run")).toMatchObject({ status: 2, stdout: "", stderr, written: [] });
+  });
 });
 
-it("the help of invoke names every function that it runs", async () => {
-  const { stdout } = await promisify(execFile)(process.execPath, ["infra/cli/invoke.ts", "--help"], { cwd: root });
+it("the help of invoke names every function that it runs", () => {
+  const { stdout } = run("infra/cli/invoke", "--help");
   expect(operatorFunctions.filter((name) => !stdout.includes(name))).toEqual([]);
 });

@@ -40,10 +40,24 @@ describe("the command line", () => {
   });
 
   it.each([
+    ["season", "2021-H1", "--scale", "0.5", "--until", "desk", "--json"],
+    ["season", "2021-H1", "--scale=2", "--until=desk"],
+    ["deploy", "-c", "domain=a.example", "-capprove=yes", "--context", "twoSteps=yes", "--context=mailTls=optional"],
+    ["trial", "-c", "domain=a.example", "--context=stage=trial"],
+    ["backup", "./-nightly", "replace"],
+  ])("passes on the flags of %s %s %s", (name, ...args) => {
+    expect(parseArguments([name, ...args])).toMatchObject({ kind: "run", args });
+  });
+
+  it.each([
     [["bakup"], 'there is no command "bakup"'],
     [[""], 'there is no command ""'],
     [["help", "bakup"], 'there is no command "bakup"'],
     [["--port", "80"], 'there is no option "--port"'],
+    [["backup", "--force"], 'backup has no option "--force"'],
+    [["backup", "-"], 'backup has no option "-"'],
+    [["restore", "copy", "--replace"], 'restore has no option "--replace"'],
+    [["season", "2021-H1", "--jsonl"], 'season has no option "--jsonl"'],
     [["demo", "now"], "demo takes no arguments"],
   ])("refuses %j", (argv, reason) => {
     expect(parseArguments(argv)).toEqual({

@@ -151,8 +151,8 @@ describe("a deployment", () => {
 
   it("rejects an unknown option with a one-line error", async () => {
     const { status, said, made } = await deploy(["--domain=suyton.example"]);
-    expect([status, made]).toEqual([1, [""]]);
-    expect(said).toMatch(/^suy-ton: Unknown option '--domain'.*usage: npm run deploy.*\n$/u);
+    expect([status, made]).toEqual([2, [""]]);
+    expect(said).toBe('suy-ton: deploy has no option "--domain=suyton.example"; see "npm run deploy -- --help"\n');
   });
 
   it("stops at a misspelt setting instead of deploying without it", async () => {

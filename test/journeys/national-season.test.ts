@@ -70,7 +70,7 @@ describe("a national season", () => {
 describe("the command", () => {
   it.each([
     [["2021-H2"], /there is no season "2021-H2"/],
-    [["2021-H1", "--fast"], /there is no flag --fast/],
+    [["2021-H1", "--fast"], /season has no option "--fast"/],
   ])("rejects %j with a one-line error and creates nothing", async (args, why) => {
     const folder = join(await aFolder(), "data");
     const run = spawnSeason(args, { DATA_DIR: folder });

@@ -1,5 +1,6 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { readArguments } from "#infra/command-arguments.ts";
 import { workFolder } from "#infra/installation.ts";
 import { describeError } from "#infra/local/errors.ts";
 import { assertWritable } from "#infra/local/host/data-folder/writable-folder.ts";
@@ -20,6 +21,7 @@ import { loadBaseRegistry, loadDemoProvince, loadDemoRegistry } from "./start-de
  * the source are awarded.
  */
 const playDemo = async (): Promise<number> => {
+  readArguments("demo");
   const out = join(workFolder, "out/demo");
   const dataDir = process.env["DATA_DIR"] ?? join(workFolder, ".local/demo");
   assertWritable(out, "run the command in another folder");

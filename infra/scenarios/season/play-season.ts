@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { exitIfHelpAsked } from "#infra/command-help.ts";
+import { readArguments } from "#infra/command-arguments.ts";
 import { inDataFolder, startCommandLine, workFolder } from "#infra/installation.ts";
 import { describeError } from "#infra/local/errors.ts";
 import { assertDataFolderWritable, assertWritable } from "#infra/local/host/data-folder/writable-folder.ts";
@@ -34,7 +34,7 @@ const out = join(workFolder, "out/season");
  * figures or stops where asked, 1 if not, and 2 for bad arguments.
  */
 const playSeason = async (): Promise<number> => {
-  const options = parseSeasonOptions(process.argv.slice(2));
+  const options = parseSeasonOptions(readArguments("season"));
   if (options.outcome === "refused") {
     console.error(`suy-ton: ${options.reason}`);
     return 2;
@@ -127,7 +127,6 @@ const formatResult = (result: SeasonResult): string[] => [
   result.exact ? "Every award was granted exactly as often as the source says." : "This is not what the source says.",
 ];
 
-exitIfHelpAsked("season");
 try {
   process.exitCode = await playSeason();
 } catch (error) {
