@@ -1,5 +1,5 @@
 import type { LocalDate } from "../primitives.ts";
-import { type AwardCode, getAward } from "./awards.ts";
+import { type AwardCode, getAward, grantedAs } from "./awards.ts";
 
 /** Vietnamese names that awards had up to a day, oldest first. The catalogue holds the current one. */
 const formerNames: readonly { award: AwardCode; until: LocalDate; name: string }[] = [
@@ -10,10 +10,10 @@ const formerNames: readonly { award: AwardCode; until: LocalDate; name: string }
 
 /** Returns the Vietnamese name that a document of the given day prints for an award. */
 export const awardNameOn = (award: AwardCode, day: LocalDate): string =>
-  formerNames.find((row) => row.award === award && day <= row.until)?.name ?? getAward(award).name.vi;
+  formerNames.find((row) => row.award === grantedAs(award) && day <= row.until)?.name ?? getAward(award).name.vi;
 
 /** Returns every Vietnamese name that an award has had, oldest first. */
 export const listAwardNames = (award: AwardCode): readonly string[] => [
-  ...formerNames.flatMap((row) => (row.award === award ? [row.name] : [])),
+  ...formerNames.flatMap((row) => (row.award === grantedAs(award) ? [row.name] : [])),
   getAward(award).name.vi,
 ];

@@ -1,6 +1,6 @@
 import type { Bilingual } from "../primitives.ts";
 import { type Award, clusterRoute, defineAward, excellentMerits, individualSlots } from "./awards/define-award.ts";
-import { proposedAwards } from "./awards/proposed-awards.ts";
+import { proposedAwards, provinceRoutes } from "./awards/proposed-awards.ts";
 
 export type { Award, NomineeKind } from "./awards/define-award.ts";
 
@@ -90,8 +90,24 @@ export const nationalAwards = {
   }),
 } as const satisfies Readonly<Record<string, Award>>;
 
+type NationalAwardCode = keyof typeof nationalAwards;
+
+/** The national Alliance votes outside this system, so the row has no cluster, pledge or share of votes. */
+function askOnPaper(code: NationalAwardCode): Award {
+  const { passingPercent: _percent, ...award } = nationalAwards[code];
+  return { ...award, grantedAs: code, routes: provinceRoutes, perCluster: false, pledged: false };
+}
+
+/** The national awards that a province on its own server proposes by a submission. */
+const paperAwards = {
+  FLAG_VCA_PAPER: askOnPaper("FLAG_VCA"),
+  MERIT_BCH_PAPER: askOnPaper("MERIT_BCH"),
+  MERIT_CHAIR_PAPER: askOnPaper("MERIT_CHAIR"),
+  MEDAL_COOP_PAPER: askOnPaper("MEDAL_COOP"),
+} as const;
+
 /** The catalogue, and the only place that defines the awards' routes, checklists and wording. */
-export const awards = { ...nationalAwards, ...proposedAwards } as const;
+export const awards = { ...nationalAwards, ...proposedAwards, ...paperAwards } as const;
 
 export type AwardCode = keyof typeof awards;
 
@@ -103,7 +119,29 @@ export const awardCodes: readonly AwardCode[] = Object.keys(awards).filter(isAwa
 /** Returns an award's definition, widened from its literal type to `Award`. */
 export const getAward = (code: AwardCode): Award => awards[code];
 
-export const isNationalAward = (code: AwardCode): boolean => getAward(code).grantor === "national-alliance";
+export type PaperAwardCode = keyof typeof paperAwards;
+
+/** A national award that is asked for on paper. */
+export const isPaperAward = (code: string): code is PaperAwardCode => Object.hasOwn(paperAwards, code);
+
+/** The codes of the awards themselves, which units' histories hold. */
+export type GrantedAwardCode = Exclude<AwardCode, PaperAwardCode>;
+
+export const grantedAwardCodes: readonly GrantedAwardCode[] = awardCodes.filter((code) => !isPaperAward(code));
+
+/**
+ * Returns the code under which an award is claimed and entered in a unit's history: for a paper row
+ * the national one. Dossiers, submissions and answers keep the paper code.
+ */
+export function grantedAs(code: AwardCode): GrantedAwardCode {
+  if (!isPaperAward(code)) return code;
+  const granted = grantedAwardCodes.find((other) => other === getAward(code).grantedAs);
+  if (granted === undefined) throw new Error(`Award ${code} names no national award`);
+  return granted;
+}
+
+/** An award that the national Alliance decides in this system. */
+export const isNationalAward = (code: AwardCode): boolean => Object.hasOwn(nationalAwards, code);
 
 /** An award of the Prime Minister or the President. */
 export const isStateAward = (code: AwardCode): boolean =>
@@ -114,6 +152,13 @@ export const isMeritCertificate = (code: AwardCode): boolean => {
   const { conferred } = getAward(code);
   return conferred !== "title" && conferred.as === "Bằng khen";
 };
+
+/**
+ * Whether two awards are different certificates of merit that one nominee cannot ask for in one season. Those on paper
+ * exclude only each other, because the national Alliance and a People's Committee reward different merits.
+ */
+export const areRivalCertificates = (one: AwardCode, other: AwardCode): boolean =>
+  one !== other && isMeritCertificate(one) && isMeritCertificate(other) && isPaperAward(one) === isPaperAward(other);
 
 /** An award whose whole dossier is one line of merit. */
 export const needsOnlyMerit = (code: AwardCode): boolean => getAward(code).required.length === 0;
@@ -133,6 +178,10 @@ const shortNames: Readonly<Partial<Record<AwardCode, Bilingual>>> = {
   COMMENDATION: { vi: "Giấy khen", en: "Letter of Commendation" },
   MERIT_PROVINCE: { vi: "Bằng khen của UBND tỉnh", en: "Provincial Certificate" },
   FLAG_PROVINCE: { vi: "Cờ thi đua của UBND tỉnh", en: "Provincial Flag" },
+  FLAG_VCA_PAPER: { vi: "Cờ thi đua của Liên minh HTX Việt Nam", en: "National Alliance’s Flag" },
+  MERIT_BCH_PAPER: { vi: "Bằng khen của BCH Liên minh HTX Việt Nam", en: "National Executive Committee’s Certificate" },
+  MERIT_CHAIR_PAPER: { vi: "Bằng khen của Chủ tịch Liên minh HTX Việt Nam", en: "National Chairman’s Certificate" },
+  MEDAL_COOP_PAPER: { vi: "Kỷ niệm chương", en: "Commemorative Medal" },
 };
 
 /** The name for captions and rows of lists. Documents always print the full name. */

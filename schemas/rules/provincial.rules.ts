@@ -1,4 +1,4 @@
-import { type AwardCode, isNationalAward, awardCodes, getAward, isStateAward } from "../catalogue/awards.ts";
+import { type AwardCode, isNationalAward, getAward, isStateAward, grantedAwardCodes } from "../catalogue/awards.ts";
 import { nationalAllianceId } from "../catalogue/national-alliance.ts";
 import { type StageName, getStageRule } from "../catalogue/stages.ts";
 import type { Nomination } from "../nominations/nomination.ts";
@@ -27,9 +27,9 @@ export const dispatchSeat = (nomination: Placed): Seat =>
 export const awaitsDispatch = ({ state, route, current }: Pick<Nomination, "current" | "route" | "state">): boolean =>
   state === "in-stage" && route[current]?.name === "dispatch";
 
-/** Lists the awards that a season may offer: a province's own season, or else a national one. */
+/** Lists the awards that any season may offer: a province's own season, or else a national one. */
 export const listSeasonAwards = (allianceId: string | undefined): readonly AwardCode[] =>
-  awardCodes.filter((code) =>
+  grantedAwardCodes.filter((code) =>
     allianceId === undefined ? isNationalAward(code) || isStateAward(code) : !isNationalAward(code),
   );
 

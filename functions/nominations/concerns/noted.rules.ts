@@ -1,3 +1,4 @@
+import { type AwardCode, grantedAs } from "#schemas/catalogue/awards.ts";
 import type { Concern, ConcernKind, DoubtfulCitation } from "#schemas/nominations/concern.ts";
 import type { NewEvent } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
@@ -60,14 +61,14 @@ export type UnitContext = ConcernContext & { readonly unit: Organisation | undef
 type History = readonly Pick<PastAward, "award" | "revokedBy" | "year">[];
 
 /** `year` is that of the nomination's season. */
-export function listAwardConcerns(history: History, award: string, year: number | undefined): Concern[] {
+export function listAwardConcerns(history: History, award: AwardCode, year: number | undefined): Concern[] {
   const standing = history.flatMap((past) =>
     past.revokedBy === undefined ? { award: past.award, year: past.year } : [],
   );
   const revoked = history.flatMap(({ revokedBy, ...past }) =>
     revokedBy === undefined ? [] : { award: past.award, year: past.year, revokedBy },
   );
-  const same = standing.find((past) => past.award === award && past.year === year);
+  const same = standing.find((past) => past.award === grantedAs(award) && past.year === year);
   const concerns: (Concern | false)[] = [
     same !== undefined && { kind: "same-award", year: same.year },
     revoked.length > 0 && { kind: "revocation", awards: revoked },

@@ -1,7 +1,7 @@
 import type { Deps } from "#functions/ports/deps.ts";
 import type { NominationClaim } from "#functions/ports/nominations/nominations.ts";
 import type { Lagging } from "#functions/ports/paging.ts";
-import type { AwardCode } from "#schemas/catalogue/awards.ts";
+import { type AwardCode, grantedAs } from "#schemas/catalogue/awards.ts";
 import type { Nomination, NominationSummary, Nominee } from "#schemas/nominations/nomination.ts";
 import type { Organisation, Season } from "#schemas/registry/registry.ts";
 import { nomineeKey, holdsAward, listClaimants, awardScope } from "#schemas/rules/award-claims.rules.ts";
@@ -49,7 +49,7 @@ export async function loadNomineesElsewhere(
 ): Lagging<readonly Nominee[]> {
   if (awardScope(award, season) === "season") return [];
   return (await nominations.listCreatedSince(owner.id, ""))
-    .filter((other) => other.award === award && other.seasonId !== season.id && holdsAward(other))
+    .filter((other) => grantedAs(other.award) === grantedAs(award) && other.seasonId !== season.id && holdsAward(other))
     .map(({ nominee }) => nominee);
 }
 

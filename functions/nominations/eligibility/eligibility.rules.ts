@@ -4,7 +4,8 @@ import {
   getAward,
   type AwardCode,
   type NomineeKind,
-  isMeritCertificate,
+  areRivalCertificates,
+  grantedAs,
 } from "#schemas/catalogue/awards.ts";
 import type { FactName } from "#schemas/nominations/assisted-writing.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
@@ -91,7 +92,7 @@ const awardObstacles = ({
 }: EligibilityInput): readonly NominationObstacle[] => {
   const rule = getAward(award);
   const validAwards = pastAwards?.filter(({ revokedBy }) => revokedBy === undefined);
-  const earlierGrant = rule.once ? validAwards?.find((past) => past.award === award) : undefined;
+  const earlierGrant = rule.once ? validAwards?.find((past) => past.award === grantedAs(award)) : undefined;
   return [
     ...(season.awards.includes(award) ? [] : [{ kind: "award-not-offered" } as const]),
     ...(rule.for.includes(nominee.kind) ? [] : [{ kind: "award-not-for-kind", nominee: nominee.kind } as const]),
@@ -105,9 +106,7 @@ export const certificateObstacles = (
   award: AwardCode,
   submittedAwards: readonly AwardCode[],
 ): readonly NominationObstacle[] => {
-  const conflicting = submittedAwards.find(
-    (submitted) => submitted !== award && isMeritCertificate(submitted) && isMeritCertificate(award),
-  );
+  const conflicting = submittedAwards.find((submitted) => areRivalCertificates(submitted, award));
   return conflicting === undefined ? [] : [{ kind: "merit-put-forward", award: conflicting }];
 };
 

@@ -1,7 +1,7 @@
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { loadLineages } from "#functions/work/load-lineages.ts";
-import { getAward } from "#schemas/catalogue/awards.ts";
+import { getAward, grantedAs } from "#schemas/catalogue/awards.ts";
 import type { Nomination, Nominee } from "#schemas/nominations/nomination.ts";
 import type { PastAward } from "#schemas/registry/registry.ts";
 import { type AwardClaim, buildAwardClaim, listClaimants } from "#schemas/rules/award-claims.rules.ts";
@@ -46,11 +46,13 @@ export async function findRivals(
     return [{ id: dossier.id, dossier, isDuplicate, isDistinct }];
   });
   const open = rivals.filter(({ isDistinct }) => !isDistinct);
-  const othersDecisions = rivals.filter((one) => one.isDistinct).flatMap(({ dossier }) => dossier.decisionNumber ?? []);
+  const othersDecisions = rivals
+    .filter((one) => one.isDistinct)
+    .flatMap(({ dossier }) => findGrantNumber(dossier) ?? []);
   // `checkEligibility` compares a submission with the awards on record.
   const { awards, names } = stage === "submitting" ? { awards: [], names: [] } : stage;
   const isToldApart = ({ award, year, citation = "" }: PastAward, kind: RecordKind) =>
-    award === nomination.award &&
+    award === grantedAs(nomination.award) &&
     (distinctFrom.includes(`${kind}-${year}`) || othersDecisions.some((number) => citation.startsWith(number)));
   const selectUnderEachName = (kind: RecordKind, select: typeof selectNomineeAwards) =>
     [...new Set(listClaimants(nomination).flatMap((claimant) => select(claimant, awards, names)))].filter(
@@ -71,14 +73,14 @@ export async function findRivals(
 /** Starts the `Rival.id` of an award on record: under the nominee's own mark, or under another. */
 type RecordKind = "award" | "namesake";
 
+const findGrantNumber = ({ decisionNumber, grantorAnswer }: Nomination): string | undefined =>
+  decisionNumber ?? (grantorAnswer?.award && grantorAnswer.number);
+
 /** Once the nomination has been decided, the award on record is its own. */
-function findLifeAward(
-  { award, decisionNumber }: Nomination,
-  awards: readonly PastAward[],
-  kind: RecordKind,
-): Rival | undefined {
-  if (!getAward(award).once || decisionNumber !== undefined) return undefined;
-  const found = awards.find((past) => past.award === award && past.revokedBy === undefined);
+function findLifeAward(nomination: Nomination, awards: readonly PastAward[], kind: RecordKind): Rival | undefined {
+  const { award } = nomination;
+  if (!getAward(award).once || findGrantNumber(nomination) !== undefined) return undefined;
+  const found = awards.find((past) => past.award === grantedAs(award) && past.revokedBy === undefined);
   return found && { id: `${kind}-${found.year}`, year: found.year };
 }
 

@@ -1,6 +1,6 @@
 import type { FaultyCell } from "#functions/platform/pure/tables/faulty-cells.ts";
 import type { SheetDataRow, TableReading } from "#functions/platform/pure/tables/rows-by-header.ts";
-import type { AwardCode } from "#schemas/catalogue/awards.ts";
+import { type AwardCode, type GrantedAwardCode, grantedAs } from "#schemas/catalogue/awards.ts";
 import { normaliseForSearch } from "#schemas/values/normalise-text.ts";
 
 /** What the upload form fixed for every row. */
@@ -14,7 +14,7 @@ const order = /\bhuan chuong\b/u;
 const province = /\b(?:ubnd|uy ban nhan dan|chu tich (?:tinh|thanh pho))\b/u;
 
 /** How offices name each award: its kind, and what tells it from others of that kind. */
-const awardWords: Readonly<Record<AwardCode, readonly [kind: RegExp, detail?: RegExp]>> = {
+const awardWords: Readonly<Record<GrantedAwardCode, readonly [kind: RegExp, detail?: RegExp]>> = {
   FLAG_VCA: [flag, /\blien minh\b/u],
   FLAG_PROVINCE: [flag, province],
   FLAG_GOVERNMENT: [flag, /\bchinh phu\b/u],
@@ -40,7 +40,7 @@ const namesAnyAward = (text: string): boolean => Object.values(awardWords).some(
 
 /** "Bằng khen" alone may mean any certificate of merit. */
 function mayMean(text: string, award: AwardCode): boolean {
-  const [kind, detail] = awardWords[award];
+  const [kind, detail] = awardWords[grantedAs(award)];
   const words = fold(text);
   const namesSibling = Object.values(awardWords).some((other) => other[0] === kind && other[1]?.test(words));
   return kind.test(words) && (!namesSibling || detail?.test(words) === true);

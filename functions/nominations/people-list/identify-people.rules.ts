@@ -1,4 +1,4 @@
-import { isMeritCertificate } from "#schemas/catalogue/awards.ts";
+import { areRivalCertificates } from "#schemas/catalogue/awards.ts";
 import { isSameNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { mayBeSameSpelling, normaliseForSearch, normalisePersonName } from "#schemas/values/normalise-text.ts";
 import {
@@ -40,8 +40,7 @@ export function identifyPeople(
     // One person gets one certificate of merit a season, so a guess could doom the draft.
     const isRiskyGuess =
       whichPerson === undefined &&
-      isMeritCertificate(award) &&
-      listAwardsMatchedByName(nominee, earlier).some((other) => other !== award && isMeritCertificate(other));
+      listAwardsMatchedByName(nominee, earlier).some((other) => areRivalCertificates(other, award));
     if (isRiskyGuess) return { ...row, identityProblem: { kind: "which-person", marks } };
     const isChosenTwice =
       whichPerson !== undefined &&

@@ -1,5 +1,5 @@
 import type { Deps } from "#functions/ports/deps.ts";
-import { getAward } from "#schemas/catalogue/awards.ts";
+import { getAward, isPaperAward } from "#schemas/catalogue/awards.ts";
 import type { StageName } from "#schemas/catalogue/stages.ts";
 import { scoreRules } from "#schemas/catalogue/votes/score-rules.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
@@ -17,7 +17,8 @@ export async function loadScoringScale(
   { registry }: Pick<Deps, "registry">,
   { award, seasonId, ...nomination }: Pick<Nomination, "allianceId" | "award" | "ownerId" | "seasonId">,
 ): Promise<ScoringScale | undefined> {
-  if (!getAward(award).required.includes("score-sheet")) return undefined;
+  // A bloc's scale is not the one by which the national Alliance scores.
+  if (isPaperAward(award) || !getAward(award).required.includes("score-sheet")) return undefined;
   const season = await registry.findSeason(seasonId);
   if (!season) return undefined;
   const [clusters, scales] = await Promise.all([

@@ -2,7 +2,7 @@ import { pastAwardTitle } from "#functions/nominations/eligibility/past-awards.r
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findAllianceManagerSeat, findDeskSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { listAwardNames } from "#schemas/catalogue/award-names.ts";
-import { awardCodes, getAward, isAwardCode } from "#schemas/catalogue/awards.ts";
+import { getAward, isAwardCode, grantedAwardCodes } from "#schemas/catalogue/awards.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Organisation, PastAward, PersonRole } from "#schemas/registry/registry.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
@@ -51,7 +51,7 @@ export const listEntryActions = (viewer: Viewer, scope: UnitScope, entry: Earlie
 /** Returns the catalogue code if a typed name is one of the catalogue's, so that the award counts. */
 export const resolveAwardName = (name: string): string => {
   const toKey = (text: string): string => slugify(text).replaceAll("y", "i");
-  return awardCodes.find((code) => listAwardNames(code).some((known) => toKey(known) === toKey(name))) ?? name;
+  return grantedAwardCodes.find((code) => listAwardNames(code).some((known) => toKey(known) === toKey(name))) ?? name;
 };
 
 /**

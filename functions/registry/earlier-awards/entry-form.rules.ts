@@ -1,7 +1,7 @@
 import { decisionNumberPattern } from "#functions/nominations/eligibility/declared-awards.rules.ts";
 import { field } from "#functions/platform/forms/field.rules.ts";
 import { defineForm, type FieldInput } from "#functions/platform/forms/form.rules.ts";
-import { awardCodes, getAward, isAwardCode } from "#schemas/catalogue/awards.ts";
+import { getAward, isAwardCode, grantedAwardCodes } from "#schemas/catalogue/awards.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Nominee } from "#schemas/nominations/nomination.ts";
 import type { Language, LocalDate } from "#schemas/primitives.ts";
@@ -31,7 +31,7 @@ export const entryForm = (language: Language, unitName: string, today: LocalDate
     award: field.choice({
       label: labels.award,
       options: [
-        ...awardCodes.map((value) => ({ value, label: getAward(value).name[language] })),
+        ...grantedAwardCodes.map((value) => ({ value, label: getAward(value).name[language] })),
         { value: "other" as const, label: labels.other },
       ],
     }),

@@ -1,5 +1,5 @@
 import type { Bilingual, LocalDate } from "../../primitives.ts";
-import type { AwardCode } from "../awards.ts";
+import { type AwardCode, type GrantedAwardCode, grantedAs } from "../awards.ts";
 
 /** The line that holds unless a later one does, then the later ones, oldest first. */
 type Conditions = readonly [Bilingual, ...(Bilingual & { readonly from: LocalDate })[]];
@@ -45,7 +45,7 @@ const withDifference = (difference: Bilingual, [first, ...later]: Conditions): C
 };
 
 /** Each award's main conditions. They inform the officer who chooses; no check reads them. */
-const conditions: Readonly<Record<AwardCode, Conditions>> = {
+const conditions: Readonly<Record<GrantedAwardCode, Conditions>> = {
   FLAG_VCA: [
     {
       vi: "Dẫn đầu cụm thi đua, được cụm bình xét, suy tôn.",
@@ -144,6 +144,6 @@ const conditions: Readonly<Record<AwardCode, Conditions>> = {
 };
 
 export function awardConditionsOn(award: AwardCode, day: LocalDate): Bilingual {
-  const [first, ...later] = conditions[award];
+  const [first, ...later] = conditions[grantedAs(award)];
   return later.findLast(({ from }) => from <= day) ?? first;
 }

@@ -16,8 +16,10 @@ type Conferral = "title" | { readonly as: string; readonly inscription?: string 
 export type Award = {
   /** The current name. Documents print the name of their day: see `awardNameOn`. */
   readonly name: Bilingual;
-  /** Who decides. Only the national Alliance's decisions are made in this system. */
+  /** Who decides. Only the national Alliance's decisions are made in this system, unless `grantedAs` is set. */
   readonly grantor: AwardGrantor;
+  /** The national award that this row asks for on paper. Read it through the function `grantedAs`. */
+  readonly grantedAs?: string;
   readonly conferred: Conferral;
   /** The citation that documents use for recipients. An annual season appends its year. */
   readonly merits: string;

@@ -7,7 +7,7 @@ const inEverySeason = (...route: readonly StageName[]): Award["routes"] => ({
   "ad-hoc": route,
 });
 
-const provinceRoutes = inEverySeason("province-review", "dispatch");
+export const provinceRoutes = inEverySeason("province-review", "dispatch");
 /** A province's nominee takes the first stage, and a national unit the next two. */
 const stateRoutes = inEverySeason("province-review", "appraisal", "council-vote", "dispatch");
 

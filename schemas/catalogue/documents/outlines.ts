@@ -1,6 +1,6 @@
 import type { Bilingual } from "../../primitives.ts";
 import type { OrganisationKind } from "../../registry/registry.ts";
-import { type AwardCode, type NomineeKind, needsOnlyMerit } from "../awards.ts";
+import { type AwardCode, type NomineeKind, needsOnlyMerit, grantedAs } from "../awards.ts";
 import { womenFirst } from "../votes/vote-rules.ts";
 import { individualOutlines, workerOutline } from "./individual-outlines.ts";
 import { type OutlineFigure, type OutlineQuestion, type ReportOutline, methods } from "./outline-parts.ts";
@@ -149,6 +149,6 @@ const officeKinds: readonly OrganisationKind[] = ["unit", "provincial-alliance",
  */
 export const getReportOutline = (award: AwardCode, nominee: NomineeKind, owner: OrganisationKind): ReportOutline => {
   if (needsOnlyMerit(award)) return { questions: [], figures: [] };
-  if (nominee === "individual") return individualOutlines[award] ?? workerOutline;
+  if (nominee === "individual") return individualOutlines[grantedAs(award)] ?? workerOutline;
   return officeKinds.includes(owner) ? officeOutline : businessOutline;
 };

@@ -1,7 +1,7 @@
 import type { FieldDefinition } from "#functions/platform/forms/field-types.rules.ts";
 import { field } from "#functions/platform/forms/field.rules.ts";
 import { defineForm } from "#functions/platform/forms/form.rules.ts";
-import { type AwardCode, awardCodes, getAward, shortAwardName } from "#schemas/catalogue/awards.ts";
+import { type AwardCode, awardCodes, getAward, shortAwardName, isPaperAward } from "#schemas/catalogue/awards.ts";
 import type { Language, LocalDate } from "#schemas/primitives.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import type { ProvinceSubmission, SubmissionEntry } from "#schemas/submissions/province-submission.ts";
@@ -84,6 +84,7 @@ const listOtherAwards = ({ award, nominee }: SubmissionEntry): AwardCode[] =>
   awardCodes.filter(
     (code) =>
       code !== award &&
+      isPaperAward(code) === isPaperAward(award ?? "") &&
       getSubmissionKind(code) === "proposal" &&
       getAward(code).for.some((kind) => kind === nominee?.kind),
   );

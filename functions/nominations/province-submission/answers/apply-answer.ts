@@ -2,6 +2,7 @@ import { NotFound } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { grantedAs } from "#schemas/catalogue/awards.ts";
 import type { AcceptedFile } from "#schemas/files/dossier.ts";
 import type { Actor } from "#schemas/nominations/event.ts";
 import type { Instant } from "#schemas/primitives.ts";
@@ -109,7 +110,7 @@ const enterInHistory = (
       nomineeKind: nominee.kind,
       nominee: name,
       ...(nominee.namesake !== undefined && { namesake: nominee.namesake }),
-      award: granted.award,
+      award: grantedAs(granted.award),
       year,
       number,
       date,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { startNomination } from "#functions/nominations/start/start-nomination.ts";
-import { awardCodes } from "#schemas/catalogue/awards.ts";
+import { grantedAwardCodes } from "#schemas/catalogue/awards.ts";
 import { awardConditionsOn } from "#schemas/catalogue/awards/conditions.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
@@ -137,5 +137,7 @@ describe("starting a nomination", () => {
 
 it.each(["2022-10-10", "2024-01-01", "2026-12-28"])("no two awards read alike on %s", (day) => {
   for (const language of ["vi", "en"] as const)
-    expect(new Set(awardCodes.map((award) => awardConditionsOn(award, day)[language])).size).toBe(awardCodes.length);
+    expect(new Set(grantedAwardCodes.map((award) => awardConditionsOn(award, day)[language])).size).toBe(
+      grantedAwardCodes.length,
+    );
 });
