@@ -8,12 +8,17 @@ import { expandRoutes } from "#infra/routes.ts";
 import { LinkPurpose } from "#schemas/auth/link.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { importClosure } from "./import-closure.ts";
+import { listRecordedReleases } from "./recorded/steps.ts";
 import { released } from "./released.ts";
 import { schemaFacts } from "./schema-facts.ts";
 
 const root = join(import.meta.dirname, "../..");
 
 const codeReachedFrom = (file: string): string => [...importClosure(join(root, file)).values()].join("\n");
+
+it("lists every release that has a recording", () => {
+  expect(released.releases.toSorted()).toEqual(listRecordedReleases().toSorted());
+});
 
 describe("released commands", () => {
   const { scripts } = z
@@ -26,7 +31,7 @@ describe("released commands", () => {
     expect(scripts).toHaveProperty([name]);
     const code = flags.length === 0 ? "" : codeOfScript(name);
     // A flag is either compared as a literal or declared as a `parseArgs` option.
-    const isRead = (flag: string) => new RegExp(`"--${flag}"|\\b${flag}: \\{\\s*type:`).test(code);
+    const isRead = (flag: string) => new RegExp(`"--${flag}"|\\b${flag}"?: \\{\\s*type:`).test(code);
     expect(flags.filter((flag) => !isRead(flag))).toEqual([]);
   });
 

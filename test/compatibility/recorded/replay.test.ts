@@ -1,6 +1,5 @@
 // @module-tag full
 
-import { readdirSync } from "node:fs";
 import { parse } from "node-html-parser";
 import { expect, it } from "vitest";
 import { readDemoNominees } from "#infra/scenarios/demo/nominees.ts";
@@ -9,7 +8,7 @@ import { demoStartMs, loadDemoProvince } from "#infra/scenarios/demo/start-demo.
 import type { RawResponse } from "#test/journeys/http-helpers.ts";
 import { startSeasonHost } from "#test/journeys/season-host.ts";
 import { createReplayer, type Replayer } from "./replayer.ts";
-import { readRecording, type RequestStep } from "./steps.ts";
+import { listRecordedReleases, readRecording, type RequestStep } from "./steps.ts";
 
 /**
  * The one guard that refuses recorded requests: an answer must name its dossier. The first release
@@ -26,6 +25,7 @@ const provinceStarts: Readonly<Record<string, string>> = {
   "95849a09": "2022-11-10T03:00:00.000Z",
   "0a0aa7df": "2022-11-10T03:00:00.000Z",
   "67d40186": "2022-11-10T03:00:00.000Z",
+  "15530fef": "2022-11-10T03:00:00.000Z",
 };
 
 /** Follows a redirect where the release showed the page at once, as its client would. */
@@ -55,9 +55,7 @@ async function replayRequest(step: RequestStep, replayer: Replayer): Promise<voi
   expect(headers.get("location") ?? "", step.path).not.toContain("/sign-in");
 }
 
-const releases = readdirSync(import.meta.dirname).flatMap((file) => /^.+(?=\.jsonl$)/u.exec(file)?.[0] ?? []);
-
-it.each(releases)("the requests of the demo of %s still lead to its decision", async (release) => {
+it.each(listRecordedReleases())("the requests of the demo of %s still lead to its decision", async (release) => {
   const steps = readRecording(release);
   const hasWholeYear = steps.some((step) => "clock" in step && step.clock < "2022-10");
   await using host = await startSeasonHost({

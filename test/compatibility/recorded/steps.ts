@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import * as z from "zod";
 
 const RequestStep = z.object({
@@ -44,3 +44,6 @@ export const readRecording = (release: string): Step[] =>
 export const Mails = z.array(z.object({ to: z.string(), subject: z.string(), text: z.string() }));
 
 export const uploadPath = "/suy-ton-dossiers";
+
+export const listRecordedReleases = (): string[] =>
+  readdirSync(import.meta.dirname).flatMap((file) => /^.+(?=\.jsonl$)/u.exec(file)?.[0] ?? []);
