@@ -14,7 +14,10 @@ import { createTestFolder } from "../s3/test-store.ts";
 
 const real = { ...fs };
 
-function replace(name: "copyFileSync" | "linkSync" | "statfsSync" | "statSync", by: (...paths: string[]) => unknown) {
+function replace(
+  name: "copyFileSync" | "linkSync" | "renameSync" | "statfsSync" | "statSync",
+  by: (...paths: string[]) => unknown,
+) {
   vi.spyOn(fs, name).mockImplementation(by as never);
   syncBuiltinESMExports();
 }
@@ -149,12 +152,101 @@ describe("replacing", () => {
   });
 
   it("records outcomes only from the first replacing backup on", async () => {
-    const { parent, data, runNightly } = await createData();
+    const { parent, data, backup, runNightly } = await createData();
     await makeBackup(data, join(parent, "once"), {});
     expect(readBackupOutcome(data)).toBeUndefined();
     await runNightly();
     await expect(makeBackup(data, join(parent, "once"), {})).rejects.toThrow("is not empty");
-    expect(readBackupOutcome(data)).toEqual({ at: expect.any(String) as string });
+    expect(readBackupOutcome(data)).toEqual({ at: expect.any(String) as string, folder: backup });
+  });
+});
+
+describe("a disk that is unplugged", () => {
+  async function unplugAfterBackup() {
+    const { parent, data } = await createData();
+    const [disk, away] = [join(parent, "disk"), join(parent, "away")];
+    const backup = join(disk, "backup");
+    const runNightly = () => makeBackup(data, backup, {}, { replaces: true });
+    await runNightly();
+    // The mount point stays, as an empty folder on the server's own disk.
+    fs.renameSync(disk, away);
+    fs.mkdirSync(disk);
+    return { parent, data, disk, away, backup, runNightly };
+  }
+
+  it("fails every night, writes nothing and raises the alarm", async () => {
+    const { data, disk, runNightly } = await unplugAfterBackup();
+    await expect(runNightly()).rejects.toThrow(/is gone: connect its disk.*once without "replace"/u);
+    await expect(runNightly()).rejects.toThrow("is gone");
+    expect(fs.readdirSync(disk)).toEqual([]);
+    expect(createBackupWatch(data).isStale()).toBe(true);
+  });
+
+  it("still fails after a single backup to another folder", async () => {
+    const { parent, data, runNightly } = await unplugAfterBackup();
+    await makeBackup(data, join(parent, "before-upgrade"), {});
+    await expect(runNightly()).rejects.toThrow("is gone");
+  });
+
+  it("continues once the disk is back", async () => {
+    const { data, disk, away, runNightly } = await unplugAfterBackup();
+    await expect(runNightly()).rejects.toThrow("is gone");
+    fs.renameSync(join(away, "backup"), join(disk, "backup"));
+    await runNightly();
+    expect(createBackupWatch(data).isStale()).toBe(false);
+  });
+
+  it("starts again as the message says", async () => {
+    const { data, backup, runNightly } = await unplugAfterBackup();
+    await makeBackup(data, backup, {});
+    await runNightly();
+    expect((await verifyBackup(backup)).files.length).toBeGreaterThan(0);
+  });
+
+  it("accepts a new name", async () => {
+    const { data, disk } = await unplugAfterBackup();
+    await makeBackup(data, join(disk, "other"), {}, { replaces: true });
+    expect(fs.readdirSync(disk)).toEqual(["other"]);
+  });
+});
+
+describe("a rename that an antivirus program blocks", () => {
+  function block(suffix: string, times: number) {
+    let failures = 0;
+    vi.spyOn(Atomics, "wait").mockReturnValue("timed-out");
+    replace("renameSync", (from = "", to = "") => {
+      if (from.endsWith(suffix) && failures++ < times) failWith("EPERM")();
+      real.renameSync(from, to);
+    });
+  }
+
+  it.each(["contents.json.draft", "backup", ".next-backup"])("is retried for %s", async (suffix) => {
+    const { parent, data, backup, runNightly } = await createData();
+    await runNightly();
+    write(join(data, "clock.txt"), "0");
+    block(suffix, 2);
+    await runNightly();
+    expect(listFilesRecursively(backup)).toContain("clock.txt");
+    expect(fs.readdirSync(parent)).toEqual(["backup", "data"]);
+  });
+
+  it("leaves the earlier backup in place if it never succeeds", async () => {
+    const { parent, data, backup, runNightly } = await createData();
+    await runNightly();
+    const before = await verifyBackup(backup);
+    block(".next-backup", Infinity);
+    await expect(runNightly()).rejects.toThrow("EPERM");
+    expect(await verifyBackup(backup)).toEqual(before);
+    expect(fs.readdirSync(parent)).toEqual(["backup", "data"]);
+    expect(readBackupOutcome(data)?.failure).toContain("EPERM");
+  });
+
+  it("is retried during a restore", async () => {
+    const { parent, backup, runNightly } = await createData();
+    await runNightly();
+    block("kms", 1);
+    await restoreBackup(backup, join(parent, "restored"), undefined);
+    expect(listFilesRecursively(join(parent, "restored"))).toContain("kms/ballots.key.json");
   });
 });
 

@@ -5,7 +5,12 @@ import { writeDurably } from "../../emulators/write-durably.ts";
 import { describeError } from "../../errors.ts";
 import { readTextFile } from "../data-folder/state-files.ts";
 
-const BackupOutcome = z.object({ at: z.iso.datetime(), failure: z.string().optional() });
+const BackupOutcome = z.object({
+  at: z.iso.datetime(),
+  failure: z.string().optional(),
+  /** Where `replace` last succeeded. Failures and single backups keep it. */
+  folder: z.string().optional(),
+});
 type BackupOutcome = z.infer<typeof BackupOutcome>;
 
 const outcomePath = (dataDir: string) => join(dataDir, "backup-outcome.json");
@@ -14,9 +19,10 @@ const outcomePath = (dataDir: string) => join(dataDir, "backup-outcome.json");
 export const isBackupWatched = (dataDir: string): boolean => existsSync(outcomePath(dataDir));
 
 /** Only prints its own error, such as a full disk, which must not hide how the backup ended. */
-export async function recordBackupOutcome(dataDir: string, failure?: string): Promise<void> {
+export async function recordBackupOutcome(dataDir: string, outcome: Omit<BackupOutcome, "at">): Promise<void> {
+  const { failure, folder = readBackupOutcome(dataDir)?.folder } = outcome;
   try {
-    await writeDurably(outcomePath(dataDir), JSON.stringify({ at: new Date().toISOString(), failure }));
+    await writeDurably(outcomePath(dataDir), JSON.stringify({ at: new Date().toISOString(), failure, folder }));
   } catch (error) {
     console.error(`suy-ton: the backup's outcome was not recorded: ${describeError(error)}`);
   }

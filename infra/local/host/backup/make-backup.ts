@@ -1,12 +1,13 @@
-import { chmodSync, existsSync, mkdirSync, readdirSync, renameSync, rmdirSync, rmSync, statSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { chmodSync, existsSync, mkdirSync, readdirSync, rmdirSync, rmSync, statSync } from "node:fs";
+import { dirname, join, resolve } from "node:path";
 import { describeError, StartFailure } from "../../errors.ts";
 import { assertFolderUsable } from "../data-folder/data-folder.ts";
 import { tryLockFile } from "../data-folder/file-lock.ts";
 import { isInside, resolveLinks } from "../data-folder/folder-paths.ts";
+import { renameWithRetries } from "../data-folder/rename-with-retries.ts";
 import { assertWritable } from "../data-folder/writable-folder.ts";
 import { endpointVariables } from "../settings.ts";
-import { isBackupWatched, recordBackupOutcome } from "./backup-outcome.ts";
+import { isBackupWatched, readBackupOutcome, recordBackupOutcome } from "./backup-outcome.ts";
 import { readInstallationKey } from "./carry-issued.ts";
 import { backupLockName, listForeignFiles, writeBackupManifest } from "./contents.ts";
 import { copyData } from "./copy-data.ts";
@@ -36,10 +37,10 @@ export async function makeBackup(
     if (isInside(resolveLinks(dataDir), folder))
       throw new StartFailure(`${destination} is inside ${dataDir}: name a folder outside it`);
     const count = await (replaces ? replaceBackup(dataDir, folder) : writeBackup(dataDir, folder));
-    if (isWatched) await recordBackupOutcome(dataDir);
+    if (isWatched) await recordBackupOutcome(dataDir, replaces ? { folder: resolve(destination) } : {});
     return count;
   } catch (error) {
-    if (isWatched) await recordBackupOutcome(dataDir, describeError(error));
+    if (isWatched) await recordBackupOutcome(dataDir, { failure: describeError(error) });
     throw error;
   }
 }
@@ -60,14 +61,34 @@ const isVacant = (folder: string): boolean =>
 async function replaceBackup(dataDir: string, folder: string): Promise<number> {
   const [next, replaced] = [`${folder}.next-backup`, `${folder}.replaced-backup`];
   // A run that was killed between its two renames left the earlier backup there.
-  if (existsSync(replaced) && !existsSync(folder)) renameSync(replaced, folder);
+  if (existsSync(replaced) && !existsSync(folder)) renameWithRetries(replaced, folder);
   if (existsSync(folder)) assertReplaceable(dataDir, folder);
-  rmSync(replaced, { recursive: true, force: true });
+  else assertNotVanished(dataDir, folder);
+  removeFolder(replaced);
   const count = await writeBackup(dataDir, next, folder);
-  if (existsSync(folder)) renameSync(folder, replaced);
-  renameSync(next, folder);
-  rmSync(replaced, { recursive: true, force: true });
+  try {
+    if (existsSync(folder)) renameWithRetries(folder, replaced);
+    renameWithRetries(next, folder);
+  } catch (error) {
+    if (existsSync(replaced)) renameWithRetries(replaced, folder);
+    removeFolder(next);
+    throw error;
+  }
+  removeFolder(replaced);
   return count;
+}
+
+function removeFolder(folder: string): void {
+  rmSync(folder, { recursive: true, force: true, maxRetries: 10 });
+}
+
+/** An unplugged disk leaves its mount point, in which the backup would land on the server's own disk. */
+function assertNotVanished(dataDir: string, folder: string): void {
+  const last = readBackupOutcome(dataDir)?.folder;
+  if (last === undefined || resolveLinks(last) !== folder) return;
+  throw new StartFailure(
+    `${folder} held the last backup, and is gone: connect its disk. To start again there, as on a new disk, run the backup once without "replace"`,
+  );
 }
 
 function assertReplaceable(dataDir: string, folder: string): void {

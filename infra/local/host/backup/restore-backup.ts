@@ -3,6 +3,7 @@ import { dirname, join, resolve } from "node:path";
 import { errorCodeOf, StartFailure } from "../../errors.ts";
 import { listDataEntries, restoreStagingName } from "../data-folder/data-entries.ts";
 import { lockDataFolder } from "../data-folder/data-folder.ts";
+import { renameWithRetries } from "../data-folder/rename-with-retries.ts";
 import { assertDataFolderWritable } from "../data-folder/writable-folder.ts";
 import { carryIssuedObjects, claimLastNumber } from "./carry-issued.ts";
 import { verifyBackup } from "./contents.ts";
@@ -73,7 +74,7 @@ export const restoreBackup = async (
 };
 
 const moveData = (from: string, to: string): void => {
-  for (const name of listDataEntries(from)) renameSync(join(from, name), join(to, name));
+  for (const name of listDataEntries(from)) renameWithRetries(join(from, name), join(to, name));
 };
 
 /** The parent is another disk, cannot be written, or already has that name. */

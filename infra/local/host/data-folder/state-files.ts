@@ -1,9 +1,10 @@
 import { randomBytes } from "node:crypto";
-import { closeSync, fsyncSync, openSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { closeSync, fsyncSync, openSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import * as z from "zod";
 import { decodeUnicode } from "#schemas/values/decode-text.ts";
 import { errorCodeOf, StartFailure } from "../../errors.ts";
+import { renameWithRetries } from "./rename-with-retries.ts";
 
 /** Reads a small text file in UTF-8 or UTF-16. Returns `undefined` if it does not exist. */
 export const readTextFile = (path: string): string | undefined => {
@@ -29,7 +30,8 @@ export const writeFileAtomically = (path: string, text: string): void => {
   } finally {
     closeSync(file);
   }
-  renameSync(tempPath, path);
+  // A running host calls this too, and must not pause for long.
+  renameWithRetries(tempPath, path, 500);
 };
 
 /**
