@@ -18,6 +18,8 @@ export function runNode(workFolder, args) {
   for (const [name, value = ""] of Object.entries(process.env))
     if (value !== value.trim()) process.env[name] = value.trim();
   const node = provideNode(workFolder);
+  // A server warns of this, because system updates never reach the package's own Node.
+  if (node !== process.execPath) process.env["SUY_TON_SYSTEM_NODE"] = process.versions.node;
   provideDatabase(workFolder);
   // Set on `process.env`, which on Windows also finds a variable that is spelled `Path`.
   process.env["PATH"] = [dirname(node), process.env["PATH"]].filter(Boolean).join(delimiter);

@@ -42,6 +42,7 @@ async function createServer(days: number) {
     PUBLIC_URL: site,
     MAIL_FROM: "thu@suyton.example",
     ALARM_EMAIL: "lan@coop.example",
+    HELP_LINE: "0262 000 0000",
   };
   return {
     dataDir,
@@ -81,6 +82,22 @@ it("waits at the start, changing nothing, until a clock that is a year ahead is 
   using mode = await preparing;
   expect(mode.isClockTrusted()).toBe(true);
   expect(hashFiles(server.dataDir)).toEqual(before);
+});
+
+it.each([
+  ["GET", "text/html"],
+  ["POST", "text/html"],
+  ["GET", "application/json"],
+])("answers a %s for %s that the system is stopped, and whom to call", async (method, accept) => {
+  const server = await createServer(0);
+  server.setClockAhead(365);
+  const preparing = server.prepare();
+  await server.waitForAlarm();
+  const text = await (await fetch(server.site, { method, headers: { accept } })).text();
+  server.setClockAhead(0);
+  (await preparing)[Symbol.dispose]();
+  expect(text).toMatch(/đang tạm dừng.*Xin gọi 0262 000 0000/su);
+  expect(text).not.toContain("bận");
 });
 
 it.each([90, -365])(

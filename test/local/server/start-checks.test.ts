@@ -93,6 +93,18 @@ it("needs the mail server for the first start only", async () => {
   expect(printed).toHaveBeenLastCalledWith(expect.stringContaining("emails stay queued"));
 });
 
+it.each([
+  [{ SUY_TON_SYSTEM_NODE: "20.20.2" }, [[expect.stringMatching(/has Node 20\.20\.2.*install the latest Node 24/u)]]],
+  [{}, []],
+])("starts with %j, and warns only if it runs on the package's own Node", async (env, warnings) => {
+  await using inbox = await startSmtpInbox();
+  using printed = vi.spyOn(console, "error").mockImplementation(() => undefined);
+  const dataDir = await createTestFolder();
+  using mode = await prepareServerMode({ ...settings, ...env, SMTP_URL: inbox.url() }, { dataDir, port: 0 });
+  expect(mode.isClockTrusted()).toBe(true);
+  expect(printed.mock.calls).toEqual(warnings);
+});
+
 it("starts an established server whose password was changed, and says so", async () => {
   using printed = vi.spyOn(console, "error").mockImplementation(() => undefined);
   await using inbox = await startSmtpInbox();

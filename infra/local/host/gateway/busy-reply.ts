@@ -28,16 +28,16 @@ const outcomes = {
     en: "Your input may or may not have been recorded. Sending it again does not record it twice.",
   },
   "clock wrong": {
-    title: "Đồng hồ máy chủ cần được kiểm tra",
-    titleEn: "The server’s clock needs checking.",
+    title: "Hệ thống đang tạm dừng",
+    titleEn: "The system is stopped.",
     status: 503,
     problem: 503,
     wait: {
-      vi: "Xin báo người vận hành máy chủ, đợi kiểm tra xong",
-      en: "Tell the server’s operator, wait until it is checked",
+      vi: "Xin đợi hệ thống chạy lại",
+      en: "Wait until the system runs again",
     },
-    vi: "Chưa có gì được ghi.",
-    en: "Nothing was recorded.",
+    vi: "Đồng hồ máy chủ cần được người vận hành kiểm tra. Chưa có gì được ghi. Dữ liệu đã có vẫn còn nguyên.",
+    en: "Its operator must check the server’s clock. Nothing was recorded. The stored data is intact.",
   },
   "disk full": {
     title: "Máy chủ đã hết chỗ lưu",
@@ -64,17 +64,26 @@ export const overloadedHealthReply = (): Reply => {
 /**
  * Builds the refusal of a request that the host has no room for. It carries a posted form in hidden
  * fields. A file or a discarded body stays with the browser, which sends it again on reload.
+ * Pass `helpLine` if the refusal lasts until somebody acts.
  */
 export const busyReply = (
   request: IncomingMessage,
   body?: Buffer,
   outcome: keyof typeof outcomes = "refused",
+  helpLine?: string,
 ): Reply => {
   const { accept } = request.headers;
-  const { title, titleEn, status, problem, wait, vi, en } = outcomes[outcome];
-  if (request.method !== "POST" || prefersJson(accept)) return problemReply(problem, accept, busyHeaders);
+  const { title, titleEn, status, problem, wait, ...cause } = outcomes[outcome];
+  const isPost = request.method === "POST";
+  if (helpLine === undefined && (!isPost || prefersJson(accept))) return problemReply(problem, accept, busyHeaders);
+  const { vi, en } =
+    helpLine === undefined
+      ? cause
+      : { vi: `${cause.vi} Xin gọi ${helpLine} để báo.`, en: `${cause.en} Please report it on ${helpLine}.` };
+  if (prefersJson(accept)) return problemReply(problem, accept, busyHeaders, [title, vi]);
   const form = body && isOwnForm(request) ? body.toString() : undefined;
   const canKeep = form !== undefined && form.split("&", maxKeptFields + 1).length <= maxKeptFields;
+  const advice = canKeep ? renderKeptForm(form, wait) : renderReloadAdvice(wait);
   // As on the product's pages. The form then passes its check of `Origin` under any host name.
   const referrerPolicy = "no-referrer";
   return {
@@ -86,7 +95,7 @@ export const busyReply = (
       body: markup`<h1>${title}</h1>
 <p>${vi}</p>
 <p lang="en" class="muted">${titleEn} ${en}</p>
-${canKeep ? renderKeptForm(form, wait) : renderReloadAdvice(wait)}`,
+${isPost ? advice : ""}`,
     }),
   };
 };

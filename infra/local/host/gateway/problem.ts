@@ -24,8 +24,8 @@ export const problemReply = (
   status: ProblemStatus,
   accept: string | undefined,
   headers: Readonly<Record<string, string>> = {},
+  [title, detail]: readonly [string, string] = problems[status],
 ): Reply => {
-  const [title, detail] = problems[status];
   if (prefersJson(accept)) {
     return {
       status,

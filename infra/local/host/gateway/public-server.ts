@@ -44,14 +44,17 @@ export const openPublicServer = async (
 };
 
 /** Refuses every request, during a restart, on a full disk or with a wrong clock, and keeps a posted form. */
-export const createRefusingListener = (outcome: "refused" | "disk full" | "clock wrong"): RequestListener => {
+export const createRefusingListener = (
+  outcome: "refused" | "disk full" | "clock wrong",
+  helpLine?: string,
+): RequestListener => {
   const buffers = createBufferBudget();
   const refuse = async (...[request, response]: Parameters<RequestListener>) => {
     const { socket } = request;
     using reservation = buffers.reserveBody();
     const body = await readReservedBody(request, maxBodyBytes, reservation);
     const canKeep = typeof body !== "string" && buffers.hasRoomForResponse();
-    sendReply(request, response, busyReply(request, canKeep ? body : undefined, outcome));
+    sendReply(request, response, busyReply(request, canKeep ? body : undefined, outcome, helpLine));
     buffers.trackUnsent(response, socket);
   };
   return (request, response) => {

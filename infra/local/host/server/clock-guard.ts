@@ -96,8 +96,8 @@ const describeAlarm = (folder: string, jump: string, trustedAt = 0): Figure => (
 });
 
 /** Answers every request with a 503 while the clock is in doubt, and keeps a posted form. */
-export function withClockGuard(guard: ClockGuard, next?: RequestListener): RequestListener {
-  const refuse = createRefusingListener("clock wrong");
+export function withClockGuard(guard: ClockGuard, helpLine: string, next?: RequestListener): RequestListener {
+  const refuse = createRefusingListener("clock wrong", helpLine);
   return (request, response) => {
     if (next && guard.isTrusted()) next(request, response);
     else if (request.url === "/healthz") sendReply(request, response, jsonReply(503, { status: "clock-wrong" }));

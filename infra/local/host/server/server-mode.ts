@@ -72,13 +72,20 @@ export async function prepareServerMode(
   await checkMailServer(smtp, dataDir);
   const reportClock = createAlarmReporter(smtp, settings);
   const clockGuard = startClockGuard(dataDir, (alarms) => reportClock(alarms, readSendingState(dataDir) === "held"));
-  publicServer.serve(withClockGuard(clockGuard));
+  publicServer.serve(withClockGuard(clockGuard, settings.helpLine));
   await clockGuard.trusted();
   const mailbox = join(dataDir, "ses");
   if (existsSync(mailbox) && readdirSync(mailbox).length > 0)
     console.error(`suy-ton: ${mailbox} holds the emails of a trial, with their links: delete it`);
 
-  const { publicUrl, mailFrom } = settings;
+  const systemNode = env["SUY_TON_SYSTEM_NODE"];
+  if (systemNode !== undefined) {
+    console.error(
+      `suy-ton: warning: this system has Node ${systemNode}, so the server runs on the package's own Node ${process.versions.node}, which gets no security updates: install the latest Node 24 for all users, and restart`,
+    );
+  }
+
+  const { publicUrl, mailFrom, helpLine } = settings;
   const reportAlarms = createAlarmReporter(smtp, settings);
   const disk = createDiskWatch(dataDir);
   const backups = createBackupWatch(dataDir);
@@ -113,7 +120,7 @@ export async function prepareServerMode(
       };
       clock.at(clock.now() + alarmCheckMs, checkAlarms);
       const site = withFileProxy({ storeUrl: host.endpoints.s3, publicUrl }, host.gateway);
-      return withClockGuard(clockGuard, withDiskGuard(disk, site));
+      return withClockGuard(clockGuard, helpLine, withDiskGuard(disk, site));
     },
     [Symbol.dispose]: () => {
       clockGuard[Symbol.dispose]();

@@ -24,6 +24,7 @@ export type ServerSettings = {
   /** `Name <address>`. */
   readonly mailFrom: string;
   readonly alarmEmail: string | undefined;
+  readonly helpLine: string;
   readonly smtp: SmtpSettings;
 };
 
@@ -49,7 +50,6 @@ export function readServerSettings(env: Variables): ServerSettings {
   const external = refusedEndpoints.find((name) => (env[name] ?? "") !== "");
   if (external !== undefined) throw new StartFailure(`${external} cannot be used with SMTP_URL: unset one of them`);
   // The host reads these later, when it has already written to the data folder.
-  readHelpLine(env);
   readOperatorSettings(env);
   readOwnAlliance(env);
   readSealSettings(env);
@@ -59,6 +59,7 @@ export function readServerSettings(env: Variables): ServerSettings {
   return {
     publicUrl: url.origin,
     mailFrom,
+    helpLine: readHelpLine(env),
     alarmEmail: readAddress(env, "ALARM_EMAIL"),
     smtp: { ...smtp, clientName },
   };
