@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { NomineeKindSchema } from "../catalogue-codes.ts";
 import { NonEmptyString, PositiveInt } from "../primitives.ts";
 
 /** The laws cited and the prize per awardee. A prize is absent if its amount is not confirmed. */
@@ -10,5 +11,7 @@ export const LegalTerms = z.object({
     collective: PositiveInt.optional(),
     individual: PositiveInt.optional(),
   }),
+  /** The kinds of awardee that are promised no money. If absent, the decision promises it to all. */
+  unpaidKinds: z.array(NomineeKindSchema).optional(),
 });
 export type LegalTerms = z.infer<typeof LegalTerms>;

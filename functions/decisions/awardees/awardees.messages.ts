@@ -17,6 +17,7 @@ export const awardeeMessages = defineMessages({
     revoked: (count: number) => `Không ghi ${count} trường hợp đã bị thu hồi khen thưởng.`,
     total: "Tổng tiền thưởng",
     amount: (dong: number) => `${dong.toLocaleString("vi-VN")} đồng`,
+    noPrize: "Không có: sổ căn cứ pháp lý không ghi tiền thưởng cho hình thức khen thưởng này.",
     unconfirmed: "Không có số tiền: khi ký, mức thưởng của hình thức khen thưởng này chưa được xác nhận.",
   },
   en: {
@@ -27,6 +28,7 @@ export const awardeeMessages = defineMessages({
     revoked: (count) => `Revoked awards, which are left out: ${count}.`,
     total: "Total prize money",
     amount: (dong) => `${dong.toLocaleString("en-GB")} đồng`,
+    noPrize: "None: the legal register gives this award no prize money.",
     unconfirmed: "No amount: this award’s prize was not confirmed when the decision was signed.",
   },
 });

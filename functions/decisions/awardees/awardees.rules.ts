@@ -1,6 +1,8 @@
+import { listUnpaidKinds } from "#functions/nominations/prize/prize.rules.ts";
 import type { Awardee, Decision } from "#schemas/decision.ts";
 import type { PrintedAwardee } from "#schemas/documents/document.ts";
 import type { Sheet } from "#schemas/documents/workbook.ts";
+import { catalogueRegister } from "#schemas/law/legal-register.rules.ts";
 import type { Id, Language } from "#schemas/primitives.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
@@ -20,16 +22,25 @@ const findPrizeDong = ({ legalTerms }: Decision, { nominee }: Awardee) => legalT
 /** States the sum of the prizes as signed. If one is unconfirmed, it says so instead of stating too little. */
 export function describePrizeTotal(decision: Decision, awardees: readonly Awardee[], language: Language): string {
   const messages = awardeeMessages[language];
+  // Older decisions do not store who is unpaid.
+  const { unpaidKinds = listUnpaidKinds(decision.award, catalogueRegister) } = decision.legalTerms ?? {};
   const prizes = awardees.flatMap((awardee) => findPrizeDong(decision, awardee) ?? []);
-  if (prizes.length < awardees.length) return messages.unconfirmed;
-  return messages.amount(sum(prizes));
+  const isUnconfirmed = (one: Awardee) =>
+    findPrizeDong(decision, one) === undefined && !unpaidKinds.includes(one.nominee.kind);
+  if (awardees.some(isUnconfirmed)) return messages.unconfirmed;
+  return prizes.length === 0 && awardees.length > 0 ? messages.noPrize : messages.amount(sum(prizes));
 }
 
 /** A person's line prints the unit and its address as one text, which a correction replaces whole. */
-function splitPlace({ nominee, organisationName, renamed }: Awardee, { name, place = "" }: PrintedAwardee) {
+function splitPlace(
+  { nominee, organisationName, renamed, omitsWorkplace }: Awardee,
+  { name, place = "" }: PrintedAwardee,
+) {
   if (nominee.kind === "collective") return { unit: name, address: place };
   const workplace = renamed?.workplace ?? organisationName;
-  const unit = `${place},`.startsWith(`${workplace},`) ? workplace : (place.split(",")[0] ?? "");
+  const startsWithUnit = `${place},`.startsWith(`${workplace},`);
+  if (omitsWorkplace && !startsWithUnit) return { unit: workplace, address: place };
+  const unit = startsWithUnit ? workplace : (place.split(",")[0] ?? "");
   return { unit, address: place.slice(unit.length + 1).trim() };
 }
 

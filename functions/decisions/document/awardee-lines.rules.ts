@@ -86,7 +86,7 @@ export const formatAwardeeLines = (
 };
 
 const formatAwardeeLine = (
-  { nominee, organisationName, province, merit, renamed, respelled }: Awardee,
+  { nominee, organisationName, province, merit, renamed, respelled, omitsWorkplace }: Awardee,
   address: string | undefined,
   locality: string | undefined,
 ): PrintedAwardee => {
@@ -97,7 +97,7 @@ const formatAwardeeLine = (
     locality === undefined
       ? !containsProvince(unitName, province) && (address ?? formatLegacyLocality(province))
       : !namesLocality(unitName, locality) && completeAddress(address, locality);
-  const parts = [isPerson && workplace, location].filter((part) => part !== false);
+  const parts = [isPerson && !omitsWorkplace && workplace, location].filter((part) => part !== false);
   return {
     name,
     ...(isPerson && position && { kind: position }),

@@ -1,5 +1,5 @@
 import { charterLegalBases, standardLegalBases } from "#functions/nominations/letters/bases.rules.ts";
-import { calculatePrize } from "#functions/nominations/prize/prize.rules.ts";
+import { calculatePrize, listUnpaidKinds } from "#functions/nominations/prize/prize.rules.ts";
 import { awardNameOn, listAwardNames } from "#schemas/catalogue/award-names.ts";
 import type { AwardCode } from "#schemas/catalogue/awards.ts";
 import { catalogueRegister } from "#schemas/law/legal-register.rules.ts";
@@ -26,6 +26,7 @@ export const legalTermsOn = (
   );
   const collective = calculatePrize(award, "collective", day, register);
   const individual = calculatePrize(award, "individual", day, register);
+  const unpaidKinds = listUnpaidKinds(award, register);
   return {
     bases: [...charterLegalBases(day, register), ...standardLegalBases(day, register, own)],
     ...(listAwardNames(award).length > 1 && { awardName: awardNameOn(award, day) }),
@@ -33,5 +34,6 @@ export const legalTermsOn = (
       ...(collective !== undefined && { collective }),
       ...(individual !== undefined && { individual }),
     },
+    ...(unpaidKinds.length > 0 && { unpaidKinds }),
   };
 };

@@ -1,17 +1,19 @@
 import type { Awardee, Decision, SignedRecord } from "#schemas/decision.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
-import { nameNominee, replaceFormerNames } from "#schemas/rules/registry/nominee-name.rules.ts";
+import { nameNominee, namesUnit, replaceFormerNames } from "#schemas/rules/registry/nominee-name.rules.ts";
 
 type Unit = Pick<Organisation, "calledBefore" | "id" | "name">;
 
-/** Gives a draft its units' registered names. */
+/** Gives a draft its units' registered names, once in each line. */
 export function withUnitNames(decision: Decision, units: readonly Unit[]): Decision {
   if (decision.state !== "waiting" || decision.amends) return decision;
   const byId = new Map(units.map((unit) => [unit.id, unit]));
   const awardees = decision.awardees.map((awardee) => {
     const unit = byId.get(awardee.nominee.organisationId);
     const renamed = unit && findRenamedParts(awardee, unit);
-    return renamed ? { ...awardee, renamed } : awardee;
+    const { position = awardee.nominee.position ?? "", workplace = awardee.organisationName } = renamed ?? {};
+    const omitsWorkplace = awardee.nominee.kind === "individual" && namesUnit(position, workplace);
+    return { ...awardee, ...(renamed && { renamed }), ...(omitsWorkplace && { omitsWorkplace }) };
   });
   return { ...decision, awardees };
 }

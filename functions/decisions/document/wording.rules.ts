@@ -17,7 +17,10 @@ export const decisionWording = (
 ): ReturnType<typeof legacyWording> => {
   if (decision.approval && !decision.legalTerms) return legacyWording(decision, season, day);
   const legalTerms = decision.legalTerms ?? legalTermsOn(decision.award, day);
-  const { bases, prizeDong } = legalTerms;
+  const { bases } = legalTerms;
+  const prizeArticles = formatPrizeArticles(decision, legalTerms);
+  // An amendment has its own three articles.
+  const lastArticle = decision.amends ? 3 : 2 + prizeArticles.length;
   const { awardees } = decision;
   const named = `${awardees.length > 1 ? "các " : ""}${formatAwardeeKinds(awardees)}`;
   return {
@@ -25,10 +28,10 @@ export const decisionWording = (
     grant: formatGrantPhrase({ ...decision, legalTerms }, season),
     merits: formatMerits(decision, season),
     closingArticles: [
-      formatPrizeSentence(decision, prizeDong),
+      ...prizeArticles,
       `Quyết định này có hiệu lực kể từ ngày ký. Trưởng Ban Tổ chức cán bộ, Chánh Văn phòng, thủ trưởng các đơn vị có liên quan và ${named} có tên tại Điều 1 chịu trách nhiệm thi hành Quyết định này.`,
     ],
-    recipients: ["Như Điều 3", "Thường trực Liên minh Hợp tác xã Việt Nam", "Lưu: VT, TCCB"],
+    recipients: [`Như Điều ${lastArticle}`, "Thường trực Liên minh Hợp tác xã Việt Nam", "Lưu: VT, TCCB"],
   };
 };
 
@@ -38,18 +41,23 @@ const kindNames = [
   ["individual", "cá nhân"],
 ] as const;
 
-/** Names amounts only if every awardee's is known, so that nobody appears to receive nothing. */
-const formatPrizeSentence = ({ awardees }: Decision, prizeDong: LegalTerms["prizeDong"]): string => {
-  const amounts = kindNames
-    .filter(([kind]) => awardees.some(({ nominee }) => nominee.kind === kind))
-    .map(([kind, name]) => {
-      const dong = prizeDong[kind];
-      if (dong === undefined) return undefined;
-      return `${formatDong(dong)}${awardees.length > 1 ? ` cho mỗi ${name}` : ""}`;
-    });
+/**
+ * Returns the article on prize money, or none if nobody is paid. It names amounts only if every one
+ * is known, so that nobody appears to receive nothing.
+ */
+function formatPrizeArticles({ awardees }: Decision, { prizeDong, unpaidKinds = [] }: LegalTerms): string[] {
+  const listed = kindNames.filter(([kind]) => awardees.some(({ nominee }) => nominee.kind === kind));
+  const paid = listed.filter(([kind]) => !unpaidKinds.includes(kind));
+  const [first] = paid;
+  if (!first) return [];
+  const amounts = paid.map(([kind, name]) => {
+    const dong = prizeDong[kind];
+    if (dong === undefined) return undefined;
+    return `${formatDong(dong)}${awardees.length > 1 ? ` cho mỗi ${name}` : ""}`;
+  });
   return amounts.includes(undefined)
-    ? `Tiền thưởng kèm theo được trích từ ${fund}.`
-    : `Tiền thưởng kèm theo là ${amounts.join(" và ")}, trích từ ${fund}.`;
-};
+    ? [`Tiền thưởng kèm theo${paid.length < listed.length ? ` cho ${first[1]}` : ""} được trích từ ${fund}.`]
+    : [`Tiền thưởng kèm theo là ${amounts.join(" và ")}, trích từ ${fund}.`];
+}
 
 const formatDong = (dong: number): string => `${String(dong).replace(/\B(?=(?:\d{3})+$)/gu, ".")} đồng`;

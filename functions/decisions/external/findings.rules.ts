@@ -61,7 +61,9 @@ export function hasOtherTerms(
   if (!legalTerms) return false;
   // An approval under data format 7 stored the register's statute, even if the desk had entered a later one.
   return [regulations, []].every((entered) => {
-    const terms = legalTermsOn(award, day, register, entered);
+    const { unpaidKinds, ...current } = legalTermsOn(award, day, register, entered);
+    // An older approval does not say who is unpaid.
+    const terms = { ...current, ...(legalTerms.unpaidKinds && unpaidKinds && { unpaidKinds }) };
     // An amendment prints no prize.
     return canonicalJson(amends ? { ...legalTerms, bases: terms.bases } : terms) !== canonicalJson(legalTerms);
   });

@@ -1,7 +1,7 @@
 import { IllegalMove } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import type { Decision } from "#schemas/decision.ts";
+import type { Decision, IssuedDocument } from "#schemas/decision.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import type { NumberedDecision } from "#schemas/rules/decisions/issued-award.rules.ts";
@@ -71,9 +71,16 @@ export const findEarlierIssue = async (
         signedPlaces: record.awardees.map(({ place = "" }) => place),
         awardees: withSignedNames(decision.awardees, record.awardees),
       }),
+      ...(promisedUnlistedPrize(decision, file.paper) && {
+        legalTerms: decision.legalTerms && { ...decision.legalTerms, unpaidKinds: undefined },
+      }),
       ...(audit?.chain !== undefined && { chainHead: audit.chain }),
     };
     if (findSignedMismatches(issued, { ...file.paper, record }).length === 0) return issued;
   }
   return undefined;
 };
+
+/** An earlier release printed the article on prize money even if the register gave no awardee any. */
+const promisedUnlistedPrize = ({ awardees, legalTerms }: Decision, { articles }: IssuedDocument): boolean =>
+  articles.length > 2 && awardees.every(({ nominee }) => legalTerms?.unpaidKinds?.includes(nominee.kind));

@@ -107,7 +107,7 @@ export const formatNomineeLine = ({
   owner,
 }: Pick<SubmissionDocumentInput, "nomination" | "owner">): string => {
   const { name, position } = nameNominee(nominee, owner);
-  return [name, position, nameWorkplace({ name }, owner), province].filter(Boolean).join(", ");
+  return [name, position, nameWorkplace({ name, position }, owner), province].filter(Boolean).join(", ");
 };
 
 /**

@@ -59,7 +59,7 @@ export const LocatedTable = ({ caption, dossiers, now, isOfOneUnit = false }: Pr
         {dossiers.map((dossier) => {
           const { nomination, unit } = dossier;
           const nominee = nameNominee(printedNominee(nomination), unit);
-          const place = isOfOneUnit ? [] : [nameWorkplace(nominee, unit), nomination.province];
+          const place = isOfOneUnit ? [] : [nameWorkplace({ name: nominee.name }, unit), nomination.province];
           const award = shortAwardName(proposedAward(nomination))[language];
           return (
             <tr>

@@ -1,4 +1,4 @@
-import type { AwardCode, NomineeKind } from "#schemas/catalogue/awards.ts";
+import { type AwardCode, getAward, type NomineeKind } from "#schemas/catalogue/awards.ts";
 import { prizeRoundingDong } from "#schemas/catalogue/prizes.ts";
 import { selectLegalRows } from "#schemas/law/legal-register.rules.ts";
 import type { LegalRegister } from "#schemas/law/legal-register.ts";
@@ -28,7 +28,14 @@ export const lacksConfirmedPrize = (
 ): boolean =>
   nominees.some(
     ({ award, kind }) =>
-      selectLegalRows(register, "multiple").some(
+      !listUnpaidKinds(award, register).includes(kind) && calculatePrize(award, kind, day, register) === undefined,
+  );
+
+/** The kinds of nominee to which no row of the register, confirmed or not, gives money for an award. */
+export const listUnpaidKinds = (award: AwardCode, register: LegalRegister): NomineeKind[] =>
+  getAward(award).for.filter(
+    (kind) =>
+      !selectLegalRows(register, "multiple").some(
         (row) => row.awards.includes(award) && row.tenths[kind] !== undefined,
-      ) && calculatePrize(award, kind, day, register) === undefined,
+      ),
   );

@@ -10,6 +10,7 @@ import { FormField } from "#functions/platform/forms/form.page.tsx";
 import type { FormState } from "#functions/platform/forms/form.rules.ts";
 import { type AwardCode, getAward, shortAwardName } from "#schemas/catalogue/awards.ts";
 import { needsOwnAnswer } from "#schemas/rules/concerns.rules.ts";
+import { namesUnit } from "#schemas/rules/registry/nominee-name.rules.ts";
 import { hasLimitedPlaces } from "#schemas/rules/votes/rounds.rules.ts";
 import type { Candidate } from "#schemas/votes/session.ts";
 import { orderByAward } from "./award-groups.rules.ts";
@@ -139,6 +140,7 @@ const GroupCard = ({ award, nominees, ...props }: GroupProps) => {
       <p class="facts">
         {messages.provinces(new Set(nominees.map(({ province }) => province)).size)}
         {scores.length > 0 && ` · ${messages.scores(Math.min(...scores), Math.max(...scores))}`}
+        {scores.length > 0 && scores.length < nominees.length && ` ${messages.scored(scores.length, nominees.length)}`}
       </p>
       <ConcernRoster
         nominees={roster}
@@ -167,7 +169,9 @@ const hasError = ({ errors }: FormState, { nominationId }: Candidate): boolean =
 const OwnAnswerBadge = () => <span class="tag is-info if-own">{groupMessages[usePageContext().language].hasOwn}</span>;
 
 const listPost = ({ name, position = "", organisationName }: Candidate): string[] =>
-  [position, organisationName].filter((fact) => fact !== "" && fact !== name);
+  [position, namesUnit(position, organisationName) ? "" : organisationName].filter(
+    (fact) => fact !== "" && fact !== name,
+  );
 
 const NomineeFold = ({ isTagged = false, ...props }: NomineeProps & { readonly isTagged?: boolean }) => {
   const { paper, candidate, form } = props;

@@ -14,9 +14,20 @@ export function nameNominee<Named extends Pick<Nominee, "kind" | "name" | "posit
   return position === undefined ? nominee : { ...nominee, position: replaceFormerNames(position, unit) };
 }
 
-/** Returns the unit's name for a person or a team, and nothing for the unit itself. */
-export const nameWorkplace = ({ name }: Pick<Nominee, "name">, unit: NamedUnit | undefined): string | undefined =>
-  unit && normaliseUnitForMatch(name) !== normaliseUnitForMatch(unit.name) ? unit.name : undefined;
+/** Returns the unit's name for a person or a team, unless it is the nominee or the position names it. */
+export const nameWorkplace = (
+  { name, position = "" }: Pick<Nominee, "name" | "position">,
+  unit: NamedUnit | undefined,
+): string | undefined =>
+  unit && normaliseUnitForMatch(name) !== normaliseUnitForMatch(unit.name) && !namesUnit(position, unit.name)
+    ? unit.name
+    : undefined;
+
+/** Whether a text such as `Giám đốc Hợp tác xã Nam Yang` contains a unit's whole name. */
+export function namesUnit(text: string, unitName: string): boolean {
+  const name = normaliseUnitForMatch(unitName);
+  return normaliseUnitForMatch(text).includes(name) && findNames(text, [name]).length > 0;
+}
 
 export function replaceFormerNames(text: string, unit: NamedUnit | undefined): string {
   const found = unit && findFormerName(text, unit);
@@ -24,25 +35,30 @@ export function replaceFormerNames(text: string, unit: NamedUnit | undefined): s
   return text.slice(0, found.start) + unit.name + replaceFormerNames(text.slice(found.start + found.name.length), unit);
 }
 
-/** Finds the first former name as the text spells it. One name may contain another, so the longest counts. */
-export function findFormerName(
-  text: string,
-  { name, calledBefore = [] }: NamedUnit,
-): { readonly name: string; readonly start: number } | undefined {
+type FoundName = { readonly name: string; readonly start: number };
+
+/** Finds the first former name as the text spells it. */
+export function findFormerName(text: string, { name, calledBefore = [] }: NamedUnit): FoundName | undefined {
   const formerNames = calledBefore.map(normaliseUnitForMatch);
   if (!formerNames.some((former) => normaliseUnitForMatch(text).includes(former))) return undefined;
-  const names = [normaliseUnitForMatch(name), ...formerNames];
+  return findNames(text, [normaliseUnitForMatch(name), ...formerNames]).find(
+    (found) => found.name !== name && formerNames.includes(normaliseUnitForMatch(found.name)),
+  );
+}
+
+/** Finds normalised names as the text spells them. One name may contain another, so the longest counts. */
+function findNames(text: string, names: readonly string[]): FoundName[] {
   const words = [...text.matchAll(/[\p{L}\p{M}\d]+|[^\s\p{Pd}]/gu)];
   // "HTX Hòa Bình" and "HTX Hòa 2" are other units than "HTX Hòa".
   const ends = words.map((word) => word.index + word[0].length).filter((end) => !/^ [\p{Lu}\d]/u.test(text.slice(end)));
+  const found: FoundName[] = [];
   let searchedUntil = 0;
   for (const { index: start } of words) {
     if (start < searchedUntil) continue;
     const end = ends.findLast((one) => one > start && names.includes(normaliseUnitForMatch(text.slice(start, one))));
     if (end === undefined) continue;
-    const spelling = text.slice(start, end);
-    if (spelling !== name && formerNames.includes(normaliseUnitForMatch(spelling))) return { name: spelling, start };
+    found.push({ name: text.slice(start, end), start });
     searchedUntil = end;
   }
-  return undefined;
+  return found;
 }

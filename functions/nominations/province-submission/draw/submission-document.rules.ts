@@ -180,7 +180,7 @@ export const buildRow = ({ nominee, award, merit }: Listed, { organisations, all
   const { name, position } = nameNominee(nominee, unit);
   const parts = [
     position,
-    nameWorkplace({ name }, unit),
+    nameWorkplace({ name, position }, unit),
     // The national Alliance proposes units of every province.
     alliance.id === nationalAllianceId
       ? (unit?.place ?? alliance.province)

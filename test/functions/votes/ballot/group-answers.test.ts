@@ -28,6 +28,7 @@ beforeEach(async () => {
       nominee: { kind: "collective", name: `Tổ ${number}`, organisationId: "htx-po-ko" },
       route: [{ name: "council-vote", secondsToAnswer: 86_400 }],
       holder: deskSeat,
+      ...(number === 3 && { appraisedScore: 90 }),
       ...(number === 1 && { against: 1 }),
     });
     if (number !== 2) continue;
@@ -56,6 +57,10 @@ it("preselects nothing, and asks once for the group and once for each nominee se
   expect(html).toContain("Mã hồ sơ 22-0016");
   const untouched = await send({ ...hidden(html), step: "cast" });
   expect([untouched.status, errors(untouched.html)]).toEqual([422, [choice(1), choice(2), group]]);
+});
+
+it("says how few of a list have a score", async () => {
+  expect((await send()).text).toContain("Điểm 90 (chỉ 1 trong 14 đối tượng có điểm)");
 });
 
 it("counts group answers like single ones, and shows the exception first", async () => {
