@@ -17,6 +17,8 @@ import { PendingUploads } from "../documents/pending/pending-uploads.page.tsx";
 import { RefusalNotice } from "../documents/slot-files.page.tsx";
 import type { SlotEntry } from "../dossier/checklist.rules.ts";
 import { dossierMessages } from "../dossier/dossier.messages.ts";
+import type { NominationObstacle } from "../eligibility/eligibility.rules.ts";
+import { formatObstacle } from "../eligibility/start.messages.ts";
 import { ListMembers } from "../list/list-members.page.tsx";
 import { InformNominee } from "../submit/inform-nominee.page.tsx";
 import { submitMessages } from "../submit/submit.messages.ts";
@@ -37,6 +39,8 @@ type Props = {
   readonly press?: PressNotice;
   /** The page asks whether to discard the list. */
   readonly isDiscarding?: boolean;
+  /** What would stop another list in place of a discarded one. */
+  readonly obstacles?: readonly NominationObstacle[];
   /** The nominations created from the list; absent before they are drafted. */
   readonly created?: readonly Nomination[];
   /** The list is no longer valid, because something changed after it was checked. */
@@ -160,8 +164,9 @@ const CreatedNominationsPage = (props: CreatedProps) => {
   );
 };
 
-const DiscardPage = ({ list, target, created, over }: CreatedProps) => {
-  const { discard, again } = bySheetMessages[usePageContext().language];
+const DiscardPage = ({ list, target, created, over, obstacles = [] }: CreatedProps) => {
+  const { language } = usePageContext();
+  const { discard, again } = bySheetMessages[language];
   const listUrl = routes.peopleList(list.id);
   const isDone = list.state === "discarded";
   const title = isDone ? discard.done : discard.act;
@@ -174,11 +179,20 @@ const DiscardPage = ({ list, target, created, over }: CreatedProps) => {
         caption={over}
         lead={isDone ? discard.result(withdrawn, open) : discard.next(created.length)}
       />
-      {isDone ? (
+      {obstacles.length > 0 && (
+        <Notice kind="warning" title={discard.noOther}>
+          {obstacles.map((obstacle) => (
+            <p>{formatObstacle(obstacle, language)}</p>
+          ))}
+          {!isDone && <p>{discard.noOtherNext}</p>}
+        </Notice>
+      )}
+      {isDone && obstacles.length === 0 && (
         <p>
           <ButtonLink href={newListUrl(target)}>{again}</ButtonLink>
         </p>
-      ) : (
+      )}
+      {!isDone && (
         <ConfirmStep
           action={listUrl}
           kind="danger"

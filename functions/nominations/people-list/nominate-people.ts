@@ -57,10 +57,11 @@ export async function nominatePeople(deps: PageDeps, request: SignedInRequest<{ 
     submitUrl: routes.peopleList(list.id),
   };
   const isDiscarding = query.has("discard");
+  const obstacles = isDiscarding || list.state === "discarded" ? await loadPeopleListObstacles(deps, target) : [];
   return htmlReply(
     pageContext,
     NominatePeoplePage,
-    { ...pageProps, list: processed, created, press, isDiscarding },
+    { ...pageProps, list: processed, created, press, isDiscarding, obstacles },
     status,
   );
 }

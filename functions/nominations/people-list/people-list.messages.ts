@@ -107,6 +107,8 @@ export const bySheetMessages = defineMessages({
       act: "Hủy cả danh sách",
       next: (count: number) =>
         `Danh sách có ${count} người. Hồ sơ chưa nộp hoặc còn ở bước thẩm định đầu sẽ được rút, và không khôi phục được. Hồ sơ đã nộp riêng, đã qua bước đó hoặc đang tạm dừng được giữ nguyên.`,
+      noOther: "Không gửi được danh sách khác thay cho danh sách này",
+      noOtherNext: "Nếu chỉ cần bỏ vài người, xin giữ danh sách và bấm vào tên từng người để rút riêng.",
       back: "Giữ danh sách",
       done: "Đã hủy danh sách",
       result: (withdrawn: number, open: number) =>
@@ -171,6 +173,8 @@ export const bySheetMessages = defineMessages({
       act: "Discard the whole list",
       next: (count) =>
         `People on the list: ${count}. Drafts and dossiers at their first review are withdrawn for good. Those that were submitted separately, have gone further or are on hold stay.`,
+      noOther: "No other list can be sent in place of this one",
+      noOtherNext: "To remove only some people, keep the list, and select each name to withdraw it.",
       back: "Keep the list",
       done: "The list was discarded",
       result: (withdrawn, open) =>

@@ -48,6 +48,19 @@ it("asks first, and changes nothing until then", async () => {
   expect([page.hidden("action"), await listStates()]).toEqual(["discard", ["draft", "draft"]]);
 });
 
+it("says first that no other list can be sent after the last day, and offers none afterwards", async () => {
+  const path = await createDrafts();
+  const asked = { path, params: { list: path.split("/").at(-1) ?? "" }, query: new URLSearchParams("discard") };
+  const ask = async () => parsePage(await nominatePeople(deps, aSignedInRequest(signedInAs("hoa"), asked))).text;
+  expect(await ask()).not.toContain("Không gửi được danh sách khác");
+  deps.setNow("2023-01-02T03:00:00.000Z");
+  expect(await ask()).toContain("Không gửi được danh sách khác");
+  await lists.request("hoa", path, discard);
+  const { text, links } = await lists.request("hoa", path);
+  expect(text).toContain("Đã rút 2 hồ sơ");
+  expect(links.filter(({ href }) => href.includes("season="))).toEqual([]);
+});
+
 it("is refused to another unit", async () => {
   await expect(lists.request("khac", await createDrafts(), discard)).rejects.toMatchObject({ name: "NotFound" });
   expect(await listStates()).toEqual(["draft", "draft"]);
