@@ -4,7 +4,7 @@ import { buildChecklist, textEditedAt } from "#functions/nominations/dossier/che
 import { isEditable } from "#functions/nominations/dossier/editing.rules.ts";
 import { loadReadableNomination } from "#functions/nominations/dossier/find-nomination.ts";
 import { extractAnsweredObjections } from "#functions/nominations/dossier/objections.rules.ts";
-import { unitObstacles } from "#functions/nominations/eligibility/eligibility.rules.ts";
+import { offersAward, unitObstacles } from "#functions/nominations/eligibility/eligibility.rules.ts";
 import { extractConsultations } from "#functions/nominations/questions/offices.rules.ts";
 import { extractQuestions } from "#functions/nominations/questions/questions.rules.ts";
 import { loadScoringScale } from "#functions/nominations/scores/scoring-scale.ts";
@@ -100,7 +100,9 @@ export async function loadStatusOf(
   return {
     nomination,
     season,
-    hasMissedSeason: isSeasonClosed && !(press?.counts && toLocalDate(press.pressedAt) <= season.closes),
+    hasMissedSeason:
+      (state === "draft" && !offersAward(season, award)) ||
+      (isSeasonClosed && !(press?.counts && toLocalDate(press.pressedAt) <= season.closes)),
     press: press && {
       status: press,
       isSeasonClosed,

@@ -7,6 +7,14 @@ export const missedSeasonMessages = defineMessages({
     next: "Đợt xét không nhận hồ sơ nữa. Hồ sơ vẫn được lưu; nếu Ban Tổ chức cán bộ gia hạn đợt xét, ông/bà nộp được ngay.",
     nextInProvince:
       "Đợt xét không nhận hồ sơ nữa. Hồ sơ vẫn được lưu; nếu Liên minh HTX tỉnh gia hạn đợt xét, ông/bà nộp được ngay.",
+    unoffered: {
+      title: "Đợt xét không còn xét hình thức khen thưởng này",
+      next: "Hồ sơ vẫn được lưu, và nộp được ngay nếu đợt xét nhận lại hình thức này. Nếu không cần nữa, ông/bà có thể bỏ hồ sơ.",
+    },
+    removed: {
+      title: "Đợt xét này đã được xóa",
+      next: "Hồ sơ vẫn được lưu để ông/bà chép nội dung sang đợt xét khác. Nếu không cần nữa, ông/bà có thể bỏ hồ sơ.",
+    },
     unitEnded: "Hồ sơ này không nộp được nữa",
   },
   en: {
@@ -14,6 +22,14 @@ export const missedSeasonMessages = defineMessages({
     next: "The season no longer accepts dossiers. This one stays saved, and you can submit it if the desk extends the season.",
     nextInProvince:
       "The season no longer accepts dossiers. This one stays saved, and you can submit it if the provincial alliance extends the season.",
+    unoffered: {
+      title: "The season no longer offers this award",
+      next: "The draft stays saved, and you can submit it if the season offers the award again. You may also discard it.",
+    },
+    removed: {
+      title: "This season was removed",
+      next: "The draft stays saved, so that you can copy its text into another season. You may also discard it.",
+    },
     unitEnded: "This dossier can no longer be submitted",
   },
 });

@@ -1,6 +1,7 @@
 import { awardeeMessages } from "#functions/decisions/awardees/awardees.messages.ts";
 import { isOpenPoint } from "#functions/nominations/dossier/checklist.rules.ts";
 import { amendmentMessages, nominationMessages } from "#functions/nominations/dossier/nomination.messages.ts";
+import { offersAward } from "#functions/nominations/eligibility/eligibility.rules.ts";
 import { freezeMessages } from "#functions/nominations/eligibility/freeze.messages.ts";
 import { isFrozen } from "#functions/nominations/eligibility/freeze.rules.ts";
 import { formatObstacle } from "#functions/nominations/eligibility/start.messages.ts";
@@ -57,9 +58,17 @@ export const ActionNotice = ({ notice }: NominationView) => {
   );
 };
 
-export const MissedSeasonNotice = ({ season }: NominationView) => {
+export const MissedSeasonNotice = ({ season, nomination }: NominationView) => {
   const { language } = usePageContext();
-  const { title, next, nextInProvince } = missedSeasonMessages[language];
+  const { title, next, nextInProvince, unoffered, removed } = missedSeasonMessages[language];
+  if (!offersAward(season, nomination.award)) {
+    const cause = season.removed ? removed : unoffered;
+    return (
+      <Notice kind="warning" title={cause.title}>
+        <p>{cause.next}</p>
+      </Notice>
+    );
+  }
   return (
     <Notice kind="warning" title={title(formatLongDate(season.closes, language))}>
       <p>{season.allianceId === undefined ? next : nextInProvince}</p>

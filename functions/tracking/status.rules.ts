@@ -24,6 +24,7 @@ export type NominationStatus = {
   readonly nomination: Nomination;
   readonly season: Season;
   /** It is a draft, and its season no longer accepts dossiers. */
+  /** The season no longer takes this draft: it has closed, or dropped the award. */
   readonly hasMissedSeason: boolean;
   readonly press: PressNotice | undefined;
   readonly owner: Organisation;

@@ -129,3 +129,6 @@ const findMissingYears = (
     .toSorted((a, b) => a.length - b.length);
   return fewest.length === 0 ? [] : [{ kind: "years-missing", award, years: fewest }];
 };
+
+export const offersAward = ({ awards, removed }: Pick<Season, "awards" | "removed">, award: string): boolean =>
+  !removed && awards.includes(award);

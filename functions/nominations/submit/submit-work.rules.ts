@@ -8,6 +8,7 @@ import { addSeconds } from "#schemas/values/dates.ts";
 import { deskSeat, type Obligation } from "#schemas/work/obligation.ts";
 import type { DossierRecord } from "#schemas/work/work-records.ts";
 import { aboutNomination, aboutStage, askAuthors, hasOwnerEnded } from "../dossier/dossier-work.rules.ts";
+import { offersAward } from "../eligibility/eligibility.rules.ts";
 import { findGraceEnd } from "./timely-press.rules.ts";
 
 /** How long a draft that missed its season stays listed, since the desk may extend the season. */
@@ -47,6 +48,7 @@ export function draftWork(
   const { nomination, season, wasFinished } = dossier;
   if (nomination.state !== "draft" || !season || hasOwnerEnded(dossier, now)) return [];
   if (isWaiting(nomination.press)) return [pendingSubmissionWork(nomination)];
+  if (!offersAward(season, nomination.award)) return [];
   const deadline = draftDeadline(nomination, season, now);
   if (addSeconds(deadline.due, missedDraftDays * 86_400) < now) return [];
   const draft = { ...aboutNomination(nomination), deadline, digest: "never" } as const;

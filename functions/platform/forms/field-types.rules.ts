@@ -5,7 +5,7 @@ export type FieldTexts = {
   readonly hint?: string | undefined;
   /** The heading above the field, where several fields have the same label. */
   readonly section?: string;
-  /** Replaces the default messages for missing, invalid and out-of-range input. */
+  /** Replaces the default messages for missing, invalid and out-of-range input, but not for an impossible date. */
   readonly error?: string | undefined;
 };
 

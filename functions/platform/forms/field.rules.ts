@@ -124,7 +124,7 @@ const date = (
     const { label, error, min, max } = options;
     const messages = formMessages[language];
     const reading = readDate(text);
-    if (reading.kind !== "value") return explainReading(reading, text, language, error ?? messages.date(label));
+    if (reading.kind !== "value") return explainReading(reading, text, language, messages.date(label));
     const { value } = reading;
     if (min !== undefined && value < min)
       return { error: error ?? messages.notBefore(label, formatLongDate(min, language)) };

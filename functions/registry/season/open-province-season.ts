@@ -10,6 +10,7 @@ import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { assertUnchanged } from "../assert-unchanged.ts";
+import { questionFarDay } from "./far-day.rules.ts";
 import { ProvinceSeasonsPage, provinceSeasonsPath } from "./province-season.page.tsx";
 import { checkPlaces, provinceSeasonForm, suggestSeason, toProvinceSeason } from "./province-season.rules.ts";
 import { findSeasonId } from "./season-id.ts";
@@ -38,6 +39,8 @@ export function openProvinceSeason(deps: DepsFrom<typeof dependencies>, request:
       defaults: suggestSeason(alliance, seasons[0], today),
       render: (form) => ProvinceSeasonsPage({ alliance, seasons, hasCurrent, said: query.get("said"), form }),
       save: async (values) => {
+        const farDay = questionFarDay(language, values, request.form);
+        if (farDay !== undefined) return { errors: { closes: farDay } };
         const named = seasons.map(({ id, name }) => ({ id, name: `${allianceId} ${name}` }));
         const id = await findSeasonId(deps, `${allianceId} ${values.name}`, named);
         const season = toProvinceSeason(values, { id, allianceId });

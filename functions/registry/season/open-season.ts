@@ -11,6 +11,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { assertUnchanged } from "../assert-unchanged.ts";
+import { questionFarDay } from "./far-day.rules.ts";
 import { findPledgeWarning, isWarningUnseen, withRegisteredCampaign } from "./pledge-warning.rules.ts";
 import { findSeasonId } from "./season-id.ts";
 import { seasonMessages } from "./season.messages.ts";
@@ -51,6 +52,8 @@ export function openSeason(deps: DepsFrom<typeof dependencies>, request: Authori
           form: state,
         }),
       save: async (values) => {
+        const farDay = questionFarDay(pageContext.language, values, form);
+        if (farDay !== undefined) return { errors: { closes: farDay } };
         const campaign = getChosenCampaign(values, campaigns);
         if (isWarningUnseen(findPledgeWarning(form, campaignYears), form))
           return { errors: { pledge: errors.warning } };

@@ -10,6 +10,7 @@ import type { Organisation, Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import { blocMessages } from "../blocs/blocs.messages.ts";
+import { DayAskedField } from "./far-day.page.tsx";
 import { provinceSeasonMessages } from "./province-season.messages.ts";
 import { seasonMessages } from "./season.messages.ts";
 
@@ -32,6 +33,7 @@ export const ProvinceSeasonsPage = (props: ListProps) => {
   const fields = (
     <ConfirmStep draftChoices action={provinceSeasonsPath(alliance.id)} submitLabel={seasonMessages[language].act}>
       <FormFields form={form} />
+      <DayAskedField form={form} />
     </ConfirmStep>
   );
   return (

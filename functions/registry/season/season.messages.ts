@@ -40,18 +40,21 @@ export const seasonMessages = defineMessages({
       elsewhere: (name: string) =>
         `Các đơn vị đăng ký năm này ở “${name}”. Xin chọn phong trào đó nếu muốn kiểm tra giao ước.`,
     },
+    logged: { campaign: "Phong trào thi đua", empty: "để trống" },
     edit: {
       title: "Sửa đợt xét",
       lead: "Hồ sơ đã nộp được giữ nguyên. Loại đợt xét và năm không sửa được.",
+      datesOnly: "Đây là đợt xét riêng của một tỉnh, nên ông/bà chỉ sửa được ngày nhận hồ sơ.",
       reason: "Lý do",
       reasonHint: "Ví dụ: gia hạn theo đề nghị của các đơn vị. Lý do được ghi vào nhật ký.",
-      consequence:
-        "Nếu đổi ngày cuối cùng, người thẩm định của tỉnh và đơn vị đang soạn hồ sơ được báo qua thư. Nếu bỏ một hình thức khen thưởng, hồ sơ đang soạn cho hình thức đó bị rút.",
+      emailed: "Nếu đổi ngày cuối cùng, người thẩm định của tỉnh và đơn vị đang soạn hồ sơ được báo qua thư.",
+      draftsKept:
+        "Nếu bỏ một hình thức khen thưởng, hồ sơ đang soạn cho hình thức đó vẫn được lưu, nhưng chỉ nộp được khi chọn lại hình thức đó.",
       act: "Lưu thay đổi",
     },
     remove: {
       title: "Xóa đợt xét",
-      consequence: "Chỉ xóa được khi chưa có hồ sơ nào nộp. Hồ sơ đang soạn bị rút, và đơn vị được báo qua thư.",
+      consequence: "Chỉ xóa được khi chưa có hồ sơ nào nộp. Hồ sơ đang soạn vẫn được lưu, nhưng không nộp được nữa.",
       consent: "Tôi muốn xóa đợt xét này và hiểu rằng không khôi phục được",
       done: "Đã xóa đợt xét",
     },
@@ -68,6 +71,8 @@ export const seasonMessages = defineMessages({
       flags: "Ghi số cờ, từ 1 đến 50",
       published: "Ghi số ngày, từ 1 đến 30, hoặc để trống",
       taken: "Đã có đợt xét tên này; hãy đặt tên khác",
+      far: (day: string, year: number) =>
+        `Ngày ${day} cách năm công tác ${year} hơn một năm. Xin xem lại; nếu đúng như vậy, bấm nút lần nữa`,
       past: "Chọn ngày từ hôm nay trở đi",
       reason: "Ghi lý do, từ 5 đến 500 ký tự",
       warning:
@@ -113,19 +118,20 @@ export const seasonMessages = defineMessages({
       elsewhere: (name: string) =>
         `That year’s units register under “${name}”. Choose it to have their pledges checked.`,
     },
+    logged: { campaign: "Campaign", empty: "empty" },
     edit: {
       title: "Edit the season",
       lead: "Submitted dossiers are kept. The kind and the year cannot change.",
+      datesOnly: "This is a province’s own season, so you can change only its dates.",
       reason: "Reason",
       reasonHint: "For example: more time, as the units requested. This is recorded in the log.",
-      consequence:
-        "A new last day is emailed to the provinces’ reviewers and to units with drafts. Removing an award withdraws the drafts for it.",
+      emailed: "A new last day is emailed to the provinces’ reviewers and to units with drafts.",
+      draftsKept: "Drafts for a removed award are kept, and can be submitted once it is ticked again.",
       act: "Save the changes",
     },
     remove: {
       title: "Remove the season",
-      consequence:
-        "This is possible only while nothing is submitted. Drafts are withdrawn, and their units are emailed.",
+      consequence: "This is possible only while nothing is submitted. Drafts are kept, but can no longer be submitted.",
       consent: "I want to remove this season, and understand that it cannot be restored",
       done: "The season was removed",
     },
@@ -142,6 +148,8 @@ export const seasonMessages = defineMessages({
       flags: "Enter the number of flags, from 1 to 50",
       published: "Enter the number of days, from 1 to 30, or leave it empty",
       taken: "A season with this name already exists; choose another name",
+      far: (day, year) =>
+        `${day} is more than a year after the end of ${year}. Check it; if it is right, press the button again`,
       past: "Choose today or a later day",
       reason: "Enter a reason of 5 to 500 characters",
       warning:

@@ -7,6 +7,7 @@ import type { StateOf } from "#functions/platform/forms/form.rules.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { DayAskedField } from "./far-day.page.tsx";
 import { PledgeWarningNotice } from "./pledge-warning.page.tsx";
 import type { PledgeWarning } from "./pledge-warning.rules.ts";
 import { seasonMessages } from "./season.messages.ts";
@@ -39,6 +40,7 @@ export const SeasonPage = ({ isFirst, template, warning, form }: Props) => {
         back={{ href: routes.registrySubject("seasons"), label: messages.back }}
       >
         <FormFields form={form} names={["kind", "name", "year", "opens", "closes"]} />
+        <DayAskedField form={form} />
         <ChooseCampaign form={form} />
         <FormFields form={form} names={["awards", "flags", "published", "pledge"]} />
         <PledgeWarningNotice warning={warning} />

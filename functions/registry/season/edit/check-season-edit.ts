@@ -1,3 +1,4 @@
+import { offersAward } from "#functions/nominations/eligibility/eligibility.rules.ts";
 import { listOwnSubmissions } from "#functions/nominations/province-submission/sender.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { countTakenPlaces } from "#functions/votes/session/places.rules.ts";
@@ -9,7 +10,6 @@ import type { Season } from "#schemas/registry/registry.ts";
 import { mayBeSameSpelling } from "#schemas/values/normalise-text.ts";
 import { checkPlaces } from "../province-season.rules.ts";
 import { seasonMessages } from "../season.messages.ts";
-import { isOffered } from "./edit-season.rules.ts";
 
 type CheckDeps = Pick<Deps, "clock" | "nominations" | "registry" | "sessions" | "submissions">;
 
@@ -34,7 +34,7 @@ export async function checkSeasonEdit(deps: CheckDeps, edit: SeasonEdit): Promis
 export async function checkDroppedAwards(deps: CheckDeps, edit: SeasonEdit): Promise<Errors | undefined> {
   const { nominations } = deps;
   const { before, after, language } = edit;
-  const isDropped = (award: string) => isOffered(before, award) && !isOffered(after, award);
+  const isDropped = (award: string) => offersAward(before, award) && !offersAward(after, award);
   if (!before.awards.some(isDropped)) return undefined;
   // Read first, because a submission replaces its waiting row with a reported one.
   const waiting = (await nominations.listWaitingSubmissions()).filter(
@@ -59,7 +59,10 @@ async function checkChangedPlaces(
 ): Promise<Errors | undefined> {
   const { flagsPerCluster, meritsPerCluster = 0, allianceId } = after;
   const clusters = await deps.registry.listClusters(after.year, allianceId);
-  const tooMany = allianceId === undefined || after.removed ? undefined : checkPlaces(language, after, clusters);
+  // Blocs may have shrunk since the season opened, which must not stop a change of its dates.
+  const places = (season: Season) => [season.flagsPerCluster, season.meritsPerCluster, ...season.awards].join();
+  const isChecked = allianceId !== undefined && places(after) !== places(before);
+  const tooMany = isChecked ? checkPlaces(language, after, clusters) : undefined;
   if (tooMany !== undefined) return { flags: tooMany };
   const hasFewerFlags = flagsPerCluster < before.flagsPerCluster;
   const hasFewerMerits = meritsPerCluster < (before.meritsPerCluster ?? 0);

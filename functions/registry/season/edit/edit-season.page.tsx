@@ -8,6 +8,7 @@ import type { FormState } from "#functions/platform/forms/form.rules.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { DayAskedField } from "../far-day.page.tsx";
 import { PledgeWarningNotice } from "../pledge-warning.page.tsx";
 import type { PledgeWarning } from "../pledge-warning.rules.ts";
 import { provinceSeasonMessages } from "../province-season.messages.ts";
@@ -19,35 +20,40 @@ type Props = {
   readonly form: FormState;
   readonly removal: FormState;
   readonly warning: PledgeWarning | undefined;
+  readonly isDatesOnly: boolean;
 };
 
-export const EditSeasonPage = ({ season: { allianceId, name }, form, removal, warning }: Props) => {
+export const EditSeasonPage = ({ season: { allianceId, name }, form, removal, warning, isDatesOnly }: Props) => {
   const pageContext = usePageContext();
   const { edit, remove, ...messages } = seasonMessages[pageContext.language];
   const action = pagePathname(pageContext);
   const isRemoving = removal.errors.length > 0;
   const back =
-    allianceId === undefined
+    allianceId === undefined || isDatesOnly
       ? { href: routes.registrySubject("seasons"), label: messages.back }
       : { href: provinceSeasonsPath(allianceId), label: provinceSeasonMessages[pageContext.language].back };
   return (
     <Layout title={edit.title}>
       <FormProblems form={isRemoving ? removal : form} />
-      <PageHead title={edit.title} caption={name} lead={edit.lead} />
+      <PageHead title={edit.title} caption={name} lead={isDatesOnly ? edit.datesOnly : edit.lead} />
       <ConfirmStep form={form} action={action} submitLabel={edit.act} back={back}>
         <FormFields form={form} names={["name", "opens", "closes"]} />
+        <DayAskedField form={form} />
         <ChooseCampaign form={form} />
         <FormFields form={form} names={["awards", "flags", "merits", "published", "pledge"]} />
         <PledgeWarningNotice warning={warning} />
         <FormFields form={form} names={["reason"]} />
-        <p>{edit.consequence}</p>
+        <p>{edit.emailed}</p>
+        {!isDatesOnly && <p>{edit.draftsKept}</p>}
       </ConfirmStep>
-      <Fold title={remove.title} open={isRemoving}>
-        <ConfirmStep action={action} values={{ action: "remove" }} kind="secondary" submitLabel={remove.title}>
-          <p>{remove.consequence}</p>
-          <FormFields form={removal} />
-        </ConfirmStep>
-      </Fold>
+      {!isDatesOnly && (
+        <Fold title={remove.title} open={isRemoving}>
+          <ConfirmStep action={action} values={{ action: "remove" }} kind="secondary" submitLabel={remove.title}>
+            <p>{remove.consequence}</p>
+            <FormFields form={removal} />
+          </ConfirmStep>
+        </Fold>
+      )}
     </Layout>
   );
 };

@@ -25,6 +25,7 @@ export const editSeasonForm = (
   season: Season,
   campaigns: readonly Campaign[],
   today: LocalDate,
+  isDatesOnly: boolean,
 ) => {
   const { errors, edit } = seasonMessages[language];
   const { allianceId, year } = season;
@@ -35,24 +36,24 @@ export const editSeasonForm = (
   return defineForm(
     language,
     {
-      name,
+      name: field.when(!isDatesOnly, name),
       opens: field.when(season.opens > today, opens),
       closes,
       campaign: field.when(isNational, campaign),
       ...newCampaign,
-      awards: awardsField(language, allianceId),
-      flags: flagsField(language, allianceId),
-      merits: field.when(!isNational, meritsField(language)),
+      awards: field.when(!isDatesOnly, awardsField(language, allianceId)),
+      flags: field.when(!isDatesOnly, flagsField(language, allianceId)),
+      merits: field.when(!isNational && !isDatesOnly, meritsField(language)),
       published: field.when(isNational, publicationDaysField(language)),
       pledge: field.when(isNational, pledgeField(language)),
-      reason: isNational ? reason : field.optional(reason),
+      reason: isNational || isDatesOnly ? reason : field.optional(reason),
     },
     (values) => {
       const { closes: last = season.closes } = values;
       const isPast = last < today && last !== season.closes;
       return {
         ...checkNewCampaign(language, values, campaigns),
-        ...checkSeason(language, { ...values, year }),
+        ...checkSeason(language, { ...values, name: values.name ?? season.name, year }),
         closes: isPast ? errors.past : last < (values.opens ?? season.opens) && errors.order,
       };
     },
@@ -73,28 +74,30 @@ export function withStoredFields(posted: URLSearchParams, stored: FieldInput): U
 }
 
 export function toEditedSeason(
-  { daysPublished: _days, meritsPerCluster: _merits, requiresPledge: _pledge, ...season }: Season,
-  { name, opens = season.opens, closes, awards, flags, merits = 0, published, pledge }: ValuesOf<typeof editSeasonForm>,
+  before: Season,
+  values: ValuesOf<typeof editSeasonForm>,
   campaign: Campaign | undefined,
   now: Instant,
 ): Season {
+  const { name, opens = before.opens, closes, awards, flags, merits = 0, published, pledge } = values;
+  const isRescheduled = closes !== before.closes && before.opens <= toLocalDate(now);
+  const dates = { opens, closes, ...(isRescheduled && { rescheduledAt: now }) };
+  // The desk's form for a province's season has only the dates.
+  if (name === undefined || awards === undefined || flags === undefined) return { ...before, ...dates };
+  const { daysPublished: _days, meritsPerCluster: _merits, requiresPledge: _pledge, ...season } = before;
   const ticked: readonly string[] = awards;
   return {
     ...season,
+    ...dates,
     name,
-    opens,
-    closes,
     awards: [...new Set([...season.awards.filter((code) => ticked.includes(code)), ...ticked])],
     flagsPerCluster: flags,
     ...(campaign && { campaignId: campaign.id }),
     ...(merits > 0 && { meritsPerCluster: merits }),
     ...(published !== undefined && { daysPublished: published }),
     ...(pledge === "optional" && { requiresPledge: false }),
-    ...(closes !== season.closes && season.opens <= toLocalDate(now) && { rescheduledAt: now }),
   };
 }
 
 export const removalForm = (language: Language) =>
   defineForm(language, { consent: field.consent({ label: seasonMessages[language].remove.consent }) });
-
-export const isOffered = ({ awards, removed }: Season, award: string): boolean => !removed && awards.includes(award);

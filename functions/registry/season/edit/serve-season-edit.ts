@@ -13,6 +13,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { addSeconds, toLocalDate } from "#schemas/values/dates.ts";
 import { assertUnchanged } from "../../assert-unchanged.ts";
+import { questionFarDay } from "../far-day.rules.ts";
 import { findPledgeWarning, isWarningUnseen } from "../pledge-warning.rules.ts";
 import { provinceSeasonsPath } from "../province-season.page.tsx";
 import { seasonMessages } from "../season.messages.ts";
@@ -20,7 +21,8 @@ import { listCampaignsToSave, pledgeSetting, seasonLogFacts } from "../season.ru
 import { checkDroppedAwards, checkSeasonEdit, type SeasonEdit } from "./check-season-edit.ts";
 import { EditSeasonPage } from "./edit-season.page.tsx";
 import { editSeasonForm, removalForm, toEditedSeason, toEditInput, withStoredFields } from "./edit-season.rules.ts";
-import { announceLastDay, withdrawUnofferedDrafts } from "./season-drafts.ts";
+import { announceLastDay } from "./season-drafts.ts";
+import { seasonChangeFacts } from "./season-log.rules.ts";
 
 export const editDependencies = [
   providers.clock,
@@ -39,7 +41,10 @@ type EditRequest = AuthorisedRequest<{ season: string }>;
 /** A form that is sent again within this time completes the emails about a new last day. */
 const resendSeconds = 600;
 
-/** Corrects or removes a season: a national one for the desk, a province's for its reviewer. */
+/**
+ * Corrects or removes a season: a national one for the desk, a province's for its reviewer. The desk may
+ * also change a province's dates.
+ */
 export const serveSeasonEdit = (deps: EditDeps, request: EditRequest): Promise<Reply> =>
   retryOnConflict(() => serveEditForms(deps, request));
 
@@ -49,19 +54,21 @@ async function serveEditForms(deps: EditDeps, request: EditRequest): Promise<Rep
   const { language } = pageContext;
   const before = await registry.findSeason(params.season);
   const isNational = before?.allianceId === undefined;
-  const seat = isNational ? findDeskSeat(viewer) : findViewerSeat(viewer, ["reviewer"], before.allianceId);
+  const reviewerSeat = isNational ? undefined : findViewerSeat(viewer, ["reviewer"], before.allianceId);
+  const seat = reviewerSeat ?? findDeskSeat(viewer);
+  const isDatesOnly = !isNational && !reviewerSeat;
   const isRemoval = request.method === "POST" && form.get("action") === "remove";
-  if (!before || !seat || (before.removed && !isRemoval))
+  if (!before || !seat || (isRemoval ? isDatesOnly : before.removed))
     throw new NotFound("The season was not found among those that the viewer runs");
   const [seasons, years] = isNational
     ? await Promise.all([registry.listSeasons(), registry.listCampaignYears()])
     : [[], []];
   const campaigns = await registry.findCampaignsForSeasons([before, ...seasons, ...years]);
-  const definition = editSeasonForm(language, before, campaigns, toLocalDate(clock.now()));
+  const definition = editSeasonForm(language, before, campaigns, toLocalDate(clock.now()), isDatesOnly);
   const stored = toEditInput(before);
   const render = (state: FormState, removal: FormState = removalForm(language).blank()) => {
     const warning = isNational ? findPledgeWarning(state.input, years, before) : undefined;
-    return EditSeasonPage({ season: before, form: state, removal, warning });
+    return EditSeasonPage({ season: before, form: state, removal, warning, isDatesOnly });
   };
   if (isRemoval)
     return serveForm(request, {
@@ -70,7 +77,7 @@ async function serveEditForms(deps: EditDeps, request: EditRequest): Promise<Rep
       save: async () => {
         const after = { ...before, removed: true } as const;
         const errors = await saveSeasonEdit(deps, { before, after, language }, { seat });
-        return errors ? { errors: { consent: errors.awards }, status: 409 } : savedPath(before, after);
+        return errors ? { errors: { consent: errors.awards }, status: 409 } : savedPath(before, after, seat);
       },
     });
   return serveForm(
@@ -80,6 +87,8 @@ async function serveEditForms(deps: EditDeps, request: EditRequest): Promise<Rep
       stored,
       render,
       save: async (values, { input }) => {
+        const farDay = questionFarDay(language, { year: before.year, closes: values.closes }, input);
+        if (farDay !== undefined && values.closes !== before.closes) return { errors: { closes: farDay } };
         if (isNational && isWarningUnseen(findPledgeWarning(input, years, before), input))
           return { errors: { pledge: seasonMessages[language].errors.warning } };
         const campaign = resolveCampaign(values, campaigns);
@@ -88,9 +97,10 @@ async function serveEditForms(deps: EditDeps, request: EditRequest): Promise<Rep
           seat,
           reason: values.reason,
           campaigns: campaign && listCampaignsToSave(after, campaign, campaigns),
+          known: campaigns,
         };
         const errors = await saveSeasonEdit(deps, { before, after, language }, context);
-        return errors ? { errors } : savedPath(before, after);
+        return errors ? { errors } : savedPath(before, after, seat);
       },
     },
   );
@@ -100,10 +110,16 @@ type EditContext = {
   readonly seat: PersonRole;
   readonly reason?: string | undefined;
   readonly campaigns?: Campaign[] | undefined;
+  /** The stored campaigns, whose names the log quotes. */
+  readonly known?: readonly Campaign[];
 };
 
 /** Returns the errors of an edit that is refused. A repeat writes nothing, but completes the follow-up. */
-async function saveSeasonEdit(deps: EditDeps, edit: SeasonEdit, { seat, reason, campaigns = [] }: EditContext) {
+async function saveSeasonEdit(
+  deps: EditDeps,
+  edit: SeasonEdit,
+  { seat, reason, campaigns = [], known = [] }: EditContext,
+) {
   const { before, after } = edit;
   const actor = actorFromSeat(seat);
   const save = (from: Season, to: Season) =>
@@ -115,7 +131,7 @@ async function saveSeasonEdit(deps: EditDeps, edit: SeasonEdit, { seat, reason, 
         facts: {
           ...seasonLogFacts(to),
           ...(reason !== undefined && { reason }),
-          ...(pledgeSetting(to) !== pledgeSetting(from) && { pledge: pledgeSetting(to) }),
+          ...seasonChangeFacts(from, to, [...known, ...campaigns]),
         },
         precondition: assertUnchanged(from, () => deps.registry.findSeason(from.id)),
       },
@@ -125,7 +141,6 @@ async function saveSeasonEdit(deps: EditDeps, edit: SeasonEdit, { seat, reason, 
     if (errors) return errors;
     await save(before, after);
   }
-  await withdrawUnofferedDrafts(deps, after, actor);
   // Only now can no draft be submitted any more. One that was submitted meanwhile keeps its season.
   const overtaken = await checkDroppedAwards(deps, edit);
   if (overtaken) await save(after, before);
@@ -136,9 +151,10 @@ async function saveSeasonEdit(deps: EditDeps, edit: SeasonEdit, { seat, reason, 
 
 const pledgeNotices = { optional: "pledgeOptional", required: "pledgeRequired" } as const;
 
-function savedPath(before: Season, after: Season): string {
+function savedPath(before: Season, after: Season, { role }: PersonRole): string {
   const { allianceId, removed, year } = after;
-  if (allianceId !== undefined) return `${provinceSeasonsPath(allianceId)}&said=${removed ? "removed" : "saved"}`;
+  if (allianceId !== undefined && role === "reviewer")
+    return `${provinceSeasonsPath(allianceId)}&said=${removed ? "removed" : "saved"}`;
   const said = pledgeSetting(after) === pledgeSetting(before) ? "days" : pledgeNotices[pledgeSetting(after)];
   return removed ? `${routes.registry()}?said=seasonRemoved` : `${routes.registry()}?year=${year}&said=${said}`;
 }

@@ -10,6 +10,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import { seatsInLog } from "#schemas/rules/registry/seat-log.rules.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import { registryMessages } from "../../registry.messages.ts";
+import { describeSeasonChanges } from "../../season/edit/season-log.rules.ts";
 import { seatLogMessages } from "./seat-log.messages.ts";
 
 type Props = {
@@ -123,6 +124,9 @@ const EventDetail = ({ event, names }: DetailProps) => {
     return (
       <>
         <p>{subjectName ?? formatCorrection(facts)}</p>
+        {describeSeasonChanges(facts, language).map((line) => (
+          <p>{line}</p>
+        ))}
         {facts["proposedBy"] && <p>{messages.proposedBy(facts["proposedBy"])}</p>}
         {facts["reason"] && (
           <p>

@@ -1,9 +1,12 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { buildQrCode } from "#functions/adapters/pdf/drawing/qr-code.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
 import { startNomination } from "#functions/nominations/start/start-nomination.ts";
 import { buildPress } from "#functions/nominations/submit/timely-press.rules.ts";
 import { serveSeasonEdit } from "#functions/registry/season/edit/serve-season-edit.ts";
 import { openSeason } from "#functions/registry/season/open-season.ts";
+import { showSeatLog } from "#functions/registry/seats/log/show-seat-log.ts";
+import { showDossier } from "#functions/tracking/show-dossier.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { registrationForm, setUpCampaign } from "#test/functions/campaigns/campaign-fixture.ts";
@@ -40,6 +43,13 @@ const addProvincialSeason = () => deps.importRegistryFile(RegistryFile.parse({ s
 const saveDraft = (number: number, overrides: Partial<Nomination> = {}) =>
   deps.nominations.save({ after: aDraft({ id: anId("n", number), ...overrides }), events: [] });
 const stateOf = async (number: number) => (await deps.nominations.find(anId("n", number)))?.state;
+const readDraft = async (number: number) =>
+  parsePage(
+    await showDossier(
+      { ...deps, drawCode: buildQrCode },
+      aSignedInRequest(signedInAs("hoa"), { params: { id: anId("n", number) } }),
+    ),
+  );
 const told = () => deps.mails.filter(({ kind }) => kind === "season-changed").map(({ to }) => to.personId);
 
 const expectRefusal = async (sending: () => Promise<{ status: number; text: string }>, message: string) => {
@@ -93,13 +103,41 @@ describe("correcting a season", () => {
     expect((await edit({ flags: "2" })).status).toBe(303);
   });
 
-  it("withdraws only the drafts of a removed award, with one email per unit", async () => {
-    await saveDraft(1);
-    await saveDraft(2, { award: "MERIT_CHAIR" });
-    await saveDraft(3, { award: "MEDAL_COOP" });
+  it("keeps the drafts of an unticked award, which wait until it is ticked again", async () => {
+    await saveDraft(1, { award: "MERIT_CHAIR" });
+    await edit({ awards: ["FLAG_VCA"], closes: "30/12/2022" });
+    expect([await stateOf(1), told().toSorted()]).toEqual(["draft", ["binh", "lan"]]);
+    const waiting = await readDraft(1);
+    expect(waiting.text).toContain("không còn xét hình thức khen thưởng này");
+    expect(waiting.links.map(({ href }) => href)).toContain(`/nominations/${anId("n", 1)}/withdraw`);
+    await edit({ awards: ["FLAG_VCA", "MERIT_CHAIR"] });
+    expect((await readDraft(1)).text).not.toContain("không còn xét");
+  });
+
+  it("reminds nobody of a draft whose award is unticked", async () => {
+    await saveDraft(1, { award: "MERIT_CHAIR" });
     await edit({ awards: ["FLAG_VCA"] });
-    expect([await stateOf(1), await stateOf(2), await stateOf(3)]).toEqual(["draft", "closed", "closed"]);
-    expect(told()).toEqual(["hoa"]);
+    deps.setNow("2022-12-30T03:00:00.000Z");
+    await sweepDeadlines(deps);
+    expect(deps.mails.filter(({ kind }) => kind === "draft-reminder")).toEqual([]);
+  });
+
+  it("logs each changed field with both values", async () => {
+    await edit({ flags: "3", published: "10" });
+    await edit({ flags: "5", published: "" });
+    const { text } = parsePage(await showSeatLog(deps, aSignedInRequest(signedInAs("desk"))));
+    expect(text).toContain("trong cả năm: 3 → 5");
+    expect(text).toContain("Hội đồng bỏ phiếu: 10 → để trống");
+    expect(text).not.toContain("Đến hết ngày");
+  });
+
+  it("lets the desk change a province's dates, and nothing else", async () => {
+    await addProvincialSeason();
+    const before = await deps.registry.findSeason(provincial.id);
+    const { location } = await edit({ closes: "15/01/2023", name: "Khác", flags: "9" }, "desk", provincial.id);
+    expect(location).toMatch(/^\/registry/u);
+    const changed = { closes: "2023-01-15", rescheduledAt: deps.clock.now() };
+    expect(await deps.registry.findSeason(provincial.id)).toEqual({ ...before, ...changed });
   });
 
   it("keeps an award for which a dossier was submitted", async () => {
@@ -120,6 +158,21 @@ describe("correcting a season", () => {
 });
 
 describe("a new last day", () => {
+  it("is questioned once if it lies after the following year", async () => {
+    const questioned = await send(fillServedForm(await send(), { closes: "31/12/2032", reason }));
+    expect([questioned.status, told()]).toEqual([422, []]);
+    expect(parsePage(questioned).text).toContain("Ngày 31/12/2032 cách năm công tác 2022");
+    expect((await send(fillServedForm(questioned, { closes: "31/12/2033" }))).status).toBe(422);
+    expect((await send(fillServedForm(questioned))).status).toBe(303);
+    expect((await edit({ flags: "2" })).status, "an unchanged day is not questioned").toBe(303);
+  });
+
+  it("is not questioned for an older client", async () => {
+    expect((await send(new URLSearchParams({ closes: "2032-12-31", reason }))).status).toBe(303);
+  });
+
+  it("must exist", () => expectRefusal(() => edit({ closes: "31/11/2022" }), "là một ngày có thật"));
+
   it("is emailed once to the reviewers and to officers with drafts", async () => {
     await saveDraft(1);
     await saveDraft(2);
@@ -152,12 +205,13 @@ describe("a new last day", () => {
 });
 
 describe("removing a season", () => {
-  it("takes it off the list for good, and withdraws its drafts", async () => {
+  it("takes it off the list for good, and keeps its drafts", async () => {
     await saveDraft(1);
     expect([(await send(removal)).status, (await send(removal)).status]).toEqual([303, 303]);
     await deps.importRegistryFile(sampleRegistry);
     expect(await deps.registry.listSeasons()).toMatchObject([{ id: "dot-xuat" }]);
-    expect([await stateOf(1), told()]).toEqual(["closed", ["hoa"]]);
+    expect([await stateOf(1), told()]).toEqual(["draft", []]);
+    expect((await readDraft(1)).text).toContain("Đợt xét này đã được xóa");
     await expect(send()).rejects.toMatchObject({ name: "NotFound" });
   });
 

@@ -99,9 +99,16 @@ describe("opening a season", () => {
     }
   });
 
+  it("questions a last day that lies years after the season's", async () => {
+    const fields = await loadFormFields({ name: "Đợt rất dài", year: "2022", closes: "2024-01-01" });
+    const { status, body } = await requestForm(fields);
+    expect([status, body]).toEqual([422, expect.stringContaining("cách năm công tác 2022")]);
+  });
+
   it("creates a campaign too when none is in force", async () => {
     const fields = await loadFormFields({
       name: "Năm 2026",
+      year: "2026",
       opens: "2026-01-01",
       closes: "2026-12-01",
     });
