@@ -54,6 +54,12 @@ const buildOpenApiDocument = (operations: readonly Operation[], cookie: string) 
 
 const schemaRef = (name: string) => ({ $ref: `#/components/schemas/${name}` });
 
+const webhookHeaders = {
+  "webhook-id": "The event's id",
+  "webhook-timestamp": "The time of this delivery, in seconds since 1970",
+  "webhook-signature": "`v1,` and the base64 HMAC-SHA256 of `{webhook-id}.{webhook-timestamp}.{body}`",
+};
+
 /**
  * The webhook's OpenAPI definition. Deliveries are signed according to
  * https://www.standardwebhooks.com.
@@ -64,6 +70,15 @@ const nominationMovedWebhook = {
     summary: "Gọi tới địa chỉ của cơ quan khác khi một hồ sơ chuyển bước",
     description:
       "Events are delivered in order, with Standard Webhooks headers. A failed delivery is retried every five minutes until the endpoint returns a 2xx status. Use `webhook-id` to detect duplicates: it is the same for every delivery of an event.",
+    // The receiver checks the signature, for which OpenAPI has no security scheme.
+    security: [],
+    parameters: Object.entries(webhookHeaders).map(([name, description]) => ({
+      name,
+      in: "header",
+      required: true,
+      description,
+      schema: { type: "string" },
+    })),
     requestBody: { content: { "application/json": { schema: schemaRef("HookCall") } } },
     responses: { "2XX": { description: "The event was accepted" } },
   },
@@ -117,6 +132,13 @@ const responseSchemaName = ({ name }: Operation) => `${name.charAt(0).toUpperCas
  * schemas declare their JSON Schema themselves.
  */
 const toJsonSchema = (schema: z.core.$ZodType, io: "input" | "output" = "output") => {
-  const { $schema: _dialect, ...rest } = z.toJSONSchema(schema, { io, unrepresentable: "any" });
+  const { $schema: _dialect, ...rest } = z.toJSONSchema(schema, {
+    io,
+    unrepresentable: "any",
+    // A later release may add a field, which must not break a client that validates.
+    override: ({ jsonSchema }) => {
+      if (jsonSchema.additionalProperties === false) delete jsonSchema.additionalProperties;
+    },
+  });
   return rest;
 };

@@ -9,7 +9,7 @@ import { AmendingAct } from "#schemas/nominations/nomination.ts";
 import { LocalDate, Slug } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatDecisionNumber, yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
-import { defineOperation } from "./operation.ts";
+import { defineOperation, UnknownCursor } from "./operation.ts";
 import { readOn } from "./read-on.ts";
 
 /** A decision can hold hundreds of awardees. */
@@ -30,6 +30,7 @@ export const listDecisions = (deps: Pick<Deps, "decisions" | "registry">) =>
     act: async ({ season, after }, viewer) => {
       if (!findDeskSeat(viewer)) throw new Forbidden("Only the desk may list decisions");
       await assertNationalSeason(deps, season);
+      if (after && !deps.decisions.isSeasonCursor(season, after)) throw new UnknownCursor();
       return readOn(after, async (cursor) => {
         const page = await deps.decisions.listPageBySeason(season, pageSize, cursor);
         return { ...page, items: page.items.flatMap(toListItem) };

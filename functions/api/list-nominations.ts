@@ -11,10 +11,10 @@ import type { Page } from "#functions/ports/paging.ts";
 import type { WaitDeps } from "#functions/work/stalls/load-waits.ts";
 import { NationalStageNameSchema } from "#schemas/catalogue-codes.ts";
 import { isNationalAward } from "#schemas/catalogue/awards.ts";
-import { Slug } from "#schemas/primitives.ts";
+import { Id, Slug } from "#schemas/primitives.ts";
 import { assertNationalSeason } from "./list-decisions.ts";
 import { toNominationListItem, NominationsResponse } from "./nomination-response.ts";
-import { defineOperation } from "./operation.ts";
+import { defineOperation, UnknownCursor } from "./operation.ts";
 import { readOn } from "./read-on.ts";
 
 type ListName = NominationsResponse["list"];
@@ -61,6 +61,7 @@ export const listNominations = (deps: WaitDeps) =>
         frozenOnly: params.frozen === "yes",
       } satisfies DeskFilter;
       if (list === "all") await assertNationalSeason(deps, filter.season);
+      if (list === "all" && after && !(await isInSeason(deps, after, filter.season))) throw new UnknownCursor();
       const [{ items, next }, seasons] = await Promise.all([
         readOn(after, async (cursor) => {
           const page = await loadPage(deps, viewer, list, filter, cursor);
@@ -87,6 +88,10 @@ export const listNominations = (deps: WaitDeps) =>
       };
     },
   });
+
+/** The list `all` continues after a nomination's id. */
+const isInSeason = async ({ nominations }: WaitDeps, id: string, seasonId: string): Promise<boolean> =>
+  Id.safeParse(id).success && (await nominations.find(id))?.seasonId === seasonId;
 
 /**
  * Returns the requested list, or the caller's default list if none was requested. Throws

@@ -7,6 +7,12 @@ type OperationResult =
   | { readonly outcome: "signed-out" }
   | { readonly outcome: "bad-parameter"; readonly parameter: string; readonly detail: string };
 
+/** Ignoring such a cursor would repeat a list, or end it early. */
+export class UnknownCursor extends Error {
+  override readonly name = "UnknownCursor";
+  override readonly message = "Expected a `next` that this list returned";
+}
+
 /** The path and query parameters of a request, and a lazy lookup of the caller. */
 type OperationInput = {
   readonly params: Readonly<Record<string, unknown>>;
@@ -74,7 +80,12 @@ const runOperation = async <Params extends StrictParams, Output extends z.ZodTyp
 ): Promise<OperationResult> => {
   const parsed = spec.params.safeParse(params);
   if (!parsed.success) return toBadParameter(parsed.error);
-  return { outcome: "answered", answer: spec.answer.parse(await act(parsed.data)) };
+  try {
+    return { outcome: "answered", answer: spec.answer.parse(await act(parsed.data)) };
+  } catch (error) {
+    if (error instanceof UnknownCursor) return { outcome: "bad-parameter", parameter: "after", detail: error.message };
+    throw error;
+  }
 };
 
 const toBadParameter = ({ issues }: z.ZodError): OperationResult => {

@@ -48,6 +48,8 @@ export type DecisionStore = {
   readonly listSummaries: (seasonId: string) => Promise<DecisionReference[]>;
   /** Lists one page of a season's decisions, newest first. */
   readonly listPageBySeason: (seasonId: string, limit: number, cursor?: string) => Lagging<Page<Decision>>;
+  /** Whether `listPageBySeason` continues from a cursor. It starts again for any other. */
+  readonly isSeasonCursor: (seasonId: string, cursor: string) => boolean;
   /** Lists decisions that are neither published nor cancelled, by due date. */
   readonly listUnfinished: () => Lagging<Decision[]>;
   readonly listUnfinishedPage: (limit: number, cursor?: string) => Lagging<Page<Decision>>;

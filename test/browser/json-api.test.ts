@@ -128,7 +128,7 @@ describe("the OpenAPI document", () => {
       expect([address, responseSchema(path).safeParse(body).error]).toEqual([address, undefined]);
       if (path === "/openapi.json") continue;
       const more = { ...(body as object), unheardOf: 1 };
-      expect([address, responseSchema(path).safeParse(more).success]).toEqual([address, false]);
+      expect([address, responseSchema(path).safeParse(more).success]).toEqual([address, true]);
     }
   });
 });

@@ -16,6 +16,7 @@ import { sha256Hex, keys } from "./keys.ts";
 import { buildOutboxWrites } from "./messaging/mail-outbox.ts";
 import { buildChainHeadWrite, buildFinalHashWrites } from "./nominations/dynamo-pending-heads.ts";
 import { buildGrantSumWrites } from "./report-sums.ts";
+import { resolveBounds } from "./table-query.ts";
 import type { TableWrite } from "./table-writes.ts";
 import type { WorkTable } from "./work-table.ts";
 
@@ -229,6 +230,7 @@ export const dynamoDecisions = (table: WorkTable, clock: Clock): DecisionStore =
       }),
     listPageBySeason: (seasonId, limit, cursor) =>
       table.queryLagging(Decision, { ...seasonQuery(seasonId), limit, cursor }),
+    isSeasonCursor: (seasonId, cursor) => resolveBounds({ ...seasonQuery(seasonId), cursor }).start !== undefined,
     listUnfinished: () => table.queryAllLagging(Decision, { ...unfinishedQuery, isRechecked: true }),
     listUnfinishedPage: (limit, cursor) => table.queryLagging(Decision, { ...unfinishedQuery, limit, cursor }),
     findReplacement: async (id) =>

@@ -61,6 +61,22 @@ it("lists a season's issued decisions and no draft", async () => {
   expect(items).toMatchObject([{ number: "01/QĐ-LMHTXVN", awardeeCount: 1, path: "/api/v1/decisions/1/2022" }]);
 });
 
+it.each(["nonsense", "zzz", anId("n", 9999), "e30"])("refuses to continue either list after %s", async (after) => {
+  const refusal = { outcome: "bad-parameter", parameter: "after" };
+  expect(await call(listDecisions(deps), { season: "nam-2022", after })).toMatchObject(refusal);
+  expect(await call(listNominations(deps), { list: "all", season: "nam-2022", after })).toMatchObject(refusal);
+});
+
+it("continues the decisions after an empty cursor and its own, but not after another season's", async () => {
+  await deps.draft([await deps.nominate()]);
+  await deps.draft([await deps.nominate()]);
+  const { next = "" } = await deps.decisions.listPageBySeason("dot-xuat", 1);
+  expect(next).not.toBe("");
+  for (const after of ["", next])
+    expect(await call(listDecisions(deps), { season: "dot-xuat", after })).toHaveProperty("items");
+  expect(await call(listDecisions(deps), { season: "nam-2022", after: next })).toMatchObject({ parameter: "after" });
+});
+
 it("keeps both lists of a season to the desk, and names a missing or unknown season", async () => {
   for (const [operation, params] of [
     [listDecisions(deps), {}],
