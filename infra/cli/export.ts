@@ -8,18 +8,17 @@ import { isInside, resolveLinks } from "#infra/local/host/data-folder/folder-pat
 import { isServerFolder } from "#infra/local/host/data-folder/server-folder.ts";
 import { connectToFolder } from "#infra/local/host/verification-host.ts";
 import { exitOnSignal } from "#infra/signals.js";
-import { Slug } from "#schemas/primitives.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 
-const usage = `usage: ${commandLine("export")} <new folder> [year=2026] [alliance=ID] [stack=suy-ton]`;
+const usage = `usage: ${commandLine("export")} <new folder> [year=2026] [alliance=PROVINCE|ID] [stack=suy-ton]`;
 
 const Options = z.strictObject({
   year: z
     .string()
-    .regex(/^\d{4}$/u)
+    .regex(/^\d{4}$/u, "A year has four digits")
     .transform(Number)
     .optional(),
-  alliance: Slug.optional(),
+  alliance: z.string().trim().min(1, "Name a province or its alliance's id").optional(),
   stack: z.string().min(1).optional(),
 });
 
@@ -47,7 +46,7 @@ async function connectToDataFolder(destination: string, cleanup: AsyncDisposable
 
 async function runExport(folder: string, { year, alliance, stack }: z.infer<typeof Options>): Promise<0 | 1> {
   await using cleanup = new AsyncDisposableStack();
-  const { dossiers, decisions, votes, submissions, files, bytes, faults } = await writeExport({
+  const { dossiers, decisions, votes, submissions, earlierAwards, files, bytes, isEmpty, faults } = await writeExport({
     folder,
     scope: { year, allianceId: alliance },
     day: toLocalDate(new Date().toISOString()),
@@ -56,12 +55,19 @@ async function runExport(folder: string, { year, alliance, stack }: z.infer<type
   });
   const records = `${dossiers} dossiers, ${decisions} decisions, ${votes} votes and ${submissions} submissions`;
   console.log(`Exported ${records}: ${files} files, ${(bytes / 1e6).toFixed(1)} MB.`);
-  console.log(`Open ${join(folder, "data", "index.html")}. The folder holds personal data.`);
+  if (earlierAwards > 0) console.log(`It also lists ${earlierAwards} declared or imported awards.`);
+  if (isEmpty) console.log("The export is empty: the system holds no such records. Check the year and the alliance.");
+  else console.log(`Open ${join(folder, "data", "index.html")}. The folder holds personal data.`);
   for (const fault of faults) console.error(`suy-ton: ${fault}`);
   return faults.length === 0 ? 0 : 1;
 }
 
-const [folder = "", ...settings] = readArguments("export");
+const [folder = "", ...words] = readArguments("export");
+// A shell splits `alliance=Gia Lai`, unless it is quoted.
+const settings = words
+  .join(" ")
+  .split(/ (?=\S*=)/u)
+  .filter(Boolean);
 const options = Options.safeParse(Object.fromEntries(settings.map((setting) => [...setting.split(/=(.*)/u), ""])));
 if (/^(?:$|(?:year|alliance|stack)=)/u.test(folder) || !options.success) {
   console.error(options.error ? `${z.prettifyError(options.error)}\n${usage}` : usage);

@@ -63,7 +63,8 @@ export function createBag(folder: string) {
         list(path, sha256, size);
       }
       const declaration = "BagIt-Version: 1.0\nTag-File-Character-Encoding: UTF-8\n";
-      const info = `Bagging-Date: ${day}\nPayload-Oxum: ${total.bytes}.${total.files}\n`;
+      // With the optional `Payload-Oxum`, bagit.py stops at the totals, and does not name a stray or missing file.
+      const info = `Bagging-Date: ${day}\n`;
       const tags = [
         `${hashText(declaration)}  bagit.txt\n`,
         `${hashText(info)}  bag-info.txt\n`,

@@ -1,6 +1,5 @@
 import { existsSync, readdirSync } from "node:fs";
-import { setTimeout as sleep } from "node:timers/promises";
-import { isDiskFullError, StartFailure } from "#infra/local/errors.ts";
+import { StartFailure } from "#infra/local/errors.ts";
 import {
   type ExportEntry,
   ExportPage,
@@ -9,10 +8,12 @@ import {
   type ExportRecordsInput,
   type ExportScope,
   maxSignedLinks,
+  maxWorkbookRows,
   SignedLinks,
 } from "#schemas/documents/export.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import { type Bag, createBag } from "./bag.ts";
+import { createRetry, type Retry, systemTimer, type Timer } from "./retry.ts";
 
 export type ExportJob = {
   readonly folder: string;
@@ -24,60 +25,90 @@ export type ExportJob = {
 };
 
 /** `faults` name what is missing or altered in the system. The export holds everything else. */
-export type ExportResult = Record<ExportPart["section"] | "bytes" | "files", number> & { readonly faults: string[] };
+export type ExportResult = Record<ExportPart["section"] | "bytes" | "files", number> & {
+  readonly isEmpty: boolean;
+  readonly faults: string[];
+};
 
 type StoredEntry = Extract<ExportEntry, { kind: "stored" }>;
 
 const parallelDownloads = 4;
-const retryDelaysMs = [200, 2000, 10_000];
 /** Allows for the largest file on a slow line that four downloads share. */
 const downloadTimeoutMs = 15 * 60_000;
 
-export async function writeExport(job: ExportJob): Promise<ExportResult> {
+type Run = ExportJob & {
+  readonly bag: Bag;
+  readonly retry: Retry;
+  readonly workbookRows: Extract<ExportEntry, { kind: "workbook-row" }>[];
+};
+
+export async function writeExport(job: ExportJob, timer: Timer = systemTimer): Promise<ExportResult> {
   const { folder, scope, invoke } = job;
   if (existsSync(folder) && readdirSync(folder).length > 0)
     throw new StartFailure(`${folder} is not empty: name a new folder`);
-  const plan = ExportPlan.parse(await invoke({ action: "plan", scope }));
-  const bag = createBag(folder);
-  const counts = { decisions: 0, votes: 0, dossiers: 0, submissions: 0 };
-  const faults = await writeEntries(job, bag, plan.entries);
+  const run: Run = { ...job, bag: createBag(folder), retry: createRetry(timer, job.onProgress), workbookRows: [] };
+  // The plan fails for a wrong year or alliance, which a repeat does not mend.
+  const plan = ExportPlan.parse(await run.retry(() => invoke({ action: "plan", scope }), 1));
+  const counts = { decisions: 0, votes: 0, dossiers: 0, submissions: 0, earlierAwards: 0 };
+  const faults: string[] = [];
+  // The first pages wait for a record, so that a refused export leaves no folder.
+  const unwritten = [...plan.entries];
   for (const [index, part] of plan.parts.entries()) {
     let after: string | undefined;
     do {
       const input = { action: "read", scope, part, after } as const;
-      const page = ExportPage.parse(await retry(() => invoke(input)));
-      faults.push(...(await writeEntries(job, bag, page.entries)));
+      const page = ExportPage.parse(await run.retry(() => invoke(input)));
       counts[part.section] += page.records;
       if (page.records > 0) {
-        const done = `${counts.dossiers} dossiers, ${bag.total.files} files`;
+        faults.push(...(await writeEntries(run, [...unwritten.splice(0), ...page.entries])));
+        const done = `${counts.dossiers} dossiers, ${run.bag.total.files} files`;
         job.onProgress(`Part ${index + 1} of ${plan.parts.length}, ${part.section} of ${part.id}: ${done} so far`);
       }
       after = page.next;
     } while (after !== undefined);
   }
-  await bag.finish(job.day);
-  return { ...counts, ...bag.total, faults };
+  const isEmpty = Object.values(counts).every((count) => count === 0);
+  if (isEmpty && plan.successor) {
+    const { id, province } = plan.successor;
+    throw new StartFailure(
+      `the alliance ${scope.allianceId ?? ""} has ended, and has no such records. Its successor is that of ${province}: use alliance=${id}`,
+    );
+  }
+  await writeEntries(run, unwritten);
+  await writeWorkbooks(run);
+  await run.bag.finish(job.day);
+  return { ...counts, ...run.bag.total, isEmpty, faults };
+}
+
+async function writeWorkbooks(run: Run): Promise<void> {
+  const remaining = run.workbookRows.toSorted((a, b) => (a.key < b.key ? -1 : 1)).map(({ cells }) => cells);
+  for (let number = 1; number === 1 || remaining.length > 0; number += 1) {
+    const input = { action: "workbook", number, rows: remaining.splice(0, maxWorkbookRows) } as const;
+    await writeEntries(run, ExportPage.parse(await run.retry(() => run.invoke(input))).entries);
+  }
 }
 
 /** Returns the faults. */
-async function writeEntries(job: ExportJob, bag: Bag, entries: readonly ExportEntry[]): Promise<string[]> {
+async function writeEntries(run: Run, entries: readonly ExportEntry[]): Promise<string[]> {
+  const { bag, retry } = run;
   const faults: string[] = [];
   for (const entry of entries) {
     if (entry.kind === "generated") bag.write(entry.path, Buffer.from(entry.base64, "base64"));
     if (entry.kind === "appended") bag.append(entry.path, entry.text);
     if (entry.kind === "sorted") bag.addSorted(entry.path, entry.key, entry.text);
+    if (entry.kind === "workbook-row") run.workbookRows.push(entry);
     if (entry.kind === "fault") faults.push(entry.text);
   }
   const stored = entries.filter((entry) => entry.kind === "stored");
   for (let start = 0; start < stored.length; start += maxSignedLinks) {
     const files = stored.slice(start, start + maxSignedLinks);
-    const urls = await retry(() => signLinks(job, files));
+    const urls = await retry(() => signLinks(run, files));
     const queue = files.entries();
     const work = async () => {
       for (const [index, file] of queue) {
         // The link may have expired while the others were downloaded.
         const written = await retry(async (isRepeat) =>
-          download(bag, file, isRepeat ? (await signLinks(job, [file]))[0] : urls[index], isRepeat),
+          download(bag, file, isRepeat ? (await signLinks(run, [file]))[0] : urls[index], isRepeat),
         );
         // The manifest gets the recorded hash, so that every later validation names the file too.
         bag.list(file.path, file.sha256, written?.size ?? 0);
@@ -103,16 +134,4 @@ async function download(bag: Bag, { path }: StoredEntry, url: string | null | un
   // S3 answers 403 for a missing object if the signer may not list the bucket.
   if (response.status === 404 || (response.status === 403 && isFreshLink)) return undefined;
   throw new StartFailure(`the file store answered ${response.status} for ${path}`);
-}
-
-async function retry<Result>(attempt: (isRepeat: boolean) => Promise<Result>): Promise<Result> {
-  for (let failures = 0; ; failures += 1) {
-    try {
-      return await attempt(failures > 0);
-    } catch (error) {
-      const delayMs = retryDelaysMs[failures];
-      if (delayMs === undefined || isDiskFullError(error)) throw error;
-      await sleep(delayMs);
-    }
-  }
 }

@@ -199,6 +199,9 @@ export const Season = z.object({
 });
 export type Season = z.infer<typeof Season>;
 
+/** A registry file can list awards from long before the first season. */
+export const firstImportedYear = 1945;
+
 /** An award already granted, recorded under the nominee's name at the time. */
 export const PastAward = z.object({
   organisationId: Slug,

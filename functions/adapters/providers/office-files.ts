@@ -16,11 +16,13 @@ export const makeDocument = provide("makeDocument", () =>
   ),
 );
 
+/** For a function that may write nothing. */
+export const makeUnindexedWorkbook = provide(
+  "makeWorkbook",
+  () => async (workbook) => (await import("../spreadsheets/write-workbook.ts")).writeWorkbook(workbook),
+);
+
 /** Provides the `.xlsx` renderer. */
 export const makeWorkbook = provide("makeWorkbook", () =>
-  indexRendered(
-    issued.get,
-    () => ({ kind: "sheet" }),
-    async (workbook) => (await import("../spreadsheets/write-workbook.ts")).writeWorkbook(workbook),
-  ),
+  indexRendered(issued.get, () => ({ kind: "sheet" }), makeUnindexedWorkbook.get()),
 );

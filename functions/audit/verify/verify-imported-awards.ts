@@ -1,13 +1,11 @@
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { VerificationCheck } from "#schemas/audit/verification.ts";
+import { firstImportedYear } from "#schemas/registry/registry.ts";
 import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { tryRead } from "./read-records.ts";
 import { describeRow } from "./verify-award-rows.ts";
-
-/** A registry file can list awards from long before the first season. */
-const firstYear = 1945;
 
 /** Names each award row that passes for one from a registry file, but was not loaded as it is. */
 export async function verifyImportedAwards({
@@ -15,7 +13,7 @@ export async function verifyImportedAwards({
   importedAwards,
 }: Pick<Deps, "clock" | "importedAwards">): Promise<VerificationCheck> {
   const lastYear = yearOf(toLocalDate(clock.now())) + 1;
-  const years = Array.from({ length: lastYear - firstYear + 1 }, (_, index) => lastYear - index);
+  const years = Array.from({ length: lastYear - firstImportedYear + 1 }, (_, index) => lastYear - index);
   const result = await tryRead("an imported award", async () =>
     (await mapInBatches(years, importedAwards.listUnauthentic))
       .flat()

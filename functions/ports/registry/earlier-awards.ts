@@ -1,6 +1,6 @@
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Id } from "#schemas/primitives.ts";
-import type { Lagging } from "../paging.ts";
+import type { Lagging, Page } from "../paging.ts";
 import type { SeatChangeContext } from "./seat-log.ts";
 
 /** Stores entered earlier awards. `Registry.listPastAwards` includes the confirmed ones. */
@@ -14,6 +14,7 @@ export type EarlierAwardStore = {
    * wait with one answer, it lists only the first.
    */
   readonly listByState: (state: "waiting" | "confirmed", limit?: number) => Lagging<EarlierAward[]>;
+  readonly listConfirmedPage: (cursor?: string) => Lagging<Page<EarlierAward>>;
   /**
    * Saves the next version of an entry. With `logged`, its new state and its hash go to the seat log
    * in the same transaction, which also saves `nextInLine`. Throws `StaleWrite` on a conflict.

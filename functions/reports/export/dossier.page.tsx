@@ -13,10 +13,12 @@ export const renderDossierPage = (dossier: ExportedDossier, seasonPath: string):
     `${dossier.reference} ${dossier.name}`,
     <>
       <a href={`../../../${seasonPath}`}>{dossier.season.name}</a>
-      <p>{[dossier.award.name, dossier.unit.name, dossier.province].filter(Boolean).join("\n")}</p>
+      <p>{[dossier.award.name, formatUnit(dossier), dossier.province].filter(Boolean).join("\n")}</p>
       <p>
-        <strong>{[dossier.state, dossier.decision].filter(Boolean).join(": ")}</strong>
+        <strong>{dossier.state}</strong>
+        {dossier.papers.length === 0 && dossier.decision && `: ${dossier.decision}`}
       </p>
+      <Files files={dossier.papers} />
       {dossier.versions.toReversed().map((version) => (
         <>
           <h2>{messages.version(version.number, formatDateTime(version.submittedAt, "vi"))}</h2>
@@ -42,7 +44,10 @@ export const renderDossierPage = (dossier: ExportedDossier, seasonPath: string):
     </>,
   );
 
-const Files = ({ files }: { readonly files: ExportedDossier["answerFiles"] }) => (
+const formatUnit = ({ unit: { name = "", currentName = name } }: ExportedDossier): string =>
+  name === currentName ? name : `${name} (${messages.currentName(currentName)})`;
+
+const Files = ({ files }: { readonly files: ExportedDossier["papers"] }) => (
   <ul>
     {files.map(({ title, file }) => (
       <li>

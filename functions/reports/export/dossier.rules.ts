@@ -1,5 +1,5 @@
 import { filesOfVersion } from "#functions/nominations/documents/file-order.rules.ts";
-import { nominationMessages } from "#functions/nominations/dossier/nomination.messages.ts";
+import { formatCurrentEnding } from "#functions/nominations/dossier/nomination.messages.ts";
 import { extractRequests } from "#functions/nominations/questions/council-requests.rules.ts";
 import type { TimelineNames } from "#functions/tracking/timeline/timeline.rules.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
@@ -8,9 +8,11 @@ import type { DossierFile, DossierVersion } from "#schemas/files/dossier.ts";
 import type { NominationEvent } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Season } from "#schemas/registry/registry.ts";
+import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
+import { asOf } from "#schemas/rules/registry/former-facts.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { withLaterPoints } from "../bundle/score-workbook.rules.ts";
-import { type Paper, toName, toPaper } from "./entries.rules.ts";
+import { type Paper, type PaperLink, toName, toPaper } from "./entries.rules.ts";
 import { exportMessages } from "./export.messages.ts";
 import { buildExportedHistory } from "./history.rules.ts";
 
@@ -21,6 +23,8 @@ type StoredDossier = {
   readonly files: readonly DossierFile[];
   readonly events: readonly NominationEvent[];
   readonly names: TimelineNames;
+  /** The papers that granted, refused or amended its award. */
+  readonly links: readonly PaperLink[];
 };
 
 export type ExportedDossier = ReturnType<typeof describeDossier>["record"];
@@ -28,11 +32,14 @@ export type ExportedDossier = ReturnType<typeof describeDossier>["record"];
 const describeFile = ({ title, path, sha256 }: Paper) => ({ title, file: path.replace(/.*\//u, ""), sha256 });
 
 /** Names each field that leaves. Texts come from the submitted versions, because the nomination may hold a newer draft. */
-export function describeDossier({ nomination, season, versions, files, events, names }: StoredDossier) {
+export function describeDossier({ nomination, season, versions, files, events, names, links }: StoredDossier) {
   const { id, reference = id, award, ending, ownerId, scoreSheet } = nomination;
   const latest = versions.at(-1);
-  const name = latest?.nomineeName ?? "";
-  const folder = `${season.year}/ho-so/${toName(reference, name)}`;
+  const submittedName = latest?.nomineeName ?? "";
+  const standing = awardStanding(nomination);
+  const name = standing.name === nomination.nominee.name ? submittedName : standing.name;
+  const folder = `${season.year}/ho-so/${toName(reference, submittedName)}`;
+  const unit = names.organisations.find((one) => one.id === ownerId);
   // A file that several versions share is stored once.
   const fileIds = [...new Set(versions.flatMap((version) => version.fileIds))];
   const papers = new Map(
@@ -50,11 +57,12 @@ export function describeDossier({ nomination, season, versions, files, events, n
     name,
     season: { id: season.id, name: season.name, year: season.year },
     award: { code: award, name: getAward(award).name.vi },
-    unit: { id: ownerId, name: names.organisations.find((one) => one.id === ownerId)?.name },
+    unit: { id: ownerId, name: unit && asOf(unit, latest?.submittedAt).name, currentName: unit?.name },
     province: nomination.province,
     ending,
-    state: ending ? nominationMessages.vi.ended[ending] : exportMessages.vi.open,
+    state: ending ? formatCurrentEnding(nomination, "vi") : exportMessages.vi.open,
     decision: nomination.decisionNumber ?? nomination.grantorAnswer?.number,
+    papers: links.map(({ title, path }) => ({ title, file: `../../../${path}` })),
     versions: versions.map((version) => ({
       number: version.number,
       submittedAt: version.submittedAt,

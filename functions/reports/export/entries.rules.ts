@@ -8,18 +8,23 @@ import { exportMessages } from "./export.messages.ts";
 
 const { tables } = exportMessages.vi;
 
-export const tablePaths = [
+const tablePaths = [
   { table: "dossiers", path: "bang/ho-so.csv" },
   { table: "files", path: "bang/tep.csv" },
   { table: "history", path: "bang/dien-bien.csv" },
   { table: "decisions", path: "bang/quyet-dinh.csv" },
   { table: "awards", path: "bang/khen-thuong.csv" },
+  { table: "earlierAwards", path: "bang/khen-thuong-truoc-day.csv" },
   { table: "results", path: "bang/ket-qua.csv" },
   { table: "units", path: "bang/don-vi.csv" },
 ] as const;
 
-export const buildTableHeaders = (): ExportEntry[] =>
-  tablePaths.map(({ table, path }) => ({
+/** An earlier award belongs to no season, so a year's export has none. */
+export const listTables = (year: number | undefined): readonly (typeof tablePaths)[number][] =>
+  tablePaths.filter(({ table }) => year === undefined || table !== "earlierAwards");
+
+export const buildTableHeaders = (year: number | undefined): ExportEntry[] =>
+  listTables(year).map(({ table, path }) => ({
     kind: "appended",
     path,
     text: formatCsv({ columns: Object.values(tables[table]), rows: [] }),
@@ -52,6 +57,8 @@ export type Paper = {
   readonly sha256: string;
   readonly source: FileSource;
 };
+
+export type PaperLink = Pick<Paper, "path" | "title">;
 
 export const toPaper = (
   title: string,

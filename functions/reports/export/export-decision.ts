@@ -1,19 +1,37 @@
 import { loadSignedCopies } from "#functions/decisions/archive/signed-copies.ts";
 import { currentAwardeeLines } from "#functions/decisions/document/awardee-lines.rules.ts";
-import { decisionCaption, decisionLabel } from "#functions/decisions/document/decision-names.rules.ts";
+import {
+  decisionCaption,
+  decisionLabel,
+  formatBriefCitation,
+} from "#functions/decisions/document/decision-names.rules.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
-import type { Decision, IssuedFile } from "#schemas/decision.ts";
+import type { Decision, DecisionReference } from "#schemas/decision.ts";
 import type { ExportEntry } from "#schemas/documents/export.ts";
+import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Id } from "#schemas/primitives.ts";
-import type { Season } from "#schemas/registry/registry.ts";
+import type { Organisation, Season } from "#schemas/registry/registry.ts";
 import { formatDecisionNumber, toNumberKey, yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
+import { asOf } from "#schemas/rules/registry/former-facts.rules.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
-import { buildPaperEntries, buildRow, type Paper, toName, toPaper } from "./entries.rules.ts";
+import { buildAwardRow, buildWorkbookRow, type ExportedAward } from "./awards.rules.ts";
+import { buildPaperEntries, buildRow, type Paper, type PaperLink, toName, toPaper } from "./entries.rules.ts";
 import { type ExportContext, type ExportDeps, isInScope } from "./export-context.ts";
 import { exportMessages } from "./export.messages.ts";
-import { buildSeasonLine } from "./export.page.tsx";
+import { buildNameLine, buildSeasonLine } from "./export.page.tsx";
 
 const messages = exportMessages.vi;
+
+/** Of another year's season, an export holds only the amendments that were issued in its own year. */
+export async function listExportedDecisions(
+  { decisions }: ExportDeps,
+  { year }: ExportContext,
+  season: Season,
+): Promise<DecisionReference[]> {
+  const all = await decisions.listSummaries(season.id);
+  if (season.year === (year ?? season.year)) return all;
+  return all.filter(({ amends, date }) => amends !== undefined && date !== undefined && yearOf(date) === year);
+}
 
 export async function exportDecision(
   deps: ExportDeps,
@@ -22,31 +40,18 @@ export async function exportDecision(
   id: Id,
 ): Promise<ExportEntry[]> {
   const decision = await deps.decisions.find(id);
-  if (!decision?.file || decision.number === undefined || decision.date === undefined) return [];
-  const { date, year, amendedBy = [] } = decision;
+  if (!isIssued(decision)) return [];
+  const { date, amendedBy = [] } = decision;
   const awardeeIds = await listAwardeesInScope(deps, context, decision);
   if (awardeeIds.length === 0) return [];
   const number = formatDecisionNumber(decision.number);
   const title = decisionLabel(decision, "vi");
-  const name = toName(String(decision.number).padStart(2, "0"), yearOf(date), decisionCaption(decision, "vi"));
-  const papers = await listPapers(deps, decision, decision.file, `${season.year}/quyet-dinh/${name}`);
-  const awardRows = (decision.amends ? [] : currentAwardeeLines(decision, []))
-    .filter(({ nominationId }) => awardeeIds.includes(nominationId))
-    .map(({ nominationId, line, revokedBy }) => {
-      const revocation = amendedBy.find(({ by }) => by === revokedBy);
-      return buildRow("awards", {
-        id: nominationId,
-        year,
-        award: getAward(decision.award).name.vi,
-        name: line.name,
-        unit: decision.awardees.find((one) => one.nominationId === nominationId)?.nominee.organisationId,
-        number,
-        date: { day: date },
-        state: revocation
-          ? messages.revokedBy(formatDecisionNumber(revocation.number))
-          : messages.grantStates.confirmed,
-      });
-    });
+  const folderYear = context.year ?? season.year;
+  const papers = await listPapers(deps, decision, folderYear);
+  const units = await deps.registry.findOrganisations([
+    ...new Set(decision.awardees.map(({ nominee }) => nominee.organisationId)),
+  ]);
+  const awards = describeAwardees(decision, units, papers).filter((one) => awardeeIds.includes(one.id));
   const key = `${yearOf(date)} ${toNumberKey(decision.number)}`;
   const row = {
     id,
@@ -62,9 +67,59 @@ export async function exportDecision(
   return [
     ...buildPaperEntries(id, papers),
     buildRow("decisions", row, key),
-    ...awardRows,
-    ...buildSeasonLine(season, { section: "decisions", key, text, links: papers }),
+    ...awards.map(buildNameLine),
+    ...(decision.amends ? [] : awards).flatMap((award) => [buildAwardRow(award, award.id), buildWorkbookRow(award)]),
+    ...(folderYear === season.year ? buildSeasonLine(season, { section: "decisions", key, text, links: papers }) : []),
   ];
+}
+
+type IssuedDecision = Decision & { readonly [Field in "date" | "file" | "number"]: NonNullable<Decision[Field]> };
+
+const isIssued = (decision: Decision | undefined): decision is IssuedDecision =>
+  decision?.file !== undefined && decision.number !== undefined && decision.date !== undefined;
+
+/** An amendment's lines say what it did, and bear the name that it left. */
+function describeAwardees(
+  decision: IssuedDecision,
+  units: readonly Organisation[],
+  papers: readonly PaperLink[],
+): (ExportedAward & { readonly id: Id })[] {
+  const { amends, amendedBy = [], approval, awardees, date, year } = decision;
+  const printed = currentAwardeeLines({ ...decision, amendedBy: [] }, []);
+  return currentAwardeeLines(decision, []).map(({ nominationId: id, line, revokedBy }, index) => {
+    const unitId = awardees[index]?.nominee.organisationId ?? "";
+    const unit = units.find((one) => one.id === unitId);
+    const revocation = amendedBy.find(({ by }) => by === revokedBy);
+    const standing = revocation
+      ? messages.revokedBy(formatDecisionNumber(revocation.number))
+      : messages.grantStates.confirmed;
+    return {
+      id,
+      key: `${id} ${date} ${toNumberKey(decision.number)}`,
+      name: amends?.changes.find(({ nominationId, part }) => nominationId === id && part === "name")?.to ?? line.name,
+      formerName: printed[index]?.line.name,
+      year,
+      award: getAward(decision.award).name.vi,
+      unit: unit ? asOf(unit, approval?.at) : { id: unitId },
+      number: formatDecisionNumber(decision.number),
+      date,
+      state: amends ? decisionLabel(decision, "vi") : standing,
+      papers,
+    };
+  });
+}
+
+/** Lists the decision that granted a dossier's award, and those that amended it. */
+export async function linkDecisions(deps: ExportDeps, season: Season, nomination: Nomination): Promise<PaperLink[]> {
+  const grant = nomination.decisionId === undefined ? undefined : await deps.decisions.find(nomination.decisionId);
+  if (!grant?.awardees.some(({ nominationId }) => nominationId === nomination.id)) return [];
+  const amendments = (grant.amendedBy ?? []).filter(({ nominationIds }) => nominationIds.includes(nomination.id));
+  const decisions = [grant, ...(await Promise.all(amendments.map(({ by }) => deps.decisions.find(by))))];
+  const links = decisions.filter(isIssued).map(async (decision) => {
+    const title = `${formatBriefCitation(decision)}, ${formatShortDate(decision.date)}: ${decisionLabel(decision, "vi")}`;
+    return (await listPapers(deps, decision, season.year)).slice(0, 1).map(({ path }) => ({ path, title }));
+  });
+  return (await Promise.all(links)).flat();
 }
 
 async function listAwardeesInScope(deps: ExportDeps, context: ExportContext, { awardees }: Decision): Promise<Id[]> {
@@ -74,7 +129,10 @@ async function listAwardeesInScope(deps: ExportDeps, context: ExportContext, { a
 }
 
 /** The paper in force comes first. */
-async function listPapers(deps: ExportDeps, { id, signedCopy }: Decision, file: IssuedFile, path: string) {
+async function listPapers(deps: ExportDeps, decision: IssuedDecision, folderYear: number): Promise<Paper[]> {
+  const { id, number, date, file, signedCopy } = decision;
+  const name = toName(String(number).padStart(2, "0"), yearOf(date), decisionCaption(decision, "vi"));
+  const path = `${folderYear}/quyet-dinh/${name}`;
   const { papers } = messages;
   if (!signedCopy) return [toPaper(papers.decision, path, { ...file, type: "pdf" })];
   const { replacements } = await loadSignedCopies(deps, { decisionId: id, signedCopy });

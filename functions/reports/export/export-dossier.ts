@@ -9,20 +9,30 @@ import { toLocalDate } from "#schemas/values/dates.ts";
 import { renderDossierPage } from "./dossier.page.tsx";
 import { describeDossier } from "./dossier.rules.ts";
 import { buildPaperEntries, buildRow, buildUnitRow, seasonPagePath } from "./entries.rules.ts";
-import { buildGeneratedFile, type ExportDeps } from "./export-context.ts";
+import { buildGeneratedFile, type ExportContext, type ExportDeps } from "./export-context.ts";
+import { linkDecisions } from "./export-decision.ts";
+import { linkSubmission } from "./export-submission.ts";
 import { buildSeasonLine } from "./export.page.tsx";
 
-export async function exportDossier(deps: ExportDeps, season: Season, nomination: Nomination): Promise<ExportEntry[]> {
+export async function exportDossier(
+  deps: ExportDeps,
+  context: ExportContext,
+  season: Season,
+  nomination: Nomination,
+): Promise<ExportEntry[]> {
   const { id, ownerId, province, dossierVersion } = nomination;
-  const [newestFirst, files, events, units] = await Promise.all([
+  const [newestFirst, files, events, units, decisions, submission] = await Promise.all([
     loadRecentVersions(deps.nominations, nomination),
     deps.nominations.listFiles(id),
     deps.nominations.listEvents(id),
     deps.registry.findOrganisations([ownerId]),
+    linkDecisions(deps, season, nomination),
+    linkSubmission(deps, context, season, nomination),
   ]);
+  const links = [...decisions, ...submission];
   const versions = newestFirst.toReversed();
   const names = await loadEventNames(deps.registry)(events, [ownerId]);
-  const { record, folder, papers } = describeDossier({ nomination, season, versions, files, events, names });
+  const { record, folder, papers } = describeDossier({ nomination, season, versions, files, events, names, links });
   const { reference, name, state, history } = record;
   const intact = versions.filter(
     (version) => hashDossier({ ...version, files: filesOfVersion(version, files) }, deps.hasher) === version.hash,

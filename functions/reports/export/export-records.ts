@@ -11,44 +11,59 @@ import {
   ExportPlan,
   ExportRecordsInput,
   SignedLinks,
+  type WorkbookRow,
 } from "#schemas/documents/export.ts";
 import type { Id } from "#schemas/primitives.ts";
 import { secondsBetween } from "#schemas/values/dates.ts";
+import { buildAwardWorkbook } from "./awards.rules.ts";
 import { buildTableHeaders } from "./entries.rules.ts";
 import {
+  buildGeneratedFile,
   type ExportContext,
   type ExportDeps,
   exportProviders,
   type ExportRecord,
   isInScope,
+  listIssuerIds,
   loadExportContext,
 } from "./export-context.ts";
-import { exportDecision } from "./export-decision.ts";
+import { exportDecision, listExportedDecisions } from "./export-decision.ts";
 import { exportDossier } from "./export-dossier.ts";
+import { earlierAwardParts, readEarlierAwards } from "./export-earlier-awards.ts";
 import { exportSubmission } from "./export-submission.ts";
 import { exportMeeting, exportSession } from "./export-votes.ts";
-import { buildIndexPages } from "./export.page.tsx";
+import { buildIndexPages, buildWorkbookLink } from "./export.page.tsx";
 
 /** Lambda returns at most 6 MB, and one more record follows the last check. */
 const maxPageBytes = 2_000_000;
 const maxPageSeconds = 60;
 
-/** Serves the `export` command: lists the parts of an export, reads one page of a part, or signs download links. */
+/** Serves the `export` command: plans an export, reads one page of a part, signs download links or makes a workbook. */
 export async function exportRecords(
   deps: ExportDeps,
   input: ExportRecordsInput,
 ): Promise<ExportPage | ExportPlan | SignedLinks> {
   if (input.action === "sign")
     return { urls: await Promise.all(input.sources.map(async (source) => (await deps.signDownload(source)) ?? null)) };
+  if (input.action === "workbook") return exportWorkbook(deps, input.number, input.rows);
   const context = await loadExportContext(deps, input.scope);
-  return input.action === "plan" ? planExport(deps, context) : readPage(deps, context, input.part, input.after);
+  if (input.action === "plan") return planExport(deps, context);
+  const { part, after } = input;
+  return part.section === "earlierAwards"
+    ? readEarlierAwards(deps, context, part.id, after)
+    : readPage(deps, context, part, after);
 }
 
-async function planExport({ clock, registry }: ExportDeps, context: ExportContext): Promise<ExportPlan> {
-  const { alliances, allianceId, year } = context;
-  const lists = await mapInBatches([undefined, ...alliances], (alliance) => registry.listSeasons(alliance?.id));
+async function planExport(deps: ExportDeps, context: ExportContext): Promise<ExportPlan> {
+  const { alliances, allianceId, successor, year } = context;
+  const lists = await mapInBatches([undefined, ...alliances], (alliance) => deps.registry.listSeasons(alliance?.id));
   const seasons = lists.flat().filter((season) => season.year === (year ?? season.year));
-  if (seasons.length === 0) throw new NotFound(year === undefined ? "There is no season" : `No season is of ${year}`);
+  const others = lists.flat().filter((season) => season.allianceId === undefined && !seasons.includes(season));
+  const amended = await mapInBatches(others, async (season): Promise<ExportPart[]> =>
+    (await listExportedDecisions(deps, context, season)).length > 0 ? [{ section: "decisions", id: season.id }] : [],
+  );
+  if (year !== undefined && seasons.length === 0 && amended.flat().length === 0)
+    throw new NotFound(`No season is of ${year}`);
   const parts = seasons.flatMap(({ id, allianceId: ownerId }): ExportPart[] => [
     ...(ownerId === undefined ? [{ section: "decisions", id } as const] : []),
     // A national vote is about other provinces too.
@@ -57,9 +72,21 @@ async function planExport({ clock, registry }: ExportDeps, context: ExportContex
   ]);
   const allianceName = alliances.find(({ id }) => id === allianceId)?.name;
   return {
-    parts: [...parts, ...alliances.map(({ id }): ExportPart => ({ section: "submissions", id }))],
-    entries: [...buildTableHeaders(), ...buildIndexPages({ at: clock.now(), seasons, allianceName })],
+    parts: [
+      ...parts,
+      ...amended.flat(),
+      ...listIssuerIds(context).map((id): ExportPart => ({ section: "submissions", id })),
+      ...(year === undefined ? earlierAwardParts : []),
+    ],
+    entries: [...buildTableHeaders(year), ...buildIndexPages({ at: deps.clock.now(), seasons, allianceName, year })],
+    successor: successor && { id: successor.id, province: successor.province },
   };
+}
+
+async function exportWorkbook(deps: ExportDeps, number: number, rows: readonly WorkbookRow[]): Promise<ExportPage> {
+  const path = `bang/khen-thuong${number === 1 ? "" : `-${number}`}.xlsx`;
+  const bytes = await deps.makeWorkbook(buildAwardWorkbook(rows));
+  return { records: rows.length, entries: [buildGeneratedFile(path, bytes), buildWorkbookLink(path, number)] };
 }
 
 /** Records are read in the order of their ids, so one that is added meanwhile displaces no other. */
@@ -93,7 +120,7 @@ async function listRecords(
   const season = await deps.registry.findSeason(id);
   if (!season) throw new NotFound(`Season ${id} was not found`);
   if (section === "decisions") {
-    const decisions = await deps.decisions.listSummaries(id);
+    const decisions = await listExportedDecisions(deps, context, season);
     return { items: toRecords(decisions, (one) => exportDecision(deps, context, season, one.id)) };
   }
   if (section === "votes") {
@@ -108,7 +135,7 @@ async function listRecords(
   }
   const page = await deps.nominations.listSubmitted(id, after);
   const readable = page.items.filter((one) => isInScope(context, one));
-  return { ...page, items: toRecords(readable, (one) => exportDossier(deps, season, one)) };
+  return { ...page, items: toRecords(readable, (one) => exportDossier(deps, context, season, one)) };
 }
 
 export const handler = step({

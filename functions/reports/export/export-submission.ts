@@ -2,12 +2,16 @@ import { currentFiles } from "#functions/nominations/documents/file-order.rules.
 import { formatSubmissionName } from "#functions/nominations/dossier/submission-facts.messages.ts";
 import { getAward, isAwardCode } from "#schemas/catalogue/awards.ts";
 import type { ExportEntry } from "#schemas/documents/export.ts";
+import type { Nomination } from "#schemas/nominations/nomination.ts";
+import type { Season } from "#schemas/registry/registry.ts";
+import { asOf } from "#schemas/rules/registry/former-facts.rules.ts";
 import type { ProvinceSubmission, SubmissionFile } from "#schemas/submissions/province-submission.ts";
 import { listGrantedEntries, type SubmissionAnswer } from "#schemas/submissions/submission-answer.ts";
-import { buildPaperEntries, buildRow, buildUnitRow, toName, toPaper } from "./entries.rules.ts";
-import type { ExportContext, ExportDeps } from "./export-context.ts";
+import { buildAwardRow, buildWorkbookRow, type ExportedAward } from "./awards.rules.ts";
+import { buildPaperEntries, buildUnitRow, type PaperLink, toName, toPaper } from "./entries.rules.ts";
+import { type ExportContext, type ExportDeps, listIssuerIds } from "./export-context.ts";
 import { exportMessages } from "./export.messages.ts";
-import { buildSeasonLine } from "./export.page.tsx";
+import { buildNameLine, buildSeasonLine } from "./export.page.tsx";
 
 const messages = exportMessages.vi;
 
@@ -17,24 +21,14 @@ export async function exportSubmission(
   { year }: ExportContext,
   submission: ProvinceSubmission,
 ): Promise<ExportEntry[]> {
-  const { id, issue, number, date, issuer, kind } = submission;
+  const { id, number, date, issuer, kind } = submission;
   const season = await deps.registry.findSeason(submission.seasonId);
-  if (!issue || !season || season.year !== (year ?? season.year)) return [];
-  const answers = await deps.submissions.listAnswers(id);
-  const folder = `${season.year}/to-trinh/${toName(number, date, issuer)}-${id}`;
-  const toPages = (title: string, name: string, files: readonly SubmissionFile[]) =>
-    files.map((file, index) =>
-      toPaper(`${title} (${index + 1}/${files.length})`, `${folder}/${name}-${index + 1}`, file),
-    );
-  const papers = [
-    ...toPages(messages.papers.signedCopy, kind === "decision" ? "quyet-dinh" : "to-trinh", issue.signed),
-    ...toPages(messages.papers.councilMinutes, "bien-ban-hoi-dong", issue.minutes),
-    // A commendation's signed copy is also its answer.
-    ...(kind === "decision" ? [] : answers).flatMap((answer, index) =>
-      toPages(messages.papers.answer(answer.number), `tra-loi-${index + 1}`, currentFiles(answer.scan)),
-    ),
-  ];
-  const awards = await Promise.all(answers.map((answer) => exportGrants(deps, submission, answer)));
+  if (!submission.issue || !season || season.year !== (year ?? season.year)) return [];
+  const { signed, minutes, answers } = await listPapers(deps, season, submission);
+  const papers = [...signed, ...minutes, ...answers.flatMap(({ scan }) => scan)];
+  const awards = await Promise.all(
+    answers.map(({ answer, scan }) => exportGrants(deps, submission, answer, scan.length > 0 ? scan : signed)),
+  );
   const text = `${formatSubmissionName({ kind, number: String(number), date }, "vi")} · ${issuer}`;
   return [
     ...buildPaperEntries(id, papers),
@@ -43,24 +37,71 @@ export async function exportSubmission(
   ];
 }
 
+async function listPapers(deps: ExportDeps, season: Season, submission: ProvinceSubmission) {
+  const { id, issue, number, date, issuer, kind } = submission;
+  const folder = `${season.year}/to-trinh/${toName(number, date, issuer)}-${id}`;
+  const toPages = (title: string, name: string, files: readonly SubmissionFile[] = []) =>
+    files.map((file, index) =>
+      toPaper(`${title} (${index + 1}/${files.length})`, `${folder}/${name}-${index + 1}`, file),
+    );
+  return {
+    signed: toPages(messages.papers.signedCopy, kind === "decision" ? "quyet-dinh" : "to-trinh", issue?.signed),
+    minutes: toPages(messages.papers.councilMinutes, "bien-ban-hoi-dong", issue?.minutes),
+    answers: (await deps.submissions.listAnswers(id)).map((answer, index) => ({
+      answer,
+      // A commendation's signed copy is also its first answer.
+      scan:
+        kind === "decision" && index === 0
+          ? []
+          : toPages(messages.papers.answer(answer.number), `tra-loi-${index + 1}`, currentFiles(answer.scan)),
+    })),
+  };
+}
+
+/** Lists the commendation or proposal that names a dossier, and the answers to its line. */
+export async function linkSubmission(
+  deps: ExportDeps,
+  context: ExportContext,
+  season: Season,
+  { id, provinceSubmission: reference }: Nomination,
+): Promise<PaperLink[]> {
+  const submission = reference?.kind && (await deps.submissions.find(reference.id));
+  if (!submission || !listIssuerIds(context).includes(submission.allianceId)) return [];
+  const line = submission.entries.findIndex(({ nominationId }) => nominationId === id);
+  const { signed, answers } = await listPapers(deps, season, submission);
+  return [
+    ...signed.map(({ path, title }) => ({ path, title: `${formatSubmissionName(reference, "vi")}: ${title}` })),
+    ...answers.flatMap(({ answer, scan }) => (answer.outcomes.some(({ entry }) => entry === line) ? scan : [])),
+  ];
+}
+
 /** Reads the awards that an answer created, because one may have been withdrawn as a mistake. */
-async function exportGrants(deps: ExportDeps, submission: ProvinceSubmission, answer: SubmissionAnswer) {
+async function exportGrants(
+  deps: ExportDeps,
+  submission: ProvinceSubmission,
+  answer: SubmissionAnswer,
+  papers: readonly PaperLink[],
+): Promise<ExportEntry[]> {
   const grants = listGrantedEntries(submission, answer);
-  const [awards, units] = await Promise.all([
+  const [entries, units] = await Promise.all([
     deps.earlierAwards.findMany(grants),
     deps.registry.findOrganisations([...new Set(grants.map(({ organisationId }) => organisationId))]),
   ]);
-  const rows = awards.map(({ id, year, award, nominee, organisationId, number, date, state }) =>
-    buildRow("awards", {
-      id: grants.find((grant) => grant.id === id)?.nominationId,
+  const rows = entries.flatMap(({ id, year, award, nominee, organisationId, number, date, state }) => {
+    const unit = units.find((one) => one.id === organisationId);
+    const exported: ExportedAward = {
+      key: id,
       year,
       award: isAwardCode(award) ? getAward(award).name.vi : award,
       name: nominee,
-      unit: organisationId,
+      unit: unit ? asOf(unit, submission.createdAt) : { id: organisationId },
       number,
-      date: { day: date },
+      date,
       state: messages.grantStates[state === "confirmed" || state === "waiting" ? state : "void"],
-    }),
-  );
+      papers,
+    };
+    const nominationId = grants.find((grant) => grant.id === id)?.nominationId;
+    return [buildAwardRow(exported, nominationId), buildWorkbookRow(exported), buildNameLine(exported)];
+  });
   return [...rows, ...units.map(buildUnitRow)];
 }

@@ -1,15 +1,17 @@
 import { raw } from "hono/html";
 import type { Child } from "hono/jsx";
 import { renderToString } from "hono/jsx/dom/server";
-import type { ExportEntry, ExportPart } from "#schemas/documents/export.ts";
+import type { ExportEntry } from "#schemas/documents/export.ts";
 import { type Instant, Language } from "#schemas/primitives.ts";
 import type { Season } from "#schemas/registry/registry.ts";
-import { formatDateTime } from "#schemas/values/dates.ts";
-import { type Paper, seasonPagePath, tablePaths } from "./entries.rules.ts";
+import { formatDateTime, formatShortDate } from "#schemas/values/dates.ts";
+import { type ExportedAward, toNameKey } from "./awards.rules.ts";
+import { listTables, type PaperLink, seasonPagePath } from "./entries.rules.ts";
 import { exportMessages } from "./export.messages.ts";
 
 const messages = exportMessages.vi;
 const indexPath = "index.html";
+const namesPath = "danh-sach.html";
 const validateCommand = "bagit.py --validate .";
 
 const style = `body{max-width:56rem;margin:0 auto;padding:1rem;font:1rem/1.55 system-ui,sans-serif;color:#231c19;overflow-wrap:break-word}
@@ -37,19 +39,29 @@ type IndexProps = {
   readonly at: Instant;
   readonly seasons: readonly Season[];
   readonly allianceName: string | undefined;
+  readonly year: number | undefined;
 };
 
-export function buildIndexPages({ at, seasons, allianceName }: IndexProps): ExportEntry[] {
-  const years = [...Map.groupBy(seasons, ({ year }) => year)].toSorted(([a], [b]) => b - a);
-  const index = (
+export function buildIndexPages({ at, seasons, allianceName, year }: IndexProps): ExportEntry[] {
+  const years = [...Map.groupBy(seasons, (season) => season.year)].toSorted(([a], [b]) => b - a);
+  const top = (
     <>
       <p>{allianceName}</p>
       <p>
         <strong>{messages.confidential}</strong>
       </p>
-      {years.map(([year, ofYear]) => (
+      <h2>{messages.awards}</h2>
+      {year !== undefined && <p>{messages.yearOnly(year)}</p>}
+      <p>
+        <a href={namesPath}>{messages.names}</a>
+      </p>
+    </>
+  );
+  const rest = (
+    <>
+      {years.map(([seasonYear, ofYear]) => (
         <>
-          <h2>{year}</h2>
+          <h2>{seasonYear}</h2>
           <ul>
             {ofYear.map((season) => (
               <li>
@@ -60,27 +72,54 @@ export function buildIndexPages({ at, seasons, allianceName }: IndexProps): Expo
         </>
       ))}
       {Language.options.map((language) => (
-        <Explanation language={language} at={at} />
+        <Explanation language={language} at={at} year={year} />
       ))}
     </>
   );
-  const back = <a href={`../${indexPath}`}>{messages.title}</a>;
+  const back = (folder: string) => <a href={`${folder}${indexPath}`}>{messages.title}</a>;
+  const namesTop = (
+    <>
+      {back("")}
+      <p>{messages.namesLead}</p>
+    </>
+  );
   return [
-    { kind: "appended", path: indexPath, text: renderExportPage(messages.title, index) },
-    ...seasons.flatMap((season): ExportEntry[] => [
-      { kind: "appended", path: seasonPagePath(season), text: renderPageStart(season.name, back) },
-      { kind: "sorted", path: seasonPagePath(season), key: "end", text: pageEnd },
-    ]),
+    ...buildGrowingPage(indexPath, messages.title, top, rest),
+    ...buildGrowingPage(namesPath, messages.names, namesTop),
+    ...seasons.flatMap((season) => buildGrowingPage(seasonPagePath(season), season.name, back("../"))),
   ];
 }
 
-function Explanation({ language, at }: { readonly language: Language; readonly at: Instant }) {
+/** Other records add lines between `top` and `bottom`, under keys that start with a digit. */
+const buildGrowingPage = (path: string, title: string, top: Child, bottom: Child = ""): ExportEntry[] => [
+  { kind: "appended", path, text: renderPageStart(title, top) },
+  { kind: "sorted", path, key: "end", text: renderToString(bottom) + pageEnd },
+];
+
+const buildLine = (path: string, key: string, line: Child): ExportEntry => ({
+  kind: "sorted",
+  path,
+  key,
+  text: `${renderToString(line)}\n`,
+});
+
+export const buildWorkbookLink = (path: string, number: number): ExportEntry =>
+  buildLine(
+    indexPath,
+    String(number).padStart(3, "0"),
+    <p>
+      <a href={path}>{messages.workbook(number)}</a>
+    </p>,
+  );
+
+function Explanation({ language, at, year }: Pick<IndexProps, "at" | "year"> & { readonly language: Language }) {
   const text = exportMessages[language];
   return (
     <section lang={language}>
       <h2>{text.tablesTitle}</h2>
+      <p>{text.whichTable}</p>
       <ul>
-        {tablePaths.map(({ table, path }) => (
+        {listTables(year).map(({ table, path }) => (
           <li>
             <a href={path}>{path}</a>: {Object.values(text.tables[table]).join(" · ")}
           </li>
@@ -88,7 +127,8 @@ function Explanation({ language, at }: { readonly language: Language; readonly a
       </ul>
       <h2>{text.about}</h2>
       <p>
-        {text.exportedAt(formatDateTime(at, language))} {text.confidential} {text.leftOut}
+        {text.exportedAt(formatDateTime(at, language))} {text.confidential} {text.leftOut}{" "}
+        {year !== undefined && text.yearOnly(year)}
       </p>
       <p>{text.checking}</p>
       <pre>{validateCommand}</pre>
@@ -98,11 +138,11 @@ function Explanation({ language, at }: { readonly language: Language; readonly a
 }
 
 type SeasonLine = {
-  readonly section: ExportPart["section"];
+  readonly section: keyof typeof messages.sections;
   /** Orders the section, and is unique in it. */
   readonly key: string;
   readonly text: string;
-  readonly links: readonly Pick<Paper, "path" | "title">[];
+  readonly links: readonly PaperLink[];
 };
 
 /** Adds a record to its season's page, under its section's heading. */
@@ -121,7 +161,28 @@ export function buildSeasonLine(season: Season, { section, key, text, links }: S
     </p>
   );
   return [
-    { kind: "sorted", path, key: position, text: `${renderToString(<h2>{messages.sections[section]}</h2>)}\n` },
-    { kind: "sorted", path, key: `${position} ${key}`, text: `${renderToString(line)}\n` },
+    buildLine(path, position, <h2>{messages.sections[section]}</h2>),
+    buildLine(path, `${position} ${key}`, line),
   ];
+}
+
+/** Adds an award, or an amendment of one, to the page of names. An amendment's `key` follows its award's. */
+export function buildNameLine(exported: ExportedAward): ExportEntry {
+  const { key, name, formerName = name, year, award, unit, number, date, state, papers } = exported;
+  const citation = [number, date && formatShortDate(date)].filter(Boolean).join(", ");
+  const line = (
+    <p>
+      <strong>{name}</strong>
+      {formerName !== name && ` (${messages.formerName(formerName)})`}
+      {[unit.name !== name && unit.name, unit.province].map((text) => text && ` · ${text}`)}
+      {`\n${[`${award} (${year})`, citation, state].filter(Boolean).join(" · ")}`}
+      {papers.map((link) => (
+        <>
+          {" · "}
+          <a href={link.path}>{link.title}</a>
+        </>
+      ))}
+    </p>
+  );
+  return buildLine(namesPath, `0 ${toNameKey(name)}  ${unit.id} ${year} ${key}`, line);
 }

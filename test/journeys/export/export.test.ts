@@ -116,6 +116,20 @@ it.skipIf(bagit === "")("is a valid bag for the Library of Congress's validator"
   expect(validate(whole.folder)).toMatchObject({ status: 0 });
 });
 
+it.skipIf(bagit === "")("lets the validator name a stray file", () => {
+  const stray = join(whole.folder, "data", "Thumbs.db");
+  writeFileSync(stray, "x");
+  const result = validate(whole.folder);
+  rmSync(stray);
+  expect(result).toMatchObject({ status: 1, stderr: expect.stringContaining("Thumbs.db") as string });
+});
+
+it("takes a province's name without quotes", async () => {
+  const { code, folder } = await runExport("named", ["alliance=Gia", "Lai", "year=2022"]);
+  const provinces = readTable(readExport(folder), "ho-so").map((row) => row["Tỉnh"]);
+  expect([code, new Set(provinces)]).toEqual([0, new Set(["Gia Lai"])]);
+});
+
 it("gives a province its own dossiers and the decisions that name them, and no national vote", async () => {
   const [giaLai, konTum] = [
     await exportHost(host, { allianceId: "lien-minh-htx-gia-lai" }),
@@ -131,7 +145,7 @@ it("reads a deployed stack", async () => {
   const resources = [{ id: "FunctionsExportRecordsFunction0123ABCD", physicalId: "ExportRecords", type: "" }];
   const aws = { ...aReadyAccount(), stacks: { "suy-ton": "CREATE_COMPLETE" }, resources, invokeUrl: host.url };
   using account = await startFakeAccount(() => aws);
-  const { code, folder } = await runExport("stack", ["stack=suy-ton", "year=2022"], account.env);
+  const { code, folder } = await runExport("stack", ["stack=suy-ton"], account.env);
   expect([code, listPaths(readExport(folder))]).toEqual([0, listPaths(files)]);
 });
 

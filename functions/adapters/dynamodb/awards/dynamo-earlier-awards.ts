@@ -12,6 +12,8 @@ import { listAwardHistory } from "./dynamo-past-awards.ts";
 
 const Owner = EarlierAward.pick({ organisationId: true });
 
+const confirmedPageSize = 200;
+
 const eventKinds = {
   draft: "award-entered",
   waiting: "award-entered",
@@ -39,6 +41,13 @@ export const dynamoEarlierAwards = (table: WorkTable, clock: Clock): EarlierAwar
       ? table.queryTracked(EarlierAward, query)
       : table.queryAllLagging(EarlierAward, query, limit);
   },
+  listConfirmedPage: (cursor) =>
+    table.queryLagging(EarlierAward, {
+      index: "byQueue",
+      partition: entryKeys.queueOfEarlierAwards("confirmed"),
+      limit: confirmedPageSize,
+      cursor,
+    }),
   save: async (entry, logged) => {
     if (!logged) {
       await table.write(buildWrites(entry));
