@@ -14,8 +14,8 @@ import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { step } from "#functions/platform/step.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { ExecutionRef } from "#functions/ports/workflows.ts";
+import { followUpRefusal } from "#functions/registry/second-approval/ask-for-refusal.ts";
 import { followUpLapse, listLapsedProposals } from "#functions/registry/second-approval/lapse-proposal.ts";
-import { settleRefusal } from "#functions/registry/second-approval/settle-refusal.ts";
 import { sendDigestToHolders, sendDigestsForHeldMails } from "#functions/work/digest/send-digest.ts";
 import { loadDossiers } from "#functions/work/records/load-dossiers.ts";
 import { type Findings, saveEscalations } from "#functions/work/reminders/follow-up.ts";
@@ -182,7 +182,7 @@ async function scanNominations(
     const merged = (await applyMergers?.(batch)) ?? batch;
     const contextOf = await attempt("Load units", () => loadUnitContexts(deps, merged));
     const noted = await mapInBatches(merged, async (one) => {
-      if (one.refusal) return (await attempt("Settle refusal", () => settleRefusal(deps, one.id), one.id)) ?? one;
+      if (one.refusal) return (await attempt("Follow up refusal", () => followUpRefusal(deps, one.id), one.id)) ?? one;
       // Every other approval refreshes the concerns itself, but a ballot reads no nomination.
       const isOnBallot = findVoteClosing(one, unfinished, deps.clock.now()) !== undefined;
       if (!isOnBallot && contextOf && !mayBeOutdated(one, contextOf(one))) return one;

@@ -1,6 +1,7 @@
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { loadProposalState } from "#functions/registry/second-approval/proposal-state.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import type { WorkDeps } from "#functions/work/records/work-deps.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
@@ -140,8 +141,9 @@ export async function findObstacle(deps: SubjectDeps, subject: Subject): Promise
     loadTasks({ ...deps, taskSources }, { person, seats: [] }),
     deps.seatChanges.listPending(),
   ]);
-  const isInProposal = proposals.some(
-    ({ to, by, expires }) => expires > now && [to.personId, by.personId].includes(person.id),
-  );
+  const areOpen = proposals
+    .filter(({ to, by }) => [to.personId, by.personId].includes(person.id))
+    .map(async (one) => (one.refuses ? (await loadProposalState(deps, one)) === "waiting" : one.expires > now));
+  const isInProposal = (await Promise.all(areOpen)).includes(true);
   return rows.length > 0 || isInProposal ? "work" : undefined;
 }

@@ -4,8 +4,10 @@
  */
 export const seatRules = {
   deciding: ["chairman", "council-chair", "desk", "administrator"],
-  /** The time that the second person has to approve before the proposal lapses. */
+  /** The time that the second person has to approve before the proposal lapses. A refusal only falls due. */
   workingDaysToAgree: 5,
+  /** How often the approvers of an unanswered refusal are asked again. */
+  daysBetweenRefusalRequests: 30,
   /** The time allowed for answering a cooperative's join request before the desk is also asked. */
   workingDaysToConfirm: 3,
   /**

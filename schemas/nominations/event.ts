@@ -70,7 +70,7 @@ export const EventKind = z.enum([
   "unfrozen",
   /** The proceeding behind a freeze found a violation. The freeze stays. */
   "violation-found",
-  /** The desk proposed to refuse a dossier that had reached the council, and that proposal ended without approval. */
+  /** Somebody proposed to refuse a dossier, and that proposal ended without approval. */
   "refusal-proposed",
   "refusal-dropped",
   /** The desk found that a rival dossier or award is about another person of the same name. */

@@ -176,7 +176,7 @@ export const Nomination = z.object({
   /** Since when an objection has been awaiting an answer. */
   objected: Instant.optional(),
   /** The proposal to refuse it, while that awaits its second person. It remains if the nomination ends. */
-  refusal: z.object({ proposalId: Id, at: Instant }).optional(),
+  refusal: z.object({ proposalId: Id, at: Instant, lacksApprover: z.literal(true).optional() }).optional(),
   /** The province's submission that lists it. */
   provinceSubmission: SubmissionReference.optional(),
   grantorAnswer: GrantorAnswer.optional(),

@@ -39,13 +39,14 @@ export const SeatProposal = z.object({
     .optional(),
   /** Instead of a handover: a regulation that changes the vote rules. */
   regulates: VoteRegulation.optional(),
-  /** Instead of a handover: refuses a dossier that has reached the council. `recused` may not approve that. */
+  /** Instead of a handover: refuses a dossier that one person may not end. `recused` may not approve that. */
   refuses: z.object({ nominationId: Id, dossier: z.string(), proposerSeat: Seat, recused: z.array(Slug) }).optional(),
   /** Makes the approval urgent. */
   duringVote: OpenVote.optional(),
   reason: NonEmptyString,
   by: z.object({ personId: Slug, name: z.string(), email: z.email() }),
   at: Instant,
+  /** A refusal never lapses. For it, this is the due date. */
   expires: Instant,
   /**
    * `allowed`: it is renewed if it lapses unanswered. `heads` or `council`: it was renewed, and these

@@ -4,13 +4,13 @@ import type { NominationEvent } from "#schemas/nominations/event.ts";
 import type { SeatEvent } from "#schemas/registry/seat-change.ts";
 import type { NominationRecord } from "./check-nominations.rules.ts";
 
-/** Finds the refusal that needed two people. Earlier releases let the desk refuse a dispatch alone. */
+/** Finds the refusal that needed two people. Earlier releases let one person refuse a dispatch, also a bloc's winner. */
 export const findLateRefusal = ({ nomination, events }: NominationRecord): NominationEvent | undefined =>
   events.find(
     ({ kind, facts }) =>
       kind === "rejected" &&
-      hasCouncilVote(nomination.route) &&
-      (facts["stage"] === "council-vote" || facts["stage"] === "decision" || "proposal" in facts),
+      ("proposal" in facts ||
+        (hasCouncilVote(nomination.route) && (facts["stage"] === "council-vote" || facts["stage"] === "decision"))),
   );
 
 export function checkLateRefusals(refused: readonly NominationRecord[], log: readonly SeatEvent[]): VerificationCheck {
@@ -27,7 +27,7 @@ export function checkLateRefusals(refused: readonly NominationRecord[], log: rea
     );
   };
   return {
-    checked: `${refused.length} refusals of dossiers that had reached the council, each compared with its second person’s approval in the log of roles.`,
+    checked: `${refused.length} refusals that needed two people, each compared with its second person’s approval in the log of roles.`,
     differences: refused
       .filter((record) => !isApproved(record))
       .map(({ nomination }) => `${nomination.nominee.name} was refused, but the log holds no second person’s approval`),

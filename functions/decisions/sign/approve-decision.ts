@@ -13,6 +13,7 @@ import { loadLegalTerms } from "../document/compose-decision.ts";
 import { loadCurrentText } from "../document/load-draft.ts";
 import { releaseForIssue, saveSigningStep } from "../external/signing-steps.ts";
 import { findEarlierIssue } from "../issue/number-decision.ts";
+import type { ListChanges } from "./evidence.page.tsx";
 import { signingSeat } from "./signature-work.rules.ts";
 import type { Signer } from "./signer.rules.ts";
 
@@ -22,7 +23,7 @@ type SignableDecision = {
   readonly link: Link;
   /** Lists only the awardees whose nominations are still open, and cites their submissions. */
   readonly decision: Decision;
-  readonly withdrawn: readonly Awardee[];
+  readonly changes: ListChanges;
   /** Awardees for whom this signer has a conflict of interest, so that another signer is needed. */
   readonly conflicting: readonly Awardee[];
 };
@@ -61,7 +62,8 @@ export async function resolveSignLink(
     deps.nominations.findMany(listedIds),
     loadCurrentText(deps, decision),
   ]);
-  if (decision.amends) return { outcome: "waiting", link, decision, withdrawn: [], conflicting };
+  if (decision.amends)
+    return { outcome: "waiting", link, decision, changes: { withdrawn: [], refused: [], refusing: [] }, conflicting };
   const isStillOpen = ({ nominationId }: Awardee) =>
     found.some(({ id, state }) => id === nominationId && state !== "closed");
   const submissions = listSubmissionCitations(found.filter(({ state }) => state !== "closed"));
@@ -74,7 +76,11 @@ export async function resolveSignLink(
       ...(submissions.length > 0 && { submissions }),
     },
     conflicting: conflicting.filter(isStillOpen),
-    withdrawn: decision.awardees.filter((awardee) => !isStillOpen(awardee)),
+    changes: {
+      withdrawn: found.filter(({ state, ending }) => state === "closed" && ending !== "rejected"),
+      refused: found.filter(({ ending }) => ending === "rejected"),
+      refusing: found.filter(({ state, refusal }) => state !== "closed" && refusal),
+    },
   };
 }
 

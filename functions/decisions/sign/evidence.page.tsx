@@ -34,9 +34,15 @@ const absences = [
   ["undecided", "half"],
   ["returned", "back"],
   ["not-chosen", "ring"],
+  ["refused", "ring"],
   ["ended", "ring"],
   ["decided", "check"],
 ] as const;
+
+/** What has become of a draft's names since it was made. `refusing` ones await a refusal's second person. */
+export type ListChanges = Readonly<
+  Record<"refused" | "refusing" | "withdrawn", readonly Pick<Nomination, "nominee">[]>
+>;
 
 export type AbsentNominee = Pick<Nomination, "nominee" | "province"> & { readonly why: (typeof absences)[number][0] };
 

@@ -23,6 +23,7 @@ export async function loadAbsentNominees(
 
 function explainAbsence(nomination: Nomination, result: CandidateResult | undefined): AbsentNominee["why"] {
   if (nomination.decisionNumber !== undefined) return "decided";
+  if (nomination.ending === "rejected") return "refused";
   if (result?.why === "withdrawn") return "ended";
   if (result?.outcome === "not-chosen" || result?.outcome === "returned") return result.outcome;
   if (nomination.state === "closed") return "ended";

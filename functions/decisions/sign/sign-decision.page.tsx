@@ -18,7 +18,7 @@ import type { StateOf } from "#functions/platform/forms/form.rules.ts";
 import { formatDeadline } from "#functions/platform/messages/deadline.messages.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { type LateRequests, LateRequestsNotice } from "#functions/votes/ballot/requests/late-requests.page.tsx";
-import type { Awardee, Decision } from "#schemas/decision.ts";
+import type { Decision } from "#schemas/decision.ts";
 import type { DecisionDocument } from "#schemas/documents/document.ts";
 import type { LegalRowOf } from "#schemas/law/legal-register.ts";
 import type { Instant } from "#schemas/primitives.ts";
@@ -36,7 +36,7 @@ import { UnconfirmedTextsNotice } from "../document/unconfirmed-texts.page.tsx";
 import { signWording } from "../external/approval.messages.ts";
 import { ExpiredCertificateNotice } from "../keys/certificate-notice.page.tsx";
 import type { DraftPart } from "./draft-fingerprint.rules.ts";
-import { type AbsentNominee, EvidenceCard, dossierUrlFor } from "./evidence.page.tsx";
+import { type AbsentNominee, type ListChanges, EvidenceCard, dossierUrlFor } from "./evidence.page.tsx";
 import type { signForm } from "./sign-form.rules.ts";
 import { signMessages } from "./sign.messages.ts";
 
@@ -55,7 +55,7 @@ type Props = {
   readonly listed: readonly AwardeeConcerns[];
   readonly unconfirmedTexts: readonly LegalRowOf<"basis">[];
   readonly lacksPrize: boolean;
-  readonly withdrawn: readonly Awardee[];
+  readonly changes: ListChanges;
   readonly absent: readonly AbsentNominee[];
   /** Texts that would print with boxes, which block the signing. */
   readonly unprintable: readonly UnprintableText[];
@@ -81,11 +81,10 @@ type Props = {
  */
 export const SignDecisionPage = (props: Props) => {
   const pageContext = usePageContext();
-  const { decision, season, paper, withdrawn, changed, proof } = props;
+  const { decision, season, paper, changes, changed, proof } = props;
   const { language } = pageContext;
   const messages = signWording(language, props.isExternal);
   const due = formatDeadline(signatureDue(decision), pageContext);
-  const names = withdrawn.map(({ nominee }) => labelNominee(nominee)).join("; ");
   if (!paper) {
     return (
       <Layout title={messages.nobodyTitle}>
@@ -109,9 +108,11 @@ export const SignDecisionPage = (props: Props) => {
           <p>{messages.changed(changed.map((part) => messages.parts[part]).join("; "))}</p>
         </Notice>
       )}
-      {withdrawn.length > 0 && (
+      {changes.withdrawn.length + changes.refused.length > 0 && (
         <Notice kind="warning" title={messages.withdrawnTitle}>
-          <p>{messages.withdrawn(names)}</p>
+          {(["withdrawn", "refused"] as const).map(
+            (kind) => changes[kind].length > 0 && <p>{messages[kind](listNames(changes[kind]))}</p>,
+          )}
         </Notice>
       )}
       <CorrectedNamesNotice decision={decision} />
@@ -165,10 +166,12 @@ export const SignDecisionPage = (props: Props) => {
   );
 };
 
-const BlockedPage = ({ decision, season, listed, unprintable }: Props) => {
+const listNames = (list: ListChanges["refused"]): string => list.map(({ nominee }) => labelNominee(nominee)).join("; ");
+
+const BlockedPage = ({ decision, season, changes, listed, unprintable }: Props) => {
   const pageContext = usePageContext();
   const { language } = pageContext;
-  const { title, ownTitle, lead, next } = signMessages[language].blocked;
+  const { title, ownTitle, lead, next, refusing } = signMessages[language].blocked;
   const blocked = selectBlocked(listed);
   const kinds = new Set(blocked.flatMap(({ concerns }) => concerns.map(({ kind }) => kind)));
   const heading = kinds.has("signer-conflict") ? ownTitle : title;
@@ -176,6 +179,7 @@ const BlockedPage = ({ decision, season, listed, unprintable }: Props) => {
     <Layout title={heading}>
       <PageHead title={heading} caption={`${decisionLabel(decision, language)} · ${season}`} lead={lead} />
       <ConcernRoster nominees={toRoster({ listed: blocked, dossierUrl: dossierUrlFor(pageContext) }, pageContext)} />
+      {changes.refusing.length > 0 && <p>{refusing(listNames(changes.refusing))}</p>}
       {(["hold", "duplicate", "signer-conflict"] as const).map((kind) => kinds.has(kind) && <p>{next[kind]}</p>)}
       <UnprintableNotice texts={unprintable}>{spellingMessages[language].forSigner}</UnprintableNotice>
     </Layout>

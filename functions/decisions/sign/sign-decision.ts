@@ -99,7 +99,7 @@ async function serveSignForm(deps: DepsFrom<typeof dependencies>, request: LinkR
     });
   }
 
-  const { link, withdrawn, conflicting } = resolved;
+  const { link, changes, conflicting } = resolved;
   const at = clock.now();
   const signer = await loadSignerForLink(registry, link, toLocalDate(at));
   const reason = parsed.values?.reason;
@@ -132,7 +132,7 @@ async function serveSignForm(deps: DepsFrom<typeof dependencies>, request: LinkR
       session,
       lateRequests,
       shown,
-      withdrawn,
+      changes,
       listed,
       concernsShown,
       isExternal,

@@ -7,8 +7,11 @@ export const signMessages = defineMessages({
       `Ban Tổ chức cán bộ trình ông/bà ký quyết định dưới đây, hạn ${due}. Đây là nội dung sẽ được ban hành; số và ngày do hệ thống cấp khi ký.`,
     withdrawnTitle: "Danh sách đã thay đổi",
     withdrawn: (names: string) => `Đề nghị của các đối tượng sau đã được rút nên không còn trong quyết định: ${names}.`,
+    refused: (names: string) =>
+      `Các đối tượng sau đã có kết luận không khen thưởng nên không còn trong quyết định: ${names}.`,
     nobodyTitle: "Không còn ai trong danh sách",
-    nobody: "Mọi đề nghị trong quyết định này đã được rút, nên không có gì để ký. Ông/bà không cần làm gì thêm.",
+    nobody:
+      "Mọi đề nghị trong quyết định này đã được rút hoặc không được khen thưởng, nên không có gì để ký. Ông/bà không cần làm gì thêm.",
     counts: (chosen: number, total: number) => `Hội đồng chọn ${chosen} trong ${total}`,
     absent: (count: number) => `${count} đối tượng không có trong quyết định này:`,
     absences: {
@@ -18,6 +21,7 @@ export const signMessages = defineMessages({
       undecided: "Chưa có kết quả, chờ phiên sau",
       returned: "Trả lại để bổ sung",
       "not-chosen": "Không được chọn",
+      refused: "Không khen thưởng",
       ended: "Hồ sơ đã rút hoặc đã đóng",
       decided: "Đã có quyết định khác",
     },
@@ -25,6 +29,8 @@ export const signMessages = defineMessages({
       title: "Chưa ký được quyết định này",
       ownTitle: "Người khác phải ký quyết định này",
       lead: "Lý do ghi ở dưới. Chưa có gì được ghi.",
+      refusing: (names: string) =>
+        `Đang có đề nghị không khen thưởng, chờ người thứ hai trả lời: ${names}. Người được hỏi trả lời bằng đường dẫn trong thư “Cần ý kiến”.`,
       next: {
         hold: "Ban Tổ chức cán bộ đã được báo. Nếu dự thảo được lập lại cho các đối tượng còn lại, ông/bà nhận thư mới.",
         duplicate: "Xin báo Ban Tổ chức cán bộ xử lý hồ sơ trùng, hoặc lập lại dự thảo cho các đối tượng còn lại.",
@@ -95,8 +101,10 @@ export const signMessages = defineMessages({
       `The appraisal desk asks you to sign the decision below before ${due}. This is the text that will be issued, in Vietnamese as required by law. The number and date are assigned when you sign.`,
     withdrawnTitle: "The list has changed",
     withdrawn: (names: string) => `These nominations were withdrawn and are no longer in the decision: ${names}.`,
+    refused: (names) => `These nominations were refused and are no longer in the decision: ${names}.`,
     nobodyTitle: "Nobody is left on the list",
-    nobody: "Every nomination in this decision was withdrawn, so there is nothing to sign and nothing for you to do.",
+    nobody:
+      "Every nomination in this decision was withdrawn or refused, so there is nothing to sign and nothing for you to do.",
     counts: (chosen, total) => `The council chose ${chosen} of ${total}`,
     absent: (count) => `Not in this decision (${count}):`,
     absences: {
@@ -106,6 +114,7 @@ export const signMessages = defineMessages({
       undecided: "No result, awaits the next session",
       returned: "Returned for more",
       "not-chosen": "Not chosen",
+      refused: "Refused",
       ended: "Withdrawn or closed",
       decided: "In another decision",
     },
@@ -113,6 +122,8 @@ export const signMessages = defineMessages({
       title: "This decision cannot be signed yet",
       ownTitle: "Somebody else has to sign this decision",
       lead: "The reasons are below. Nothing was recorded.",
+      refusing: (names) =>
+        `A refusal has been proposed and awaits its second person: ${names}. Whoever is asked answers by the link in that email.`,
       next: {
         hold: "The appraisal desk has been notified. If it drafts a new decision for any other names, you will receive a new email.",
         duplicate: "Please ask the appraisal desk to resolve the duplicate, or to draft a new decision for the others.",

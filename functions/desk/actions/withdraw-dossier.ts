@@ -2,6 +2,7 @@ import { cancelIfNoAwardeesLeft } from "#functions/decisions/record/end-decision
 import { findActiveDecision } from "#functions/decisions/record/listed-nominations.ts";
 import { closeAsWithdrawn, closedEvent, withdrawDraft } from "#functions/nominations/dossier/withdraw-draft.ts";
 import { recordAnswerAndResume, resumeWorkflow } from "#functions/nominations/stages/answer-stage.ts";
+import { findEstablishedDay, isChosen } from "#functions/nominations/stages/chosen.rules.ts";
 import { IllegalMove, NotFound, StaleWrite } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { reportFailure } from "#functions/platform/report-failure.ts";
@@ -11,15 +12,16 @@ import type { Decision } from "#schemas/decision.ts";
 import type { Actor } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
-import type { Id } from "#schemas/primitives.ts";
+import type { Id, LocalDate } from "#schemas/primitives.ts";
 import type { PersonRole } from "#schemas/registry/registry.ts";
+import { toLocalDate } from "#schemas/values/dates.ts";
 
 /**
  * The result of a withdrawal. `moving`: the nomination is between stages, so the caller should
- * retry. `signed`: its decision was signed first.
+ * retry. `signed`: its decision was signed first. `chosen`: see `findWithdrawalWait`.
  */
 type WithdrawResult = {
-  readonly outcome: "withdrawn" | "already" | "closed" | "moving" | "signed";
+  readonly outcome: "withdrawn" | "already" | "chosen" | "closed" | "moving" | "signed";
   readonly nomination: Nomination;
 };
 
@@ -29,7 +31,7 @@ type WithdrawResult = {
  * and signing are serialised, and withdrawal is refused once the decision is signed.
  */
 export async function withdrawDossier(
-  deps: WithdrawalDeps & Pick<Deps, "decisions" | "executions" | "links">,
+  deps: WithdrawalDeps & Pick<Deps, "decisions" | "executions" | "links" | "registry">,
   nominationId: Id,
   seat: PersonRole,
   /** Given by the desk when it closes a duplicate. The unit reads it. */
@@ -48,6 +50,7 @@ export async function withdrawDossier(
     return { outcome: "withdrawn", nomination: await withdrawDraft(deps, nomination, actor) };
   const stage = await deps.nominations.findStage(nominationId, nomination.visit);
   if (!stage) return { outcome: "moving", nomination };
+  if (await findWithdrawalWait(deps, nomination, seat)) return { outcome: "chosen", nomination };
   const answered = await answerWithWithdrawal(deps, nomination, stage, { actor, reason });
   if (answered === "signed") return { outcome: "signed", nomination };
   if (answered.stage.answer?.outcome !== "withdrawn") {
@@ -80,6 +83,22 @@ export async function withdrawDossier(
   };
 }
 
+/** Returns the day from which an officer may withdraw a chosen dossier, if that has not come yet. */
+export async function findWithdrawalWait(
+  { clock, nominations, registry }: Pick<Deps, "clock" | "nominations" | "registry">,
+  nomination: Nomination,
+  role: PersonRole,
+): Promise<LocalDate | undefined> {
+  if (role.role !== "officer" || !isChosen(nomination)) return undefined;
+  const [person, events] = await Promise.all([
+    registry.findPerson(role.personId),
+    nominations.listEvents(nomination.id),
+  ]);
+  if (!person) throw new NotFound(`Person ${role.personId} was not found`);
+  const day = findEstablishedDay({ person, role }, events);
+  return day > toLocalDate(clock.now()) ? day : undefined;
+}
+
 /**
  * Answers the open stage with a withdrawal. Returns `signed` if the nomination's decision was
  * signed first.
@@ -95,6 +114,7 @@ const answerWithWithdrawal = async (
       nominationId: id,
       visit,
       actor,
+      authority: actor.kind === "person" && actor.role === "officer" ? "established-officer" : undefined,
       followUpEvent: closedEvent,
       outcome: { outcome: "withdrawn" },
       event: { kind: "withdrawn", facts: { stage, ...(reason !== undefined && { reason }) } },

@@ -6,8 +6,10 @@ import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
+import type { LocalDate } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
+import { formatShortDate } from "#schemas/values/dates.ts";
 import { withdrawMessages } from "./withdraw.messages.ts";
 
 type Props = {
@@ -16,14 +18,16 @@ type Props = {
    * Why it cannot be withdrawn: it has ended, is between stages, or its decision has been signed.
    * Its writer cannot withdraw it once it is `submitted`.
    */
-  readonly blocker: "closed" | "moving" | "signed" | "submitted" | undefined;
+  readonly blocker: "chosen" | "closed" | "moving" | "signed" | "submitted" | undefined;
+  /** The day on which the blocker `chosen` ends. */
+  readonly allowedFrom?: LocalDate | undefined;
 };
 
 /**
  * Renders the confirmation for withdrawing a nomination or discarding a draft, or the reason why
  * that is not possible.
  */
-export const WithdrawNominationPage = ({ nomination, blocker }: Props) => {
+export const WithdrawNominationPage = ({ nomination, blocker, allowedFrom }: Props) => {
   const { language } = usePageContext();
   const messages = withdrawMessages[language];
   const nominationPath = routes.nomination(nomination.id);
@@ -34,6 +38,7 @@ export const WithdrawNominationPage = ({ nomination, blocker }: Props) => {
     return (
       <Layout title={title}>
         <PageHead title={title} caption={over} lead={lead} />
+        {blocker === "chosen" && allowedFrom && <p>{messages.allowedFrom(formatShortDate(allowedFrom))}</p>}
         <ButtonLink href={nominationPath}>{dossierMessages[language].back}</ButtonLink>
       </Layout>
     );

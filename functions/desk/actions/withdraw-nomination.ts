@@ -6,7 +6,7 @@ import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { isSigned, withdrawDossier } from "./withdraw-dossier.ts";
+import { findWithdrawalWait, isSigned, withdrawDossier } from "./withdraw-dossier.ts";
 import { WithdrawNominationPage } from "./withdraw-nomination.page.tsx";
 
 const dependencies = [
@@ -33,8 +33,10 @@ export async function withdrawNomination(
   const nominationPath = routes.nomination(nomination.id);
   if (method === "GET") {
     if (nomination.state !== "closed") {
-      const blocker = isSigned(await findActiveDecision(deps, nomination)) ? "signed" : undefined;
-      return htmlReply(pageContext, WithdrawNominationPage, { nomination, blocker }, blocker ? 409 : 200);
+      const allowedFrom = await findWithdrawalWait(deps, nomination, seat);
+      const isTooLate = isSigned(await findActiveDecision(deps, nomination));
+      const blocker = isTooLate ? "signed" : allowedFrom === undefined ? undefined : "chosen";
+      return htmlReply(pageContext, WithdrawNominationPage, { nomination, blocker, allowedFrom }, blocker ? 409 : 200);
     }
     return nomination.ending === "withdrawn"
       ? seeOther(nominationPath)
@@ -45,13 +47,18 @@ export async function withdrawNomination(
     case "withdrawn":
     case "already":
       return seeOther(`${nominationPath}?said=withdrawn`);
+    case "chosen":
     case "closed":
     case "moving":
     case "signed":
       return htmlReply(
         pageContext,
         WithdrawNominationPage,
-        { nomination: result.nomination, blocker: result.outcome },
+        {
+          nomination: result.nomination,
+          blocker: result.outcome,
+          allowedFrom: await findWithdrawalWait(deps, result.nomination, seat),
+        },
         409,
       );
   }

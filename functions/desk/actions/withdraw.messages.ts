@@ -10,7 +10,13 @@ export const withdrawMessages = defineMessages({
     withdrawAct: "Rút đề nghị",
     discardAct: "Bỏ hồ sơ",
     keep: "Không, giữ lại",
+    allowedFrom: (day: string) =>
+      `Ông/bà rút được từ ngày ${day}. Nếu không chờ được, xin đề nghị Ban Tổ chức cán bộ tạm dừng hồ sơ.`,
     blockers: {
+      chosen: {
+        title: "Ông/bà chưa rút được hồ sơ này",
+        next: "Hồ sơ đã qua bình xét hoặc đã trình Hội đồng, mà ông/bà mới nhận vai trò hoặc mới đổi địa chỉ thư. Chưa có gì thay đổi.",
+      },
       /** No `next` text: the page shows how the nomination ended instead. */
       closed: { title: "Đề nghị này đã kết thúc, không rút được nữa", next: undefined },
       submitted: {
@@ -36,7 +42,12 @@ export const withdrawMessages = defineMessages({
     withdrawAct: "Withdraw the nomination",
     discardAct: "Discard the dossier",
     keep: "No, keep it",
+    allowedFrom: (day) => `You may withdraw it from ${day}. If that is too late, ask the desk to put it on hold.`,
     blockers: {
+      chosen: {
+        title: "You cannot withdraw this dossier yet",
+        next: "It has passed a vote or reached the council, and your role or your email address is new. Nothing has changed.",
+      },
       closed: { title: "This nomination has ended and cannot be withdrawn", next: undefined },
       submitted: {
         title: "This dossier has been submitted and cannot be discarded",

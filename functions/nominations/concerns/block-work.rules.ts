@@ -1,4 +1,5 @@
 import { duplicateWorkingDays } from "#schemas/catalogue/reminder-policy.ts";
+import { seatRules } from "#schemas/catalogue/seat-rules.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { awaitsUnblocking, isDuplicate } from "#schemas/rules/blocks.rules.ts";
@@ -46,6 +47,30 @@ export function duplicateWork({ nomination, decision }: DossierRecord, now: Inst
       since,
       deadline: deadlineFacts({ party: "desk", since, due: dueAfterWorkingDays(since, duplicateWorkingDays) }, now),
       href: routes.deskNominationDuplicate(nomination.id),
+    },
+  ];
+}
+
+/** A refusal never lapses, so once it is late or nobody can answer it, all who could propose it must follow it up. */
+export function lateRefusalWork(
+  { nomination }: DossierRecord,
+  now: Instant,
+): Obligation<"lateRefusal" | "unanswerableRefusal">[] {
+  const { id, allianceId, refusal, state } = nomination;
+  if (!refusal || state === "closed") return [];
+  const since = refusal.lacksApprover ? refusal.at : dueAfterWorkingDays(refusal.at, seatRules.workingDaysToAgree);
+  if (since > now) return [];
+  const reviewers = isProvincial(nomination) ? [{ role: "reviewer", organisationId: allianceId } as const] : [];
+  return [
+    {
+      ...aboutNomination(nomination),
+      kind: refusal.lacksApprover ? "unanswerableRefusal" : "lateRefusal",
+      // The sweep points to the first seat's work, and the desk reads the administrators' pointers too.
+      responsible: [administratorSeat, deskSeat, ...reviewers],
+      since,
+      stalledSince: since,
+      href: routes.deskNominationRefuse(id),
+      group: { key: id, name: "" },
     },
   ];
 }

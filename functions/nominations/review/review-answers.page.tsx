@@ -6,10 +6,9 @@ import { routes } from "#schemas/routes/routes.ts";
 import { isBlocking } from "#schemas/rules/concerns.rules.ts";
 import { freezeMessages } from "../eligibility/freeze.messages.ts";
 import { isFrozen } from "../eligibility/freeze.rules.ts";
-import { hasReachedCouncil } from "../stages/routes.rules.ts";
 import { AppraisalTable } from "./appraisal-table.page.tsx";
 import type { ReviewContent } from "./review-content.rules.ts";
-import { scoredLines } from "./review-form.rules.ts";
+import { mayRejectInReview, scoredLines } from "./review-form.rules.ts";
 import { reviewMessages } from "./review.messages.ts";
 import { nextStageTitle, listReturnableParts, takesScore } from "./review.rules.ts";
 
@@ -53,7 +52,7 @@ export const ReviewAnswers = (props: Props) => {
   return (
     <Form form={form} draftChoices>
       {content.stage.stage === "dispatch" && <p>{atDispatch}</p>}
-      {hasReachedCouncil(nomination) && (
+      {!mayRejectInReview(nomination) && (
         <p>
           <a href={routes.deskNominationRefuse(nomination.id)}>{freezeMessages[language].links.refuse}</a>
         </p>

@@ -7,23 +7,28 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { ScoreLine } from "#schemas/nominations/scores.ts";
 import { type Language, Prose } from "#schemas/primitives.ts";
 import { checkReasons, pointsFields, toGivenPoints, wholePoints } from "../scores/points-form.rules.ts";
-import { hasReachedCouncil } from "../stages/routes.rules.ts";
+import { mayEndAlone } from "../stages/chosen.rules.ts";
 import { reviewListMessages } from "./list/review-list.messages.ts";
 import { reviewMessages } from "./review.messages.ts";
 import { listReturnableParts, takesScore, returnPartTitle, type ReviewAnswer } from "./review.rules.ts";
 
 type Reviewed = {
   readonly stage: StageName;
-  readonly nomination: Pick<Nomination, "award" | "current" | "route" | "scoreSheet">;
+  readonly nomination: Pick<Nomination, "allianceId" | "award" | "current" | "holder" | "route" | "scoreSheet">;
 };
 type FormValues = Readonly<Record<string, unknown>>;
 
 const answers = ["approve", "return", "reject"] as const;
-/** Only sending a submission advances a dossier from `dispatch`, and refusing the council's choice takes two people. */
-function offeredAnswers({ stage, nomination }: Reviewed): readonly (typeof answers)[number][] {
-  if (stage !== "dispatch") return answers;
-  return hasReachedCouncil(nomination) ? ["return"] : ["return", "reject"];
-}
+
+export const mayRejectInReview = (nomination: Reviewed["nomination"]): boolean =>
+  mayEndAlone(nomination, nomination.holder?.role ?? "reviewer");
+
+/** Only sending a submission advances a dossier from `dispatch`. */
+const offeredAnswers = ({ stage, nomination }: Reviewed): readonly (typeof answers)[number][] =>
+  answers.filter((one) =>
+    one === "reject" ? mayRejectInReview(nomination) : one === "return" || stage !== "dispatch",
+  );
+
 /** Reasons are printed on the notice to the unit. */
 const reasonLimits = { maxChars: 2000, printed: true } as const;
 

@@ -1,4 +1,4 @@
-import { NotFound } from "#functions/platform/pure/errors.ts";
+import { Forbidden, NotFound } from "#functions/platform/pure/errors.ts";
 import { reportResumeFailure } from "#functions/platform/report-failure.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
@@ -8,6 +8,7 @@ import type { Actor, NewEvent } from "#schemas/nominations/event.ts";
 import type { Nomination, StageOutcome } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
 import type { Id } from "#schemas/primitives.ts";
+import { mayEndAlone } from "./chosen.rules.ts";
 
 /**
  * An answer to one stage of a nomination, with the event and other changes to save alongside it.
@@ -18,6 +19,8 @@ type StageAnswer = {
   readonly outcome: StageOutcome;
   readonly actor: Actor;
   readonly event: Pick<NewEvent, "kind" | "facts">;
+  /** What lets a person end a dossier that `mayEndAlone` protects. The caller has checked it. */
+  readonly authority?: "established-officer" | "second-person" | undefined;
   /** A second event that follows directly from the answer. */
   readonly followUpEvent?: Pick<NewEvent, "kind" | "facts">;
   readonly updateNomination?: (nomination: Nomination) => Nomination;
@@ -75,7 +78,7 @@ const recordFirstAnswer = (
 
 const saveAnswer = async (
   { nominations, clock }: Pick<Deps, "clock" | "nominations">,
-  { outcome, actor, event, followUpEvent, updateNomination, listedIn }: StageAnswer,
+  { outcome, actor, authority, event, followUpEvent, updateNomination, listedIn }: StageAnswer,
   nomination: Nomination,
   stage: StageRecord,
 ): Promise<StageAnswerResult> => {
@@ -85,6 +88,9 @@ const saveAnswer = async (
     returnReasons: outcome.outcome === "returned" ? outcome.reasons : nomination.returnReasons,
     updatedAt: at,
   };
+  const isEnding = outcome.outcome === "rejected" || outcome.outcome === "withdrawn";
+  if (isEnding && actor.kind === "person" && !authority && !mayEndAlone(nomination, actor.role))
+    throw new Forbidden(`One person may not end nomination ${nomination.id}`);
   const answeredStage: StageRecord = {
     ...stage,
     answer: outcome,

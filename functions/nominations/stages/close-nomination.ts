@@ -9,6 +9,7 @@ import type { NominationEnding, Nomination, StageOutcome } from "#schemas/nomina
 import type { Instant } from "#schemas/primitives.ts";
 import type { Seat } from "#schemas/registry/registry.ts";
 import { isRefusalByOverseer } from "#schemas/rules/blocks.rules.ts";
+import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { CloseNominationInput, CloseNominationOutput } from "#schemas/runtime/steps.ts";
 import { buildMailsForOfficers, buildMailsForHolders } from "../dossier/recipients.ts";
 import { discardedListReason } from "../people-list/people-list.rules.ts";
@@ -81,14 +82,15 @@ async function wasRefusedLate(
   return refusal !== undefined || (stage !== undefined && isRefusalByOverseer(stage));
 }
 
-/** Tells the province and, if two people were needed, the council and the desk. `sent` go to the unit. */
+/** Tells the province and, if two people ended a national dossier, the council and the desk. `sent` go to the unit. */
 async function buildRefusalNotices(
   deps: DepsFrom<typeof dependencies>,
   nomination: Nomination,
   reason: string,
   sent: readonly Mail[],
 ): Promise<Mail[]> {
-  const roles = nomination.refusal ? (["council-chair", "council-member", "desk"] as const) : [];
+  const roles =
+    nomination.refusal && !isProvincial(nomination) ? (["council-chair", "council-member", "desk"] as const) : [];
   const seats: Seat[] = [
     { role: "reviewer", organisationId: nomination.allianceId },
     ...roles.map((role) => ({ role, organisationId: nationalAllianceId })),

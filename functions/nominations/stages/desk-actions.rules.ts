@@ -4,7 +4,8 @@ import { getStageRule } from "#schemas/catalogue/stages.ts";
 import type { ListedNomination, Nomination } from "#schemas/nominations/nomination.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { awaitsDispatch, isProvincial } from "#schemas/rules/provincial.rules.ts";
-import { hasReachedCouncil } from "./routes.rules.ts";
+import { awaitsVote } from "#schemas/rules/registry/cluster.rules.ts";
+import { isProtectedByVote } from "./chosen.rules.ts";
 import type { SessionScope } from "./waiting.rules.ts";
 
 type Progress = Pick<Nomination, "current" | "route" | "state">;
@@ -21,9 +22,16 @@ export const isInReview = ({ state, route, current }: Progress): boolean => {
   return state === "in-stage" && stage !== undefined && getStageRule(stage.name).kind === "review";
 };
 
-/** Before the council, a dossier that can advance is for its reviewer or its cluster to judge. */
+/** `clusterId` follows a change of the blocs only at the next sweep. */
+export const lacksBloc = (nomination: ListedNomination): boolean =>
+  isProvincial(nomination) && awaitsVote(nomination) && nomination.clusterId === undefined;
+
+/** Before a vote, a dossier that can advance is for its reviewer or its cluster to judge. */
 export const isRefusable = (nomination: ListedNomination): boolean =>
-  hasReachedCouncil(nomination) ||
+  isProtectedByVote(nomination) ||
+  lacksBloc(nomination) ||
+  // The desk cannot reject in a review that it took over from a province, so it proposes that.
+  (isProvincial(nomination) && nomination.holder?.role === "desk") ||
   isBlocked(nomination) ||
   nomination.wait?.voteObstacle === "places" ||
   nomination.route[nomination.current]?.name === "decision";

@@ -1,7 +1,7 @@
 import type { Deps } from "#functions/ports/deps.ts";
 import type { StageName } from "#schemas/catalogue/stages.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
-import type { Person, Seat } from "#schemas/registry/registry.ts";
+import type { Person, Seat, SeatHolder } from "#schemas/registry/registry.ts";
 import { listParticipants } from "#schemas/rules/history-summary.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { conflictedOrganisationIds, isRecused } from "./recusal.rules.ts";
@@ -28,6 +28,14 @@ export async function loadRecusalCheck(
   const seats = holders.map(({ role }) => role);
   const people = [...participating, ...holders.map(({ person }) => person)];
   return (person) => isRecused({ nomination, stage, seats, participants, people }, person);
+}
+
+export async function isRecusedFromRefusing(
+  deps: RecusalDeps,
+  nomination: Nomination,
+  { person, role }: SeatHolder,
+): Promise<boolean> {
+  return (await loadRecusalCheck(deps, nomination, role.role === "reviewer" ? "province-review" : "appraisal"))(person);
 }
 
 /** Loads the ids of a seat's holders who are recused from a nomination at a stage. */

@@ -46,10 +46,3 @@ const skippedStages = ({ award, owner }: StageRouteInput): readonly StageName[] 
 
 export const hasCouncilVote = (route: readonly PlannedStage[]): boolean =>
   route.some(({ name }) => name === "council-vote");
-
-/**
- * From here on, a refusal takes two people. It does not depend on a result, because the desk could otherwise avoid one
- * by holding the dossier or cancelling the session.
- */
-export const hasReachedCouncil = ({ route, current }: Pick<Nomination, "current" | "route">): boolean =>
-  hasCouncilVote(route.slice(0, current + 1));

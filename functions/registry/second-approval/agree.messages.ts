@@ -156,22 +156,21 @@ export const approvalMessages = defineMessages({
       },
     },
     refusal: {
-      title: "Không khen thưởng một hồ sơ đã trình Hội đồng",
+      title: "Không khen thưởng một hồ sơ",
       lead: (by: string, until: string) =>
-        `${by} đề nghị không khen thưởng hồ sơ dưới đây, và cần một người thứ hai đồng ý, hạn ${until}. Trong lúc chờ, hồ sơ tạm dừng.`,
+        `${by} đề nghị không khen thưởng hồ sơ dưới đây, và cần một người thứ hai đồng ý, hạn ${until}. Hồ sơ tạm dừng cho đến khi có trả lời, kể cả sau hạn đó.`,
       consequence:
-        "Nếu ông/bà đồng ý, hồ sơ kết thúc, kể cả khi Hội đồng đã chọn, và không mở lại được. Đơn vị, tỉnh và Hội đồng được báo lý do. Câu trả lời đầu tiên được ghi và không đổi được.",
+        "Nếu ông/bà đồng ý, hồ sơ kết thúc, kể cả khi đã được bình xét chọn, và không mở lại được. Đơn vị được báo và đọc được lý do. Câu trả lời đầu tiên được ghi và không đổi được.",
       agree: "Đồng ý: không khen thưởng",
       dossier: "Hồ sơ",
       check: "Xin xem văn bản làm căn cứ, hoặc hỏi trực tiếp người đề nghị.",
       agreed: {
         title: "Đã đồng ý không khen thưởng",
-        detail: "Hồ sơ kết thúc. Đơn vị, tỉnh và Hội đồng được báo qua thư.",
+        detail: "Hồ sơ kết thúc. Đơn vị và các nơi liên quan được báo qua thư.",
       },
       states: {
         waiting: { title: "Đang chờ", detail: "Chưa có ai trả lời." },
         refused: { title: "Không được đồng ý", detail: "Hồ sơ trở lại như trước khi có đề nghị." },
-        lapsed: { title: "Đề nghị đã hết hạn", detail: "Không ai trả lời trước hạn, nên hồ sơ trở lại như trước." },
         overtaken: {
           title: "Đề nghị không còn hiệu lực",
           detail: "Hồ sơ đã kết thúc, hoặc không còn chờ đề nghị này.",
@@ -208,7 +207,7 @@ export const approvalMessages = defineMessages({
         detail: "Người được thay không còn giữ vai trò này nữa, nên không còn gì để đồng ý.",
       },
     },
-    withdrawn: { title: "Đề nghị đã được rút", detail: "Người đề nghị đã rút lại; không có gì thay đổi." },
+    withdrawn: { title: "Đề nghị đã được rút", detail: "Đề nghị đã được rút lại; không có gì thay đổi." },
     own: {
       lead: (until: string) => `Đề nghị của ông/bà đã được gửi và đang chờ người thứ hai đồng ý, hạn ${until}.`,
       withdraw: "Rút đề nghị",
@@ -384,22 +383,21 @@ export const approvalMessages = defineMessages({
       },
     },
     refusal: {
-      title: "Refuse a dossier that has reached the council",
+      title: "Refuse a dossier",
       lead: (by, until) =>
-        `${by} proposes to refuse the dossier below, and needs a second person to agree by ${until}. It is on hold meanwhile.`,
+        `${by} proposes to refuse the dossier below, and needs a second person to agree by ${until}. It stays on hold until there is an answer, even after that date.`,
       consequence:
-        "If you agree, the dossier ends for good, even if the council chose it. The unit, its province and the council are told the reason. The first answer is final.",
+        "If you agree, the dossier ends for good, even if a vote chose it. The unit is told, and can read the reason. The first answer is final.",
       agree: "Agree: grant no award",
       dossier: "Dossier",
       check: "Please read the supporting papers, or ask the proposer in person.",
       agreed: {
         title: "The refusal is approved",
-        detail: "The dossier has ended. The unit, its province and the council are emailed.",
+        detail: "The dossier has ended. The unit and the bodies concerned are emailed.",
       },
       states: {
         waiting: { title: "Waiting", detail: "Nobody has answered yet." },
         refused: { title: "Not approved", detail: "The dossier is as it was before the proposal." },
-        lapsed: { title: "The proposal has lapsed", detail: "Nobody answered in time, so the dossier is as it was." },
         overtaken: {
           title: "The proposal is void",
           detail: "The dossier has ended, or no longer waits for this proposal.",
@@ -436,7 +434,10 @@ export const approvalMessages = defineMessages({
         detail: "The person to be replaced no longer holds the role, so there is nothing to agree to.",
       },
     },
-    withdrawn: { title: "The proposal was withdrawn", detail: "Its proposer withdrew it; nothing has changed." },
+    withdrawn: {
+      title: "The proposal was withdrawn",
+      detail: "It was withdrawn before any answer; nothing has changed.",
+    },
     own: {
       lead: (until: string) => `Your proposal was sent. A second person must agree before ${until}.`,
       withdraw: "Withdraw the proposal",

@@ -8,20 +8,18 @@ import { derivePasskeyChallenge } from "#functions/platform/pure/challenge.ts";
 import { IllegalMove, InvalidInput, NotFound, StaleWrite } from "#functions/platform/pure/errors.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { findSecondApprovers } from "#functions/work/records/load-approvers.ts";
-import type { Person } from "#schemas/registry/registry.ts";
+import type { Person, SeatHolder } from "#schemas/registry/registry.ts";
 import type { SeatProposal } from "#schemas/registry/seat-change.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
-import { mergerRefusedMail } from "../merge/merger.mails.ts";
-import { seatEndingRefusedMail } from "../seats/end-role/ending.mails.ts";
-import { seatRefusedMail } from "../seats/seat-changes.mails.ts";
-import { regulationRefusedMail } from "../vote-regulations/regulation.mails.ts";
 import { simulateRegulation } from "../vote-regulations/simulate-regulation.ts";
 import { type ProposalAnswerDeps, applyProposal, followUpOnProposal, recordProposalAnswer } from "./apply-proposal.ts";
+import { findRefusalApprovers } from "./ask-for-refusal.ts";
 import { tellCouncilOfResult } from "./lapse-proposal.ts";
 import { proposalForm } from "./proposal-form.rules.ts";
+import { mailsByKind } from "./proposal-kinds.mails.ts";
+import { changeKind } from "./proposal-kinds.rules.ts";
 import { loadProposalState } from "./proposal-state.ts";
 import { ProposalPage } from "./proposal.page.tsx";
-import { refusalDeclinedMail } from "./refusal.mails.ts";
 
 type LinkRequest = Pick<PageRequest, "method" | "form" | "pageContext" | "query"> & {
   readonly token: string;
@@ -62,7 +60,7 @@ export async function answerProposal(deps: ProposalAnswerDeps, request: LinkRequ
   const resolved = await resolveLink(deps, token, "seat");
   if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
   const [approvers, ownPasskeys] = await Promise.all([
-    findSecondApprovers(deps, proposal),
+    findApprovers(deps, proposal),
     passkeys.listByPerson(link.personId),
   ]);
   const approver = approvers.find(({ person }) => person.id === link.personId);
@@ -119,18 +117,16 @@ export async function answerProposal(deps: ProposalAnswerDeps, request: LinkRequ
   if (verdict === "refused") {
     const proposer = await registry.findPerson(proposal.by.personId);
     const mailContext = { proposal, ...facts };
-    const buildRefusalMail = selectRefusalMail(proposal);
-    if (proposer) await deps.mailer.send(buildRefusalMail(mailContext, proposer, approver.person.name));
+    const { declined } = mailsByKind[changeKind(proposal)];
+    if (proposer) await deps.mailer.send(declined(mailContext, proposer, approver.person.name));
   }
   return seeOther(pageContext.path);
 }
 
-const selectRefusalMail = ({ merges, regulates, refuses, ends }: SeatProposal) => {
-  if (refuses) return refusalDeclinedMail;
-  if (merges) return mergerRefusedMail;
-  if (regulates) return regulationRefusedMail;
-  return ends === undefined ? seatRefusedMail : seatEndingRefusedMail;
-};
+async function findApprovers(deps: ProposalAnswerDeps, proposal: SeatProposal): Promise<SeatHolder[]> {
+  const nomination = proposal.refuses && (await deps.nominations.find(proposal.refuses.nominationId));
+  return nomination ? findRefusalApprovers(deps, proposal, nomination) : findSecondApprovers(deps, proposal);
+}
 
 const toPersonRef = ({ id, name }: Person) => ({ personId: id, name });
 

@@ -14,6 +14,7 @@ import { followUpOnHandOver, handOverSeat } from "../seats/hand-over/hand-over-s
 import { notifyNewHolder } from "../seats/notify-new-holder.ts";
 import { regulationAgreedMail } from "../vote-regulations/regulation.mails.ts";
 import { regulationLogFacts } from "../vote-regulations/regulation.rules.ts";
+import { traitsOf } from "./proposal-kinds.rules.ts";
 import { loadProposalState } from "./proposal-state.ts";
 import { nonSeatLogFacts, proposalLogFacts } from "./propose-change.ts";
 import { revokeForeignPasskeys } from "./revoke-foreign-passkeys.ts";
@@ -145,13 +146,14 @@ export const followUpOnProposal = async (
 ): Promise<void> => {
   const { answer, id, seat, to, corrects } = proposal;
   if (proposal.refuses) await settleRefusal(deps, proposal.refuses.nominationId);
-  // A merger's follow-up runs on its effective date, and an ended seat needs none.
-  if (answer?.given !== "agreed" || proposal.refuses || proposal.merges || proposal.ends !== undefined) return;
+  if (answer?.given !== "agreed") return;
   if (proposal.regulates) {
     const proposer = await deps.registry.findPerson(proposal.by.personId);
     if (proposer) await deps.mailer.send(regulationAgreedMail({ proposal }, proposer, answer.by.name));
     return;
   }
+  // A merger's follow-up runs on its effective date, and an ended seat needs none.
+  if (!traitsOf(proposal).isAboutSeat || proposal.ends !== undefined) return;
   if (!from) return notifyNewHolder(deps, seat.organisationId, [seat.role], proposedHolder(proposal));
   if (corrects) return followUpOnCorrection(deps, toCorrection(proposal, corrects));
   if (proposal.removes === "passkeys") {

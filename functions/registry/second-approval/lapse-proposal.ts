@@ -21,7 +21,9 @@ const maxQueuedMails = 90;
 export async function listLapsedProposals({ clock, seatChanges }: LapseDeps): Promise<SeatProposal[]> {
   const now = clock.now();
   const pending = await seatChanges.listPending();
-  return pending.filter(({ expires }) => expires <= now && now < addSeconds(expires, followUpSeconds));
+  return pending.filter(
+    ({ expires, refuses }) => !refuses && expires <= now && now < addSeconds(expires, followUpSeconds),
+  );
 }
 
 /** Renews a lapsed proposal if it may be, and tells its proposer. Idempotent. */

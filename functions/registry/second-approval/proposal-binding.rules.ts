@@ -1,8 +1,9 @@
 import type { Organisation, Person } from "#schemas/registry/registry.ts";
 import type { SeatEvent, SeatProposal } from "#schemas/registry/seat-change.ts";
 import { isGuardedSeat } from "#schemas/rules/registry/seat-log.rules.ts";
+import { traitsOf } from "./proposal-kinds.rules.ts";
 
-type LogEntry = Pick<SeatEvent, "at" | "facts" | "kind">;
+type LogEntry = Pick<SeatEvent, "actor" | "at" | "facts" | "kind">;
 
 /** The registry's current records of everything that a proposal names. */
 type CurrentRecords = {
@@ -31,7 +32,7 @@ export const haveProposalDetailsChanged = (proposal: SeatProposal, current: Curr
   return (
     peopleDiffer(proposal, current, log[position]?.facts["fromName"]) ||
     alliancesDiffer(proposal, current.alliances) ||
-    since.some((entry) => affects(proposal, entry))
+    since.some((entry) => affects(proposal, entry) || endsSeatOf(log[position]?.actor, entry))
   );
 };
 
@@ -60,11 +61,19 @@ const alliancesDiffer = ({ merges }: SeatProposal, alliances: readonly Organisat
       : !merges.before.includes(name),
   );
 
+/** A proposal has the authority of the seat in which it was made, and ends with it. */
+const endsSeatOf = (proposer: LogEntry["actor"] | undefined, { kind, facts }: LogEntry): boolean =>
+  (kind === "passed" || kind === "ended") &&
+  proposer?.kind === "person" &&
+  facts["from"] === proposer.personId &&
+  facts["organisation"] === proposer.organisationId &&
+  facts["role"]?.split(" ").includes(proposer.role) === true;
+
 const affects = (proposal: SeatProposal, { kind, facts }: LogEntry): boolean => {
-  const { by, corrects, ends, from, merges, regulates, removes, seat, to } = proposal;
+  const { by, corrects, ends, from, removes, seat, to } = proposal;
   if (kind === "corrected" && facts["person"] !== undefined)
     return [by.personId, to.personId, from].includes(facts["person"]);
-  if (merges ?? regulates ?? proposal.refuses) return false;
+  if (!traitsOf(proposal).isAboutSeat) return false;
   const sameOrganisation = facts["organisation"] === seat.organisationId;
   if (kind === "corrected") return sameOrganisation;
   if (kind !== "appointed" && kind !== "passed" && kind !== "ended") return false;

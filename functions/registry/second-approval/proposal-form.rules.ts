@@ -3,14 +3,7 @@ import { defineForm } from "#functions/platform/forms/form.rules.ts";
 import type { Language } from "#schemas/primitives.ts";
 import type { SeatProposal } from "#schemas/registry/seat-change.ts";
 import { approvalMessages } from "./agree.messages.ts";
-
-export const changeKind = ({ corrects, merges, regulates, refuses, removes, from, ends }: SeatProposal) => {
-  if (refuses) return "refusal";
-  if (ends !== undefined) return "ended";
-  if (regulates) return "regulation";
-  if (merges) return merges.undone ? "unmerger" : "merger";
-  return corrects ? "record" : (removes ?? (from === undefined ? "added" : "holder"));
-};
+import { changeKind } from "./proposal-kinds.rules.ts";
 
 /** The form with which the second approver agrees or refuses. */
 export const proposalForm = (language: Language, proposal: SeatProposal) => {

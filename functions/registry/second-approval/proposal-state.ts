@@ -19,6 +19,8 @@ const recentLogEntryCount = 200;
  */
 export const loadProposalState = async (deps: ProposalStateDeps, proposal: SeatProposal): Promise<ProposalState> => {
   if (proposal.answer) return proposal.answer.given;
+  // Neither time nor a change of names may release a dossier that somebody wants refused.
+  if (proposal.refuses) return (await isOvertaken(deps, proposal)) ? "overtaken" : "waiting";
   const { ends, expires, from, seat } = proposal;
   const now = deps.clock.now();
   if (expires <= now) return (await isOvertaken(deps, proposal)) ? "overtaken" : "lapsed";

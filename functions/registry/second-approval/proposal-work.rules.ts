@@ -21,12 +21,10 @@ export function proposalWork(
 
 /** Whether the outgoing holder has left, the alliances have merged or the dossier has ended since a change was proposed. */
 export function hasSubjectGone(
-  { proposal: { id, corrects, expires, from, merges, refuses, seat }, seats, alliances, nomination }: ProposalFacts,
+  { proposal: { id, corrects, from, merges, refuses, seat }, seats, alliances, nomination }: ProposalFacts,
   today: LocalDate,
 ): boolean {
-  // A lapse also ends the hold, and must still be reported as a lapse.
-  const isNamed = nomination?.refusal?.proposalId === id || toLocalDate(expires) < today;
-  if (refuses) return nomination?.state === "closed" || !isNamed;
+  if (refuses) return nomination?.state === "closed" || nomination?.refusal?.proposalId !== id;
   // For a correction, a seat that has not begun yet counts too.
   const holds = seats.some((term) => seatKey(term) === seatKey(seat) && (Boolean(corrects) || isInForce(term, today)));
   if (from !== undefined && !holds) return true;

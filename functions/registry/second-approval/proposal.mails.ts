@@ -7,7 +7,7 @@ import { formatDateTime } from "#schemas/values/dates.ts";
 import { buildRoleMail, messages, paragraph } from "../people/role-email.mails.ts";
 import { registryMessages } from "../registry.messages.ts";
 import { approvalMessages } from "./agree.messages.ts";
-import { changeKind } from "./proposal-form.rules.ts";
+import { changeKind } from "./proposal-kinds.rules.ts";
 
 const titleOf = (proposal: SeatProposal): string => approvalMessages.vi[changeKind(proposal)].title;
 

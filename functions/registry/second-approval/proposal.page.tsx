@@ -24,7 +24,8 @@ import { standInRow } from "../seats/stand-in/stand-in.rules.ts";
 import { RegulationDetails, SimulationResults } from "../vote-regulations/rule-simulation.page.tsx";
 import type { RuleSimulation } from "../vote-regulations/rule-simulation.rules.ts";
 import { approvalMessages } from "./agree.messages.ts";
-import { changeKind, proposalForm } from "./proposal-form.rules.ts";
+import { proposalForm } from "./proposal-form.rules.ts";
+import { changeKind } from "./proposal-kinds.rules.ts";
 import type { ProposalState } from "./second-approval.rules.ts";
 
 type Props = {
@@ -44,7 +45,7 @@ type Props = {
   readonly passkeyFailed?: boolean;
   /** The form, if it was submitted with neither answer chosen. */
   readonly form?: FormState;
-  /** The viewer is the proposer, who cannot answer but may withdraw. */
+  /** The viewer cannot answer, but may withdraw. */
   readonly isOwn?: boolean;
 };
 
@@ -62,7 +63,8 @@ export const ProposalPage = (props: Props) => {
   const nonSeatMessages = "states" in changeMessages ? changeMessages : undefined;
   if (state !== "waiting") {
     const outcomes = {
-      ...(nonSeatMessages ?? messages).states,
+      ...messages.states,
+      ...nonSeatMessages?.states,
       agreed: changeMessages.agreed,
       changed: messages.changed,
       withdrawn: messages.withdrawn,
@@ -90,10 +92,12 @@ export const ProposalPage = (props: Props) => {
       <p>{messages.duringVote.detail(duringVote.title, formatDateTime(duringVote.closesAt, language))}</p>
     </Notice>
   );
+  const until = formatDateTime(proposal.expires, language);
+  const lead = changeMessages.lead(proposal.by.name, until);
   if (props.isOwn)
     return (
       <Layout title={changeMessages.title}>
-        <PageHead title={changeMessages.title} lead={messages.own.lead(formatDateTime(proposal.expires, language))} />
+        <PageHead title={changeMessages.title} lead={proposal.refuses ? lead : messages.own.lead(until)} />
         <ProposalDetails {...props} />
         {voteNotice}
         <ConfirmStep action={pagePathname(pageContext)} kind="secondary" submitLabel={messages.own.withdraw} />
@@ -104,10 +108,7 @@ export const ProposalPage = (props: Props) => {
     <Layout title={changeMessages.title} {...(proof && { script: "passkey" })}>
       <FormProblems form={form} />
       {props.passkeyFailed === true && <PasskeyRejectedNotice />}
-      <PageHead
-        title={changeMessages.title}
-        lead={changeMessages.lead(proposal.by.name, formatDateTime(proposal.expires, language))}
-      />
+      <PageHead title={changeMessages.title} lead={lead} />
       <ProposalDetails {...props} />
       {(proposal.renewal === "heads" || proposal.renewal === "council") && <p>{messages.renewed}</p>}
       {voteNotice}

@@ -13,16 +13,13 @@ import { mergerLogFacts, type Merger } from "#schemas/rules/registry/merger.rule
 import { isDecidingRole } from "#schemas/rules/registry/seat-log.rules.ts";
 import { dayBefore, endOfDay } from "#schemas/values/dates.ts";
 import { dueAfterWorkingDays } from "#schemas/values/working-days.ts";
-import { mergerProposedMail } from "../merge/merger.mails.ts";
-import { seatEndingProposedMail } from "../seats/end-role/ending.mails.ts";
 import { seatChangeLogFacts } from "../seats/hand-over/hand-over-seat.ts";
-import { seatProposedMail, markUrgent } from "../seats/seat-changes.mails.ts";
-import { regulationProposedMail } from "../vote-regulations/regulation.mails.ts";
+import { markUrgent } from "../seats/seat-changes.mails.ts";
 import { regulationLogFacts } from "../vote-regulations/regulation.rules.ts";
-import { changeKind } from "./proposal-form.rules.ts";
+import { mailsByKind } from "./proposal-kinds.mails.ts";
+import { changeKind, traitsOf } from "./proposal-kinds.rules.ts";
 import { loadProposalState } from "./proposal-state.ts";
 import { proposalSentMail } from "./proposal.mails.ts";
-import { refusalProposedMail } from "./refusal.mails.ts";
 
 /**
  * The change being proposed. `formVersion` identifies one rendering of the form, so that
@@ -44,6 +41,8 @@ type ProposalInput = {
   readonly ends?: SeatProposal["ends"];
   readonly standsIn?: SeatProposal["standsIn"];
   readonly duringVote?: SeatProposal["duringVote"];
+  /** Builds the email to each approver, if they depend on more than the registry. */
+  readonly buildRequests?: (proposal: SeatProposal) => Promise<Mail[]>;
 };
 
 /** `nobody`: no second approver is available, so nothing was stored. */
@@ -59,10 +58,11 @@ export async function proposeChange(
   input: ProposalInput,
 ): Promise<ProposeResult> {
   const proposal = buildProposal(deps, input);
-  const approvers = await findSecondApprovers(deps, proposal);
-  if (approvers.length === 0) return { outcome: "nobody" };
-  const { by, leaving, reason } = input;
-  const mails = await buildApprovalMails(deps, proposal, leaving, approvers);
+  const { by, leaving, reason, buildRequests } = input;
+  const mails = buildRequests
+    ? await buildRequests(proposal)
+    : await buildApprovalMails(deps, proposal, leaving, await findSecondApprovers(deps, proposal));
+  if (mails.length === 0) return { outcome: "nobody" };
   // Any other proposer cannot open the list of proposals, which leads to their withdrawal.
   if (by.seat.role !== "desk" && by.seat.role !== "administrator")
     mails.unshift(proposalSentMail(proposal, by.person, deps.publicUrl));
@@ -174,9 +174,7 @@ const buildProposal = ({ clock, hasher }: Pick<Deps, "clock" | "hasher">, input:
 
 /** The only approver of a change to a deciding seat may be its holder, who may be gone for good. */
 const isRenewable = (proposal: SeatProposal): boolean =>
-  isDecidingRole(proposal.seat.role) &&
-  !proposal.standsIn &&
-  ["added", "holder", "ended"].includes(changeKind(proposal));
+  isDecidingRole(proposal.seat.role) && !proposal.standsIn && traitsOf(proposal).changesHolders;
 
 /** Builds one email per possible second approver, each with its own link. */
 export const buildApprovalMails = async (
@@ -189,7 +187,7 @@ export const buildApprovalMails = async (
   const facts = { proposal, organisation: organisation?.name ?? "", fromName: from?.name };
   const url = `${publicUrl}${routes.seatLink(linkTokenPlaceholder)}`;
   const buildMail = (to: Person): Mail => {
-    const mail = selectProposalMail(proposal)(facts, to, url);
+    const mail = mailsByKind[changeKind(proposal)].proposed(facts, to, url);
     return proposal.duringVote ? markUrgent(mail) : mail;
   };
   return approvers.map(({ person, role }) => ({
@@ -205,11 +203,4 @@ export const buildApprovalMails = async (
       organisationId: role.organisationId,
     },
   }));
-};
-
-const selectProposalMail = ({ merges, regulates, refuses, ends }: SeatProposal) => {
-  if (refuses) return refusalProposedMail;
-  if (merges) return mergerProposedMail;
-  if (regulates) return regulationProposedMail;
-  return ends === undefined ? seatProposedMail : seatEndingProposedMail;
 };

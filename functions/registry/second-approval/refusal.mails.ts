@@ -23,7 +23,6 @@ export const refusalProposedMail = ({ proposal }: MailContext, to: Person, url: 
     paragraph(messages.lead(proposal.by.name, formatDateTime(proposal.expires, "vi"))),
     factsBlock(proposal),
     { kind: "button", label: "Xem và trả lời", url },
-    paragraph("Nếu không ai trả lời trước hạn, hồ sơ được xét tiếp."),
   ]);
 
 export const refusalDeclinedMail = ({ proposal }: MailContext, to: Person, by: string): Mail =>

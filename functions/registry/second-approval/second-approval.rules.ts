@@ -9,7 +9,7 @@ import { mayBeSamePerson } from "#schemas/rules/registry/same-person.rules.ts";
  * The parts of a proposal that determine who may approve it. `from` and `to` may not be known yet.
  */
 export type ProposalParties = Pick<SeatProposal, "seat" | "by"> &
-  Partial<Pick<SeatProposal, "at" | "corrects" | "from" | "refuses" | "renewal" | "standsIn" | "to">>;
+  Partial<Pick<SeatProposal, "at" | "corrects" | "expires" | "from" | "refuses" | "renewal" | "standsIn" | "to">>;
 
 /** The role holders from whom second approvers are chosen. */
 type ApproverPool = {
@@ -17,7 +17,7 @@ type ApproverPool = {
   readonly overseers: readonly SeatHolder[];
   /** Fallback when no one else is eligible: the chairman and the council chair. */
   readonly heads: readonly SeatHolder[];
-  /** Asked once a proposal has lapsed unanswered. */
+  /** Asked once a proposal has passed its date unanswered. */
   readonly afterLapse: readonly SeatHolder[];
   /** The proposer's record, and those of all who decide or vote: one person may have several. */
   readonly accounts: readonly Person[];

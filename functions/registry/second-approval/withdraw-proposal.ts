@@ -7,6 +7,7 @@ import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import { findWithdrawalSeat } from "./find-withdrawal-seat.ts";
 import { tellCouncilOfResult } from "./lapse-proposal.ts";
 import { loadProposalState } from "./proposal-state.ts";
 import { ProposalPage } from "./proposal.page.tsx";
@@ -20,11 +21,12 @@ const dependencies = [
   providers.links,
   providers.mailer,
   providers.nominations,
+  providers.publicUrl,
   providers.registry,
   providers.seatChanges,
 ];
 
-/** Shows a proposal to its proposer, who may withdraw it until it is answered. */
+/** Shows a proposal to those who may withdraw it until it is answered. */
 export function withdrawProposal(
   deps: DepsFrom<typeof dependencies>,
   { method, pageContext, params, viewer }: SignedInRequest<{ proposal: string }>,
@@ -32,8 +34,8 @@ export function withdrawProposal(
   const { clock, registry, seatChanges } = deps;
   return retryOnConflict(async () => {
     const proposal = await seatChanges.find(params.proposal);
-    const [seat] = viewer.seats;
-    if (!seat || proposal?.by.personId !== viewer.person.id) throw new NotFound("The viewer made no such proposal");
+    const seat = proposal && (await findWithdrawalSeat(deps, viewer, proposal));
+    if (!seat) throw new NotFound("The viewer may withdraw no such proposal");
     const [state, from, organisation] = await Promise.all([
       loadProposalState(deps, proposal),
       proposal.from === undefined ? undefined : registry.findPerson(proposal.from),

@@ -10,6 +10,7 @@ export const taskMessages = defineMessages({
     passedOn: "Chuyển đến ông/bà vì nơi giữ trước không trả lời.",
     unheld: "Chuyển đến ông/bà vì nơi phụ trách không có ai khác được làm việc này.",
     standIn: (until: string) => `Ông/bà đang làm thay một người vắng mặt, đến hết ${until}.`,
+    refuseWithoutBloc: (name: string) => `Nếu không xếp được vào khối nào: không khen thưởng ${name}`,
     secondPerson:
       "Hiện không ai được xác nhận việc này, vì không ai độc lập với người đã ghi; chờ thêm cũng không thay đổi. Hãy giao vai trò cho một người nữa. Nếu chính ông/bà đã ghi, cũng có thể rút lại để người khác ghi.",
     voted: "Đã bỏ phiếu rồi thì không cần làm gì thêm.",
@@ -64,6 +65,7 @@ export const taskMessages = defineMessages({
     passedOn: "Passed to you because its holder did not answer.",
     unheld: "Passed to you because the office in charge has nobody else who may do it.",
     standIn: (until) => `You are standing in for someone until ${until}.`,
+    refuseWithoutBloc: (name) => `If no bloc can take it: refuse ${name}`,
     secondPerson:
       "Nobody may confirm this, because nobody is independent of its author, and waiting will not change that. Appoint one more person. If you are the author, you can also withdraw it and let someone else enter it.",
     voted: "If you have voted, there is nothing more to do.",

@@ -9,7 +9,7 @@ import type { RoleName, Seat, SeatHolder } from "#schemas/registry/registry.ts";
 import { isDecidingRole, isGuardedSeat } from "#schemas/rules/registry/seat-log.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 
-/** Loads the people who may currently give the second approval for a proposal. */
+/** Loads the people who may currently give the second approval for a proposal. For a refusal, call `findRefusalApprovers`. */
 export async function findSecondApprovers(
   { registry, clock }: Pick<Deps, "clock" | "registry">,
   parties: ProposalParties,
@@ -27,7 +27,9 @@ export async function findSecondApprovers(
     // These two can already revoke an award.
     const unrecused = (role: RoleName) =>
       holdersOfRoles(role).filter(({ person }) => !parties.refuses?.recused.includes(person.id));
-    const heads = { holders: unrecused("chairman"), heads: unrecused("council-chair"), overseers: [], afterLapse: [] };
+    const chairs = unrecused("council-chair");
+    const isDue = parties.expires !== undefined && parties.expires <= clock.now();
+    const heads = { holders: unrecused("chairman"), heads: chairs, overseers: [], afterLapse: isDue ? chairs : [] };
     return selectSecondApprovers(parties, { ...heads, accounts }, parties.at ?? clock.now());
   }
   const overseers = isDecidingRole(parties.seat.role)

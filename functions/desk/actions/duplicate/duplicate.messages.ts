@@ -12,7 +12,7 @@ export const duplicateMessages = defineMessages({
     anotherPerson: "Là người khác trùng họ tên: xét tiếp hồ sơ này",
     reason: "Căn cứ",
     reasonHint: "Đơn vị và những người xét hồ sơ đọc được nội dung này.",
-    secondPerson: "Hồ sơ đã trình Hội đồng, nên chỉ đóng được khi Chủ tịch, hoặc Chủ tịch Hội đồng, đồng ý.",
+    secondPerson: "Hồ sơ này chỉ đóng được khi người thứ hai đồng ý. Trong lúc chờ, hồ sơ tạm dừng.",
     send: "Ghi kết luận",
     standing: {
       toldApart: (name: string, at: string) => `${name} đã kết luận là người khác trùng họ tên, lúc ${at}.`,
@@ -32,7 +32,7 @@ export const duplicateMessages = defineMessages({
     anotherPerson: "Another person of the same name: let this dossier continue",
     reason: "Grounds",
     reasonHint: "The unit and those who decide on the dossier can read this.",
-    secondPerson: "It has reached the council, so it closes only if the chairman or the council’s chair agrees.",
+    secondPerson: "This dossier closes only if a second person agrees. It is on hold meanwhile.",
     send: "Record the finding",
     standing: {
       toldApart: (name, at) => `${name} found that this is another person of the same name, ${at}.`,

@@ -3,7 +3,8 @@ import { withCurrentNotes, followDuplicate } from "#functions/nominations/concer
 import { loadReadableNomination } from "#functions/nominations/dossier/find-nomination.ts";
 import { loadUnitAwards } from "#functions/nominations/eligibility/past-awards.ts";
 import { findRivals, type Rivals } from "#functions/nominations/eligibility/rivals.ts";
-import { hasReachedCouncil } from "#functions/nominations/stages/routes.rules.ts";
+import { mayEndAlone } from "#functions/nominations/stages/chosen.rules.ts";
+import { findRefusalSeat } from "#functions/nominations/stages/desk-actions.rules.ts";
 import { serveForm } from "#functions/platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { type AuthorisedRequest, page } from "#functions/platform/page.ts";
@@ -34,10 +35,8 @@ async function serveDuplicateForm(deps: ResolveDeps, request: AuthorisedRequest<
   const { id, distinctFrom = [] } = nomination;
   const { duplicate, namesake } = await findOpenRivals(deps, nomination);
   const rival = duplicate ?? namesake;
-  // A certain duplicate could not win in any case. A namesake, like a person on record, matches only by name, so that
-  // they are the same person is the desk's opinion.
-  const isCertain = duplicate !== undefined && ("dossier" in duplicate || nomination.nominee.kind !== "individual");
-  const needsSecondPerson = !isCertain && hasReachedCouncil(nomination);
+  const refuser = findRefusalSeat(viewer, nomination) ?? seat;
+  const needsSecondPerson = !mayEndAlone(nomination, refuser.role);
   return serveForm(request, {
     form: duplicateForm(language, nomination.nominee),
     render: (form) => ResolveDuplicatePage({ nomination, rival, needsSecondPerson, form }),
@@ -56,12 +55,12 @@ async function serveDuplicateForm(deps: ResolveDeps, request: AuthorisedRequest<
       }
       if (rival?.id !== shown) return { errors: { act: duplicateMessages[language].changed }, status: 409 };
       if (act === "close" && needsSecondPerson) {
-        const obstacle = await refuseDossier(deps, nomination, { person: viewer.person, seat }, grounds);
+        const obstacle = await refuseDossier(deps, nomination, { person: viewer.person, seat: refuser }, grounds);
         if (!obstacle || obstacle === "proposed") return routes.deskNominationRefuse(id);
         return { errors: { act: refuseMessages[language].obstacles[obstacle] }, status: 409 };
       }
       if (act === "close") {
-        const { outcome } = await withdrawDossier(deps, id, seat, grounds);
+        const { outcome } = await withdrawDossier(deps, id, refuser, grounds);
         if (outcome === "withdrawn" || outcome === "already") return routes.nomination(id);
         return { errors: { act: withdrawMessages[language].blockers[outcome].title }, status: 409 };
       }

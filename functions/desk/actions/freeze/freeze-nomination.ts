@@ -8,6 +8,7 @@ import {
   buildMailsForOfficers,
 } from "#functions/nominations/dossier/recipients.ts";
 import { activeFreeze, isFrozen } from "#functions/nominations/eligibility/freeze.rules.ts";
+import { unfrozenOwnerEmail } from "#functions/nominations/eligibility/unfrozen.mails.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { page, type AuthorisedRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
@@ -24,13 +25,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { freezeForm, toFreezeAction } from "./freeze-form.rules.ts";
 import { FreezeNominationPage } from "./freeze-nomination.page.tsx";
-import {
-  frozenInDraftEmail,
-  frozenHolderEmail,
-  frozenOwnerEmail,
-  unfrozenHolderEmail,
-  unfrozenOwnerEmail,
-} from "./freeze.mails.ts";
+import { frozenInDraftEmail, frozenHolderEmail, frozenOwnerEmail, unfrozenHolderEmail } from "./freeze.mails.ts";
 import { type FreezeActionName, keepsFreeze } from "./freeze.rules.ts";
 import { saveFreezeAction } from "./mark-freeze.ts";
 

@@ -7,12 +7,12 @@ import {
   withoutDueDate,
   type NominationMailContext,
 } from "#functions/nominations/dossier/nomination.mails.ts";
+import { unfrozenSubject } from "#functions/nominations/eligibility/unfrozen.mails.ts";
 import type { MailBlock } from "#functions/platform/mails/mail-body.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { getStageTitles } from "#schemas/rules/provincial.rules.ts";
 
 type StageInfo = Pick<StageRecord, "stage" | "kind">;
 
@@ -44,26 +44,9 @@ export const frozenHolderEmail = (facts: NominationMailContext, { stage, kind }:
     nominationFactsBlock(withoutDueDate(facts), stage),
   ]);
 
-/**
- * Builds the email that notifies an officer that a freeze was lifted, and whether they need to act.
- */
-export const unfrozenOwnerEmail = (facts: NominationMailContext, { stage }: StageInfo, occasion: string): Mail => {
-  const { nomination } = facts;
-  const due = formatDueDate(nomination);
-  return buildNominationMail(facts, "unfrozen", occasion, messages.unfrozen.subject(nomination.nominee.name), [
-    paragraph(
-      nomination.state === "returned"
-        ? messages.unfrozen.ownerReturned(due)
-        : messages.unfrozen.owner(getStageTitles(stage, nomination).title.vi),
-    ),
-    nominationFactsBlock(facts),
-    nominationButton(facts, messages.unfrozen.button),
-  ]);
-};
-
 /** Builds the email that notifies the holder that a freeze was lifted, with the new due date. */
 export const unfrozenHolderEmail = (facts: NominationMailContext, { stage, kind }: StageInfo, occasion: string): Mail =>
-  buildNominationMail(facts, "unfrozen", occasion, messages.unfrozen.subject(facts.nomination.nominee.name), [
+  buildNominationMail(facts, "unfrozen", occasion, unfrozenSubject(facts), [
     paragraph(messages.unfrozen.holder(formatDueDate(facts.nomination))),
     ...stageParagraph(messages.unfrozen.byStageKind, kind),
     nominationFactsBlock(facts, stage),
@@ -111,18 +94,12 @@ const messages = {
     button: "Xem hồ sơ",
   },
   unfrozen: {
-    subject: (nominee: string) => `Hồ sơ được xét tiếp: ${nominee}`,
-    owner: (stage: string) =>
-      `Hồ sơ dưới đây được xét tiếp ở bước “${stage}”. Ông/bà không cần làm gì; khi có kết quả hoặc cần bổ sung, hệ thống sẽ gửi thư.`,
-    ownerReturned: (due: string) =>
-      `Hồ sơ dưới đây được xét tiếp và đang chờ đơn vị của ông/bà bổ sung, hạn nộp lại ${due}.`,
     holder: (due: string) => `Hồ sơ dưới đây, đang ở chỗ ông/bà, được xét tiếp. Hạn mới: ${due}.`,
     byStageKind: {
       review: "Hồ sơ có trong danh sách chờ ý kiến của ông/bà, mở bằng đường dẫn trong thư gần nhất.",
       vote: "Hồ sơ chờ được đưa vào một phiên bỏ phiếu.",
       signature: "Hồ sơ chờ được đưa vào một quyết định.",
     },
-    button: "Xem hồ sơ",
   },
   approved: {
     subject: (nominee: string) => `Chưa phát hành quyết định: ${nominee} đang tạm dừng xét`,

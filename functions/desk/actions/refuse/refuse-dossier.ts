@@ -1,20 +1,21 @@
 import * as providers from "#functions/adapters/providers.ts";
+import { closeAsRefused } from "#functions/decisions/record/close-as-refused.ts";
 import { findActiveDecision } from "#functions/decisions/record/listed-nominations.ts";
 import { signingSeat } from "#functions/decisions/sign/signature-work.rules.ts";
+import { mayEndAlone } from "#functions/nominations/stages/chosen.rules.ts";
 import { isRefusable, votingScopes } from "#functions/nominations/stages/desk-actions.rules.ts";
-import { loadRecusalCheck } from "#functions/nominations/stages/recusals.ts";
-import { hasReachedCouncil } from "#functions/nominations/stages/routes.rules.ts";
+import { isRecusedFromRefusing } from "#functions/nominations/stages/recusals.ts";
 import type { DepsFrom } from "#functions/platform/inject.ts";
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
+import { buildRefusalRequests, listConflictedHeads } from "#functions/registry/second-approval/ask-for-refusal.ts";
 import { proposeChange } from "#functions/registry/second-approval/propose-change.ts";
-import { closeAsRefused } from "#functions/registry/second-approval/settle-refusal.ts";
-import { findConflictingAwardees } from "#functions/work/records/signer-conflicts.ts";
 import { shortAwardName } from "#schemas/catalogue/awards.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Person, PersonRole } from "#schemas/registry/registry.ts";
+import { isProvincial } from "#schemas/rules/provincial.rules.ts";
+import { awaitsVote, competesIn } from "#schemas/rules/registry/cluster.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
-import { toLocalDate } from "#schemas/values/dates.ts";
 import type { RefusalObstacle } from "./refuse.messages.ts";
 
 export const refusalDependencies = [
@@ -45,20 +46,20 @@ export async function findRefusalObstacle(
   const [stage, decision, isRecused, running] = await Promise.all([
     deps.nominations.findStage(id, visit),
     findActiveDecision(deps, nomination),
-    loadRecusalCheck(deps, nomination, seat.role === "reviewer" ? "province-review" : "appraisal"),
+    isRecusedFromRefusing(deps, nomination, { person, role: seat }),
     deps.sessions.listInProgress(votingScopes(nomination)),
   ]);
-  if (isRecused(person)) return "recused";
+  if (isRecused) return "recused";
   if (decision?.approval) return "approved";
   if (!stage || stage.answer) return "moving";
   const sessions = await Promise.all(running.map((one) => deps.sessions.find(one.id)));
   const isOnBallot = sessions.some((one) => one?.candidates.some(({ nominationId }) => nominationId === id));
   if (isOnBallot || nomination.blocMeeting) return "voting";
-  return isRefusable(nomination) ? undefined : "early";
+  return isRefusable(await withCurrentBloc(deps, nomination)) ? undefined : "early";
 }
 
 /**
- * Refuses a dossier or, once it has reached the council, proposes that to a second person. Throws `StaleWrite` if the
+ * Refuses a dossier or, if one person may not, proposes that to a second person. Throws `StaleWrite` if the
  * dossier has changed since it was read.
  */
 export async function refuseDossier(
@@ -69,7 +70,7 @@ export async function refuseDossier(
 ): Promise<RefusalObstacle | undefined> {
   const obstacle = await findRefusalObstacle(deps, nomination, by);
   if (obstacle) return obstacle;
-  if (hasReachedCouncil(nomination)) return proposeRefusal(deps, nomination, by, reason);
+  if (!mayEndAlone(nomination, by.seat.role)) return proposeRefusal(deps, nomination, by, reason);
   const { ending } = await closeAsRefused(deps, nomination, actorFromSeat(by.seat), reason);
   return ending === "rejected" ? undefined : "moving";
 }
@@ -85,7 +86,7 @@ async function proposeRefusal(
   const result = await proposeChange(deps, {
     by,
     reason,
-    seat: signingSeat,
+    seat: isProvincial(before) ? { role: "reviewer", organisationId: before.allianceId } : signingSeat,
     next: by.person,
     signsAs: undefined,
     formVersion: `${id} ${eventCount}`,
@@ -93,10 +94,11 @@ async function proposeRefusal(
       nominationId: id,
       dossier: [reference, labelNominee(nominee), shortAwardName(award).vi].filter(Boolean).join(", "),
       proposerSeat: { role: by.seat.role, organisationId: by.seat.organisationId },
-      recused: await listConflictedHeads(deps, before),
+      recused: isProvincial(before) ? [] : await listConflictedHeads(deps, before),
     },
+    buildRequests: (proposal) => buildRefusalRequests(deps, proposal, before),
   });
-  if (result.outcome === "nobody") return "nobody";
+  if (result.outcome === "nobody") return isProvincial(before) ? "nobodyInProvince" : "nobody";
   const listedIn = await findActiveDecision(deps, before);
   if (listedIn?.approval) throw new StaleWrite(`The decision of nomination ${id} was approved`);
   const { id: proposalId, at } = result.proposal;
@@ -109,12 +111,9 @@ async function proposeRefusal(
   return undefined;
 }
 
-async function listConflictedHeads(deps: RefusalDeps, { id, nominee, province }: Nomination): Promise<string[]> {
-  const heads = await deps.registry.listNonOfficerHolders(
-    toLocalDate(deps.clock.now()),
-    ({ role }) => role === "chairman" || role === "council-chair",
-  );
-  const awardees = [{ nominationId: id, nominee, province, organisationName: "" }];
-  const conflicts = await Promise.all(heads.map(({ person }) => findConflictingAwardees(deps, { awardees }, person)));
-  return heads.flatMap(({ person }, index) => (conflicts[index]?.length ? [person.id] : []));
+async function withCurrentBloc({ registry }: RefusalDeps, nomination: Nomination): Promise<Nomination> {
+  const season = isProvincial(nomination) && awaitsVote(nomination) && (await registry.findSeason(nomination.seasonId));
+  if (!season) return nomination;
+  const blocs = await registry.listClusters(season.year, season.allianceId);
+  return { ...nomination, clusterId: blocs.find((bloc) => competesIn(bloc, nomination))?.id };
 }

@@ -1,5 +1,4 @@
 import { dossierMessages } from "#functions/nominations/dossier/dossier.messages.ts";
-import { hasReachedCouncil } from "#functions/nominations/stages/routes.rules.ts";
 import { ConfirmStep } from "#functions/platform/components/forms/confirm-step.tsx";
 import { UnsavedInput } from "#functions/platform/components/forms/unsaved-input.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
@@ -12,6 +11,7 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Language } from "#schemas/primitives.ts";
 import type { SeatProposal } from "#schemas/registry/seat-change.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
 import { type RefusalObstacle, refuseMessages } from "./refuse.messages.ts";
@@ -21,18 +21,26 @@ export const refusalForm = (language: Language) => {
   return defineForm(language, { reason: field.prose({ label, hint, minChars: 5, maxChars: 500, rows: 4 }) });
 };
 
+type PendingRefusal = {
+  readonly proposal: SeatProposal;
+  readonly approvers: readonly string[];
+  readonly mayWithdraw: boolean;
+};
+
 type Props = {
   readonly nomination: Nomination;
-  readonly proposal: SeatProposal | undefined;
+  readonly isAlone: boolean;
+  readonly pending: PendingRefusal | undefined;
   readonly obstacle: RefusalObstacle | undefined;
   readonly form: StateOf<typeof refusalForm>;
 };
 
-export const RefuseNominationPage = ({ nomination, proposal, obstacle, form }: Props) => {
-  const { language, viewer } = usePageContext();
+export const RefuseNominationPage = ({ nomination, isAlone, pending, obstacle, form }: Props) => {
+  const { language } = usePageContext();
   const messages = refuseMessages[language];
   const { id, nominee, award, decisionId } = nomination;
-  const { lead, send } = messages[hasReachedCouncil(nomination) ? "propose" : "alone"];
+  const office = isProvincial(nomination) ? "province" : "national";
+  const { lead, send } = isAlone ? messages.alone : { lead: messages.propose[office], send: messages.propose.send };
   const caption = `${labelNominee(nominee)} · ${shortAwardName(award)[language]}`;
   const back = { href: routes.nomination(id), label: dossierMessages[language].back };
   if (!obstacle)
@@ -45,21 +53,22 @@ export const RefuseNominationPage = ({ nomination, proposal, obstacle, form }: P
         </ConfirmStep>
       </Layout>
     );
-  const pending = obstacle === "proposed" ? proposal : undefined;
+  const { proposal, approvers = [], mayWithdraw } = obstacle === "proposed" && pending ? pending : {};
   return (
     <Layout title={messages.title}>
       <PageHead title={messages.title} caption={caption} lead={messages.obstacles[obstacle]} />
-      {pending && (
-        <p class="as-typed">
-          {messages.pending(pending.by.name, formatDateTime(pending.expires, language))} {pending.reason}
-        </p>
+      {proposal && (
+        <>
+          <p class="as-typed">
+            {messages.pending(proposal.by.name, formatDateTime(proposal.expires, language))} {proposal.reason}
+          </p>
+          <p>{approvers.length > 0 ? messages.asked(approvers.join(", ")) : messages.unanswerable[office]}</p>
+        </>
       )}
       <UnsavedInput form={form} />
       <div class="acts">
         {obstacle === "approved" && decisionId && <a href={routes.decision(decisionId)}>{messages.openDecision}</a>}
-        {pending && pending.by.personId === viewer?.person.id && (
-          <a href={routes.registryProposal(pending.id)}>{messages.withdraw}</a>
-        )}
+        {proposal && mayWithdraw && <a href={routes.registryProposal(proposal.id)}>{messages.withdraw}</a>}
         <a href={back.href}>{back.label}</a>
       </div>
     </Layout>

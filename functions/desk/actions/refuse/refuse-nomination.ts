@@ -1,6 +1,6 @@
 import { loadReadableNomination } from "#functions/nominations/dossier/find-nomination.ts";
+import { mayEndAlone } from "#functions/nominations/stages/chosen.rules.ts";
 import { findRefusalSeat } from "#functions/nominations/stages/desk-actions.rules.ts";
-import { hasReachedCouncil } from "#functions/nominations/stages/routes.rules.ts";
 import { serveForm } from "#functions/platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { page, type SignedInRequest } from "#functions/platform/page.ts";
@@ -8,6 +8,8 @@ import { audiences } from "#functions/platform/pure/audiences.ts";
 import { Forbidden } from "#functions/platform/pure/errors.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
+import { findRefusalApprovers } from "#functions/registry/second-approval/ask-for-refusal.ts";
+import { findWithdrawalSeat } from "#functions/registry/second-approval/find-withdrawal-seat.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { findRefusalObstacle, refusalDependencies, refuseDossier } from "./refuse-dossier.ts";
 import { refusalForm, RefuseNominationPage } from "./refuse-nomination.page.tsx";
@@ -24,20 +26,27 @@ export function refuseNomination(
     const seat = findRefusalSeat(viewer, nomination);
     if (!seat) throw new Forbidden(`Only the desk may refuse the national nomination ${id}`);
     const by = { person: viewer.person, seat };
-    const next = hasReachedCouncil(nomination) && !ending ? routes.deskNominationRefuse(id) : routes.nomination(id);
+    const isAlone = mayEndAlone(nomination, seat.role);
+    const next = isAlone || ending ? routes.nomination(id) : routes.deskNominationRefuse(id);
     const proposal = refusal && (await deps.seatChanges.find(refusal.proposalId));
+    const pending = proposal && {
+      proposal,
+      approvers: (await findRefusalApprovers(deps, proposal, nomination)).map(({ person }) => person.name),
+      mayWithdraw: (await findWithdrawalSeat(deps, viewer, proposal)) !== undefined,
+    };
+    const props = { nomination, isAlone, pending };
     return serveForm(request, {
       form: refusalForm(pageContext.language),
       show: async (form, status) => {
         const obstacle = await findRefusalObstacle(deps, nomination, by);
-        return htmlReply(pageContext, RefuseNominationPage, { nomination, proposal, obstacle, form }, status);
+        return htmlReply(pageContext, RefuseNominationPage, { ...props, obstacle, form }, status);
       },
       save: async ({ reason }, form) => {
         const isOwnProposal = proposal?.by.personId === seat.personId && proposal.reason === reason;
         if (isOwnProposal || (ending === "rejected" && endingReason === reason)) return next;
         const obstacle = await refuseDossier(deps, nomination, by, reason);
         if (!obstacle) return next;
-        return htmlReply(pageContext, RefuseNominationPage, { nomination, proposal, obstacle, form }, 409);
+        return htmlReply(pageContext, RefuseNominationPage, { ...props, obstacle, form }, 409);
       },
     });
   });

@@ -11,6 +11,7 @@ import { normalisePersonName } from "#schemas/values/normalise-text.ts";
 import { clusterMessages } from "../../clusters/cluster.messages.ts";
 import { hasOpenedSession } from "../../clusters/save-cluster.ts";
 import { appointMessages } from "../../seats/appoint/appoint.messages.ts";
+import { traitsOf } from "../../second-approval/proposal-kinds.rules.ts";
 import { filterOpenProposals } from "../../second-approval/proposal-state.ts";
 import { needsSecondApproval } from "../../second-approval/second-approval.ts";
 import { planStaffClusters } from "./staff-clusters.rules.ts";
@@ -72,8 +73,7 @@ export async function planStaff(deps: PlanStaffDeps, list: StaffList, sender: Pe
   };
 }
 
-const givesSeat = ({ corrects, ends, merges, regulates, removes, standsIn }: SeatProposal): boolean =>
-  (corrects ?? ends ?? merges ?? regulates ?? removes ?? standsIn) === undefined;
+const givesSeat = (proposal: SeatProposal): boolean => traitsOf(proposal).givesSeat && !proposal.standsIn;
 
 /** Loads the refused proposals of a seat for one of these addresses, oldest first. Only the log lists them. */
 export async function loadRefusals(

@@ -1,5 +1,8 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { verifyLateRefusals } from "#functions/audit/verify/verify-seats.ts";
+import { startDecision } from "#functions/decisions/draft/start-decision.ts";
+import { closeAsRefused } from "#functions/decisions/record/close-as-refused.ts";
+import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
 import { signDecision } from "#functions/decisions/sign/sign-decision.ts";
 import { resolveDuplicate } from "#functions/desk/actions/duplicate/resolve-duplicate.ts";
 import { freezeNomination } from "#functions/desk/actions/freeze/freeze-nomination.ts";
@@ -10,13 +13,13 @@ import { refreshConcerns } from "#functions/nominations/concerns/refresh-concern
 import { closeNomination } from "#functions/nominations/stages/close-nomination.ts";
 import { Forbidden } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
-import { closeAsRefused } from "#functions/registry/second-approval/settle-refusal.ts";
 import { withdrawProposal } from "#functions/registry/second-approval/withdraw-proposal.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { findBlock } from "#schemas/rules/blocks.rules.ts";
+import { signatureDue } from "#schemas/rules/deadline.rules.ts";
 import { concernsFixture, id, person } from "#test/functions/nominations/concerns/concerns-fixture.ts";
 import { seatChangeDriver } from "#test/functions/registry/seat-change-fixture.ts";
 import { aSignedInRequest, linkRequestBuilder } from "#test/support/a-request.ts";
@@ -130,6 +133,13 @@ describe("a dossier that no council judges", () => {
     ]);
   });
 
+  it("is refused by the desk alone at its appraisal, although its cluster chose it", async () => {
+    await deps.nominateAt("appraisal", { route: routeOf("cluster-vote", "appraisal", "council-vote") });
+    await freezeAsDesk(deps, id);
+    await refuse();
+    expect((await deps.find()).ending).toBe("rejected");
+  });
+
   it("is not refused by the clerk who wrote it", async () => {
     await deps.nominateAt("decision", { route: routeOf("appraisal", "decision") });
     const before = await deps.find();
@@ -159,7 +169,7 @@ describe("the council's choice", () => {
     expect([(await proposeForDraft()).status, (await refuse()).status]).toEqual([303, 303]);
     expect([findBlock(await deps.find()), seats.approversAsked()]).toEqual(["hold", ["chu-tich"]]);
     expect(await taskKindsOf("chu-tich")).toEqual(["refusal"]);
-    expect(parsePage(await deps.pages.signing()).text).toContain("Chưa ký được");
+    expect(parsePage(await deps.pages.signing()).text).toMatch(/Chưa ký được.*đề nghị không khen thưởng.*Lê An/su);
     expect(parsePage(await seats.openProposal("chu-tich")).text).toMatch(/Lê An.*Chưa đủ năm năm/su);
   });
 
@@ -210,20 +220,64 @@ describe("the council's choice", () => {
         await withdrawProposal(deps, aSignedInRequest(signedInAs("desk"), { method: "POST", params }));
       },
     ],
-    [
-      "left to lapse",
-      async () => {
-        deps.setNow("2022-10-25T03:00:00.000Z");
-        await sweepDeadlines(deps);
-        expect(deps.mails.find(({ kind }) => kind === "proposal-news")?.text).toMatch(/Lê\sAn/u);
-      },
-    ],
   ])("can be signed again once the proposal is %s, whatever is answered later", async (_, end) => {
     await proposeForDraft();
     await end();
     await seats.answer("chu-tich", "agreed");
     expect([(await deps.find()).state, findBlock(await deps.find())]).toEqual(["in-stage", undefined]);
     expect(await taskKindsOf("chu-tich")).toEqual(["sign"]);
+    expect(deps.mails.filter(({ kind }) => kind === "unfrozen").map(({ to }) => to.personId)).toEqual(["hoa"]);
+  });
+
+  it("gives the whole decision more time once a late refusal is declined", async () => {
+    await proposeForDraft();
+    deps.setNow("2022-11-21T03:00:00.000Z");
+    await seats.answer("chu-tich", "refused");
+    const { due = "" } = await deps.find();
+    expect(due > deps.clock.now()).toBe(true);
+    expect(signatureDue((await deps.decisions.find(decisionId))!)).toBe(due);
+  });
+
+  it("tells the signer a refused name from a withdrawn one", async () => {
+    const others = [2, 3].map((number) => ({
+      nominationId: anId("n", number),
+      nominee: { ...person, name: `Lê Số ${number}` },
+    }));
+    const awardees = [{ nominationId: id, nominee: person }, ...others].map((one) => ({
+      ...one,
+      province: "Kon Tum",
+      organisationName: "HTX Pô Kô",
+    }));
+    for (const { nominationId, nominee } of awardees)
+      await deps.nominateAt("decision", { id: nominationId, nominee, decisionId });
+    await startDecision(deps, { id: decisionId, seasonId: "nam-2022", award: "MERIT_CHAIR", awardees });
+    await requestSignature(deps, { decisionId, taskToken: "signature" });
+    await withdrawDossier(deps, anId("n", 2), signedInAs("hoa").seats[0]!);
+    await refuse();
+    await seats.answer("chu-tich", "agreed");
+    expect(parsePage(await deps.pages.signing()).text).toMatch(
+      /đã được rút[^:]*: Lê Số 2 [^;.]*\. [^:]*không khen thưởng[^:]*: Lê An/su,
+    );
+  });
+
+  it("is not closed for one person by any caller", async () => {
+    await deps.nominateAt("decision");
+    const [desk] = signedInAs("desk").seats;
+    await expect(closeAsRefused(deps, await deps.find(), actorFromSeat(desk!), reason)).rejects.toThrow(Forbidden);
+    await expect(withdrawDossier(deps, id, desk!, reason)).rejects.toThrow(Forbidden);
+    expect((await deps.find()).state).toBe("in-stage");
+  });
+
+  it("takes a second person to be closed as a certain duplicate", async () => {
+    await deps.nominateAt("decision", {
+      award: "MEDAL_COOP",
+      nominee: { kind: "collective", name: "HTX Pô Kô", organisationId: "htx-po-ko" },
+    });
+    await deps.registry.recordAwards([
+      { organisationId: "htx-po-ko", award: "MEDAL_COOP", nominee: "HTX Pô Kô", year: 2016 },
+    ]);
+    await resolveDuplicate(deps, post("desk", { act: "close", rival: "award-2016", reason }));
+    expect([(await deps.find()).state, seats.approversAsked()]).toEqual(["in-stage", ["chu-tich"]]);
   });
 
   it("can be proposed again with the same reason", async () => {

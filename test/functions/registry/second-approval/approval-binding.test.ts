@@ -52,6 +52,24 @@ describe("a proposal for the chairman's seat lapses when", () => {
     expect(String(registry.body)).not.toContain('id="proposals"');
   });
 
+  it("its proposer hands over the seat in which he proposed it", async () => {
+    await proposeHoa();
+    const [role] = signedInAs("admin").seats;
+    const holding = { person: signedInAs("admin").person, role: role! };
+    const next = { id: "le-moi", ...newcomer };
+    await handOverSeat(deps, {
+      holding,
+      next,
+      signsAs: undefined,
+      givenBy: [],
+      occasion: "handover",
+      actor: actorFromSeat(role!),
+    });
+    await forms.answer("chu-tich", "agreed");
+    expect(await forms.holders("chairman")).toEqual(["chu-tich"]);
+    expect(await forms.proposalHtml("chu-tich")).toContain(lapsedNotice);
+  });
+
   it("a newcomer is registered and their address is then changed", async () => {
     await forms.handOver("admin", "chairman", "chu-tich", newcomer);
     await forms.appoint("lan", "officer", newcomer, "htx-kon-tum");

@@ -1,0 +1,32 @@
+import type { Mail } from "#schemas/messaging/mail.ts";
+import type { StageRecord } from "#schemas/nominations/stage.ts";
+import { routes } from "#schemas/routes/routes.ts";
+import { getStageTitles } from "#schemas/rules/provincial.rules.ts";
+import {
+  buildNominationMail,
+  formatDueDate,
+  nominationFactsBlock,
+  type NominationMailContext,
+  paragraph,
+} from "../dossier/nomination.mails.ts";
+
+export const unfrozenSubject = ({ nomination }: NominationMailContext): string =>
+  `Hồ sơ được xét tiếp: ${nomination.nominee.name}`;
+
+/** Tells an officer that a hold has ended, and whether they need to act. */
+export const unfrozenOwnerEmail = (
+  facts: NominationMailContext,
+  { stage }: Pick<StageRecord, "stage">,
+  occasion: string,
+): Mail => {
+  const { nomination, publicUrl } = facts;
+  return buildNominationMail(facts, "unfrozen", occasion, unfrozenSubject(facts), [
+    paragraph(
+      nomination.state === "returned"
+        ? `Hồ sơ dưới đây được xét tiếp và đang chờ đơn vị của ông/bà bổ sung, hạn nộp lại ${formatDueDate(nomination)}.`
+        : `Hồ sơ dưới đây được xét tiếp ở bước “${getStageTitles(stage, nomination).title.vi}”. Ông/bà không cần làm gì; khi có kết quả hoặc cần bổ sung, hệ thống sẽ gửi thư.`,
+    ),
+    nominationFactsBlock(facts),
+    { kind: "button", label: "Xem hồ sơ", url: `${publicUrl}${routes.nomination(nomination.id)}` },
+  ]);
+};

@@ -1,0 +1,42 @@
+import { seatRules } from "#schemas/catalogue/seat-rules.ts";
+import { getStageRule } from "#schemas/catalogue/stages.ts";
+import type { NominationEvent } from "#schemas/nominations/event.ts";
+import type { Nomination } from "#schemas/nominations/nomination.ts";
+import type { LocalDate } from "#schemas/primitives.ts";
+import type { SeatHolder } from "#schemas/registry/registry.ts";
+import { isProvincial } from "#schemas/rules/provincial.rules.ts";
+import { addSeconds, startOfDay, toLocalDate } from "#schemas/values/dates.ts";
+
+type Progress = Pick<Nomination, "current" | "route">;
+
+/**
+ * Whether a dossier has passed a vote or reached the council. The council's result does not matter, because the desk
+ * could otherwise avoid one by holding the dossier or cancelling the session.
+ */
+export const isChosen = ({ route, current }: Progress): boolean =>
+  route[current]?.name === "council-vote" ||
+  route.slice(0, current).some(({ name }) => getStageRule(name).kind === "vote");
+
+/** The appraisal exists to judge, so the desk needs no second person there, even for a cluster's choice. */
+export const isProtectedByVote = (nomination: Progress): boolean =>
+  isChosen(nomination) && nomination.route[nomination.current]?.name !== "appraisal";
+
+/** Whether one person in this role may reject or withdraw a dossier. Whether they may act on it at all is not checked. */
+export function mayEndAlone(nomination: Pick<Nomination, "allianceId" | "award"> & Progress, role: string): boolean {
+  if (role === "officer") return !isChosen(nomination);
+  return !isProtectedByVote(nomination) && (role === "reviewer" || !isProvincial(nomination));
+}
+
+const daysAfter = (day: LocalDate, days: number): LocalDate => toLocalDate(addSeconds(startOfDay(day), days * 86_400));
+
+/**
+ * Returns the first day on which an officer may withdraw a chosen dossier. One reviewer can create an officer or change
+ * her address, so a new one must wait. A stand-in's affiliation has no end, and does not count.
+ */
+export function findEstablishedDay({ person, role }: SeatHolder, events: readonly NominationEvent[]): LocalDate {
+  const submitter = events.find(({ kind }) => kind === "submitted")?.actor;
+  const hasSubmitted = submitter?.kind === "person" && submitter.personId === person.id;
+  return (person.ties ?? [])
+    .flatMap(({ until }) => (until === undefined ? [] : daysAfter(until, 1)))
+    .reduce((a, b) => (a > b ? a : b), hasSubmitted ? role.from : daysAfter(role.from, seatRules.coolingOffDays));
+}
