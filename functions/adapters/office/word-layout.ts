@@ -69,11 +69,13 @@ export const documentStyles: IStylesOptions = {
   ],
 };
 
-/** Builds a paragraph of one run, without the characters that XML forbids. */
+/** Builds a paragraph with its line breaks, and without the characters that XML forbids. */
 export const textParagraph = (text: string, layout: IParagraphOptions = {}, run: IRunOptions = {}): Paragraph =>
   new Paragraph({
     ...layout,
-    children: [new TextRun({ ...run, text: stripInvalidXmlChars(text) })],
+    children: stripInvalidXmlChars(text)
+      .split("\n")
+      .map((line, index) => new TextRun({ ...run, text: line, ...(index > 0 && { break: 1 }) })),
   });
 
 /** Builds a horizontal line centred in a column. Both lengths are in twips. */

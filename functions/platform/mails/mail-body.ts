@@ -37,18 +37,18 @@ const renderBlockText = (block: MailBlock): string => {
 const renderBlockHtml = (block: MailBlock): string => {
   switch (block.kind) {
     case "paragraph":
-      return `<p style="margin:0 0 16px">${escapeHtml(block.text).replaceAll("\n", "<br>")}</p>`;
+      return `<p style="margin:0 0 16px">${escapeLines(block.text)}</p>`;
     case "title":
       return `<h2 style="border-top:1px solid #e8e0d4;margin:32px 0 16px;padding-top:24px;font-size:18px">${escapeHtml(block.text)}</h2>`;
     case "facts":
       return `<table role="presentation" style="border-collapse:collapse;margin:0 0 16px">${block.rows
         .map(
           ({ label, value }) =>
-            `<tr><td style="padding:4px 16px 4px 0;color:#655b54;vertical-align:top">${escapeHtml(label)}</td><td style="padding:4px 0;font-weight:600;vertical-align:top">${escapeHtml(value)}</td></tr>`,
+            `<tr><td style="padding:4px 16px 4px 0;color:#655b54;vertical-align:top">${escapeHtml(label)}</td><td style="padding:4px 0;font-weight:600;vertical-align:top">${escapeLines(value)}</td></tr>`,
         )
         .join("")}</table>`;
     case "list":
-      return `<ul style="margin:0 0 16px;padding-left:20px">${block.items.map((item) => `<li style="margin:0 0 6px">${escapeHtml(item)}</li>`).join("")}</ul>`;
+      return `<ul style="margin:0 0 16px;padding-left:20px">${block.items.map((item) => `<li style="margin:0 0 6px">${escapeLines(item)}</li>`).join("")}</ul>`;
     case "button":
       return `<p style="margin:24px 0"><a href="${escapeHtml(block.url)}" style="background:#a5161d;color:#ffffff;padding:14px 24px;border-radius:9px;text-decoration:none;font-weight:600;display:inline-block">${escapeHtml(block.label)}</a></p><p style="margin:0 0 16px;font-size:14px;color:#655b54;word-break:break-all">${escapeHtml(block.url)}</p>`;
   }
@@ -114,6 +114,8 @@ const escapeHtml = (text: string): string =>
     .replaceAll(">", "&gt;")
     .replaceAll('"', "&quot;")
     .replaceAll("'", "&#39;");
+
+const escapeLines = (text: string): string => escapeHtml(text).replaceAll("\n", "<br>");
 
 const maxLineLength = 72;
 

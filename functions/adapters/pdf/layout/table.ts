@@ -12,6 +12,9 @@ export type PdfTableColumn = {
 
 const padding = { side: 4, above: 2.5, below: 3.5 } as const;
 
+/** A row must fit on one page, so a longer cell loses its line breaks. */
+const maxCellLines = 36;
+
 /** Lays out a bordered table as one block per row. The header row repeats on each new page. */
 export const layoutTable = (
   columns: readonly PdfTableColumn[],
@@ -35,7 +38,9 @@ export const layoutTable = (
       const align = head ? "centre" : (columns[index]?.align ?? "left");
       const run = { text: cells[index] ?? "", style: head ? "bold" : "regular", size } as const;
       const tag = { role: head ? "TH" : "TD", parent: rowTag } as const;
-      const lines = layoutText([run], inner, { align, leading: 1.15, tag });
+      const layOut = (text: string) => layoutText([{ ...run, text }], inner, { align, leading: 1.15, tag });
+      const typed = layOut(run.text);
+      const lines = typed.length > maxCellLines ? layOut(run.text.replaceAll("\n", " ")) : typed;
       return stackBlocks(lines.length > 0 ? lines : [emptyCell(tag)]);
     });
     const inside = Math.max(size * 1.15, ...stacks.map(({ height }) => height));

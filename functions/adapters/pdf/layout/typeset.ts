@@ -17,11 +17,24 @@ export type TextLine = {
 };
 
 /**
- * Breaks text into lines at spaces, without hyphenation. A word wider than the line is split
- * between characters.
+ * Breaks text into lines at its line breaks and at spaces, without hyphenation. A word wider than the
+ * line is split between characters.
  */
 export const breakLines = (runs: readonly TextRun[], width: number, indent = 0): TextLine[] =>
-  breakGroups(splitIntoGroups(runs), width, indent);
+  splitAtLineBreaks(runs)
+    .map(splitIntoGroups)
+    .filter((groups) => groups.length > 0)
+    .flatMap((groups, index) => breakGroups(groups, width, index === 0 ? indent : 0));
+
+function splitAtLineBreaks(runs: readonly TextRun[]): TextRun[][] {
+  const lines: TextRun[][] = [[]];
+  for (const run of runs)
+    for (const [index, text] of run.text.split("\n").entries()) {
+      if (index > 0) lines.push([]);
+      lines.at(-1)?.push({ ...run, text });
+    }
+  return lines;
+}
 
 /** Words that must stay on one line. */
 type WordGroup = readonly MeasuredWord[];
