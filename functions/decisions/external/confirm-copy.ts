@@ -77,6 +77,8 @@ export async function confirmCopy(deps: ConfirmDeps, request: ConfirmRequest): P
   if (isRepeated) return seeOther(routes.decisionConfirm(decision.id));
   if (progress?.awaitsSigning) return showState("replaced", 409);
   if (progress?.returned) return showState("returned", 409);
+  const latest = progress?.files.findLast((file) => file.state === "accepted");
+  if (latest && latest.sha256 !== confirmed?.sha256) return showState("none", 409);
   return showState(confirmed ? "confirmed" : returned && !decision.cancelled ? "returned" : "none", 409);
 }
 

@@ -33,7 +33,8 @@ type Props = {
   readonly replacements: readonly PublishedReplacement[];
   readonly form: StateOf<typeof replacementForm>;
   readonly refusal: CopyRefusal | undefined;
-  readonly uploadForm: PresignedUploadForm;
+  /** Undefined while a filed copy waits. */
+  readonly uploadForm: PresignedUploadForm | undefined;
   readonly uploadStatus: UploadStatus;
   readonly findings: readonly CopyFinding[];
   /** Undefined until the copy is filed. */
@@ -59,13 +60,19 @@ export function ReplaceCopyPage(props: Props) {
       ) : (
         <ReturnedNotice returned={progress.returned} />
       )}
-      <UploadStep
-        title={messages.uploadTitle}
-        hint={messages.uploadHint(decision.approval.name)}
-        files={progress.files}
-        path={path}
-        uploadForm={props.uploadForm}
-      />
+      {props.uploadForm ? (
+        <UploadStep
+          title={messages.uploadTitle}
+          hint={messages.uploadHint(decision.approval.name)}
+          files={progress.files}
+          path={path}
+          uploadForm={props.uploadForm}
+        />
+      ) : (
+        <p>
+          {messages.noUpload(messages.drop)} <a href={`${path}?file=signed`}>{messages.openWaiting}</a>
+        </p>
+      )}
       <section class="card" aria-labelledby="send">
         <h2 id="send">{messages.sendTitle}</h2>
         {upload ? (

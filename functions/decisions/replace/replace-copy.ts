@@ -71,11 +71,13 @@ async function serveReasonForm(deps: ReplaceDeps, request: ReplaceRequest, { dec
   const { files, filing } = progress;
   const upload = findCurrentUpload(progress);
   const path = routes.decisionReplace(decision.id);
-  const owner = { ownerId: uploadOwnerId(decision, "replacement"), files, isOpen: true };
+  const owner = { ownerId: uploadOwnerId(decision, "replacement"), files, isOpen: !filing };
   const uploadStatus = await loadUploadStatus(deps, request, owner);
   const show = async (form: StateOf<typeof replacementForm>, status: number, refusal?: CopyRefusal) => {
     const [uploadForm, { replacements }, confirmers, checked] = await Promise.all([
-      deps.files.createUploadForm(decision.id, slot, `${deps.publicUrl}${path}?${uploadReturnQuery(slot, files)}`),
+      filing
+        ? undefined
+        : deps.files.createUploadForm(decision.id, slot, `${deps.publicUrl}${path}?${uploadReturnQuery(slot, files)}`),
       loadFiledCopies(deps, decision),
       filing && findConfirmers(deps, decision, filing),
       filing && upload && loadFindings(deps, { decision, entry: decision, filing, upload }),

@@ -10,6 +10,9 @@ export const replacementMessages = defineMessages({
     reason: "Lý do thay tệp",
     reasonHint: "Lý do này được công bố ở trang tra cứu.",
     drop: "Bỏ tệp này, không thay nữa",
+    noUpload: (drop: string) =>
+      `Trong lúc chờ xác nhận, không tải lên tệp khác được. Muốn đổi tệp, xin nhờ người xác nhận trả lại, hoặc bấm “${drop}”.`,
+    openWaiting: "Mở tệp đang chờ",
     confirmTitle: "Tệp này thay bản đã ký của một quyết định đã công bố",
     current: "Mở tệp đang công bố",
     consequence:
@@ -29,6 +32,9 @@ export const replacementMessages = defineMessages({
     reason: "Why the file is replaced",
     reasonHint: "The public verification page shows this reason.",
     drop: "Drop this file, and replace nothing",
+    noUpload: (drop) =>
+      `No other file can be uploaded while this one waits. To change it, ask the confirmer to send it back, or press “${drop}”.`,
+    openWaiting: "Open the waiting file",
     confirmTitle: "This file replaces the signed copy of a published decision",
     current: "Open the file that is public now",
     consequence:

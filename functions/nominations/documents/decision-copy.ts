@@ -16,7 +16,10 @@ export function addToDecision({ decisions }: Pick<Deps, "decisions">, file: Doss
 
 export function addToReplacement({ decisions }: Pick<Deps, "decisions">, file: DossierFile): Promise<FileCheckResult> {
   return retryOnConflict(async () => {
-    const progress = addCopy(await decisions.findReplacement(file.nominationId), file);
+    const before = await decisions.findReplacement(file.nominationId);
+    // Another file would silently end the request that a second person is reading.
+    if (before.filing) return { outcome: "ignored" };
+    const progress = addCopy(before, file);
     if (progress) await decisions.saveReplacement(progress);
     return { outcome: file.state };
   });

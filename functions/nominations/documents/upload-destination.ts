@@ -37,11 +37,10 @@ export async function loadUploadDestination(
   if (question !== undefined) return loadAnswerDestination(deps, id, question);
   if (id.startsWith("d-")) {
     const { state, external } = (await deps.decisions.find(id)) ?? {};
-    if (slot === signedCopySlots.replacement && state === "published")
-      return {
-        files: (await deps.decisions.findReplacement(id)).files,
-        addFile: (file) => addToReplacement(deps, file),
-      };
+    if (slot === signedCopySlots.replacement && state === "published") {
+      const { files, filing } = await deps.decisions.findReplacement(id);
+      return filing ? undefined : { files, addFile: (file) => addToReplacement(deps, file) };
+    }
     if (state !== "signing" || !external) return undefined;
     return { files: external.files, addFile: (file) => addToDecision(deps, file) };
   }

@@ -176,9 +176,12 @@ describe("a waiting replacement", () => {
 
   it("cannot be swapped for another file while the confirmer reads it", async () => {
     await send(right);
-    await send(await aScan("tep khac"));
-    expect((await confirm(right)).status).toBe(409);
-    expect(await publicHash()).toBe(hashOf(wrong));
+    expect(await addToReplacement(deps, deps.upload(id, await aScan("tep khac")))).toEqual({ outcome: "ignored" });
+    const { html, text } = parsePage(await replaceCopy(deps, requestOf("desk")));
+    expect(html).not.toContain('type="file"');
+    expect(text).toContain("nhờ người xác nhận trả lại");
+    await confirm(right);
+    expect(await publicHash()).toBe(hashOf(right));
   });
 
   it("can be sent back, which tells the desk why", async () => {
@@ -193,6 +196,7 @@ describe("a waiting replacement", () => {
     const { files } = await deps.decisions.findReplacement(id);
     await replaceCopy(deps, requestOf("desk", { remove: files[0]!.id }));
     expect(await hasTask("admin")).toBe(false);
+    expect((await confirm(right)).text).toContain("Hiện không có bản đã ký nào");
   });
 });
 
