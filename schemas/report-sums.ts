@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { AwardCodeSchema, StageNameSchema } from "./catalogue-codes.ts";
-import { Id, Instant, LocalDate, Slug } from "./primitives.ts";
+import { Id, Instant, Slug } from "./primitives.ts";
 
 /*
  * Aggregates that are updated on write, so that a report reads a few rows regardless of data
@@ -91,8 +91,6 @@ export const GrantSum = z.object({
   seasonId: Slug,
   award: AwardCodeSchema,
   province: z.string().optional(),
-  /** The day of the latest decision that added to the row. Rows of earlier releases have none. */
-  decidedOn: LocalDate.optional(),
   collective: count,
   individual: count,
   cooperative: count,

@@ -47,7 +47,7 @@ export function namePages(language: Language) {
     regulations: [titles.regulations, routes.registrySubject("regulations"), desk],
     law: [lawMessages[language].title, routes.registryLaw(), desk],
     earlierAwards: [earlierAwardMessages[language].title, routes.earlierAwards(), dossierAuthors],
-    seasons: [registryMessages[language].seasons.title, routes.registrySubject("seasons"), desk],
+    seasons: [nav.seasons, routes.deskSeason(), reportReaders],
     newSeason: [links.newSeason, routes.newSeason(), desk],
     daysOff: [daysOffMessages[language].title, routes.registryDaysOff(), administrators],
     campaigns: [nav.campaigns, routes.campaigns(), desk],

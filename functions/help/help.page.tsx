@@ -5,8 +5,9 @@ import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { type HelpRole, helpRoles } from "#functions/platform/site/navigation.rules.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { deskGuideMessages, type GuideEntries, type GuideText, type Mention } from "./desk-guide.messages.ts";
+import { deskGuideMessages } from "./desk-guide.messages.ts";
 import type { HelpLink } from "./guide-names.messages.ts";
+import type { Guide, GuideEntries, GuideText, Mention } from "./guide.rules.ts";
 import { type HelpEntry, helpMessages } from "./help.messages.ts";
 
 export const HelpPage = ({ helpRole }: { readonly helpRole: HelpRole }) => {
@@ -16,7 +17,11 @@ export const HelpPage = ({ helpRole }: { readonly helpRole: HelpRole }) => {
   return (
     <Layout title={title}>
       <PageHead title={title} caption={`${messages.helpFor} ${messages.audiences[helpRole]}`} />
-      {helpRole === "administrator" ? <DeskGuide /> : <ShortGuide helpRole={helpRole} />}
+      {helpRole === "administrator" ? (
+        <LongGuide guide={deskGuideMessages[language]} />
+      ) : (
+        <ShortGuide helpRole={helpRole} />
+      )}
       <section class="card" aria-labelledby="more">
         <h2 id="more">{messages.more}</h2>
         <p>{messages.phoneLead(ownAlliance?.name ?? messages.nationalOffice)}</p>
@@ -71,19 +76,17 @@ const ShortGuide = ({ helpRole }: { readonly helpRole: Exclude<HelpRole, "admini
   );
 };
 
-const guideParts = ["year", "mistakes", "departures"] as const;
-
-const DeskGuide = () => {
-  const guide = deskGuideMessages[usePageContext().language];
+const LongGuide = <Part extends string>({ guide }: { readonly guide: Guide<Part> }) => {
+  const parts = Object.keys(guide.headings).filter((key): key is Part | "year" => key in guide);
   return (
     <>
-      <Paragraph text={guide.lead} />
+      <p>{renderText(guide.lead)}</p>
       <div class="acts card">
-        {guideParts.map((part) => (
+        {parts.map((part) => (
           <a href={`#${part}`}>{guide.headings[part]}</a>
         ))}
       </div>
-      {guideParts.map((part) => (
+      {parts.map((part) => (
         <section class="card guide" aria-labelledby={part}>
           <h2 id={part}>{guide.headings[part]}</h2>
           {renderEntries(guide[part], part === "year")}
@@ -93,19 +96,22 @@ const DeskGuide = () => {
   );
 };
 
-const renderEntries = (entries: GuideEntries, isNumbered: boolean) =>
-  Object.entries(entries).map(([heading, text], index) => (
-    <>
-      <h3>{isNumbered ? `${index + 1}. ${heading}` : heading}</h3>
-      <Paragraph text={text} />
-    </>
-  ));
+const renderEntries = (entries: GuideEntries, isYear: boolean) =>
+  Object.entries(entries).map(([heading, lines], index) => {
+    const list = (
+      <ul>
+        {lines.map((line) => (
+          <li>{renderText(line)}</li>
+        ))}
+      </ul>
+    );
+    return isYear ? [<h3>{`${index + 1}. ${heading}`}</h3>, list] : <Fold title={heading}>{list}</Fold>;
+  });
 
-const Paragraph = ({ text: { words, mentions } }: { readonly text: GuideText }) => (
-  <p>{words.flatMap((run, index) => [run, renderMention(mentions[index])])}</p>
-);
+const renderText = (text: GuideText) =>
+  text.map((part) => (typeof part === "string" ? part : renderMention(part.mention)));
 
-const renderMention = (mention: Mention | undefined) => {
+const renderMention = (mention: Mention) => {
   if (typeof mention === "string") return <b>{mention}</b>;
   return typeof mention === "object" ? <PageLink link={mention} /> : mention;
 };

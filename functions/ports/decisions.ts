@@ -1,5 +1,5 @@
 import type { FileReceipt, TrustedRoots } from "#schemas/audit/signing-keys.ts";
-import type { Decision, DecisionReference, IssuedFile, IssuedDocument } from "#schemas/decision.ts";
+import type { Decision, DecisionReference, ListedDecision, IssuedFile, IssuedDocument } from "#schemas/decision.ts";
 import type { CopyReplacement, ReplacementProgress } from "#schemas/documents/copy-replacement.ts";
 import type { CopyInspection } from "#schemas/documents/external-signing.ts";
 import type { NumberInYear, ProducedDocument } from "#schemas/documents/produced-document.ts";
@@ -50,6 +50,8 @@ export type DecisionStore = {
   readonly listPageBySeason: (seasonId: string, limit: number, cursor?: string) => Lagging<Page<Decision>>;
   /** Whether `listPageBySeason` continues from a cursor. It starts again for any other. */
   readonly isSeasonCursor: (seasonId: string, cursor: string) => boolean;
+  /** `listPageBySeason` without the awardees. */
+  readonly listBriefPageBySeason: (seasonId: string, limit: number, cursor?: string) => Lagging<Page<ListedDecision>>;
   /** Lists decisions that are neither published nor cancelled, by due date. */
   readonly listUnfinished: () => Lagging<Decision[]>;
   readonly listUnfinishedPage: (limit: number, cursor?: string) => Lagging<Page<Decision>>;

@@ -5,14 +5,15 @@ import type { AwardSum, SessionRankComparisons, GrantSum, NominationSum, StageSu
  * only a few rows.
  */
 export type ReportSumStore = {
-  readonly listNominationSums: () => Promise<NominationSum[]>;
-  readonly listAwardSums: () => Promise<AwardSum[]>;
+  /** Lists a season's totals, for one award or for all. */
+  readonly listNominationSums: (seasonId: string, award?: string) => Promise<NominationSum[]>;
+  readonly listAwardSums: (firstYear: number, lastYear: number) => Promise<AwardSum[]>;
   /**
    * Lists the vote and score comparisons of sessions that closed by the end of `year`, latest
    * first, up to a limit.
    */
   readonly listComparedSessions: (year: number, limit: number) => Promise<SessionRankComparisons[]>;
-  /** Lists the totals of granted awards for a half year (`2021-H1`) or a year (`2021`), or all for "". */
+  /** Lists the totals of granted awards for a half year (`2021-H1`) or a year (`2021`). */
   readonly listGrantSums: (period: string) => Promise<GrantSum[]>;
   readonly listStageSums: (period: string) => Promise<StageSum[]>;
 };

@@ -126,7 +126,7 @@ type RegistryMessages = {
 /** Messages for the registry: role holders, clusters, seasons, campaigns and regulations. */
 export const registryMessages = defineMessages<RegistryMessages>({
   vi: {
-    title: "Danh bạ và vai trò",
+    title: "Thiết lập",
     roleNames: {
       officer: "Cán bộ lập hồ sơ",
       reviewer: "Người thẩm định của tỉnh",
@@ -281,7 +281,7 @@ export const registryMessages = defineMessages<RegistryMessages>({
       propose: "Gửi đề nghị",
       alone: "Không còn ai có thể đồng ý",
       aloneNext: `Vai trò quyết định chỉ chuyển khi có người thứ hai đồng ý, mà ngoài ông/bà và người nhận thì chưa ai có quyền đó. Người do ông/bà ghi vào vai trò thì sau ${seatRules.coolingOffDays} ngày mới trả lời được. Nếu không chờ được, xin nhờ người vận hành hệ thống nạp tệp danh bạ; việc nạp cũng được ghi vào nhật ký vai trò.`,
-      back: "Về danh bạ",
+      back: "Về trang Thiết lập",
       doneTitle: (name) => `Đã bàn giao cho ${name}`,
       done: (count) =>
         count === 0
@@ -300,7 +300,7 @@ export const registryMessages = defineMessages<RegistryMessages>({
     },
   },
   en: {
-    title: "People and roles",
+    title: "Settings",
     roleNames: {
       officer: "Nominating officer",
       reviewer: "Provincial reviewer",
@@ -452,7 +452,7 @@ export const registryMessages = defineMessages<RegistryMessages>({
       propose: "Send the proposal",
       alone: "No one is available to agree",
       aloneNext: `A decision-making role is handed over only when a second person agrees, and no one other than you and the successor is eligible. People whom you appointed may answer after ${seatRules.coolingOffDays} days. If you cannot wait, ask the system operator to load a registry file; that is also recorded in the log of roles.`,
-      back: "Back to the registry",
+      back: "Back to the settings",
       doneTitle: (name) => `Handed over to ${name}`,
       done: (count) =>
         count === 0

@@ -42,6 +42,11 @@ export const buildLegalRegister = (changes: readonly LegalChange[], asOf?: Insta
 export const selectLegalRows = <Kind extends LegalRowKind>(register: LegalRegister, kind: Kind): LegalRowOf<Kind>[] =>
   register.filter((row): row is LegalRowOf<Kind> => row.kind === kind);
 
+export const isUnconfirmedRow = (row: LegalRow): boolean => row.kind !== "competence" && row.unconfirmed === true;
+
+export const listRowsToConfirm = (register: LegalRegister, day: LocalDate): LegalRow[] =>
+  register.filter((row) => isUnconfirmedRow(row) && isInForce(row, day));
+
 /** Lists the texts that a document of that day would cite, if they were confirmed. */
 export const listUnconfirmedTexts = (register: LegalRegister, day: LocalDate): LegalRowOf<"basis">[] =>
   selectLegalRows(register, "basis").filter(

@@ -34,7 +34,6 @@ export const grantSumDeltas = (
         seasonId,
         award,
         [nominee.kind]: delta,
-        ...(!amends && { decidedOn: date }),
         ...(!national && { province }),
         ...(kind && { [kind]: delta }),
       });
@@ -58,8 +57,7 @@ export const mergeGrantSums = (sums: readonly GrantSum[]): GrantSum[] => {
   const byKey = new Map<string, GrantSum>();
   for (const sum of sums) {
     const existing = byKey.get(grantSumKey(sum));
-    const latest = existing && (existing.decidedOn ?? "") > (sum.decidedOn ?? "") ? existing : sum;
-    byKey.set(grantSumKey(sum), existing ? mapGrantCounts(latest, (name) => existing[name] + sum[name]) : sum);
+    byKey.set(grantSumKey(sum), existing ? mapGrantCounts(sum, (name) => existing[name] + sum[name]) : sum);
   }
   return [...byKey.values()];
 };

@@ -3,7 +3,7 @@ import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { DecisionStore, NumberBounds } from "#functions/ports/decisions.ts";
 import type { Clock } from "#functions/ports/system.ts";
-import { Decision, DecisionReference } from "#schemas/decision.ts";
+import { Decision, DecisionReference, ListedDecision } from "#schemas/decision.ts";
 import { emptyReplacementProgress, ReplacementProgress } from "#schemas/documents/copy-replacement.ts";
 import type { NumberInYear } from "#schemas/documents/produced-document.ts";
 import { type DecisionNumber, Id } from "#schemas/primitives.ts";
@@ -231,6 +231,13 @@ export const dynamoDecisions = (table: WorkTable, clock: Clock): DecisionStore =
     listPageBySeason: (seasonId, limit, cursor) =>
       table.queryLagging(Decision, { ...seasonQuery(seasonId), limit, cursor }),
     isSeasonCursor: (seasonId, cursor) => resolveBounds({ ...seasonQuery(seasonId), cursor }).start !== undefined,
+    listBriefPageBySeason: (seasonId, limit, cursor) =>
+      table.queryLagging(ListedDecision, {
+        ...seasonQuery(seasonId),
+        limit,
+        cursor,
+        projection: Object.keys(ListedDecision.shape),
+      }),
     listUnfinished: () => table.queryAllLagging(Decision, { ...unfinishedQuery, isRechecked: true }),
     listUnfinishedPage: (limit, cursor) => table.queryLagging(Decision, { ...unfinishedQuery, limit, cursor }),
     findReplacement: async (id) =>

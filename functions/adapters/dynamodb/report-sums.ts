@@ -19,8 +19,17 @@ import type { WorkTable } from "./work-table.ts";
  * record that it counts, so nothing is counted twice.
  */
 export const dynamoReportSums = (table: WorkTable): ReportSumStore => ({
-  listNominationSums: () => table.queryAll(NominationSum, { partition: keys.nominationSum("", "", "").PK }),
-  listAwardSums: () => table.queryAll(AwardSum, { partition: keys.awardSum("").PK }),
+  listNominationSums: (seasonId, award) =>
+    table.queryAll(NominationSum, {
+      partition: keys.nominationSum("", "", "").PK,
+      prefix: award === undefined ? `${seasonId}#` : keys.nominationSum(seasonId, award, "").SK,
+    }),
+  listAwardSums: (firstYear, lastYear) =>
+    table.queryAll(AwardSum, {
+      partition: keys.awardSum("").PK,
+      prefix: `${firstYear}#`,
+      throughPrefix: `${lastYear}#`,
+    }),
   listComparedSessions: async (year, limit) => {
     const { PK: partition } = keys.comparedSession("", "");
     const cursor = encodeCursor(keys.comparedSession(String(year + 1), ""));

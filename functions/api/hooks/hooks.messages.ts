@@ -33,7 +33,7 @@ export const hooksMessages = defineMessages({
     url: "Địa chỉ nhận tin",
     urlHint: "Do cơ quan nhận tin cung cấp. Ví dụ: https://thidua.example.vn/nhan-tin",
     add: "Thêm địa chỉ",
-    back: "Về danh bạ",
+    back: "Về trang Thiết lập",
     why: {
       unknownName: "không có tên miền này",
       unreachable: "không kết nối được tới máy chủ nhận tin",
@@ -77,7 +77,7 @@ export const hooksMessages = defineMessages({
     url: "Address that receives the notifications",
     urlHint: "Ask the other office for it. For example: https://awards.example.vn/calls",
     add: "Add the address",
-    back: "Back to the registry",
+    back: "Back to the settings",
     why: {
       unknownName: "the domain name was not found",
       unreachable: "the other system cannot be reached",

@@ -11,7 +11,7 @@ export const registeredMessages = defineMessages({
     closed: (day: string) => `Đã hết hạn đăng ký ngày ${day}.`,
     invitationsSentTitle: (count: number) => `Đã mở đăng ký và gửi ${count} thư`,
     invitationsSent:
-      "Liên minh nào chưa ký sẽ được nhắc trong ba ngày làm việc cuối. Liên minh chưa có người giữ vai trò thì chưa nhận được thư; xin ghi người ở trang “Danh bạ và vai trò”.",
+      "Liên minh nào chưa ký sẽ được nhắc trong ba ngày làm việc cuối. Liên minh chưa có người giữ vai trò thì chưa nhận được thư; xin ghi người ở trang “Thiết lập”.",
     extend: "Gia hạn đăng ký, sửa lời giao ước",
     launch: "Mở đăng ký cho một năm khác",
     launchFirst: "Mở đăng ký thi đua",
@@ -52,7 +52,7 @@ export const registeredMessages = defineMessages({
     invitationsSentTitle: (count: number) =>
       `Registration is open, and ${count} ${count === 1 ? "email was" : "emails were"} sent`,
     invitationsSent:
-      "Alliances that have not signed are reminded during the last three working days. An alliance with no role holder received no email; add a person under “People and roles”.",
+      "Alliances that have not signed are reminded during the last three working days. An alliance with no role holder received no email; add a person under “Settings”.",
     extend: "Extend the deadline, or correct the pledge",
     launch: "Open registration for another year",
     launchFirst: "Open registration",

@@ -83,7 +83,7 @@ export const decisionDetailMessages = defineMessages({
     nobodyLeft: "Mọi đề nghị trong danh sách đã được rút.",
     unreachedTitle: (names: string) => `Thư chưa tới: ${names}`,
     unreached:
-      "Quyết định vẫn chờ ký và không mất gì. Xin hỏi lại địa chỉ thư; nếu sai, báo người quản trị sửa trong danh bạ vai trò hoặc giao vai trò cho người khác, rồi bấm nút nhắc ký ở cuối trang.",
+      "Quyết định vẫn chờ ký và không mất gì. Xin hỏi lại địa chỉ thư; nếu sai, báo người quản trị sửa ở trang Thiết lập hoặc giao vai trò cho người khác, rồi bấm nút nhắc ký ở cuối trang.",
     notNotified:
       "Những người này chưa nhận được thư báo về quyết định. Xin báo cho họ bằng cách khác, và báo người quản trị sửa địa chỉ.",
     remind: "Nhắc Chủ tịch ký",

@@ -7,6 +7,7 @@ import { Notice } from "#functions/platform/components/notice.tsx";
 import { PageLinks } from "#functions/platform/components/page-links.tsx";
 import { StateTag } from "#functions/platform/components/state-tag.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import { findMarkUnit } from "#functions/platform/pure/marks.ts";
 import type { HeldCount } from "#functions/work/stalls/held-counts.rules.ts";
 import { AlreadyRemindedNotice } from "#functions/work/stalls/reminded.page.tsx";
 import { stallMessages } from "#functions/work/stalls/stalls.messages.ts";
@@ -27,7 +28,6 @@ import { deskMessages } from "./desk.messages.ts";
 import { countHoldersToRemind } from "./holders/holder-reminder.rules.ts";
 import { type HolderListProps, HolderRows } from "./holders/holder-rows.page.tsx";
 import { OpenedHolder, type OpenedQueue } from "./holders/holder.page.tsx";
-import { findMarkUnit } from "./marks.rules.ts";
 import { Pipeline } from "./pipeline.page.tsx";
 import { buildPipeline } from "./pipeline.rules.ts";
 
@@ -125,7 +125,7 @@ const AllHolders = (props: Props) => {
         </>
       )}
       <div class="acts">
-        <a href={routes.deskSeason()}>{messages.season}</a>
+        <a href={`${routes.deskSeason()}?forecast=yes`}>{messages.season}</a>
         {rows.length > 0 && <a href={deskUrl(filter, {}, routes.deskSheet())}>{messages.download}</a>}
         {rows.length > 0 && <a href={deskUrl(filter, { as: "csv" }, routes.deskSheet())}>{messages.csv}</a>}
       </div>

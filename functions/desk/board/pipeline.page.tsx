@@ -1,7 +1,7 @@
+import { MarkDefinitions, Marks } from "#functions/platform/components/marks.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import { countMarks, scaleRuns } from "#functions/platform/pure/marks.ts";
 import { deskMessages } from "./desk.messages.ts";
-import { MarkDefinitions, Marks } from "./marks.page.tsx";
-import { countMarks, scaleRuns } from "./marks.rules.ts";
 import type { Pile } from "./pipeline.rules.ts";
 
 /** A pile that would be higher than it is wide grows sideways. */

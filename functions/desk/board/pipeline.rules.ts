@@ -1,10 +1,10 @@
+import type { MarkRuns } from "#functions/platform/pure/marks.ts";
 import type { HeldCount } from "#functions/work/stalls/held-counts.rules.ts";
 import { getStageRule, nationalStageNames, type StageName } from "#schemas/catalogue/stages.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { sumCounts, isCountBlocked } from "#schemas/rules/open-counts.rules.ts";
 import { toFilterStage } from "./desk-filter.rules.ts";
 import { deskMessages } from "./desk.messages.ts";
-import type { MarkRuns } from "./marks.rules.ts";
 
 /** The dossiers at one stage, or with one ending. */
 export type Pile = {

@@ -83,7 +83,7 @@ export const nominationMessages = defineMessages({
       },
       nobody: {
         title: "Chưa gửi được cho ai",
-        next: "Hợp tác xã chưa có cán bộ lập hồ sơ nào độc lập với ông/bà. Hãy ghi thêm người ở trang “Hợp tác xã trong tỉnh”, rồi gửi lại.",
+        next: "Hợp tác xã chưa có cán bộ lập hồ sơ nào độc lập với ông/bà. Hãy ghi thêm người ở trang “Hợp tác xã”, rồi gửi lại.",
       },
       headAsked: {
         title: "Đã gửi thư cho người đứng đầu",

@@ -2,7 +2,7 @@
 
 /** The URL paths of the stylesheet, scripts, icon and fonts. */
 export const assetPaths = {
-  stylesheet: "/assets/stylesheet.f9240149e4a1.css",
+  stylesheet: "/assets/stylesheet.d0504efa6d0c.css",
   upload: "/assets/upload.ca0b7bc6e949.js",
   compare: "/assets/compare.ebff311a1b0d.js",
   back: "/assets/back.e9ad3fce9875.js",

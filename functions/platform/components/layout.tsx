@@ -3,7 +3,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import { assetPaths } from "../assets/paths.ts";
 import { formMessages } from "../forms/form.messages.ts";
 import { uiMessages } from "../messages/ui.messages.ts";
-import { helpRoleFor, navigationItemsFor } from "../site/navigation.rules.ts";
+import { findCurrentItem, helpRoleFor, navigationItemsFor } from "../site/navigation.rules.ts";
 import { CsrfField } from "./forms/field.tsx";
 import { HeadBasics } from "./head-basics.tsx";
 import { Contact } from "./help-line.tsx";
@@ -105,6 +105,10 @@ const SiteFooter = () => {
 const SiteHeader = () => {
   const { language, viewer, path, ownAlliance } = usePageContext();
   const messages = uiMessages[language];
+  const items = navigationItemsFor(viewer, ownAlliance !== undefined);
+  const pathname = path.split("?")[0] ?? path;
+  const current = findCurrentItem(items, pathname);
+  const ariaCurrent = (href: string) => (href === pathname ? "page" : href === current?.href ? "true" : undefined);
   return (
     <header class="site">
       <div class="bar">
@@ -128,9 +132,9 @@ const SiteHeader = () => {
         {viewer && (
           <nav id="menu" aria-label={messages.mainMenu}>
             <ul>
-              {navigationItemsFor(viewer, ownAlliance !== undefined).map(({ labelKey, href }) => (
+              {items.map(({ labelKey, href }) => (
                 <li>
-                  <a href={href} aria-current={ariaCurrent(path, href)}>
+                  <a href={href} aria-current={ariaCurrent(href)}>
                     {messages.nav[labelKey]}
                   </a>
                 </li>
@@ -165,12 +169,6 @@ const Emblem = () => (
   </svg>
 );
 
-const ariaCurrent = (path: string, href: string) => {
-  const pathname = path.split("?")[0] ?? path;
-  if (pathname === href) return "page";
-  return pathname.split("/")[1] === href.split("/")[1] ? "true" : undefined;
-};
-
 /** A button that reloads the current page in the other language. */
 const LanguageSwitch = () => {
   const { language, path } = usePageContext();
@@ -190,7 +188,7 @@ type PageHeadProps = {
   readonly title: string;
   readonly lead?: Child;
   /** A small caption above the title that names the page's context. */
-  readonly caption?: string | undefined;
+  readonly caption?: Child;
 };
 
 /** The page's `h1`, with an optional lead sentence. */

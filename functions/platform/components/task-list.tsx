@@ -22,26 +22,31 @@ const icons: Readonly<Record<Task["state"], IconName>> = {
   waiting: "half",
 };
 
-type Props = { readonly items: readonly Task[] };
+type Props = {
+  readonly items: readonly Task[];
+  /** The prefix of the badges' ids. Each list of a page needs its own. */
+  readonly id?: string;
+  readonly class?: string;
+};
 
 /** A checklist of tasks, each with a status badge. The whole row is clickable. */
-export const TaskList = ({ items }: Props) => {
+export const TaskList = ({ items, id = "task", class: variant }: Props) => {
   const { language } = usePageContext();
   return (
-    <ul class="tasks">
+    <ul class={variant === undefined ? "tasks" : `tasks ${variant}`}>
       {items.map(({ title, href, hint, badge, state, stateLabel }, index) => (
         <li class={`is-${state}`}>
           <div>
             {href === undefined ? (
               <span class="task-title">{title}</span>
             ) : (
-              <a href={href} class="task-title" aria-describedby={`task-${index}`}>
+              <a href={href} class="task-title" aria-describedby={`${id}-${index}`}>
                 {title}
               </a>
             )}
             {hint !== undefined && <p class="hint">{hint}</p>}
           </div>
-          <span id={`task-${index}`}>
+          <span id={`${id}-${index}`}>
             {badge ?? <StateTag shape={icons[state]} text={stateLabel ?? uiMessages[language].tasks[state]} />}
           </span>
         </li>

@@ -1,82 +1,84 @@
 import type { RoleName } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import type { PageContext, Viewer } from "../pure/page-context.ts";
-import { findDeskSeat, findReportSeat, findViewerSeat } from "../pure/permissions.ts";
+import { findViewerSeat } from "../pure/permissions.ts";
 
-type NavigationItem = {
-  readonly labelKey:
-    | "home"
-    | "mine"
-    | "alliance"
-    | "province"
-    | "campaigns"
-    | "desk"
-    | "sessions"
-    | "decisions"
-    | "sign"
-    | "reports"
-    | "registry"
-    | "units";
-  readonly href: string;
-};
+/** Each section's address, then the other addresses that belong to it. */
+const sections = {
+  home: [routes.home()],
+  sign: [routes.toSign()],
+  sessions: [routes.sessions()],
+  seasons: [
+    routes.deskSeason(),
+    routes.registrySubject("seasons"),
+    routes.sessions(),
+    routes.decisions(),
+    routes.campaigns(),
+  ],
+  desk: [routes.desk()],
+  province: [routes.provinceSeasons(), routes.blocs(), routes.campaigns(), routes.submissions()],
+  mine: [routes.nominations()],
+  alliance: [routes.nominations()],
+  awards: [routes.awards()],
+  reports: [routes.resultsReport(), routes.fairnessReport()],
+  units: [routes.registryOrganisations()],
+  registry: [routes.registry()],
+} as const;
 
-/** Returns the navigation links: the home page, then the sections for the viewer's seats. */
+type Section = keyof typeof sections;
+type SectionsByRole = readonly (readonly [roles: readonly RoleName[], sections: readonly Section[]])[];
+
+const provincialSections: SectionsByRole = [
+  [["officer"], ["mine"]],
+  [["reviewer"], ["province", "alliance", "awards", "units"]],
+];
+
+/** Somebody with several seats gets their sections in the order of these rows. */
+const nationalSections: SectionsByRole = [
+  [["chairman"], ["sign"]],
+  [["council-chair"], ["sessions"]],
+  [
+    ["desk", "administrator"],
+    ["seasons", "desk", "awards", "reports", "registry"],
+  ],
+  [
+    ["chairman", "council-chair"],
+    ["seasons", "awards", "reports"],
+  ],
+  ...provincialSections,
+  [["cluster-voter", "council-member"], ["sessions"]],
+];
+
+const ownServerSections: SectionsByRole = [
+  ...provincialSections,
+  [["administrator"], ["awards", "units", "registry", "desk"]],
+];
+
+type NavigationItem = { readonly labelKey: Section; readonly href: string };
+
+/** Returns the navigation links: the home page, then the sections for the viewer's seats, each address once. */
 export function navigationItemsFor(viewer: Viewer | undefined, servesOneProvince = false): readonly NavigationItem[] {
   if (viewer === undefined) return [];
   // Somebody who was given a national seat still needs its pages.
-  const isProvincial = servesOneProvince && viewer.seats.every(({ role }) => provincialRoles.includes(role));
-  return [{ labelKey: "home", href: routes.home() }, ...sectionsFor(viewer, isProvincial)];
+  const isProvincial =
+    servesOneProvince && viewer.seats.every(({ role }) => ownServerSections.some(([roles]) => roles.includes(role)));
+  const own = (isProvincial ? ownServerSections : nationalSections).flatMap(([roles, names]) =>
+    findViewerSeat(viewer, roles) ? names : [],
+  );
+  return (["home", ...own] as const)
+    .map((labelKey) => ({ labelKey, href: sections[labelKey][0] }))
+    .filter(({ href }, index, items) => items.findIndex((item) => item.href === href) === index);
 }
 
-const provincialRoles: readonly RoleName[] = ["officer", "reviewer", "administrator"];
-
-const sectionsFor = (viewer: Viewer, isProvincial: boolean): readonly NavigationItem[] => {
-  const isOfficer = findViewerSeat(viewer, ["officer"]) !== undefined;
-  const isReviewer = findViewerSeat(viewer, ["reviewer"]) !== undefined;
-  const isDesk = findDeskSeat(viewer) !== undefined;
-  const mine: NavigationItem[] = isOfficer
-    ? [{ labelKey: "mine", href: routes.nominations() }]
-    : isReviewer
-      ? [{ labelKey: "alliance", href: routes.nominations() }]
-      : [];
-  const toSign: NavigationItem[] =
-    findViewerSeat(viewer, ["chairman"]) === undefined ? [] : [{ labelKey: "sign", href: routes.toSign() }];
-  const campaigns = { labelKey: "campaigns", href: routes.campaigns() } as const;
-  const registry = { labelKey: "registry", href: routes.registry() } as const;
-  const desk = { labelKey: "desk", href: routes.desk() } as const;
-  const province = { labelKey: "province", href: routes.provinceSeasons() } as const;
-  const units = { labelKey: "units", href: routes.registryOrganisations() } as const;
-  if (isProvincial)
-    return [
-      ...mine,
-      ...(isReviewer ? [province] : []),
-      ...(isReviewer || isDesk ? [units] : []),
-      ...(isDesk ? [registry, desk] : []),
-    ];
-  if (isDesk) {
-    // An administrator without a desk seat works mostly in the registry.
-    const isAdministratorOnly = findViewerSeat(viewer, ["desk"]) === undefined;
-    return [
-      ...toSign,
-      ...mine,
-      ...(isAdministratorOnly ? [registry] : []),
-      desk,
-      campaigns,
-      { labelKey: "sessions", href: routes.sessions() },
-      { labelKey: "decisions", href: routes.decisions() },
-      { labelKey: "reports", href: routes.resultsReport() },
-      ...(isAdministratorOnly ? [] : [registry]),
-    ];
-  }
-  const isVoter = viewer.seats.some(({ role }) => role !== "officer" && role !== "reviewer");
-  return [
-    ...toSign,
-    ...mine,
-    ...(isReviewer ? [province, campaigns, units] : []),
-    ...(isVoter ? [{ labelKey: "sessions", href: routes.sessions() } as const] : []),
-    ...(findReportSeat(viewer) ? [{ labelKey: "reports", href: routes.resultsReport() } as const] : []),
-  ];
-};
+/** Finds the item that a page belongs to: the first of those with the longest matching address. */
+export function findCurrentItem(items: readonly NavigationItem[], pathname: string): NavigationItem | undefined {
+  const matches = items.flatMap((item) =>
+    sections[item.labelKey]
+      .filter((path) => `${pathname}/`.startsWith(`${path}/`))
+      .map(({ length }) => ({ item, length })),
+  );
+  return matches.toSorted((a, b) => b.length - a.length)[0]?.item;
+}
 
 export const helpRoles = ["officer", "reviewer", "voter", "signer", "administrator"] as const;
 export type HelpRole = (typeof helpRoles)[number];

@@ -113,6 +113,7 @@ export type Registry = PledgeStore & {
   readonly listFirstSeatsByRole: (role: RoleName, limit: number) => Lagging<readonly PersonRole[]>;
   /** Lists the holders of a role across all organisations. Officers are too many for that. */
   readonly listHoldersByRole: (role: Exclude<RoleName, "officer">, day: LocalDate) => Promise<SeatHolder[]>;
+  readonly listSeatsByRole: (role: Exclude<RoleName, "officer">, day: LocalDate) => Promise<PersonRole[]>;
   readonly listNonOfficerSeats: (day: LocalDate) => Promise<PersonRole[]>;
   readonly listNonOfficerHolders: (day: LocalDate, isWanted?: (seat: PersonRole) => boolean) => Promise<SeatHolder[]>;
   readonly findCluster: (id: string, year: number) => Promise<Cluster | undefined>;

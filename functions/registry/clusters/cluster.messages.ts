@@ -8,10 +8,12 @@ export const clusterMessages = defineMessages({
     name: "Tên cụm",
     nameHint: "Ví dụ: Cụm thi đua 5 tỉnh Tây Nguyên.",
     members: "Thành viên",
+    membersHint: (members: number, taken: number) =>
+      `${members > 0 ? `${members} thành viên đứng trước, rồi đến` : "Dưới đây là"} các tỉnh chưa thuộc cụm nào.${taken > 0 ? ` ${taken} tỉnh khác đã có cụm; muốn chuyển sang đây, hãy đưa ra khỏi cụm cũ trước.` : ""}`,
     leader: "Cụm trưởng",
     deputy: "Cụm phó",
     act: "Lưu cụm thi đua",
-    back: "Về danh bạ",
+    back: "Về các cụm",
     errors: {
       name: "Ghi tên cụm, tối đa 200 ký tự",
       taken: "Trong năm này đã có cụm tên như vậy",
@@ -29,10 +31,12 @@ export const clusterMessages = defineMessages({
     name: "Name",
     nameHint: "For example: Cụm thi đua 5 tỉnh Tây Nguyên.",
     members: "Members",
+    membersHint: (members, taken) =>
+      `${members > 0 ? "The members come first, then" : "These are"} the provinces without a cluster.${taken > 0 ? ` To move one of the other ${taken} here, first remove it from its cluster.` : ""}`,
     leader: "Leader",
     deputy: "Deputy",
     act: "Save the cluster",
-    back: "Back to the registry",
+    back: "Back to the clusters",
     errors: {
       name: "Enter a cluster name of at most 200 characters",
       taken: "A cluster with this name already exists in that year",

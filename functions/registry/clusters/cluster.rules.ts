@@ -9,7 +9,7 @@ import { clusterMessages } from "./cluster.messages.ts";
  * What the cluster form is validated against: the year, the selectable alliances and the year's
  * other clusters.
  */
-type ClusterContext = {
+export type ClusterContext = {
   readonly year: number;
   /** Id of an existing cluster. A new cluster's id is derived from its name. */
   readonly id: string | undefined;
@@ -24,19 +24,14 @@ type ClusterContext = {
 export const clusterForm = (language: Language, { id, alliances, others }: ClusterContext) => {
   const messages = clusterMessages[language];
   const { errors } = messages;
-  const options = alliances.map((alliance) => ({ value: alliance.id, label: alliance.name }));
+  const options = alliances.map((alliance) => ({ value: alliance.id, label: alliance.province }));
   return defineForm(
     language,
     {
-      name: field.line({
-        label: messages.name,
-        hint: messages.nameHint,
-        error: errors.name,
-        maxChars: 200,
-      }),
+      members: field.checkboxes({ label: messages.members, error: errors.members, options }),
       leader: field.choice({ label: messages.leader, error: errors.leader, options, as: "select" }),
       deputy: field.optional(field.choice({ label: messages.deputy, error: errors.deputy, options, as: "select" })),
-      members: field.checkboxes({ label: messages.members, error: errors.members, options }),
+      name: field.line({ label: messages.name, hint: messages.nameHint, error: errors.name, maxChars: 200 }),
     },
     ({ name = "", leader = "", deputy, members = [] }) => {
       const clusterId = id ?? idForName(name, others);
@@ -65,3 +60,16 @@ export const toCluster = (
   leader,
   ...(deputy !== undefined && { deputy }),
 });
+
+/** Sorts the alliances into a cluster's members, those that it could add, and those of other clusters. */
+export function sortAlliances({ alliances, others }: ClusterContext, memberIds: readonly string[]) {
+  const {
+    members = [],
+    free = [],
+    taken = [],
+  } = Object.groupBy(alliances, ({ id }) => {
+    if (memberIds.includes(id)) return "members";
+    return others.some((other) => other.members.includes(id)) ? "taken" : "free";
+  });
+  return { members, free, taken };
+}

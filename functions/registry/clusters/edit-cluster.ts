@@ -62,7 +62,7 @@ export function editCluster(
     return serveForm(request, {
       form: clusterForm(pageContext.language, context),
       stored,
-      render: (state) => ClusterPage({ year, form: state }),
+      render: (state) => ClusterPage({ context, existing, form: state }),
       save: async (values) => {
         const cluster = toCluster(values, context);
         const actor = actorFromSeat(seat);

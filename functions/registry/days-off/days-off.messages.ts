@@ -19,7 +19,7 @@ export const daysOffMessages = defineMessages({
     add: "Ghi ngày nghỉ",
     added: (day: string) => `Đã ghi ngày nghỉ: ${day}`,
     alreadyOff: "Ngày này đã là ngày nghỉ.",
-    back: "Về danh bạ",
+    back: "Về trang Thiết lập",
   },
   en: {
     title: "Days off",
@@ -39,6 +39,6 @@ export const daysOffMessages = defineMessages({
     add: "Add the day off",
     added: (day) => `Day off added: ${day}`,
     alreadyOff: "This day is already off.",
-    back: "Back to the registry",
+    back: "Back to the settings",
   },
 });

@@ -9,6 +9,7 @@ import { Notice } from "#functions/platform/components/notice.tsx";
 import { StateTag } from "#functions/platform/components/state-tag.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { selectLegalRows } from "#schemas/law/legal-register.rules.ts";
+import { isUnconfirmedRow, listRowsToConfirm } from "#schemas/law/legal-register.rules.ts";
 import type { LegalRegister, LegalRow, LegalRowKind } from "#schemas/law/legal-register.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import type { Season } from "#schemas/registry/registry.ts";
@@ -29,14 +30,12 @@ type Props = {
   readonly isSaved: boolean;
 };
 
-const isUnconfirmed = (row: LegalRow): boolean => row.kind !== "competence" && row.unconfirmed === true;
-
 /** Renders the legal register, with the unconfirmed rows in force flagged at the top. */
 export const LawPage = (props: Props) => {
   const { language } = usePageContext();
   const { day, register, seasons, touched, hasMoreDecisions, isSaved } = props;
   const messages = lawMessages[language];
-  const toConfirm = register.filter((row) => isUnconfirmed(row) && isInForce(row, day));
+  const toConfirm = listRowsToConfirm(register, day);
   return (
     <Layout title={messages.title} width="board">
       <PageHead title={messages.title} lead={messages.lead} />
@@ -143,7 +142,7 @@ const KindSection = ({ day, register, kind }: Props & { readonly kind: LegalRowK
             validity: (
               <div>
                 <ValidityCell validity={row} day={day} />
-                {isUnconfirmed(row) && <StateTag shape="alert" text={messages.unconfirmed} />}
+                {isUnconfirmedRow(row) && <StateTag shape="alert" text={messages.unconfirmed} />}
                 <Successor row={row} register={register} />
               </div>
             ),

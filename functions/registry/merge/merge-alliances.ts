@@ -22,9 +22,9 @@ const dependencies = [
   providers.clock,
   providers.hasher,
   providers.mailer,
+  providers.nominations,
   providers.publicUrl,
   providers.registry,
-  providers.reportSums,
   providers.seatChanges,
   providers.sessions,
 ];

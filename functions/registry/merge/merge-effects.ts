@@ -1,14 +1,16 @@
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { isNationalAward } from "#schemas/catalogue/awards.ts";
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
+import { sumCounts } from "#schemas/rules/open-counts.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import type { Session, SessionSummary } from "#schemas/votes/session.ts";
 import type { MergeEffects } from "./merge-effects.rules.ts";
 import { planSeatMoves } from "./mergers.rules.ts";
 
-type MergeEffectsDeps = Pick<Deps, "clock" | "registry" | "reportSums" | "sessions">;
+type MergeEffectsDeps = Pick<Deps, "clock" | "nominations" | "registry" | "sessions">;
 
 const sessionPageSize = 25;
 
@@ -78,12 +80,14 @@ const loadOpenClusterSessions = async ({ sessions }: Pick<Deps, "sessions">): Pr
 };
 
 const countNominationsInProgress = async (
-  { reportSums }: Pick<Deps, "reportSums">,
+  { nominations }: Pick<Deps, "nominations">,
   isPredecessor: (id: string) => boolean,
 ): Promise<number> =>
-  (await reportSums.listNominationSums())
-    .filter(({ allianceId }) => isPredecessor(allianceId))
-    .reduce((sum, { nominated, ended }) => sum + nominated - ended, 0);
+  sumCounts(
+    (await nominations.countOpen()).filter(
+      ({ award, allianceId }) => isNationalAward(award) && isPredecessor(allianceId),
+    ),
+  );
 
 /**
  * Returns the latest day on which a seat began at one of the alliances, or a session with one of

@@ -19,7 +19,7 @@ export const mergeMessages = defineMessages({
     reason: "Lý do",
     reasonHint: "Ví dụ: Nghị quyết 202/2025/QH15. Người được hỏi ý kiến đọc lý do này.",
     previewButton: "Xem trước",
-    back: "Về danh bạ",
+    back: "Về trang Thiết lập",
     planned: "Đã định, chưa đến ngày",
     undo: {
       title: "Hủy việc sáp nhập",
@@ -100,7 +100,7 @@ export const mergeMessages = defineMessages({
     reason: "Reason",
     reasonHint: "For example: Nghị quyết 202/2025/QH15. The people asked to agree will read it.",
     previewButton: "Preview the merger",
-    back: "Back to the registry",
+    back: "Back to the settings",
     planned: "Agreed but not yet in effect",
     undo: {
       title: "Cancel a merger",

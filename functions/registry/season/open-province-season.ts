@@ -11,19 +11,21 @@ import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { assertUnchanged } from "../assert-unchanged.ts";
 import { questionFarDay } from "./far-day.rules.ts";
+import { showProvinceSeason } from "./progress/show-province-season.ts";
 import { ProvinceSeasonsPage, provinceSeasonsPath } from "./province-season.page.tsx";
 import { checkPlaces, provinceSeasonForm, suggestSeason, toProvinceSeason } from "./province-season.rules.ts";
 import { findSeasonId } from "./season-id.ts";
 import { seasonMessages } from "./season.messages.ts";
 import { seasonLogFacts } from "./season.rules.ts";
 
-const dependencies = [providers.clock, providers.registry];
+const dependencies = [providers.clock, providers.nominations, providers.registry, providers.sessions];
 
-/** Lists a province's own seasons for its reviewer, who can open another. */
+/** Lists a province's own seasons for its reviewer, who can open another. With `?season=`, shows that one. */
 export function openProvinceSeason(deps: DepsFrom<typeof dependencies>, request: AuthorisedRequest): Promise<Reply> {
   const { registry, clock } = deps;
   const { pageContext, query, viewer } = request;
   const { language } = pageContext;
+  if (request.method !== "POST" && query.has("season")) return showProvinceSeason(deps, request);
   return retryOnConflict(async () => {
     const allianceId = query.get("alliance") ?? request.seat.organisationId;
     const seat = findViewerSeat(viewer, ["reviewer"], allianceId);

@@ -14,6 +14,7 @@ import { assertUnchanged } from "../assert-unchanged.ts";
 import { questionFarDay } from "./far-day.rules.ts";
 import { findPledgeWarning, isWarningUnseen, withRegisteredCampaign } from "./pledge-warning.rules.ts";
 import { findSeasonId } from "./season-id.ts";
+import { seasonPath } from "./season-path.rules.ts";
 import { seasonMessages } from "./season.messages.ts";
 import { SeasonPage } from "./season.page.tsx";
 import { firstSeasonForm, listCampaignsToSave, nextSeasonForm, seasonForm, toSeason } from "./season.rules.ts";
@@ -63,7 +64,7 @@ export function openSeason(deps: DepsFrom<typeof dependencies>, request: Authori
           form.getAll("awards"),
           await findSeasonId(deps, values.name, seasons),
         );
-        const redirect = `${routes.registry()}?year=${season.year}&said=season`;
+        const redirect = `${seasonPath(season)}&said=season`;
         const existing = await registry.findSeason(season.id);
         if (existing) {
           // An identical season means that the form was resubmitted.

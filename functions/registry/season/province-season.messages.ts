@@ -5,9 +5,9 @@ export const defaultSeasonName = (province: string, year: number): string => `Kh
 
 export const provinceSeasonMessages = defineMessages({
   vi: {
-    title: "Khen thưởng của tỉnh",
+    title: "Đợt xét của tỉnh",
     lead: "Tỉnh tự mở đợt xét để tặng giấy khen và đề nghị Ủy ban nhân dân tỉnh, Nhà nước khen thưởng. Chỉ các đơn vị trong tỉnh thấy đợt này.",
-    seasons: "Các đợt xét của tỉnh",
+    seasons: "Các đợt đã mở",
     between: (opens: string, closes: string) => `Nhận hồ sơ từ ${opens} đến hết ${closes}`,
     next: "Việc trong năm",
     commend: "Tặng giấy khen theo danh sách",
@@ -15,7 +15,7 @@ export const provinceSeasonMessages = defineMessages({
     submissions: "Trình khen thưởng và ghi trả lời",
     open: "Mở đợt xét mới",
     openAnother: "Mở thêm đợt xét",
-    back: "Về khen thưởng của tỉnh",
+    back: "Về các đợt xét của tỉnh",
     saved: "Đã lưu đợt xét",
     savedNext: "Từ ngày nhận hồ sơ, các đơn vị trong tỉnh thấy đợt này khi tạo đề nghị mới.",
     flags: "Số cờ thi đua mỗi khối được đề nghị trong cả năm",
@@ -29,9 +29,9 @@ export const provinceSeasonMessages = defineMessages({
     },
   },
   en: {
-    title: "The province’s awards",
+    title: "The province’s seasons",
     lead: "A province opens its own season to grant letters of commendation and to propose awards to its People’s Committee and the State. Only its own units see the season.",
-    seasons: "The province’s seasons",
+    seasons: "Seasons so far",
     between: (opens: string, closes: string) => `Accepts nominations from ${opens} to ${closes}`,
     next: "The year’s work",
     commend: "Grant letters of commendation from a list",
@@ -39,7 +39,7 @@ export const provinceSeasonMessages = defineMessages({
     submissions: "Send proposals and record answers",
     open: "Open a new season",
     openAnother: "Open another season",
-    back: "Back to the province’s awards",
+    back: "Back to the province’s seasons",
     saved: "The season is saved",
     savedNext: "From its first day, the province’s units see it when they start a nomination.",
     flags: "Flags that each bloc may put forward in the whole year",

@@ -6,13 +6,16 @@ import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { FormFields, FormProblems } from "#functions/platform/forms/form.page.tsx";
 import type { FormState } from "#functions/platform/forms/form.rules.ts";
+import { uiMessages } from "#functions/platform/messages/ui.messages.ts";
 import type { Organisation, Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import { blocMessages } from "../blocs/blocs.messages.ts";
 import { DayAskedField } from "./far-day.page.tsx";
 import { provinceSeasonMessages } from "./province-season.messages.ts";
+import { seasonPath } from "./season-path.rules.ts";
 import { seasonMessages } from "./season.messages.ts";
+import { listYearEndLinks } from "./year-end.rules.ts";
 
 export const provinceSeasonsPath = (allianceId: string): string => `${routes.provinceSeasons()}?alliance=${allianceId}`;
 
@@ -51,13 +54,11 @@ export const ProvinceSeasonsPage = (props: ListProps) => {
           <h2 id="seasons">{messages.seasons}</h2>
           <LinkList
             items={seasons.map(({ id, name, opens, closes }) => ({
-              href: routes.provinceSeason(id),
+              href: seasonPath({ id, allianceId: alliance.id }),
               title: name,
               hint: messages.between(formatShortDate(opens), formatShortDate(closes)),
             }))}
           />
-          <h2>{messages.next}</h2>
-          <LinkList items={listNextSteps(props)} />
         </section>
       )}
 
@@ -71,32 +72,15 @@ export const ProvinceSeasonsPage = (props: ListProps) => {
           {fields}
         </section>
       )}
+      <h2>{messages.next}</h2>
+      <LinkList
+        items={[
+          { href: `${routes.blocs()}?alliance=${alliance.id}`, title: blocMessages[language].link },
+          { href: routes.campaigns(), title: uiMessages[language].nav.campaigns },
+          { href: routes.submissions(), title: messages.submissions },
+          ...listYearEndLinks(alliance.id, seasons, language),
+        ]}
+      />
     </Layout>
   );
-};
-
-const listNextSteps = ({ alliance, seasons }: ListProps) => {
-  const { language } = usePageContext();
-  const messages = provinceSeasonMessages[language];
-  const commending = seasons.find(({ awards }) => awards.includes("COMMENDATION"));
-  return [
-    ...(commending
-      ? [
-          {
-            href: `${routes.submissions()}?commend=${commending.id}`,
-            title: messages.commend,
-            hint: commending.name,
-          },
-        ]
-      : []),
-    {
-      href: `${routes.blocs()}?alliance=${alliance.id}`,
-      title: blocMessages[language].link,
-    },
-    { href: routes.submissions(), title: messages.submissions },
-    ...[...new Set(seasons.map(({ year }) => year))].map((year) => ({
-      href: `${routes.provinceReport()}?alliance=${alliance.id}&year=${year}`,
-      title: messages.report(year),
-    })),
-  ];
 };

@@ -32,7 +32,7 @@ export const seasonMessages = defineMessages({
     },
     consequence: "Từ ngày nhận hồ sơ, mọi cán bộ lập hồ sơ thấy đợt này trên trang của mình.",
     act: "Mở đợt xét",
-    back: "Về danh bạ",
+    back: "Về các đợt xét",
     unpledged: {
       title: "Giao ước sẽ không được kiểm tra",
       unopened:
@@ -110,7 +110,7 @@ export const seasonMessages = defineMessages({
     },
     consequence: "From its first day, everyone who nominates sees the season on their own page.",
     act: "Open the season",
-    back: "Back to the registry",
+    back: "Back to the seasons",
     unpledged: {
       title: "No pledge will be checked",
       unopened:

@@ -37,7 +37,7 @@ export const SeasonPage = ({ isFirst, template, warning, form }: Props) => {
         draftChoices
         action={pagePathname(pageContext)}
         submitLabel={messages.act}
-        back={{ href: routes.registrySubject("seasons"), label: messages.back }}
+        back={{ href: routes.deskSeason(), label: messages.back }}
       >
         <FormFields form={form} names={["kind", "name", "year", "opens", "closes"]} />
         <DayAskedField form={form} />

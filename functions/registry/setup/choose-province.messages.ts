@@ -13,7 +13,7 @@ export const chooseProvinceMessages = defineMessages({
         "Hãy ghi số điện thoại không có ngoặc, rồi ghi chú tối đa 60 ký tự, ví dụ: 0262 123 4567 (giờ hành chính).",
     },
     save: "Lưu lựa chọn",
-    back: "Về danh bạ",
+    back: "Về trang Thiết lập",
   },
   en: {
     title: "Serving one province",
@@ -27,6 +27,6 @@ export const chooseProvinceMessages = defineMessages({
         "Enter the number without brackets, then a note of at most 60 characters, as in 0262 123 4567 (office hours).",
     },
     save: "Save the choice",
-    back: "Back to the registry",
+    back: "Back to the settings",
   },
 });

@@ -123,7 +123,7 @@ export const buildSettingTasks = (state: SetupState, helpLineHref: string): read
  * Every installation starts with some clusters, so their existence proves nothing. A cluster can
  * work once its leader has a voter to open the vote, and a province's dossiers need a cluster.
  */
-const buildClustersTask = (state: SetupState): SetupTask => {
+export const buildClustersTask = (state: Staffing & Pick<SetupState, "year">): SetupTask => {
   const { day, year, seats, clusters } = state;
   const alliances = state.alliances.filter((alliance) => isInForce(alliance, day));
   const others = alliances.filter(({ id }) => !clusters.some(({ members }) => members.includes(id)));

@@ -10,11 +10,7 @@ export const registryNotices = [
   "corrected",
   "days",
   "ended",
-  "pledgeOptional",
-  "pledgeRequired",
   "province",
-  "season",
-  "seasonRemoved",
   "withdrawn",
 ] as const;
 

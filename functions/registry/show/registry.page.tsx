@@ -1,10 +1,10 @@
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
+import { LinkList } from "#functions/platform/components/link-list.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
+import { StateTag } from "#functions/platform/components/state-tag.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { listUnconfirmedTexts } from "#schemas/law/legal-register.rules.ts";
-import { routes } from "#schemas/routes/routes.ts";
-import { daysOffMessages } from "../days-off/days-off.messages.ts";
 import { registryMessages } from "../registry.messages.ts";
 import { SetupChecklist } from "../setup/setup-list.page.tsx";
 import type { SetupTask } from "../setup/setup.rules.ts";
@@ -30,12 +30,12 @@ type Props = {
   readonly proposed: (PendingProposal & { readonly approvers: readonly string[] }) | undefined;
 };
 
-/** Renders the registry's start page: one search, and each subject with its state. */
+/** Renders the settings: one search, and each subject of the registry with its state. */
 export const RegistryPage = (props: Props) => {
   const { language, viewer } = usePageContext();
   const { facts, selectedYear, proposed } = props;
   const { title } = registryMessages[language];
-  const { links, seasonsOf } = subjectMessages[language];
+  const { seasonsOf } = subjectMessages[language];
   // A subject's anchor is on its line, unless the page also shows the subject in full.
   const shownInFull = [...(selectedYear ? ["seasons", "clusters"] : []), ...(proposed ? ["proposals"] : [])];
   return (
@@ -48,29 +48,19 @@ export const RegistryPage = (props: Props) => {
         unconfirmedTexts={listUnconfirmedTexts(props.facts.legalRegister, props.facts.day)}
       />
       <RegistrySearchForm search="" />
-      <dl class="subjects">
-        {describeSubjects(facts, language).map((subject) => (
-          <div id={shownInFull.includes(subject.id) ? undefined : subject.id}>
-            <dt>
-              <a href={subject.href}>{subject.title}</a>
-            </dt>
-            <dd>{subject.state}</dd>
-          </div>
+      <div class="settings">
+        {describeSubjects(facts, language, findViewerSeat(viewer, ["administrator"]) !== undefined).map((group) => (
+          <section class="card">
+            <h2>{group.title}</h2>
+            <LinkList
+              items={group.lines.map(({ id, state, isDue, ...line }) => ({
+                ...line,
+                id: shownInFull.includes(id ?? "") ? undefined : id,
+                hint: isDue && state !== undefined ? <StateTag shape="dot" text={state} /> : state,
+              }))}
+            />
+          </section>
         ))}
-      </dl>
-      <div class="acts">
-        <a href={routes.registryLog()}>{links.log}</a>
-        <a href={routes.registrySubject("power")} id="power">
-          {links.power}
-        </a>
-        {viewer && findViewerSeat(viewer, ["administrator"]) && (
-          <>
-            <a href={routes.registryProvince()}>{links.province}</a>
-            <a href={routes.registryDaysOff()}>{daysOffMessages[language].title}</a>
-            <a href={routes.registryHooks()}>{links.hooks}</a>
-            <a href={routes.registryPersonalData()}>{links.personalData}</a>
-          </>
-        )}
       </div>
       {selectedYear && (
         <>
@@ -112,7 +102,7 @@ const CompletedAction = ({ handedOver, proposed, notice, selectedYear }: Props) 
       {notice && (
         <Notice kind="done" title={messages.notices[notice].title}>
           <p>{messages.notices[notice].next}</p>
-          {(notice === "season" || notice === "cluster") && selectedYear && selectedYear.missingClusters.length > 0 && (
+          {notice === "cluster" && selectedYear && selectedYear.missingClusters.length > 0 && (
             <p>
               <a href="#clusters">{messages.clusters.next(selectedYear.year)}</a>
             </p>

@@ -1,3 +1,4 @@
+import { listRowsToConfirm } from "#schemas/law/legal-register.rules.ts";
 import type { LegalRegister } from "#schemas/law/legal-register.ts";
 import type { Language } from "#schemas/primitives.ts";
 import type { Campaign, Season } from "#schemas/registry/registry.ts";
@@ -5,6 +6,8 @@ import { routes } from "#schemas/routes/routes.ts";
 import { isPendingMerger } from "#schemas/rules/registry/merger.rules.ts";
 import { formatShortDate, isInForce } from "#schemas/values/dates.ts";
 import type { VoteRegulation } from "#schemas/votes/vote-regulation.ts";
+import { daysOffMessages } from "../days-off/days-off.messages.ts";
+import { lawMessages } from "../law/law.messages.ts";
 import { registryMessages } from "../registry.messages.ts";
 import { countVacantSeats, findVacancies, type Staffing } from "../setup/vacancies.rules.ts";
 import { authorityMessages } from "./sections/authority.messages.ts";
@@ -21,53 +24,91 @@ export type RegistryFacts = Staffing & {
   readonly proposalCount: number;
 };
 
-/** A line of the start page. `id` is both its anchor and the last segment of its page's path. */
-export type SubjectState = {
-  readonly id: string;
+/** A line of the start page. `id` is its anchor, which other pages and old emails link. */
+type SubjectLine = {
+  readonly id?: string;
   readonly href: string;
   readonly title: string;
-  readonly state: string;
+  readonly state?: string;
+  /** The state asks for an act. */
+  readonly isDue?: boolean;
 };
 
-/** Describes each subject in one line. Proposals are listed only while some are pending. */
-export const describeSubjects = (facts: RegistryFacts, language: Language): SubjectState[] => {
-  const { day, year, seats, clusters, campaigns, alliances, proposalCount } = facts;
-  const { titles, states } = subjectMessages[language];
+type SubjectGroup = { readonly title: string; readonly lines: readonly SubjectLine[] };
+
+/** Groups the subjects by how often they are needed. Proposals are listed only while some are pending. */
+export const describeSubjects = (
+  facts: RegistryFacts,
+  language: Language,
+  isAdministrator: boolean,
+): SubjectGroup[] => {
+  const { day, year, seats, clusters, campaigns, regulations, alliances, proposalCount } = facts;
+  const { groups, titles, states, links } = subjectMessages[language];
   const registryText = registryMessages[language];
-  const line = (id: string, title: string, state: string, query = ""): SubjectState => ({
+  const line = (id: string, title: string, state: string, query = ""): SubjectLine => ({
     id,
     href: `${routes.registrySubject(id)}${query}`,
     title,
     state,
   });
-  const texts = [...facts.legalRegister.filter(({ kind }) => kind === "basis"), ...facts.regulations];
+  const only = (isShown: boolean, ...lines: SubjectLine[]) => (isShown ? lines : []);
   const countInForce = (records: readonly Parameters<typeof isInForce>[0][]) =>
     records.filter((record) => isInForce(record, day)).length;
   const members = new Set(clusters.flatMap((cluster) => cluster.members));
   const mergers = alliances.filter((alliance) => isPendingMerger(alliance, day));
   const [firstMerger] = mergers.map(({ from }) => from).toSorted();
-  // These lines count national records, so they would tell a province that no season is open.
-  const unused = facts.ownProvince !== undefined && facts.seasons.length === 0 ? ["seasons", "clusters"] : [];
-  return [
-    ...(proposalCount > 0
-      ? [line("proposals", authorityMessages[language].proposals, states.proposals(proposalCount))]
-      : []),
+  const toConfirm = listRowsToConfirm(facts.legalRegister, day).length;
+  const proposals = line("proposals", authorityMessages[language].proposals, states.proposals(proposalCount));
+  const often = [
+    ...only(proposalCount > 0, { ...proposals, isDue: true }),
     line("roles", titles.roles, states.roles(seats.length, countVacantSeats(findVacancies(facts)))),
     line("organisations", registryText.organisations.title, registryText.organisations.hint),
-    line("seasons", registryText.seasons.title, describeSeasons(facts, language)),
-    line("clusters", titles.clusters, states.clusters(year, clusters.length, members.size), `?year=${year}`),
+    { href: routes.registryLog(), title: links.log, state: states.log },
+  ];
+  const yearly = [
+    // These lines count national records, so they would tell a province that no season is open.
+    ...only(
+      facts.ownProvince === undefined || facts.seasons.length > 0,
+      line("seasons", registryText.seasons.title, describeSeasons(facts, language)),
+      line("clusters", titles.clusters, states.clusters(year, clusters.length, members.size), `?year=${year}`),
+    ),
     line(
       "campaigns",
       registryText.campaigns.title,
       campaigns.length === 0 ? states.noCampaigns : states.campaigns(campaigns.length, countInForce(campaigns)),
     ),
-    line("regulations", titles.regulations, states.regulations(texts.length, countInForce(texts))),
+    {
+      href: routes.registryLaw(),
+      title: lawMessages[language].title,
+      state: states.law(toConfirm),
+      isDue: toConfirm > 0,
+    },
+    ...only(isAdministrator, {
+      href: routes.registryDaysOff(),
+      title: daysOffMessages[language].title,
+      state: states.daysOff,
+    }),
+  ];
+  const rarely = [
+    line("regulations", titles.regulations, states.regulations(countInForce(regulations))),
     line(
       "mergers",
       titles.mergers,
       firstMerger === undefined ? states.noMergers : states.mergers(mergers.length, formatShortDate(firstMerger)),
     ),
-  ].filter(({ id }) => !unused.includes(id));
+    ...only(
+      isAdministrator,
+      { href: routes.registryPersonalData(), title: links.personalData },
+      { href: routes.registryProvince(), title: links.province },
+      { href: routes.registryHooks(), title: links.hooks },
+    ),
+    { id: "power", href: routes.registrySubject("power"), title: links.power },
+  ];
+  return [
+    { title: groups.often, lines: often },
+    { title: groups.yearly, lines: yearly },
+    { title: groups.rarely, lines: rarely },
+  ];
 };
 
 const describeSeasons = ({ day, seasons }: RegistryFacts, language: Language): string => {

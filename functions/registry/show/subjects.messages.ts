@@ -4,10 +4,11 @@ const plural = (count: number, noun: string): string => `${count} ${noun}${count
 
 export const subjectMessages = defineMessages({
   vi: {
+    groups: { often: "Thường dùng", yearly: "Mỗi năm một lần", rarely: "Ít khi cần" },
     titles: {
       roles: "Người giữ vai trò",
       clusters: "Cụm thi đua",
-      regulations: "Văn bản và cách bỏ phiếu",
+      regulations: "Cách bỏ phiếu",
       mergers: "Sáp nhập liên minh",
     },
     states: {
@@ -22,7 +23,11 @@ export const subjectMessages = defineMessages({
         `Năm ${year}: ${count === 0 ? "chưa có cụm nào" : `${count} cụm, ${members} liên minh`}`,
       campaigns: (count: number, inForce: number) => `${count} phong trào, ${inForce} đang có hiệu lực`,
       noCampaigns: "Chưa có phong trào nào có đợt xét hoặc được phát động",
-      regulations: (count: number, inForce: number) => `${count} văn bản, ${inForce} đang có hiệu lực`,
+      regulations: (inForce: number) =>
+        inForce === 0 ? "Ghi khi quy chế thay đổi" : `${inForce} quy định đã ghi đang có hiệu lực`,
+      law: (toConfirm: number) => (toConfirm === 0 ? "Đã đối chiếu đủ" : `${toConfirm} nội dung chưa đối chiếu`),
+      log: "Ai đã đổi gì, vào lúc nào",
+      daysOff: "Ghi lịch nghỉ lễ, Tết để tính đúng hạn",
       mergers: (count: number, from: string) => `${count} việc sáp nhập đang chờ, sớm nhất từ ${from}`,
       noMergers: "Không có việc sáp nhập nào đang chờ",
     },
@@ -60,10 +65,11 @@ export const subjectMessages = defineMessages({
     },
   },
   en: {
+    groups: { often: "Often", yearly: "Once a year", rarely: "Rarely" },
     titles: {
       roles: "Role holders",
       clusters: "Clusters",
-      regulations: "Legal texts and voting rules",
+      regulations: "Voting rules",
       mergers: "Mergers of alliances",
     },
     states: {
@@ -77,7 +83,11 @@ export const subjectMessages = defineMessages({
         `${year}: ${count === 0 ? "no cluster yet" : `${plural(count, "cluster")}, ${plural(members, "alliance")}`}`,
       campaigns: (count: number, inForce: number) => `${plural(count, "campaign")}, ${inForce} in force`,
       noCampaigns: "No campaign has a season or has been launched",
-      regulations: (count: number, inForce: number) => `${plural(count, "text")}, ${inForce} in force`,
+      regulations: (inForce: number) =>
+        inForce === 0 ? "For when the rules change" : `${plural(inForce, "entered regulation")} in force`,
+      law: (toConfirm: number) => (toConfirm === 0 ? "All confirmed" : `${toConfirm} unconfirmed`),
+      log: "Who changed what, and when",
+      daysOff: "Public holidays, which move deadlines",
       mergers: (count: number, from: string) => `${plural(count, "merger")} pending, the first from ${from}`,
       noMergers: "No merger is pending",
     },

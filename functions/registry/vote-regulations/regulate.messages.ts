@@ -64,7 +64,7 @@ export const regulationMessages = defineMessages({
     cooperativePlacesHint: "Ví dụ: 2. Đợt xét có ít cờ hơn tổng hai số này thì không chia theo loại.",
     undivided: "Số cờ không chia theo loại.",
     simulateButton: "Thử trên các phiên đã qua",
-    back: "Về danh bạ",
+    back: "Về trang Thiết lập",
     errors: {
       number: "Ghi số, ký hiệu văn bản, tối đa 60 ký tự, ví dụ: 45/QĐ-LMHTXVN",
       taken: (other: string) =>
@@ -203,7 +203,7 @@ export const regulationMessages = defineMessages({
     cooperativePlacesHint: "For example: 2. A season with fewer places than the two together is not divided by kind.",
     undivided: "Places are not divided by kind.",
     simulateButton: "Try it on past sessions",
-    back: "Back to the registry",
+    back: "Back to the settings",
     errors: {
       number: "Enter the regulation number, in at most 60 characters, for example 45/QĐ-LMHTXVN",
       taken: (other: string) =>

@@ -24,7 +24,7 @@ const messages = {
   agreed: {
     subject: (number: string) => `Đã được đồng ý: quy định ${number} về bỏ phiếu`,
     intro: (by: string) =>
-      `${by} đã đồng ý với đề nghị dưới đây của ông/bà. Phiên mở từ ngày có hiệu lực trở đi theo quy định này; phiên đã gửi thư mời giữ quy tắc cũ. Trước ngày đó, ông/bà rút lại được trên trang “Danh bạ và vai trò”, mục “Văn bản”.`,
+      `${by} đã đồng ý với đề nghị dưới đây của ông/bà. Phiên mở từ ngày có hiệu lực trở đi theo quy định này; phiên đã gửi thư mời giữ quy tắc cũ. Trước ngày đó, ông/bà rút lại được trên trang “Thiết lập”, mục “Văn bản”.`,
   },
   withdrawn: {
     subject: (number: string) => `Đã rút: quy định ${number} về bỏ phiếu`,

@@ -25,7 +25,7 @@ export type FairnessData = {
   readonly clusters: readonly Cluster[];
   /** Nomination totals of the period's seasons. */
   readonly nominated: readonly NominationSum[];
-  /** Award totals of all years, since the period is compared with earlier years. */
+  /** Award totals of the period, and of the `restYears` before it. */
   readonly awards: readonly AwardSum[];
   readonly compared: readonly RankComparison[];
   /** Whether older sessions were omitted because of the session limit. */

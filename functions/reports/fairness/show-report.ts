@@ -2,6 +2,7 @@ import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
+import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { htmlReply, xlsxReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { fairnessRules } from "#schemas/catalogue/reports/fairness-rules.ts";
@@ -36,25 +37,25 @@ export async function showFairnessReport(
 }
 
 /**
- * Loads the data for a fairness report. It reads totals aggregated at write time, so the number of
- * requests does not grow with the nominations and awards.
+ * Loads the data for a fairness report. It reads totals aggregated at write time, so its reads
+ * grow with the period's seasons, and not with nominations or other years.
  */
 export async function loadFairnessData(
   deps: Pick<Deps, "clock" | "registry" | "reportSums">,
   period: FairnessPeriod,
 ): Promise<FairnessData> {
   const { registry, reportSums, clock } = deps;
-  const { maxSessions } = fairnessRules;
+  const { maxSessions, restYears } = fairnessRules;
   const years = yearsInPeriod(period);
-  const [seasons, alliances, clusters, nominated, awards, sessions] = await Promise.all([
+  const [seasons, alliances, clusters, awards, sessions] = await Promise.all([
     registry.listSeasons(),
     registry.listAlliances(),
     loadLatestClusters(deps, years),
-    reportSums.listNominationSums(),
-    reportSums.listAwardSums(),
+    reportSums.listAwardSums(period.from - restYears, period.to),
     reportSums.listComparedSessions(period.to, maxSessions),
   ]);
   const seasonIds = new Set(seasons.filter(({ year }) => years.includes(year)).map(({ id }) => id));
+  const nominated = await mapInBatches([...seasonIds], (id) => reportSums.listNominationSums(id, period.award));
   const inPeriod = ({ seasonId }: { readonly seasonId: string }) => seasonIds.has(seasonId);
   return {
     period,
@@ -62,7 +63,7 @@ export async function loadFairnessData(
     alliances,
     clusters,
     awards,
-    nominated: nominated.filter(inPeriod),
+    nominated: nominated.flat(),
     compared: sessions.filter(inPeriod).flatMap(({ comparisons }) => comparisons),
     sessionsOmitted: sessions.length === maxSessions && sessions.slice(-1).some(inPeriod),
   };

@@ -10,7 +10,6 @@ import type { SheetCell } from "#schemas/documents/workbook.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
-import { seasonMessages } from "../season/season.messages.ts";
 import { summariseLaterChanges } from "./later-changes-text.rules.ts";
 import { lastDayOfPeriod, yearParts, resultsPeriodQuery } from "./period.rules.ts";
 import { buildResultTables } from "./result-tables.rules.ts";
@@ -52,7 +51,6 @@ export const ResultsPage = ({ results, years }: Props) => {
           {messages.sheet}
         </ButtonLink>
         <a href={routes.fairnessReport()}>{messages.other}</a>
-        <a href={routes.deskSeason()}>{seasonMessages[language].title}</a>
       </p>
       {asOf < lastDayOfPeriod(period) && <p class="hint">{messages.running(formatShortDate(asOf))}</p>}
       {results.changes.length > 0 && (

@@ -8,18 +8,18 @@ export type Axis = (day: LocalDate) => number;
 
 /** Places the days of the seasons on one axis, in per cent, with room for a dot and a label at its ends. */
 export function createAxis(seasons: readonly SeasonTally[], today: LocalDate): Axis {
-  const days = seasons.flatMap(({ opens, closes, decidedOn = today, due = today }) => [opens, closes, decidedOn, due]);
+  const days = seasons.flatMap(({ opens, closes, due = today }) => [opens, closes, due]);
   const times = [today, ...days].map((day) => Date.parse(day));
   const first = Math.min(...times);
   const length = Math.max(...times) - first || 1;
   return (day) => 3 + Math.round(((Date.parse(day) - first) / length) * (92 - labelWidth));
 }
 
-type Milestone = { readonly kind: "closes" | "decidedOn" | "due"; readonly day: LocalDate; readonly x: number };
+type Milestone = { readonly kind: "closes" | "due"; readonly day: LocalDate; readonly x: number };
 
-/** The intake's label stands left of its end, and the others right of their dots. One that would overlap is dropped. */
+/** The intake's label stands left of its end, and the deadline's right of its dot. One that would overlap is dropped. */
 export function placeMilestones(season: SeasonTally, axis: Axis): { all: Milestone[]; labelled: Milestone[] } {
-  const all = (["due", "decidedOn", "closes"] as const).flatMap((kind) => {
+  const all = (["due", "closes"] as const).flatMap((kind) => {
     const day = season[kind];
     return day === undefined ? [] : { kind, day, x: axis(day) };
   });

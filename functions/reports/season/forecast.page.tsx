@@ -1,7 +1,10 @@
 import { DataTable } from "#functions/platform/components/data-table.tsx";
+import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { findDeskSeat } from "#functions/platform/pure/permissions.ts";
+import { seasonPath } from "#functions/registry/season/season-path.rules.ts";
 import type { WaitingCount } from "#schemas/nominations/stage.ts";
+import type { Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import { type DueDayForecast, topLateHolders } from "./forecast.rules.ts";
@@ -13,13 +16,14 @@ export type HolderNameResolver = (place: Pick<WaitingCount, "awaited" | "placeId
   readonly people: readonly string[];
 };
 
-export type ForecastProps = {
+type Props = {
+  readonly season?: Season | undefined;
   /** Undefined if there is too little history for a forecast. */
   readonly late: readonly DueDayForecast[] | undefined;
   readonly nameOf: HolderNameResolver;
 };
 
-export const ForecastSection = ({ late, nameOf }: ForecastProps) => {
+export const ForecastPage = ({ season, late, nameOf }: Props) => {
   const { language, viewer } = usePageContext();
   const messages = seasonMessages[language].late;
   const worst = (late ?? []).toSorted((entry, other) => other.expected - entry.expected).at(0);
@@ -27,8 +31,8 @@ export const ForecastSection = ({ late, nameOf }: ForecastProps) => {
   const round = (number: number) => Math.round(number);
   const topHoldersCount = topHolders.reduce((sum, entry) => sum + entry.late, 0);
   return (
-    <section aria-labelledby="late">
-      <h2 id="late">{messages.title}</h2>
+    <Layout title={messages.title} width="board">
+      <PageHead title={messages.title} caption={season?.name} />
       {late === undefined ? (
         <p>{messages.unknown}</p>
       ) : (
@@ -76,6 +80,9 @@ export const ForecastSection = ({ late, nameOf }: ForecastProps) => {
           <p class="hint">{messages.how}</p>
         </>
       )}
-    </section>
+      <div class="acts">
+        <a href={season ? seasonPath(season) : routes.deskSeason()}>{messages.back}</a>
+      </div>
+    </Layout>
   );
 };

@@ -1,13 +1,14 @@
 import type { Child } from "hono/jsx";
 import { deskMessages } from "#functions/desk/board/desk.messages.ts";
-import { Marks, markShapes } from "#functions/desk/board/marks.page.tsx";
-import { countMarks, scaleRuns } from "#functions/desk/board/marks.rules.ts";
+import { DataTable } from "#functions/platform/components/data-table.tsx";
+import { Marks, markShapes } from "#functions/platform/components/marks.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import { countMarks, scaleRuns } from "#functions/platform/pure/marks.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
-import { type Axis, createAxis, placeMilestones } from "./calendar.rules.ts";
+import { type Axis, placeMilestones } from "./calendar.rules.ts";
 import { seasonMessages } from "./season.messages.ts";
-import type { PlaceTally, SeasonTally, Tally } from "./season.rules.ts";
+import type { PlaceTally, SeasonPicture, SeasonTally, Tally } from "./season.rules.ts";
 
 const Legend = ({ lead, keys }: { readonly lead?: string; readonly keys: readonly (readonly [Child, string])[] }) => (
   <p class="facts legend">
@@ -30,43 +31,20 @@ const Share = ({ awarded, nominated }: Tally) => (
   </span>
 );
 
-export const SeasonCalendar = ({
-  seasons,
-  today,
-}: {
-  readonly seasons: readonly SeasonTally[];
-  readonly today: LocalDate;
-}) => {
-  const { calendar: messages, share } = seasonMessages[usePageContext().language];
-  const axis = createAxis(seasons, today);
+export const CalendarLegend = () => {
+  const messages = seasonMessages[usePageContext().language].calendar;
   return (
-    <>
-      <div class="slot-head">
-        <h2>
-          {messages.title(seasons.length)} <span class="facts optional">{share}</span>
-        </h2>
-        <Legend
-          keys={[
-            [<rect class="as-span" y="1" width="10" height="8" />, messages.intake],
-            [markShapes.awarded(), messages.decidedOn],
-            [<rect class="as-ink" x="4" width="1.4" height="10" />, messages.today],
-            [markShapes.open(), messages.due],
-          ]}
-        />
-      </div>
-      <ul class="roster calendar">
-        {seasons.map((season) => (
-          <li>
-            <span>{season.name}</span> <Share {...season} />
-            <Timeline season={season} axis={axis} today={today} />
-          </li>
-        ))}
-      </ul>
-    </>
+    <Legend
+      keys={[
+        [<rect class="as-span" y="1" width="10" height="8" />, messages.intake],
+        [<rect class="as-ink" x="4" width="1.4" height="10" />, messages.today],
+        [markShapes.open(), messages.due],
+      ]}
+    />
   );
 };
 
-const Timeline = ({
+export const Timeline = ({
   season,
   axis,
   today,
@@ -77,11 +55,11 @@ const Timeline = ({
 }) => {
   const messages = seasonMessages[usePageContext().language].calendar;
   const { all, labelled } = placeMilestones(season, axis);
-  const dots = all.flatMap(({ kind, ...dot }) => (kind === "closes" ? [] : { kind, ...dot })).toReversed();
+  const dots = all.filter(({ kind }) => kind === "due");
   const start = axis(season.opens);
   const description = [
     `${messages.intake} ${formatShortDate(season.opens)} – ${formatShortDate(season.closes)}`,
-    ...dots.map(({ kind, day }) => `${messages[kind]} ${formatShortDate(day)}`),
+    ...dots.map(({ day }) => `${messages.due} ${formatShortDate(day)}`),
   ];
   return (
     <svg height="24" role="img" aria-label={description.join("; ")}>
@@ -94,8 +72,8 @@ const Timeline = ({
       />
       <rect class="as-span" x={`${start}%`} y="2" width={`${axis(season.closes) - start || 1}%`} height="20" rx="4" />
       <rect class="as-ink" x={`${axis(today)}%`} width="2" height="24" />
-      {dots.map(({ kind, x }) => (
-        <circle class={kind === "due" ? "as-open" : "as-awarded"} cx={`${x}%`} cy="12" r="8" />
+      {dots.map(({ x }) => (
+        <circle class="as-open" cx={`${x}%`} cy="12" r="8" />
       ))}
       {labelled.map(({ kind, day, x }) => (
         <text x={`${x}%`} y="17" {...(kind === "closes" ? { dx: -5, "text-anchor": "end" } : { dx: 12 })}>
@@ -156,6 +134,26 @@ export const ProvinceGrid = ({ places, unit, hrefOf }: ProvincesProps) => {
           );
         })}
       </ul>
+    </>
+  );
+};
+
+const tallyKeys = ["nominated", "awarded", "notAwarded", "open", "late"] as const;
+
+export const ProvinceTable = ({ places, total }: SeasonPicture) => {
+  const { provinces, states, note } = seasonMessages[usePageContext().language];
+  return (
+    <>
+      <DataTable
+        caption={provinces.caption}
+        columns={[
+          { key: "name", title: provinces.name },
+          ...tallyKeys.map((key) => ({ key, title: states[key], numeric: true })),
+        ]}
+        rows={places.map((place) => ({ ...place, name: place.province ?? provinces.national }))}
+        total={{ ...total, name: provinces.sum }}
+      />
+      <p class="facts">{note}</p>
     </>
   );
 };

@@ -1,101 +1,97 @@
-import { remindLateMessages } from "#functions/desk/actions/remind-late/remind-late.messages.ts";
-import { findMarkUnit } from "#functions/desk/board/marks.rules.ts";
-import { Pipeline } from "#functions/desk/board/pipeline.page.tsx";
-import { buildPipeline, type Pile } from "#functions/desk/board/pipeline.rules.ts";
-import { DataTable } from "#functions/platform/components/data-table.tsx";
+import { decisionCaption } from "#functions/decisions/document/decision-names.rules.ts";
+import { decisionDetailMessages } from "#functions/decisions/record/decision.messages.ts";
+import { decisionListMessages } from "#functions/decisions/record/decisions.messages.ts";
 import { Fold } from "#functions/platform/components/fold.tsx";
-import { ButtonLink } from "#functions/platform/components/forms/button.tsx";
-import { SelectField } from "#functions/platform/components/forms/field.tsx";
-import { FilterRow } from "#functions/platform/components/forms/filter-row.tsx";
-import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
+import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import { findMarkUnit } from "#functions/platform/pure/marks.ts";
 import { findDeskSeat } from "#functions/platform/pure/permissions.ts";
-import type { LocalDate } from "#schemas/primitives.ts";
-import type { Season } from "#schemas/registry/registry.ts";
+import { registryMessages } from "#functions/registry/registry.messages.ts";
+import { progressMessages } from "#functions/registry/season/progress/progress.messages.ts";
+import { RecordsCard, SeasonLayout, type SeasonView } from "#functions/registry/season/progress/season-view.page.tsx";
+import { seasonPath } from "#functions/registry/season/season-path.rules.ts";
+import type { ListedDecision } from "#schemas/decision.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
-import { type ForecastProps, ForecastSection } from "./forecast.page.tsx";
-import { ProvinceGrid, SeasonCalendar } from "./picture.page.tsx";
+import { ProvinceGrid, ProvinceTable } from "./picture.page.tsx";
 import { seasonMessages } from "./season.messages.ts";
 import type { SeasonPicture } from "./season.rules.ts";
 
-type Props = ForecastProps & {
-  readonly today: LocalDate;
-  readonly seasons: readonly Season[];
-  readonly chosen: Season | undefined;
+export const seasonNotices = ["season", "days", "pledgeOptional", "pledgeRequired"] as const;
+
+type Props = {
+  readonly view: SeasonView;
   readonly picture: SeasonPicture;
-  readonly holdersToRemind: number;
+  readonly decisions: readonly ListedDecision[];
+  readonly nextDecisions: string | undefined;
+  readonly notice: (typeof seasonNotices)[number] | undefined;
 };
 
 export const SeasonPage = (props: Props) => {
   const { language, viewer } = usePageContext();
-  const { today, seasons, chosen, picture, holdersToRemind } = props;
-  const { total } = picture;
+  const { view, picture, notice } = props;
+  const { season } = view;
   const messages = seasonMessages[language];
+  const { notices, seasons: labels } = registryMessages[language];
   const isDesk = findDeskSeat(viewer) !== undefined;
-  const linkTo = (path: string, filter: Readonly<Record<string, string>> = {}) => {
-    const query = new URLSearchParams({ ...filter, ...(chosen && { season: chosen.id }) });
-    return isDesk ? path + (query.size > 0 ? `?${query.toString()}` : "") : undefined;
-  };
-  const piles: Pile[] = [
-    ...buildPipeline(picture.counts, language, (stage) => linkTo(routes.desk(), { stage })),
-    { title: messages.states.awarded, href: linkTo(routes.decisions()), runs: [["awarded", total.awarded]] },
-    { title: messages.states.notAwarded, href: undefined, runs: [["not-awarded", total.notAwarded]] },
+  const edits = [
+    { href: routes.registrySeason(season.id), text: labels.changeDates },
+    { href: `${routes.newSeason()}?like=${season.id}`, text: labels.again },
   ];
-  const unit = findMarkUnit(total.nominated);
+  const published = { href: `${routes.nominees()}#${season.id}`, text: labels.published };
+  const boardOf = (province: string) =>
+    isDesk ? `${routes.desk()}?${new URLSearchParams({ province, season: season.id }).toString()}` : undefined;
+  const provinces = picture.places.filter(({ province, nominated }) => province !== undefined && nominated > 0);
   return (
-    <Layout title={messages.title} width="board">
-      <div class="lead-head">
-        <PageHead
-          title={messages.headline(total.awarded, total.nominated)}
-          caption={messages.asOf(chosen?.name ?? messages.year(picture.year), formatShortDate(today))}
-        />
-        {isDesk && holdersToRemind > 0 && (
-          <ButtonLink href={routes.deskRemind()}>{remindLateMessages[language].button(holdersToRemind)}</ButtonLink>
-        )}
-      </div>
-      <div class="card overview">
-        {total.nominated > 0 && <Pipeline piles={piles} unit={unit} />}
-        {picture.seasons.length > 0 && <SeasonCalendar seasons={picture.seasons} today={today} />}
-        {total.nominated > 0 && (
-          <ProvinceGrid
-            places={picture.places}
-            unit={unit}
-            hrefOf={(province) => linkTo(routes.desk(), { province })}
-          />
-        )}
-        <Fold title={messages.details}>
-          <FilterRow action={routes.deskSeason()} label={messages.filter} filtered={chosen !== undefined}>
-            <SelectField
-              name="season"
-              label={messages.season}
-              value={chosen?.id ?? ""}
-              options={[
-                { value: "", label: messages.all },
-                ...seasons.map(({ id, name }) => ({ value: id, label: name })),
-              ]}
-            />
-          </FilterRow>
-          <ForecastSection {...props} />
-          <DataTable
-            caption={messages.provinces.caption}
-            columns={[
-              { key: "name", title: messages.provinces.name },
-              ...tallyKeys.map((key) => ({ key, title: messages.states[key], numeric: true })),
-            ]}
-            rows={picture.places.map((place) => ({ ...place, name: place.province ?? messages.provinces.national }))}
-            total={{ ...total, name: messages.provinces.sum }}
-          />
-          <p class="facts">{messages.note}</p>
-        </Fold>
-      </div>
-      {isDesk && (
-        <div class="acts">
-          <a href={routes.desk()}>{messages.desk}</a>
+    <SeasonLayout
+      view={view}
+      parent={{ href: `${routes.deskSeason()}?year=${season.year}`, text: messages.title(season.year) }}
+      edits={[...(isDesk ? edits : []), ...(season.daysPublished === undefined ? [] : [published])]}
+      notice={
+        notice && (
+          <Notice kind="done" title={notices[notice].title}>
+            <p>{notices[notice].next}</p>
+          </Notice>
+        )
+      }
+      aside={<Decisions {...props} />}
+    >
+      {picture.total.nominated > 0 && (
+        <div class="card overview">
+          <Fold
+            title={messages.provinces.fold}
+            result={messages.provinces.result(provinces.length, provinces.filter(({ late }) => late > 0).length)}
+          >
+            <ProvinceGrid places={picture.places} unit={findMarkUnit(picture.total.nominated)} hrefOf={boardOf} />
+            <ProvinceTable {...picture} />
+          </Fold>
         </div>
       )}
-    </Layout>
+      {view.counts.length > 0 && (
+        <div class="acts">
+          <a href={`${seasonPath(season)}&forecast=yes`}>{messages.late.title}</a>
+        </div>
+      )}
+    </SeasonLayout>
   );
 };
 
-const tallyKeys = ["nominated", "awarded", "notAwarded", "open", "late"] as const;
+const Decisions = ({ decisions, nextDecisions }: Props) => {
+  const { language, viewer } = usePageContext();
+  const { title, draftTitle } = decisionDetailMessages[language];
+  const items = decisions.map((decision) => {
+    const { id, state, number, date } = decision;
+    const isPublished = state === "published" && date !== undefined;
+    const publicHref = isPublished ? routes.verifyDecision(String(number), date.slice(0, 4)) : undefined;
+    const standing = isPublished ? formatShortDate(date) : decisionListMessages[language].states[state];
+    return {
+      href: findDeskSeat(viewer) ? routes.decision(id) : publicHref,
+      title: number === undefined ? draftTitle : title(formatDecisionNumber(number)),
+      hint: `${decisionCaption(decision, language)} · ${standing}`,
+    };
+  });
+  return (
+    <RecordsCard {...progressMessages[language].decisions} items={items} next={nextDecisions} parameter="decisions" />
+  );
+};

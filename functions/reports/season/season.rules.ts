@@ -1,9 +1,10 @@
+import { isSeasonFinished } from "#functions/registry/season/progress/progress.rules.ts";
 import type { HeldCount } from "#functions/work/stalls/held-counts.rules.ts";
 import { isNationalAward } from "#schemas/catalogue/awards.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import type { Organisation, Season } from "#schemas/registry/registry.ts";
-import type { GrantSum, NominationSum } from "#schemas/report-sums.ts";
+import type { NominationSum } from "#schemas/report-sums.ts";
 import { sumCounts } from "#schemas/rules/open-counts.rules.ts";
 import { compareNames } from "#schemas/values/name-order.ts";
 import { sum } from "#schemas/values/sum.ts";
@@ -13,8 +14,9 @@ import { resolveAllianceLineages } from "../fairness/provinces.rules.ts";
 export type Tally = Readonly<Record<"awarded" | "late" | "nominated" | "notAwarded" | "open", number>>;
 
 export type SeasonTally = Tally &
-  Pick<Season, "closes" | "name" | "opens"> & {
-    readonly decidedOn: LocalDate | undefined;
+  Season & {
+    /** All its open dossiers, also those for State awards. */
+    readonly counts: readonly HeldCount[];
     /** The latest deadline among its open dossiers. */
     readonly due: LocalDate | undefined;
   };
@@ -23,83 +25,78 @@ export type SeasonTally = Tally &
 export type PlaceTally = Tally & { readonly province: string | undefined };
 
 export type SeasonPicture = {
-  readonly year: number;
   readonly total: Tally;
   readonly counts: readonly HeldCount[];
   readonly seasons: readonly SeasonTally[];
   readonly places: readonly PlaceTally[];
 };
 
+type Counted = Pick<NominationSum, "allianceId" | "seasonId">;
+
 type PictureFacts = {
   readonly seasons: readonly Season[];
-  readonly chosen: Season | undefined;
   readonly alliances: readonly Organisation[];
   readonly sums: readonly NominationSum[];
-  readonly grants: readonly GrantSum[];
   readonly counts: readonly HeldCount[];
   readonly today: LocalDate;
 };
 
-/** Counts the Alliance's own awards in the chosen season, or else in the latest year with dossiers and in older open seasons. */
-export function buildSeasonPicture({
-  seasons,
-  chosen,
-  alliances,
-  sums,
-  grants,
-  counts,
-  today,
-}: PictureFacts): SeasonPicture {
-  const has = ({ id }: Season, test: (row: NominationSum) => boolean) =>
-    sums.some((row) => row.seasonId === id && test(row));
-  const years = seasons.filter((season) => has(season, ({ nominated }) => nominated > 0)).map((season) => season.year);
-  const year = chosen?.year ?? (years.length > 0 ? Math.max(...years) : Number(today.slice(0, 4)));
-  const isShown = (season: Season) => season.year === year || has(season, ({ nominated, ended }) => nominated > ended);
-  const shown = chosen ? [chosen] : seasons.filter(isShown).toSorted((a, b) => a.closes.localeCompare(b.closes));
-  const ownCounts = counts.filter(
-    ({ award, seasonId }) => isNationalAward(award) && shown.some(({ id }) => id === seasonId),
-  );
+/**
+ * Selects the seasons of a year, unfinished ones first. Without `asked`, it takes the latest year
+ * that has opened, and adds every unfinished season of another year.
+ */
+export function selectYearSeasons(
+  seasons: readonly Season[],
+  counts: readonly HeldCount[],
+  today: LocalDate,
+  asked: number | undefined,
+): { readonly year: number; readonly listed: Season[]; readonly isPast: boolean } {
+  const thisYear = Number(today.slice(0, 4));
+  const opened = seasons.filter(({ opens }) => opens <= today).map((season) => season.year);
+  const year = asked ?? (opened.length > 0 ? Math.max(...opened) : (seasons.at(-1)?.year ?? thisYear));
+  const isFinished = (season: Season) => isSeasonFinished(season, counts, today);
+  const listed = seasons
+    .filter((season) => season.year === year || (asked === undefined && !isFinished(season)))
+    .toSorted((a, b) => Number(isFinished(a)) - Number(isFinished(b)));
+  return {
+    year,
+    listed,
+    isPast: year < thisYear && listed.every((season) => season.year !== year || isFinished(season)),
+  };
+}
 
-  const { lines, currentIdOf, ofProvince } = resolveAllianceLineages(alliances, today);
-  const placeOf = ({ allianceId }: { readonly allianceId: string }) => currentIdOf(allianceId) ?? nationalAllianceId;
-  const cells = shown.flatMap((season) => {
-    const inSeason = <Row extends { readonly seasonId: string }>(rows: readonly Row[]) =>
-      rows.filter(({ seasonId }) => seasonId === season.id);
-    const granted = Map.groupBy(
-      inSeason(grants),
-      ({ province }) => ofProvince(province ?? "", season.year) ?? nationalAllianceId,
-    );
-    const waiting = Map.groupBy(inSeason(ownCounts), placeOf);
-    return [...Map.groupBy(inSeason(sums), placeOf)].map(([placeId, rows]) => ({
-      seasonId: season.id,
-      placeId,
-      ...tally(rows, granted.get(placeId) ?? [], waiting.get(placeId) ?? []),
-    }));
-  });
+/** Counts the Alliance's own awards in the seasons. */
+export function buildSeasonPicture({ seasons, alliances, sums, counts, today }: PictureFacts): SeasonPicture {
+  const ownCounts = counts.filter(
+    ({ award, seasonId }) => isNationalAward(award) && seasons.some(({ id }) => id === seasonId),
+  );
+  const { lines, currentIdOf } = resolveAllianceLineages(alliances, today);
+  const placeOf = ({ allianceId }: Counted) => currentIdOf(allianceId) ?? nationalAllianceId;
+  const tallyWhere = (test: (row: Counted) => boolean) => tally(sums.filter(test), ownCounts.filter(test));
   const places = [
     ...lines.toSorted((a, b) => compareNames(a.province, b.province)),
     { id: nationalAllianceId, province: undefined },
   ]
-    .map(({ id, province }) => ({ province, ...addTallies(cells.filter(({ placeId }) => placeId === id)) }))
+    .map(({ id, province }) => ({ province, ...tallyWhere((row) => placeOf(row) === id) }))
     .filter(({ province, nominated }) => province !== undefined || nominated > 0);
   return {
-    year,
-    total: addTallies(cells),
+    total: tally(sums, ownCounts),
     counts: ownCounts,
-    seasons: shown.map((season) => ({
-      ...season,
-      ...addTallies(cells.filter(({ seasonId }) => seasonId === season.id)),
-      decidedOn: findLatest(grants.map(({ seasonId, decidedOn }) => (seasonId === season.id ? decidedOn : undefined))),
-      due: findLatest(ownCounts.map(({ seasonId, due }) => (seasonId === season.id ? due : undefined))),
-    })),
+    seasons: seasons.map((season) => {
+      const open = counts.filter(({ seasonId }) => seasonId === season.id);
+      const due = open
+        .flatMap((count) => count.due ?? [])
+        .toSorted()
+        .at(-1);
+      return { ...season, ...tallyWhere(({ seasonId }) => seasonId === season.id), counts: open, due };
+    }),
     places: places.toSorted((a, b) => b.late - a.late),
   };
 }
 
-function tally(sums: readonly NominationSum[], grants: readonly GrantSum[], counts: readonly HeldCount[]): Tally {
-  const total = (field: "chosen" | "ended" | "nominated") => sum(sums.map((row) => row[field]));
-  // A revocation lowers only the grants, and a new decision raises them shortly before its dossiers end.
-  const awarded = Math.min(total("chosen"), sum(grants.map(({ collective, individual }) => collective + individual)));
+function tally(sums: readonly NominationSum[], counts: readonly HeldCount[]): Tally {
+  const total = (field: "chosen" | "ended" | "nominated" | "revoked") => sum(sums.map((row) => row[field] ?? 0));
+  const awarded = total("chosen") - total("revoked");
   return {
     nominated: total("nominated"),
     awarded,
@@ -108,20 +105,3 @@ function tally(sums: readonly NominationSum[], grants: readonly GrantSum[], coun
     late: sumCounts(counts.filter(({ isLate }) => isLate)),
   };
 }
-
-function addTallies(tallies: readonly Tally[]): Tally {
-  const total = (field: keyof Tally) => sum(tallies.map((one) => one[field]));
-  return {
-    nominated: total("nominated"),
-    awarded: total("awarded"),
-    notAwarded: total("notAwarded"),
-    open: total("open"),
-    late: total("late"),
-  };
-}
-
-const findLatest = (days: readonly (LocalDate | undefined)[]): LocalDate | undefined =>
-  days
-    .filter((day) => day !== undefined)
-    .toSorted()
-    .at(-1);

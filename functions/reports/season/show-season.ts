@@ -3,20 +3,25 @@ import { countHoldersToRemind } from "#functions/desk/board/holders/holder-remin
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
+import { findDeskSeat } from "#functions/platform/pure/permissions.ts";
+import { slicePage } from "#functions/platform/pure/slice-page.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
+import { loadSeasonView, recordsPerPage } from "#functions/registry/season/progress/load-season-view.ts";
+import { loadYearPreparation } from "#functions/registry/season/progress/preparation.ts";
+import { progressMessages } from "#functions/registry/season/progress/progress.messages.ts";
+import { readYear } from "#functions/registry/show/registry-view.rules.ts";
+import type { HeldCount } from "#functions/work/stalls/held-counts.rules.ts";
 import { loadHeldCounts } from "#functions/work/stalls/load-held-counts.ts";
-import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
-import type { WaitingCount } from "#schemas/nominations/stage.ts";
-import type { RoleName } from "#schemas/registry/registry.ts";
+import type { Season } from "#schemas/registry/registry.ts";
+import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
-import type { HolderNameResolver } from "./forecast.page.tsx";
-import { forecastLateNominations, hasEnoughHistory } from "./forecast.rules.ts";
-import { seasonMessages } from "./season.messages.ts";
-import { SeasonPage } from "./season.page.tsx";
-import { buildSeasonPicture } from "./season.rules.ts";
+import { SeasonPage, seasonNotices } from "./season.page.tsx";
+import { buildSeasonPicture, selectYearSeasons } from "./season.rules.ts";
+import { showForecast } from "./show-forecast.ts";
+import { YearPage } from "./year.page.tsx";
 
-/** Number of earliest due days shown in the forecast. */
-const maxForecastDays = 10;
+/** Each season's totals take one of the page's 20 requests. */
+const seasonsPerPage = 8;
 
 const dependencies = [
   providers.clock,
@@ -26,62 +31,86 @@ const dependencies = [
   providers.decisions,
   providers.sessions,
 ];
+type SeasonDeps = DepsFrom<typeof dependencies>;
 
-/** Shows the picture of the current seasons, or of one, from stored totals alone. */
-export async function showSeason(
-  deps: DepsFrom<typeof dependencies>,
-  { pageContext, query }: SignedInRequest,
-): Promise<Reply> {
-  const { registry, reportSums, nominations } = deps;
-  const today = toLocalDate(deps.clock.now());
-  const year = Number(today.slice(0, 4));
-  const [seasons, counts, holders, alliances, sums, grants, ...years] = await Promise.all([
-    registry.listSeasons(),
-    nominations.countOpen().then((open) => loadHeldCounts(deps, open)),
-    registry.listNonOfficerHolders(today),
-    registry.listAlliances(),
-    reportSums.listNominationSums(),
-    // A season may be decided in another year than its own.
-    reportSums.listGrantSums(""),
-    reportSums.listStageSums(String(year - 1)),
-    reportSums.listStageSums(String(year)),
+/** Shows a year's seasons, one season, or the forecast for either. */
+export async function showSeason(deps: SeasonDeps, request: SignedInRequest): Promise<Reply> {
+  const { query } = request;
+  const [seasons, counts] = await Promise.all([
+    deps.registry.listSeasons(),
+    deps.nominations.countOpen().then((open) => loadHeldCounts(deps, open)),
   ]);
   const chosen = seasons.find(({ id }) => id === query.get("season"));
-  const waiting = counts.filter(({ seasonId }) => !chosen || seasonId === chosen.id);
-  const history = years.flat();
+  if (query.has("forecast")) return showForecast(deps, request.pageContext, chosen, counts);
+  return chosen ? showOneSeason(deps, request, chosen, counts) : showYear(deps, request, seasons, counts);
+}
 
-  const { late: messages } = seasonMessages[pageContext.language];
-  const [national] = await registry.findOrganisations([nationalAllianceId]);
-  const names = new Map(
-    [...alliances, ...(national ? [national] : [])].map((organisation) => [organisation.id, organisation.name]),
-  );
-  const nameOf: HolderNameResolver = ({ awaited, placeId }) => {
-    const name = names.get(placeId) ?? placeId;
-    if (awaited === "revision") return { name: messages.units(name), people: [] };
-    const people = holders.filter(({ role }) => role.organisationId === placeId && role.role === roleByStage[awaited]);
-    return { name, people: people.map(({ person }) => person.name) };
-  };
-  return htmlReply(pageContext, SeasonPage, {
+async function loadPicture(deps: SeasonDeps, seasons: readonly Season[], counts: readonly HeldCount[]) {
+  const [alliances, ...sums] = await Promise.all([
+    deps.registry.listAlliances(),
+    ...seasons.map(({ id }) => deps.reportSums.listNominationSums(id)),
+  ]);
+  return buildSeasonPicture({ seasons, alliances, sums: sums.flat(), counts, today: toLocalDate(deps.clock.now()) });
+}
+
+async function showYear(
+  deps: SeasonDeps,
+  { pageContext, viewer, query }: SignedInRequest,
+  seasons: readonly Season[],
+  counts: readonly HeldCount[],
+): Promise<Reply> {
+  const today = toLocalDate(deps.clock.now());
+  const { year, listed, isPast } = selectYearSeasons(seasons, counts, today, readYear(query));
+  const { items, next } = slicePage(listed, seasonsPerPage, query.get("after"));
+  const reader = { language: pageContext.language, viewer };
+  const [picture, preparation] = await Promise.all([
+    loadPicture(deps, items, counts),
+    findDeskSeat(viewer) && !isPast ? loadYearPreparation(deps, reader, year) : [],
+  ]);
+  return htmlReply(pageContext, YearPage, {
     today,
-    seasons,
-    chosen,
-    nameOf,
-    picture: buildSeasonPicture({ seasons, chosen, alliances, sums, grants, counts, today }),
-    holdersToRemind: countHoldersToRemind(counts, deps.clock.now()),
-    late: hasEnoughHistory(history)
-      ? forecastLateNominations(waiting, history, today).slice(0, maxForecastDays)
-      : undefined,
+    year,
+    otherYears: [...new Set(seasons.map((season) => season.year))]
+      .filter((one) => one !== year)
+      .toSorted((a, b) => b - a),
+    seasonCount: listed.length,
+    nextSeasons: next,
+    picture,
+    preparation,
+    isSeasonRemoved: query.get("said") === "seasonRemoved",
   });
 }
 
-const roleByStage: Readonly<Record<Exclude<WaitingCount["awaited"], "revision">, RoleName>> = {
-  "province-review": "reviewer",
-  "cluster-vote": "cluster-voter",
-  appraisal: "desk",
-  "council-vote": "desk",
-  decision: "chairman",
-  dispatch: "desk",
-};
+async function showOneSeason(
+  deps: SeasonDeps,
+  request: SignedInRequest,
+  season: Season,
+  allCounts: readonly HeldCount[],
+): Promise<Reply> {
+  const { pageContext, viewer, query } = request;
+  const now = deps.clock.now();
+  const counts = allCounts.filter(({ seasonId }) => seasonId === season.id);
+  const [picture, unfinished, decisions] = await Promise.all([
+    loadPicture(deps, [season], counts),
+    deps.decisions.listUnfinished(),
+    deps.decisions.listBriefPageBySeason(season.id, recordsPerPage, query.get("decisions") ?? undefined),
+  ]);
+  const mayRemind = findDeskSeat(viewer) !== undefined && countHoldersToRemind(counts, now) > 0;
+  const { remind } = progressMessages[pageContext.language].buttons;
+  const view = await loadSeasonView(deps, request, season, {
+    counts,
+    totals: picture.total,
+    amendment: unfinished.find(({ seasonId, amends }) => seasonId === season.id && amends),
+    reminder: mayRemind ? { text: remind(countHoldersToRemind(allCounts, now)), href: routes.deskRemind() } : undefined,
+  });
+  return htmlReply(pageContext, SeasonPage, {
+    view,
+    picture,
+    decisions: decisions.items,
+    nextDecisions: decisions.next,
+    notice: seasonNotices.find((value) => value === query.get("said")),
+  });
+}
 
 export const handler = page({
   name: "show-season",

@@ -49,7 +49,7 @@ export const sessionMessages = defineMessages({
         tied: "Phiên đang chờ chủ tọa quyết định. Xin hỏi lại địa chỉ thư, rồi báo người quản trị sửa địa chỉ hoặc chuyển vai trò; thư mời kế tiếp tự gửi tới địa chỉ mới.",
         over: "Những người này chưa nhận được thư báo về phiên. Xin báo cho họ bằng cách khác, và báo người quản trị sửa địa chỉ.",
         again: "Gửi lại thư mời",
-        registry: "Mở danh bạ vai trò",
+        registry: "Mở trang Thiết lập",
       },
       turnoutSecret: "Hệ thống chỉ cho biết bao nhiêu người đã bỏ phiếu, không cho biết ai.",
       openedBy: "Người mở phiên",

@@ -63,6 +63,8 @@ export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
   const listSeatsByPerson = async (personId: string, day: string) =>
     (await loadSeats(keys.personSeats(personId))).filter((seat) => isInForce(seat, day));
 
+  const listSeatsByRole = async (role: PersonRole["role"], day: string) =>
+    (await table.queryTracked(PersonRole, buildRoleQuery(role))).filter((seat) => isInForce(seat, day));
   const listNonOfficerSeats = async (day: string) => {
     const query = {
       index: "byQueue" as const,
@@ -115,10 +117,8 @@ export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
     searchAllUnits: (name, where) => searchUnitsByName(table, name, where),
     listFirstSeatsByRole: async (role, limit) =>
       (await table.queryLagging(PersonRole, { ...buildRoleQuery(role), limit })).items,
-    listHoldersByRole: async (role, day) => {
-      const rows = await table.queryTracked(PersonRole, buildRoleQuery(role));
-      return attachPeople(rows.filter((holder) => isInForce(holder, day)));
-    },
+    listSeatsByRole,
+    listHoldersByRole: async (role, day) => attachPeople(await listSeatsByRole(role, day)),
     listNonOfficerSeats,
     listNonOfficerHolders: async (day, isWanted = () => true) =>
       attachPeople((await listNonOfficerSeats(day)).filter(isWanted)),

@@ -76,14 +76,16 @@ type CheckboxGroupProps = FieldProps & {
     readonly fold?: Option["fold"];
   }[];
   readonly values: readonly string[];
+  /** Lays out short options in rows. */
+  readonly inline?: boolean;
 };
 
 /**
  * A group of checkboxes. The first one carries the group's id, which the error summary links to.
  */
-export const CheckboxGroup = ({ options, values, ...field }: CheckboxGroupProps) => {
+export const CheckboxGroup = ({ options, values, inline = false, ...field }: CheckboxGroupProps) => {
   const render = (part: typeof options) => (
-    <div class="choices">
+    <div class={inline ? "choices inline" : "choices"}>
       {part.map(({ value, label, hint }) => {
         const id = value === options[0]?.value ? field.name : `${field.name}-${value.replaceAll(/\s/gu, "_")}`;
         return (

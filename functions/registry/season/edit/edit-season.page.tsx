@@ -30,7 +30,7 @@ export const EditSeasonPage = ({ season: { allianceId, name }, form, removal, wa
   const isRemoving = removal.errors.length > 0;
   const back =
     allianceId === undefined || isDatesOnly
-      ? { href: routes.registrySubject("seasons"), label: messages.back }
+      ? { href: routes.deskSeason(), label: messages.back }
       : { href: provinceSeasonsPath(allianceId), label: provinceSeasonMessages[pageContext.language].back };
   return (
     <Layout title={edit.title}>

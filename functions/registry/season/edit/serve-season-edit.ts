@@ -16,6 +16,7 @@ import { assertUnchanged } from "../../assert-unchanged.ts";
 import { questionFarDay } from "../far-day.rules.ts";
 import { findPledgeWarning, isWarningUnseen } from "../pledge-warning.rules.ts";
 import { provinceSeasonsPath } from "../province-season.page.tsx";
+import { seasonPath } from "../season-path.rules.ts";
 import { seasonMessages } from "../season.messages.ts";
 import { listCampaignsToSave, pledgeSetting, seasonLogFacts } from "../season.rules.ts";
 import { checkDroppedAwards, checkSeasonEdit, type SeasonEdit } from "./check-season-edit.ts";
@@ -152,9 +153,11 @@ async function saveSeasonEdit(
 const pledgeNotices = { optional: "pledgeOptional", required: "pledgeRequired" } as const;
 
 function savedPath(before: Season, after: Season, { role }: PersonRole): string {
-  const { allianceId, removed, year } = after;
+  const { allianceId, removed } = after;
   if (allianceId !== undefined && role === "reviewer")
     return `${provinceSeasonsPath(allianceId)}&said=${removed ? "removed" : "saved"}`;
   const said = pledgeSetting(after) === pledgeSetting(before) ? "days" : pledgeNotices[pledgeSetting(after)];
-  return removed ? `${routes.registry()}?said=seasonRemoved` : `${routes.registry()}?year=${year}&said=${said}`;
+  // The desk cannot open the page of a province's season.
+  if (allianceId !== undefined) return `${routes.registry()}?said=days`;
+  return removed ? `${routes.deskSeason()}?said=seasonRemoved` : `${seasonPath(after)}&said=${said}`;
 }

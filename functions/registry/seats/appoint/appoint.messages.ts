@@ -22,7 +22,7 @@ export const appointMessages = defineMessages({
       role: "Chọn ít nhất một vai trò",
       name: "Ghi họ và tên, tối đa 120 ký tự",
       reason: "Ghi lý do, tối đa 500 ký tự: vai trò này cần một người thứ hai đồng ý, và người đó đọc lý do",
-      held: "Mỗi Liên minh có một phiếu trong cụm, và đã có người giữ. Hãy mở “Danh bạ và vai trò”, tìm người đó và bấm “Bàn giao”",
+      held: "Mỗi Liên minh có một phiếu trong cụm, và đã có người giữ. Hãy mở “Thiết lập”, tìm người đó và bấm “Bàn giao”",
       isAdministrator: "Người này đã là quản trị",
       nobody:
         "Chưa có người thứ hai nào được phép đồng ý: người nhận không tự đồng ý được, và ai mới nhận vai trò thì sau 30 ngày mới được. Hãy chọn người khác hoặc thử lại sau",
@@ -48,7 +48,7 @@ export const appointMessages = defineMessages({
       role: "Choose one or more roles",
       name: "Enter a name of at most 120 characters",
       reason: "Enter a reason of at most 500 characters: a second person must agree to this role and will read it",
-      held: "An alliance has one vote in its cluster, and that role is already held. Open “People and roles”, find the holder and press “Hand over”",
+      held: "An alliance has one vote in its cluster, and that role is already held. Open “Settings”, find the holder and press “Hand over”",
       isAdministrator: "This person is already an administrator",
       nobody:
         "No second person can agree yet: the appointee cannot, and new role holders can only after 30 days. Choose someone else, or try again later",

@@ -9,7 +9,7 @@ export const seatLogMessages = defineMessages({
     end: "Mã kiểm tra cuối",
     provincial: "Đợt xét hoặc khối thi đua riêng của một tỉnh",
     none: "Chưa có gì được ghi.",
-    back: "Về danh bạ",
+    back: "Về trang Thiết lập",
     kinds: {
       begun: "Bắt đầu ghi nhật ký",
       loaded: "Người vận hành hệ thống nạp tệp danh bạ",
@@ -84,7 +84,7 @@ export const seatLogMessages = defineMessages({
     end: "Last hash",
     provincial: "A province’s own season or bloc",
     none: "Nothing has been recorded yet.",
-    back: "Back to the registry",
+    back: "Back to the settings",
     kinds: {
       begun: "The log begins",
       loaded: "The system operator loaded a registry file",

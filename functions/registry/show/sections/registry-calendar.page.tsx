@@ -5,6 +5,7 @@ import type { Campaign, Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import { registryMessages } from "../../registry.messages.ts";
+import { seasonPath } from "../../season/season-path.rules.ts";
 import { ValidityCell } from "../../validity-cell.page.tsx";
 
 type SeasonsProps = {
@@ -29,7 +30,7 @@ export const SeasonsTable = ({ seasons, campaigns }: SeasonsProps) => {
         { key: "act", title: registryText.roles.act },
       ]}
       rows={seasons.map(({ id, name, kind, opens, closes, campaignId, daysPublished }) => ({
-        name,
+        name: <a href={seasonPath({ id })}>{name}</a>,
         kind: registryText.seasonKinds[kind],
         days: messages.between(formatShortDate(opens), formatShortDate(closes)),
         campaign: campaignId === undefined ? "" : campaignName(campaignId),

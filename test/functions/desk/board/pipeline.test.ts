@@ -1,7 +1,7 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { findMarkUnit, placeMarks, scaleRuns } from "#functions/desk/board/marks.rules.ts";
 import { showDesk } from "#functions/desk/board/show-desk.ts";
+import { findMarkUnit, placeMarks, scaleRuns } from "#functions/platform/pure/marks.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";

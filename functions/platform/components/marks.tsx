@@ -1,5 +1,5 @@
 import type { Child } from "hono/jsx";
-import { countMarks, type MarkKind, type MarkRuns, placeMarks } from "./marks.rules.ts";
+import { countMarks, type MarkKind, type MarkRuns, placeMarks } from "../pure/marks.ts";
 
 /** Each kind has its own shape, so that the marks read without colour. */
 export const markShapes: Readonly<Record<MarkKind, () => Child>> = {

@@ -1,0 +1,38 @@
+import type { SignedInRequest } from "#functions/platform/page.ts";
+import { NotFound } from "#functions/platform/pure/errors.ts";
+import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
+import { htmlReply, type Reply } from "#functions/platform/reply.ts";
+import type { Deps } from "#functions/ports/deps.ts";
+import { toHeldCount } from "#functions/work/stalls/held-counts.rules.ts";
+import { Id, Slug } from "#schemas/primitives.ts";
+import { loadSeasonView } from "./load-season-view.ts";
+import { ProvinceSeasonPage } from "./province-dossiers.page.tsx";
+
+/** Shows a province's own season to its reviewer, with one page of its dossiers. */
+export async function showProvinceSeason(
+  deps: Pick<Deps, "clock" | "nominations" | "registry" | "sessions">,
+  request: Pick<SignedInRequest, "pageContext" | "query" | "viewer">,
+): Promise<Reply> {
+  const { pageContext, query, viewer } = request;
+  const id = Slug.safeParse(query.get("season")).data;
+  const season = id === undefined ? undefined : await deps.registry.findSeason(id);
+  const seat = season?.allianceId === undefined ? undefined : findViewerSeat(viewer, ["reviewer"], season.allianceId);
+  if (!season || season.removed || !seat)
+    throw new NotFound("The season was not found among those that the viewer runs");
+  const [all, dossiers] = await Promise.all([
+    deps.nominations.countOpen([seat]),
+    deps.nominations.listSubmitted(season.id, Id.safeParse(query.get("after")).data),
+  ]);
+  const open = all.filter(({ seasonId }) => seasonId === season.id);
+  const blocIds = [...new Set(open.flatMap(({ clusterId }) => clusterId ?? []))];
+  const sessions = await deps.sessions.listInProgress(
+    blocIds.map((clusterId) => ({ seasonId: season.id, body: "cluster", clusterId })),
+  );
+  const counts = open.map((count) => toHeldCount(count, { sessions, decisions: [], now: deps.clock.now() }));
+  return htmlReply(pageContext, ProvinceSeasonPage, {
+    view: await loadSeasonView(deps, request, season, { counts }),
+    allianceId: seat.organisationId,
+    dossiers: dossiers.items,
+    nextDossiers: dossiers.next,
+  });
+}

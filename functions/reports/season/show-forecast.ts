@@ -1,0 +1,49 @@
+import type { PageContext } from "#functions/platform/pure/page-context.ts";
+import { htmlReply, type Reply } from "#functions/platform/reply.ts";
+import type { Deps } from "#functions/ports/deps.ts";
+import type { WaitingCount } from "#schemas/nominations/stage.ts";
+import type { RoleName, Season } from "#schemas/registry/registry.ts";
+import { toLocalDate } from "#schemas/values/dates.ts";
+import { ForecastPage, type HolderNameResolver } from "./forecast.page.tsx";
+import { forecastLateNominations, hasEnoughHistory, topLateHolders } from "./forecast.rules.ts";
+import { seasonMessages } from "./season.messages.ts";
+
+/** Number of earliest due days shown in the forecast. */
+const maxForecastDays = 10;
+
+const roleByStage: Readonly<Record<Exclude<WaitingCount["awaited"], "revision">, RoleName>> = {
+  "province-review": "reviewer",
+  "cluster-vote": "cluster-voter",
+  appraisal: "desk",
+  "council-vote": "desk",
+  decision: "chairman",
+  dispatch: "desk",
+};
+
+/** Shows which dossiers of one season, or of all, will probably be late. */
+export async function showForecast(
+  { clock, registry, reportSums }: Pick<Deps, "clock" | "registry" | "reportSums">,
+  pageContext: PageContext,
+  season: Season | undefined,
+  counts: readonly WaitingCount[],
+): Promise<Reply> {
+  const today = toLocalDate(clock.now());
+  const year = Number(today.slice(0, 4));
+  const history = (await Promise.all([year - 1, year].map((one) => reportSums.listStageSums(String(one))))).flat();
+  const waiting = counts.filter(({ seasonId }) => !season || seasonId === season.id);
+  const late = hasEnoughHistory(history)
+    ? forecastLateNominations(waiting, history, today).slice(0, maxForecastDays)
+    : undefined;
+  const placeIds = (late ?? []).flatMap((day) => topLateHolders(day).map(({ placeId }) => placeId));
+  const [holders, places] = await Promise.all([
+    registry.listNonOfficerHolders(today, ({ organisationId }) => placeIds.includes(organisationId)),
+    registry.findOrganisations([...new Set(placeIds)]),
+  ]);
+  const nameOf: HolderNameResolver = ({ awaited, placeId }) => {
+    const name = places.find(({ id }) => id === placeId)?.name ?? placeId;
+    if (awaited === "revision") return { name: seasonMessages[pageContext.language].late.units(name), people: [] };
+    const people = holders.filter(({ role }) => role.organisationId === placeId && role.role === roleByStage[awaited]);
+    return { name, people: people.map(({ person }) => person.name) };
+  };
+  return htmlReply(pageContext, ForecastPage, { season, late, nameOf });
+}
