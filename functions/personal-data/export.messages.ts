@@ -47,6 +47,8 @@ export const exportMessages = defineMessages({
       files: "Giấy tờ",
       decision: "Quyết định",
       revokedBy: "Bị hủy bởi",
+      correctedName: "Tên sau khi đính chính",
+      correctedAward: "Hình thức sau khi đính chính",
     },
   },
   en: {
@@ -94,6 +96,8 @@ export const exportMessages = defineMessages({
       earlierAwards: "Earlier awards",
       files: "Papers",
       decision: "Decision",
+      correctedName: "Name after the correction",
+      correctedAward: "Award after the correction",
       revokedBy: "Revoked by",
     },
   },

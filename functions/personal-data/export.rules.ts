@@ -77,6 +77,8 @@ export function buildExport(subject: Subject, language: Language): Export {
       earlierAwards: nomination.earlierAwards,
       files: fileNames.join("; "),
       decision: nomination.decisionNumber,
+      correctedName: nomination.correction?.name,
+      correctedAward: nomination.correction && shortAwardName(nomination.correction.award)[language],
     })),
     awards: awards.map(({ award, year, citation, revokedBy }) => ({
       award: nameAward(award, language),

@@ -108,7 +108,10 @@ async function loadNominee(
   ]);
   if (!unit) throw new NotFound("No unit has this id");
   const isSubject = (name: string | undefined, namesake = "") => name === key.nominee && namesake === key.namesake;
-  const own = owned.filter(({ nominee }) => nominee.kind === "individual" && isSubject(nominee.name, nominee.namesake));
+  const own = owned.filter(
+    ({ nominee: { kind, name, namesake }, correction }) =>
+      kind === "individual" && (isSubject(name, namesake) || isSubject(correction?.name, namesake)),
+  );
   return {
     ...noRecords,
     key,

@@ -9,6 +9,7 @@ import { CsrfField } from "#functions/platform/components/forms/field.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
 import type { NominationView } from "./status.rules.ts";
 import { traceMessages } from "./trace/trace.messages.ts";
 
@@ -52,9 +53,10 @@ export const Proposed = ({ nomination, is }: NominationView) => {
         )}
       </Notice>
     );
-  const answeredNext = answer?.award ? grantedNext : notGrantedNext;
+  const isHeld = awardStanding(nomination).state === "held";
+  const answeredNext = isHeld ? grantedNext : notGrantedNext;
   return (
-    <Notice kind={answer?.award ? "done" : "info"} title={formatCurrentEnding(nomination, language)}>
+    <Notice kind={isHeld ? "done" : "info"} title={formatCurrentEnding(nomination, language)}>
       {answer ? (
         <p>{formatAnswerCitation(answer, language)}.</p>
       ) : (

@@ -22,9 +22,9 @@ import { slots } from "#schemas/catalogue/documents/slots.ts";
 import type { DossierVersion } from "#schemas/files/dossier.ts";
 import type { Concern } from "#schemas/nominations/concern.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
 import { onHoldSince } from "#schemas/rules/blocks.rules.ts";
 import { printedNominee } from "#schemas/rules/decisions/issued-award.rules.ts";
-import { proposedAward } from "#schemas/rules/registry/cluster.rules.ts";
 import { formatDateTime, toLocalDate, formatLongDate } from "#schemas/values/dates.ts";
 import { AwardCeremony } from "./award.page.tsx";
 import { NextCorrectionButton, DossierTasksFold } from "./dossier-tasks.page.tsx";
@@ -60,7 +60,7 @@ export const ShowNominationPage = (view: Props) => {
         <PageHead
           title={printedNominee(nomination).name}
           caption={withReference(
-            `${shortAwardName(proposedAward(nomination))[language]} · ${season.name}`,
+            `${shortAwardName(awardStanding(nomination).award)[language]} · ${season.name}`,
             nomination,
             language,
           )}

@@ -1,6 +1,10 @@
 import { awardeeMessages } from "#functions/decisions/awardees/awardees.messages.ts";
 import { isOpenPoint } from "#functions/nominations/dossier/checklist.rules.ts";
-import { amendmentMessages, nominationMessages } from "#functions/nominations/dossier/nomination.messages.ts";
+import {
+  amendmentMessages,
+  formatCurrentEnding,
+  nominationMessages,
+} from "#functions/nominations/dossier/nomination.messages.ts";
 import { offersAward } from "#functions/nominations/eligibility/eligibility.rules.ts";
 import { freezeMessages } from "#functions/nominations/eligibility/freeze.messages.ts";
 import { isFrozen } from "#functions/nominations/eligibility/freeze.rules.ts";
@@ -11,6 +15,7 @@ import { StateTag } from "#functions/platform/components/state-tag.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { slots } from "#schemas/catalogue/documents/slots.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
 import { verifyPathForCitation, formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { awaitsDispatch, getStageTitles } from "#schemas/rules/provincial.rules.ts";
 import { lacksCluster } from "#schemas/rules/registry/cluster.rules.ts";
@@ -168,10 +173,13 @@ const Closed = ({ nomination, amended, is }: NominationView) => {
   const messages = nominationMessages[language];
   const ending = nomination.ending ?? "lapsed";
   const number = nomination.decisionNumber;
-  const revoked = amended.some(({ act }) => act === "revoke");
-  const title = revoked ? amendmentMessages[language].revokedAward : messages.ended[ending];
+  const { state } = awardStanding(nomination);
+  const revoked = state === "revoked";
   return (
-    <Notice kind={revoked ? "warning" : ending === "decided" ? "done" : "info"} title={title}>
+    <Notice
+      kind={revoked ? "warning" : state === "held" ? "done" : "info"}
+      title={formatCurrentEnding(nomination, language)}
+    >
       {nomination.endingReason !== undefined && (
         <p class="as-typed">
           {messages.reason}: {nomination.endingReason}
@@ -183,7 +191,7 @@ const Closed = ({ nomination, amended, is }: NominationView) => {
           <a href={verifyPathForCitation(number, toLocalDate(nomination.since))}>{messages.seeDecision(number)}</a>
         </p>
       )}
-      {ending === "decided" && !revoked && (
+      {state === "held" && (
         <p>
           <a href={routes.nominationCertificatePdf(nomination.id)}>{messages.certificate}</a>
         </p>

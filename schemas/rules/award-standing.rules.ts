@@ -66,8 +66,8 @@ function dossierAwardState(dossier: StandingFields): DossierAwardState {
   const { state, ending, amended, grantorAnswer, correction, voidedGrantId } = dossier;
   if (amended?.act === "revoke") return "revoked";
   if (ending === "decided") return "held";
-  if (state !== "closed") return "awaited";
-  if (ending !== "proposed") return "refused";
+  if (state === "closed" && ending !== "proposed") return "refused";
+  // A province's own decision is answered before the workflow has closed the dossier.
   if (!grantorAnswer) return "awaited";
   if (voidedGrantId !== undefined) return "voided";
   return (correction ?? grantorAnswer).award === undefined ? "refused" : "held";

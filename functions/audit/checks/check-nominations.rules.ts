@@ -75,7 +75,7 @@ export type NominationRecord = {
   readonly stages: readonly StageRecord[];
 };
 
-const formatNominationLabel = ({ id, nominee }: Pick<Nomination, "id" | "nominee">): string =>
+export const formatNominationLabel = ({ id, nominee }: Pick<Nomination, "id" | "nominee">): string =>
   `${nominee.name} (${id})`;
 
 export const isWithdrawnOrLapsed = (events: readonly NominationEvent[]): boolean =>

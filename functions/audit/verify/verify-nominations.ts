@@ -15,6 +15,7 @@ import { checkAuditChains, checkDossiers, type NominationRecord } from "../check
 import { checkRecordDigests } from "../checks/check-record-digests.rules.ts";
 import { tryRead, loadNominationRecords } from "./read-records.ts";
 import { verifyCheckpoints } from "./verify-checkpoints.ts";
+import { verifyCorrections } from "./verify-corrections.ts";
 import { verifyDossierFiles } from "./verify-files.ts";
 import { verifyMeeting } from "./verify-meeting.ts";
 import { verifyOpinions } from "./verify-opinions.ts";
@@ -40,6 +41,8 @@ export async function verifyNominations(
     | "ballotEncryptor"
     | "participationLog"
     | "checkpoints"
+    | "decisions"
+    | "earlierAwards"
     | "hasher"
     | "files"
     | "nominations"
@@ -68,6 +71,7 @@ export async function verifyNominations(
       checkAuditChains(records, deps.hasher),
       checkDossiers(records, deps.hasher),
       checkRecordDigests(records, await deps.registry.listAlliances(), deps.hasher),
+      await verifyCorrections(deps, records),
       await verifyDossierFiles(deps, records),
       ...(await verifySubmissions(deps, records)),
       ...(await verifyCheckpoints(deps, { records, sessions, decisions })),

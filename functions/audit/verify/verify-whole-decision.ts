@@ -35,6 +35,7 @@ export async function verifyWholeDecision(
     | "participationLog"
     | "checkpoints"
     | "decisions"
+    | "earlierAwards"
     | "hasher"
     | "files"
     | "nominations"

@@ -3,7 +3,7 @@ import { NotFound } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Amendment, Awardee } from "#schemas/decision.ts";
-import { listCorrectedNames } from "#schemas/rules/decisions/corrected-names.rules.ts";
+import { findCorrection, listCorrectedNames } from "#schemas/rules/decisions/corrected-names.rules.ts";
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { type NumberedDecision, buildPastAward } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { buildAmendmentEntry } from "../archive/legal-status.rules.ts";
@@ -22,7 +22,7 @@ export async function publishAmendment(
 ): Promise<void> {
   const original = await markOriginalAsAmended(deps, decision, amends);
   await deps.registry.recordAwards(decision.awardees.map((awardee) => buildPastAward(original, awardee)));
-  await mapInBatches(decision.awardees, (awardee) => recordAndNotify(deps, decision, amends, awardee));
+  await mapInBatches(decision.awardees, (awardee) => recordAndNotify(deps, decision, amends, original, awardee));
   const renamedIds = amends.changes.filter(({ part }) => part === "name").map(({ nominationId }) => nominationId);
   await mapInBatches(await deps.nominations.findMany(renamedIds), (nomination) =>
     deps.nominations.indexCorrectedNames(nomination, listCorrectedNames(original, nomination.id)),
@@ -57,6 +57,7 @@ const recordAndNotify = async (
   deps: Pick<Deps, "clock" | "mailer" | "nominations" | "publicUrl" | "registry">,
   decision: NumberedDecision,
   amends: Amendment,
+  original: NumberedDecision,
   { nominationId }: Awardee,
 ): Promise<void> => {
   const number = formatDecisionNumber(decision.number);
@@ -71,6 +72,7 @@ const recordAndNotify = async (
     (nomination) => ({
       ...nomination,
       amended: { act: amends.act, number, date: decision.date },
+      correction: findCorrection(original, nominationId),
     }),
   );
   const nomination = await deps.nominations.find(nominationId);

@@ -1,5 +1,5 @@
 import { dossierMessages } from "#functions/nominations/dossier/dossier.messages.ts";
-import { nominationMessages } from "#functions/nominations/dossier/nomination.messages.ts";
+import { formatCurrentEnding } from "#functions/nominations/dossier/nomination.messages.ts";
 import { ButtonLink } from "#functions/platform/components/forms/button.tsx";
 import { ConfirmStep } from "#functions/platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
@@ -34,7 +34,7 @@ export const WithdrawNominationPage = ({ nomination, blocker, allowedFrom }: Pro
   const over = `${labelNominee(nomination.nominee)} · ${getAward(nomination.award).name[language]}`;
   if (blocker !== undefined) {
     const { title, next } = messages.blockers[blocker];
-    const lead = next ?? nominationMessages[language].ended[nomination.ending ?? "lapsed"];
+    const lead = next ?? formatCurrentEnding(nomination, language);
     return (
       <Layout title={title}>
         <PageHead title={title} caption={over} lead={lead} />

@@ -2,6 +2,7 @@ import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 import { maxReminders } from "#schemas/catalogue/reminder-policy.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { Language } from "#schemas/primitives.ts";
+import { awardStanding, type StandingFields } from "#schemas/rules/award-standing.rules.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import { formatProposalOutcome } from "./submission-facts.messages.ts";
 
@@ -231,16 +232,13 @@ export const amendmentMessages = defineMessages({
 
 /** Formats a closed nomination's outcome, taking a later revocation into account. */
 export const formatCurrentEnding = (
-  {
-    ending = "lapsed",
-    amended,
-    ...proposal
-  }: Pick<ListedNomination, "amended" | "ending" | "grantorAnswer" | "provinceSubmission" | "voidedGrantId">,
+  nomination: StandingFields & Pick<ListedNomination, "provinceSubmission">,
   language: Language,
 ): string =>
-  amended?.act === "revoke"
+  awardStanding(nomination).state === "revoked"
     ? amendmentMessages[language].revokedAward
-    : (formatProposalOutcome(proposal, language) ?? nominationMessages[language].ended[ending]);
+    : (formatProposalOutcome(nomination, language) ??
+      nominationMessages[language].ended[nomination.ending ?? "lapsed"]);
 
 /**
  * Formats the reference to the later decision that amended an award; undefined if there is none.

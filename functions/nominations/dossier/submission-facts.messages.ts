@@ -2,6 +2,7 @@ import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { Language } from "#schemas/primitives.ts";
+import { awardStanding, type StandingFields } from "#schemas/rules/award-standing.rules.ts";
 import type { GrantorAnswer, SubmissionReference } from "#schemas/submissions/submission-reference.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 
@@ -81,13 +82,13 @@ export const formatAnswerCitation = ({ number, date, issuer }: GrantorAnswer, la
 
 /** Says to whom a nomination was proposed, or what they answered. Undefined for a national award. */
 export function formatProposalOutcome(
-  nomination: Pick<ListedNomination, "grantorAnswer" | "provinceSubmission" | "voidedGrantId">,
+  nomination: StandingFields & Pick<ListedNomination, "provinceSubmission">,
   language: Language,
 ): string | undefined {
   const messages = submissionFactMessages[language];
   const { grantorAnswer, provinceSubmission: { addressee } = {} } = nomination;
   if (!grantorAnswer) return addressee === undefined ? undefined : messages.proposedTo(addressee);
-  if (nomination.voidedGrantId !== undefined) return messages.voided;
-  const { award } = grantorAnswer;
-  return award ? messages.granted(getAward(award).name[language]) : messages.notGranted;
+  const { state, award } = awardStanding(nomination);
+  if (state === "voided") return messages.voided;
+  return state === "held" ? messages.granted(getAward(award).name[language]) : messages.notGranted;
 }

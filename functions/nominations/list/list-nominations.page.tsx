@@ -11,9 +11,9 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { Organisation, Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { printedNominee } from "#schemas/rules/decisions/issued-award.rules.ts";
-import { proposedAward } from "#schemas/rules/registry/cluster.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
@@ -164,7 +164,7 @@ const toTask = (nomination: Nomination, { seasons, organisations, votes, now, by
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = listMessages[language];
-  const { holder, due, ending, amended } = nomination;
+  const { holder, due } = nomination;
   const nominee = printedNominee(nomination);
   const state = displayedState(nomination);
   const season = seasons.find(({ id }) => id === nomination.seasonId);
@@ -177,10 +177,10 @@ const toTask = (nomination: Nomination, { seasons, organisations, votes, now, by
       : messages.due(formatDeadline(due, pageContext, "short"));
   const facts = [
     listId === undefined ? nomination.reference : undefined,
-    shortAwardName(proposedAward(nomination))[language],
+    shortAwardName(awardStanding(nomination).award)[language],
     state === "in-stage" && holderName !== undefined ? messages.at(holderName) : season?.name,
     closesAt === undefined ? dueText : locatedMessages[language].votingUntil(formatDateTime(closesAt, language)),
-    formatAmendedBy(nomination, language),
+    listId === undefined ? formatAmendedBy(nomination, language) : undefined,
   ];
   return {
     title: listId === undefined ? labelNominee(nominee) : messages.listOf(nominee.name),
@@ -193,7 +193,7 @@ const toTask = (nomination: Nomination, { seasons, organisations, votes, now, by
     ),
     ...(state === "closed"
       ? {
-          state: ending === "decided" && amended?.act !== "revoke" ? "done" : "waiting",
+          state: awardStanding(nomination).state === "held" ? "done" : "waiting",
           stateLabel: formatCurrentEnding(nomination, language),
         }
       : {

@@ -9,6 +9,7 @@ import { shortAwardName } from "#schemas/catalogue/awards.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { Instant, LocalDate } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { printedNominee } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { getStageTitles } from "#schemas/rules/provincial.rules.ts";
@@ -88,9 +89,9 @@ type CellProps = LocatedDossier & { readonly now: Instant };
 const Place = ({ nomination, work, organisation, holders, now }: CellProps) => {
   const { language } = usePageContext();
   const messages = locatedMessages[language];
-  const { state, route, current, ending, amended, decisionNumber } = nomination;
+  const { state, route, current, amended, decisionNumber } = nomination;
   if (state === "closed") {
-    const shape = ending === "decided" && amended?.act !== "revoke" ? "tick" : "info";
+    const shape = awardStanding(nomination).state === "held" ? "tick" : "info";
     return (
       <>
         <StateTag shape={shape} text={formatCurrentEnding(nomination, language)} />{" "}

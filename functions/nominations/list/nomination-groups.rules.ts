@@ -1,6 +1,7 @@
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { isWaiting } from "#schemas/nominations/press.ts";
 import type { Id } from "#schemas/primitives.ts";
+import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
 import { submittedListId } from "../people-list/people-list.rules.ts";
 
 /** An organisation's nominations, grouped by whether they need its action. */
@@ -37,7 +38,7 @@ export const groupNominations = (nominations: readonly Nomination[]): Nomination
  */
 export const currentListId = (nomination: Nomination): Id | undefined => {
   if (nomination.state === "draft") return nomination.listId;
-  const isAwarded = nomination.ending === "decided" && nomination.amended === undefined;
+  const isAwarded = awardStanding(nomination).state === "held";
   return nomination.state === "in-stage" || isAwarded ? submittedListId(nomination) : undefined;
 };
 

@@ -3,15 +3,16 @@ import { usePageContext } from "#functions/platform/components/use-page-context.
 import { issuedMessages } from "#functions/platform/messages/issued.messages.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
 
 /** One download for each decision that honours some of the nominees. */
 export const CertificateLinks = ({ nominations }: { readonly nominations: readonly Nomination[] }) => {
   const { language, mock } = usePageContext();
   const { downloadOwnCertificates: label, unsignedCertificate } = issuedMessages[language];
   const numbers = new Map(
-    nominations.flatMap(({ ending, amended, decisionId, decisionNumber }) =>
-      ending === "decided" && decisionId !== undefined && amended?.act !== "revoke"
-        ? [[decisionId, decisionNumber] as const]
+    nominations.flatMap((one) =>
+      one.decisionId !== undefined && awardStanding(one).state === "held"
+        ? [[one.decisionId, one.decisionNumber] as const]
         : [],
     ),
   );

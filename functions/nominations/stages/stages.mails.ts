@@ -48,8 +48,9 @@ export const scoresAskedMail = (
 export const nominationEndedMail = (facts: NominationMailContext, ending: NominationEnding, reason: string): Mail => {
   const { nomination } = facts;
   const { body, button, outcome } = endingTexts[ending];
-  const { provinceSubmission } = nomination;
-  const subject = formatProposalOutcome({ provinceSubmission }, "vi") ?? endingTexts[ending].subject;
+  // The answer has an email of its own.
+  const proposal = formatProposalOutcome({ ...nomination, grantorAnswer: undefined }, "vi");
+  const subject = proposal ?? endingTexts[ending].subject;
   const mail = buildNominationMail(facts, ending, "end", `${subject}: ${printedNominee(nomination).name}`, [
     paragraph(body(nomination.decisionNumber ?? "")),
     nominationFactsBlock(facts),

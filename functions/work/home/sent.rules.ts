@@ -9,6 +9,7 @@ import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { Instant, Language } from "#schemas/primitives.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { nominationDeadline } from "#schemas/rules/deadline.rules.ts";
 import { printedName, printedNominee } from "#schemas/rules/decisions/issued-award.rules.ts";
@@ -61,7 +62,7 @@ const describeProgress = (
   const { ending, state, route, current } = nomination;
   const proposal = formatProposalOutcome(nomination, language);
   if (proposal !== undefined) return `${proposal}.`;
-  if (nomination.amended?.act === "revoke") return messages.revoked;
+  if (awardStanding(nomination).state === "revoked") return messages.revoked;
   if (ending !== undefined) return messages.endings[ending];
   if (isFrozen(nomination)) return messages.onHold;
   if (isBlocked(nomination)) return `${formatBlock(nomination, language)}.`;

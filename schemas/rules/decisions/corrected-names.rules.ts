@@ -1,4 +1,5 @@
 import type { Decision } from "../../decision.ts";
+import type { Nomination } from "../../nominations/nomination.ts";
 import type { Id } from "../../primitives.ts";
 
 /** Lists the names that later decisions gave to an awardee, oldest first. */
@@ -7,3 +8,12 @@ export const listCorrectedNames = ({ amendedBy = [] }: Pick<Decision, "amendedBy
     .flatMap(({ changes }) => changes)
     .filter((change) => change.nominationId === nominationId && change.part === "name")
     .map(({ to }) => to);
+
+/** The dossier's copy of its latest corrected name. An amendment never changes the award. */
+export function findCorrection(
+  decision: Pick<Decision, "amendedBy" | "award">,
+  nominationId: Id,
+): Nomination["correction"] {
+  const name = listCorrectedNames(decision, nominationId).at(-1);
+  return name === undefined ? undefined : { name, award: decision.award };
+}

@@ -79,6 +79,19 @@ describe("verification of a decision amended twice", () => {
     ]);
   });
 
+  it.each([
+    ["altered", 2, { name: "HTX Kẻ Khác", award: "MERIT_CHAIR" }],
+    ["removed", 2, undefined],
+    ["invented", 1, { name: "HTX Kẻ Khác", award: "MERIT_CHAIR" }],
+  ])("names the dossier whose correction was %s", async (_, number, correction) => {
+    const id = anId("n", number);
+    await season.tamper("work", keys.nomination(id), ({ correction: _stored, ...item }) => ({
+      ...item,
+      ...(correction && { correction }),
+    }));
+    expect(await season.findDifferences(id)).toEqual([expect.stringContaining(`(${id}): corrected name and award`)]);
+  });
+
   it("also checks the amending decisions and their files", async () => {
     const output = await season.verify("01/2022");
     const checked = "checks" in output ? output.checks.map((entry) => entry.checked) : [];
@@ -116,8 +129,9 @@ describe("verification of a decision amended twice", () => {
       })),
     }));
     for (const subject of ["01/2022", "02/2022"]) {
-      const found = (await season.findDifferences(subject)).at(-1);
-      expect(found).toMatch(/^what 02\/QĐ-LMHTXVN changes: .*HTX Kẻ Khác.*HTX số Hai/);
+      expect(await season.findDifferences(subject)).toContainEqual(
+        expect.stringMatching(/^what 02\/QĐ-LMHTXVN changes: .*HTX Kẻ Khác.*HTX số Hai/),
+      );
     }
   });
 

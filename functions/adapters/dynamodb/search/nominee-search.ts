@@ -1,6 +1,7 @@
 import { findReviewingAllianceId } from "#functions/platform/pure/permissions.ts";
 import type { NominationStore } from "#functions/ports/nominations/nominations.ts";
 import { ListedNomination, type Nomination } from "#schemas/nominations/nomination.ts";
+import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
 import { keys } from "../keys.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
@@ -20,20 +21,16 @@ const maxCorrectedNames = 9;
 
 const unawardedLifetimeSeconds = 365 * 86_400;
 
-/** A proposal without an answer may still become an award. */
-const mayBeAwarded = ({ ending, grantorAnswer }: Nomination): boolean =>
-  ending === "decided" || (ending === "proposed" && (!grantorAnswer || grantorAnswer.award !== undefined));
-
 /** Undefined for a draft, also a discarded one. */
 export function toNomineeLookup(nomination: Nomination): Lookup | undefined {
   const { id, nominee, correctedName, allianceId, state, since, dossierVersion } = nomination;
   if (state === "draft" || (state === "closed" && dossierVersion === 0)) return undefined;
   const allianceIds = new Set([allianceId, findReviewingAllianceId(nomination) ?? allianceId]);
-  const names = [nominee.name, correctedName].filter((name) => name !== undefined);
+  const names = [nominee.name, correctedName, nomination.correction?.name].filter((name) => name !== undefined);
   const lookup: Lookup = { kind: "nominee", id, names, allianceId: [...allianceIds].join(" ") };
   if (state !== "closed") return lookup;
   const ttl = Math.ceil(Date.parse(since) / 1000) + unawardedLifetimeSeconds;
-  return { ...lookup, closedAt: since, ...(!mayBeAwarded(nomination) && { ttl }) };
+  return { ...lookup, closedAt: since, ...(awardStanding(nomination).state === "refused" && { ttl }) };
 }
 
 export function buildNomineeLookupWrites(before: Nomination | undefined, after: Nomination): TableWrite[] {

@@ -20,7 +20,7 @@ export function grantorAnswerMail(
   grantorAnswer: GrantorAnswer,
   answerId: string,
 ): Mail {
-  const outcome = formatProposalOutcome({ grantorAnswer }, "vi") ?? "";
+  const outcome = formatProposalOutcome({ ...context.nomination, grantorAnswer }, "vi") ?? "";
   const { grantedNext, notGrantedNext } = submissionFactMessages.vi;
   const subject = `${outcome}: ${context.nomination.nominee.name}`;
   return {
