@@ -36,6 +36,7 @@ import type { DataFormatStore } from "./migrations.ts";
 import type { NominationStore, PeopleListStore } from "./nominations/nominations.ts";
 import type { SignedCopyChecker, SubmissionStore } from "./nominations/submissions.ts";
 import type { LastCheckStore, OperationStore, OwnAllianceStore, VotingKeyProbe } from "./operation.ts";
+import type { AwardRegister } from "./registry/award-register.ts";
 import type { EarlierAwardStore } from "./registry/earlier-awards.ts";
 import type { PersonalDataStore } from "./registry/personal-data.ts";
 import type { ImportedAwardStore, Registry, RegistryImporter } from "./registry/registry.ts";
@@ -84,6 +85,7 @@ export type Deps = {
   readonly drawCode: (url: string) => QrCodeShape;
   readonly drawMinutes: PdfRenderer<MinutesDocument>;
   readonly drawSubmission: PdfRenderer<SubmissionDocument>;
+  readonly awardRegister: AwardRegister;
   readonly earlierAwards: EarlierAwardStore;
   readonly executions: WorkflowClient;
   readonly files: DossierFileStore;

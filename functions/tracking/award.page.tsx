@@ -12,18 +12,22 @@ import { printedNominee } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import type { NominationView } from "./status.rules.ts";
 
-type Props = NominationView & { readonly award: NonNullable<NominationView["award"]> };
+type Props = NominationView & {
+  readonly award: NonNullable<NominationView["award"]>;
+  /** What staff read instead of congratulations. */
+  readonly summary?: { readonly caption: string; readonly lead: string } | undefined;
+};
 
-export const AwardCeremony = ({ nomination, award }: Props) => {
+export const AwardCeremony = ({ nomination, award, summary }: Props) => {
   const { language } = usePageContext();
   const messages = issuedMessages[language];
   const { number, date, verifyUrl } = award.certificate;
   return (
     <>
       <Ceremony
-        caption={messages.congratulations}
+        caption={summary?.caption ?? messages.congratulations}
         title={printedNominee(nomination).name}
-        lead={messages.awarded(getAward(nomination.award).name[language])}
+        lead={summary?.lead ?? messages.awarded(getAward(nomination.award).name[language])}
         facts={[
           { label: messages.number, value: formatDecisionNumber(number) },
           { label: messages.date, value: formatShortDate(date) },
@@ -38,7 +42,7 @@ export const AwardCeremony = ({ nomination, award }: Props) => {
             {messages.downloadOwnCertificates}
           </ButtonLink>
         )}
-        {nomination.decisionId !== undefined && (
+        {!summary && nomination.decisionId !== undefined && (
           <ButtonLink href={routes.decisionAwardeesSheet(nomination.decisionId)} kind="secondary" download>
             {awardeeMessages[language].download}
           </ButtonLink>

@@ -60,8 +60,8 @@ export async function showDossier(
     loadDossierConcerns(deps, stored),
   ]);
   const writer = !isOfficer && findWriterSeat(viewer, nomination) !== undefined;
-  const ownAwardees = (decision?.awardees ?? []).filter(({ nominee, province }) =>
-    isOfficer ? nominee.organisationId === stored.nominee.organisationId : !desk && province === stored.province,
+  const ownAwardees = (decision?.awardees ?? []).filter(
+    ({ nominee }) => isOfficer && nominee.organisationId === stored.nominee.organisationId,
   );
   const view: NominationView = {
     ...status,
@@ -91,6 +91,7 @@ export async function showDossier(
     ...view,
     uploadStatus,
     concerns,
+    decision: state === "closed" ? decision : undefined,
   });
 }
 

@@ -1,3 +1,4 @@
+import { currentAwardeeLines } from "#functions/decisions/document/awardee-lines.rules.ts";
 import { ConcernNotice } from "#functions/nominations/concerns/concerns.page.tsx";
 import { ResolveDuplicateLink } from "#functions/nominations/concerns/duplicate-link.page.tsx";
 import { filesOfVersion } from "#functions/nominations/documents/file-order.rules.ts";
@@ -19,13 +20,17 @@ import { usePageContext } from "#functions/platform/components/use-page-context.
 import { AlreadyRemindedNotice } from "#functions/work/stalls/reminded.page.tsx";
 import { shortAwardName } from "#schemas/catalogue/awards.ts";
 import { slots } from "#schemas/catalogue/documents/slots.ts";
+import type { Decision } from "#schemas/decision.ts";
 import type { DossierVersion } from "#schemas/files/dossier.ts";
 import type { Concern } from "#schemas/nominations/concern.ts";
+import { awardsPath } from "#schemas/routes/awards-path.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
 import { onHoldSince } from "#schemas/rules/blocks.rules.ts";
 import { printedNominee } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { formatDateTime, toLocalDate, formatLongDate } from "#schemas/values/dates.ts";
+import { AwardActions } from "./award-actions.page.tsx";
+import { registerMessages } from "./award-register/register.messages.ts";
 import { AwardCeremony } from "./award.page.tsx";
 import { NextCorrectionButton, DossierTasksFold } from "./dossier-tasks.page.tsx";
 import { DocumentsCard, NominationFacts } from "./nomination-facts.page.tsx";
@@ -39,6 +44,8 @@ import { FactConfirmationSection } from "./written-facts.page.tsx";
 type Props = NominationView & {
   readonly uploadStatus: UploadStatus | undefined;
   readonly concerns: readonly Concern[];
+  /** The decision that granted the award. */
+  readonly decision?: Decision | undefined;
 };
 
 /** Renders a nomination's page: its status, next action and track, then its content and history. */
@@ -48,6 +55,8 @@ export const ShowNominationPage = (view: Props) => {
   const messages = nominationMessages[language];
   const isReturned = nomination.state === "returned";
   const hasTasks = is.owner && !view.ownerEnded && isReturned;
+  if (view.decision && (is.desk || !is.owner || is.writer))
+    return <StaffAwardPage {...view} decision={view.decision} />;
   return (
     <Layout title={printedNominee(nomination).name} width="board">
       <ActionNotice {...view} />
@@ -110,6 +119,53 @@ export const ShowNominationPage = (view: Props) => {
           </a>
         </p>
       )}
+    </Layout>
+  );
+};
+
+/** Staff open a decided dossier to learn what stands, so the award comes first and the dossier is folded. */
+const StaffAwardPage = (view: Props & { readonly decision: Decision }) => {
+  const { language } = usePageContext();
+  const { nomination, decision, season, owner, is, award, amended } = view;
+  const messages = registerMessages[language];
+  const { state, name, award: code } = awardStanding(nomination);
+  const { line } = currentAwardeeLines(decision, [owner]).find((one) => one.nominationId === nomination.id) ?? {};
+  const summary = {
+    caption:
+      state === "revoked" ? messages.states.revoked : amended.length > 0 ? messages.amended : messages.states.held,
+    lead: [shortAwardName(code)[language], line?.kind, line?.place].filter(Boolean).join(" · "),
+  };
+  return (
+    <Layout title={name} width="board">
+      <ActionNotice {...view} />
+      {award ? <AwardCeremony {...view} award={award} summary={summary} /> : <PageHead title={name} {...summary} />}
+      {(!award || amended.length > 0) && <StatusSummary {...view} />}
+      <div class="dossier">
+        <div>
+          {is.desk && state === "held" && <AwardActions decision={decision} nominationId={nomination.id} />}
+          <ConcernNotice concerns={view.concerns} />
+          <div class="card">
+            <Fold title={messages.dossier} result={withReference(season.name, nomination, language)}>
+              <DossierTrack {...view} />
+              <SummaryCard
+                merit={nomination.merit}
+                scores={nomination.scoreSheet}
+                appraisedScore={nomination.appraisedScore}
+              />
+              <DocumentsCard {...view} />
+            </Fold>
+            <NominationFacts {...view} />
+            <QuestionsSection {...view} />
+            <SubmittedVersions {...view} />
+          </div>
+          <p>
+            <a href={awardsPath({ decision: decision.id })}>{messages.seeDecision}</a>
+          </p>
+        </div>
+        <div>
+          <HistoryCard {...view} />
+        </div>
+      </div>
     </Layout>
   );
 };

@@ -1,4 +1,3 @@
-import { awardeeMessages } from "#functions/decisions/awardees/awardees.messages.ts";
 import { isOpenPoint } from "#functions/nominations/dossier/checklist.rules.ts";
 import {
   amendmentMessages,
@@ -168,7 +167,7 @@ const InStage = (view: NominationView) => {
   );
 };
 
-const Closed = ({ nomination, amended, is }: NominationView) => {
+const Closed = ({ nomination, amended }: NominationView) => {
   const { language } = usePageContext();
   const messages = nominationMessages[language];
   const ending = nomination.ending ?? "lapsed";
@@ -208,10 +207,6 @@ const Closed = ({ nomination, amended, is }: NominationView) => {
           .
         </p>
       ))}
-      {/* The province's notice of the decision may lead here. */}
-      {revoked && is.reviewer && nomination.decisionId !== undefined && (
-        <a href={routes.decisionAwardeesSheet(nomination.decisionId)}>{awardeeMessages[language].download}</a>
-      )}
     </Notice>
   );
 };

@@ -102,7 +102,7 @@ export type NominationView = NominationStatus & {
     | {
         readonly certificate: CertificatesDocument;
         readonly code: QrCodeShape;
-        /** The decision honours others of the viewer's unit or province. */
+        /** The decision honours others of the officer's unit. */
         readonly hasOthers: boolean;
       }
     | undefined;

@@ -217,6 +217,10 @@ export const PastAward = z.object({
   revokedBy: z.string().optional(),
   /** Written by a decision issued in this system, so data files cannot change it. */
   decidedHere: z.boolean().optional(),
+  /** Of a row that is `decidedHere`. `province` is that of the alliance which appraised the dossier. */
+  dossier: z
+    .object({ id: Id, kind: z.enum(["collective", "individual"]), province: NonEmptyString, decisionId: Id })
+    .optional(),
   /** Set if the nominee already had a row for this award and year. Its key then includes its citation. */
   isRepeat: z.literal(true).optional(),
   /** Set if it is a confirmed `EarlierAward`: it counts for eligibility, and is never public. */

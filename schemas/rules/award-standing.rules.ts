@@ -2,7 +2,8 @@ import type { AwardCode } from "../catalogue/awards.ts";
 import type { EarlierAward } from "../earlier-awards/earlier-award.ts";
 import type { Nomination } from "../nominations/nomination.ts";
 import type { LocalDate } from "../primitives.ts";
-import type { PastAward } from "../registry/registry.ts";
+import { type ListedEntry, nationalProvince } from "../registry/register-row.ts";
+import type { Organisation, PastAward } from "../registry/registry.ts";
 import { proposedAward } from "./registry/cluster.rules.ts";
 
 /** The paper that granted or refused an award. A registry file's citation is all in `number`. */
@@ -77,8 +78,12 @@ function dossierAwardState(dossier: StandingFields): DossierAwardState {
 export const isListedEntry = ({ state, source }: Pick<EarlierAward, "source" | "state">): boolean =>
   state === "confirmed" || (state === "waiting" && source !== undefined);
 
+/** The province under which the register lists a unit's awards. */
+export const getRegisterProvince = (unit: Pick<Organisation, "kind" | "province"> | undefined): string =>
+  !unit || unit.kind === "unit" || unit.kind === "national-alliance" ? nationalProvince : unit.province;
+
 /** The same answer for an award's row under its unit. An entry must pass `isListedEntry`. */
-export function awardRowStanding(row: EarlierAward | PastAward): AwardStanding<RowAwardState, string> {
+export function awardRowStanding(row: ListedEntry | PastAward): AwardStanding<RowAwardState, string> {
   const { nominee, award } = row;
   if ("issuer" in row) {
     const { state, number, date, issuer } = row;
@@ -98,7 +103,7 @@ export function awardRowStanding(row: EarlierAward | PastAward): AwardStanding<R
 }
 
 /** Reads what `buildPastAward` writes, such as `12/QĐ-LMHTXVN, 2022-10-03`. */
-function parseCitation(citation: string): AwardPaper {
+export function parseCitation(citation: string): AwardPaper {
   const [, number, date] = /^(.+), (\d{4}-\d{2}-\d{2})$/u.exec(citation) ?? [];
   return number === undefined || date === undefined ? { number: citation } : { number, date };
 }

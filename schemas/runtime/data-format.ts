@@ -62,6 +62,7 @@ export const migrations = [
   { name: "count-open-nominations", to: 7, scope: "table" },
   { name: "retain-people-lists", to: 7, scope: "table" },
   { name: "upgrade-dossiers", to: 8, scope: "table" },
+  { name: "list-awards", to: 10, scope: "table" },
 ] as const;
 
 type Migration = (typeof migrations)[number];

@@ -221,6 +221,8 @@ export const productPages = (stage: BrowserSeason): readonly ProductPage[] => {
     { name: "session-announced", path: `/sessions/${sessions.announced}`, as: desk },
     { name: "desk", path: "/desk", as: desk },
     { name: "search", path: "/search?q=nam+yang", as: desk },
+    { name: "awards", path: "/awards?year=2022", as: desk },
+    { name: "awards-of-unit", path: "/awards?unit=lien-minh-htx-dak-nong", as: desk },
     { name: "search-unknown", path: "/search?q=22-9999", as: desk },
     { name: "desk-remind", path: "/desk/remind?said=reminded", as: desk },
     { name: "desk-season", path: "/desk/season", as: desk },

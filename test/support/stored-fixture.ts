@@ -7,6 +7,7 @@ import {
   encryptPendingBallot,
 } from "#functions/adapters/crypto/encrypt-ballot.ts";
 import { transcriptionEncryptor } from "#functions/adapters/crypto/encrypt-transcription.ts";
+import { dynamoAwardRegister } from "#functions/adapters/dynamodb/awards/dynamo-award-register.ts";
 import { dynamoEarlierAwards } from "#functions/adapters/dynamodb/awards/dynamo-earlier-awards.ts";
 import { dynamoImportedAwards } from "#functions/adapters/dynamodb/awards/dynamo-imported-awards.ts";
 import { openBallotTable } from "#functions/adapters/dynamodb/ballots/ballot-table.ts";
@@ -199,6 +200,7 @@ export const realStores = (clock: Clock) => {
     sessions: dynamoSessions(table),
     decisions: dynamoDecisions(table, clock),
     mailRecords: dynamoMailRecords(table),
+    awardRegister: dynamoAwardRegister(table),
     earlierAwards: dynamoEarlierAwards(table, clock),
     lastCheck: dynamoLastCheck(ballots),
     operation: dynamoOperation(table, "test"),

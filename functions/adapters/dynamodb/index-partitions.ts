@@ -1,5 +1,6 @@
 import type { CampaignYearKey } from "#schemas/registry/pledge.ts";
 import type { Seat } from "#schemas/registry/registry.ts";
+import { stripTitles, toSearchWords } from "#schemas/values/normalise-text.ts";
 import { scoped, sha256Hex } from "./keys.ts";
 
 /**
@@ -48,6 +49,11 @@ export const indexPartitions = {
     `QUEUE#${seasonId}#${stage}${clusterId === undefined ? "" : `#${clusterId}`}`,
   /** The national nominations that wait for their units. */
   queueOfReturned: () => "RETURNED",
+  /** The register's past awards and entries, by the year that they are for. */
+  holderOfAwards: (year: number) => `REGISTER#${year}`,
+  holderOfEntries: (year: number) => `ENTRIES#${year}`,
+  /** The entries and imported awards of a whole name, folded as the search does. */
+  dueOfAwardee: (name: string) => `AWARDEE#${sha256Hex(toSearchWords(stripTitles(name)).join("")).slice(0, 32)}`,
   /** The drafts that a person is writing on behalf of cooperatives. */
   holderOfDrafts: (personId: string) => `WRITER#${personId}`,
   /** Bounced emails, the desk's notices and unanswered objections. */

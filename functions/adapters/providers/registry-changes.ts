@@ -1,4 +1,5 @@
 import { provide } from "#functions/platform/inject.ts";
+import { dynamoAwardRegister } from "../dynamodb/awards/dynamo-award-register.ts";
 import { dynamoEarlierAwards } from "../dynamodb/awards/dynamo-earlier-awards.ts";
 import { dynamoImportedAwards } from "../dynamodb/awards/dynamo-imported-awards.ts";
 import { dynamoRegistrySheets } from "../dynamodb/registry/dynamo-registry-sheets.ts";
@@ -14,6 +15,8 @@ export const importedAwards = provide("importedAwards", () =>
 export const registrySheets = provide("registrySheets", () => dynamoRegistrySheets(workTable(), systemClock));
 
 export const seatChanges = provide("seatChanges", () => dynamoSeatChanges(workTable()));
+
+export const awardRegister = provide("awardRegister", () => dynamoAwardRegister(workTable()));
 
 export const earlierAwards = provide("earlierAwards", () => dynamoEarlierAwards(workTable(), systemClock));
 

@@ -1,5 +1,6 @@
 import { Button } from "#functions/platform/components/forms/button.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
+import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { Form, FormField, FormFields, FormProblems } from "#functions/platform/forms/form.page.tsx";
 import type { FormState } from "#functions/platform/forms/form.rules.ts";
@@ -20,20 +21,29 @@ export type AmendView = AmendFormSpec & {
   readonly formId: string;
 };
 
+const getFormPath = ({ decisionId, act, only }: AmendView): string =>
+  routes.decisionAmendment(decisionId, act) + (only ? `?nomination=${only.nominationId}` : "");
+
 /** Renders the form for correcting, changing or revoking an issued decision. */
 export const AmendDecisionPage = (view: AmendView) => {
   const { language } = usePageContext();
-  const { act, decisionId, number, subject, form, formId } = view;
+  const { act, decisionId, number, subject, form, formId, only } = view;
   const messages = amendMessages[language];
   const title = messages.titles[act](number);
   return (
     <Layout title={title}>
       <FormProblems form={form} />
       <PageHead title={title} caption={subject} lead={messages.leads[act]} />
-      <Form form={form} action={routes.decisionAmendment(decisionId, act)}>
+      {only && (
+        <Notice kind="info" title={only.line.name}>
+          <p>{[only.line.kind, only.line.place].filter(Boolean).join(", ")}</p>
+          <p>{messages.one.revoke.hint}</p>
+        </Notice>
+      )}
+      <Form form={form} action={getFormPath(view)}>
         <input type="hidden" name="decision" value={formId} />
         {act === "revoke" ? (
-          <FormField form={form} name="scope" more={{ named: <FormField form={form} name="who" /> }} />
+          !only && <FormField form={form} name="scope" more={{ named: <FormField form={form} name="who" /> }} />
         ) : (
           <ChangeRows {...view} />
         )}
@@ -42,15 +52,24 @@ export const AmendDecisionPage = (view: AmendView) => {
           <Button name="action" value="preview">
             {messages.preview}
           </Button>
-          <a href={routes.decision(decisionId)}>{messages.back}</a>
+          {only ? (
+            <a href={routes.nomination(only.nominationId)}>{messages.one.back}</a>
+          ) : (
+            <a href={routes.decision(decisionId)}>{messages.back}</a>
+          )}
         </div>
       </Form>
+      {only && (
+        <p>
+          <a href={routes.decisionAmendment(decisionId, act)}>{messages.one.several}</a>
+        </p>
+      )}
     </Layout>
   );
 };
 
 /** Renders one fieldset per change, and a button that adds another. */
-const ChangeRows = ({ rows, form }: AmendView) => {
+const ChangeRows = ({ rows, form, only }: AmendView) => {
   const { language } = usePageContext();
   const messages = amendMessages[language];
   return (
@@ -58,7 +77,7 @@ const ChangeRows = ({ rows, form }: AmendView) => {
       {rows.map((index) => (
         <fieldset class="field">
           <legend>{messages.change(index + 1)}</legend>
-          <FormFields form={form} names={[`nominee-${index}`, `part-${index}`, `to-${index}`]} />
+          <FormFields form={form} names={[...(only ? [] : [`nominee-${index}`]), `part-${index}`, `to-${index}`]} />
         </fieldset>
       ))}
       <p>
@@ -75,13 +94,13 @@ const ChangeRows = ({ rows, form }: AmendView) => {
  */
 export const AmendPreviewPage = (view: AmendView & { readonly paper: DecisionDocument }) => {
   const { language } = usePageContext();
-  const { act, decisionId, number, form, formId, paper } = view;
+  const { act, number, form, formId, paper } = view;
   const messages = amendMessages[language];
   return (
     <Layout title={messages.previewTitle}>
       <PageHead title={messages.previewTitle} caption={messages.titles[act](number)} lead={messages.previewLead} />
       <DecisionText paper={paper} />
-      <Form form={form} class="confirm" action={routes.decisionAmendment(decisionId, act)}>
+      <Form form={form} class="confirm" action={getFormPath(view)}>
         <h2>{messages.sendTitle}</h2>
         <p>{messages.consequence}</p>
         <input type="hidden" name="decision" value={formId} />

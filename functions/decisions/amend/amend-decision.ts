@@ -9,7 +9,7 @@ import type { PageContext } from "#functions/platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { amendingProvisions } from "#schemas/catalogue/amending-provisions.ts";
-import type { Decision } from "#schemas/decision.ts";
+import type { Awardee, Decision } from "#schemas/decision.ts";
 import type { DecisionDocument } from "#schemas/documents/document.ts";
 import { AmendingAct } from "#schemas/nominations/nomination.ts";
 import { Id, type LocalDate } from "#schemas/primitives.ts";
@@ -25,14 +25,17 @@ import { decisionDetailMessages } from "../record/decision.messages.ts";
 import { loadDecision } from "../record/find-decision.ts";
 import { signingSeat } from "../sign/signature-work.rules.ts";
 import { AmendDecisionPage, AmendPreviewPage, type AmendView } from "./amend-decision.page.tsx";
-import { fillAmendForm, listRows, parseAmendForm } from "./amend-form.rules.ts";
+import { fillAmendForm, listRows, parseAmendForm, withOneAwardee } from "./amend-form.rules.ts";
 import { amendMessages } from "./amend.messages.ts";
 import { correctName } from "./correct-name.ts";
 import { editMerit } from "./edit-merit.ts";
 import { respellAwardees } from "./respell-awardees.ts";
 import { buildAmendment, isRepeatOf, startAmendment } from "./start-amendment.ts";
 
-type AmendRequest = Pick<AuthorisedRequest<{ id: string; act: string }>, "pageContext" | "params" | "method" | "form">;
+type AmendRequest = Pick<
+  AuthorisedRequest<{ id: string; act: string }>,
+  "pageContext" | "params" | "method" | "form" | "query"
+>;
 
 const dependencies = [
   providers.clock,
@@ -52,21 +55,29 @@ const dependencies = [
  */
 export async function amendDecision(
   deps: DepsFrom<typeof dependencies>,
-  { pageContext, params, method, form }: AmendRequest,
+  { pageContext, params, method, form: posted, query }: AmendRequest,
 ): Promise<Reply> {
   const decision = await loadDecision(deps, params.id);
   const act = AmendingAct.safeParse(params.act);
   if (!act.success) throw new NotFound("The URL does not name a valid kind of amendment");
   const decisionPath = routes.decision(decision.id);
+  const onlyId = query.get("nomination") ?? undefined;
+  const isOnly = ({ nominationId }: Awardee) => nominationId === onlyId;
+  if (onlyId !== undefined && !decision.awardees.some(isOnly))
+    throw new NotFound(`The URL names no awardee of decision ${decision.id}`);
+  const form = onlyId === undefined ? posted : withOneAwardee(posted, onlyId);
+  const isBlocked =
+    findAmendmentBlocker(decision) !== undefined || (onlyId !== undefined && !unrevokedAwardees(decision).some(isOnly));
+  const subject = { decision, act: act.data, onlyId };
   if (method === "GET") {
-    if (findAmendmentBlocker(decision) !== undefined) return seeOther(decisionPath);
-    const view = await loadAmendView(deps, pageContext, decision, act.data, form, deps.random.id("d"));
+    if (isBlocked) return seeOther(onlyId === undefined ? decisionPath : routes.nomination(onlyId));
+    const view = await loadAmendView(deps, pageContext, subject, form, deps.random.id("d"));
     return htmlReply(pageContext, AmendDecisionPage, view);
   }
   const formId = Id.safeParse(form.get("decision"));
   if (!formId.success || !formId.data.startsWith("d-"))
     throw new InvalidInput('Form field "decision" is not a valid decision id');
-  const view = await loadAmendView(deps, pageContext, decision, act.data, form, formId.data);
+  const view = await loadAmendView(deps, pageContext, subject, form, formId.data);
   const refuse = () => {
     const { language } = pageContext;
     const lead = decisionDetailMessages[language].notices.changed.title;
@@ -79,7 +90,7 @@ export async function amendDecision(
   const drafted = seeOther(`${routes.decision(formId.data)}?said=drafted`);
   const saved = action === "send" ? await deps.decisions.find(formId.data) : undefined;
   if (saved) return amendment && isRepeatOf(saved, amendment) ? drafted : refuse();
-  if (findAmendmentBlocker(decision) !== undefined) return refuse();
+  if (isBlocked) return refuse();
   if (action === "more" || action === "edit") return htmlReply(pageContext, AmendDecisionPage, view);
   if (!amendment) return htmlReply(pageContext, AmendDecisionPage, { ...view, form: parsed.form }, 422);
   if (action === "preview") {
@@ -97,18 +108,21 @@ export async function amendDecision(
 const loadAmendView = async (
   { registry, clock: { now } }: Pick<Deps, "clock" | "registry">,
   pageContext: PageContext,
-  decision: Decision,
-  act: AmendingAct,
+  { decision, act, onlyId }: { decision: Decision; act: AmendingAct; onlyId: Id | undefined },
   form: URLSearchParams,
   formId: string,
 ): Promise<AmendView> => {
-  const ids = decision.awardees.map(({ nominee }) => nominee.organisationId);
+  const ids = decision.awardees
+    .filter(({ nominationId }) => onlyId === undefined || nominationId === onlyId)
+    .map(({ nominee }) => nominee.organisationId);
   const season = await registry.findSeason(decision.seasonId);
   if (!season) throw new NotFound(`Season ${decision.seasonId} was not found`);
+  const lines = currentAwardeeLines(decision, await registry.findOrganisations(ids));
   const spec = {
     language: pageContext.language,
     act,
-    lines: currentAwardeeLines(decision, await registry.findOrganisations(ids)),
+    lines,
+    only: lines.find(({ nominationId }) => nominationId === onlyId),
     count: formatAwardeeCount(unrevokedAwardees(decision), pageContext.language),
     provision: findProvisionCitation(act, toLocalDate(now())) ?? "",
     rows: listRows(form),

@@ -18,6 +18,8 @@ export type AmendFormSpec = {
   readonly provision: string;
   /** The indexes of the change rows. */
   readonly rows: readonly number[];
+  /** Set if the form was opened from this awardee's dossier, and concerns nobody else. */
+  readonly only?: CurrentAwardeeLine | undefined;
 };
 
 type Change = Omit<AwardeeLineChange, "from">;
@@ -39,6 +41,17 @@ export const listRows = (input: URLSearchParams): readonly number[] => {
   const last = all.findLast((index) => input.has(`to-${index}`)) ?? 0;
   return all.slice(0, last + (input.get("action") === "more" ? 2 : 1));
 };
+
+/** Replaces whomever a posted form names by one awardee. A further row that was left empty stays so. */
+export function withOneAwardee(posted: URLSearchParams, nominationId: Id): URLSearchParams {
+  const input = new URLSearchParams(posted);
+  input.set("scope", "named");
+  input.set("who", nominationId);
+  for (const index of listRows(posted))
+    if (index === 0 || input.get(`to-${index}`)?.trim()) input.set(`nominee-${index}`, nominationId);
+    else input.delete(`nominee-${index}`);
+  return input;
+}
 
 /** Revoked awardees cannot be selected. */
 const activeLines = ({ lines }: AmendFormSpec) => lines.filter(({ revokedBy }) => revokedBy === undefined);
@@ -166,7 +179,7 @@ const checkChanges = (spec: AmendFormSpec, changes: readonly Change[]): Record<s
       if (!line) return [[`nominee-${index}`, errors.nominee]];
       const earlier = changes.slice(0, index);
       if (earlier.some((other) => other.nominationId === nominationId && other.part === part))
-        return [[`nominee-${index}`, errors.twice]];
+        return [[`${spec.only ? "part" : "nominee"}-${index}`, errors.twice]];
       if (to === "") return [[`to-${index}`, errors.to]];
       return line[part] === to ? [[`to-${index}`, errors.same]] : [];
     }),

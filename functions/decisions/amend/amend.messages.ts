@@ -16,6 +16,14 @@ export const amendMessages = defineMessages({
       revoke:
         "Hệ thống soạn một quyết định hủy bỏ khen thưởng, thu hồi hiện vật và tiền thưởng để Chủ tịch ký. Khi đã ký, khen thưởng bị thu hồi không còn được tính.",
     },
+    one: {
+      title: "Sửa khen thưởng này",
+      correct: { title: "Đính chính", hint: "Quyết định ghi sai tên, chức vụ hoặc đơn vị." },
+      revoke: { title: "Thu hồi khen thưởng", hint: "Các đối tượng khác trong quyết định giữ nguyên." },
+      consequence: "Mỗi lần sửa là một quyết định mới do Chủ tịch ký.",
+      back: "Quay lại hồ sơ",
+      several: "Làm cho nhiều đối tượng của quyết định này",
+    },
     change: (number: number) => `Chỗ cần sửa ${number}`,
     nominee: "Đối tượng",
     part: "Phần cần sửa",
@@ -75,6 +83,14 @@ export const amendMessages = defineMessages({
         "Use this for details that were correct at signing but have since changed. The system drafts a decision for the chairman to sign.",
       revoke:
         "The system drafts a decision that revokes awards, for the chairman to sign. Once it is signed, the revoked awards no longer count.",
+    },
+    one: {
+      title: "Change this award",
+      correct: { title: "Correct", hint: "The decision has a wrong name, position or unit." },
+      revoke: { title: "Revoke the award", hint: "The decision’s other awardees keep theirs." },
+      consequence: "Each change is a new decision that the chairman signs.",
+      back: "Back to the dossier",
+      several: "Do this for several awardees of the decision",
     },
     change: (number: number) => `Change ${number}`,
     nominee: "Nominee",

@@ -2,7 +2,7 @@ import { formatAwardeeCount } from "#functions/nominations/letters/grant.rules.t
 import { abridgeList, abridgeNames } from "#functions/platform/messages/long-list.messages.ts";
 import type { Awardee } from "#schemas/decision.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
-import { routes } from "#schemas/routes/routes.ts";
+import { awardsPath } from "#schemas/routes/awards-path.ts";
 import { printedName } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { buildDecisionEmail, decisionEmailLabel, type DecisionMailFacts, paragraph } from "../record/decision.mails.ts";
@@ -25,9 +25,7 @@ export function buildProvinceNotice(facts: NoticeFacts, publicUrl: string): Mail
   const { decision, season, to, number, awardees, allianceId } = facts;
   const grant = `${formatAwardeeCount(awardees)} được tặng ${decisionEmailLabel(decision)}`;
   const id = `province-awarded-${decision.id}-${to.id}-${allianceId}`.slice(0, 120);
-  // A direct download would leave a signed-out reviewer on the sign-in form, and the decision's page is for the desk
-  // only. Each awardee's page offers the province's list.
-  const path = awardees[0] ? routes.nomination(awardees[0].nominationId) : routes.home();
+  const path = awardsPath({ decision: decision.id });
   return {
     ...buildDecisionEmail("province-awarded", id, facts, `Quyết định số ${number}: ${grant}`, [
       paragraph(`Theo Quyết định số ${number} (${season.name}), địa phương của ông/bà có ${grant}. Xin chúc mừng!`),

@@ -5,7 +5,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { Amendment, Awardee } from "#schemas/decision.ts";
 import { findCorrection, listCorrectedNames } from "#schemas/rules/decisions/corrected-names.rules.ts";
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
-import { type NumberedDecision, buildPastAward } from "#schemas/rules/decisions/issued-award.rules.ts";
+import { type NumberedDecision, buildDecidedRow } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { buildAmendmentEntry } from "../archive/legal-status.rules.ts";
 import { awardAmendedEmail } from "../record/amendment.mails.ts";
 import { recordDecisionEvent } from "../record/listed-nominations.ts";
@@ -21,7 +21,7 @@ export async function publishAmendment(
   amends: Amendment,
 ): Promise<void> {
   const original = await markOriginalAsAmended(deps, decision, amends);
-  await deps.registry.recordAwards(decision.awardees.map((awardee) => buildPastAward(original, awardee)));
+  await deps.registry.recordAwards(decision.awardees.map((awardee) => buildDecidedRow(original, awardee)));
   await mapInBatches(decision.awardees, (awardee) => recordAndNotify(deps, decision, amends, original, awardee));
   const renamedIds = amends.changes.filter(({ part }) => part === "name").map(({ nominationId }) => nominationId);
   await mapInBatches(await deps.nominations.findMany(renamedIds), (nomination) =>

@@ -9,7 +9,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Awardee, Decision } from "#schemas/decision.ts";
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
-import { type NumberedDecision, buildPastAward } from "#schemas/rules/decisions/issued-award.rules.ts";
+import { type NumberedDecision, buildDecidedRow } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { PublishDecisionInput, PublishDecisionOutput } from "#schemas/runtime/steps.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { decisionNotIssuedEmail, decisionPublishedEmail } from "../record/decision.mails.ts";
@@ -75,7 +75,7 @@ const applyToNominations = async (
   deps: Pick<Deps, "clock" | "executions" | "nominations" | "registry">,
   decision: NumberedDecision,
 ): Promise<void> => {
-  await deps.registry.recordAwards(decision.awardees.map((awardee) => buildPastAward(decision, awardee)));
+  await deps.registry.recordAwards(decision.awardees.map((awardee) => buildDecidedRow(decision, awardee)));
   const outcomes = await mapInBatches(decision.awardees, (awardee) => applyToNomination(deps, decision, awardee));
   const pendingCount = outcomes.filter((outcome) => outcome === "not there yet").length;
   if (pendingCount > 0) throw new Unavailable(`${pendingCount} nominations have not reached the decision yet`);

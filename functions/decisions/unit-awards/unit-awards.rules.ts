@@ -1,4 +1,5 @@
 import type { PastAward } from "#schemas/registry/registry.ts";
+import { parseCitation } from "#schemas/rules/award-standing.rules.ts";
 import { verifyPathForCitation } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { formatOfficialDate } from "#schemas/values/dates.ts";
 
@@ -13,8 +14,8 @@ export const describeAwardDecision = ({
   readonly cited: string;
   readonly path?: string;
 } => {
-  const [, number, day] = /^(.+), (\d{4}-\d{2}-\d{2})$/u.exec(citation) ?? [];
-  if (number === undefined || day === undefined) return { cited: citation };
+  const { number, date: day } = parseCitation(citation);
+  if (day === undefined) return { cited: citation };
   const cited = `${number}, ${formatOfficialDate(day)}`;
   return decidedHere === true ? { cited, path: verifyPathForCitation(number, day) } : { cited };
 };

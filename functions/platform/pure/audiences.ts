@@ -17,6 +17,7 @@ export const audiences = {
   reviewers: { roles: ["reviewer"] },
   officers: { roles: ["officer"] },
   reportReaders: { roles: [...deskRoles, "council-chair", "chairman"] },
+  registerReaders: { roles: [...deskRoles, "reviewer", "council-chair", "chairman"] },
   copyConfirmers: { roles: [...deskRoles, "council-chair", "chairman"] },
   provinceManagers: { roles: [...deskRoles, "reviewer"] },
   /** The chairman and the council's chair may only propose an administrator. */

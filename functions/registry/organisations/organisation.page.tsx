@@ -10,10 +10,12 @@ import { PageLinks } from "#functions/platform/components/page-links.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { FormField, FormFields, FormProblems } from "#functions/platform/forms/form.page.tsx";
 import type { FormState } from "#functions/platform/forms/form.rules.ts";
+import { linkMessages } from "#functions/platform/messages/links.messages.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { Organisation, PersonRole, SeatHolder } from "#schemas/registry/registry.ts";
+import { awardsPath } from "#schemas/routes/awards-path.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import type { DuplicateUnit } from "#schemas/rules/registry/duplicate-unit.rules.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
@@ -125,6 +127,9 @@ const RoleHoldersSection = ({ people, existing }: Props & { existing: Organisati
           </ButtonLink>
         )}
       </div>
+      <p>
+        <a href={awardsPath({ unit: existing.id })}>{linkMessages[language].unitRegister}</a>
+      </p>
       <EarlierAwardsLink unitId={existing.id} />
     </section>
   );

@@ -10,6 +10,7 @@ import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import { parseReferences } from "#schemas/nominations/reference.ts";
+import type { RegisterRow } from "#schemas/registry/register-row.ts";
 import type { Organisation, RoleName } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { organisationLineage } from "#schemas/rules/award-history.rules.ts";
@@ -18,12 +19,14 @@ import { successorsOn } from "#schemas/rules/registry/successors.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { toSearchWords } from "#schemas/values/normalise-text.ts";
 import { seatKey } from "#schemas/work/obligation.ts";
+import { listOpenProvinces, toRegisterLines } from "../award-register/register.rules.ts";
 import { findDecisions } from "./find-decisions.ts";
 import { findMatches } from "./find-matches.ts";
 import { mayNameProvince, type NameSearch, parseNameSearch, separateProvince } from "./search-text.rules.ts";
 import { type SearchResults, SearchPage } from "./search.page.tsx";
 
 const dependencies = [
+  providers.awardRegister,
   providers.clock,
   providers.decisions,
   providers.mailRecords,
@@ -98,9 +101,9 @@ export async function searchDossiers(
 async function findNarrowedSearch(
   { registry }: SearchDeps,
   text: string,
-  { people, nominees }: SearchResults,
+  { people, nominees, awards = [] }: SearchResults,
 ): Promise<string | undefined> {
-  if (people.length + nominees.length > 0 || mayNameProvince(text)) return undefined;
+  if (people.length + nominees.length + awards.length > 0 || mayNameProvince(text)) return undefined;
   const provinces = (await registry.listAlliances()).map(({ province }) => province);
   return separateProvince(text, provinces);
 }
@@ -108,10 +111,12 @@ async function findNarrowedSearch(
 async function searchNames(deps: SearchDeps, viewer: Viewer, text: string): Promise<SearchResults> {
   const { nominations, taskSources } = deps;
   const isDesk = findDeskSeat(viewer) !== undefined;
-  const { search, allianceIds, provinces } = await loadSearchScope(deps, viewer, text);
-  const [{ units, holders, hasMore }, nominees] = await Promise.all([
+  const { search, allianceIds, provinces, openProvinces } = await loadSearchScope(deps, viewer, text);
+  const awardProvinces = provinces?.filter((one) => openProvinces?.includes(one) ?? true) ?? openProvinces;
+  const [{ units, holders, hasMore }, nominees, awards] = await Promise.all([
     findMatches(deps, viewer, search),
     nominations.searchByNominee(search.name, allianceIds),
+    deps.awardRegister.searchByName(search.name, awardProvinces),
   ]);
   // The holders of one seat share its queues.
   const allQueues = [...Map.groupBy(holders, ({ role }) => seatKey(role)).values()].flatMap(([first]) =>
@@ -129,10 +134,13 @@ async function searchNames(deps: SearchDeps, viewer: Viewer, text: string): Prom
   const others = nominees.items
     .filter(({ id }) => !listed.some((one) => one.id === id))
     .filter(({ province }) => provinces?.includes(province) ?? true);
+  // A grant has both a dossier and an entry.
+  const awardRows = awards.items.filter((row) => ![...listed, ...others].some((dossier) => isGrantOf(row, dossier)));
   // Together, so that their reads of seats and of people share two batches.
-  const [located, officers] = await Promise.all([
+  const [located, officers, awardUnits] = await Promise.all([
     locateDossiers(deps, viewer, [...listed, ...others]),
     Promise.all(units.map((unit) => loadOfficers(deps, unit))),
+    deps.registry.findOrganisations([...new Set(awardRows.map(({ organisationId }) => organisationId))]),
   ]);
   const pick = (list: readonly ListedNomination[]) =>
     list.flatMap(({ id }) => located.find(({ nomination }) => nomination.id === id) ?? []);
@@ -153,18 +161,28 @@ async function searchNames(deps: SearchDeps, viewer: Viewer, text: string): Prom
       dossiers: pick(held.filter((_, index) => queues[index]?.seat === role).flat()),
     })),
     nominees: pick(others),
+    awards: toRegisterLines(awardRows, awardUnits, openProvinces),
     hasMore:
       hasMore ||
       nominees.hasMore ||
+      awards.next !== undefined ||
       queues.length < allQueues.length ||
       held.some(({ length }) => length === maxLocatedPerList),
   };
 }
 
+const isGrantOf = (row: RegisterRow, { nominee, grantorAnswer }: ListedNomination): boolean =>
+  "issuer" in row &&
+  row.organisationId === nominee.organisationId &&
+  row.namesake === nominee.namesake &&
+  row.number === grantorAnswer?.number &&
+  row.date === grantorAnswer.date;
+
 type SearchScope = {
   readonly search: NameSearch;
   readonly allianceIds: readonly string[] | undefined;
   readonly provinces?: readonly string[];
+  readonly openProvinces: readonly string[] | undefined;
 };
 
 /**
@@ -186,7 +204,8 @@ async function loadSearchScope({ registry, clock }: SearchDeps, viewer: Viewer, 
     alliances.map(({ province }) => province),
   );
   const named = alliances.find(({ province }) => province === search.province);
-  if (!named) return { search, allianceIds: reviewed };
+  const openProvinces = listOpenProvinces(viewer, alliances);
+  if (!named) return { search, allianceIds: reviewed, openProvinces };
   const current = successorsOn(alliances, toLocalDate(clock.now())).get(named.id) ?? named;
   const lineage = organisationLineage(current.id, alliancesById);
   return {
@@ -194,6 +213,7 @@ async function loadSearchScope({ registry, clock }: SearchDeps, viewer: Viewer, 
     // The national Alliance's own units are in a province too.
     allianceIds: reviewed ?? [...lineage.map(({ id }) => id), nationalAllianceId],
     provinces: lineage.map(({ province }) => province),
+    openProvinces,
   };
 }
 

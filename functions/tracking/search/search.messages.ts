@@ -13,7 +13,7 @@ export const searchMessages = defineMessages({
       decision:
         "Không thấy quyết định nào của Liên minh Hợp tác xã Việt Nam mang số này. Với quyết định của tỉnh hoặc cơ quan khác, xin tìm theo tên đơn vị.",
     },
-    none: "Không thấy đơn vị, người hay hồ sơ nào có tên này. Xin thử vài chữ cuối của tên, ví dụ: Pô Kô.",
+    none: "Không thấy đơn vị, người hay hồ sơ nào có tên này. Xin thử vài chữ cuối của tên, ví dụ: Pô Kô. Khen thưởng không có hồ sơ chỉ tìm được bằng họ tên đầy đủ, hoặc trong sổ khen thưởng của đơn vị.",
     more: "Còn kết quả khác. Xin ghi tên đầy đủ hơn, hoặc tìm theo mã hồ sơ.",
     inRegistry: "Tìm tiếp trong danh bạ, cả những đơn vị chưa từng lập hồ sơ",
     decision: (number: string, year: number) => `Quyết định ${number} năm ${year}`,
@@ -37,7 +37,7 @@ export const searchMessages = defineMessages({
       decision:
         "No decision of the Vietnam Cooperative Alliance was found with this number. For a decision of a province or another body, search for the unit’s name.",
     },
-    none: "No unit, person or dossier has this name. Try the last words of the name, for example: Pô Kô.",
+    none: "No unit, person or dossier has this name. Try the last words of the name, for example: Pô Kô. An award without a dossier is found only by the whole name, or in its unit’s register.",
     more: "There are more results. Enter more of the name, or search for the reference.",
     inRegistry: "Search the whole registry, including units that never had a dossier",
     decision: (number, year) => `Decision ${number} of ${year}`,

@@ -3,12 +3,17 @@ import { type LocatedDossier, LocatedTable } from "#functions/nominations/list/l
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { PhoneLink } from "#functions/platform/components/phone-link.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import { linkMessages } from "#functions/platform/messages/links.messages.ts";
 import { findDeskSeat } from "#functions/platform/pure/permissions.ts";
 import { registryMessages } from "#functions/registry/registry.messages.ts";
 import type { DecisionNumber, Id, Instant, LocalDate } from "#schemas/primitives.ts";
 import type { Organisation, RoleName } from "#schemas/registry/registry.ts";
+import { awardsPath } from "#schemas/routes/awards-path.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatDecisionNumber, yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
+import { registerMessages } from "../award-register/register.messages.ts";
+import { RegisterTable } from "../award-register/register.page.tsx";
+import type { RegisterLine } from "../award-register/register.rules.ts";
 import { searchMessages } from "./search.messages.ts";
 
 type Contact = { readonly name: string; readonly phone: string | undefined };
@@ -39,6 +44,8 @@ export type SearchResults = {
     readonly dossiers: readonly LocatedDossier[];
   }[];
   readonly nominees: readonly LocatedDossier[];
+  /** The awards of that name that have no dossier. */
+  readonly awards?: readonly RegisterLine[];
   readonly hasMore: boolean;
 };
 
@@ -62,9 +69,10 @@ export const SearchPage = ({ text, now, problem, results }: Props) => {
 
 const Results = (props: SearchResults & Pick<Props, "now" | "text">) => {
   const { language, viewer } = usePageContext();
-  const { decisions = [], units, people, nominees, hasMore, text, now } = props;
+  const { decisions = [], units, people, nominees, awards = [], hasMore, text, now } = props;
+  const { withoutDossier, year: formatYear } = registerMessages[language];
   const messages = searchMessages[language];
-  const isEmpty = decisions.length + units.length + people.length + nominees.length === 0;
+  const isEmpty = decisions.length + units.length + people.length + nominees.length + awards.length === 0;
   return (
     <>
       {isEmpty && <p class="empty">{messages.none}</p>}
@@ -94,6 +102,12 @@ const Results = (props: SearchResults & Pick<Props, "now" | "text">) => {
             <LocatedTable caption={messages.nominees[group]} dossiers={dossiers} now={now} />
           </section>
         ),
+      )}
+      {awards.length > 0 && (
+        <section>
+          <h2>{withoutDossier}</h2>
+          <RegisterTable caption={withoutDossier} groups={Map.groupBy(awards, ({ year }) => formatYear(year))} />
+        </section>
       )}
       {hasMore && <p>{messages.more}</p>}
       {decisions.length === 0 && findDeskSeat(viewer) && (
@@ -153,6 +167,12 @@ const UnitSection = ({
           </a>
         </p>
       )}
+      <p>
+        <a href={awardsPath({ unit: unit.id })}>
+          {linkMessages[language].unitRegister}
+          <span class="hidden"> – {unit.name}</span>
+        </a>
+      </p>
     </section>
   );
 };

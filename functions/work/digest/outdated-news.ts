@@ -3,7 +3,7 @@ import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { canReadNomination, findDeskSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { maySeeSession } from "#functions/votes/session/session-body.rules.ts";
-import type { MailRecord } from "#schemas/messaging/mail.ts";
+import type { Mail, MailRecord } from "#schemas/messaging/mail.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { findButtonUrl } from "./held-notices.mails.ts";
 
@@ -18,16 +18,17 @@ export async function selectOutdatedNews(
   if (held.length === 0 || findDeskSeat(viewer)) return [];
   // A deputy is not in the registry, and never had a seat.
   if (viewer.seats.length === 0) return (await deps.registry.findPerson(viewer.person.id)) ? held : [];
-  const opens = await mapInBatches(held, ({ waiting }) =>
-    mayOpen(deps, viewer, (waiting && findButtonUrl(waiting, deps.publicUrl))?.slice(deps.publicUrl.length) ?? ""),
-  );
+  const opens = await mapInBatches(held, ({ waiting }) => mayOpen(deps, viewer, waiting));
   return held.filter((_, index) => !opens[index]);
 }
 
-async function mayOpen({ nominations, registry, taskSources }: NewsDeps, viewer: Viewer, path: string) {
+async function mayOpen({ nominations, publicUrl, registry, taskSources }: NewsDeps, viewer: Viewer, mail?: Mail) {
+  const path = (mail && findButtonUrl(mail, publicUrl))?.slice(publicUrl.length) ?? "";
   const id = path.slice(path.lastIndexOf("/") + 1);
-  if (path === routes.nomination(id)) {
-    const nomination = await nominations.find(id);
+  // A decision's view in the register opens for whoever may read one of the notice's dossiers.
+  const awardeeId = path.startsWith(`${routes.awards()}?`) ? mail?.result?.nominationIds[0] : undefined;
+  if (awardeeId !== undefined || path === routes.nomination(id)) {
+    const nomination = await nominations.find(awardeeId ?? id);
     return !nomination || canReadNomination(viewer, nomination);
   }
   if (path === routes.session(id)) {

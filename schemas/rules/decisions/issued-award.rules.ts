@@ -51,3 +51,12 @@ export const buildPastAward = (
     ...(revoked && { revokedBy: formatShortCitation(revoked) }),
   };
 };
+
+/** Builds the row that is stored, which also leads to its dossier. */
+export function buildDecidedRow(decision: NumberedDecision, awardee: Awardee): PastAward {
+  const { nominationId: id, nominee, province } = awardee;
+  return {
+    ...buildPastAward(decision, awardee),
+    dossier: { id, kind: nominee.kind, province, decisionId: decision.id },
+  };
+}

@@ -15,11 +15,11 @@ function keyOf({ records }: World, { seasonId, award, nominee }: Nomination) {
   return [period, award, nominee.organisationId, isUnit ? "" : nominee.name, nominee.namesake].join();
 }
 
-const isLive = ({ state, ending = "decided", amended, grantorAnswer, voidedGrantId }: Nomination) =>
+const isLive = ({ state, ending = "decided", amended, grantorAnswer, correction, voidedGrantId }: Nomination) =>
   state !== "draft" &&
   ["decided", "proposed"].includes(ending) &&
   amended?.act !== "revoke" &&
-  (!grantorAnswer || grantorAnswer.award !== undefined) &&
+  (!grantorAnswer || (correction ?? grantorAnswer).award !== undefined) &&
   voidedGrantId === undefined;
 
 /** Within an award's scope, a nominee has at most one dossier that is under way or awarded, under any of its names. */

@@ -15,6 +15,7 @@ import { checkOpenQuestions } from "./requests.ts";
 import { watchScores } from "./scores.ts";
 import { checkEndedSeats } from "./seats.ts";
 import { watchConfirmations } from "./second-person.ts";
+import { checkStandings } from "./standings.ts";
 import { checkUploads } from "./uploads.ts";
 
 /** The host writes its log a quarter of a second late. */
@@ -83,6 +84,7 @@ export function watchInvariants(world: World) {
         await verifyRecords(world, [...unverified, "seats"]);
         unverified.clear();
         await checkOpenQuestions(world);
+        checkStandings(world);
       }
       await checkDocuments(move === "roll-call" ? "all" : "new");
       checkErrors();
@@ -92,6 +94,7 @@ export function watchInvariants(world: World) {
         records.all(kind).map(({ id }) => id),
       );
       await verifyRecords(world, [...all, "seats", "decisions"]);
+      checkStandings(world);
       await checkDocuments("all");
       await sleep(logDelayMs);
       checkErrors();

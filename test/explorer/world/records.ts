@@ -27,6 +27,7 @@ export type Stored = {
   nomination: Nomination;
   opinion: WrittenOpinion;
   organisation: registry.Organisation;
+  pastAward: registry.PastAward;
   person: registry.Person;
   proposal: SeatProposal;
   role: registry.PersonRole;
@@ -52,6 +53,7 @@ const keyPatterns: Record<Kind, RegExp> = {
   opinion: / \S*OPINION#/,
   organisation: /^ORG#\S+ ORG$/,
   part: /^SESSION#\S+ SESSION#/,
+  pastAward: /^ORG#\S+ AWARD#/,
   person: /^PERSON#\S+ PERSON$/,
   proposal: /^SEAT-PROPOSAL#\S+ SEAT-PROPOSAL$/,
   role: /^SEAT#/,

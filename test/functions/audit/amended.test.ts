@@ -174,7 +174,7 @@ describe("verification of a decision amended twice", () => {
     const [signed, draft, ...others] = await season.findDifferences("01/2022");
     expect(signed).toMatch(/^what was amended: .*HTX Kẻ Khác.*HTX số Hai/);
     expect(draft).toMatch(/^02\/QĐ-LMHTXVN: SHA-256 of the draft: /);
-    expect(others).toEqual([]);
+    expect(others).toEqual([expect.stringContaining("corrected name and award")]);
   });
 
   it("still shows the revocation on the public page after it is deleted from every table", async () => {

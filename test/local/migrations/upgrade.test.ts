@@ -168,6 +168,22 @@ function itOpensWhole(upgraded: Upgraded, seatCount: number) {
     expect(await verifyAll(upgraded.host)).toEqual([]);
   });
 
+  it("lists every stored award in the register, and links a decided one to its dossier", async () => {
+    const { before, host } = upgraded;
+    const { personId } = before.find(({ PK, role }) => PK.startsWith("SEAT#") && role === "administrator")!;
+    const { email } = before.find(({ SK, id }) => SK === "PERSON" && id === personId)!;
+    const browser = await signedInBrowser(host.url, String(email));
+    const awards = upgraded.after.filter(({ PK, SK }) => PK.startsWith("ORG#") && SK.startsWith("AWARD#"));
+    expect(awards).not.toEqual([]);
+    for (const [year, rows] of Map.groupBy(awards, (row) => Number(row["year"]))) {
+      const { text } = await browser.open(`/awards?year=${year}`);
+      for (const { nominee, correctedTo = nominee } of rows) expect(text).toContain(correctedTo);
+    }
+    expect(awards.filter(({ decidedHere, dossier }) => decidedHere && !dossier)).toEqual([]);
+    const entries = upgraded.after.filter(({ SK, state }) => SK.startsWith("AWARD-ENTRY#") && state === "confirmed");
+    for (const { year, holderPK } of entries) expect(holderPK).toBe(`ENTRIES#${String(year)}`);
+  });
+
   it("still shows the award from the old registry file on the public page", async () => {
     const browser = createBrowser(upgraded.host.url);
     const { text } = await browser.open("/units/lien-minh-htx-dak-nong/awards");

@@ -2,13 +2,15 @@ import type { EarlierAwardStore } from "#functions/ports/registry/earlier-awards
 import type { Clock } from "#functions/ports/system.ts";
 import { earlierAwardDigest } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
-import { sha256Hex } from "../keys.ts";
+import { Organisation } from "#schemas/registry/registry.ts";
+import { keys, sha256Hex } from "../keys.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import { entryKeys } from "../registry/entry-keys.ts";
 import { writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
 import { listAwardHistory } from "./dynamo-past-awards.ts";
+import { buildRegisterKeys } from "./register-keys.ts";
 
 const Owner = EarlierAward.pick({ organisationId: true });
 
@@ -50,7 +52,7 @@ export const dynamoEarlierAwards = (table: WorkTable, clock: Clock): EarlierAwar
     }),
   save: async (entry, logged) => {
     if (!logged) {
-      await table.write(buildWrites(entry));
+      await table.write(await buildWrites(table, entry));
       return;
     }
     const { actor, facts, mails = [], precondition, nextInLine } = logged;
@@ -63,14 +65,18 @@ export const dynamoEarlierAwards = (table: WorkTable, clock: Clock): EarlierAwar
         actor,
         facts: { ...facts, entry: entry.id, digest },
       },
-      writes: [...buildWrites(entry), ...(nextInLine ? buildWrites(nextInLine) : []), ...buildOutboxWrites(mails, at)],
+      writes: [
+        ...(await buildWrites(table, entry)),
+        ...(nextInLine ? await buildWrites(table, nextInLine) : []),
+        ...buildOutboxWrites(mails, at),
+      ],
     };
     // No import writes an award, so this waits for none.
     await writeWithSeatLog(table, () => Promise.resolve(change), precondition, []);
   },
 });
 
-const buildWrites = (entry: EarlierAward): TableWrite[] => {
+const buildWrites = async (table: WorkTable, entry: EarlierAward): Promise<TableWrite[]> => {
   const { id, organisationId, state, version, source, entered, sent = entered } = entry;
   // All provinces share the waiting queue, so a long list must not fill it.
   const isQueued = state === "confirmed" || (state === "waiting" && source?.isFirst !== false);
@@ -81,6 +87,7 @@ const buildWrites = (entry: EarlierAward): TableWrite[] => {
   const put = {
     ...entryKeys.earlierAward(organisationId, id),
     ...queue,
+    ...buildRegisterKeys(entry, await table.get(Organisation, keys.organisation(organisationId))),
     ...entry,
     version: version + 1,
   };

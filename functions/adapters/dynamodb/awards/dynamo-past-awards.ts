@@ -12,7 +12,7 @@ import { buildAwardSumWrite } from "../report-sums.ts";
 import type { WorkTable } from "../work-table.ts";
 
 /** A damaged entry must fail to parse, not pass for a past award, so those have no `state`. */
-const HistoryRow = z.union([EarlierAward, PastAward.extend({ state: z.never().optional() })]);
+export const HistoryRow = z.union([EarlierAward, PastAward.extend({ state: z.never().optional() })]);
 
 /** Reads an organisation's past awards and entries. A request that needs both makes one query. */
 export function listAwardHistory(table: WorkTable, organisationId: string): Promise<z.output<typeof HistoryRow>[]> {
@@ -34,11 +34,12 @@ export const createPastAwardMethods = (table: WorkTable): Pick<Registry, "listPa
       table.getMany(PastAward, awards.map(buildAwardKey)),
       table.getMany(Organisation, ids.map(keys.organisation)),
     ]);
+    const unitsById = new Map(organisations.map((unit) => [unit.id, unit]));
     const existingKeys = new Set(existing.map(serialiseKey));
     const isNew = (award: PastAward) => !existingKeys.has(serialiseKey(award));
     await table.write([
       ...awards.map((award) => ({
-        ...buildPastAwardWrite({ ...award, decidedHere: true }),
+        ...buildPastAwardWrite({ ...award, decidedHere: true }, unitsById.get(award.organisationId)),
         ...(isNew(award) && { when: "absent" as const }),
       })),
       ...aggregateAwards(awards.filter(isNew), organisations).map(buildAwardSumWrite),

@@ -11,6 +11,7 @@ import { indexEmails } from "./index-emails.ts";
 import { indexLinks } from "./index-links.ts";
 import { indexNames } from "./index-names.ts";
 import { indexUnsubmitted } from "./index-unsubmitted.ts";
+import { listAwards } from "./list-awards.ts";
 import { listClusterYears } from "./list-cluster-years.ts";
 import { listOpenQuestions } from "./list-open-questions.ts";
 import { numberNominations } from "./number-nominations.ts";
@@ -56,6 +57,7 @@ const implementations: Readonly<Record<TableMigrationName, (context: MigrationCo
   "list-open-questions": listOpenQuestions,
   "count-open-nominations": countOpenNominations,
   "upgrade-dossiers": upgradeDossiers,
+  "list-awards": listAwards,
 };
 
 /** Creates the store that reads the table's data format version and runs its migrations. */

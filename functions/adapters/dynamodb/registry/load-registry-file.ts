@@ -33,7 +33,13 @@ import { emptyRegistryFile, keepFormerFacts, registryBatchSize } from "./edited-
 import { keepPhonesAndAffiliations } from "./edited-rows.ts";
 import { buildUnitNameWrites, buildReindexWrite } from "./organisation-writes.ts";
 import { rebuildAwardSums, rebuildGrantSums, rebuildNominationSums } from "./rebuild-sums.ts";
-import { buildSeatListWrites, buildSeatKey, buildSeatIndexKeys, buildRegistryWrites } from "./registry-writes.ts";
+import {
+  buildPastAwardWrite,
+  buildSeatListWrites,
+  buildSeatKey,
+  buildSeatIndexKeys,
+  buildRegistryWrites,
+} from "./registry-writes.ts";
 import { findTakenAddresses } from "./taken-addresses.ts";
 
 /** `keptHere` flags a row that was edited in the web UI, which a data file must not overwrite. */
@@ -111,9 +117,17 @@ const buildUneditedWrites = async (table: WorkTable, file: RegistryFile): Promis
     writes.map(({ put }) => keyOf(put)),
   );
   const editedKeys = new Set(stored.filter(({ keptHere }) => keptHere).map((row) => canonicalJson(keyOf(row))));
+  const awardUnitIds = new Set(pastAwards.map(({ organisationId }) => organisationId));
+  const units = new Map(
+    [
+      ...(await table.getMany(Organisation, [...awardUnitIds].map(keys.organisation))),
+      ...file.organisations.filter(({ id }) => !editedKeys.has(canonicalJson(keys.organisation(id)))),
+    ].map((unit) => [unit.id, unit]),
+  );
   return [
     ...writes.filter(({ put }) => !editedKeys.has(canonicalJson(keyOf(put)))),
-    ...buildRegistryWrites({ ...emptyRegistryFile, people, roles, pastAwards }),
+    ...buildRegistryWrites({ ...emptyRegistryFile, people, roles }),
+    ...pastAwards.map((award) => buildPastAwardWrite(award, units.get(award.organisationId))),
   ];
 };
 

@@ -1,6 +1,13 @@
 import * as z from "zod";
 import type { RegistryFile } from "#schemas/registry/registry-file.ts";
-import { type PastAward, type Person, PersonRole, type RoleName } from "#schemas/registry/registry.ts";
+import {
+  type Organisation,
+  type PastAward,
+  type Person,
+  PersonRole,
+  type RoleName,
+} from "#schemas/registry/registry.ts";
+import { buildRegisterKeys } from "../awards/register-keys.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { buildClaimWrite } from "../indexes/claims.ts";
 import { type ItemKey, keys } from "../keys.ts";
@@ -87,9 +94,10 @@ export const SeatListRow = z
   );
 
 /** Builds the write for a past award, stored under its organisation and indexed by year. */
-export const buildPastAwardWrite = (award: PastAward): Put => ({
+export const buildPastAwardWrite = (award: PastAward, unit: Organisation | undefined): Put => ({
   put: {
     ...buildAwardKey(award),
+    ...buildRegisterKeys(award, unit),
     placePK: indexPartitions.placeOfAwards(award.year),
     placeSK: `${award.award}#${award.organisationId}`,
     ...award,
@@ -97,10 +105,10 @@ export const buildPastAwardWrite = (award: PastAward): Put => ({
 });
 
 /**
- * Builds all writes for a registry data file. They are idempotent, so importing twice changes
+ * Builds the writes for a registry data file, apart from its awards. They are idempotent, so importing twice changes
  * nothing.
  */
-export const buildRegistryWrites = (file: RegistryFile): TableWrite[] => [
+export const buildRegistryWrites = (file: Omit<RegistryFile, "pastAwards">): TableWrite[] => [
   ...file.organisations.flatMap((organisation) => [
     buildOrganisationWrite(organisation),
     ...buildUnitNameWrites(organisation),
@@ -133,5 +141,4 @@ export const buildRegistryWrites = (file: RegistryFile): TableWrite[] => [
       ...season,
     },
   })),
-  ...file.pastAwards.map(buildPastAwardWrite),
 ];

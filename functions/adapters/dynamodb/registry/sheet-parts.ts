@@ -126,7 +126,6 @@ const applyPart = async (table: WorkTable, part: SheetPart, committedAt = part.a
     clusters: [],
     campaigns: [],
     seasons: [],
-    pastAwards: [],
   };
   const clusters = partChanges.flatMap((change) => change.clusters ?? []);
   const mails = partChanges.flatMap((change) => change.mails);

@@ -1,5 +1,4 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { buildQrCode } from "#functions/adapters/pdf/drawing/qr-code.ts";
 import { readSpreadsheet } from "#functions/adapters/spreadsheets/read-table.ts";
 import { writeWorkbook } from "#functions/adapters/spreadsheets/write-workbook.ts";
 import { buildAwardeeSheet } from "#functions/decisions/awardees/awardees.rules.ts";
@@ -8,8 +7,7 @@ import { listDecisions } from "#functions/decisions/draft/list-decisions.ts";
 import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
 import { publishDecision } from "#functions/decisions/issue/publish-decision.ts";
 import { showDecision } from "#functions/decisions/record/show-decision.ts";
-import { closeNomination } from "#functions/nominations/stages/close-nomination.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { showRegister } from "#functions/tracking/award-register/show-register.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
@@ -138,12 +136,8 @@ it("holds one notice for a province's reviewer, with only its own awardees, howe
 
 it("leads the reviewer from the notice to a page that offers the list", async () => {
   const { text } = deps.mails.find(({ kind }) => kind === "province-awarded")!;
-  const id = /\/nominations\/(\S+)/u.exec(text)?.[1] ?? "";
-  await closeNomination(deps, { nominationId: id, outcome: { outcome: "advanced" } });
-  const reply = await showDossier(
-    { ...deps, drawCode: buildQrCode },
-    aSignedInRequest(signedInAs("lan"), { params: { id } }),
-  );
+  const query = new URLSearchParams(/\/awards\?(\S+)/u.exec(text)?.[1]);
+  const reply = await showRegister(deps, aSignedInRequest(signedInAs("lan"), { query }));
   expect(parsePage(reply).links.map(({ href }) => href)).toContain(`/decisions/${decision.id}/awardees.xlsx`);
 });
 

@@ -1,0 +1,113 @@
+import { grantsAwards } from "#functions/decisions/awardees/awardees.rules.ts";
+import { loadOwnAwardeeIds } from "#functions/decisions/awardees/own-awardees.ts";
+import { loadDecision } from "#functions/decisions/record/find-decision.ts";
+import type { SignedInRequest } from "#functions/platform/page.ts";
+import { InvalidInput, NotFound } from "#functions/platform/pure/errors.ts";
+import { findReportSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
+import type { Deps } from "#functions/ports/deps.ts";
+import type { Page } from "#functions/ports/paging.ts";
+import { loadUnitAccess } from "#functions/registry/earlier-awards/load-entries.ts";
+import { loadLineages } from "#functions/work/load-lineages.ts";
+import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
+import { nationalProvince, type RegisterRow } from "#schemas/registry/register-row.ts";
+import { formatDecisionNumber, yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
+import { buildDecidedRow } from "#schemas/rules/decisions/issued-award.rules.ts";
+import { formatShortDate, isInForce, toLocalDate } from "#schemas/values/dates.ts";
+import { compareAlliances } from "#schemas/values/name-order.ts";
+import { registerMessages } from "./register.messages.ts";
+import type { RegisterView } from "./register.page.tsx";
+import { listOpenProvinces, listProvinces, listReviewedIds, toRegisterLines } from "./register.rules.ts";
+
+type RegisterDeps = Pick<Deps, "awardRegister" | "clock" | "decisions" | "earlierAwards" | "nominations" | "registry">;
+export type RegisterRequest = Pick<SignedInRequest, "pageContext" | "query" | "viewer">;
+type Slice = { readonly limit: number; readonly cursor: string | undefined };
+type Listing = Omit<RegisterView, "lines" | "next"> & { readonly rows: Page<RegisterRow> };
+
+/** Loads a part of the view that the URL names. Throws `NotFound` for a view that the viewer may not see. */
+export async function loadRegister(deps: RegisterDeps, request: RegisterRequest, slice: Slice): Promise<RegisterView> {
+  const { query, viewer } = request;
+  const load = query.has("decision") ? loadDecisionView : query.has("unit") ? loadUnitView : loadYearView;
+  if (load !== loadYearView && !findViewerSeat(viewer, ["desk", "administrator", "reviewer"]))
+    throw new NotFound("The viewer may see the register only by year");
+  const [{ rows, ...view }, alliances] = await Promise.all([load(deps, request, slice), deps.registry.listAlliances()]);
+  const units = await deps.registry.findOrganisations([...new Set(rows.items.map((row) => row.organisationId))]);
+  return { ...view, lines: toRegisterLines(rows.items, units, listOpenProvinces(viewer, alliances)), next: rows.next };
+}
+
+async function loadYearView(
+  { awardRegister, clock, registry }: RegisterDeps,
+  { pageContext: { language, ownAlliance }, query, viewer }: RegisterRequest,
+  slice: Slice,
+): Promise<Listing> {
+  const messages = registerMessages[language];
+  const today = toLocalDate(clock.now());
+  const yearText = query.get("year") || String(yearOf(today));
+  if (!/^[1-9]\d{3}$/u.test(yearText)) throw new InvalidInput('Query parameter "year" must have four digits');
+  const year = Number(yearText);
+  const alliances = await registry.listAlliances();
+  const [reviewedIds, seesCountry] = [listReviewedIds(viewer), findReportSeat(viewer) !== undefined];
+  const offered = alliances
+    .filter((one) => (seesCountry && isInForce(one, today)) || reviewedIds.includes(one.id))
+    .toSorted(compareAlliances);
+  const own = offered.find((one) => !seesCountry || one.province === ownAlliance?.province);
+  const province = query.get("province") ?? own?.id ?? "";
+  const choices = [
+    ...(seesCountry ? [{ value: "", label: messages.allProvinces }] : []),
+    ...offered.map(({ id, province: label }) => ({ value: id, label })),
+    ...(seesCountry ? [{ value: nationalAllianceId, label: messages.national }] : []),
+  ];
+  const chosen = choices.find(({ value }) => value === province);
+  if (!chosen) throw new NotFound("The province was not found among those that the viewer may see");
+  const named = province === nationalAllianceId ? [nationalProvince] : listProvinces([province], alliances);
+  const isDesk = listOpenProvinces(viewer, alliances) === undefined;
+  const hasEntries = province !== "" && (isDesk || reviewedIds.includes(province));
+  const provinces = province === "" ? undefined : named;
+  return {
+    title: messages.ofYear(year),
+    caption: chosen.label,
+    note: hasEntries ? undefined : isDesk ? messages.needsProvince : messages.withoutEntries,
+    view: { year, province },
+    choices,
+    rows: await awardRegister.listByYear({ year, provinces, hasEntries, ...slice }),
+  };
+}
+
+async function loadUnitView(deps: RegisterDeps, request: RegisterRequest, slice: Slice): Promise<Listing> {
+  const { unit } = await loadUnitAccess(deps, request.viewer, request.query.get("unit") ?? undefined);
+  const lineage = await loadLineages(deps, [unit.id]);
+  const rows = (await Promise.all([...lineage.keys()].map(deps.awardRegister.listByUnit))).flat();
+  return {
+    title: unit.name,
+    caption: registerMessages[request.pageContext.language].title,
+    view: { unit: unit.id },
+    rows: cutRows(
+      rows.toSorted((a, b) => b.year - a.year),
+      slice,
+    ),
+  };
+}
+
+/** Reads the decision and not its rows, so that a notice's link is right before the index has them. */
+async function loadDecisionView(deps: RegisterDeps, request: RegisterRequest, slice: Slice): Promise<Listing> {
+  const decision = await loadDecision(deps, request.query.get("decision") ?? "");
+  if (!grantsAwards(decision)) throw new NotFound(`Decision ${decision.id} is not issued, or grants no awards`);
+  const only = await loadOwnAwardeeIds(deps, request.viewer, decision.id);
+  const rows = decision.awardees
+    .filter(({ nominationId }) => only?.includes(nominationId) ?? true)
+    .map((awardee) => ({ ...buildDecidedRow(decision, awardee), decidedHere: true }));
+  const messages = registerMessages[request.pageContext.language];
+  return {
+    title: messages.ofDecision(formatDecisionNumber(decision.number), formatShortDate(decision.date)),
+    caption: messages.title,
+    view: { decision: decision.id },
+    hasCertificates: rows.some(({ revokedBy }) => revokedBy === undefined),
+    rows: cutRows(rows, slice),
+  };
+}
+
+/** The cursor is the number of rows before the page. Any other restarts the list. */
+function cutRows(rows: readonly RegisterRow[], { limit, cursor = "" }: Slice): Page<RegisterRow> {
+  const start = /^\d+$/u.test(cursor) && Number(cursor) < rows.length ? Number(cursor) : 0;
+  const end = start + limit;
+  return { items: rows.slice(start, end), ...(end < rows.length && { next: String(end) }) };
+}

@@ -1,0 +1,124 @@
+import { awardeeMessages } from "#functions/decisions/awardees/awardees.messages.ts";
+import { pastAwardTitle } from "#functions/nominations/eligibility/past-awards.rules.ts";
+import { ButtonLink } from "#functions/platform/components/forms/button.tsx";
+import { SelectField } from "#functions/platform/components/forms/field.tsx";
+import { FilterRow } from "#functions/platform/components/forms/filter-row.tsx";
+import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
+import { PageLinks } from "#functions/platform/components/page-links.tsx";
+import { StateTag } from "#functions/platform/components/state-tag.tsx";
+import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import { awardsPath, type AwardsView } from "#schemas/routes/awards-path.ts";
+import { routes } from "#schemas/routes/routes.ts";
+import { formatShortDate } from "#schemas/values/dates.ts";
+import { registerMessages } from "./register.messages.ts";
+import { labelAwardee, labelProvince, type RegisterLine } from "./register.rules.ts";
+
+export type RegisterView = {
+  readonly title: string;
+  readonly caption: string;
+  /** Says what the list leaves out. */
+  readonly note?: string | undefined;
+  readonly view: AwardsView;
+  /** The provinces that the viewer may choose. */
+  readonly choices?: readonly { readonly value: string; readonly label: string }[];
+  readonly hasCertificates?: boolean;
+  readonly lines: readonly RegisterLine[];
+  readonly next: string | undefined;
+};
+
+export function RegisterPage({ title, caption, note, view, choices = [], hasCertificates, lines, next }: RegisterView) {
+  const { language } = usePageContext();
+  const messages = registerMessages[language];
+  const getGroup = (line: RegisterLine) =>
+    "unit" in view ? messages.year(line.year) : labelProvince(line.province, language);
+  return (
+    <Layout title={title} width="board">
+      <PageHead title={title} caption={caption} lead={messages.lead} />
+      <div class="acts">
+        {"decision" in view && hasCertificates && (
+          <ButtonLink href={routes.decisionCertificatesPdf(view.decision)} download>
+            {messages.certificates}
+          </ButtonLink>
+        )}
+        {"decision" in view && (
+          <ButtonLink href={routes.decisionAwardeesSheet(view.decision)} kind="secondary" download>
+            {awardeeMessages[language].download}
+          </ButtonLink>
+        )}
+        {"year" in view &&
+          [view.year - 1, view.year + 1].map((year) => (
+            <a href={awardsPath({ ...view, year })}>{messages.year(year)}</a>
+          ))}
+        {!("decision" in view) && lines.length > 0 && (
+          <a href={awardsPath(view, routes.awardsSheet)} download>
+            {messages.download}
+          </a>
+        )}
+      </div>
+      {"year" in view && choices.length > 1 && (
+        <FilterRow action={routes.awards()} label={messages.filter}>
+          <input type="hidden" name="year" value={view.year} />
+          <SelectField name="province" label={messages.province} options={choices} value={view.province} />
+        </FilterRow>
+      )}
+      {note !== undefined && <p class="hint">{note}</p>}
+      {lines.length === 0 ? (
+        <p class="empty">{messages.none}</p>
+      ) : (
+        <RegisterTable caption={title} groups={Map.groupBy(lines, getGroup)} />
+      )}
+      <PageLinks next={next} />
+    </Layout>
+  );
+}
+
+type TableProps = { readonly caption: string; readonly groups: ReadonlyMap<string, readonly RegisterLine[]> };
+
+export const RegisterTable = ({ caption, groups }: TableProps) => (
+  <table class="board-table roll">
+    <caption class="hidden">{caption}</caption>
+    <thead>
+      <tr>
+        {Object.values(registerMessages[usePageContext().language].columns).map((title) => (
+          <th scope="col">{title}</th>
+        ))}
+      </tr>
+    </thead>
+    {Array.from(groups, ([heading, lines]) => (
+      <tbody>
+        <tr class="group">
+          <th scope="rowgroup" colspan={4}>
+            {heading}
+          </th>
+        </tr>
+        {lines.map((line) => (
+          <Line {...line} />
+        ))}
+      </tbody>
+    ))}
+  </table>
+);
+
+const linkIf = (href: string | undefined, text: string) => (href === undefined ? text : <a href={href}>{text}</a>);
+
+function Line(line: RegisterLine) {
+  const { language } = usePageContext();
+  const { columns, states } = registerMessages[language];
+  const { name, unitName, href, paper, paperHref, state } = line;
+  const paperFacts = [paper?.date && formatShortDate(paper.date), paper?.issuer].filter(Boolean).join(", ");
+  return (
+    <tr>
+      <th scope="row">
+        {linkIf(href, labelAwardee(line))} {name !== unitName && <span class="facts">{unitName}</span>}
+      </th>
+      <td data-label={columns.award}>{pastAwardTitle(line, language)}</td>
+      <td data-label={columns.paper}>
+        {paper && linkIf(paperHref, paper.number)}
+        {paperFacts && <span class="facts"> {paperFacts}</span>}
+      </td>
+      <td data-label={columns.note}>
+        {state !== "held" && <StateTag shape={state === "revoked" ? "cross" : "half"} text={states[state]} />}
+      </td>
+    </tr>
+  );
+}

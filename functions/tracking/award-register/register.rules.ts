@@ -1,0 +1,106 @@
+import { pastAwardTitle } from "#functions/nominations/eligibility/past-awards.rules.ts";
+import type { Viewer } from "#functions/platform/pure/page-context.ts";
+import { findDeskSeat } from "#functions/platform/pure/permissions.ts";
+import type { Sheet } from "#schemas/documents/workbook.ts";
+import type { Language } from "#schemas/primitives.ts";
+import { nationalProvince, type RegisterRow } from "#schemas/registry/register-row.ts";
+import type { Organisation } from "#schemas/registry/registry.ts";
+import { awardsPath } from "#schemas/routes/awards-path.ts";
+import { routes } from "#schemas/routes/routes.ts";
+import { organisationLineage } from "#schemas/rules/award-history.rules.ts";
+import {
+  awardRowStanding,
+  type AwardStanding,
+  getRegisterProvince,
+  type RowAwardState,
+} from "#schemas/rules/award-standing.rules.ts";
+import { verifyPathForCitation } from "#schemas/rules/decisions/decision-number.rules.ts";
+import { registerMessages } from "./register.messages.ts";
+
+export type RegisterLine = AwardStanding<RowAwardState, string> & {
+  readonly namesake: string | undefined;
+  readonly year: number;
+  readonly unitName: string;
+  readonly province: string;
+  readonly revokedBy: string | undefined;
+  /** Its dossier or entry, if the viewer may open it. */
+  readonly href: string | undefined;
+  readonly paperHref: string | undefined;
+};
+
+/** The provinces of alliances and of their predecessors, because a merger leaves rows under both. */
+export function listProvinces(allianceIds: readonly string[], alliances: readonly Organisation[]): string[] {
+  const byId = new Map(alliances.map((alliance) => [alliance.id, alliance]));
+  return [...new Set(allianceIds.flatMap((id) => organisationLineage(id, byId)).map(({ province }) => province))];
+}
+
+export const listReviewedIds = ({ seats }: Viewer): string[] =>
+  seats.filter(({ role }) => role === "reviewer").map(({ organisationId }) => organisationId);
+
+/** The provinces whose dossiers and entries the viewer may open. Undefined stands for all. */
+export const listOpenProvinces = (viewer: Viewer, alliances: readonly Organisation[]): string[] | undefined =>
+  findDeskSeat(viewer) ? undefined : listProvinces(listReviewedIds(viewer), alliances);
+
+export function toRegisterLines(
+  rows: readonly RegisterRow[],
+  units: readonly Organisation[],
+  openProvinces: readonly string[] | undefined,
+): RegisterLine[] {
+  const unitsById = new Map(units.map((unit) => [unit.id, unit]));
+  const mayOpen = (province: string) => openProvinces?.includes(province) ?? true;
+  return rows.map((row) => {
+    const unit = unitsById.get(row.organisationId);
+    const unitProvince = getRegisterProvince(unit);
+    const standing = awardRowStanding(row);
+    const { namesake, year, listedUnder: province = unitProvince, organisationId } = row;
+    const line = { ...standing, namesake, year, province, unitName: unit?.name ?? organisationId };
+    if ("issuer" in row) {
+      const href = mayOpen(unitProvince) ? routes.earlierAward(row.id) : undefined;
+      return { ...line, revokedBy: undefined, href, paperHref: undefined };
+    }
+    const { revokedBy, dossier, decidedHere } = row;
+    // A dossier stays with the province that appraised it, also if its unit moves.
+    if (dossier && mayOpen(unitProvince === nationalProvince ? unitProvince : dossier.province)) {
+      const paperHref = awardsPath({ decision: dossier.decisionId });
+      return { ...line, revokedBy, href: routes.nomination(dossier.id), paperHref };
+    }
+    const { number = "", date } = standing.paper ?? {};
+    const paperHref = decidedHere && date !== undefined ? verifyPathForCitation(number, date) : undefined;
+    return { ...line, revokedBy, href: undefined, paperHref };
+  });
+}
+
+export const labelProvince = (province: string, language: Language): string =>
+  province === nationalProvince ? registerMessages[language].national : province;
+
+export const labelAwardee = ({ name, namesake }: RegisterLine): string =>
+  namesake === undefined ? name : `${name} (${namesake})`;
+
+export function buildRegisterSheet(
+  lines: readonly RegisterLine[],
+  notes: readonly string[],
+  language: Language,
+): Sheet {
+  const messages = registerMessages[language];
+  return {
+    name: messages.title,
+    notes,
+    columns: messages.sheetColumns,
+    rows: lines.map((line) => {
+      const { unitName, province, year, paper, paperHref, state, revokedBy = "" } = line;
+      return [
+        labelAwardee(line),
+        unitName,
+        labelProvince(province, language),
+        pastAwardTitle(line, language),
+        year,
+        paper?.number ?? "",
+        paper?.date === undefined ? null : { day: paper.date },
+        // Only a decision of this system has a page.
+        paper?.issuer ?? (paperHref === undefined ? "" : messages.issuer),
+        messages.states[state],
+        revokedBy,
+      ];
+    }),
+  };
+}
