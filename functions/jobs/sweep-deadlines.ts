@@ -31,6 +31,7 @@ import { refreshQueuedEmail } from "./email/refresh-queued-email.ts";
 import { createVoteObstacleMarker } from "./mark-vote-obstacles.ts";
 import { applyAllianceMergers, type ApplyMergers } from "./mergers/apply-mergers.ts";
 import { createClusterReassigner } from "./mergers/reassign-to-cluster.ts";
+import { moveFromDayOff } from "./move-from-day-off.ts";
 import { reconcileDecisions, reconcileSessions } from "./reconcile-workflows.ts";
 import { submitWaiting } from "./submit-waiting.ts";
 import { createSweep, stepBudgetSeconds, type SweepSteps } from "./sweep-steps.ts";
@@ -188,7 +189,11 @@ async function scanNominations(
       if (!isOnBallot && contextOf && !mayBeOutdated(one, contextOf(one))) return one;
       return (await attempt("Refresh concerns", () => refreshConcerns(deps, [one]), one.id))?.[0] ?? one;
     });
-    const loaded = await loadWorkflowStates(deps, noted, hasWorkflowFailed ?? (() => false));
+    const moved = await mapInBatches(
+      noted,
+      async (one) => (await attempt("Move from day off", () => moveFromDayOff(deps, one), one.id)) ?? one,
+    );
+    const loaded = await loadWorkflowStates(deps, moved, hasWorkflowFailed ?? (() => false));
     const unmarked = await attempt("Load waiting work", () =>
       loadDossiers(
         deps,

@@ -1,5 +1,6 @@
 import type { Id, Instant } from "#schemas/primitives.ts";
 import type { EnteredDaysOff } from "#schemas/registry/days-off.ts";
+import type { NewSeatEvent } from "#schemas/registry/seat-change.ts";
 
 /**
  * Provides the current time. All code reads the time through this port, so tests can control it.
@@ -28,6 +29,6 @@ export type Hasher = (text: string) => string;
 
 export type DaysOffStore = {
   readonly load: () => Promise<EnteredDaysOff>;
-  /** Throws `StaleWrite` if the version is outdated. */
-  readonly save: (entered: EnteredDaysOff) => Promise<void>;
+  /** Also writes the log entry. Throws `StaleWrite` if the version is outdated. */
+  readonly save: (entered: EnteredDaysOff, event: NewSeatEvent) => Promise<void>;
 };

@@ -99,6 +99,7 @@ const SeatEventKind = z.enum([
   "withdrawn",
   /** A row of the legal register was saved or removed. */
   "law-changed",
+  "day-off-entered",
   /** The steps of an earlier award that was entered with its scan. */
   "award-entered",
   "award-confirmed",

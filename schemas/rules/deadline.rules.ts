@@ -12,7 +12,7 @@ import type { Nomination } from "../nominations/nomination.ts";
 import type { Instant } from "../primitives.ts";
 import type { Season } from "../registry/registry.ts";
 import { endOfDay } from "../values/dates.ts";
-import type { DeadlineExtension, WaitHistory } from "../values/wait.ts";
+import { type DeadlineExtension, isMoreTime, type WaitHistory } from "../values/wait.ts";
 import { dueAfterWorkingDays, workingDayStart } from "../values/working-days.ts";
 import { isProvincial } from "./provincial.rules.ts";
 
@@ -169,7 +169,7 @@ export const extendDeadline = <Moved extends Pick<Nomination, "due" | "wait">>(
   { to, at, reason }: Omit<DeadlineExtension, "from">,
 ): Moved => {
   const { due: from = to, wait = {} } = nomination;
-  const hasSameHolder = reason === "hold-lifted" || reason === "vote-undecided";
+  const hasSameHolder = isMoreTime({ reason }) || reason === "vote-undecided";
   const extensions = [...(wait.extensions ?? []), { at, from, to, reason }];
   return { ...nomination, due: to, wait: { ...(hasSameHolder && wait), extensions } };
 };

@@ -6,7 +6,15 @@ export const DeadlineExtension = z.object({
   at: Instant,
   from: Instant,
   to: Instant,
-  reason: z.enum(["reassigned", "passed-on", "hold-lifted", "decision-drafted", "external-signing", "vote-undecided"]),
+  reason: z.enum([
+    "reassigned",
+    "passed-on",
+    "hold-lifted",
+    "decision-drafted",
+    "external-signing",
+    "vote-undecided",
+    "day-off",
+  ]),
 });
 export type DeadlineExtension = z.infer<typeof DeadlineExtension>;
 
@@ -34,6 +42,10 @@ export const WaitHistory = z.object({
 });
 export type WaitHistory = z.infer<typeof WaitHistory>;
 
+/** Whether an extension only gives the same holder more time for the same step. */
+export const isMoreTime = ({ reason }: Pick<DeadlineExtension, "reason">): boolean =>
+  reason === "hold-lifted" || reason === "day-off";
+
 /** Whether the deadline in force is that of a decision which the office signs. */
 export const awaitsSignedCopy = (wait: Pick<WaitHistory, "extensions"> | undefined): boolean =>
-  wait?.extensions?.findLast(({ reason }) => reason !== "hold-lifted")?.reason === "external-signing";
+  wait?.extensions?.findLast((extension) => !isMoreTime(extension))?.reason === "external-signing";

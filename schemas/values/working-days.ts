@@ -42,6 +42,8 @@ export function setEnteredDaysOff(days: readonly LocalDate[]): () => void {
   };
 }
 
+export const isEnteredDayOff = (day: LocalDate): boolean => enteredDaysOff.has(toDayNumber(day));
+
 const isOff = (day: DayNumber): boolean => daysOff().has(day) || enteredDaysOff.has(day);
 const isWorked = (day: DayNumber): boolean => !isWeekend(day) && !isOff(day);
 

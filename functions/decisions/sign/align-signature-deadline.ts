@@ -6,7 +6,7 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Id, Instant } from "#schemas/primitives.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { extendDeadline, signatureDue } from "#schemas/rules/deadline.rules.ts";
-import { awaitsSignedCopy, type DeadlineExtension } from "#schemas/values/wait.ts";
+import { awaitsSignedCopy, type DeadlineExtension, isMoreTime } from "#schemas/values/wait.ts";
 import { extendedDueDate } from "#schemas/values/working-days.ts";
 import { isUnsigned } from "../external/signing.rules.ts";
 
@@ -54,7 +54,7 @@ const adoptLiftedHolds = async (
     decision.extensions?.findLast(({ reason }) => reason === "external-signing")?.at ?? decision.openedAt;
   const latest = listed
     .flatMap((nomination) => findLastExtension(nomination, from) ?? [])
-    .filter(({ reason, at, to }) => reason === "hold-lifted" && at >= stepStart && to > from)
+    .filter(({ reason, at, to }) => isMoreTime({ reason }) && at >= stepStart && to > from)
     .toSorted((a, b) => a.to.localeCompare(b.to))
     .at(-1);
   if (!latest) return decision;

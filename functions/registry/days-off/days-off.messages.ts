@@ -15,7 +15,8 @@ export const daysOffMessages = defineMessages({
     date: "Ngày nghỉ",
     notice: "Văn bản thông báo",
     noticeHint: "Ví dụ: Thông báo 11483/TB-BNV.",
-    consequence: "Đã ghi thì không xóa được. Hạn đã đặt không đổi; hạn mới và thư nhắc sẽ tính theo ngày nghỉ này.",
+    consequence:
+      "Đã ghi thì không xóa được. Hồ sơ đến hạn hôm đó được dời sang ngày làm việc tiếp theo, trong vòng một giờ. Giờ kết thúc phiên bỏ phiếu và đợt xét không đổi.",
     add: "Ghi ngày nghỉ",
     added: (day: string) => `Đã ghi ngày nghỉ: ${day}`,
     alreadyOff: "Ngày này đã là ngày nghỉ.",
@@ -35,7 +36,8 @@ export const daysOffMessages = defineMessages({
     date: "Day off",
     notice: "Notice that announces it",
     noticeHint: "For example: Thông báo 11483/TB-BNV.",
-    consequence: "An entry cannot be removed. Deadlines that are set stay; new ones and reminders skip this day.",
+    consequence:
+      "An entry cannot be removed. Within an hour, a dossier that is due on this day moves to the next working day. Votes and seasons close as planned.",
     add: "Add the day off",
     added: (day) => `Day off added: ${day}`,
     alreadyOff: "This day is already off.",

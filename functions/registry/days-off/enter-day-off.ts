@@ -3,14 +3,15 @@ import { field } from "#functions/platform/forms/field.rules.ts";
 import { defineForm } from "#functions/platform/forms/form.rules.ts";
 import { serveForm } from "#functions/platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { page, type SignedInRequest } from "#functions/platform/page.ts";
+import { type AuthorisedRequest, page } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
+import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import type { EnteredDaysOff } from "#schemas/registry/days-off.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { addSeconds, toLocalDate } from "#schemas/values/dates.ts";
+import { addSeconds, formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 import { sum } from "#schemas/values/sum.ts";
 import { isWorkingDay, listWeekdaysOff, setEnteredDaysOff } from "#schemas/values/working-days.ts";
 import { daysOffMessages } from "./days-off.messages.ts";
@@ -23,7 +24,7 @@ type DaysOffDeps = DepsFrom<typeof dependencies>;
 const horizonSeconds = 16 * 31 * 86_400;
 
 /** An entry only adds a day off and shortens no deadline, so it needs no second approval. */
-export async function enterDayOff(deps: DaysOffDeps, request: SignedInRequest): Promise<Reply> {
+export async function enterDayOff(deps: DaysOffDeps, request: AuthorisedRequest): Promise<Reply> {
   const { pageContext, viewer, method, query } = request;
   const messages = daysOffMessages[pageContext.language];
   const at = deps.clock.now();
@@ -48,7 +49,11 @@ export async function enterDayOff(deps: DaysOffDeps, request: SignedInRequest): 
       const savedPath = `${routes.registryDaysOff()}?added=${date}`;
       if (days.some((day) => day.date === date && day.notice === notice)) return savedPath;
       if (!isWorkingDay(date)) return { errors: { date: messages.alreadyOff } };
-      await deps.daysOff.save({ days: [...days, { date, notice, enteredBy: viewer.person.id, at }], version });
+      const facts = { name: `${formatShortDate(date)}, ${notice}`, date };
+      await deps.daysOff.save(
+        { days: [...days, { date, notice, enteredBy: viewer.person.id, at }], version },
+        { kind: "day-off-entered", at, actor: actorFromSeat(request.seat), facts },
+      );
       return savedPath;
     },
   });
@@ -71,5 +76,5 @@ async function loadComingDays(
 export const handler = page({
   name: "enter-day-off",
   for: audiences.administrators,
-  run: inject(dependencies, (deps, request: SignedInRequest) => retryOnConflict(() => enterDayOff(deps, request))),
+  run: inject(dependencies, (deps, request: AuthorisedRequest) => retryOnConflict(() => enterDayOff(deps, request))),
 });

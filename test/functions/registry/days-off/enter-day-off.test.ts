@@ -1,11 +1,14 @@
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
 import { Unavailable } from "#functions/platform/pure/errors.ts";
 import { createCalendarRefresher } from "#functions/platform/refresh-calendar.ts";
 import { enterDayOff } from "#functions/registry/days-off/enter-day-off.ts";
 import { extendSessionRoute } from "#functions/votes/session/manage/extend-session.ts";
-import { addSeconds, toLocalDate } from "#schemas/values/dates.ts";
+import { nominationDeadline } from "#schemas/rules/deadline.rules.ts";
+import { addSeconds, endOfDay, toLocalDate } from "#schemas/values/dates.ts";
 import { dueAfterWorkingDays, isWorkingDay, setEnteredDaysOff } from "#schemas/values/working-days.ts";
 import { voteFixture } from "#test/functions/votes/vote-fixture.ts";
+import { aNominationInStage, stageRecordFor } from "#test/support/a-nomination.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { parsePage } from "#test/support/page-reader.ts";
@@ -69,7 +72,37 @@ describe("an entered day off", () => {
     expect(html).toContain(`href="/sessions/${anId("s", 1)}"`);
   });
 
-  it("counts the dossiers that are due on it, whose deadline stays", async () => {
+  it("is logged once", async () => {
+    await open({ date: tuesday, notice });
+    await open({ date: tuesday, notice });
+    const logged = (await deps.seatChanges.listEvents()).filter(({ kind }) => kind === "day-off-entered");
+    expect(logged).toMatchObject([{ actor: { personId: "admin" }, facts: { name: `18/10/2022, ${notice}` } }]);
+  });
+
+  it("moves a deadline to the first day back, once, and leaves the others", async () => {
+    const saveDueOn = async (number: number, day: string) => {
+      const after = aNominationInStage(deps.clock.now(), ["province-review"], {
+        id: anId("n", number),
+        due: endOfDay(day),
+        holder: { role: "reviewer", organisationId: "lm-kon-tum" },
+      });
+      await deps.nominations.save({ after, events: [], stage: stageRecordFor(after, "review") });
+    };
+    await saveDueOn(3, tuesday);
+    await saveDueOn(4, "2022-10-17");
+    for (const date of [tuesday, "2022-10-19", "2022-10-20", "2022-10-21"]) await open({ date, notice });
+    await createCalendarRefresher(deps)();
+    await sweepDeadlines(deps);
+    await sweepDeadlines(deps);
+    const [moved, kept] = await deps.nominations.findMany([anId("n", 3), anId("n", 4)]);
+    const monday = endOfDay("2022-10-24");
+    expect(moved).toMatchObject({ due: monday, wait: { extensions: [{ reason: "day-off" }] } });
+    expect((await deps.nominations.findStage(moved!.id, moved!.visit))?.due).toBe(monday);
+    expect(nominationDeadline(moved!, "2022-10-24T01:00:00.000Z")?.isOverdue).toBe(false);
+    expect(kept?.due).toBe(endOfDay("2022-10-17"));
+  });
+
+  it("counts the dossiers that are due on it until the next sweep", async () => {
     const due = `${tuesday}T16:59:59.999Z`;
     const { id } = await deps.nominate(3, "dak-lak", { due });
     await open({ date: tuesday, notice });
