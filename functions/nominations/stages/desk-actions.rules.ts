@@ -5,6 +5,7 @@ import type { ListedNomination, Nomination } from "#schemas/nominations/nominati
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { awaitsDispatch, isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { awaitsVote } from "#schemas/rules/registry/cluster.rules.ts";
+import { lacksCluster } from "#schemas/rules/registry/cluster.rules.ts";
 import { isProtectedByVote } from "./chosen.rules.ts";
 import type { SessionScope } from "./waiting.rules.ts";
 
@@ -30,6 +31,7 @@ export const lacksBloc = (nomination: ListedNomination): boolean =>
 export const isRefusable = (nomination: ListedNomination): boolean =>
   isProtectedByVote(nomination) ||
   lacksBloc(nomination) ||
+  lacksCluster(nomination) ||
   // The desk cannot reject in a review that it took over from a province, so it proposes that.
   (isProvincial(nomination) && nomination.holder?.role === "desk") ||
   isBlocked(nomination) ||

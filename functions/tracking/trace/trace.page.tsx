@@ -33,7 +33,7 @@ export const TraceSection = (view: NominationView) => {
   const offersRefusal =
     findRefusalSeat(viewer, nomination) !== undefined &&
     isRefusable(nomination) &&
-    !actions.some(({ name }) => name === "refuse");
+    !actions.some(({ href }) => href === routes.deskNominationRefuse(nomination.id));
   const rows: readonly SummaryRow[] = [
     {
       label: messages.stage,

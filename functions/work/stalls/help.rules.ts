@@ -4,15 +4,15 @@ import {
   type SignerReminderRefusal,
 } from "#functions/decisions/sign/signature-work.rules.ts";
 import { nominationFormId } from "#functions/nominations/stages/desk-actions.rules.ts";
+import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { ListedNomination, Nomination } from "#schemas/nominations/nomination.ts";
 import type { Stall } from "#schemas/nominations/stage.ts";
 import type { Instant, Language } from "#schemas/primitives.ts";
-import type { Seat } from "#schemas/registry/registry.ts";
+import type { RoleName, Seat } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { hasNoReminderLeft } from "#schemas/rules/deadline.rules.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
-import { toLocalDate } from "#schemas/values/dates.ts";
-import { isVoteObstacle } from "#schemas/values/wait.ts";
+import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
 import { type ReminderRefusal, standInPath } from "#schemas/work/obligation.ts";
 import type { Work } from "../kinds.rules.ts";
 import { findResponsibleSeat, isLate, listRequests } from "../task.rules.ts";
@@ -80,11 +80,41 @@ function withoutOwnReminder({ wait, viewerId }: HelpFacts, steps: readonly HelpA
 }
 
 /** Lists the actions that remove the cause of a stall. */
-function listRemedies({ wait: { nomination, seat }, stall, isAdministrator }: HelpFacts): HelpAction[] {
+function listRemedies(facts: HelpFacts): HelpAction[] {
+  const { wait, stall, isAdministrator } = facts;
+  const { nomination, seat, work } = wait;
+  if (stall?.kind === "voters" || stall?.kind === "recusals") return listVoterRemedies(facts);
+  // No cluster may be able to take it: each has voted, or the system serves one province.
+  if (stall?.kind === "no-cluster" && work?.href !== undefined)
+    return [
+      { name: "cluster", href: work.href },
+      { name: "endUnplaced", href: routes.deskNominationRefuse(nomination.id) },
+    ];
   if (stall?.kind !== "adrift") return listRegistryRemedies(seat, stall, isAdministrator);
   const fields = { n: `${nomination.id} ${nominationFormId(nomination)}`, act: "run" };
   return [{ name: "run", href: routes.deskBulkAction(), fields }];
 }
+
+/** A council gets another member. A cluster gets a member's missing voter, or else another member. */
+function listVoterRemedies({ wait: { vote }, stall, isAdministrator, now }: HelpFacts): HelpAction[] {
+  const { cluster, seats = [] } = vote ?? {};
+  const note = stall?.kind === "recusals" ? [{ name: "addVoters" } as const] : [];
+  const appoint = (role: RoleName, organisationId: string): HelpAction =>
+    isAdministrator
+      ? { name: "appointVoter", href: appointPath({ role, organisationId }) }
+      : { name: "appointVoterBy" };
+  if (!cluster) return [appoint("council-member", nationalAllianceId), ...note];
+  const voters = seats.filter((seat) => seat.role === "cluster-voter" && isInForce(seat, toLocalDate(now)));
+  const unrepresented = cluster.members.find((id) => !voters.some(({ organisationId }) => organisationId === id));
+  return [
+    ...(unrepresented === undefined ? [] : [appoint("cluster-voter", unrepresented)]),
+    { name: "addMember", href: routes.registryCluster(cluster.year, cluster.id) },
+    ...note,
+  ];
+}
+
+const appointPath = ({ organisationId, role }: Seat): string =>
+  `${routes.registryOrganisationPeople(organisationId)}?role=${role}`;
 
 /** Lists the corrections of the registry that remove a cause. They help all that the seat holds. */
 export function listRegistryRemedies(
@@ -92,9 +122,8 @@ export function listRegistryRemedies(
   stall: Pick<Stall, "kind" | "personId" | "sessionId"> | undefined,
   isAdministrator: boolean,
 ): HelpAction[] {
-  if (stall?.kind === "no-cluster") return [{ name: "cluster", href: `${routes.registry()}#clusters` }];
   if (stall?.kind === "vacant" && seat) {
-    const href = `${routes.registryOrganisationPeople(seat.organisationId)}?role=${seat.role}`;
+    const href = appointPath(seat);
     return [isAdministrator || seat.role === "officer" ? { name: "appoint", href } : { name: "appointBy" }];
   }
   if (stall?.personId === undefined) return [];
@@ -126,8 +155,6 @@ function listNextSteps(facts: HelpFacts, work: Work): HelpAction[] {
     ];
   }
   if (work.blockedBy === "places") return [{ name: "refuse", href: routes.deskNominationRefuse(nomination.id) }];
-  if (work.blockedBy === "recusals") return [{ name: "addVoters" }, { name: "registry", href: routes.registry() }];
-  if (isVoteObstacle(work.blockedBy)) return [{ name: "registry", href: routes.registry() }];
   if (work.blockedBy || work.kind === "cluster") return [];
   const { href } = listRequests(work, now).find((task) => findResponsibleSeat(task)?.role === "desk") ?? {};
   if (href !== undefined) {

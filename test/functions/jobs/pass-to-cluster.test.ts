@@ -39,7 +39,7 @@ it("holds a nomination without a cluster at the desk, and forwards it once the c
   ];
   const [board, page] = await pages();
   expect(board).toContain("Đơn vị chưa thuộc cụm thi đua nào");
-  expect(page).toContain("/registry?year=2022#clusters");
+  expect(page).toContain("/registry/clusters?year=2022");
   await sweepDeadlines(deps);
   expect(dailyDigests()).toHaveLength(1);
 

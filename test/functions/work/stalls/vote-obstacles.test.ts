@@ -1,8 +1,10 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { showDesk } from "#functions/desk/board/show-desk.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
+import { isRefusable } from "#functions/nominations/stages/desk-actions.rules.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
+import { deskSeat } from "#schemas/work/obligation.ts";
 import { agreeTo } from "#test/functions/votes/vote-fixture.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
@@ -55,6 +57,38 @@ it.each([
   await setMembers(4);
   expect(await sweepAndRead()).toEqual(waiting);
   expect(await deps.open(1)).toMatchObject({ outcome: "opened" });
+});
+
+const readLinks = async (who: string) =>
+  parsePage(await showDossier(deps, aSignedInRequest(signedInAs(who), { params: { id: anId("n", 1) } }))).links;
+
+it.each([2, 3])("a stall in a cluster of %i leads to the cluster's form", async (members) => {
+  await setMembers(members);
+  await deps.nominate(1, "lam-dong", inCluster);
+  await sweepDeadlines(deps);
+  expect(await readLinks("desk")).toContainEqual({
+    text: "Thêm thành viên cho cụm",
+    href: "/registry/clusters/2022/tay-nguyen",
+  });
+});
+
+it("a council without members leads the administrator to appoint one", async () => {
+  const members = sampleRegistry.roles.filter(({ role }) => role === "council-member");
+  await load({ roles: members.map((role) => ({ ...role, until: "2022-09-01" })) });
+  await deps.nominate(1, "kon-tum", { route: [{ name: "council-vote", secondsToAnswer: 86_400 }], holder: deskSeat });
+  const appointing = {
+    text: "Ghi thêm người bỏ phiếu",
+    href: "/registry/organisations/lien-minh-htx-viet-nam/people?role=council-member",
+  };
+  expect(await readLinks("admin")).toContainEqual(appointing);
+  expect(await readLinks("desk")).not.toContainEqual(appointing);
+});
+
+it("a nomination that no cluster takes can be ended", async () => {
+  const { id } = await deps.nominate(1, "kon-tum", { clusterId: undefined, holder: deskSeat });
+  const href = `/desk/nominations/${id}/refuse`;
+  expect(await readLinks("desk")).toContainEqual({ text: "Kết thúc vì không xếp được cụm", href });
+  expect(isRefusable((await deps.nominations.find(id))!)).toBe(true);
 });
 
 it("a nomination that comes after the cluster's last flag stalls until there is another", async () => {
