@@ -93,7 +93,7 @@ const vi = (page = namePages("vi"), button = nameButtons("vi")) => ({
       Có người đang tạm dừng xét thì bấm ${button.redraft}.
       Sai chỗ khác thì chọn ${button.decision.cancel} rồi lập lại.`,
     "Quyết định đã ban hành có chỗ sai": lines`
-      Mở quyết định ở trang ${page.decisions}.
+      Với một đối tượng, mở hồ sơ của họ. Với nhiều đối tượng, mở quyết định ở trang ${page.decisions}.
       Chọn ${button.decision.acts.correct}, ${button.decision.acts.change} hoặc ${button.decision.acts.revoke}. Chủ tịch ký một quyết định mới.
       Nếu chỉ tải nhầm tệp, chọn ${button.replaceCopy} để người thứ hai xác nhận tệp đúng.`,
   },
@@ -191,7 +191,7 @@ const en = (page = namePages("en"), button = nameButtons("en")) => ({
       If an awardee is on hold, press ${button.redraft}.
       For anything else, choose ${button.decision.cancel} and draft it again.`,
     "An issued decision is wrong": lines`
-      Open it from ${page.decisions}.
+      For one awardee, open the dossier. For several, open the decision from ${page.decisions}.
       Choose ${button.decision.acts.correct}, ${button.decision.acts.change} or ${button.decision.acts.revoke}. The chairman then signs a new decision.
       If you only uploaded the wrong file, choose ${button.replaceCopy}, and a second person confirms the right one.`,
   },

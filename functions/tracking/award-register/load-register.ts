@@ -13,7 +13,7 @@ import { nationalProvince, type RegisterRow } from "#schemas/registry/register-r
 import { formatDecisionNumber, yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { buildDecidedRow } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { formatShortDate, isInForce, toLocalDate } from "#schemas/values/dates.ts";
-import { compareAlliances } from "#schemas/values/name-order.ts";
+import { compareAlliances, compareNames } from "#schemas/values/name-order.ts";
 import { registerMessages } from "./register.messages.ts";
 import type { RegisterView } from "./register.page.tsx";
 import { listOpenProvinces, listProvinces, listReviewedIds, toRegisterLines } from "./register.rules.ts";
@@ -81,7 +81,7 @@ async function loadUnitView(deps: RegisterDeps, request: RegisterRequest, slice:
     caption: registerMessages[request.pageContext.language].title,
     view: { unit: unit.id },
     rows: cutRows(
-      rows.toSorted((a, b) => b.year - a.year),
+      rows.toSorted((a, b) => b.year - a.year || compareNames(a.award, b.award) || compareNames(a.nominee, b.nominee)),
       slice,
     ),
   };

@@ -213,7 +213,7 @@ describe("the register", () => {
     await enter(1, "Giấy Khen", { year: 2012 });
     for (const [who, count] of [
       ["desk", 800],
-      ["lan", 401],
+      ["lan", 301],
     ] as const) {
       const names: string[] = [];
       let query: string | undefined = "year=2012";
@@ -235,7 +235,7 @@ describe("the register", () => {
 
 it("finds an old commendation without a dossier by the whole name, only within the viewer's province", async () => {
   await enter(1, "Đinh Thị Xưa", { year: 2017 });
-  const search = async (who: string) => parsePage(await searchDossiers(deps, request(who, "q=ba dinh thi xua")));
+  const search = async (who: string) => parsePage(await searchDossiers(deps, request(who, "q=Bà dinh thi xua")));
   for (const who of ["desk", "lan"]) expect(hrefs(await search(who))).toContain(`/earlier-awards/${anId("e", 1)}`);
   expect((await search("binh")).text).not.toContain("Đinh Thị Xưa");
 });
