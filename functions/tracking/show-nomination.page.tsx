@@ -11,6 +11,7 @@ import { SummaryCard } from "#functions/nominations/dossier/view/summary-card.pa
 import { UnlistedNotice } from "#functions/nominations/dossier/view/unlisted.page.tsx";
 import { freezeMessages } from "#functions/nominations/eligibility/freeze.messages.ts";
 import { activeFreeze } from "#functions/nominations/eligibility/freeze.rules.ts";
+import { pastAwardTitle } from "#functions/nominations/eligibility/past-awards.rules.ts";
 import { FileList, FileRow } from "#functions/platform/components/documents/file-list.tsx";
 import { VerifyCard } from "#functions/platform/components/documents/verify-card.tsx";
 import { Fold } from "#functions/platform/components/fold.tsx";
@@ -133,7 +134,9 @@ const StaffAwardPage = (view: Props & { readonly decision: Decision }) => {
   const summary = {
     caption:
       state === "revoked" ? messages.states.revoked : amended.length > 0 ? messages.amended : messages.states.held,
-    lead: [shortAwardName(code)[language], line?.kind, line?.place].filter(Boolean).join(" · "),
+    lead: [pastAwardTitle({ award: code, year: decision.year }, language), line?.kind, line?.place]
+      .filter(Boolean)
+      .join(" · "),
   };
   return (
     <Layout title={name} width="board">

@@ -2,7 +2,7 @@
 
 /** The URL paths of the stylesheet, scripts, icon and fonts. */
 export const assetPaths = {
-  stylesheet: "/assets/stylesheet.d0504efa6d0c.css",
+  stylesheet: "/assets/stylesheet.f5c715565fa1.css",
   upload: "/assets/upload.ca0b7bc6e949.js",
   compare: "/assets/compare.ebff311a1b0d.js",
   back: "/assets/back.e9ad3fce9875.js",

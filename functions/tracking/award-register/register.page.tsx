@@ -1,5 +1,6 @@
 import { awardeeMessages } from "#functions/decisions/awardees/awardees.messages.ts";
 import { pastAwardTitle } from "#functions/nominations/eligibility/past-awards.rules.ts";
+import { EarlierAwardsLink } from "#functions/platform/components/earlier-awards-link.tsx";
 import { ButtonLink } from "#functions/platform/components/forms/button.tsx";
 import { SelectField } from "#functions/platform/components/forms/field.tsx";
 import { FilterRow } from "#functions/platform/components/forms/filter-row.tsx";
@@ -33,27 +34,29 @@ export function RegisterPage({ title, caption, note, view, choices = [], hasCert
     "unit" in view ? messages.year(line.year) : labelProvince(line.province, language);
   return (
     <Layout title={title} width="board">
-      <PageHead title={title} caption={caption} lead={messages.lead} />
-      <div class="acts">
-        {"decision" in view && hasCertificates && (
-          <ButtonLink href={routes.decisionCertificatesPdf(view.decision)} download>
-            {messages.certificates}
-          </ButtonLink>
-        )}
-        {"decision" in view && (
-          <ButtonLink href={routes.decisionAwardeesSheet(view.decision)} kind="secondary" download>
-            {awardeeMessages[language].download}
-          </ButtonLink>
-        )}
-        {"year" in view &&
-          [view.year - 1, view.year + 1].map((year) => (
-            <a href={awardsPath({ ...view, year })}>{messages.year(year)}</a>
-          ))}
-        {!("decision" in view) && lines.length > 0 && (
-          <a href={awardsPath(view, routes.awardsSheet)} download>
-            {messages.download}
-          </a>
-        )}
+      <div class="lead-head">
+        <PageHead title={title} caption={caption} lead={messages.lead} />
+        <div class="row-acts">
+          {"decision" in view && hasCertificates && (
+            <ButtonLink href={routes.decisionCertificatesPdf(view.decision)} download>
+              {messages.certificates}
+            </ButtonLink>
+          )}
+          {"decision" in view && (
+            <ButtonLink href={routes.decisionAwardeesSheet(view.decision)} kind="secondary" download>
+              {awardeeMessages[language].download}
+            </ButtonLink>
+          )}
+          {"year" in view &&
+            [view.year - 1, view.year + 1].map((year) => (
+              <a href={awardsPath({ ...view, year })}>{messages.year(year)}</a>
+            ))}
+          {!("decision" in view) && lines.length > 0 && (
+            <a href={awardsPath(view, routes.awardsSheet)} download>
+              {messages.download}
+            </a>
+          )}
+        </div>
       </div>
       {"year" in view && choices.length > 1 && (
         <FilterRow action={routes.awards()} label={messages.filter}>
@@ -68,6 +71,8 @@ export function RegisterPage({ title, caption, note, view, choices = [], hasCert
         <RegisterTable caption={title} groups={Map.groupBy(lines, getGroup)} />
       )}
       <PageLinks next={next} />
+      {"unit" in view && <EarlierAwardsLink unitId={view.unit} />}
+      {"year" in view && note === undefined && <EarlierAwardsLink />}
     </Layout>
   );
 }
@@ -75,7 +80,7 @@ export function RegisterPage({ title, caption, note, view, choices = [], hasCert
 type TableProps = { readonly caption: string; readonly groups: ReadonlyMap<string, readonly RegisterLine[]> };
 
 export const RegisterTable = ({ caption, groups }: TableProps) => (
-  <table class="board-table roll">
+  <table class="board-table roll register">
     <caption class="hidden">{caption}</caption>
     <thead>
       <tr>
