@@ -22,8 +22,9 @@ const nominationsPerBounce = 10;
 const limits = { requests: 20, items: 500, kilobytes: 500 };
 
 const wholeLists = [
-  // A download of up to 2,000 rows.
+  // Downloads of up to 2,000 rows.
   "GET /desk/sheet.xlsx",
+  "GET /awards/sheet.xlsx",
   // Up to 1,200 names, which it sorts into one alphabet.
   "GET /nominees",
   // The first release's address of a file names no dossier, so the reviewer's waiting ones are searched.

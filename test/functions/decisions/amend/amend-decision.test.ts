@@ -98,7 +98,7 @@ describe("amending an issued decision", () => {
     const after = { ...before, state: "closed", ending: "decided", allianceId: "lm-kon-tum" } as const;
     await deps.nominations.save({ before, after, events: [] });
     const { body } = await showDossier(deps, aSignedInRequest(signedInAs("lan"), { params: { id: before.id } }));
-    expect(String(body)).toContain(`href="/decisions/${original.id}/awardees.xlsx"`);
+    expect(String(body)).toContain(`href="/awards?decision=${original.id}"`);
   });
 
   it("lets the search find an awardee by the corrected name", async () => {

@@ -59,6 +59,7 @@ it("leaves out the held news whose page none of a person's present seats can ope
     "former-awardees": `/decisions/${anId("d", 1)}/awardees.xlsx`,
     "former-dossier": `/nominations/${anId("n", 2)}`,
     "former-entry": `/earlier-awards/${anId("e", 1)}`,
+    "former-register": `/awards?decision=${anId("d", 1)}`,
     "former-session": `/sessions/${anId("s", 1)}`,
   };
   await hold(
@@ -67,10 +68,11 @@ it("leaves out the held news whose page none of a person's present seats can ope
       ...newsFor("hoa"),
       id,
       text: `Kính gửi,\n\n${deps.publicUrl}${path}`,
+      ...(id === "former-register" && { result: { outcome: "awarded" as const, nominationIds: [anId("n", 2)] } }),
     })),
   );
 
-  expect(await sendDigests(deps)).toEqual(["former-awardees", "former-dossier", "former-entry", "former-session"]);
+  expect(await sendDigests(deps)).toEqual(["former-awardees", "former-dossier", "former-entry", "former-register", "former-session"]);
   const { text } = deps.mails.find(({ kind, to }) => kind === "daily" && to.personId === "hoa")!;
   expect(Object.values(paths).filter((path) => text.includes(path))).toEqual([paths["own-dossier"], "/receipts"]);
 });
