@@ -87,7 +87,7 @@ export const reviewMessages = defineMessages({
     },
     duplicate: "Hồ sơ trùng với một hồ sơ khác nên chưa đồng ý được. Ban Tổ chức cán bộ xử lý hồ sơ trùng.",
     frozen: {
-      lead: "Vẫn có thể trả lại để bổ sung hoặc không đồng ý. Hồ sơ không bị tính quá hạn trong thời gian này.",
+      lead: "Vẫn có thể trả lại để bổ sung. Hồ sơ không bị tính quá hạn trong thời gian này.",
       noAct: "Hồ sơ đang tạm dừng xét nên chưa đồng ý được. Khi hồ sơ được xét tiếp, ông/bà nhận thư có đường dẫn mới.",
       refused: {
         title: "Chưa ghi ý kiến đồng ý",
@@ -181,7 +181,7 @@ export const reviewMessages = defineMessages({
     },
     duplicate: "This dossier duplicates another, so it cannot be approved. The desk resolves duplicates.",
     frozen: {
-      lead: "You may still return or reject it. It does not become overdue in the meantime.",
+      lead: "You may still return it. It does not become overdue in the meantime.",
       noAct:
         "The nomination is on hold, so it cannot be approved yet. When it resumes, you will get an email with a new link.",
       refused: {

@@ -87,7 +87,7 @@ const messages = {
       "Ban Tổ chức cán bộ tạm dừng xét hồ sơ dưới đây, đang ở chỗ ông/bà. Hồ sơ không bị tính quá hạn và hệ thống không nhắc trong thời gian này.",
     byStageKind: {
       review:
-        "Trong thời gian đó ông/bà chưa chọn được “Đồng ý”, nhưng vẫn chọn được “Trả lại” hoặc “Không đồng ý” trong danh sách chờ ý kiến.",
+        "Trong thời gian đó ông/bà chưa chọn được “Đồng ý”, nhưng vẫn chọn được “Trả lại” trong danh sách chờ ý kiến.",
       vote: "Hồ sơ không được đưa vào danh sách bỏ phiếu. Nếu đang có trong một phiên đang mở, việc bỏ phiếu kín vẫn tiếp tục và hồ sơ này được giữ lại cho phiên sau.",
       signature: "Dự thảo quyết định có tên đối tượng này chưa ký được; Ban Tổ chức cán bộ lập lại dự thảo.",
     },

@@ -359,6 +359,7 @@ describe("a list whose submission outlasts the closing day", () => {
     await sweep();
     await sweep();
     expect(listMails("not-submitted").map(({ text }) => text)).toEqual([expect.stringContaining(path)]);
+    expect((await deps.peopleLists.find(listId))?.press?.stoppedAt).toBe(deps.clock.now());
     await press();
     expect((await open()).headings[0]).toBe("Đã nộp 0 hồ sơ");
     expect(listMails("submitted")).toEqual([]);

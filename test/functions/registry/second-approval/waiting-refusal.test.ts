@@ -1,11 +1,14 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
+import { signingSeat } from "#functions/decisions/sign/signature-work.rules.ts";
 import { refuseNomination } from "#functions/desk/actions/refuse/refuse-nomination.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
+import { proposeChange } from "#functions/registry/second-approval/propose-change.ts";
 import { withdrawProposal } from "#functions/registry/second-approval/withdraw-proposal.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { findBlock } from "#schemas/rules/blocks.rules.ts";
+import { deskSeat } from "#schemas/work/obligation.ts";
 import { concernsFixture, id, unitId } from "#test/functions/nominations/concerns/concerns-fixture.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
@@ -110,4 +113,27 @@ it("can be withdrawn by a colleague only once its proposer has lost her seat", a
   expect((await openAs("admin")).text).toContain("Rút đề nghị");
   await withdrawAs("admin");
   expect(findBlock(await deps.find())).toBeUndefined();
+});
+
+it("replaces the short link of a refusal that release 0.8.0 stored", async () => {
+  await withdrawAs("desk");
+  const { person, seats } = signedInAs("desk");
+  // Without `buildRequests`, this stores that release's proposal and email, whose link ends on the due date.
+  const result = await proposeChange(deps, {
+    by: { person, seat: seats[0]! },
+    seat: signingSeat,
+    next: person,
+    signsAs: undefined,
+    reason: "Đơn vị bị xử phạt.",
+    formVersion: "old",
+    refuses: { nominationId: id, dossier: "Lê An", proposerSeat: deskSeat, recused: [] },
+  });
+  if (result.outcome !== "proposed") expect.unreachable();
+  await deps.change({ refusal: { proposalId: result.proposal.id, at: result.proposal.at } });
+  deps.setNow("2022-10-25T03:00:00.000Z");
+  await forms.answer("chu-tich", "agreed");
+  expect(findBlock(await deps.find())).toBe("hold");
+  await sweepOn("2022-10-25");
+  await forms.answer("chu-tich", "agreed");
+  expect((await deps.find()).ending).toBe("rejected");
 });
