@@ -25,3 +25,9 @@ export const earlierAwardDigest = (entry: EarlierAward, sha256: (text: string) =
 /** Whether an entry was found to be a mistake. */
 export const isVoided = ({ state }: Pick<EarlierAward, "state">): boolean =>
   state === "refused" || state === "withdrawn";
+
+export const isOpenEntry = ({ state }: Pick<EarlierAward, "state">): boolean =>
+  state === "draft" || state === "waiting";
+
+/** Whether an entry names an award that does not count yet. An open correction only repeats its line. */
+export const isUnconfirmedAward = (entry: EarlierAward): boolean => isOpenEntry(entry) && !entry.corrects;

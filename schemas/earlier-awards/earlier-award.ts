@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { NomineeKindSchema } from "../catalogue-codes.ts";
+import { AwardCodeSchema, NomineeKindSchema } from "../catalogue-codes.ts";
 import { DossierFile } from "../files/dossier.ts";
 import { Id, Instant, LocalDate, NonEmptyString, NonNegativeInt, Slug } from "../primitives.ts";
 import { Person } from "../registry/registry.ts";
@@ -32,6 +32,20 @@ export const EarlierAward = z.object({
    * together, so only one asks for a confirmation. When it stops waiting, the next becomes `isFirst`.
    */
   source: z.object({ submissionId: Id, answerId: Id, isFirst: z.boolean() }).optional(),
+  /** Set if it corrects one line of a recorded paper. It gets its `source` when it is confirmed. */
+  corrects: z
+    .object({
+      submissionId: Id,
+      /** The index in the submission's `entries`. */
+      line: NonNegativeInt,
+      /** The code for the answer and the dossier, which for an award on paper differs from `award`. */
+      award: AwardCodeSchema,
+      /** The line as it stood. A refused one had no award and no entry. */
+      before: z.object({ name: NonEmptyString, award: AwardCodeSchema.optional(), entryId: Id.optional() }),
+    })
+    .optional(),
+  /** The confirmed correction that took its place. */
+  replacedBy: Id.optional(),
   entered: Act,
   sent: Act.optional(),
   answered: Act.optional(),

@@ -43,6 +43,8 @@ export const EventKind = z.enum([
   /** The answer of a grantor who decides on paper was recorded. */
   "granted",
   "not-granted",
+  /** Two people corrected the recorded name or award. */
+  "answer-corrected",
   "stage-escalated",
   "returned",
   "rejected",

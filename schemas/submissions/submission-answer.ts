@@ -2,7 +2,7 @@ import * as z from "zod";
 import { AwardCodeSchema, NomineeKindSchema } from "../catalogue-codes.ts";
 import { DossierFile } from "../files/dossier.ts";
 import { Actor } from "../nominations/event.ts";
-import { Id, Instant, LocalDate, NonEmptyString, NonNegativeInt, Slug } from "../primitives.ts";
+import { Id, Instant, LocalDate, NonEmptyString, NonNegativeInt, PositiveInt, Slug } from "../primitives.ts";
 import { Person } from "../registry/registry.ts";
 import type { ProvinceSubmission } from "./province-submission.ts";
 
@@ -31,8 +31,20 @@ export const SubmissionAnswer = z.object({
   outcomes: z.array(Outcome).min(1),
   recorded: z.object({ by: Person, as: Actor, at: Instant }),
   state: z.enum(["recording", "recorded"]),
+  /** Set if it is the confirmed correction of one line, and counts that line's corrections. */
+  revision: PositiveInt.optional(),
 });
 export type SubmissionAnswer = z.infer<typeof SubmissionAnswer>;
+
+export type AnsweredLine = z.infer<typeof Outcome> & { readonly answer: SubmissionAnswer };
+
+/** Gives each answered entry's last recorded outcome, by its index. */
+export const mapAnsweredLines = (answers: readonly SubmissionAnswer[]): ReadonlyMap<number, AnsweredLine> =>
+  new Map(
+    answers
+      .toSorted((a, b) => (a.revision ?? 0) - (b.revision ?? 0))
+      .flatMap((answer) => answer.outcomes.map((outcome) => [outcome.entry, { ...outcome, answer }] as const)),
+  );
 
 /** Lists the earlier awards that an answer creates, each with its nomination if it has one. */
 export const listGrantedEntries = (

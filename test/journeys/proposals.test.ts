@@ -232,3 +232,26 @@ it("draws a list's decision and certificates in the province's name, and keeps a
   const own = (await listEntries()).filter(({ nominee }) => nominee === "HTX Nam Yang");
   expect(own.map(({ state }) => state)).toEqual(["confirmed", "confirmed"]);
 });
+
+it("lets two people correct a name that was ticked as refused, and still verifies", async () => {
+  const { provinceSubmission } = (await host.items("work")).find(
+    (row) => row.SK === "NOMINATION" && row["id"] === refused.id,
+  )!;
+  const paper = await reviewer.open(`/submissions/${(provinceSubmission as { id: string }).id}`);
+  const form = await reviewer.open(paper.links.find((link) => /Đính chính.*Siu Ba/u.test(link.text))!.href);
+  const draft = await reviewer.send(form, ({ fields }) => fields.has("reason"), {
+    name: "Siu Bảy",
+    reason: "Đánh dấu nhầm.",
+  });
+  const path = new URL(draft.url).pathname;
+  await reviewer.send(draft, ({ multipart, action }) => !multipart && action.endsWith(path), { action: "send" });
+  await host.advanceTime(3_600_000);
+  const desk = await signedInBrowser(host.url, demoUsers.desk);
+  expect((await desk.open("/")).text).toContain("Xác nhận khen thưởng đã tặng");
+  await desk.send(await desk.open(path), ({ action }) => action.endsWith(path), { action: "confirm" });
+  await host.settled();
+  expect(await statusOf(refused)).toContain("Được tặng");
+  expect(await listSubjects()).toContain("Đính chính kết quả khen thưởng: Siu Bảy");
+  for (const asked of [refused.id, "seats"])
+    expect(await host.invoke("VerifyRecord", { asked })).toMatchObject({ outcome: "fits" });
+});

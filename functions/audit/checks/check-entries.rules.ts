@@ -13,7 +13,8 @@ export const checkEarlierAwards = (
 ): VerificationCheck[] => {
   const logged = new Map<string, string>();
   for (const { kind, facts } of events) {
-    const { entry = "", digest = "" } = facts;
+    const { entry = "", digest = "", replaces = "" } = facts;
+    logged.delete(replaces);
     if (kind === "award-confirmed") logged.set(entry, digest);
     if (kind === "award-withdrawn") logged.delete(entry);
   }

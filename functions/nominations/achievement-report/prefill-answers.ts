@@ -1,5 +1,5 @@
 import type { Deps } from "#functions/ports/deps.ts";
-import { toPastAward } from "#schemas/earlier-awards/earlier-award.rules.ts";
+import { isUnconfirmedAward, toPastAward } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { PastAward } from "#schemas/registry/registry.ts";
 import { selectNomineeAwards } from "#schemas/rules/award-history.rules.ts";
@@ -28,7 +28,7 @@ export async function loadRegistryAwardLines(
     loadPastAwards({ registry }, nominee),
     earlierAwards.listByOrganisation(nominee.organisationId),
   ]);
-  const open = entries.filter(({ state }) => state === "draft" || state === "waiting");
+  const open = entries.filter(isUnconfirmedAward);
   const toOwnLines = (list: typeof open) => toLines(selectNomineeAwards(nominee, list.map(toPastAward), []));
   return {
     confirmed: toLines(confirmed),

@@ -28,7 +28,7 @@ export async function attachPastAwards(
     mapInBatches(
       [...new Set(candidates.map(({ organisationId }) => organisationId))],
       deps.earlierAwards.listByOrganisation,
-    ).then((entries) => entries.flat().filter(({ state }) => state === "waiting")),
+    ).then((entries) => entries.flat().filter(({ state, corrects }) => state === "waiting" && !corrects)),
   ]);
   const texts = new Map(nominations.map(({ id, earlierAwards }) => [id, earlierAwards]));
   return candidates.map((candidate) => {

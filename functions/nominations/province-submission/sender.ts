@@ -46,20 +46,22 @@ export async function withLinkedSender(
   return handle({ ...request, seats, through: "mailed-link", backUrl });
 }
 
-/**
- * Loads the submission named in a URL for a seat of its alliance, or of the alliance that this
- * merged into. Throws `NotFound` for anyone else.
- */
+/** Finds the seat at a submission's alliance, or at the alliance that this merged into. */
+export const findSenderSeat = async (
+  deps: Pick<Deps, "clock" | "registry">,
+  seats: readonly SenderSeat[],
+  { allianceId }: ProvinceSubmission,
+): Promise<SenderSeat | undefined> =>
+  seats.find(({ organisationId }) => organisationId === allianceId) ?? findSuccessorSeat(deps, seats, allianceId);
+
+/** Loads the submission named in a URL for one of its senders. Throws `NotFound` for anyone else. */
 export async function loadOwnSubmission(
   deps: Pick<Deps, "clock" | "registry" | "submissions">,
   { params, seats }: Pick<SenderRequest, "params" | "seats">,
 ): Promise<{ readonly submission: ProvinceSubmission; readonly seat: SenderSeat }> {
   const id = Id.safeParse(params.id).data;
   const submission = id === undefined ? undefined : await deps.submissions.find(id);
-  const seat =
-    submission &&
-    (seats.find(({ organisationId }) => organisationId === submission.allianceId) ??
-      (await findSuccessorSeat(deps, seats, submission.allianceId)));
+  const seat = submission && (await findSenderSeat(deps, seats, submission));
   if (!submission || !seat) throw new NotFound("The sender's alliance has no such submission");
   return { submission, seat };
 }

@@ -5,7 +5,7 @@ import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { type AwardCode, isMeritCertificate } from "#schemas/catalogue/awards.ts";
-import { toPastAward } from "#schemas/earlier-awards/earlier-award.rules.ts";
+import { isUnconfirmedAward, toPastAward } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { Nomination, NominationSummary, Nominee } from "#schemas/nominations/nomination.ts";
 import type { Id } from "#schemas/primitives.ts";
 import type { Organisation, PersonRole, Season } from "#schemas/registry/registry.ts";
@@ -124,7 +124,7 @@ async function tryToCreateDraft(deps: DraftDeps, input: DraftInput, isRetry: boo
   if (obstacles.length > 0) return { outcome: "refused", obstacles, marks };
 
   if (!home) return { outcome: "no-alliance" };
-  const unconfirmed = entries.filter(({ state }) => state === "draft" || state === "waiting");
+  const unconfirmed = entries.filter(isUnconfirmedAward);
   const entered = selectNomineeAwards(nominee, unconfirmed.map(toPastAward), []);
   const draft = buildDraftNomination(
     {

@@ -1,7 +1,17 @@
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Id } from "#schemas/primitives.ts";
+import type { SubmissionAnswer } from "#schemas/submissions/submission-answer.ts";
+import type { NominationChange } from "../nominations/nominations.ts";
 import type { Lagging, Page } from "../paging.ts";
 import type { SeatChangeContext } from "./seat-log.ts";
+
+/** What changes together with the confirmation of a correction. */
+export type CorrectionEffects = {
+  readonly replaced: EarlierAward | undefined;
+  readonly answer: SubmissionAnswer;
+  /** A line of a list has no dossier. */
+  readonly dossier: NominationChange | undefined;
+};
 
 /** Stores entered earlier awards. `Registry.listPastAwards` includes the confirmed ones. */
 export type EarlierAwardStore = {
@@ -17,10 +27,13 @@ export type EarlierAwardStore = {
   readonly listConfirmedPage: (cursor?: string) => Lagging<Page<EarlierAward>>;
   /**
    * Saves the next version of an entry. With `logged`, its new state and its hash go to the seat log
-   * in the same transaction, which also saves `nextInLine`. Throws `StaleWrite` on a conflict.
+   * in the same transaction, which also saves `nextInLine` and `correction`. Throws `StaleWrite` on a conflict.
    */
   readonly save: (
     entry: EarlierAward,
-    logged?: SeatChangeContext & { readonly nextInLine?: EarlierAward | undefined },
+    logged?: SeatChangeContext & {
+      readonly nextInLine?: EarlierAward | undefined;
+      readonly correction?: CorrectionEffects | undefined;
+    },
   ) => Promise<void>;
 };

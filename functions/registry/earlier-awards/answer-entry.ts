@@ -15,6 +15,7 @@ import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { confirmOthersOfAnswer, findNextInLine, loadWaitingTogether } from "./confirm-together.ts";
+import { prepareCorrection } from "./correction/confirm-correction.ts";
 import { earlierAwardWork } from "./earlier-award-work.rules.ts";
 import {
   findConfirmerSeat,
@@ -71,7 +72,7 @@ export function answerEntry(
       form: definition.blank(),
     };
     if (form.has("remove")) {
-      if (entry.state !== "draft") return htmlReply(pageContext, EntryPage, { ...props, problem: "changed" }, 409);
+      if (!actions.includes("send")) return htmlReply(pageContext, EntryPage, { ...props, problem: "changed" }, 409);
       await discardUpload(deps, entry.id, form);
       await removePage(deps, entry, form.get("remove"));
       return seeOther(path);
@@ -114,21 +115,24 @@ export function answerEntry(
     const mails = recipients
       .filter(({ id }) => id !== viewer.person.id)
       .map((to) => earlierAwardMail(next, scope.unit, to, deps.publicUrl));
-    await deps.earlierAwards.save(next, {
-      actor: actorFromSeat(findOverseerSeat(viewer, scope) ?? seat),
+    const actor = actorFromSeat(findOverseerSeat(viewer, scope) ?? seat);
+    const correction = await prepareCorrection(deps, next, actor);
+    await deps.earlierAwards.save(correction ? { ...next, source: correction.source } : next, {
+      actor,
+      correction: correction?.effects,
       facts: {
         name: summariseEntry(entry, scope.unit),
         organisation: entry.organisationId,
         ...posted?.values,
       },
       mails,
-      nextInLine: await findNextInLine(deps, entry),
+      nextInLine: correction?.nextInLine ?? (await findNextInLine(deps, entry)),
       precondition: async () => {
         if (await isDuplicate()) throw new StaleWrite(`The award of entry ${entry.id} was just recorded`);
       },
     });
     await markVoidedGrant(deps, next);
-    await deps.mailer.send(...mails);
+    await deps.mailer.send(...mails, ...(correction?.effects.dossier?.mails ?? []));
     if ([entry.state, state].includes("confirmed")) await refreshUnitConcerns(deps, [entry.organisationId]);
     return seeOther(path);
   });

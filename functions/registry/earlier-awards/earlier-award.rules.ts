@@ -34,6 +34,8 @@ export type EntryAction = "send" | "confirm" | "refuse" | "withdraw";
 
 /** Lists what a viewer who can see an entry may do with it now. */
 export const listEntryActions = (viewer: Viewer, scope: UnitScope, entry: EarlierAward): readonly EntryAction[] => {
+  // A unit could otherwise choose its own name and award.
+  if (entry.corrects && !findAllianceManagerSeat(viewer, scope.allianceId)) return [];
   switch (entry.state) {
     case "draft":
       return ["send", "withdraw"];
@@ -61,7 +63,8 @@ export const resolveAwardName = (name: string): string => {
 export const findDuplicateAward = (entry: EarlierAward, history: readonly PastAward[]): PastAward | undefined => {
   const rule = isAwardCode(entry.award) ? getAward(entry.award) : undefined;
   return history.find((past) => {
-    if (past.entry?.id === entry.id || slugify(past.award) !== slugify(entry.award)) return false;
+    if (past.entry && [entry.id, entry.corrects?.before.entryId].includes(past.entry.id)) return false;
+    if (slugify(past.award) !== slugify(entry.award)) return false;
     const { citation } = past;
     const hasSameNumber = citation === undefined || leadingNumber(citation) === leadingNumber(entry.number);
     if (hasSameNumber && citation?.endsWith(entry.date) === true) return true;

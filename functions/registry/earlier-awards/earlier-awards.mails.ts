@@ -3,6 +3,7 @@ import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Organisation, Person } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { buildRoleMail, paragraph } from "../people/role-email.mails.ts";
+import { formatLine } from "./correction/correction.rules.ts";
 import { summariseEntry } from "./earlier-award.rules.ts";
 
 const messages = {
@@ -27,6 +28,19 @@ const messages = {
   open: "Đăng nhập và xem khai báo",
 };
 
+const aboutCorrection = {
+  waiting: {
+    subject: "Đề nghị xác nhận đính chính khen thưởng",
+    intro: "Đề nghị ông/bà đối chiếu đính chính sau với văn bản. Khi chưa được xác nhận, kết quả cũ vẫn giữ nguyên.",
+  },
+  confirmed: { subject: "Đã xác nhận đính chính khen thưởng", intro: "Kết quả đã ghi nhận được đính chính như sau." },
+  refused: {
+    subject: "Không xác nhận đính chính khen thưởng",
+    intro: "Đính chính sau không được xác nhận, nên kết quả cũ vẫn giữ nguyên. Ông/bà có thể đính chính lại.",
+  },
+  withdrawn: { subject: "Đã rút đính chính khen thưởng", intro: "Nội dung sau đã được rút và không được tính." },
+};
+
 /** Builds the email about an entry's new state. It is held for the recipient's daily email. */
 export const earlierAwardMail = (
   entry: EarlierAward & { readonly state: Exclude<EarlierAward["state"], "draft"> },
@@ -34,14 +48,17 @@ export const earlierAwardMail = (
   to: Person,
   publicUrl: string,
 ): Mail => {
-  const { id, state, nominee, withdrawn, answered } = entry;
-  const { subject, intro } = messages[state];
+  const { id, state, nominee, withdrawn, answered, corrects } = entry;
+  const { subject, intro } = (corrects ? aboutCorrection : messages)[state];
   const reason = (withdrawn ?? answered)?.reason;
   const kind = state === "waiting" ? "earlier-award-asked" : "earlier-award-answered";
   return {
     ...buildRoleMail(kind, `${id}-${state}`, to, `${subject}: ${nominee}`, [
       paragraph(intro),
       paragraph(`${summariseEntry(entry, unit)}.`),
+      ...(corrects
+        ? [paragraph(`Trước khi đính chính: ${formatLine(corrects.before.name, corrects.before.award, "vi")}.`)]
+        : []),
       ...(reason === undefined ? [] : [paragraph(messages.reason(reason))]),
       { kind: "button", label: messages.open, url: `${publicUrl}${routes.earlierAward(id)}` },
     ]),

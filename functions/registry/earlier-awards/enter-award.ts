@@ -17,6 +17,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import { selectNomineeAwards } from "#schemas/rules/award-history.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { addToDossier, listAwardInNomineeDrafts } from "./add-to-dossier.ts";
+import { enterCorrection } from "./correction/enter-correction.ts";
 import { resolveAwardName } from "./earlier-award.rules.ts";
 import { earlierAwardMessages } from "./earlier-awards.messages.ts";
 import { entryForm, parseDeclaredAward, toEntryInput } from "./entry-form.rules.ts";
@@ -26,17 +27,20 @@ import { findRecordedDuplicate, listUnitEntries, loadUnitAccess } from "./load-e
 const dependencies = [
   providers.clock,
   providers.earlierAwards,
+  providers.hasher,
   providers.nominations,
   providers.random,
   providers.registry,
+  providers.submissions,
 ];
 
-/** Lists a unit's entered awards and saves a new one as a draft. The form's `id` makes it idempotent. */
+/** Lists a unit's entered awards and saves a new one as a draft. The form's `id` makes it idempotent. With `submission`, it corrects a line of that paper instead. */
 export function enterAward(
   deps: DepsFrom<typeof dependencies>,
   request: SignedInRequest<{ unit: string }>,
 ): Promise<Reply> {
   const { pageContext, viewer, method, params, query, form } = request;
+  if (query.has("submission")) return enterCorrection(deps, request);
   return retryOnConflict(async () => {
     const { unit } = await loadUnitAccess(deps, viewer, params.unit);
     const entries = await listUnitEntries(deps, unit.id);

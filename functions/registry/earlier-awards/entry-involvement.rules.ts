@@ -6,4 +6,4 @@ import { isSameName } from "#schemas/values/normalise-text.ts";
 /** Whether a person received an earlier award or is not independent of its authors, and so may not confirm it. */
 export const isInvolvedInEntry = (person: Person, entry: EarlierAward): boolean =>
   [entry.entered, ...(entry.sent ? [entry.sent] : [])].some(({ by, at }) => !areIndependent(by, person, at)) ||
-  isSameName(entry.nominee, person.name);
+  [entry.nominee, entry.corrects?.before.name ?? entry.nominee].some((name) => isSameName(name, person.name));

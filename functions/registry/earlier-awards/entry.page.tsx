@@ -12,12 +12,14 @@ import { SummaryList } from "#functions/platform/components/summary-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { Form, FormFields, FormProblems } from "#functions/platform/forms/form.page.tsx";
 import type { FormState } from "#functions/platform/forms/form.rules.ts";
-import { listScanPages } from "#schemas/earlier-awards/earlier-award.rules.ts";
+import { isVoided, listScanPages } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { formatDateTime, formatShortDate } from "#schemas/values/dates.ts";
+import { correctionMessages } from "./correction/correction.messages.ts";
+import { formatLine } from "./correction/correction.rules.ts";
 import type { EntryAction } from "./earlier-award.rules.ts";
 import { earlierAwardMessages } from "./earlier-awards.messages.ts";
 import { confirmForm } from "./entry-form.rules.ts";
@@ -29,6 +31,8 @@ type Props = {
   readonly actions: readonly EntryAction[];
   /** The waiting entries of the same answer, this one included. */
   readonly together: readonly EarlierAward[];
+  /** Set if the viewer may correct the line of the paper that it was recorded from. */
+  readonly correctionPath?: string | undefined;
   readonly hasMoreToConfirm?: boolean;
   /** The form for the reason of a refusal or a withdrawal. */
   readonly form: FormState;
@@ -48,17 +52,29 @@ export const EntryPage = (props: Props) => {
   const { fields } = messages;
   const title = `${pastAwardTitle(entry, language)} (${entry.year})`;
   const unitPath = routes.unitEarlierAwards(unit.id);
-  const isClosed = entry.state === "refused" || entry.state === "withdrawn";
+  const { corrects, replacedBy } = entry;
+  const correcting = correctionMessages[language];
   return (
     <Layout title={title} {...(upload && { script: "upload" as const })} refresh={uploadStatus?.refresh}>
       <FormProblems form={props.confirmation ?? form} />
       {problem && <Notice kind="problem" title={messages[problem]} />}
       {props.hasMoreToConfirm && <Notice kind="info" title={messages.moreToConfirm} />}
       <PendingUploads status={uploadStatus} />
-      <PageHead title={title} caption={messages.title} />
+      <PageHead title={title} caption={corrects ? correcting.title : messages.title} />
+      {replacedBy !== undefined && (
+        <p>
+          <a href={routes.earlierAward(replacedBy)}>{correcting.replaced}</a>
+        </p>
+      )}
       <SummaryList
         rows={[
           { label: messages.state, value: <EntryStateTag entry={entry} /> },
+          ...(corrects
+            ? [
+                { label: correcting.before, value: formatLine(corrects.before.name, corrects.before.award, language) },
+                { label: correcting.after, value: formatLine(entry.nominee, corrects.award, language) },
+              ]
+            : []),
           {
             label: messages.awardee,
             value: labelNominee({ name: entry.nominee, position: entry.namesake }),
@@ -82,9 +98,15 @@ export const EntryPage = (props: Props) => {
       />
       <Scan {...props} />
       <Actions {...props} />
-      {entry.state !== "draft" && !props.actions.includes("confirm") && (
+      {props.correctionPath !== undefined && (
         <p>
-          <a href={`${unitPath}?from=${entry.id}#add`}>{isClosed ? messages.again : messages.another}</a>
+          <a href={props.correctionPath}>{correcting.start}</a>
+        </p>
+      )}
+      {/* A paper's award that is declared again would be missing from the year's report. */}
+      {entry.state !== "draft" && !entry.source && !corrects && !props.actions.includes("confirm") && (
+        <p>
+          <a href={`${unitPath}?from=${entry.id}#add`}>{isVoided(entry) ? messages.again : messages.another}</a>
         </p>
       )}
       <p>
@@ -197,7 +219,7 @@ const Actions = (props: Props) => {
       {actions.includes("withdraw") && (
         <details open={hasErrors}>
           <summary>{messages.withdraw}</summary>
-          <p>{messages.withdrawHint}</p>
+          <p>{(entry.source ? correctionMessages[language] : messages).withdrawHint}</p>
           {renderForm("withdraw", "danger", entry.state === "confirmed")}
         </details>
       )}

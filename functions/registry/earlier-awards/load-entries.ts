@@ -5,7 +5,7 @@ import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { loadLineages } from "#functions/work/load-lineages.ts";
-import { toPastAward } from "#schemas/earlier-awards/earlier-award.rules.ts";
+import { isOpenEntry, toPastAward } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import { Id, Slug } from "#schemas/primitives.ts";
 import type { Organisation, PastAward, PersonRole } from "#schemas/registry/registry.ts";
@@ -78,7 +78,7 @@ export async function findRecordedDuplicate(
     namesake: entry.namesake,
     organisationId: entry.organisationId,
   };
-  const open = others.filter(({ state }) => state === "draft" || state === "waiting").map(toPastAward);
+  const open = others.filter(isOpenEntry).map(toPastAward);
   return findDuplicateAward(entry, [
     ...(await loadPastAwards(deps, nominee)),
     ...selectNomineeAwards(nominee, open, []),

@@ -8,6 +8,7 @@ import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { loadWaitingTogether } from "./confirm-together.ts";
+import { findCorrectionPath } from "./correction/enter-correction.ts";
 import { listEntryActions } from "./earlier-award.rules.ts";
 import { reasonForm } from "./entry-form.rules.ts";
 import { EntryPage } from "./entry.page.tsx";
@@ -31,13 +32,15 @@ export async function showEntry(
   const { entry, ...scope } = await loadEntry(deps, viewer, params.id);
   const path = routes.earlierAward(entry.id);
   const uploadPath = `${path}?${uploadReturnQuery("evidence", entry.files)}`;
-  const isDraft = entry.state === "draft";
+  const actions = listEntryActions(viewer, scope, entry);
+  const isDraft = actions.includes("send");
   const uploadOwner = { ownerId: entry.id, files: entry.files, isOpen: isDraft };
   const uploadStatus = await loadUploadStatus(deps, { pageContext, query }, uploadOwner);
   return htmlReply(pageContext, EntryPage, {
     entry,
     unit: scope.unit,
-    actions: listEntryActions(viewer, scope, entry),
+    actions,
+    correctionPath: await findCorrectionPath(deps, viewer, entry),
     together: entry.state === "waiting" ? await loadWaitingTogether(deps, entry) : [],
     hasMoreToConfirm: entry.state === "waiting" && query.get("said") === "more",
     form: reasonForm(pageContext.language).blank(),

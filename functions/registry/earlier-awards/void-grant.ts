@@ -6,7 +6,7 @@ import { listGrantedEntries } from "#schemas/submissions/submission-answer.ts";
 
 /** Marks the nomination whose recorded grant was refused or withdrawn, for its lists. Idempotent. */
 export async function markVoidedGrant(
-  { nominations, submissions }: Pick<Deps, "nominations" | "submissions">,
+  { earlierAwards, nominations, submissions }: Pick<Deps, "earlierAwards" | "nominations" | "submissions">,
   entry: EarlierAward,
 ): Promise<void> {
   if (!entry.source || !isVoided(entry)) return;
@@ -21,6 +21,8 @@ export async function markVoidedGrant(
   await retryOnConflict(async () => {
     const before = await nominations.find(nominationId);
     if (before?.provinceSubmission?.id !== submissionId || before.voidedGrantId) return;
+    // Read after the nomination, whose version then guards against a correction in between.
+    if ((await earlierAwards.find(entry.id))?.replacedBy !== undefined) return;
     await nominations.save({ before, after: { ...before, voidedGrantId: entry.id }, events: [] });
   });
 }

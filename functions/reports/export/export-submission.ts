@@ -37,6 +37,9 @@ export async function exportSubmission(
   ];
 }
 
+const formatAnswerTitle = ({ number, outcomes, revision }: SubmissionAnswer): string =>
+  revision === undefined ? messages.papers.answer(number) : messages.papers.correction(outcomes[0]?.name ?? "");
+
 async function listPapers(deps: ExportDeps, season: Season, submission: ProvinceSubmission) {
   const { id, issue, number, date, issuer, kind } = submission;
   const folder = `${season.year}/to-trinh/${toName(number, date, issuer)}-${id}`;
@@ -51,9 +54,9 @@ async function listPapers(deps: ExportDeps, season: Season, submission: Province
       answer,
       // A commendation's signed copy is also its first answer.
       scan:
-        kind === "decision" && index === 0
+        kind === "decision" && answer.revision === undefined
           ? []
-          : toPages(messages.papers.answer(answer.number), `tra-loi-${index + 1}`, currentFiles(answer.scan)),
+          : toPages(formatAnswerTitle(answer), `tra-loi-${index + 1}`, currentFiles(answer.scan)),
     })),
   };
 }
@@ -87,21 +90,25 @@ async function exportGrants(
     deps.earlierAwards.findMany(grants),
     deps.registry.findOrganisations([...new Set(grants.map(({ organisationId }) => organisationId))]),
   ]);
-  const rows = entries.flatMap(({ id, year, award, nominee, organisationId, number, date, state }) => {
-    const unit = units.find((one) => one.id === organisationId);
-    const exported: ExportedAward = {
-      key: id,
-      year,
-      award: isAwardCode(award) ? getAward(award).name.vi : award,
-      name: nominee,
-      unit: unit ? asOf(unit, submission.createdAt) : { id: organisationId },
-      number,
-      date,
-      state: messages.grantStates[state === "confirmed" || state === "waiting" ? state : "void"],
-      papers,
-    };
-    const nominationId = grants.find((grant) => grant.id === id)?.nominationId;
-    return [buildAwardRow(exported, nominationId), buildWorkbookRow(exported), buildNameLine(exported)];
-  });
+  const rows = entries.flatMap(
+    ({ id, year, award, nominee, organisationId, number, date, state, corrects, replacedBy }) => {
+      if (replacedBy !== undefined) return [];
+      const unit = units.find((one) => one.id === organisationId);
+      const exported: ExportedAward = {
+        key: id,
+        year,
+        award: isAwardCode(award) ? getAward(award).name.vi : award,
+        name: nominee,
+        formerName: corrects && submission.entries[corrects.line]?.name,
+        unit: unit ? asOf(unit, submission.createdAt) : { id: organisationId },
+        number,
+        date,
+        state: messages.grantStates[state === "confirmed" || state === "waiting" ? state : "void"],
+        papers,
+      };
+      const nominationId = grants.find((grant) => grant.id === id)?.nominationId;
+      return [buildAwardRow(exported, nominationId), buildWorkbookRow(exported), buildNameLine(exported)];
+    },
+  );
   return [...rows, ...units.map(buildUnitRow)];
 }

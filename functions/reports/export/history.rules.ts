@@ -25,6 +25,7 @@ const kindsWithOpenReason: ReadonlySet<NominationEvent["kind"]> = new Set([
   "withdrawn",
   "reassigned",
   "amended",
+  "answer-corrected",
   "revoked",
 ]);
 

@@ -1,6 +1,7 @@
 import { type AwardCode, awardCodes } from "#schemas/catalogue/awards.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import type { Cluster, Organisation } from "#schemas/registry/registry.ts";
+import { mapAnsweredLines } from "#schemas/submissions/submission-answer.ts";
 import { type AnsweredSubmission, countRecipients, type OutsideGrant } from "../grants/outside-grant.rules.ts";
 import type { GrantCounts } from "../results/results.rules.ts";
 import { formatCount } from "../word-parts.rules.ts";
@@ -35,11 +36,11 @@ export function summariseAwards({ sent, grants }: ProvinceRecords): AwardResult[
   const entries = sent
     .filter(({ submission }) => submission.kind === "proposal")
     .flatMap(({ submission, answers }) => {
-      const outcomes = answers.flatMap((answer) => answer.outcomes);
+      const outcomes = mapAnsweredLines(answers);
       return submission.entries.map(({ award, nominee }, index) => ({
         award,
         nomineeKind: nominee?.kind,
-        outcome: outcomes.find(({ entry }) => entry === index),
+        outcome: outcomes.get(index),
       }));
     });
   const counted = new Set(grants.map(({ earlierAwardId }) => earlierAwardId));

@@ -5,6 +5,8 @@ import { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import { Organisation } from "#schemas/registry/registry.ts";
 import { keys, sha256Hex } from "../keys.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
+import { prepareNominationSave } from "../nominations/dynamo-nominations.ts";
+import { buildAnswerWrite } from "../nominations/dynamo-submissions.ts";
 import { entryKeys } from "../registry/entry-keys.ts";
 import { writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
 import type { TableWrite } from "../table-writes.ts";
@@ -55,7 +57,8 @@ export const dynamoEarlierAwards = (table: WorkTable, clock: Clock): EarlierAwar
       await table.write(await buildWrites(table, entry));
       return;
     }
-    const { actor, facts, mails = [], precondition, nextInLine } = logged;
+    const { actor, facts, mails = [], precondition, nextInLine, correction } = logged;
+    const { replaced, answer, dossier } = correction ?? {};
     const at = clock.now();
     const digest = earlierAwardDigest(entry, sha256Hex);
     const change = {
@@ -63,11 +66,14 @@ export const dynamoEarlierAwards = (table: WorkTable, clock: Clock): EarlierAwar
         kind: eventKinds[entry.state],
         at,
         actor,
-        facts: { ...facts, entry: entry.id, digest },
+        facts: { ...facts, entry: entry.id, digest, ...(replaced && { replaces: replaced.id }) },
       },
       writes: [
         ...(await buildWrites(table, entry)),
         ...(nextInLine ? await buildWrites(table, nextInLine) : []),
+        ...(replaced ? await buildWrites(table, replaced) : []),
+        ...(answer ? [buildAnswerWrite(answer)] : []),
+        ...(dossier ? (await prepareNominationSave(table, dossier)).writes : []),
         ...buildOutboxWrites(mails, at),
       ],
     };

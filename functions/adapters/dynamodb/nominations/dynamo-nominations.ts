@@ -1,4 +1,4 @@
-import type { NominationClaim, NominationStore } from "#functions/ports/nominations/nominations.ts";
+import type { NominationChange, NominationClaim, NominationStore } from "#functions/ports/nominations/nominations.ts";
 import { isNationalAward } from "#schemas/catalogue/awards.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { DossierVersion } from "#schemas/files/dossier.ts";
@@ -66,6 +66,95 @@ function buildNominationClaim({ id }: Nomination, { isRival, ...claim }: Nominat
   return isRival ? [write] : forceClaims([write]);
 }
 
+/** Builds the writes that save a nomination, for a transaction that may hold other records too. */
+export async function prepareNominationSave(
+  table: WorkTable,
+  change: NominationChange,
+): Promise<{ readonly saved: Nomination; readonly writes: TableWrite[] }> {
+  const { before, listedIn, events, stage, dossier, exclusive } = change;
+  const { files = [], objections = [], mails = [] } = change;
+  if (before?.ownerId !== change.after.ownerId) await indexDossierOwner(table, change.after.ownerId);
+  const { reference, writes: referenceWrites } =
+    before?.reference === undefined
+      ? await (before ? restoreReference : allocateReference)(table, change.after)
+      : { reference: before.reference, writes: [] };
+  const after = { ...change.after, reference, ...summariseHistory(change.after, events) };
+  const left = hashNominationRecords(
+    {
+      nomination: after,
+      files,
+      stages: stage ? [stage] : [],
+      dossiers: dossier ? [dossier] : [],
+    },
+    sha256Hex,
+  );
+  const eventsToChain = events.map((event, index) => (index === events.length - 1 ? { ...event, left } : event));
+  const chained = chainEvents(after, eventsToChain, sha256Hex);
+  const saved: Nomination = {
+    ...after,
+    version: (before?.version ?? 0) + 1,
+    eventCount: after.eventCount + chained.length,
+    chainHead: chained.at(-1)?.hash ?? after.chainHead,
+  };
+  const writes: TableWrite[] = [
+    {
+      put: {
+        ...keys.nomination(saved.id),
+        ...buildIndexKeys(saved),
+        ...buildOpenReviewMark(saved, stage),
+        ...saved,
+      },
+      when: before ? { version: before.version } : "absent",
+      skipsMemberRows: before?.ownerId === saved.ownerId,
+    },
+    ...(exclusive ? buildNominationClaim(saved, exclusive) : []),
+    ...(change.submitter ? buildSubmitterWrites(change.submitter) : []),
+    ...buildNomineeLookupWrites(before, saved),
+    ...referenceWrites,
+    ...buildReportWrites(before, saved),
+    ...buildOpenCountWrites(before, saved),
+    ...buildPublicationWrites(before, saved),
+    ...buildConcernChangeWrites(before, saved),
+    ...buildWaitingDossierWrites(before, saved),
+    ...objections.map(buildObjectionWrite),
+    ...(await loadOpenQuestionWrites(table, change)),
+    ...(change.requestCount ? [buildRequestCountWrite(change.requestCount)] : []),
+    ...(listedIn ? [buildDecisionVersionBump(listedIn)] : []),
+    ...chained.map((event): TableWrite => ({
+      put: {
+        ...keys.event(event.nominationId, event.number),
+        ...(isNationalAward(saved.award) && buildChangeFeedKeys(event)),
+        ...event,
+      },
+      when: "absent",
+    })),
+    ...(chained.length > 0
+      ? [
+          buildChainHeadWrite({
+            kind: "nomination",
+            id: saved.id,
+            count: saved.eventCount,
+            head: saved.chainHead,
+          }),
+        ]
+      : []),
+    ...(stage ? [buildStageWrite(stage), ...buildStageSumWrites(saved, stage)] : []),
+    ...files.map((file): TableWrite => ({
+      put: { ...keys.file(file.nominationId, file.id), ...file },
+    })),
+    ...(dossier
+      ? [
+          {
+            put: { ...keys.dossier(dossier.nominationId, dossier.number), ...dossier },
+            when: "absent",
+          } satisfies TableWrite,
+        ]
+      : []),
+    ...buildOutboxWrites(mails, after.updatedAt),
+  ];
+  return { saved, writes };
+}
+
 /**
  * Creates the DynamoDB nomination store. Each nomination shares one item collection with its
  * events, files, stages and dossier versions.
@@ -80,87 +169,8 @@ export const dynamoNominations = (table: WorkTable): NominationStore => ({
   findMany: (ids) => table.getMany(Nomination, ids.map(keys.nomination)),
 
   save: async (change) => {
-    const { before, listedIn, events, stage, dossier, exclusive } = change;
-    const { files = [], objections = [], mails = [] } = change;
-    if (before?.ownerId !== change.after.ownerId) await indexDossierOwner(table, change.after.ownerId);
-    const { reference, writes: referenceWrites } =
-      before?.reference === undefined
-        ? await (before ? restoreReference : allocateReference)(table, change.after)
-        : { reference: before.reference, writes: [] };
-    const after = { ...change.after, reference, ...summariseHistory(change.after, events) };
-    const left = hashNominationRecords(
-      {
-        nomination: after,
-        files,
-        stages: stage ? [stage] : [],
-        dossiers: dossier ? [dossier] : [],
-      },
-      sha256Hex,
-    );
-    const eventsToChain = events.map((event, index) => (index === events.length - 1 ? { ...event, left } : event));
-    const chained = chainEvents(after, eventsToChain, sha256Hex);
-    const saved: Nomination = {
-      ...after,
-      version: (before?.version ?? 0) + 1,
-      eventCount: after.eventCount + chained.length,
-      chainHead: chained.at(-1)?.hash ?? after.chainHead,
-    };
-    await table.write([
-      {
-        put: {
-          ...keys.nomination(saved.id),
-          ...buildIndexKeys(saved),
-          ...buildOpenReviewMark(saved, stage),
-          ...saved,
-        },
-        when: before ? { version: before.version } : "absent",
-        skipsMemberRows: before?.ownerId === saved.ownerId,
-      },
-      ...(exclusive ? buildNominationClaim(saved, exclusive) : []),
-      ...(change.submitter ? buildSubmitterWrites(change.submitter) : []),
-      ...buildNomineeLookupWrites(before, saved),
-      ...referenceWrites,
-      ...buildReportWrites(before, saved),
-      ...buildOpenCountWrites(before, saved),
-      ...buildPublicationWrites(before, saved),
-      ...buildConcernChangeWrites(before, saved),
-      ...buildWaitingDossierWrites(before, saved),
-      ...objections.map(buildObjectionWrite),
-      ...(await loadOpenQuestionWrites(table, change)),
-      ...(change.requestCount ? [buildRequestCountWrite(change.requestCount)] : []),
-      ...(listedIn ? [buildDecisionVersionBump(listedIn)] : []),
-      ...chained.map((event): TableWrite => ({
-        put: {
-          ...keys.event(event.nominationId, event.number),
-          ...(isNationalAward(saved.award) && buildChangeFeedKeys(event)),
-          ...event,
-        },
-        when: "absent",
-      })),
-      ...(chained.length > 0
-        ? [
-            buildChainHeadWrite({
-              kind: "nomination",
-              id: saved.id,
-              count: saved.eventCount,
-              head: saved.chainHead,
-            }),
-          ]
-        : []),
-      ...(stage ? [buildStageWrite(stage), ...buildStageSumWrites(saved, stage)] : []),
-      ...files.map((file): TableWrite => ({
-        put: { ...keys.file(file.nominationId, file.id), ...file },
-      })),
-      ...(dossier
-        ? [
-            {
-              put: { ...keys.dossier(dossier.nominationId, dossier.number), ...dossier },
-              when: "absent",
-            } satisfies TableWrite,
-          ]
-        : []),
-      ...buildOutboxWrites(mails, after.updatedAt),
-    ]);
+    const { saved, writes } = await prepareNominationSave(table, change);
+    await table.write(writes);
     return saved;
   },
 

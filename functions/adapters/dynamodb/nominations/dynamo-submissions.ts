@@ -74,7 +74,9 @@ export const dynamoSubmissions = (table: WorkTable): SubmissionStore => {
     },
     listAnswers: async (id) => {
       const answers = await table.queryAll(SubmissionAnswer, rowsOf(id, "ANSWER#"));
-      return answers.sort((a, b) => a.recorded.at.localeCompare(b.recorded.at));
+      return answers.sort(
+        (a, b) => a.recorded.at.localeCompare(b.recorded.at) || (a.revision ?? 0) - (b.revision ?? 0),
+      );
     },
     findAnswer: (id, answerId) => table.get(SubmissionAnswer, rowKey(id, `ANSWER#${answerId}`)),
     finishAnswer: (answer) =>
@@ -130,7 +132,7 @@ export const dynamoSubmissions = (table: WorkTable): SubmissionStore => {
   };
 };
 
-const buildAnswerWrite = (answer: SubmissionAnswer): TableWrite => ({
+export const buildAnswerWrite = (answer: SubmissionAnswer): TableWrite => ({
   put: {
     ...rowKey(answer.submissionId, `ANSWER#${answer.id}`),
     placePK: answersPartition(answer.allianceId),

@@ -80,7 +80,7 @@ export function answerForm(language: Language, submission: ProvinceSubmission, t
   });
 }
 
-const listOtherAwards = ({ award, nominee }: SubmissionEntry): AwardCode[] =>
+export const listOtherAwards = ({ award, nominee }: SubmissionEntry): AwardCode[] =>
   awardCodes.filter(
     (code) =>
       code !== award &&

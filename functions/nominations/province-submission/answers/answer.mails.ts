@@ -1,4 +1,6 @@
 import type { Mail } from "#schemas/messaging/mail.ts";
+import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
+import type { SubmissionAnswer } from "#schemas/submissions/submission-answer.ts";
 import type { GrantorAnswer } from "#schemas/submissions/submission-reference.ts";
 import {
   buildNominationMail,
@@ -32,5 +34,18 @@ export function grantorAnswerMail(
     ]),
     mayWait: true,
     result: { outcome: grantorAnswer.award ? "awarded" : "not-chosen", nominationIds: [context.nomination.id] },
+  };
+}
+
+export function correctedAnswerMail(context: NominationMailContext, answer: SubmissionAnswer, reason: string): Mail {
+  const { name } = awardStanding(context.nomination);
+  const outcome = formatProposalOutcome(context.nomination, "vi") ?? "";
+  return {
+    ...buildNominationMail(context, "grantor-answered", answer.id, `Đính chính kết quả khen thưởng: ${name}`, [
+      paragraph(`Kết quả đã ghi nhận được đính chính như sau. ${name}: ${outcome}.`),
+      paragraph(`Căn cứ: ${formatAnswerCitation(answer, "vi")}. Lý do đính chính: ${reason}`),
+      nominationPageButton(context, "Xem hồ sơ"),
+    ]),
+    mayWait: true,
   };
 }

@@ -23,6 +23,11 @@ export const answerMessages = defineMessages({
     secondPerson:
       "Khen thưởng đã vào lịch sử của từng đơn vị, và được tính khi xét điều kiện sau khi người thứ hai xác nhận.",
     answers: "Trả lời đã ghi nhận",
+    awards: "Khen thưởng đã ghi nhận",
+    correct: "Đính chính",
+    corrected: "Đã đính chính",
+    printedAs: (name: string) => `danh sách ghi: ${name}`,
+    pdfsUnchanged: "Các tệp PDF đã tạo hoặc đã ký, kể cả giấy khen, vẫn ghi như cũ.",
     record: "Ghi nhận trả lời",
     left: (count: number) => `Còn ${count} tên chưa có trả lời. Mỗi văn bản trả lời ghi một lần.`,
     scan: "1. Tải lên văn bản trả lời",
@@ -85,6 +90,11 @@ export const answerMessages = defineMessages({
     secondPerson:
       "The awards are in each unit’s history, and count for eligibility once a second person has confirmed them.",
     answers: "Recorded answers",
+    awards: "Recorded awards",
+    correct: "Correct",
+    corrected: "Corrected",
+    printedAs: (name) => `listed as ${name}`,
+    pdfsUnchanged: "The PDFs that were drawn or signed, certificates included, keep the old name.",
     record: "Record an answer",
     left: (count) => `Names without an answer: ${count}. Record each answering document once.`,
     scan: "1. Upload the answer",

@@ -53,7 +53,7 @@ export async function followSubmission(
       uploadForm: await deps.files.createUploadForm(id, submissionSlots.answer, returnTo),
     };
     const grants = answers.flatMap((answer) => listGrantedEntries(submission, answer));
-    const voided = (await deps.earlierAwards.findMany(grants)).filter(isVoided);
+    const voided = (await deps.earlierAwards.findMany(grants)).filter((one) => isVoided(one) && !one.replacedBy);
     const unsignedBallots = parts.length === 0 ? await loadUnsignedBallots(deps, submission) : [];
     const remaining = await countRemaining(deps, submission, seat);
     const props = {

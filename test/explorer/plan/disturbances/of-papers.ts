@@ -1,3 +1,4 @@
+import type { SubmissionEntry } from "#schemas/submissions/province-submission.ts";
 import { inventAddress, inventName } from "../../forms/answers.ts";
 import type { Move } from "../../moves/step.ts";
 import { findPerson } from "../../world/directory.ts";
@@ -15,6 +16,18 @@ const underPaper =
     aim.waiting.state === "signing" && [...change(aim), { move: "file-paper", decision: aim.waiting.id }];
 
 export const ofPapers: Disturbances = {
+  "correct a line of a recorded paper": [
+    20,
+    ({ world: { records }, chooser, waiting, reviewer }) => {
+      const entry = records.find("earlierAward", waiting.id);
+      const paper = records.find("submission", entry?.source?.submissionId);
+      if (!entry || !paper) return false;
+      const isOfUnit = ({ nominee }: SubmissionEntry) => nominee?.organisationId === entry.organisationId;
+      const line = paper.entries.findIndex(isOfUnit);
+      const path = `/units/${entry.organisationId}/earlier-awards?submission=${paper.id}&line=${line}`;
+      return [send(reviewer, path, { reason: ["Ghi nhầm tên (mẫu)."], name: [inventName(chooser)] })];
+    },
+  ],
   "change the law under a paper": [
     20,
     underPaper(({ world, chooser, day }) => [

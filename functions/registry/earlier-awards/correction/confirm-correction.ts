@@ -1,0 +1,97 @@
+import { buildMailsForOfficers } from "#functions/nominations/dossier/recipients.ts";
+import { formatAnswerCitation } from "#functions/nominations/dossier/submission-facts.messages.ts";
+import { correctedAnswerMail } from "#functions/nominations/province-submission/answers/answer.mails.ts";
+import { NotFound } from "#functions/platform/pure/errors.ts";
+import type { Deps } from "#functions/ports/deps.ts";
+import type { NominationChange } from "#functions/ports/nominations/nominations.ts";
+import type { CorrectionEffects } from "#functions/ports/registry/earlier-awards.ts";
+import { isVoided, listScanPages } from "#schemas/earlier-awards/earlier-award.rules.ts";
+import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
+import type { Actor } from "#schemas/nominations/event.ts";
+import type { Nomination } from "#schemas/nominations/nomination.ts";
+import { mapAnsweredLines, type SubmissionAnswer } from "#schemas/submissions/submission-answer.ts";
+import { findNextInLine } from "../confirm-together.ts";
+
+type ConfirmDeps = Pick<Deps, "clock" | "earlierAwards" | "nominations" | "publicUrl" | "registry" | "submissions">;
+
+type Confirmation = {
+  readonly source: EarlierAward["source"];
+  /** The replaced entry may still wait, and stand for its whole list. */
+  readonly nextInLine: EarlierAward | undefined;
+  readonly effects: CorrectionEffects;
+};
+
+/** Builds what a correction changes when it is confirmed. Undefined for any other entry, or state. */
+export async function prepareCorrection(
+  deps: ConfirmDeps,
+  entry: EarlierAward,
+  actor: Actor,
+): Promise<Confirmation | undefined> {
+  const { id, corrects, answered, state, nominee: name, nomineeKind, number, date, issuer } = entry;
+  if (!corrects || !answered || state !== "confirmed") return undefined;
+  const { submissionId, line, award, before } = corrects;
+  const [submission, answers, old] = await Promise.all([
+    deps.submissions.find(submissionId),
+    deps.submissions.listAnswers(submissionId),
+    before.entryId === undefined ? undefined : deps.earlierAwards.find(before.entryId),
+  ]);
+  if (!submission) throw new NotFound(`Entry ${id} corrects submission ${submissionId}, which was not found`);
+  const answer: SubmissionAnswer = {
+    id: id.replace("e-", "a-"),
+    submissionId,
+    allianceId: submission.allianceId,
+    number,
+    date,
+    issuer,
+    scan: listScanPages(entry),
+    outcomes: [{ entry: line, name, nomineeKind, granted: { award, earlierAwardId: id } }],
+    recorded: { ...answered, as: actor },
+    state: "recorded",
+    revision: (mapAnsweredLines(answers).get(line)?.answer.revision ?? 0) + 1,
+  };
+  const withdrawal = old && !isVoided(old) && ({ state: "withdrawn", withdrawn: answered } as const);
+  const nominationId = submission.entries[line]?.nominationId;
+  const nomination = nominationId === undefined ? undefined : await deps.nominations.find(nominationId);
+  return {
+    source: { submissionId, answerId: answer.id, isFirst: true },
+    nextInLine: old && (await findNextInLine(deps, old)),
+    effects: {
+      replaced: old && { ...old, ...withdrawal, replacedBy: id },
+      answer,
+      dossier:
+        nomination?.provinceSubmission?.id === submissionId
+          ? await buildDossierChange(
+              deps,
+              nomination,
+              answer,
+              { name, award },
+              { formerName: before.name, reason: entry.entered.reason ?? "" },
+            )
+          : undefined,
+    },
+  };
+}
+
+async function buildDossierChange(
+  deps: ConfirmDeps,
+  before: Nomination,
+  answer: SubmissionAnswer,
+  correction: NonNullable<Nomination["correction"]>,
+  { formerName, reason }: Readonly<Record<"formerName" | "reason", string>>,
+): Promise<NominationChange> {
+  const { at, as: actor } = answer.recorded;
+  const { voidedGrantId: _voidedGrantId, ...kept } = before;
+  const after = { ...kept, correction, updatedAt: at };
+  const facts = {
+    answerCitation: formatAnswerCitation(answer, "vi"),
+    ...correction,
+    ...(formerName !== correction.name && { formerName }),
+    reason,
+  };
+  return {
+    before,
+    after,
+    events: [{ kind: "answer-corrected", at, actor, facts }],
+    mails: await buildMailsForOfficers(deps, after, (context) => correctedAnswerMail(context, answer, reason)),
+  };
+}

@@ -1,0 +1,55 @@
+import { formatAnswerCitation } from "#functions/nominations/dossier/submission-facts.messages.ts";
+import { Button } from "#functions/platform/components/forms/button.tsx";
+import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
+import { SummaryList } from "#functions/platform/components/summary-list.tsx";
+import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import { Form, FormFields, FormProblems } from "#functions/platform/forms/form.page.tsx";
+import type { FormState } from "#functions/platform/forms/form.rules.ts";
+import type { Id } from "#schemas/primitives.ts";
+import type { Organisation } from "#schemas/registry/registry.ts";
+import { correctionPath } from "#schemas/routes/correction-path.ts";
+import { routes } from "#schemas/routes/routes.ts";
+import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
+import type { AnsweredLine } from "#schemas/submissions/submission-answer.ts";
+import { correctionMessages } from "./correction.messages.ts";
+import { formatLine } from "./correction.rules.ts";
+
+type Props = {
+  readonly unit: Organisation;
+  readonly submission: ProvinceSubmission;
+  readonly line: AnsweredLine;
+  readonly form: FormState;
+  /** A correction of this line that somebody entered meanwhile. */
+  readonly openId: Id | undefined;
+};
+
+export function CorrectionPage({ unit, submission, line, form, openId }: Props) {
+  const { language } = usePageContext();
+  const messages = correctionMessages[language];
+  return (
+    <Layout title={messages.title}>
+      <FormProblems form={form} />
+      <PageHead title={messages.title} caption={unit.name} lead={messages.lead} />
+      {openId !== undefined && (
+        <p>
+          <a href={routes.earlierAward(openId)}>{messages.openIt}</a>
+        </p>
+      )}
+      <SummaryList
+        rows={[
+          {
+            label: messages.paper,
+            value: <a href={routes.submission(submission.id)}>{formatAnswerCitation(line.answer, language)}</a>,
+          },
+          { label: messages.before, value: formatLine(line.name, line.granted?.award, language) },
+        ]}
+      />
+      <Form form={form} action={correctionPath(submission, line.entry)}>
+        <FormFields form={form} />
+        <div class="acts">
+          <Button>{messages.act}</Button>
+        </div>
+      </Form>
+    </Layout>
+  );
+}
