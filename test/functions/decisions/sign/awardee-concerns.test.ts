@@ -187,7 +187,7 @@ describe("a renamed unit", () => {
     expect(await printed(id)).toMatchObject([
       { name: "HTX Pô Kô Mới" },
       { name: "Tổ 1" },
-      { about: expect.stringMatching(/^Giám đốc HTX Pô Kô Mới, HTX Pô Kô Mới,/u) as string },
+      { about: "Giám đốc HTX Pô Kô Mới, tỉnh Lâm Đồng" },
     ]);
     expect(await verifyRowsOfDecision(deps, decision)).toMatchObject([{ differences: [] }]);
   });
