@@ -35,9 +35,13 @@ export function watchDocuments(world: World) {
   return async (which: "all" | "new") => {
     const isDue = (name: string) => which === "all" || !first.has(name);
     const visitor = world.browsers.anonymous();
-    for (const { state, number, date } of records.all("decision")) {
+    for (const { id, state, number, date } of records.all("decision")) {
       const path = `/verify/${number}/${date?.slice(0, 4)}/decision.pdf`;
-      if (state === "published" && isDue(path)) compare("decision", path, await visitor.download(path));
+      const { confirmed = [], awaitsSigning } = records.all("replacement").find((one) => one.decisionId === id) ?? {};
+      // Two people may replace the signed copy, and an hourly job then makes it public.
+      const name = `${path} after ${confirmed.length} replacements`;
+      if (state === "published" && !awaitsSigning && isDue(name))
+        compare("decision", name, await visitor.download(path));
     }
     for (const { id, state, drawn, issue, entries, number, date } of records.all("submission")) {
       const files = [drawn, ...(issue?.signed ?? [])].map(({ sha256 }) => sha256);

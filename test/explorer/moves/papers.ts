@@ -23,3 +23,16 @@ export async function filePaper({ world, settle }: Play, id: string): Promise<vo
   if (world.records.find("decision", id)?.external?.filing || text.includes("Chưa có ai độc lập")) return;
   world.fail("a signed paper can be filed", String(status), `The scan of ${id} was refused: “${text.slice(0, 400)}”`);
 }
+
+/** The desk finds that it has filed the wrong scan, and sends another for confirmation. */
+export async function replacePaper({ world, chooser, settle }: Play, id: string): Promise<void> {
+  const person = findPerson(world, desk) ?? findPerson(world, administrator);
+  const isWaiting = world.records.all("replacement").some(({ decisionId, filing }) => decisionId === id && filing);
+  if (!world.records.find("decision", id)?.signedCopy || !person || isWaiting) return;
+  const office = officeFor(world.host, `/decisions/${id}`, person.email);
+  await office.startUpload((await createSampleScan(`Bản ${chooser.integer("scan", 1, 9999)}`)).bytes, "replace");
+  await world.finishScans();
+  const { status } = await office.sendReplacement("Đã lưu nhầm tệp (mẫu)");
+  world.tell(`As ${describePerson(world, person)}, send another scan of ${id} → ${status}`);
+  await settle();
+}

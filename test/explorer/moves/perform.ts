@@ -7,7 +7,7 @@ import { needsLink } from "../world/routes.ts";
 import { submitAtClosing } from "./closing-night.ts";
 import { completeDossier, nominate } from "./dossiers.ts";
 import { openHome, pressButton, sendsEmail, standingKinds } from "./home.ts";
-import { filePaper } from "./papers.ts";
+import { filePaper, replacePaper } from "./papers.ts";
 import type { Play } from "./play.ts";
 import type { Intent, Move } from "./step.ts";
 import { wait } from "./wait.ts";
@@ -41,6 +41,8 @@ export async function perform(play: Play, move: Exclude<Move, MoveOf<"finish">>)
       return;
     case "file-paper":
       return filePaper(play, move.decision);
+    case "replace-paper":
+      return replacePaper(play, move.decision);
     case "roll-call":
       return callRoll(play);
   }

@@ -81,6 +81,7 @@ async function* doTasks(
       if (kind === "sign") markUnfitDossier(world, chooser);
       if (kind === "decision") yield* planRefusal(world, task);
       if (kind === "stalled") yield* endWithoutFlag(world, task);
+      if ((kind === "stalled" || kind === "overdue") && idleRounds > 2) yield* endWithoutCluster(world, task);
       if (kind === "earlierAward" && idleRounds > 0) yield { ...task, ...refusingEntry };
       // A bloc without enough voters or places can only meet.
       const goal = kind === "blocSession" && round % 2 === 1 ? "/meetings/new" : goals[kind];
@@ -93,6 +94,16 @@ async function* doTasks(
 function* endWithoutFlag({ records }: World, task: Extract<Move, { move: "task" }>): Generator<Move> {
   for (const { id, state, wait } of records.all("nomination")) {
     if (state !== "in-stage" || wait?.voteObstacle !== "places") continue;
+    const toward = [`/nominations/${id}`, `/desk/nominations/${id}/refuse`];
+    yield { ...task, toward, goal: "/desk/nominations/{id}/refuse", sending: "once" };
+  }
+}
+
+/** The same holds once the desk has failed for some time to find the dossier a cluster. */
+function* endWithoutCluster({ records }: World, task: Extract<Move, { move: "task" }>): Generator<Move> {
+  for (const { stall } of records.all("stall")) {
+    const id = stall?.kind === "no-cluster" ? stall.nominationId : undefined;
+    if (records.find("nomination", id)?.state !== "in-stage") continue;
     const toward = [`/nominations/${id}`, `/desk/nominations/${id}/refuse`];
     yield { ...task, toward, goal: "/desk/nominations/{id}/refuse", sending: "once" };
   }

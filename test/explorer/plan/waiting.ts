@@ -61,6 +61,13 @@ export function listWaiting(world: World): Waiting[] {
       const holders = [`${role}@lien-minh-htx-viet-nam`];
       return [{ id, kind: "decision", state, seasonId, holders, ...nominees }];
     }),
+    ...records.all("replacement").flatMap(({ decisionId: id, filing }): Waiting[] => {
+      if (!filing) return [];
+      const { awardees = [] } = records.find("decision", id) ?? {};
+      const nominees = about(awardees.map(({ nominationId }) => nominationId));
+      const holders = [`${filing.askedRole}@lien-minh-htx-viet-nam`];
+      return [{ id, kind: "decision", state: "replacing", holders, ...nominees }];
+    }),
     ...records.all("submission").flatMap((submission): Waiting[] => {
       const { id, kind, state, seasonId, entries, answeredEntries = 0, allianceId } = submission;
       // A drawn paper about dossiers is a draft: the dossiers are what waits.

@@ -5,6 +5,7 @@ import type { SendDynamodbRequest } from "#infra/local/emulators/dynamodb/author
 import type { Host } from "#infra/local/host/host.ts";
 import type { WrittenOpinion } from "#schemas/ballots/written-opinion.ts";
 import type { Decision } from "#schemas/decision.ts";
+import type { ReplacementProgress } from "#schemas/documents/copy-replacement.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { MailRecord } from "#schemas/messaging/mail.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
@@ -30,6 +31,7 @@ export type Stored = {
   pastAward: registry.PastAward;
   person: registry.Person;
   proposal: SeatProposal;
+  replacement: ReplacementProgress;
   role: registry.PersonRole;
   scale: ScoringScale;
   season: registry.Season;
@@ -56,6 +58,7 @@ const keyPatterns: Record<Kind, RegExp> = {
   pastAward: /^ORG#\S+ AWARD#/,
   person: /^PERSON#\S+ PERSON$/,
   proposal: /^SEAT-PROPOSAL#\S+ SEAT-PROPOSAL$/,
+  replacement: /^DECISION#\S+ REPLACEMENT$/,
   role: /^SEAT#/,
   scale: /^SCALES#/,
   season: /^SEASON#\S+ SEASON$/,

@@ -6,9 +6,10 @@ import { ofPapers } from "./of-papers.ts";
 import { ofPeople } from "./of-people.ts";
 import { ofRecords } from "./of-records.ts";
 import { ofRegistry } from "./of-registry.ts";
+import { ofSeasons } from "./of-seasons.ts";
 import { aimAt } from "./target.ts";
 
-const disturbances = { ...ofRecords, ...ofPeople, ...ofRegistry, ...ofPapers };
+const disturbances = { ...ofRecords, ...ofPeople, ...ofRegistry, ...ofPapers, ...ofSeasons };
 export const disturbanceNames = Object.keys(disturbances);
 
 /** One answer creates many earlier awards, which would otherwise take most episodes. */

@@ -1,0 +1,61 @@
+import { toLocalDate } from "#schemas/values/dates.ts";
+import { byId } from "../../chooser.ts";
+import { administrator, desk, send } from "../scenes.ts";
+import type { Aim, Disturbances } from "./target.ts";
+
+const findSeason = ({ world, waiting }: Aim) => world.records.find("season", waiting.seasonId);
+
+const editPath = ({ waiting, isProvincial }: Aim): string =>
+  `${isProvincial ? "/province" : "/registry"}/seasons/${waiting.seasonId}`;
+
+const reason = ["Sửa theo đề nghị của các đơn vị (mẫu)."];
+
+export const ofSeasons: Disturbances = {
+  "untick a draft's award": [
+    6,
+    (aim) => {
+      const { waiting, nomination, organiser, chooser } = aim;
+      const season = findSeason(aim);
+      if (waiting.kind !== "draft" || !season) return false;
+      const offer = (awards: readonly string[]) => send(organiser, editPath(aim), { awards: [...awards], reason });
+      const untick = offer(season.awards.filter((award) => award !== nomination?.award));
+      // Later scenes need the award, so it is seldom left out for good.
+      return chooser.chance("for good", 0.1) ? [untick] : [untick, { move: "wait", hours: 2 }, offer(season.awards)];
+    },
+  ],
+  "move a season's last day": [
+    2,
+    (aim) => {
+      const { chooser, organiser, day } = aim;
+      const fields = { closes: day(chooser.integer("closes", 20, 90)), reason };
+      // The desk may also change a province's dates.
+      const byDesk = send(desk, `/registry/seasons/${aim.waiting.seasonId}`, fields);
+      return findSeason(aim) && [chooser.chance("desk", 0.3) ? byDesk : send(organiser, editPath(aim), fields)];
+    },
+  ],
+  "change a season's flags": [
+    1,
+    (aim) =>
+      findSeason(aim) && [
+        send(aim.organiser, editPath(aim), { flags: [String(aim.chooser.integer("flags", 1, 3))], reason }),
+      ],
+  ],
+  "enter a deadline's day as off": [
+    3,
+    ({ world, nomination }) => {
+      const day = nomination?.due === undefined ? "" : toLocalDate(nomination.due);
+      const fields = { date: [day], notice: ["Thông báo 1/TB-BNV (mẫu)"] };
+      return day >= world.today() && [send(administrator, "/registry/days-off", fields), { move: "wait", hours: 2 }];
+    },
+  ],
+  "replace a signed copy": [
+    8,
+    ({ world, chooser }) => {
+      const filed = world.records
+        .all("decision")
+        .filter(({ state, signedCopy }) => state === "published" && signedCopy);
+      const decision = chooser.pick("decision", filed, byId);
+      return decision && [{ move: "replace-paper", decision: decision.id }];
+    },
+  ],
+};
