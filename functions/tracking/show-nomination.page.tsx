@@ -1,4 +1,5 @@
 import { currentAwardeeLines } from "#functions/decisions/document/awardee-lines.rules.ts";
+import { spellingMessages } from "#functions/decisions/document/spelling.messages.ts";
 import { ConcernNotice } from "#functions/nominations/concerns/concerns.page.tsx";
 import { ResolveDuplicateLink } from "#functions/nominations/concerns/duplicate-link.page.tsx";
 import { filesOfVersion } from "#functions/nominations/documents/file-order.rules.ts";
@@ -24,11 +25,13 @@ import { slots } from "#schemas/catalogue/documents/slots.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { DossierVersion } from "#schemas/files/dossier.ts";
 import type { Concern } from "#schemas/nominations/concern.ts";
+import type { Language } from "#schemas/primitives.ts";
 import { awardsPath } from "#schemas/routes/awards-path.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
 import { onHoldSince } from "#schemas/rules/blocks.rules.ts";
 import { printedNominee } from "#schemas/rules/decisions/issued-award.rules.ts";
+import { isFormerUnitName } from "#schemas/rules/registry/nominee-name.rules.ts";
 import { formatDateTime, toLocalDate, formatLongDate } from "#schemas/values/dates.ts";
 import { AwardActions } from "./award-actions.page.tsx";
 import { registerMessages } from "./award-register/register.messages.ts";
@@ -68,7 +71,7 @@ export const ShowNominationPage = (view: Props) => {
         <AwardCeremony {...view} award={award} />
       ) : (
         <PageHead
-          title={printedNominee(nomination).name}
+          title={formatHeading(view, language)}
           caption={withReference(
             `${shortAwardName(awardStanding(nomination).award)[language]} · ${season.name}`,
             nomination,
@@ -232,3 +235,10 @@ const VersionFiles = ({ nomination, files, version }: NominationView & { readonl
     </FileList>
   );
 };
+
+function formatHeading({ nomination, owner }: NominationView, language: Language): string {
+  const { nominee, correctedName, state } = nomination;
+  return correctedName === undefined || state === "closed" || isFormerUnitName(nominee, owner)
+    ? printedNominee(nomination).name
+    : `${nominee.name} (${spellingMessages[language].typo.inDraft(correctedName)})`;
+}

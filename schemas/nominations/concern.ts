@@ -48,11 +48,12 @@ export const Concern = z.discriminatedUnion("kind", [
   /** A freeze, or an objection that awaits its answer. */
   z.object({ kind: z.literal("hold"), since: Instant }),
   z.object({ kind: z.literal("duplicate"), ...rival }),
-  /** This and `unprintable` arise only at signing. */
+  /** This, `unprintable` and `corrected-name` arise only at signing. */
   z.object({ kind: z.literal("signer-conflict") }),
   z.object({ kind: z.literal("unprintable") }),
-  /** The sessions of data format 7 stored no findings. */
-  z.object({ kind: z.literal("objection"), findings: z.array(ObjectionFinding) }),
+  z.object({ kind: z.literal("corrected-name"), before: NonEmptyString, name: NonEmptyString }),
+  /** The sessions of data format 7 stored no findings. `answer` quotes the desk on the objections that it upheld. */
+  z.object({ kind: z.literal("objection"), findings: z.array(ObjectionFinding), answer: NonEmptyString.optional() }),
   z.object({ kind: z.literal("office"), count: PositiveInt }),
   /** `until` is set if only outside offices owe an answer, whose silence stops counting then. */
   z.object({ kind: z.literal("question"), until: Instant.optional() }),

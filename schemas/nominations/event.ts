@@ -16,6 +16,8 @@ export type Actor = z.infer<typeof Actor>;
 export const EventKind = z.enum([
   "drafted",
   "described",
+  /** The desk corrected a typo in the name that a draft decision prints. This recuses nobody. */
+  "name-corrected",
   /** The unit scored itself against its cluster's scale. */
   "scored",
   /** Another alliance of the cluster checked those scores. */

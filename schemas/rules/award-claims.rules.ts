@@ -37,10 +37,16 @@ export function holdsAward(nomination: NominationSummary, award: AwardCode = nom
   return isAlive && [nomination.award, proposedAward(nomination), standing.award].includes(award);
 }
 
-/** A corrected dossier claims its award under both names until the decision is published. */
+/**
+ * A corrected dossier claims its award under both names. Publication frees a person's mistyped name,
+ * because a colleague may bear it.
+ */
 export function listClaimants({ nominee, correctedName, ending }: NominationSummary): Nominee[] {
   if (correctedName === undefined) return [nominee];
-  return [{ ...nominee, name: correctedName }, ...(ending === "decided" ? [] : [nominee])];
+  return [
+    { ...nominee, name: correctedName },
+    ...(ending === "decided" && nominee.kind === "individual" ? [] : [nominee]),
+  ];
 }
 
 export type AwardClaim = {

@@ -18,6 +18,7 @@ const effects: Readonly<Record<ConcernKind, ConcernEffect>> = {
   duplicate: "blocks",
   "signer-conflict": "blocks",
   unprintable: "blocks",
+  "corrected-name": "own-answer",
   objection: "own-answer",
   office: "own-answer",
   question: "own-answer",

@@ -14,6 +14,8 @@ import type { Awardee, Decision } from "#schemas/decision.ts";
 import type { Actor } from "#schemas/nominations/event.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { isTypoCorrection } from "#schemas/rules/decisions/typo.rules.ts";
+import { isFormerUnitName } from "#schemas/rules/registry/nominee-name.rules.ts";
+import { namesTeam } from "#schemas/values/person-name.ts";
 import { spellingMessages } from "../document/spelling.messages.ts";
 import { nameCorrectedEmail } from "../record/amendment.mails.ts";
 import { loadDecision } from "../record/find-decision.ts";
@@ -53,7 +55,10 @@ async function saveName(deps: CorrectDeps, decision: Decision, awardee: Awardee,
   const { nominee, respelled, nominationId } = awardee;
   const before = await deps.nominations.find(nominationId);
   if (decision.state !== "waiting" || before?.state !== "in-stage") return "closed";
-  if (!isTypoCorrection(nominee.name, name)) return "notATypo";
+  const becomesTeam = nominee.kind === "individual" && namesTeam(name) && !namesTeam(nominee.name);
+  if (!isTypoCorrection(nominee.name, name) || becomesTeam) return "notATypo";
+  const unit = await deps.registry.findOrganisation(nominee.organisationId);
+  if (name !== nominee.name && isFormerUnitName(nominee, unit)) return "registered";
   const at = deps.clock.now();
   const correctedName = name === nominee.name ? undefined : name;
   const { name: formerName = nominee.name, ...otherParts } = respelled?.line ?? {};
@@ -74,7 +79,7 @@ async function saveName(deps: CorrectDeps, decision: Decision, awardee: Awardee,
     const saved = await deps.nominations.save({
       before,
       after: { ...before, correctedName, updatedAt: at },
-      events: [{ kind: "described", at, actor: by, facts: { fields: "nomineeName", formerName, name } }],
+      events: [{ kind: "name-corrected", at, actor: by, facts: { formerName, name } }],
       exclusive: rivals.freeClaim,
     });
     await refreshConcerns(deps, [saved]);

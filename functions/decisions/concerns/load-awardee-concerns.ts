@@ -29,7 +29,7 @@ export async function loadAwardeeConcerns(
   const conflict = [{ kind: "signer-conflict" }] as const;
   if (decision.amends) return conflicting.map((awardee) => ({ awardee, concerns: conflict }));
   const { awardees } = decision;
-  const [stored, { lines }] = await Promise.all([
+  const [stored, { decision: current, lines }] = await Promise.all([
     deps.nominations.findMany(awardees.map(({ nominationId }) => nominationId)),
     loadCurrentText(deps, decision),
   ]);
@@ -38,7 +38,9 @@ export async function loadAwardeeConcerns(
   const conflictingIds = new Set(conflicting.map(({ nominationId }) => nominationId));
   return awardees.flatMap((awardee, index) => {
     const own = common.get(awardee.nominationId);
+    const name = current.awardees[index]?.respelled?.line.name;
     const atSigning: Concern[] = [
+      ...(name === undefined ? [] : [{ kind: "corrected-name", before: awardee.nominee.name, name } as const]),
       ...(conflictingIds.has(awardee.nominationId) ? conflict : []),
       ...(findUnprintableTexts(lines[index]?.line).length > 0 ? [{ kind: "unprintable" } as const] : []),
     ];

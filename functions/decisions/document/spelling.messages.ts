@@ -20,11 +20,15 @@ export const spellingMessages = defineMessages({
       hint: (name: string) => `Hồ sơ ghi: ${name}`,
       noticeTitle: "Ban Tổ chức cán bộ đã sửa cách viết tên",
       both: (submitted: string, printed: string) => `Hồ sơ ghi “${submitted}”; quyết định in “${printed}”.`,
+      acknowledged: (names: string) =>
+        `Tôi biết tên đã được sửa có thể là một người hoặc tập thể khác, và đơn vị chưa xác nhận: ${names}.`,
+      inDraft: (name: string) => `dự thảo quyết định sửa thành ${name}`,
       refusals: {
         closed:
           "Dự thảo không còn chờ ký, hoặc hồ sơ đã kết thúc. Quyết định đã ký chỉ sửa được bằng quyết định đính chính.",
         notATypo:
-          "Tên này khác tên trong hồ sơ quá hai chữ cái, khác chữ số, hoặc có thêm ký hiệu không dùng trong tên.",
+          "Tên này khác tên trong hồ sơ quá hai chữ cái, khác chữ số, hoặc có thêm chữ, dấu hay ký hiệu không dùng trong tên.",
+        registered: "Đơn vị đã đổi tên, nên quyết định in tên trong danh bạ. Nếu tên đó sai, xin sửa trong danh bạ.",
         rival: "Đơn vị đã có đề nghị khác cho tên này, hoặc tên này đã được tặng hình thức khen thưởng đó.",
         signer:
           "Với cách sửa này, người ký không được ký: đó là tên người ký, người ký có liên quan, hoặc chính người ký đang sửa.",
@@ -49,11 +53,15 @@ export const spellingMessages = defineMessages({
       hint: (name) => `The dossier says: ${name}`,
       noticeTitle: "The personnel department corrected the spelling of a name",
       both: (submitted, printed) => `The dossier says “${submitted}”; the decision prints “${printed}”.`,
+      acknowledged: (names) =>
+        `I know that a corrected name may be another person or team, whom the unit has not confirmed: ${names}.`,
+      inDraft: (name) => `corrected to ${name} in the draft decision`,
       refusals: {
         closed:
           "The draft no longer awaits a signature, or the dossier has ended. Only a further decision corrects a signed one.",
         notATypo:
-          "This name differs from the dossier’s in more than two letters or in a digit, or it adds a symbol that names do not use.",
+          "This name differs from the dossier’s in more than two letters or in a digit, or it adds a letter, accent or symbol that names do not use.",
+        registered: "The unit was renamed, so the decision prints its registered name. Correct that in the registry.",
         rival: "The unit has another nomination for this name, or this name already has the award.",
         signer:
           "The signer could not sign this: it is the signer’s name, the signer is connected with it, or the signer is correcting it.",

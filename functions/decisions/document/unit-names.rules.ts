@@ -1,6 +1,12 @@
 import type { Awardee, Decision, SignedRecord } from "#schemas/decision.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
-import { nameNominee, namesUnit, replaceFormerNames } from "#schemas/rules/registry/nominee-name.rules.ts";
+import {
+  isFormerUnitName,
+  nameNominee,
+  namesUnit,
+  replaceFormerNames,
+} from "#schemas/rules/registry/nominee-name.rules.ts";
+import { isPrintable } from "#schemas/values/printable.ts";
 
 type Unit = Pick<Organisation, "calledBefore" | "id" | "name">;
 
@@ -13,9 +19,18 @@ export function withUnitNames(decision: Decision, units: readonly Unit[]): Decis
     const renamed = unit && findRenamedParts(awardee, unit);
     const { position = awardee.nominee.position ?? "", workplace = awardee.organisationName } = renamed ?? {};
     const omitsWorkplace = awardee.nominee.kind === "individual" && namesUnit(position, workplace);
-    return { ...awardee, ...(renamed && { renamed }), ...(omitsWorkplace && { omitsWorkplace }) };
+    const current = unit ? withoutOutdatedSpelling(awardee, unit) : awardee;
+    return { ...current, ...(renamed && { renamed }), ...(omitsWorkplace && { omitsWorkplace }) };
   });
   return { ...decision, awardees };
+}
+
+/** A typo in a unit's former name no longer matters. A registered name that cannot be printed keeps its respelling. */
+function withoutOutdatedSpelling(awardee: Awardee, unit: Unit): Awardee {
+  const { respelled, ...rest } = awardee;
+  if (!respelled || !isFormerUnitName(awardee.nominee, unit) || !isPrintable(unit.name)) return awardee;
+  const { name: _name, ...line } = respelled.line;
+  return Object.keys(line).length > 0 ? { ...rest, respelled: { ...respelled, line } } : rest;
 }
 
 function findRenamedParts({ nominee, organisationName, merit = "" }: Awardee, unit: Unit): Awardee["renamed"] {

@@ -103,7 +103,7 @@ export const DecisionPage = (view: DecisionView) => {
         </Notice>
       )}
       {view.lacksPrize && <UnconfirmedPrizeNotice />}
-      <CorrectedNamesNotice decision={decision} />
+      {view.listed.length === 0 && <CorrectedNamesNotice decision={decision} />}
       <UnconfirmedTextsNotice texts={view.unconfirmedTexts} />
       <AwardeeConcernsCard decision={decision} listed={view.listed} />
       <DecisionSummary {...view} />

@@ -28,7 +28,6 @@ import type { UnprintableText } from "#schemas/values/printable.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { AwardeeConcernsCard, toRoster } from "../concerns/awardee-concerns.page.tsx";
 import { type AwardeeConcerns, selectBlocked } from "../concerns/awardee-concerns.rules.ts";
-import { CorrectedNamesNotice } from "../document/corrected-names.page.tsx";
 import { decisionCaption, decisionLabel } from "../document/decision-names.rules.ts";
 import { DecisionText } from "../document/decision-text.page.tsx";
 import { spellingMessages } from "../document/spelling.messages.ts";
@@ -115,7 +114,6 @@ export const SignDecisionPage = (props: Props) => {
           )}
         </Notice>
       )}
-      <CorrectedNamesNotice decision={decision} />
       <LateRequestsNotice late={props.lateRequests ?? []} />
       {props.lacksPrize && <UnconfirmedPrizeNotice />}
       <UnconfirmedTextsNotice texts={props.unconfirmedTexts} />

@@ -71,7 +71,9 @@ async function serveSignForm(deps: DepsFrom<typeof dependencies>, request: LinkR
   }
   const isPost = method === "POST";
   const isExternal = deps.mode === "external";
-  const definition = signForm(pageContext.language, isExternal);
+  const listedAwardees = resolved.decision.amends ? [] : resolved.decision.awardees;
+  const correctedNames = listedAwardees.flatMap(({ respelled }) => respelled?.line.name ?? []);
+  const definition = signForm(pageContext.language, isExternal, correctedNames);
   const parsed = definition.parse(form);
   const unticked = isPost && !form.has("action");
   const action = form.getAll("action").join();

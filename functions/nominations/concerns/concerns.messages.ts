@@ -17,6 +17,7 @@ export const concernMessages = defineMessages({
     noComplaints: "Không có ý kiến phản ánh.",
     shared: (total: number, mark: string) => `Cả ${total} hồ sơ ${mark}.`,
     findings: { upheld: "phản đối có cơ sở", dismissed: "phản đối không có cơ sở" },
+    finding: (answer: string) => `Ban Tổ chức cán bộ kết luận: “${answer}”`,
     readFinding: "Xin đọc kết luận của Ban Tổ chức cán bộ trong hồ sơ.",
     /** Each follows `shared`, or stands alone as a mark. */
     kinds: {
@@ -24,6 +25,7 @@ export const concernMessages = defineMessages({
       duplicate: "trùng với hồ sơ khác",
       "signer-conflict": "có liên quan đến người ký",
       unprintable: "có chữ không in được",
+      "corrected-name": "có tên đã được sửa",
       objection: "có ý kiến phản đối",
       office: "có cơ quan không thống nhất",
       question: "có câu hỏi chưa được trả lời",
@@ -57,6 +59,8 @@ export const concernMessages = defineMessages({
     unanswered: "Đơn vị chưa trả lời.",
     unchecked: "Hệ thống sẽ đối chiếu trong vòng một giờ. Trong lúc chờ, xin mở riêng hồ sơ.",
     more: (count: number) => `Còn ${count} chỗ khác.`,
+    corrected: (before: string, name: string) =>
+      `Hồ sơ ghi “${before}”; quyết định in “${name}”. Đây có thể là một người hoặc tập thể khác, và đơn vị chưa xác nhận tên mới.`,
     renamed: (before: string, name: string) => `“${before}” nay là “${name}”.`,
     warnings: {
       "not-bloc-leader": "chưa được khối thi đua bình xét là đơn vị dẫn đầu (Điều 26)",
@@ -75,12 +79,14 @@ export const concernMessages = defineMessages({
     noComplaints: "There are no complaints.",
     shared: (total, mark) => `All ${total} dossiers: ${mark}.`,
     findings: { upheld: "objection upheld", dismissed: "objection dismissed" },
+    finding: (answer) => `The desk found: “${answer}”`,
     readFinding: "Please read the desk’s finding in the dossier.",
     kinds: {
       hold: "on hold",
       duplicate: "with a duplicate dossier",
       "signer-conflict": "connected with the signer",
       unprintable: "with letters that cannot be printed",
+      "corrected-name": "with a corrected name",
       objection: "objected to",
       office: "with an office’s concern",
       question: "with an unanswered question",
@@ -114,6 +120,8 @@ export const concernMessages = defineMessages({
     unanswered: "The unit has not answered yet.",
     unchecked: "The system checks it within an hour. Until then, open the dossier itself.",
     more: (count) => `There are ${count} more.`,
+    corrected: (before, name) =>
+      `The dossier says “${before}”; the decision prints “${name}”. This may be another person or team, and the unit has not confirmed the new name.`,
     renamed: (before, name) => `“${before}” is now “${name}”.`,
     warnings: {
       "not-bloc-leader": "no bloc has ranked it as its leader (Article 26)",
@@ -149,6 +157,7 @@ export function formatConcernDetails(concern: Concern, language: Language): stri
     case "told-apart":
       return [...concern.years.map(messages.namesakeIn), ...concern.grounds.map(messages.toldApart)];
     case "objection":
+      if (concern.answer !== undefined) return [messages.finding(concern.answer)];
       if (concern.findings.includes("founded")) return [messages.readFinding];
       return concern.findings.includes("vague") ? [`${objectionMessages[language].findings.vague}.`] : [];
     case "office":
@@ -172,6 +181,8 @@ export function formatConcernDetails(concern: Concern, language: Language): stri
       return [messages.unchecked];
     case "legal-condition":
       return concern.warnings.map((warning) => `${capitalise(messages.warnings[warning])}.`);
+    case "corrected-name":
+      return [messages.corrected(concern.before, concern.name)];
     case "new-name":
       return [messages.renamed(concern.before, concern.name)];
     case "abolished-address":

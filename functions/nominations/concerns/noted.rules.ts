@@ -14,12 +14,14 @@ import { extractQuestions } from "../questions/questions.rules.ts";
 const eventConcernKinds: readonly ConcernKind[] = ["objection", "question", "request", "told-apart"];
 
 export function listEventConcerns(events: readonly NewEvent[]): Concern[] {
-  const findings = events.filter(({ kind }) => kind === "objection-answered").map(readFinding);
+  const answered = events.filter(({ kind }) => kind === "objection-answered");
+  const findings = answered.map(readFinding);
+  const answer = quoteAnswers(answered.filter((event) => readFinding(event) === "founded"));
   const questions = extractQuestions(events);
   const requests = questions.filter(isCouncilRequest);
   const unitOwesAnswer = questions.some((one) => !one.answer && !isCouncilRequest(one));
   const until = extractQuestions(events, "office")
-    .flatMap(({ answer, facts, at }) => (answer ? [] : (facts["due"] ?? at)))
+    .flatMap((one) => (one.answer ? [] : (one.facts["due"] ?? one.at)))
     .toSorted()
     .at(-1);
   const toldApart = events.filter(({ kind }) => kind === "told-apart").map(({ facts }) => facts);
@@ -29,11 +31,24 @@ export function listEventConcerns(events: readonly NewEvent[]): Concern[] {
       years: toldApart.flatMap(({ rival = "" }) => /^(?:award|namesake)-(\d+)$/u.exec(rival)?.[1] ?? []).map(Number),
       grounds: toldApart.flatMap(({ reason }) => reason ?? []),
     },
-    findings.length > 0 && { kind: "objection", findings: [...new Set(findings)] },
+    findings.length > 0 && { kind: "objection", findings: [...new Set(findings)], ...(answer !== "" && { answer }) },
     unitOwesAnswer ? { kind: "question" } : until !== undefined && { kind: "question", until },
-    requests.length > 0 && { kind: "request", isAnswered: requests.every(({ answer }) => answer) },
+    requests.length > 0 && { kind: "request", isAnswered: requests.every((one) => one.answer) },
   ];
   return concerns.filter((one) => one !== false);
+}
+
+/** A session stores the concerns of all its nominees in one transaction. The dossier has the whole answer. */
+const maxQuotedChars = 500;
+
+function quoteAnswers(events: readonly NewEvent[]): string {
+  const text = [...new Set(events.map(({ facts }) => facts["answer"] ?? ""))].join(" ").trim();
+  return text.length > maxQuotedChars
+    ? `${text
+        .slice(0, maxQuotedChars)
+        .replace(/\s\S*$/u, "")
+        .toWellFormed()}…`
+    : text;
 }
 
 /** Notes what a nomination's whole history says, so that it is saved with the event that changes it. */

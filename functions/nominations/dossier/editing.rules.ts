@@ -1,22 +1,27 @@
 import type { NewEvent } from "#schemas/nominations/event.ts";
 import type { Nomination, NominationDetails } from "#schemas/nominations/nomination.ts";
+import { isChosen } from "../stages/chosen.rules.ts";
 
 export type DetailField = keyof NominationDetails;
 
-type Editable = Pick<Nomination, "state" | "nominee" | "returnReasons">;
+type Editable = Pick<Nomination, "state" | "nominee" | "returnReasons" | "current" | "route">;
 
 /**
  * Returns the fields that an officer may edit now. After submission the name is locked, unless the
- * dossier was returned because of its text, so that one nominee cannot be swapped for another.
+ * dossier was returned because of its text and no vote has chosen it, so that one nominee cannot be
+ * swapped for another.
  */
-export const editableFields = ({ state, nominee, returnReasons }: Editable): readonly DetailField[] => {
+export const editableFields = (nomination: Editable): readonly DetailField[] => {
+  const { state, nominee, returnReasons } = nomination;
   const textFields: readonly DetailField[] =
     nominee.kind === "individual" ? ["position", "achievements", "earlierAwards"] : ["achievements", "earlierAwards"];
   switch (state) {
     case "draft":
       return ["nomineeName", ...textFields];
     case "returned":
-      return returnReasons.some(({ slot }) => slot === undefined) ? ["nomineeName", ...textFields] : textFields;
+      return returnReasons.some(({ slot }) => slot === undefined) && !isChosen(nomination)
+        ? ["nomineeName", ...textFields]
+        : textFields;
     case "in-stage":
     case "closed":
       return [];

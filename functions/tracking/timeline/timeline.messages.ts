@@ -5,6 +5,7 @@ export const timelineMessages = defineMessages({
     sent: { proposal: "Liên minh HTX gửi tờ trình", decision: "Liên minh HTX ban hành quyết định" },
     events: {
       drafted: "Tạo hồ sơ",
+      "name-corrected": "Sửa cách viết tên trong dự thảo quyết định",
       described: "Sửa nội dung đề nghị",
       scored: "Tự chấm điểm",
       "scores-checked": "Kiểm tra chéo điểm",
@@ -90,6 +91,7 @@ export const timelineMessages = defineMessages({
     },
     events: {
       drafted: "Dossier created",
+      "name-corrected": "Name corrected in the draft decision",
       described: "Text changed",
       scored: "Scored by the unit itself",
       "scores-checked": "Scores checked by another alliance",

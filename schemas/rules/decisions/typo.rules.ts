@@ -13,10 +13,16 @@ export function isTypoCorrection(submitted: string, corrected: string): boolean 
   return numbersIn(before) === numbersIn(after) && isWithinEdits(before, after, maxChangedLetters);
 }
 
+/**
+ * What names do not use, and the comparison would overlook or count as one letter: a symbol, a letter of another
+ * alphabet, or more accents than the two of "ệ".
+ */
+const symbolPattern = /[^\p{Script=Latin}\p{M} .,'‘’ʼ–-]|\p{M}{3,}|(?<![\p{L}\p{M}])\p{M}/gu;
+
 /** A symbol that the submitted name has, such as the "&" of a unit, may stay. */
 function addsSymbol(submitted: string, corrected: string): boolean {
-  const symbols = corrected.match(/[^\p{L}\p{M} .,'‘’–-]/gu) ?? [];
-  return symbols.some((symbol) => corrected.split(symbol).length > submitted.split(symbol).length);
+  const [before, after] = [submitted.normalize("NFD"), corrected.normalize("NFD")];
+  return (after.match(symbolPattern) ?? []).some((symbol) => after.split(symbol).length > before.split(symbol).length);
 }
 
 function isWithinEdits(a: string, b: string, edits: number): boolean {

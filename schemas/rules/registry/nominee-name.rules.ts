@@ -14,6 +14,12 @@ export function nameNominee<Named extends Pick<Nominee, "kind" | "name" | "posit
   return position === undefined ? nominee : { ...nominee, position: replaceFormerNames(position, unit) };
 }
 
+/** Whether a nominee is the unit itself, under a name that it no longer has. */
+export const isFormerUnitName = (
+  { kind, name }: Pick<Nominee, "kind" | "name">,
+  unit: NamedUnit | undefined,
+): boolean => kind === "collective" && unit !== undefined && findFormerName(name, unit)?.name === name;
+
 /** Returns the unit's name for a person or a team, unless it is the nominee or the position names it. */
 export const nameWorkplace = (
   { name, position = "" }: Pick<Nominee, "name" | "position">,

@@ -17,6 +17,7 @@ import { closeNomination } from "#functions/nominations/stages/close-nomination.
 import { showDossier } from "#functions/tracking/show-dossier.ts";
 import { showHome } from "#functions/work/home/show-home.ts";
 import type { Nomination, Nominee } from "#schemas/nominations/nomination.ts";
+import type { Organisation } from "#schemas/registry/registry.ts";
 import { isTypoCorrection } from "#schemas/rules/decisions/typo.rules.ts";
 import { aSignedInRequest, linkRequestBuilder } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
@@ -24,7 +25,7 @@ import { parsePage } from "#test/support/page-reader.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
 import { decisionFixture } from "../decision-fixture.ts";
 
-const { refusals, both } = spellingMessages.vi.typo;
+const { refusals, acknowledged } = spellingMessages.vi.typo;
 const [typo, right] = ["Nguyễn Văn Kinh", "Nguyễn Văn Kính"];
 const person = (name: string): Nominee => ({ kind: "individual", name, organisationId: "htx-po-ko" });
 
@@ -77,6 +78,9 @@ it.each([
   ["Tổ hợp tác", "Tổ hợp tác 2", false],
   ["Lê Hân", "Lê H<>n", false],
   ["Lê Hân", "Lê Hân 🙂", false],
+  ["Lê Văn Hoa", "Lê Văn Нoа", false],
+  ["Lê Văn Hoa", `Lê Văn Ho${"\u0301".repeat(60)}a`, false],
+  ["Y Blo Nie", "Y Blơ\u0306 Niệ", true],
   ["H Len Niê", "H’Len Niê", true],
   ["Ha Ra Bích", "Ha-Ra Bích", true],
   ["HTX Chè & Cà phe", "HTX Chè & Cà phê", true],
@@ -86,9 +90,21 @@ it.each([
 });
 
 describe("a corrected name", () => {
-  it("is shown to the signer beside the submitted one", async () => {
+  it("is signed after a warning that it may be another person", async () => {
     await correct(right);
-    expect((await openLink()).text).toContain(both(typo, right));
+    const { text } = await openLink();
+    expect(text).toContain(`Hồ sơ ghi “${typo}”; quyết định in “${right}”. Đây có thể là một người`);
+    expect(text).toContain(acknowledged(right));
+    expect((await sign()).status).toBe(303);
+  });
+
+  it("is in the dossier's heading and history while the draft waits, and recuses nobody", async () => {
+    await correct(right);
+    const request = aSignedInRequest(signedInAs("hoa"), { params: { id: nomination.id } });
+    const { html, text } = parsePage(await showDossier({ ...deps, drawCode: buildQrCode }, request));
+    expect(/<h1.*?<\/h1>/u.exec(html)?.[0]).toContain(`${typo} (dự thảo quyết định sửa thành ${right})`);
+    expect(text).toContain("Sửa cách viết tên trong dự thảo");
+    expect((await deps.nominations.find(nomination.id))?.participants).toEqual([]);
   });
 
   it("is not signed by somebody who read the earlier draft", async () => {
@@ -177,6 +193,51 @@ describe("an award under a corrected name", () => {
     const text = await read();
     expect(text).toContain(right);
     expect(text).not.toContain(typo);
+  });
+});
+
+describe("a unit's own corrected name", () => {
+  const corrected = "HTX Po Kô";
+  let unit: Organisation;
+  let nominee: Nominee;
+  const save = (changes: Partial<Organisation>) =>
+    deps.registry.saveEdit(
+      { organisations: [{ ...unit, ...changes }] },
+      { kind: "corrected", actor: { kind: "system" }, facts: {} },
+    );
+  let unitDossier: Nomination;
+  let decisionId: string;
+  const correctUnit = (name: string) => {
+    const query = new URLSearchParams({ nomination: unitDossier.id });
+    const post = { method: "POST", form: new URLSearchParams({ name }), query, params: { id: decisionId } } as const;
+    return correctName(deps, aSignedInRequest(signedInAs("desk"), post));
+  };
+  beforeEach(async () => {
+    unit = (await deps.registry.findOrganisation("htx-po-ko"))!;
+    await save({ name: "HTX Pô Kô" });
+    nominee = { kind: "collective", name: "HTX Pô Kô", organisationId: unit.id };
+    unitDossier = await nominate("", { nominee });
+    ({ id: decisionId } = await deps.draft([unitDossier]));
+    await requestSignature(deps, { decisionId, taskToken: "parked" });
+    expect((await correctUnit(corrected)).status).toBe(303);
+  });
+
+  it("does not let it submit for the award again", async () => {
+    await sign();
+    await issueDecision(deps, { decisionId });
+    await publishDecision(deps, { decisionId });
+    await closeNomination(deps, { nominationId: unitDossier.id, outcome: { outcome: "advanced" } });
+    const { duplicate } = await findRivals(deps, { ...unitDossier, id: anId("n", 99) }, "submitting");
+    expect(duplicate?.id).toBe(unitDossier.id);
+  });
+
+  it("gives way to a name that is registered before the signature", async () => {
+    await save({ name: "HTX Đăk Hà", calledBefore: [nominee.name] });
+    expect((await openLink()).text).not.toContain(corrected);
+    expect(parsePage(await correctUnit("HTX Pô Ko")).text).toContain(refusals.registered);
+    await sign();
+    const [awardee] = (await deps.getDecision(decisionId)).awardees;
+    expect([awardee?.respelled, awardee?.renamed?.name]).toEqual([undefined, "HTX Đăk Hà"]);
   });
 });
 

@@ -1,6 +1,10 @@
 import { describe as suite, expect, it } from "vitest";
 import { applyDetailChanges } from "#functions/nominations/achievement-report/details.rules.ts";
-import { getNominationDetails, editableFields } from "#functions/nominations/dossier/editing.rules.ts";
+import {
+  allowsOnlyTypoInName,
+  getNominationDetails,
+  editableFields,
+} from "#functions/nominations/dossier/editing.rules.ts";
 import { aDraft } from "#test/support/a-nomination.ts";
 
 const by = { actor: { kind: "system" }, at: "2022-10-04T02:00:00.000Z" } as const;
@@ -43,6 +47,13 @@ suite("an officer's form input", () => {
     expect(applyDetailChanges(returned, formInput, by)?.after.nominee.name).toBe("HTX Pô Kô");
     const aboutText = aDraft({ state: "returned", returnReasons: [{ reason: "Sai tên" }] });
     expect(applyDetailChanges(aboutText, formInput, by)?.after.nominee.name).toBe("HTX Pô Kô 2");
+  });
+
+  it("cannot rename a nominee whom a vote has chosen, apart from a typo", () => {
+    const route = (["cluster-vote", "appraisal"] as const).map((name) => ({ name, secondsToAnswer: 1000 }));
+    const chosen = aDraft({ state: "returned", returnReasons: [{ reason: "Sai tên" }], route, current: 1 });
+    expect(applyDetailChanges(chosen, formInput, by)?.after.nominee.name).toBe("HTX Pô Kô");
+    expect([allowsOnlyTypoInName(chosen), allowsOnlyTypoInName({ ...chosen, current: 0 })]).toEqual([true, false]);
   });
 
   it.each(["in-stage", "closed"] as const)("changes nothing once the dossier is %s", (state) => {

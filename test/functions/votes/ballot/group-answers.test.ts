@@ -1,6 +1,7 @@
 // @module-tag full
 
 import { afterEach, beforeEach, expect, it } from "vitest";
+import { refreshConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";
 import { takesGroupAnswers } from "#functions/votes/ballot/groups/groups.rules.ts";
 import { loadBallotPaper } from "#functions/votes/ballot/groups/load-ballot-paper.ts";
 import { askByBallot } from "#functions/votes/ballot/requests/ask-by-ballot.ts";
@@ -57,6 +58,16 @@ it("preselects nothing, and asks once for the group and once for each nominee se
   expect(html).toContain("Mã hồ sơ 22-0016");
   const untouched = await send({ ...hidden(html), step: "cast" });
   expect([untouched.status, errors(untouched.html)]).toEqual([422, [choice(1), choice(2), group]]);
+});
+
+it("quotes the desk's finding on an upheld objection, but not the objection", async () => {
+  const before = (await deps.nominations.find(anId("n", 2)))!;
+  const facts = { to: "2", finding: "founded", objection: "Tôi là kế toán cũ", answer: "Đơn vị còn nợ thuế năm 2021." };
+  const answered = { kind: "objection-answered", at: deps.clock.now(), actor: { kind: "system" }, facts } as const;
+  await refreshConcerns(deps, [await deps.nominations.save({ before, after: before, events: [answered] })]);
+  const { text } = await send();
+  expect(text).toContain("kết luận: “Đơn vị còn nợ thuế năm 2021.”");
+  expect(text).not.toContain("kế toán cũ");
 });
 
 it("says how few of a list have a score", async () => {
