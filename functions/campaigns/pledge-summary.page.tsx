@@ -19,7 +19,7 @@ type Props = {
 export const PledgeSummary = ({ pledge, lines = [] }: Props) => {
   const { language } = usePageContext();
   const messages = pledgeMessages[language];
-  const { signed, late } = pledge;
+  const { signed, late, enteredBy } = pledge;
   const targets = matchTargetsToResults(pledge.targets, lines);
   const hasResults = targets.some(({ reached }) => reached !== undefined);
   return (
@@ -47,6 +47,7 @@ export const PledgeSummary = ({ pledge, lines = [] }: Props) => {
       {signed && (
         <p class="hint">{messages.signed(signed.name, signed.position, formatShortDate(toLocalDate(signed.at)))}</p>
       )}
+      {enteredBy !== undefined && <p class="hint">{`${messages.enteredBy}: ${enteredBy}.`}</p>}
       {late && <p>{messages.late(late.reason, late.by)}</p>}
     </>
   );

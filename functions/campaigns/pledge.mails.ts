@@ -19,13 +19,15 @@ const messages = {
     change: "Đến hết hạn, ông/bà sửa lại được bằng chính đường dẫn này.",
     ifUnsigned:
       "Đơn vị chưa ký giao ước khi hết hạn thì không được đề nghị cờ thi đua và danh hiệu thi đua của năm, trừ khi đợt xét không bắt buộc.",
+    forOfficer: (office: string) =>
+      `${office} đã mở đăng ký thi đua. Xin mở trang dưới đây, đăng nhập bằng mã gửi qua thư, chọn danh hiệu phấn đấu, ghi vài chỉ tiêu rồi ký giao ước. Đơn vị cũng có thể gửi bản giấy đã ký về Liên minh.`,
     informCooperatives: (site: string) =>
       `Xin báo cho các hợp tác xã trong tỉnh: vào ${site}, đăng nhập, rồi bấm “Đăng ký thi đua” ở đầu trang.`,
   },
   admitted: {
     subject: (year: number, unit: string) => `Được đăng ký thi đua năm ${year} muộn: ${unit}`,
-    intro:
-      "Ban Tổ chức cán bộ cho đơn vị của ông/bà đăng ký thi đua sau hạn. Xin mở trang dưới đây, đăng nhập bằng mã gửi qua thư, rồi ký giao ước. Ký xong, đơn vị được đề nghị xét tặng danh hiệu của năm.",
+    intro: (office = "Ban Tổ chức cán bộ") =>
+      `${office} cho đơn vị của ông/bà đăng ký thi đua sau hạn. Xin mở trang dưới đây, đăng nhập bằng mã gửi qua thư, rồi ký giao ước. Ký xong, đơn vị được đề nghị xét tặng danh hiệu của năm.`,
     reason: "Lý do",
     button: "Đăng ký và ký giao ước",
   },
@@ -77,10 +79,39 @@ export const pledgeInvitationMail = (
   };
 };
 
+type OfficerInvitation = Pick<Invitation, "to"> & {
+  readonly office: string;
+  readonly units: readonly string[];
+  readonly url: string;
+};
+
+export const officerInvitationMail = (
+  { id, name, year, until }: CampaignYear,
+  { office, units, to, url }: OfficerInvitation,
+): Mail => {
+  const { subject, forOfficer, button } = messages.invitation;
+  const unit = { name: units.join("; ") };
+  const rows = [...unitFactRows(name, unit), { label: messages.until, value: formatLongDate(until, "vi") }];
+  return {
+    id: `pledge-asked-${id}-officer-${to.id}`.slice(0, 120),
+    kind: "pledge-asked",
+    to: { personId: to.id, name: to.name, email: to.email },
+    subject: subject(year, formatShortDate(until), unit.name).slice(0, 200),
+    about: [],
+    ...renderMailBody([
+      paragraph(messages.hello(to.name)),
+      paragraph(forOfficer(office)),
+      { kind: "facts", rows },
+      { kind: "button", label: button, url },
+    ]),
+  };
+};
+
 /** Builds the email that tells a unit's signer that the unit may register late. */
 export const lateAdmissionMail = (
   { id, name, year }: CampaignYear,
   { unit, to, url, reason }: Pick<Invitation, "to" | "unit"> & Readonly<Record<"reason" | "url", string>>,
+  office?: string,
 ): Mail => {
   const { subject, intro, reason: reasonLabel, button } = messages.admitted;
   return {
@@ -91,14 +122,14 @@ export const lateAdmissionMail = (
     about: [],
     ...renderMailBody([
       paragraph(messages.hello(to.name)),
-      paragraph(intro),
+      paragraph(intro(office)),
       { kind: "facts", rows: [...unitFactRows(name, unit), { label: reasonLabel, value: reason }] },
       { kind: "button", label: button, url },
     ]),
   };
 };
 
-const unitFactRows = (campaign: string, unit: Invitation["unit"]) => [
+const unitFactRows = (campaign: string, unit: { readonly name: string }) => [
   { label: messages.campaign, value: campaign },
   { label: messages.unit, value: unit.name },
 ];

@@ -3,6 +3,7 @@ import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 export const pledgeMessages = defineMessages({
   vi: {
     title: "Giao ước thi đua đầu năm",
+    enteredBy: "Người nhập từ bản giấy",
     target: "Chỉ tiêu",
     pledged: "Đã đăng ký",
     reached: "Đạt được",
@@ -13,6 +14,7 @@ export const pledgeMessages = defineMessages({
   },
   en: {
     title: "Pledged for the year",
+    enteredBy: "Entered from paper by",
     target: "Target",
     pledged: "Pledged",
     reached: "Reached",

@@ -1,7 +1,9 @@
-import { type AwardCode, getAward } from "#schemas/catalogue/awards.ts";
+import { type AwardCode, getAward, nationalAwardCodes } from "#schemas/catalogue/awards.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import type { CampaignYear, CampaignYearKey, Pledge } from "#schemas/registry/pledge.ts";
-import type { Season } from "#schemas/registry/registry.ts";
+import { type Season, type Organisation } from "#schemas/registry/registry.ts";
+import { cooperativeKinds } from "#schemas/rules/award-history.rules.ts";
+import { type OwnAlliance } from "#schemas/runtime/env.ts";
 
 /**
  * Reason that a unit cannot be nominated: it has not signed the year's pledge. `state` says whether
@@ -39,3 +41,13 @@ export const requiredPledgeYear = (
   kind === "annual" && campaignId !== undefined && requiresPledge && getAward(award).pledged
     ? { campaignId, year }
     : undefined;
+
+/** On the national system a pledge opens the way to national titles, so only the unit itself can make one. */
+export const takesPaperPledge = ({ kind, province }: Organisation, own: OwnAlliance | undefined): boolean =>
+  province === own?.province && cooperativeKinds.includes(kind);
+
+/** Lists the titles that a unit can aim for. A province's flag is among them, although it needs no pledge. */
+export const listPledgeTitles = ({ kind }: Pick<Organisation, "kind">): readonly AwardCode[] => [
+  ...(cooperativeKinds.includes(kind) ? (["FLAG_PROVINCE"] as const) : []),
+  ...nationalAwardCodes.filter((code) => getAward(code).pledged),
+];

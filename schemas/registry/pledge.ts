@@ -47,6 +47,8 @@ export const Pledge = CampaignYear.pick({ campaignId: true, year: true }).extend
   titles: z.array(z.string()),
   targets: z.array(PledgeTarget),
   signed: z.object({ personId: Slug, name: z.string(), position: z.string(), at: Instant }).optional(),
+  /** The name of the reviewer who entered a signed paper. `signed` then has her id, and the signer's name. */
+  enteredBy: z.string().optional(),
   /**
    * The reason for allowing late registration and who allowed it. Visible to everyone who can see
    * the pledge.

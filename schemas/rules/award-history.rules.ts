@@ -46,7 +46,7 @@ export const selectNamesakeAwards = (
     .filter((past) => kind === "individual" && !isSamePosition(past.namesake, namesake))
     .flatMap((past) => selectNomineeAwards({ kind, name, namesake: past.namesake }, [past], []));
 
-const cooperativeKinds: readonly OrganisationKind[] = ["cooperative", "cooperative-union", "credit-fund"];
+export const cooperativeKinds: readonly OrganisationKind[] = ["cooperative", "cooperative-union", "credit-fund"];
 
 /**
  * Classifies a nominee for the fairness reports: whether it is a first-time nominee, and whether it

@@ -11,6 +11,7 @@ import type { CampaignYear, Pledge } from "#schemas/registry/pledge.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import type { UnitNamePart } from "#schemas/registry/unit-search.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { type OwnAlliance } from "#schemas/runtime/env.ts";
 import { toLocalDate, isInForce } from "#schemas/values/dates.ts";
 import { compareUnitNames } from "#schemas/values/name-order.ts";
 import { matchesSearch } from "#schemas/values/normalise-text.ts";
@@ -33,7 +34,10 @@ export async function admitLate(deps: AdmitLateDeps, request: SignedInRequest<{ 
   const fields = request.method === "POST" ? form : query;
   const search = readSearchTerm(fields);
   const where = fields.has("anywhere") ? "anywhere" : "end";
-  const [years, searchResult] = await Promise.all([registry.listCampaignYears(), searchUnits(deps, search, where)]);
+  const [years, searchResult] = await Promise.all([
+    registry.listCampaignYears(),
+    searchUnits(deps, search, where, pageContext.ownAlliance),
+  ]);
   const { found } = searchResult;
   const year = years.find(({ id }) => id === params.campaign);
   if (!year) throw new NotFound("Campaign year was not found");
@@ -65,7 +69,7 @@ export async function admitLate(deps: AdmitLateDeps, request: SignedInRequest<{ 
         targets: [],
       };
       if (!existing) await registry.savePledge(pledge, undefined);
-      await notifyUnit(deps, year, unit, late.reason);
+      await notifyUnit(deps, year, unit, { reason: late.reason, office: pageContext.ownAlliance?.name });
       return `${routes.campaigns()}?year=${year.id}&alliance=${responsibleAlliance.allianceId}`;
     },
   });
@@ -80,32 +84,36 @@ const searchUnits = async (
   { registry, clock }: Pick<Deps, "clock" | "registry">,
   search: string,
   where: UnitNamePart,
+  own: OwnAlliance | undefined,
 ): Promise<{ readonly found: readonly Organisation[]; readonly more: boolean }> => {
   if (search === "") return { found: [], more: false };
   const today = toLocalDate(clock.now());
-  const [officers, alliances] = await Promise.all([
+  const [officers, alliances, named] = await Promise.all([
     registry.searchHolders(search, today, { where, role: "officer" }),
     registry.listAlliances(),
+    // A unit without an officer can pledge only on paper.
+    own && registry.searchUnits(own.province, today, search),
   ]);
-  const ids = [...new Set(officers.holders.map(({ role }) => role.organisationId))];
+  const { names = [], total = 0 } = named ?? {};
+  const ids = [...new Set([...officers.holders.map(({ role }) => role.organisationId), ...names.map(({ id }) => id)])];
   const units = await registry.findOrganisations(ids);
   const matchingAlliances = alliances.filter(
     (alliance) => isInForce(alliance, today) && !ids.includes(alliance.id) && matchesSearch(alliance.name, search),
   );
   const found = [...units, ...matchingAlliances].toSorted((a, b) => compareUnitNames(a.name, b.name));
-  return { found, more: officers.hasMore };
+  return { found, more: officers.hasMore || total > names.length };
 };
 
 const notifyUnit = async (
   { registry, clock, mailer, publicUrl }: AdmitLateDeps,
   year: CampaignYear,
   unit: Organisation,
-  reason: string,
+  { reason, office }: { readonly reason: string; readonly office: string | undefined },
 ): Promise<void> => {
   const holders = await registry.listHoldersByOrganisation(unit.id, toLocalDate(clock.now()));
   const signers = holders.filter(({ role }) => ["officer", "cluster-voter"].includes(role.role));
   const url = `${publicUrl}${routes.campaignUnit(year.id, unit.id)}`;
-  await mailer.send(...signers.map(({ person }) => lateAdmissionMail(year, { unit, to: person, url, reason })));
+  await mailer.send(...signers.map(({ person }) => lateAdmissionMail(year, { unit, to: person, url, reason }, office)));
 };
 
 export const handler = page({

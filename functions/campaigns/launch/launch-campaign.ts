@@ -12,16 +12,23 @@ import { toCampaignYearId } from "#schemas/registry/pledge.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate, formatShortDate } from "#schemas/values/dates.ts";
 import { getChosenCampaign } from "../choose-campaign.rules.ts";
-import { buildPledgeInvitations } from "../pledge-invitations.ts";
+import { buildPledgeInvitations, buildOfficerInvitations } from "../pledge-invitations.ts";
 import { launchMessages } from "./launch.messages.ts";
 import { LaunchCampaignPage } from "./launch.page.tsx";
 import { defaultLaunchForm, toLaunchForm, launchForm } from "./launch.rules.ts";
 
-const dependencies = [providers.clock, providers.hasher, providers.mailer, providers.publicUrl, providers.registry];
+const dependencies = [
+  providers.clock,
+  providers.hasher,
+  providers.mailer,
+  providers.publicUrl,
+  providers.registry,
+  providers.registrySheets,
+];
 
 /**
  * Opens a campaign's registration for a year and emails a link to each alliance in that year's
- * clusters. A later deadline for an already open year extends it and reminds the alliances that
+ * clusters, or with one province to its officers. A later deadline for an already open year extends it and reminds the alliances that
  * have not signed. Its text can be corrected until a unit signs.
  * Idempotent: resubmitting the form only sends emails that have not gone out.
  */
@@ -32,6 +39,7 @@ export function launchCampaign(deps: DepsFrom<typeof dependencies>, request: Aut
 async function serveLaunchForm(deps: DepsFrom<typeof dependencies>, request: AuthorisedRequest): Promise<Reply> {
   const { pageContext, seat, method, query, form } = request;
   const { registry, clock, hasher } = deps;
+  const { ownAlliance } = pageContext;
   const [seasons, years] = await Promise.all([registry.listSeasons(), registry.listCampaignYears()]);
   const campaigns = await registry.findCampaignsForSeasons([...years, ...seasons]);
   const today = toLocalDate(clock.now());
@@ -55,7 +63,7 @@ async function serveLaunchForm(deps: DepsFrom<typeof dependencies>, request: Aut
         pledge: values.pledge,
       };
       const clusters = await registry.listClusters(year.year);
-      if (clusters.length === 0) {
+      if (clusters.length === 0 && !ownAlliance) {
         const refused = withErrors(posted, { year: errors["no-clusters"] });
         return htmlReply(pageContext, LaunchCampaignPage, { form: refused, yearWithoutClusters: year.year }, 422);
       }
@@ -84,7 +92,10 @@ async function serveLaunchForm(deps: DepsFrom<typeof dependencies>, request: Aut
         }
       }
       const round = { name: `until-${year.until}`, again: existing !== undefined };
-      const mails = await buildPledgeInvitations(deps, launched, round);
+      const mails = [
+        ...(await buildPledgeInvitations(deps, launched, round)),
+        ...(ownAlliance ? await buildOfficerInvitations(deps, launched, ownAlliance) : []),
+      ];
       await deps.mailer.send(...mails);
       return `${routes.campaigns()}?year=${id}&asked=${mails.length}`;
     },

@@ -12,6 +12,8 @@ export const launchMessages = defineMessages({
     pledgeHint: "Các đơn vị giao ước theo đúng nội dung này.",
     text: "Đơn vị chúng tôi hưởng ứng phong trào thi đua và cam kết:\n- Phấn đấu đạt các chỉ tiêu đã đăng ký.\n- Tự chấm điểm công khai, báo cáo kết quả đúng sự thật.\n- Chấp hành pháp luật, làm tròn nghĩa vụ với Nhà nước, với thành viên và người lao động.",
     then: "Mỗi Liên minh HTX tỉnh trong các cụm thi đua của năm nhận một thư có đường dẫn để đăng ký. Hợp tác xã thấy lời mời ở trang của mình khi đăng nhập. Đợt xét của phong trào trong năm này chỉ nhận đề nghị cờ và danh hiệu thi đua của đơn vị đã ký giao ước, trừ khi đợt xét được đặt là không bắt buộc.",
+    thenInProvince:
+      "Cán bộ của mỗi đơn vị trong tỉnh nhận một thư có địa chỉ trang đăng ký. Đợt xét của tỉnh vẫn nhận hồ sơ của đơn vị chưa ký giao ước.",
     act: "Mở đăng ký và gửi thư",
     back: "Về danh sách đăng ký",
     errors: {
@@ -34,6 +36,8 @@ export const launchMessages = defineMessages({
     pledgeHint: "Each unit signs this exact text.",
     text: "Our unit joins the campaign and pledges:\n- to strive for the targets that we registered,\n- to score ourselves openly and to report what is true,\n- to obey the law and to do our duty to the State, our members and workers.",
     then: "Each provincial alliance in that year’s clusters receives one email with a link to register. Cooperatives see the invitation on their own page when they sign in. In that year’s seasons of the campaign, only units that have signed can be nominated for the flag and for emulation titles, unless the season waives the pledge.",
+    thenInProvince:
+      "Each officer of the province’s units gets one email with the page’s address. The province’s seasons also accept units that have not signed.",
     act: "Open registration and send the emails",
     back: "Back to registrations",
     errors: {

@@ -44,7 +44,7 @@ export const LaunchCampaignPage = ({ form, yearWithoutClusters }: Props) => {
           </p>
         )}
         <FormFields form={form} names={["until", "pledge"]} />
-        <p>{messages.then}</p>
+        <p>{pageContext.ownAlliance ? messages.thenInProvince : messages.then}</p>
       </ConfirmStep>
     </Layout>
   );

@@ -25,12 +25,21 @@ export const registerMessages = defineMessages({
     signing: (name: string) => `Người xác nhận: ${name}. Xác nhận được ghi nhận trên hệ thống, không phải là chữ ký.`,
     choice: "Tôi đã xem lại và đồng ý ký giao ước này",
     sign: "Ký giao ước thi đua",
+    paper: {
+      lead: (until: string) => `Nhập theo bản giao ước giấy mà đơn vị đã ký. Đến hết ${until} vẫn sửa được.`,
+      signer: "Họ và tên người ký bản giấy",
+      position: "Chức vụ của người ký",
+      entering: (name: string) => `Hệ thống ghi ${name} là người nhập. Xin lưu bản giấy.`,
+      choice: "Tôi đã đối chiếu với bản giấy",
+      save: "Lưu giao ước",
+      officers: "Đơn vị đã tự ký trên hệ thống, nên chỉ cán bộ của đơn vị sửa được.",
+    },
     errors: {
       titles: "Chọn ít nhất một danh hiệu",
       targets: "Ghi con số của ít nhất một chỉ tiêu",
       figure: "Chỉ ghi con số, ví dụ: 2.500 hoặc 12,5",
       name: "Ghi tên chỉ tiêu",
-      position: "Ghi chức vụ của ông/bà, ví dụ: Giám đốc",
+      position: "Ghi chức vụ, ví dụ: Giám đốc",
     },
     doneTitle: "Đã ghi nhận đăng ký và giao ước thi đua",
     done: (until: string) => `Ông/bà không cần làm gì thêm. Đến hết ${until} vẫn sửa được ở trang này.`,
@@ -40,8 +49,8 @@ export const registerMessages = defineMessages({
     signedBy: (name: string, position: string, at: string) => `${name}, ${position}, lúc ${at}`,
     edit: "Sửa rồi xác nhận lại",
     closedTitle: (day: string) => `Đã hết hạn đăng ký ngày ${day}`,
-    closed:
-      "Đơn vị chưa ký giao ước. Nếu có lý do chính đáng, xin gọi Ban Tổ chức cán bộ; Ban có thể cho đăng ký muộn.",
+    closed: (office: string = "Ban Tổ chức cán bộ") =>
+      `Đơn vị chưa ký giao ước. Nếu có lý do chính đáng, xin gọi ${office} để được cho đăng ký muộn.`,
   },
   en: {
     title: (year: number) => `Register for ${year}`,
@@ -67,12 +76,21 @@ export const registerMessages = defineMessages({
     signing: (name: string) => `Confirmed by ${name}. The confirmation is recorded; it is not a signature.`,
     choice: "I have checked this pledge and agree to sign it",
     sign: "Sign the pledge",
+    paper: {
+      lead: (until) => `Enter the paper that the unit signed. You can make changes until the end of ${until}.`,
+      signer: "Name of the person who signed the paper",
+      position: "Their position",
+      entering: (name) => `The record will say that ${name} entered it. Keep the paper.`,
+      choice: "I have compared this with the paper",
+      save: "Save the pledge",
+      officers: "The unit signed here itself, so only its officers can change the pledge.",
+    },
     errors: {
       titles: "Choose at least one title",
       targets: "Enter a figure for at least one target",
       figure: "Enter a number only, for example 2.500 or 12,5",
       name: "Enter the target's name",
-      position: "Enter your position, for example: Director",
+      position: "Enter the position, for example: Director",
     },
     doneTitle: "Registration and pledge recorded",
     done: (until: string) => `There is nothing more for you to do. You can change it here until the end of ${until}.`,
@@ -82,7 +100,7 @@ export const registerMessages = defineMessages({
     signedBy: (name: string, position: string, at: string) => `${name}, ${position}, at ${at}`,
     edit: "Edit and confirm again",
     closedTitle: (day: string) => `Registration ended on ${day}`,
-    closed:
-      "Your unit has not signed. If there is a good reason, phone the appraisal desk, which can allow late registration.",
+    closed: (office = "the appraisal desk") =>
+      `Your unit has not signed. If there is a good reason, phone ${office}, which can allow late registration.`,
   },
 });

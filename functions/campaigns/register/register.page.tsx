@@ -20,6 +20,7 @@ type Props = {
   readonly predefinedCount: number;
   /** Set when the user did not tick the titles on this form, so that signing is still a choice. */
   readonly asksConsent: boolean;
+  readonly isOnPaper: boolean;
 };
 
 /**
@@ -28,7 +29,7 @@ type Props = {
  */
 export const PledgeFormPage = (props: Props) => {
   const pageContext = usePageContext();
-  const { year, unit, person, pledge, form, predefinedCount } = props;
+  const { year, unit, person, pledge, form, predefinedCount, isOnPaper } = props;
   const { language } = pageContext;
   const messages = registerMessages[language];
   const title = messages.title(year.year);
@@ -44,9 +45,18 @@ export const PledgeFormPage = (props: Props) => {
       <PageHead
         title={title}
         caption={unit.name}
-        lead={late ? messages.late(late.reason, late.by) : messages.lead(formatLongDate(year.until, language))}
+        lead={
+          late
+            ? messages.late(late.reason, late.by)
+            : (isOnPaper ? messages.paper.lead : messages.lead)(formatLongDate(year.until, language))
+        }
       />
-      <ConfirmStep form={form} action={pagePathname(pageContext)} submitLabel={messages.sign} draftChoices>
+      <ConfirmStep
+        form={form}
+        action={pagePathname(pageContext)}
+        submitLabel={isOnPaper ? messages.paper.save : messages.sign}
+        draftChoices
+      >
         <FormField form={form} name="titles" />
         <h2>{messages.targets}</h2>
         <p class="hint">{messages.targetsHint}</p>
@@ -66,8 +76,8 @@ export const PledgeFormPage = (props: Props) => {
         <h2>{messages.pledge}</h2>
         <p class="as-typed">{year.pledge}</p>
         <input type="hidden" name="correctedAt" value={year.correctedAt ?? ""} />
-        <FormField form={form} name="position" />
-        <p>{messages.signing(person.name)}</p>
+        <FormFields form={form} names={["signer", "position"]} />
+        <p>{(isOnPaper ? messages.paper.entering : messages.signing)(person.name)}</p>
         {props.asksConsent && <FormField form={form} name="consent" />}
       </ConfirmStep>
     </Layout>

@@ -9,7 +9,7 @@ import {
   type Values,
 } from "#functions/platform/forms/form.rules.ts";
 import { fieldForUnit, formatFigureForInput } from "#functions/platform/pure/number-input.ts";
-import { nationalAwardCodes, getAward } from "#schemas/catalogue/awards.ts";
+import { getAward, type AwardCode } from "#schemas/catalogue/awards.ts";
 import { scoreRules } from "#schemas/catalogue/votes/score-rules.ts";
 import { type Language, Line } from "#schemas/primitives.ts";
 import type { Pledge, PledgeTarget } from "#schemas/registry/pledge.ts";
@@ -20,11 +20,19 @@ export type PredefinedTarget = Omit<PledgeTarget, "figure"> & {
   readonly target?: string | undefined;
 };
 
+/** What a unit's form offers. A paper pledge also asks who signed it. */
+export type PledgeOffer = {
+  readonly titles: readonly AwardCode[];
+  readonly predefined: readonly PredefinedTarget[];
+  readonly isOnPaper: boolean;
+};
+
 /** The fields of the pledge form. Those of a target end in the index of its row. */
 export type PledgeFields = {
   readonly titles: FieldDefinition<readonly string[]>;
   readonly [name: `${"name" | "unit"}-${number}`]: FieldDefinition<string | undefined>;
   readonly [name: `figure-${number}`]: FieldDefinition<number | undefined>;
+  readonly signer: FieldDefinition<string | undefined>;
   readonly position: FieldDefinition<string>;
   readonly consent: FieldDefinition<true>;
 };
@@ -38,7 +46,7 @@ export const listTargetRows = ({ fields }: FormState): number[] =>
   possibleRows.filter((row) => `figure-${row}` in fields);
 
 /** Converts a unit's pledge to form input: the predefined targets, its own, and empty rows. */
-const toPledgeInput = (pledge: Pledge | undefined, predefined: readonly PredefinedTarget[]): FieldInput => {
+const toPledgeInput = (pledge: Pledge | undefined, { predefined, isOnPaper }: PledgeOffer): FieldInput => {
   const pledged = pledge?.targets ?? [];
   const isSame = (a: PredefinedTarget, b: PredefinedTarget) => a.name === b.name && a.unit === b.unit;
   const custom = pledged.filter((target) => !predefined.some((other) => isSame(other, target)));
@@ -54,6 +62,7 @@ const toPledgeInput = (pledge: Pledge | undefined, predefined: readonly Predefin
   return {
     titles: pledge?.titles,
     ...Object.fromEntries(rows),
+    ...(isOnPaper && { signer: pledge?.signed?.name }),
     position: pledge?.signed?.position,
   };
 };
@@ -100,7 +109,7 @@ const targetFields = (
 /** Defines the pledge form with the rows that any of the inputs has, labelled from the first. */
 const pledgeForm = (
   language: Language,
-  predefined: readonly PredefinedTarget[],
+  { titles, predefined, isOnPaper }: PledgeOffer,
   ...inputs: readonly URLSearchParams[]
 ) => {
   const messages = registerMessages[language];
@@ -116,18 +125,20 @@ const pledgeForm = (
       label: messages.titles,
       hint: messages.titlesHint,
       error: errors.titles,
-      options: nationalAwardCodes
-        .filter((code) => getAward(code).pledged)
-        .map((value) => ({ value, label: getAward(value).name[language] })),
+      options: titles.map((value) => ({ value, label: getAward(value).name[language] })),
     }),
     ...Object.fromEntries(rows.flatMap((row) => targetFields(language, row, describe(row)))),
+    signer: field.when(
+      isOnPaper,
+      field.personName({ label: messages.paper.signer, maxChars: 120, autocomplete: "off" }),
+    ),
     position: field.note({
-      label: messages.position,
+      label: isOnPaper ? messages.paper.position : messages.position,
       hint: messages.positionHint,
       error: errors.position,
       maxChars: 200,
     }),
-    consent: field.consent({ label: messages.choice }),
+    consent: field.consent({ label: isOnPaper ? messages.paper.choice : messages.choice }),
   };
   return defineForm(language, fields, (values) => {
     const hasFigure = (row: number) => values[`figure-${row}`] !== undefined;
@@ -141,11 +152,11 @@ const pledgeForm = (
 /** Returns the pledge form prefilled from a unit's pledge, if it has one. */
 export const editPledgeForm = (
   language: Language,
-  predefined: readonly PredefinedTarget[],
+  offer: PledgeOffer,
   pledge: Pledge | undefined,
 ): FormState<PledgeFields> => {
-  const stored = toPledgeInput(pledge, predefined);
-  return pledgeForm(language, predefined, toFormInput(stored)).edit(stored);
+  const stored = toPledgeInput(pledge, offer);
+  return pledgeForm(language, offer, toFormInput(stored)).edit(stored);
 };
 
 /**
@@ -154,17 +165,17 @@ export const editPledgeForm = (
  */
 export const parsePledgeForm = (
   language: Language,
-  predefined: readonly PredefinedTarget[],
+  offer: PledgeOffer,
   pledge: Pledge | undefined,
   posted: URLSearchParams,
 ): Readonly<Record<"compared" | "own", ParsedForm<PledgeFields>>> => {
-  const stored = toPledgeInput(pledge, predefined);
+  const stored = toPledgeInput(pledge, offer);
   const storedInput = toFormInput(stored);
-  const definition = pledgeForm(language, predefined, posted, storedInput);
+  const definition = pledgeForm(language, offer, posted, storedInput);
   const [own, compared] = [definition.parse(posted), definition.parse(posted, stored)];
   if (compared.status !== 409) return { own, compared };
   const input = keepRowsWhole(compared.input, posted, storedInput);
-  const { fields } = pledgeForm(language, predefined, input, storedInput).blank();
+  const { fields } = pledgeForm(language, offer, input, storedInput).blank();
   return { own, compared: { ...compared, fields, input } };
 };
 

@@ -3,6 +3,7 @@ import type { Language } from "#schemas/primitives.ts";
 import type { CampaignYear, Pledge } from "#schemas/registry/pledge.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { pledgedTitleNames } from "../pledge-format.rules.ts";
+import { pledgeMessages } from "../pledge.messages.ts";
 import { registeredMessages } from "./registered.messages.ts";
 
 type AlliancePledges = { readonly alliance: string; readonly pledges: readonly Pledge[] };
@@ -31,6 +32,7 @@ export const buildRegistrationsWorkbook = (
           messages.position,
           messages.day,
           messages.lateReason,
+          pledgeMessages[language].enteredBy,
         ],
         rows: units.map(({ alliance, pledge }) => {
           const { name, signed, late } = pledge;
@@ -42,6 +44,7 @@ export const buildRegistrationsWorkbook = (
             signed?.position ?? null,
             signed ? { day: toLocalDate(signed.at) } : null,
             late?.reason ?? null,
+            pledge.enteredBy ?? null,
           ];
         }),
       },

@@ -5,13 +5,15 @@ export const registeredMessages = defineMessages({
     title: (year: number) => `Đăng ký thi đua năm ${year}`,
     none: "Đăng ký thi đua",
     noneYet: "Chưa mở đăng ký thi đua",
-    noneNext:
-      "Không bắt buộc: khi chưa mở, mọi đơn vị vẫn đề nghị khen thưởng được. Khi Ban Tổ chức cán bộ mở, danh sách các đơn vị đăng ký hiện ở đây.",
+    noneNext: (office: string = "Ban Tổ chức cán bộ") =>
+      `Không bắt buộc: khi chưa mở, mọi đơn vị vẫn đề nghị khen thưởng được. Khi ${office} mở, danh sách các đơn vị đăng ký hiện ở đây.`,
     open: (day: string) => `Đang nhận đăng ký đến hết ${day}.`,
     closed: (day: string) => `Đã hết hạn đăng ký ngày ${day}.`,
     invitationsSentTitle: (count: number) => `Đã mở đăng ký và gửi ${count} thư`,
     invitationsSent:
       "Liên minh nào chưa ký sẽ được nhắc trong ba ngày làm việc cuối. Liên minh chưa có người giữ vai trò thì chưa nhận được thư; xin ghi người ở trang “Thiết lập”.",
+    officersInvited:
+      "Mỗi cán bộ của các đơn vị nhận một thư, một lần. Giao ước ký trên giấy do người thẩm định nhập ở trang của đơn vị.",
     extend: "Gia hạn đăng ký, sửa lời giao ước",
     launch: "Mở đăng ký cho một năm khác",
     launchFirst: "Mở đăng ký thi đua",
@@ -45,14 +47,15 @@ export const registeredMessages = defineMessages({
     title: (year: number) => `Registered for ${year}`,
     none: "Registrations",
     noneYet: "Registration has not been opened",
-    noneNext:
-      "Opening registration is optional: until then, every unit can nominate. Once the appraisal desk opens it, the units that register are listed here.",
+    noneNext: (office = "the appraisal desk") =>
+      `Opening registration is optional: until then, every unit can nominate. Once ${office} opens it, the units that register are listed here.`,
     open: (day: string) => `Units can register until the end of ${day}.`,
     closed: (day: string) => `Registration ended on ${day}.`,
     invitationsSentTitle: (count: number) =>
       `Registration is open, and ${count} ${count === 1 ? "email was" : "emails were"} sent`,
     invitationsSent:
       "Alliances that have not signed are reminded during the last three working days. An alliance with no role holder received no email; add a person under “Settings”.",
+    officersInvited: "Each unit’s officer gets one email, once. A reviewer enters a paper pledge from the unit’s page.",
     extend: "Extend the deadline, or correct the pledge",
     launch: "Open registration for another year",
     launchFirst: "Open registration",

@@ -11,6 +11,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate, formatLongDate, formatShortDate } from "#schemas/values/dates.ts";
 import { lateAdmissionMessages } from "../late/late.messages.ts";
 import { formatTarget, pledgedTitleNames } from "../pledge-format.rules.ts";
+import { pledgeMessages } from "../pledge.messages.ts";
 import { registeredMessages } from "./registered.messages.ts";
 
 /**
@@ -56,7 +57,7 @@ export const RegisteredPage = (props: Props) => {
       <Layout title={messages.none}>
         <PageHead title={messages.none} />
         <Notice kind="info" title={messages.noneYet}>
-          <p>{messages.noneNext}</p>
+          <p>{messages.noneNext(pageContext.ownAlliance?.name)}</p>
         </Notice>
         {launchButton}
       </Layout>
@@ -69,7 +70,7 @@ export const RegisteredPage = (props: Props) => {
     <Layout title={messages.title(year.year)} width="board">
       {sentCount !== undefined && (
         <Notice kind="done" title={messages.invitationsSentTitle(sentCount)}>
-          <p>{messages.invitationsSent}</p>
+          <p>{pageContext.ownAlliance ? messages.officersInvited : messages.invitationsSent}</p>
         </Notice>
       )}
       <PageHead
@@ -196,7 +197,7 @@ const Lines = ({ lines }: { readonly lines: readonly string[] }) => (
   </ul>
 );
 
-const SignatureCell = ({ pledge: { signed, late } }: { readonly pledge: Pledge }) => {
+const SignatureCell = ({ pledge: { signed, late, enteredBy } }: { readonly pledge: Pledge }) => {
   const { language } = usePageContext();
   const messages = registeredMessages[language];
   return (
@@ -206,6 +207,7 @@ const SignatureCell = ({ pledge: { signed, late } }: { readonly pledge: Pledge }
           ? messages.signedBy(signed.name, signed.position, formatShortDate(toLocalDate(signed.at)))
           : messages.admittedUnsigned}
       </p>
+      {enteredBy !== undefined && <p class="hint">{`${pledgeMessages[language].enteredBy}: ${enteredBy}`}</p>}
       {late && <p class="hint">{messages.late(late.reason, late.by)}</p>}
     </>
   );

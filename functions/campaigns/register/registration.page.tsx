@@ -8,6 +8,7 @@ import type { CampaignYear, Pledge } from "#schemas/registry/pledge.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { formatDateTime, formatLongDate, formatShortDate } from "#schemas/values/dates.ts";
 import { formatTarget, pledgedTitleNames } from "../pledge-format.rules.ts";
+import { pledgeMessages } from "../pledge.messages.ts";
 import { registerMessages } from "./register.messages.ts";
 
 type Props = {
@@ -16,10 +17,12 @@ type Props = {
   readonly pledge: Pledge | undefined;
   /** Whether the pledge can still be changed. */
   readonly open: boolean;
+  /** A reviewer views a pledge that the unit made itself. */
+  readonly isOfficers: boolean;
 };
 
 /** Renders a unit's signed pledge, or a notice that registration closed before the unit signed. */
-export const PledgeStatusPage = ({ year, unit, pledge, open }: Props) => {
+export const PledgeStatusPage = ({ year, unit, pledge, open, isOfficers }: Props) => {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = registerMessages[language];
@@ -29,11 +32,17 @@ export const PledgeStatusPage = ({ year, unit, pledge, open }: Props) => {
     <Layout title={title}>
       {signed ? (
         <Notice kind="done" title={messages.doneTitle}>
-          <p>{open ? messages.done(formatLongDate(year.until, language)) : messages.final}</p>
+          <p>
+            {open
+              ? messages.done(formatLongDate(year.until, language))
+              : isOfficers
+                ? messages.paper.officers
+                : messages.final}
+          </p>
         </Notice>
       ) : (
         <Notice kind="warning" title={messages.closedTitle(formatShortDate(year.until))}>
-          <p>{messages.closed}</p>
+          <p>{messages.closed(pageContext.ownAlliance?.name)}</p>
         </Notice>
       )}
       <PageHead title={title} caption={unit.name} />
@@ -50,6 +59,9 @@ export const PledgeStatusPage = ({ year, unit, pledge, open }: Props) => {
               label: messages.signed,
               value: messages.signedBy(signed.name, signed.position, formatDateTime(signed.at, language)),
             },
+            ...(pledge.enteredBy === undefined
+              ? []
+              : [{ label: pledgeMessages[language].enteredBy, value: pledge.enteredBy }]),
           ]}
         />
       )}

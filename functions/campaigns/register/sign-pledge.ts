@@ -12,7 +12,7 @@ import { clusterSeat } from "#schemas/rules/registry/cluster.rules.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { findResponsibleAlliance } from "../home-alliance.ts";
-import { registrationState } from "../pledge.rules.ts";
+import { registrationState, listPledgeTitles } from "../pledge.rules.ts";
 import { registerMessages } from "./register.messages.ts";
 import { PledgeFormPage } from "./register.page.tsx";
 import {
@@ -29,6 +29,8 @@ type PledgeContext = {
   readonly year: CampaignYear;
   readonly unit: Organisation;
   readonly person: Person;
+  /** `person` is a reviewer who enters the unit's signed paper. */
+  readonly isOnPaper?: boolean;
 };
 
 /**
@@ -39,7 +41,7 @@ type PledgeContext = {
 export function signPledge(
   deps: Pick<Deps, "clock" | "registry">,
   { pageContext, method, form, query }: Pick<PageRequest, "form" | "pageContext" | "method" | "query">,
-  { year, unit, person }: PledgeContext,
+  { year, unit, person, isOnPaper = false }: PledgeContext,
 ): Promise<Reply> {
   return retryOnConflict(async () => {
     const { registry, clock } = deps;
@@ -50,13 +52,15 @@ export function signPledge(
       registry.findPledges(year, [unit.id]),
       loadPredefinedTargets(deps, year, unit, responsibleAlliance),
     ]);
-    const open = registrationState(year, pledge, toLocalDate(clock.now())) !== "over";
+    // An officer may replace a paper pledge, but a reviewer never an officer's.
+    const isOfficers = isOnPaper && pledge?.signed !== undefined && pledge.enteredBy === undefined;
+    const open = !isOfficers && registrationState(year, pledge, toLocalDate(clock.now())) !== "over";
     if (!open || (method === "GET" && pledge?.signed && !query.has("edit")))
       return htmlReply(
         pageContext,
         PledgeStatusPage,
-        { year, unit, pledge, open },
-        method === "POST" && !pledge?.signed ? 409 : 200,
+        { year, unit, pledge, open, isOfficers },
+        method === "POST" && (isOfficers || !pledge?.signed) ? 409 : 200,
       );
     const pageProps = {
       year,
@@ -64,16 +68,18 @@ export function signPledge(
       person,
       pledge,
       predefinedCount: predefined.length,
+      isOnPaper,
     };
+    const offer = { titles: listPledgeTitles(unit), predefined, isOnPaper };
     const showForm = (state: FormState<PledgeFields>, asksConsent: boolean, status = 200) =>
       htmlReply(pageContext, PledgeFormPage, { ...pageProps, form: state, asksConsent }, status);
-    if (method === "GET") return showForm(editPledgeForm(language, predefined, pledge), pledge?.signed !== undefined);
+    if (method === "GET") return showForm(editPledgeForm(language, offer, pledge), pledge?.signed !== undefined);
 
-    const { own, compared } = parsePledgeForm(language, predefined, pledge, form);
+    const { own, compared } = parsePledgeForm(language, offer, pledge, form);
     const refuse = () => showForm(compared, compared.status === 409 || form.has("consentAsked"), compared.status);
     if (!own.values) return refuse();
     const registration = toRegistration(own.values);
-    const signer = { personId: person.id, name: person.name, position: own.values.position };
+    const signer = { personId: person.id, name: own.values.signer ?? person.name, position: own.values.position };
     const redirect = seeOther(pagePathname(pageContext));
     if (pledge && isSamePledge(pledge, { ...registration, signed: signer })) return redirect;
     if (!compared.values) return refuse();
@@ -89,6 +95,7 @@ export function signPledge(
       ...(pledge?.late && { late: pledge.late }),
       ...registration,
       signed: { ...signer, at: clock.now() },
+      ...(isOnPaper && { enteredBy: person.name }),
     };
     await registry.savePledge(next, pledge);
     return redirect;

@@ -26,7 +26,7 @@ export const audiences = {
   dossierAuthors: { roles: [...deskRoles, "reviewer", "officer"] },
   dossierReaders: { roles: [...deskRoles, "reviewer", "officer"], hidden: true },
   peopleListOwners: { roles: ["officer"], hidden: true },
-  pledgeSigners: { roles: ["officer", "cluster-voter"], hidden: true },
+  pledgeSigners: { roles: ["officer", "reviewer", "cluster-voter"], hidden: true },
   /** A cluster's leader is the voter of its leading alliance, and a bloc's a unit's officer. */
   sessionOrganisers: { roles: [...deskRoles, ...blocRoles, "cluster-voter"] },
   blocMembers: { roles: blocRoles, hidden: true },

@@ -4,6 +4,7 @@ export const homeMessages = defineMessages({
   vi: {
     title: "Xét thi đua, khen thưởng",
     lead: "Nộp hồ sơ, thẩm định, bình xét và ra quyết định trong hệ thống Liên minh Hợp tác xã Việt Nam.",
+    ownLead: (alliance: string) => `Đăng ký thi đua, nộp hồ sơ và theo dõi kết quả khen thưởng tại ${alliance}.`,
     signInTitle: "Đăng nhập",
     address: "Địa chỉ thư điện tử của ông/bà",
     addressHint: "Địa chỉ đã đăng ký trong danh bạ. Một thư có mã đăng nhập được gửi đến đó.",
@@ -27,6 +28,7 @@ export const homeMessages = defineMessages({
   en: {
     title: "Emulation and commendation",
     lead: "Submit, appraise, vote and decide, throughout the Vietnam Cooperative Alliance.",
+    ownLead: (alliance) => `Pledge, submit dossiers and follow their results at ${alliance}.`,
     signInTitle: "Sign in",
     address: "Your email address",
     addressHint: "Use your registered address. We will email you a code.",

@@ -14,11 +14,11 @@ import { homeMessages } from "./home.messages.ts";
  */
 export const HomePage = () => {
   const pageContext = usePageContext();
-  const { language, viewer } = pageContext;
+  const { language, viewer, ownAlliance } = pageContext;
   const messages = homeMessages[language];
   return (
     <Layout title={messages.title}>
-      <PageHead title={messages.title} lead={messages.lead} />
+      <PageHead title={messages.title} lead={ownAlliance ? messages.ownLead(ownAlliance.name) : messages.lead} />
       {viewer ? (
         <Notice kind="warning" title={messages.noSeat(viewer.person.name)}>
           <p>
@@ -32,6 +32,16 @@ export const HomePage = () => {
           <p class="hint">{messages.byLink}</p>
         </section>
       )}
+      {!ownAlliance && <PublicSections />}
+    </Layout>
+  );
+};
+
+/** A province's papers are signed outside this system, and its nominees are not published. */
+const PublicSections = () => {
+  const messages = homeMessages[usePageContext().language];
+  return (
+    <>
       <section aria-labelledby="verify">
         <h2 id="verify">{messages.verifyTitle}</h2>
         <p>{messages.verifyLead}</p>
@@ -48,6 +58,6 @@ export const HomePage = () => {
           {messages.nominees}
         </ButtonLink>
       </section>
-    </Layout>
+    </>
   );
 };

@@ -52,7 +52,7 @@ export const sheetMessages = defineMessages({
       id: "Không có đơn vị mang mã này trong các tỉnh ông/bà quản lý; để trống nếu là đơn vị mới",
       "id-twice": "Mã này đã có ở một hàng trên; mỗi đơn vị chỉ có một hàng",
       kind: "Ghi một trong ba loại: Hợp tác xã, Liên hiệp hợp tác xã, Quỹ tín dụng nhân dân",
-      "kind-fixed": "Không đổi được loại của đơn vị đã có; để trống, hoặc thêm đơn vị mới",
+      "kind-fixed": "Bảng không đổi được loại của đơn vị đã có; để trống ô này, và sửa loại ở trang của đơn vị",
       name: "Ghi tên đơn vị, từ 3 đến 200 ký tự",
       "name-alliance":
         "Bảng hợp tác xã không thêm hay sửa được Liên minh; xóa hàng này. Cán bộ của Liên minh do người quản trị ghi",
@@ -162,7 +162,7 @@ export const sheetMessages = defineMessages({
       id: "No unit in your provinces has this code; leave it empty for a new unit",
       "id-twice": "A row above has this code; each unit has one row",
       kind: "Write one of: Hợp tác xã, Liên hiệp hợp tác xã, Quỹ tín dụng nhân dân",
-      "kind-fixed": "An existing unit’s kind cannot change; leave it empty, or add a new unit",
+      "kind-fixed": "A sheet cannot change a unit’s kind; leave it empty, and correct it on the unit’s page",
       name: "Enter a name of 3 to 200 characters",
       "name-alliance":
         "A list of cooperatives cannot add or change an alliance; delete this row. An administrator enters an alliance’s staff",

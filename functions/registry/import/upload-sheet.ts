@@ -49,7 +49,9 @@ export async function uploadSheet(
   const year = typedYear === null ? thisYear : years.find((one) => String(one) === typedYear);
   if (year === undefined) throw new InvalidInput(`The year of the blocs must be one of ${years.join(", ")}`);
   if (path.split("?")[0]?.endsWith(".xlsx"))
-    return query.has("staff") ? downloadStaffTemplate(deps, year) : downloadSheet(deps, provinces, query, year);
+    return query.has("staff")
+      ? downloadStaffTemplate(deps, year, pageContext.ownAlliance?.province)
+      : downloadSheet(deps, provinces, query, year);
   const choose = (name: string | null | undefined) => provinces.find((one) => one === name);
   const alliances = await deps.registry.listAlliances();
   const homeProvince =

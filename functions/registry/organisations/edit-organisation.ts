@@ -1,4 +1,5 @@
 import * as providers from "#functions/adapters/providers.ts";
+import { takesPaperPledge } from "#functions/campaigns/pledge.rules.ts";
 import { locateUnitDossiers } from "#functions/nominations/list/load-located.ts";
 import { withErrors } from "#functions/platform/forms/form.rules.ts";
 import { serveForm } from "#functions/platform/forms/serve-form.ts";
@@ -6,7 +7,7 @@ import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { Forbidden } from "#functions/platform/pure/errors.ts";
-import { findDeskSeat } from "#functions/platform/pure/permissions.ts";
+import { findDeskSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
@@ -67,12 +68,17 @@ export function editOrganisation(
       existing && method === "GET"
         ? await locateUnitDossiers(deps, viewer, existing.id, query.get("dossiers") ?? undefined)
         : undefined;
+    const entersPledges =
+      existing && takesPaperPledge(existing, pageContext.ownAlliance) && findViewerSeat(viewer, ["reviewer"]);
+    const thisYear = Number(toLocalDate(deps.clock.now()).slice(0, 4));
     const pageProps = {
+      pledgeYears: entersPledges ? (await registry.listCampaignYears()).filter(({ year }) => year >= thisYear) : [],
       existing,
       people,
       dossiers: dossiers && { ...dossiers, now: deps.clock.now() },
     };
     const stored = existing && {
+      kind: existing.kind,
       name: existing.name,
       registrationNumber: existing.registrationNumber,
       place: existing.place,
@@ -114,6 +120,10 @@ export function editOrganisation(
           ? { organisation: applyCorrection(existing, details), isAlreadyAdded: false }
           : await buildOrganisation(deps, details, today);
         if (isAlreadyAdded) return `${routes.registryOrganisation(organisation.id)}?said=added`;
+        const formerKind = existing?.kind === organisation.kind ? undefined : existing?.kind;
+        // A revocation is subtracted from the totals of the unit's present kind.
+        if (formerKind && (await registry.listPastAwards(id)).some(({ decidedHere }) => decidedHere))
+          return { errors: { kind: errors.kindDecided } };
         const keepsIdentity =
           existing?.name === organisation.name &&
           existing.registrationNumber === organisation.registrationNumber &&
@@ -148,7 +158,12 @@ export function editOrganisation(
               precondition: assertUnchanged(existing, () => registry.findOrganisation(organisation.id)),
               seenSubmissions,
               actor: managerActor(viewer),
-              facts: { name: organisation.name, organisation: organisation.id, reason },
+              facts: {
+                name: organisation.name,
+                organisation: organisation.id,
+                reason,
+                ...(formerKind && { formerKind }),
+              },
             },
           );
         return `${routes.registryOrganisation(organisation.id)}?said=${existing ? "kept" : "added"}`;

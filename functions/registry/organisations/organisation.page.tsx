@@ -14,6 +14,7 @@ import { linkMessages } from "#functions/platform/messages/links.messages.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import type { Instant } from "#schemas/primitives.ts";
+import { type CampaignYear } from "#schemas/registry/pledge.ts";
 import type { Organisation, PersonRole, SeatHolder } from "#schemas/registry/registry.ts";
 import { awardsPath } from "#schemas/routes/awards-path.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -37,6 +38,8 @@ type Props = {
         readonly now: Instant;
       }
     | undefined;
+  /** The years for which the viewer may enter its paper pledge. */
+  readonly pledgeYears: readonly CampaignYear[];
   readonly form: FormState;
   readonly canRename?: boolean;
   readonly notice?: "added" | "appointed" | "ended" | "held" | "kept" | undefined;
@@ -79,7 +82,7 @@ export const OrganisationPage = (props: Props) => {
   );
 };
 
-const RoleHoldersSection = ({ people, existing }: Props & { existing: Organisation }) => {
+const RoleHoldersSection = ({ people, existing, pledgeYears }: Props & { existing: Organisation }) => {
   const { language, viewer } = usePageContext();
   const messages = organisationMessages[language];
   const { roles, roleNames } = registryMessages[language];
@@ -121,11 +124,16 @@ const RoleHoldersSection = ({ people, existing }: Props & { existing: Organisati
             {messages.appoint}
           </ButtonLink>
         )}
-        {isEditableOrganisation(existing) && people.length > 0 && (
+        {isEditableOrganisation(existing) && (
           <ButtonLink href={`${routes.newNomination()}?unit=${existing.id}`} kind="secondary">
             {messages.write}
           </ButtonLink>
         )}
+        {pledgeYears.map(({ id, year }) => (
+          <ButtonLink href={routes.campaignUnit(id, existing.id)} kind="secondary">
+            {messages.paperPledge(year)}
+          </ButtonLink>
+        ))}
       </div>
       <p>
         <a href={awardsPath({ unit: existing.id })}>{linkMessages[language].unitRegister}</a>

@@ -1,7 +1,7 @@
 import { field } from "#functions/platform/forms/field.rules.ts";
 import { defineForm, type ValuesOf } from "#functions/platform/forms/form.rules.ts";
 import type { Language } from "#schemas/primitives.ts";
-import type { Organisation } from "#schemas/registry/registry.ts";
+import { type Organisation, type OrganisationKind } from "#schemas/registry/registry.ts";
 import { reasonField } from "../reason-field.rules.ts";
 import { registryMessages } from "../registry.messages.ts";
 import { organisationMessages } from "./organisations.messages.ts";
@@ -29,7 +29,7 @@ export const withNewName = (
 };
 
 /**
- * The form that adds a unit, or corrects or ends an existing one. The kind and province of an
+ * The form that adds a unit, or corrects or ends an existing one. The province of an
  * existing unit cannot change. `heir` names the successor.
  */
 export const organisationForm = (
@@ -39,20 +39,16 @@ export const organisationForm = (
 ) => {
   const messages = organisationMessages[language];
   const isNew = existing === undefined;
+  const kind = field.choice<OrganisationKind>({
+    label: messages.kind,
+    error: messages.errors.kind,
+    options: editableOrganisationKinds.map((value) => ({ value, label: registryMessages[language].kinds[value] })),
+  });
   return defineForm(
     language,
     {
-      kind: field.when(
-        isNew,
-        field.choice({
-          label: messages.kind,
-          error: messages.errors.kind,
-          options: editableOrganisationKinds.map((value) => ({
-            value,
-            label: registryMessages[language].kinds[value],
-          })),
-        }),
-      ),
+      // Clients of earlier releases send no kind for an existing unit.
+      kind: existing ? field.ifAbsent(existing.kind, kind) : kind,
       name: field.line({
         label: messages.name,
         hint: messages.nameHint,
@@ -104,7 +100,7 @@ export const organisationForm = (
 
 export const toOrganisationDetails = (
   {
-    kind = "cooperative",
+    kind,
     province = "",
     name,
     place,
@@ -118,7 +114,7 @@ export const toOrganisationDetails = (
   Organisation,
   "kind" | "name" | "phone" | "place" | "province" | "registrationNumber" | "representative" | "until"
 > => ({
-  kind: existing?.kind ?? kind,
+  kind,
   name,
   province: existing?.province ?? province,
   ...(place !== undefined && { place }),

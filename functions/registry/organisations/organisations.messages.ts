@@ -61,6 +61,7 @@ export const organisationMessages = defineMessages({
     person: "Người giữ",
     since: "Từ",
     appoint: "Ghi thêm người",
+    paperPledge: (year: number) => `Nhập giao ước giấy năm ${year}`,
     write: "Lập hồ sơ giúp đơn vị",
     back: "Về danh sách đơn vị",
     open: (name: string) => `Mở ${name}`,
@@ -83,6 +84,8 @@ export const organisationMessages = defineMessages({
     },
     errors: {
       kind: "Chọn loại đơn vị",
+      kindDecided:
+        "Không đổi được loại nữa, vì đơn vị đã có tên trong một quyết định của hệ thống này và được thống kê theo loại cũ",
       name: "Ghi tên đơn vị, từ 3 đến 200 ký tự",
       province: "Chọn tỉnh, thành phố",
       registrationNumber: "Ghi mã số như trên giấy đăng ký, ví dụ: 5900 123 456, hoặc để trống",
@@ -155,6 +158,7 @@ export const organisationMessages = defineMessages({
     person: "Held by",
     since: "Since",
     appoint: "Add a person",
+    paperPledge: (year) => `Enter its paper pledge for ${year}`,
     write: "Write a nomination for it",
     back: "Back to the units",
     open: (name: string) => `Open ${name}`,
@@ -177,6 +181,8 @@ export const organisationMessages = defineMessages({
     },
     errors: {
       kind: "Choose the kind",
+      kindDecided:
+        "The kind can no longer change, because a decision of this system names the unit and was counted under it",
       name: "Enter a name of 3 to 200 characters",
       province: "Choose the province",
       registrationNumber: "Enter the number as registered, for example 5900 123 456, or leave it empty",

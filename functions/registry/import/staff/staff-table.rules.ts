@@ -89,10 +89,19 @@ const nationalRows = [
 ] as const;
 
 /** The template has a row for each usual seat. Rows that stay without a person appoint nobody. */
-export function buildStaffWorkbook(alliances: readonly Organisation[], clusters: readonly Cluster[]): Workbook {
+export function buildStaffWorkbook(
+  alliances: readonly Organisation[],
+  clusters: readonly Cluster[],
+  ownProvince?: string,
+): Workbook {
   const { roleNames } = registryMessages.vi;
   const columns = staffColumns.map((column) => staffTable.headings[column].title);
-  const rows = alliances.flatMap(({ id, name }) => {
+  const rows = alliances.flatMap(({ id, name, province }) => {
+    // One province has no national seat, and needs a second reviewer for its paper dossiers.
+    if (ownProvince !== undefined) {
+      const row = [null, name, roleNames.reviewer, null, null, null];
+      return province === ownProvince && id !== nationalAllianceId ? [row, row] : [];
+    }
     const cluster = clusters.find(({ members }) => members.includes(id))?.name ?? null;
     const roles = id === nationalAllianceId ? nationalRows : (["reviewer", "cluster-voter"] as const);
     return roles.map((role, index) => [null, name, roleNames[role], null, null, index === 0 ? cluster : null]);

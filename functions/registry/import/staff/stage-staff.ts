@@ -51,9 +51,13 @@ export async function stageStaff(
 export async function downloadStaffTemplate(
   deps: Pick<Deps, "clock" | "makeWorkbook" | "registry">,
   year: number,
+  ownProvince: string | undefined,
 ): Promise<Reply> {
   const [alliances, clusters] = await Promise.all([listCurrentAlliances(deps), deps.registry.listClusters(year)]);
-  return xlsxReply(await deps.makeWorkbook(buildStaffWorkbook(alliances, clusters)), staffSheetText.fileName);
+  return xlsxReply(
+    await deps.makeWorkbook(buildStaffWorkbook(alliances, clusters, ownProvince)),
+    staffSheetText.fileName,
+  );
 }
 
 async function listCurrentAlliances(deps: Pick<Deps, "clock" | "registry">) {

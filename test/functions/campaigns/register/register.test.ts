@@ -110,7 +110,12 @@ describe("registering for a campaign", () => {
     ["12 tỷ", 12_000],
   ])("parses the figure %s", (figure, value) => {
     const posted = new URLSearchParams({ ...registrationForm, "figure-0": figure });
-    const { own } = parsePledgeForm("vi", [], undefined, posted);
+    const { own } = parsePledgeForm(
+      "vi",
+      { titles: ["FLAG_VCA"], predefined: [], isOnPaper: false },
+      undefined,
+      posted,
+    );
     expect(own.values).toMatchObject({ "figure-0": value });
   });
 });
