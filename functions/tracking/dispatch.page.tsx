@@ -8,6 +8,7 @@ import { Button, ButtonLink } from "#functions/platform/components/forms/button.
 import { CsrfField } from "#functions/platform/components/forms/field.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import { isPaperAward } from "#schemas/catalogue/awards.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
 import type { NominationView } from "./status.rules.ts";
@@ -22,6 +23,7 @@ export const DispatchActions = ({ nomination, holders }: NominationView) => {
     alliance: nomination.allianceId,
     season: nomination.seasonId,
     kind: nomination.award === "COMMENDATION" ? "decision" : "proposal",
+    ...(isPaperAward(nomination.award) && { to: "national" }),
   });
   return (
     <div class="acts">

@@ -108,6 +108,8 @@ const noticeCodes: readonly NominationNotice[] = [
   "unfrozen",
   "asked",
   "nobody",
+  "declared",
+  "undeclared",
   "headAsked",
   "confirmed",
 ];

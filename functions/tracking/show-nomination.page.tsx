@@ -24,6 +24,7 @@ import { shortAwardName } from "#schemas/catalogue/awards.ts";
 import { slots } from "#schemas/catalogue/documents/slots.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { DossierVersion } from "#schemas/files/dossier.ts";
+import { isPaperDossier } from "#schemas/nominations/assisted-writing.ts";
 import type { Concern } from "#schemas/nominations/concern.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { awardsPath } from "#schemas/routes/awards-path.ts";
@@ -116,13 +117,15 @@ export const ShowNominationPage = (view: Props) => {
           <HistoryCard {...view} />
         </div>
       </div>
-      {is.owner && nomination.state !== "closed" && (!is.writer || nomination.state === "draft") && (
-        <p>
-          <a href={routes.nominationWithdraw(nomination.id)}>
-            {nomination.state === "draft" ? messages.discard : messages.withdraw}
-          </a>
-        </p>
-      )}
+      {is.owner &&
+        nomination.state !== "closed" &&
+        (!is.writer || nomination.state === "draft" || isPaperDossier(nomination)) && (
+          <p>
+            <a href={routes.nominationWithdraw(nomination.id)}>
+              {nomination.state === "draft" ? messages.discard : messages.withdraw}
+            </a>
+          </p>
+        )}
     </Layout>
   );
 };

@@ -54,7 +54,7 @@ export const ActionNotice = ({ notice }: NominationView) => {
     ...nominationMessages[language].said,
     ...freezeMessages[language].said,
   }[notice];
-  const isWarning = ["sealed", "changed", "nobody", "unheld", "enough"].includes(notice);
+  const isWarning = ["sealed", "changed", "nobody", "undeclared", "unheld", "enough"].includes(notice);
   return (
     <Notice kind={isWarning ? "warning" : "done"} title={title}>
       <p>{next}</p>

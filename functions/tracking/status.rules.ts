@@ -11,6 +11,7 @@ import type { CertificatesDocument } from "#schemas/documents/certificate-docume
 import type { QrCodeShape } from "#schemas/documents/document.ts";
 import type { DossierFile, DossierVersion } from "#schemas/files/dossier.ts";
 import type { MailRecord } from "#schemas/messaging/mail.ts";
+import { isPaperDossier } from "#schemas/nominations/assisted-writing.ts";
 import type { NominationEvent } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
@@ -83,6 +84,8 @@ export type NominationNotice =
   | "unfrozen"
   | "asked"
   | "nobody"
+  | "declared"
+  | "undeclared"
   | "headAsked"
   | "confirmed";
 
@@ -111,9 +114,12 @@ export type NominationView = NominationStatus & {
   readonly remindedBefore: readonly MailRecord[] | undefined;
 };
 
-/** Checks whether the viewer is an officer with an unanswered question on this nomination. */
+/** Checks whether the viewer answers for the unit, and a question is open. */
 export const hasQuestionToAnswer = ({ nomination, questions, is }: NominationView): boolean =>
-  is.owner && !is.writer && nomination.state !== "closed" && questions.some(({ answer }) => !answer);
+  is.owner &&
+  (!is.writer || isPaperDossier(nomination)) &&
+  nomination.state !== "closed" &&
+  questions.some(({ answer }) => !answer);
 
 /** One step of a nomination's progress track. `prepare` is the cooperative's own preparation. */
 type TrackStep = {

@@ -1,3 +1,8 @@
+import {
+  acceptsPaperCopy,
+  findPaperObstacle,
+  joinFactDigests,
+} from "#functions/nominations/achievement-report/assisted-writing/paper-copy.rules.ts";
 import { writingMessages } from "#functions/nominations/achievement-report/writing.messages.ts";
 import type { ConfirmableFact } from "#functions/nominations/achievement-report/writing.rules.ts";
 import { nominationMessages } from "#functions/nominations/dossier/nomination.messages.ts";
@@ -5,6 +10,7 @@ import { Button, ButtonLink } from "#functions/platform/components/forms/button.
 import { CsrfField } from "#functions/platform/components/forms/field.tsx";
 import { type Task, TaskList } from "#functions/platform/components/task-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import { isPaperDossier } from "#schemas/nominations/assisted-writing.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import type { NominationView } from "./status.rules.ts";
 
@@ -17,16 +23,18 @@ const states = { open: "waiting", confirmed: "done", wrong: "fix" } as const sat
  * Renders the confirmation status of a dossier written on a cooperative's behalf, with a button to
  * request or give confirmation.
  */
-export const FactConfirmationSection = ({ nomination, facts, is }: NominationView) => {
+export const FactConfirmationSection = (view: NominationView) => {
+  const { nomination, facts, is } = view;
   const { language } = usePageContext();
   const messages = nominationMessages[language].writing;
   const confirmUrl = routes.nominationConfirm(nomination.id);
   const hasUnconfirmed = facts.some(({ state }) => state !== "confirmed");
+  const isPaper = isPaperDossier(nomination);
   if (facts.length === 0) return null;
   return (
     <section aria-labelledby="written">
-      <h2 id="written">{messages.title}</h2>
-      <p>{is.writer ? messages.forWriter : messages.forOfficer}</p>
+      <h2 id="written">{isPaper ? messages.paper.title : messages.title}</h2>
+      <p>{isPaper ? messages.paper.declared : is.writer ? messages.forWriter : messages.forOfficer}</p>
       <TaskList
         items={facts.map(({ name, state, wrong }) => ({
           title: writingMessages[language].facts[name],
@@ -43,6 +51,27 @@ export const FactConfirmationSection = ({ nomination, facts, is }: NominationVie
           <Button kind="secondary">{messages.ask}</Button>
         </form>
       )}
+      {hasUnconfirmed && is.writer && acceptsPaperCopy(nomination) && <PaperDeclaration {...view} />}
     </section>
+  );
+};
+
+const PaperDeclaration = ({ nomination, facts, files }: NominationView) => {
+  const messages = nominationMessages[usePageContext().language].writing.paper;
+  const obstacle = findPaperObstacle(facts, files);
+  return (
+    <>
+      {!isPaperDossier(nomination) && <h3>{messages.title}</h3>}
+      <p>
+        {messages.offer} {obstacle && <strong>{messages[obstacle]}</strong>}
+      </p>
+      {!obstacle && (
+        <form method="post" action={routes.nominationConfirm(nomination.id)}>
+          <CsrfField />
+          <input type="hidden" name="onPaper" value={joinFactDigests(facts)} />
+          <Button kind="secondary">{messages.declare}</Button>
+        </form>
+      )}
+    </>
   );
 };

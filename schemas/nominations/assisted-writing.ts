@@ -15,6 +15,8 @@ export const CheckedFact = z.object({
   at: Instant,
   /** The officer's objection. Absent if the fact was confirmed. */
   wrong: z.string().optional(),
+  /** The writer confirmed it, as a copy of the unit's signed papers. */
+  onPaper: z.literal(true).optional(),
 });
 export type CheckedFact = z.infer<typeof CheckedFact>;
 
@@ -27,3 +29,7 @@ export const AssistedWriting = z.object({
   checked: z.partialRecord(FactName, CheckedFact),
 });
 export type AssistedWriting = z.infer<typeof AssistedWriting>;
+
+/** Whether a dossier rests on its writer's declaration that it copies the unit's signed papers. */
+export const isPaperDossier = ({ writing }: { readonly writing?: AssistedWriting | undefined }): boolean =>
+  Object.values(writing?.checked ?? {}).some(({ onPaper }) => onPaper);

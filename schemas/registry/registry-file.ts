@@ -23,7 +23,8 @@ const NewSeason = Season.extend({
     ({ allianceId, awards }) => awards.filter(isAwardCode).every((code) => listSeasonAwards(allianceId).includes(code)),
     {
       path: ["awards"],
-      error: "a province's season cannot offer the national Alliance's awards, nor a national season a province's",
+      error:
+        "a province's season cannot offer the national Alliance's awards, even on paper, nor a national season a province's",
     },
   );
 

@@ -1,4 +1,4 @@
-import { type AwardCode, getAward, isMeritCertificate } from "../catalogue/awards.ts";
+import { type AwardCode, getAward, isMeritCertificate, grantedAs, isPaperAward } from "../catalogue/awards.ts";
 import type { Nomination, NominationSummary, Nominee } from "../nominations/nomination.ts";
 import type { Organisation, Season } from "../registry/registry.ts";
 import { normalisePersonName, normaliseUnitForMatch } from "../values/normalise-text.ts";
@@ -13,7 +13,7 @@ export type AwardScope = "life" | "year" | "season";
  * the year (Article 5 of the Law on Emulation and Commendation).
  */
 export function awardScope(award: AwardCode, season: Pick<Season, "kind">): AwardScope {
-  const { once, perCluster, pledged } = getAward(award);
+  const { once, perCluster, pledged } = getAward(grantedAs(award));
   if (once) return "life";
   return (perCluster || pledged) && season.kind === "annual" ? "year" : "season";
 }
@@ -34,7 +34,9 @@ export function nomineeKey(
 export function holdsAward(nomination: NominationSummary, award: AwardCode = nomination.award): boolean {
   const standing = awardStanding(nomination);
   const isAlive = standing.state === "awaited" || standing.state === "held";
-  return isAlive && [nomination.award, proposedAward(nomination), standing.award].includes(award);
+  // A grantor who answers with another award leaves the one for life to be asked for again.
+  const asked = getAward(nomination.award).once ? [] : [nomination.award, proposedAward(nomination)];
+  return isAlive && [...asked, standing.award].includes(award);
 }
 
 /**
@@ -63,9 +65,10 @@ export function buildAwardClaim(
 ): AwardClaim {
   const key = nomineeKey(nominee, unit);
   const period = { life: null, year: season.year, season: season.id }[awardScope(award, season)];
+  const certificate = isPaperAward(award) ? "paper-certificate" : "certificate";
   return {
     kind: "award",
-    value: JSON.stringify([period, isMeritCertificate(award) ? "certificate" : award, key]),
+    value: JSON.stringify([period, isMeritCertificate(award) ? certificate : grantedAs(award), key]),
     isRival: (other) =>
       other.id !== id &&
       other.state !== "draft" &&

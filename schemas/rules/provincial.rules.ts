@@ -1,4 +1,11 @@
-import { type AwardCode, isNationalAward, getAward, isStateAward, grantedAwardCodes } from "../catalogue/awards.ts";
+import {
+  type AwardCode,
+  isNationalAward,
+  getAward,
+  isStateAward,
+  awardCodes,
+  isPaperAward,
+} from "../catalogue/awards.ts";
 import { nationalAllianceId } from "../catalogue/national-alliance.ts";
 import { type StageName, getStageRule } from "../catalogue/stages.ts";
 import type { Nomination } from "../nominations/nomination.ts";
@@ -29,9 +36,16 @@ export const awaitsDispatch = ({ state, route, current }: Pick<Nomination, "curr
 
 /** Lists the awards that any season may offer: a province's own season, or else a national one. */
 export const listSeasonAwards = (allianceId: string | undefined): readonly AwardCode[] =>
-  grantedAwardCodes.filter((code) =>
-    allianceId === undefined ? isNationalAward(code) || isStateAward(code) : !isNationalAward(code),
-  );
+  allianceId === undefined
+    ? awardCodes.filter((code) => isNationalAward(code) || isStateAward(code))
+    : listProvinceAwards(false);
+
+/**
+ * Lists what a province's season may offer. National awards on paper would bypass the national route, so they need a
+ * system that serves this province alone. A season keeps those that it has.
+ */
+export const listProvinceAwards = (isServedAlone: boolean, offered: readonly string[] = []): readonly AwardCode[] =>
+  awardCodes.filter((code) => (isPaperAward(code) ? isServedAlone || offered.includes(code) : !isNationalAward(code)));
 
 /**
  * Whether an organisation, for which `allianceId` is responsible, may ask for an award in a season.

@@ -49,8 +49,8 @@ export const registerMessages = defineMessages({
     signedBy: (name: string, position: string, at: string) => `${name}, ${position}, lúc ${at}`,
     edit: "Sửa rồi xác nhận lại",
     closedTitle: (day: string) => `Đã hết hạn đăng ký ngày ${day}`,
-    closed: (office: string = "Ban Tổ chức cán bộ") =>
-      `Đơn vị chưa ký giao ước. Nếu có lý do chính đáng, xin gọi ${office} để được cho đăng ký muộn.`,
+    closed: (office: string | undefined) =>
+      `Đơn vị chưa ký giao ước. Nếu có lý do chính đáng, xin gọi ${office ?? "Ban Tổ chức cán bộ"} để được cho đăng ký muộn.`,
   },
   en: {
     title: (year: number) => `Register for ${year}`,
@@ -100,7 +100,7 @@ export const registerMessages = defineMessages({
     signedBy: (name: string, position: string, at: string) => `${name}, ${position}, at ${at}`,
     edit: "Edit and confirm again",
     closedTitle: (day: string) => `Registration ended on ${day}`,
-    closed: (office = "the appraisal desk") =>
-      `Your unit has not signed. If there is a good reason, phone ${office}, which can allow late registration.`,
+    closed: (office) =>
+      `Your unit has not signed. If there is a good reason, phone ${office ?? "the appraisal desk"}, which can allow late registration.`,
   },
 });

@@ -5,8 +5,8 @@ export const registeredMessages = defineMessages({
     title: (year: number) => `Đăng ký thi đua năm ${year}`,
     none: "Đăng ký thi đua",
     noneYet: "Chưa mở đăng ký thi đua",
-    noneNext: (office: string = "Ban Tổ chức cán bộ") =>
-      `Không bắt buộc: khi chưa mở, mọi đơn vị vẫn đề nghị khen thưởng được. Khi ${office} mở, danh sách các đơn vị đăng ký hiện ở đây.`,
+    noneNext: (office: string | undefined) =>
+      `Không bắt buộc: khi chưa mở, mọi đơn vị vẫn đề nghị khen thưởng được. Khi ${office ?? "Ban Tổ chức cán bộ"} mở, danh sách các đơn vị đăng ký hiện ở đây.`,
     open: (day: string) => `Đang nhận đăng ký đến hết ${day}.`,
     closed: (day: string) => `Đã hết hạn đăng ký ngày ${day}.`,
     invitationsSentTitle: (count: number) => `Đã mở đăng ký và gửi ${count} thư`,
@@ -47,8 +47,8 @@ export const registeredMessages = defineMessages({
     title: (year: number) => `Registered for ${year}`,
     none: "Registrations",
     noneYet: "Registration has not been opened",
-    noneNext: (office = "the appraisal desk") =>
-      `Opening registration is optional: until then, every unit can nominate. Once ${office} opens it, the units that register are listed here.`,
+    noneNext: (office) =>
+      `Opening registration is optional: until then, every unit can nominate. Once ${office ?? "the appraisal desk"} opens it, the units that register are listed here.`,
     open: (day: string) => `Units can register until the end of ${day}.`,
     closed: (day: string) => `Registration ended on ${day}.`,
     invitationsSentTitle: (count: number) =>

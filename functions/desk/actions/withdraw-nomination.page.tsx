@@ -18,7 +18,7 @@ type Props = {
    * Why it cannot be withdrawn: it has ended, is between stages, or its decision has been signed.
    * Its writer cannot withdraw it once it is `submitted`.
    */
-  readonly blocker: "chosen" | "closed" | "moving" | "signed" | "submitted" | undefined;
+  readonly blocker: "chosen" | "closed" | "moving" | "signed" | "submitted" | "voted" | undefined;
   /** The day on which the blocker `chosen` ends. */
   readonly allowedFrom?: LocalDate | undefined;
 };

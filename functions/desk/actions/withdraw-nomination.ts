@@ -1,10 +1,12 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { findActiveDecision } from "#functions/decisions/record/listed-nominations.ts";
+import { mayWriterWithdraw } from "#functions/nominations/achievement-report/assisted-writing/paper-copy.rules.ts";
 import { loadNominationForAuthor } from "#functions/nominations/dossier/find-nomination.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
+import { isPaperDossier } from "#schemas/nominations/assisted-writing.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { findWithdrawalWait, isSigned, withdrawDossier } from "./withdraw-dossier.ts";
 import { WithdrawNominationPage } from "./withdraw-nomination.page.tsx";
@@ -26,10 +28,10 @@ export async function withdrawNomination(
   { viewer, params, method, pageContext }: SignedInRequest<{ id: string }>,
 ): Promise<Reply> {
   const { nomination, seat } = await loadNominationForAuthor(deps, viewer, params.id);
-  // A person drafting on a cooperative's behalf may discard the draft, but only an officer may
-  // withdraw a submitted nomination.
-  if (seat.role !== "officer" && nomination.state !== "draft" && nomination.state !== "closed")
-    return htmlReply(pageContext, WithdrawNominationPage, { nomination, blocker: "submitted" }, 409);
+  if (seat.role !== "officer" && nomination.state !== "closed" && !mayWriterWithdraw(nomination, seat.role)) {
+    const blocker = isPaperDossier(nomination) && seat.role === "reviewer" ? "voted" : "submitted";
+    return htmlReply(pageContext, WithdrawNominationPage, { nomination, blocker }, 409);
+  }
   const nominationPath = routes.nomination(nomination.id);
   if (method === "GET") {
     if (nomination.state !== "closed") {

@@ -23,6 +23,10 @@ export const withdrawMessages = defineMessages({
         title: "Hồ sơ này đã được nộp, không bỏ được nữa",
         next: "Chưa có gì thay đổi. Hồ sơ đã nộp thì chỉ cán bộ lập hồ sơ của đơn vị mới rút được.",
       },
+      voted: {
+        title: "Người nhập không rút được hồ sơ đang chờ hoặc đã qua bình xét",
+        next: "Chưa có gì thay đổi. Cán bộ của đơn vị rút được. Nếu không, sau khi khối bình xét, đề nghị không khen thưởng để người thứ hai đồng ý.",
+      },
       moving: {
         title: "Hồ sơ đang chuyển bước",
         next: "Vừa có ý kiến về hồ sơ này. Chờ một phút rồi thử lại; chưa có gì thay đổi.",
@@ -52,6 +56,10 @@ export const withdrawMessages = defineMessages({
       submitted: {
         title: "This dossier has been submitted and cannot be discarded",
         next: "Nothing has changed. Only the unit’s officer can withdraw a submitted dossier.",
+      },
+      voted: {
+        title: "Its writer cannot withdraw a dossier that awaits or has won a vote",
+        next: "Nothing has changed. An officer of the unit can. Otherwise, after the vote, propose a refusal for a second person to approve.",
       },
       moving: {
         title: "The dossier is between two stages",

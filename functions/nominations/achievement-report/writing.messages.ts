@@ -11,8 +11,11 @@ export const writingMessages = defineMessages({
       earlierAwards: "Khen thưởng đã được nhận",
       papers: "Giấy tờ",
     },
+    declared: "Người lập xác nhận đã nhập đúng theo hồ sơ giấy",
     label: "Người lập hồ sơ",
     written: (by: string, confirmedBy: string) => `${by} lập giúp hợp tác xã. ${confirmedBy} đã xác nhận từng mục.`,
+    copied: (by: string) =>
+      `${by} nhập từ hồ sơ giấy; đơn vị không xác nhận trên hệ thống. Người thẩm định đối chiếu nội dung đã nhập với bản chụp có chữ ký.`,
   },
   en: {
     facts: {
@@ -21,8 +24,11 @@ export const writingMessages = defineMessages({
       earlierAwards: "Previous awards",
       papers: "Documents",
     },
+    declared: "Its writer declared it a copy of the signed papers",
     label: "Written by",
     written: (by: string, confirmedBy: string) => `${by}, for the cooperative. ${confirmedBy} confirmed each part.`,
+    copied: (by: string) =>
+      `${by}, from paper. The unit did not confirm it here. The reviewer compares the text with the signed scans.`,
   },
 });
 
@@ -39,7 +45,9 @@ export const writtenByRows = (
     ? [
         {
           label: messages.label,
-          value: messages.written(dossier.written.by, dossier.written.confirmedBy),
+          value: dossier.written.onPaper
+            ? messages.copied(dossier.written.by)
+            : messages.written(dossier.written.by, dossier.written.confirmedBy),
         },
       ]
     : [];

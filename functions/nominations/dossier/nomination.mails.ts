@@ -4,6 +4,7 @@ import { getAward } from "#schemas/catalogue/awards.ts";
 import { slots } from "#schemas/catalogue/documents/slots.ts";
 import { type StageName } from "#schemas/catalogue/stages.ts";
 import type { Mail, MailKind } from "#schemas/messaging/mail.ts";
+import { isPaperDossier } from "#schemas/nominations/assisted-writing.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Person, Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -174,12 +175,16 @@ export const dispatchSeatVacantMail = (context: NominationMailContext, body: str
     ],
   );
 
+const enteredFromPaper =
+  "Cán bộ Liên minh đã nhập hồ sơ này từ hồ sơ giấy của đơn vị. Nếu đơn vị không gửi hồ sơ đó, xin rút đề nghị ở trang hồ sơ.";
+
 /** Builds the receipt email for a submitted dossier, naming its current holder. */
 export const submittedMail = (context: NominationMailContext, holder: string, version: number): Mail =>
   buildNominationMail(context, "submitted", String(version), `Đã nhận hồ sơ: ${context.nomination.nominee.name}`, [
     paragraph(
       `Hồ sơ đã được nộp và chuyển tới ${holder}. Liên minh trả lời chậm nhất vào ${formatDueDate(context.nomination)}. Ông/bà không cần làm gì thêm; khi có kết quả hoặc cần bổ sung, hệ thống sẽ gửi thư.`,
     ),
+    ...(isPaperDossier(context.nomination) ? [paragraph(enteredFromPaper)] : []),
     nominationFactsBlock(withoutDueDate(context)),
     nominationPageButton(context, "Xem hồ sơ đang ở đâu"),
   ]);

@@ -64,6 +64,16 @@ export const nominationMessages = defineMessages({
       states: { open: "Chờ xác nhận", confirmed: "Đã xác nhận", wrong: "Chưa đúng" },
       ask: "Gửi hợp tác xã xác nhận",
       confirm: "Đọc và xác nhận",
+      paper: {
+        title: "Nhập từ hồ sơ giấy",
+        declared:
+          "Cán bộ Liên minh xác nhận đã nhập đúng theo hồ sơ giấy của đơn vị. Mục nào sửa sau đó phải xác nhận lại. Một người khác thẩm định và đối chiếu với bản chụp.",
+        offer:
+          "Nếu đơn vị nộp hồ sơ giấy đã ký, ông/bà tự xác nhận bốn mục trên, không cần đơn vị trả lời thư. Người thẩm định sẽ đối chiếu với bản chụp.",
+        declare: "Tôi đã nhập đúng theo hồ sơ giấy đã ký",
+        "no-scan": "Trước hết, tải lên bản chụp tờ trình có chữ ký của đơn vị (ảnh hoặc PDF).",
+        disputed: "Đơn vị đã báo có mục chưa đúng. Xin sửa mục đó trước.",
+      },
       affiliated:
         "Ông/bà không xác nhận được hồ sơ này, vì tài khoản của ông/bà có liên quan tới người lập giúp (chẳng hạn người đó đã sửa địa chỉ thư của ông/bà). Hãy nhờ cán bộ khác của đơn vị xác nhận, hoặc rút đề nghị này và tự lập hồ sơ mới.",
     },
@@ -73,6 +83,11 @@ export const nominationMessages = defineMessages({
         next: "Thư xác nhận đang được gửi tới hộp thư của ông/bà.",
       },
       withdrawn: { title: "Đã rút đề nghị", next: "Mọi đường dẫn đã gửi đi không còn hiệu lực." },
+      declared: { title: "Đã xác nhận theo hồ sơ giấy", next: "Hồ sơ chưa được nộp. Xin kiểm tra rồi nộp." },
+      undeclared: {
+        title: "Chưa xác nhận được",
+        next: "Hồ sơ vừa thay đổi. Xin xem lại mục “Nhập từ hồ sơ giấy” bên dưới.",
+      },
       saved: { title: "Đã lưu", next: "Có thể đóng trang này và làm tiếp lúc khác." },
       sealed: {
         title: "Hồ sơ này hiện không sửa được",
@@ -165,6 +180,16 @@ export const nominationMessages = defineMessages({
       states: { open: "To be confirmed", confirmed: "Confirmed", wrong: "Not right" },
       ask: "Ask the cooperative to confirm",
       confirm: "Read and confirm",
+      paper: {
+        title: "Entered from paper",
+        declared:
+          "The alliance’s writer declared this a true copy of the unit’s papers. Anything changed later must be confirmed again. Another person reviews it, and compares it with the scans.",
+        offer:
+          "If the unit sent signed papers, you can confirm these four parts yourself, without an email. The reviewer will compare them with the scans.",
+        declare: "I have entered a true copy of the signed papers",
+        "no-scan": "First upload a scan of the unit’s signed submission letter, as a picture or PDF.",
+        disputed: "The unit has disputed a part. Correct it first.",
+      },
       affiliated:
         "You cannot confirm this dossier, because your account is affiliated with its writer, who may have changed your address. Ask another officer of the unit to confirm it, or withdraw it and write a new one yourself.",
     },
@@ -173,6 +198,14 @@ export const nominationMessages = defineMessages({
       withdrawn: {
         title: "The nomination was withdrawn",
         next: "The emailed links no longer work.",
+      },
+      declared: {
+        title: "Confirmed from the papers",
+        next: "The dossier is not submitted yet. Check it, then submit it.",
+      },
+      undeclared: {
+        title: "Nothing was confirmed",
+        next: "The dossier has just changed. See “Entered from paper” below.",
       },
       saved: { title: "Saved", next: "You can close this page and continue later." },
       sealed: {

@@ -135,6 +135,7 @@ export async function findFirstDossier(
     scope,
     isOwn: first.ownerId === nomination.ownerId,
     isOpen: first.state !== "closed",
+    awaitsAnswer: first.ending === "proposed" && !first.grantorAnswer,
   };
   if (!(await keepsNominee(deps, nomination))) return found;
   const version = await deps.nominations.findDossier(first.id, 1);

@@ -15,6 +15,8 @@ export type FirstDossier = {
   /** False for a predecessor's dossier, which the unit can neither open nor withdraw. */
   readonly isOwn: boolean;
   readonly isOpen: boolean;
+  /** It was proposed on paper, and the grantor's answer is not recorded yet. */
+  readonly awaitsAnswer: boolean;
 };
 
 /** Finds a dossier with the same award, unit and nominee name that counts as another person's. */

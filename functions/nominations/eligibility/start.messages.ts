@@ -15,6 +15,13 @@ export const startMessages = defineMessages({
     lead: (day: string) => `Tiêu chuẩn chính ghi dưới mỗi hình thức. Hạn gần nhất: ${day}.`,
     otherGrantors: "Khen thưởng của tỉnh, Nhà nước",
     otherOffers: (count: number, day: string) => `${count} hình thức. Hạn gần nhất: ${day}`,
+    byPaperOrEmail:
+      "Trước khi nộp, ông/bà xác nhận đã nhập đúng theo hồ sơ giấy có chữ ký, hoặc gửi đơn vị xác nhận qua thư điện tử.",
+    byEmail: "Hồ sơ này chỉ nộp được sau khi cán bộ của đơn vị xác nhận qua thư điện tử.",
+    byList: "Tặng giấy khen theo danh sách, ở trang “Tờ trình”, thì không cần hồ sơ.",
+    noAppraiser: "Tỉnh chưa có người khác để thẩm định hồ sơ này",
+    noAppraiserNext:
+      "Người lập giúp hồ sơ không được thẩm định hồ sơ đó. Ông/bà vẫn nộp được cho kịp hạn; hồ sơ sẽ chờ đến khi quản trị viên giao vai trò thẩm định cho người thứ hai.",
     season: "Đợt xét",
     seasonMissing: "Chọn đợt xét",
     openUntil: (day: string) => `Nhận hồ sơ đến hết ${day}`,
@@ -78,6 +85,13 @@ export const startMessages = defineMessages({
     lead: (day) => `The main conditions are below each award. The next deadline is ${day}.`,
     otherGrantors: "Provincial and State awards",
     otherOffers: (count, day) => `${count} ${count === 1 ? "award" : "awards"}. Next deadline: ${day}`,
+    byPaperOrEmail:
+      "Before you submit it, declare it a copy of the signed papers, or ask the unit to confirm it by email.",
+    byEmail: "This dossier can be submitted only after an officer of the unit confirms it by email.",
+    byList: "Letters of commendation by list, on the page “Submissions”, need no dossier.",
+    noAppraiser: "The province has nobody else to review this dossier",
+    noAppraiserNext:
+      "A dossier’s writer may not review it. You can still submit it in time. It then waits until an administrator appoints a second reviewer.",
     season: "Season",
     seasonMissing: "Choose the season",
     openUntil: (day: string) => `Accepts nominations until the end of ${day}`,
@@ -164,7 +178,7 @@ const obstacleMessages = defineMessages({
     unconfirmed: (province: string) =>
       `Liên minh hợp tác xã ${province} chưa xác nhận hợp tác xã của ông/bà. Hồ sơ được giữ nguyên; khi có trả lời, ông/bà nhận được thư và nộp được ngay.`,
     factsUnconfirmed: (facts: string) =>
-      `Hợp tác xã chưa xác nhận: ${facts}. Người lập hồ sơ gửi hợp tác xã xác nhận ở trang hồ sơ; xác nhận đủ thì nộp được.`,
+      `Hợp tác xã chưa xác nhận: ${facts}. Người lập hồ sơ xem cách xác nhận ở cuối trang hồ sơ; xác nhận đủ thì nộp được.`,
     notPledged: (year: number, until: string) =>
       `Đơn vị chưa ký giao ước thi đua năm ${year}, nên chưa được đề nghị xét tặng cờ và danh hiệu thi đua của năm. Đăng ký mất vài phút, hạn đến hết ${until}: mở “Hồ sơ của tôi” rồi bấm “Đăng ký thi đua”.`,
     notPledgedLate: (year: number) =>
@@ -198,7 +212,7 @@ const obstacleMessages = defineMessages({
     unconfirmed: (province: string) =>
       `The cooperative alliance of ${province} has not confirmed your cooperative yet. Your dossier is saved; you will get an email as soon as you can submit it.`,
     factsUnconfirmed: (facts: string) =>
-      `The cooperative has not confirmed: ${facts}. Ask it on the page of the nomination; once everything is confirmed, it can be submitted.`,
+      `The cooperative has not confirmed: ${facts}. The end of the nomination’s page says how; once everything is confirmed, it can be submitted.`,
     notPledged: (year: number, until: string) =>
       `Your unit has not signed the pledge for ${year}, so it cannot nominate for the flag or a title of the year yet. Registering takes a few minutes and is open until the end of ${until}: open “My nominations” and press “Register”.`,
     notPledgedLate: (year: number) =>

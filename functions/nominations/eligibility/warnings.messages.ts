@@ -9,6 +9,7 @@ export const warningMessages = defineMessages({
       season: "Trong một đợt, mỗi đối tượng chỉ nộp được một hồ sơ cho một hình thức khen thưởng.",
     },
     useFirst: "Hãy dùng hồ sơ đã có, hoặc rút hồ sơ đó nếu chưa có kết quả.",
+    recordAnswer: "Hồ sơ đó đã được trình. Nếu không được tặng, Liên minh tỉnh phải ghi nhận văn bản trả lời trước đã.",
     ofPredecessor: (reference: string) =>
       `Đó là hồ sơ ${reference} của đơn vị trước khi sáp nhập. Xin hỏi Ban Tổ chức cán bộ về hồ sơ này.`,
     namesake: "Nếu đây là người khác trùng tên, hãy bỏ hồ sơ này, lập đề nghị mới và đánh dấu là người trùng tên.",
@@ -29,6 +30,7 @@ export const warningMessages = defineMessages({
       season: "A nominee can have only one submitted dossier for an award in a season.",
     },
     useFirst: "Use the existing one, or withdraw it if it has no result yet.",
+    recordAnswer: "That one was sent to the grantor. If it was refused, the province must first record that answer.",
     ofPredecessor: (reference) =>
       `It is dossier ${reference} of a unit that has merged into yours. Ask the appraisal desk about it.`,
     namesake:

@@ -18,6 +18,7 @@ export const DuplicateNotice = ({ kind, nominee, first }: DuplicateProps) => {
     <Notice kind={kind} title={messages.duplicate}>
       <p>
         {messages.scopes[first.scope]} {first.isOwn && first.isOpen && messages.useFirst}
+        {first.awaitsAnswer && messages.recordAnswer}
       </p>
       {nominee.kind === "individual" && <p>{messages.namesake}</p>}
       <p>

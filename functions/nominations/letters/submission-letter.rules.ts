@@ -1,4 +1,4 @@
-import { getAward } from "#schemas/catalogue/awards.ts";
+import { getAward, isPaperAward } from "#schemas/catalogue/awards.ts";
 import { submissionLetterTemplates } from "#schemas/catalogue/documents/letter-templates.ts";
 import { slots } from "#schemas/catalogue/documents/slots.ts";
 import type { LetterDocument } from "#schemas/documents/letter-document.ts";
@@ -70,7 +70,7 @@ export const buildSubmissionLetter = (facts: SubmissionDocumentInput): LetterDoc
     kind: messages.kind,
     subject: messages.subject(grant),
     address: letterMessages.address(to),
-    bases: (isProvincial(nomination) ? stateLegalBases : standardLegalBases)(day, facts.register),
+    bases: (goesToCommittee(nomination) ? stateLegalBases : standardLegalBases)(day, facts.register),
     parts: [
       { paragraphs: [messages.opening(owner.name, to, grant, nameNominee(nominee, owner).name)] },
       { heading: messages.nominee, paragraphs: [formatNomineeLine(facts)] },
@@ -89,9 +89,12 @@ export const buildSubmissionLetter = (facts: SubmissionDocumentInput): LetterDoc
   };
 };
 
+const goesToCommittee = (nomination: Nomination): boolean =>
+  isProvincial(nomination) && !isPaperAward(nomination.award);
+
 /** Names the body to which an alliance submits its own nomination. */
 const nameSuperior = (nomination: Nomination): string =>
-  isProvincial(nomination) ? messages.committee(nomination.province) : messages.national;
+  goesToCommittee(nomination) ? messages.committee(nomination.province) : messages.national;
 
 /** Returns the main achievements only; the rest are in the attached report. */
 const meritLines = ({ achievements, report }: Nomination): string[] => {

@@ -7,6 +7,7 @@ import { usePageContext } from "#functions/platform/components/use-page-context.
 import { Form, FormFields, FormProblems } from "#functions/platform/forms/form.page.tsx";
 import type { StateOf } from "#functions/platform/forms/form.rules.ts";
 import { type PageContext, pagePathname } from "#functions/platform/pure/page-context.ts";
+import { type Language } from "#schemas/primitives.ts";
 import type { Organisation, Season } from "#schemas/registry/registry.ts";
 import {
   awaitsAnswer,
@@ -23,6 +24,8 @@ export type AwaitingGroup = {
   readonly alliance: Organisation;
   readonly season: Season;
   readonly kind: ProvinceSubmission["kind"];
+  /** National awards on paper go to the national Alliance, in a submission of their own. */
+  readonly isNational: boolean;
   readonly awaiting: readonly UnsubmittedNomination[];
   /** Those that are drawn but not yet sent, at most one per addressee. */
   readonly drafts: readonly ProvinceSubmission[];
@@ -70,7 +73,11 @@ export const SubmissionsPage = ({ groups, submissions, listSeasons, preparing, n
   const others = groups
     .filter((group) => group !== preparing?.group && hasUndrawn(group))
     .map((group): Task => ({
-      title: getSubmissionMessages(language, group.kind).prepare.title(group.season.name),
+      title: withRecipient(
+        getSubmissionMessages(language, group.kind).prepare.title(group.season.name),
+        group,
+        language,
+      ),
       href: groupUrl(pageContext, group),
       hint: `${group.alliance.name} · ${messages.waiting(group.awaiting.length, isCut)}`,
       state: "missing",
@@ -109,17 +116,21 @@ export const SubmissionsPage = ({ groups, submissions, listSeasons, preparing, n
   );
 };
 
+const withRecipient = (title: string, { isNational }: AwaitingGroup, language: Language): string =>
+  isNational ? `${title} (${getSubmissionMessages(language).toNational})` : title;
+
 const hasUndrawn = ({ awaiting, drafts }: AwaitingGroup): boolean => {
   const drawn = new Set(drafts.flatMap(({ entries }) => entries.map((one) => one.nominationId)));
   return awaiting.some(({ id }) => !drawn.has(id));
 };
 
-function groupUrl(pageContext: PageContext, { alliance, season, kind }: AwaitingGroup): string {
+function groupUrl(pageContext: PageContext, { alliance, season, kind, isNational }: AwaitingGroup): string {
   const after = new URLSearchParams(pageContext.path.split("?")[1]).get("after");
   const query = new URLSearchParams({
     alliance: alliance.id,
     season: season.id,
     ...(kind && { kind }),
+    ...(isNational && { to: "national" }),
     ...(after !== null && { after }),
   });
   return `${pagePathname(pageContext)}?${query.toString()}`;
@@ -132,7 +143,7 @@ const PrepareForm = ({ group, form, isCut }: Preparing & { readonly isCut: boole
   const heading = group.isSupplement ? messages.supplement : messages.title;
   return (
     <section aria-labelledby="prepare">
-      <h2 id="prepare">{heading(group.season.name)}</h2>
+      <h2 id="prepare">{withRecipient(heading(group.season.name), group, pageContext.language)}</h2>
       <p class="hint">
         {group.alliance.name} · {count}
       </p>

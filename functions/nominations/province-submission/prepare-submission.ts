@@ -2,15 +2,16 @@ import { serveForm } from "#functions/platform/forms/serve-form.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
 import type { Page } from "#functions/ports/paging.ts";
+import { isPaperAward } from "#schemas/catalogue/awards.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Organisation, Season } from "#schemas/registry/registry.ts";
 import { proposedAward } from "#schemas/rules/registry/cluster.rules.ts";
 import { maxSubmissionEntries, type ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
-import { SubmissionKind } from "#schemas/submissions/submission-reference.ts";
 import { canBeSubmitted, type UnsubmittedNomination } from "#schemas/submissions/unsubmitted.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { compareNominees } from "#schemas/values/name-order.ts";
 import { nameCharacters } from "#schemas/values/printable.ts";
+import { letterMessages } from "../letters/letter.messages.ts";
 import { drawAndStore, type DrawDeps } from "./draw/draw-and-store.ts";
 import { findRepeatedProposal } from "./draw/find-repeated.ts";
 import { getDefaultAddressee } from "./draw/submission-document.rules.ts";
@@ -22,7 +23,7 @@ import { getSubmissionMessages } from "./submission.messages.ts";
 
 /**
  * Lists a sender's submissions with the form for the dossiers that have none, and on POST draws one.
- * `?alliance=`, `?season=` and `?kind=` choose the dossiers if there are several groups, and `?after=`
+ * `?alliance=`, `?season=`, `?kind=` and `?to=` choose the dossiers if there are several groups, and `?after=`
  * the page of a longer list.
  */
 export async function prepareSubmission(deps: DrawDeps, request: SenderRequest): Promise<Reply> {
@@ -36,7 +37,11 @@ export async function prepareSubmission(deps: DrawDeps, request: SenderRequest):
     (alliance.id === query.get("alliance") || drafts.some(({ id }) => id === query.get("draft"))) &&
     season.id === query.get("season") &&
     (kind === (query.get("kind") ?? undefined) || (!isPost && !query.has("kind")));
-  const group = groups.find(isAsked) ?? (isPost ? undefined : groups.find(isUndrawn));
+  const asked = groups.filter(isAsked);
+  const group =
+    asked.find(({ drafts }) => drafts.some(({ id }) => id === query.get("draft"))) ??
+    asked.find(({ isNational }) => isNational === (query.get("to") === "national")) ??
+    (isPost ? undefined : (asked[0] ?? groups.find(isUndrawn)));
   const props = { ...overview, backUrl };
   if (!group) return isPost ? seeOther(pagePathname(pageContext)) : htmlReply(pageContext, SubmissionsPage, props);
 
@@ -58,7 +63,8 @@ export async function prepareSubmission(deps: DrawDeps, request: SenderRequest):
   return serveForm(request, {
     form: definition,
     defaults: {
-      addressee: draft?.addressee ?? getDefaultAddressee(alliance),
+      addressee:
+        draft?.addressee ?? (group.isNational ? letterMessages.submission.national : getDefaultAddressee(alliance)),
       number: draft && String(draft.number),
       date: today,
       signer: signer?.name,
@@ -144,20 +150,31 @@ async function loadUnsubmitted(
   return { ...page, items };
 }
 
+/** One answer has one issuer, so national awards never share a submission with the Committee's. */
+const paperSorts: readonly Pick<AwaitingGroup, "isNational" | "kind">[] = [
+  { kind: undefined, isNational: false },
+  { kind: "proposal", isNational: false },
+  { kind: "proposal", isNational: true },
+  { kind: "decision", isNational: false },
+];
+
 const groupByKind = (
   alliance: Organisation,
   season: Season,
   unsubmitted: readonly UnsubmittedNomination[],
   submissions: readonly ProvinceSubmission[],
 ): AwaitingGroup[] =>
-  [undefined, ...SubmissionKind.options].flatMap((kind) => {
+  paperSorts.flatMap(({ kind, isNational }) => {
     const awaiting = unsubmitted
       .filter(({ seasonId, award }) => seasonId === season.id && getSubmissionKind(award) === kind)
+      .filter(({ award }) => isPaperAward(award) === isNational)
       .map((nomination) => ({ ...nomination, award: proposedAward(nomination) }))
       .toSorted((a, b) => compareNominees(a.nominee, b.nominee));
-    const alike = submissions.filter((one) => one.seasonId === season.id && one.kind === kind && !one.listSource);
+    const alike = submissions
+      .filter((one) => one.seasonId === season.id && one.kind === kind && !one.listSource)
+      .filter(({ entries }) => entries.some(({ award = "" }) => isPaperAward(award)) === isNational);
     const drafts = alike.filter(({ state }) => state === "drawn");
     const isSupplement = alike.some((one) => one.issue && one.allianceId === alliance.id);
-    const group = { alliance, season, kind, awaiting, drafts, isSupplement, existing: submissions };
+    const group = { alliance, season, kind, isNational, awaiting, drafts, isSupplement, existing: submissions };
     return awaiting.length === 0 ? [] : group;
   });

@@ -13,6 +13,7 @@ const submissionMessages = defineMessages({
     unfinished: "Văn bản chưa gửi",
     sent: "Văn bản đã gửi",
     others: "Hồ sơ chưa có tờ trình",
+    toNational: "gửi Liên minh HTX Việt Nam",
     states: {
       unfinished: "Chưa gửi",
       sent: "Đã gửi",
@@ -118,6 +119,7 @@ const submissionMessages = defineMessages({
     },
   },
   en: {
+    toNational: "to the Vietnam Cooperative Alliance",
     title: "The alliance’s submissions and decisions",
     commendByList: (season) => `Grant letters of commendation by list: ${season}`,
     lead: "One submission covers the dossiers appraised in a season. Those appraised later go into a supplementary submission.",

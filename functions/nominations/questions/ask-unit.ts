@@ -3,14 +3,17 @@ import type { FormState } from "#functions/platform/forms/form.rules.ts";
 import { serveForm } from "#functions/platform/forms/serve-form.ts";
 import type { PageRequest } from "#functions/platform/page.ts";
 import { type PageContext, pagePathname } from "#functions/platform/pure/page-context.ts";
+import { findPaperWriterSeat } from "#functions/platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { linkTokenPlaceholder, type Mail } from "#schemas/messaging/mail.ts";
+import { isPaperDossier } from "#schemas/nominations/assisted-writing.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
+import { type PersonRole, type Seat } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { addSeconds } from "#schemas/values/dates.ts";
+import { addSeconds, toLocalDate } from "#schemas/values/dates.ts";
 import type { NominationMailContext } from "../dossier/nomination.mails.ts";
-import { buildMailsForHolders } from "../dossier/recipients.ts";
+import { buildMailsForHolders, buildMailsForWriter } from "../dossier/recipients.ts";
 import { unitQuestionForm } from "./ask-forms.rules.ts";
 import { AskUnitPage } from "./ask.page.tsx";
 import { questionAskedMail } from "./questions.mails.ts";
@@ -68,25 +71,45 @@ export function refuseLateQuestion(pageContext: PageContext, form: FormState, hr
   return htmlReply(pageContext, UnsavedInputPage, { form, lead, back: { href, label } }, 409);
 }
 
-/** Builds the emails, each with its own link, that ask or remind the unit's officers. */
-export function buildUnitQuestionMails<Question extends { readonly number: number }>(
+/** Builds the emails, each with its own link, that ask or remind the unit's officers and a paper dossier's writer. */
+export async function buildUnitQuestionMails<Question extends { readonly number: number }>(
   deps: Pick<Deps, "clock" | "publicUrl" | "registry">,
   nomination: Nomination,
   question: Question,
   buildMail: (facts: NominationMailContext, question: Question, link: string) => Mail,
 ): Promise<Mail[]> {
-  const seat = { role: "officer", organisationId: nomination.ownerId } as const;
   const expires = addSeconds(deps.clock.now(), linkLifetimeSeconds);
-  return buildMailsForHolders(deps, seat, nomination, (facts) => ({
-    ...buildMail(facts, question, `${deps.publicUrl}${routes.questionLink(linkTokenPlaceholder)}`),
-    link: {
-      purpose: "question",
-      subjectId: nomination.id,
-      occasion: question.number,
-      expires,
-      ...seat,
-      personId: facts.to.id,
-      email: facts.to.email,
-    },
-  }));
+  const buildFor =
+    ({ role, organisationId }: Seat) =>
+    (facts: NominationMailContext): Mail => ({
+      ...buildMail(facts, question, `${deps.publicUrl}${routes.questionLink(linkTokenPlaceholder)}`),
+      link: {
+        purpose: "question",
+        subjectId: nomination.id,
+        occasion: question.number,
+        expires,
+        role,
+        organisationId,
+        personId: facts.to.id,
+        email: facts.to.email,
+      },
+    });
+  const seat = { role: "officer", organisationId: nomination.ownerId } as const;
+  const officers = await buildMailsForHolders(deps, seat, nomination, buildFor(seat));
+  const writerSeat = await loadPaperWriterSeat(deps, nomination);
+  if (!writerSeat || officers.some(({ to }) => to.personId === writerSeat.personId)) return officers;
+  return [...officers, ...(await buildMailsForWriter(deps, nomination, buildFor(writerSeat)))];
+}
+
+async function loadPaperWriterSeat(
+  { clock, registry }: Pick<Deps, "clock" | "registry">,
+  nomination: Nomination,
+): Promise<PersonRole | undefined> {
+  if (!nomination.writing || !isPaperDossier(nomination)) return undefined;
+  const { personId } = nomination.writing;
+  const [person, seats] = await Promise.all([
+    registry.findPerson(personId),
+    registry.listSeatsByPerson(personId, toLocalDate(clock.now())),
+  ]);
+  return person && findPaperWriterSeat({ person, seats }, nomination);
 }

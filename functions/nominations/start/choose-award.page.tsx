@@ -3,7 +3,7 @@ import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { LinkList } from "#functions/platform/components/link-list.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
-import { type Award, getAward, isNationalAward, shortAwardName } from "#schemas/catalogue/awards.ts";
+import { type Award, getAward, isNationalAward, shortAwardName, isPaperAward } from "#schemas/catalogue/awards.ts";
 import { awardConditionsOn } from "#schemas/catalogue/awards/conditions.ts";
 import type { Language, LocalDate } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -38,8 +38,9 @@ export const ChooseAwardPage = (props: Props) => {
   }
   const offers = listAwardOffers(seasons);
   const national = offers.filter(({ award }) => isNationalAward(award));
-  const others = offers.filter(({ award }) => !isNationalAward(award));
-  const deadline = formatFirstDeadline(national.length > 0 ? national : others, language);
+  const onPaper = offers.filter(({ award }) => isPaperAward(award));
+  const others = offers.filter((offer) => !national.includes(offer) && !onPaper.includes(offer));
+  const deadline = formatFirstDeadline(national.length > 0 ? national : offers, language);
   return (
     <Layout title={messages.title}>
       <PageHead
@@ -65,17 +66,8 @@ export const ChooseAwardPage = (props: Props) => {
         );
       })}
       <OwnTitles seasons={seasons} offers={offers} />
-      {others.length > 0 && (
-        <div class="card">
-          <Fold
-            title={messages.otherGrantors}
-            result={messages.otherOffers(others.length, formatFirstDeadline(others, language) ?? "")}
-            open={national.length === 0}
-          >
-            <AwardList {...props} offers={others} />
-          </Fold>
-        </div>
-      )}
+      <FoldedOffers {...props} title={messages.otherGrantors} offers={others} open={national.length === 0} />
+      <FoldedOffers {...props} title={messages.nationalGrantor} offers={onPaper} open={national.length === 0} />
       <ComingSeasons {...props} />
     </Layout>
   );
@@ -89,6 +81,21 @@ const nomineeGroupOf = ({ for: kinds }: Award) =>
 const formatFirstDeadline = (offers: readonly AwardOffer[], language: Language) => {
   const [first] = offers.flatMap(({ seasons }) => seasons.map(({ closes }) => closes)).toSorted();
   return first && formatLongDate(first, language);
+};
+
+type FoldedProps = Props & { readonly title: string; readonly offers: readonly AwardOffer[]; readonly open: boolean };
+
+const FoldedOffers = (props: FoldedProps) => {
+  const { language } = usePageContext();
+  const { title, offers, open } = props;
+  const result = startMessages[language].otherOffers(offers.length, formatFirstDeadline(offers, language) ?? "");
+  return offers.length === 0 ? null : (
+    <div class="card">
+      <Fold title={title} result={result} open={open}>
+        <AwardList {...props} />
+      </Fold>
+    </div>
+  );
 };
 
 const AwardList = ({ offers, unit, today }: Props & { readonly offers: readonly AwardOffer[] }) => {

@@ -11,9 +11,11 @@ import { Form, FormField, FormProblems } from "#functions/platform/forms/form.pa
 import type { StateOf } from "#functions/platform/forms/form.rules.ts";
 import { getAward, type AwardCode, needsOnlyMerit } from "#schemas/catalogue/awards.ts";
 import { slots } from "#schemas/catalogue/documents/slots.ts";
+import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Organisation, Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatLongDate } from "#schemas/values/dates.ts";
+import { acceptsPaperCopy } from "../achievement-report/assisted-writing/paper-copy.rules.ts";
 import { UnpledgedNotice } from "../dossier/view/unpledged.page.tsx";
 import type { CompetenceObstacle } from "../eligibility/competence.rules.ts";
 import { formatObstacle, startMessages } from "../eligibility/start.messages.ts";
@@ -39,6 +41,7 @@ type Props = {
   readonly fullGroup: FullGroup | undefined;
   /** Id of the cooperative on whose behalf the user writes. */
   readonly unit: string | undefined;
+  readonly lacksAppraiser: boolean;
   readonly form: StateOf<typeof startForm>;
   readonly id: string;
 };
@@ -75,6 +78,19 @@ export const StartNominationPage = (props: Props) => {
         lead={messages.nomineeLead}
       />
       <NoFlagNotice group={props.fullGroup} />
+      {unit !== undefined && (
+        <p>
+          {acceptsPaperCopy({ award, allianceId: season.allianceId ?? nationalAllianceId })
+            ? messages.byPaperOrEmail
+            : messages.byEmail}{" "}
+          {needsOnlyMerit(award) && messages.byList}
+        </p>
+      )}
+      {props.lacksAppraiser && (
+        <Notice kind="warning" title={messages.noAppraiser}>
+          <p>{messages.noAppraiserNext}</p>
+        </Notice>
+      )}
       {props.unpledged.map((obstacles, index) => (
         <UnpledgedNotice
           obstacles={obstacles}

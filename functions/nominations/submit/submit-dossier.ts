@@ -5,6 +5,7 @@ import { reportFailure } from "#functions/platform/report-failure.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { DossierVersion } from "#schemas/files/dossier.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
+import { isPaperDossier } from "#schemas/nominations/assisted-writing.ts";
 import type { NominationSummary, Nomination } from "#schemas/nominations/nomination.ts";
 import type { Press } from "#schemas/nominations/press.ts";
 import type { Id } from "#schemas/primitives.ts";
@@ -217,6 +218,7 @@ const loadAuthorship = async (
   return {
     by: [writer?.name, alliance?.name].filter(Boolean).join(", "),
     confirmedBy: names.join(", "),
+    ...(isPaperDossier({ writing }) && { onPaper: true }),
   };
 };
 

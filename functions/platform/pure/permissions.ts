@@ -1,3 +1,4 @@
+import { isPaperDossier } from "#schemas/nominations/assisted-writing.ts";
 import type { Actor } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { PersonRole, RoleName } from "#schemas/registry/registry.ts";
@@ -28,6 +29,12 @@ export const findWriterSeat = (
   viewer: Viewer | undefined,
   { writing, allianceId }: Pick<Nomination, "allianceId" | "writing">,
 ) => (writing && viewer?.person.id === writing.personId ? findAllianceManagerSeat(viewer, allianceId) : undefined);
+
+/** The writer of a paper dossier also speaks for its unit after submission, because the unit may have no officer. */
+export const findPaperWriterSeat = (
+  viewer: Viewer | undefined,
+  nomination: Pick<Nomination, "allianceId" | "writing">,
+) => (isPaperDossier(nomination) ? findWriterSeat(viewer, nomination) : undefined);
 
 /**
  * Returns the seat that lets the viewer manage a provincial alliance's cooperatives: its reviewer,

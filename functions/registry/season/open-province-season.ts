@@ -36,9 +36,10 @@ export function openProvinceSeason(deps: DepsFrom<typeof dependencies>, request:
       throw new NotFound("The province was not found, or the viewer does not review there");
     const today = toLocalDate(clock.now());
     const hasCurrent = seasons.some(({ closes }) => closes >= today);
+    const isServedAlone = pageContext.ownAlliance?.province === alliance.province;
     return serveForm(request, {
-      form: provinceSeasonForm(language, allianceId, today),
-      defaults: suggestSeason(alliance, seasons[0], today),
+      form: provinceSeasonForm(language, allianceId, today, isServedAlone),
+      defaults: suggestSeason(alliance, seasons[0], today, isServedAlone),
       render: (form) => ProvinceSeasonsPage({ alliance, seasons, hasCurrent, said: query.get("said"), form }),
       save: async (values) => {
         const farDay = questionFarDay(language, values, request.form);

@@ -2,17 +2,17 @@ import { defineForm, type FieldInput, type ValuesOf } from "#functions/platform/
 import { getAward, isAwardCode } from "#schemas/catalogue/awards.ts";
 import type { Language, LocalDate } from "#schemas/primitives.ts";
 import type { Cluster, Organisation, Season } from "#schemas/registry/registry.ts";
-import { listSeasonAwards } from "#schemas/rules/provincial.rules.ts";
+import { listProvinceAwards } from "#schemas/rules/provincial.rules.ts";
 import { defaultSeasonName, provinceSeasonMessages } from "./province-season.messages.ts";
 import { seasonMessages } from "./season.messages.ts";
 import { awardsField, checkSeason, flagsField, meritsField, seasonFields } from "./season.rules.ts";
 
-export const provinceSeasonForm = (language: Language, allianceId: string, today: LocalDate) =>
+export const provinceSeasonForm = (language: Language, allianceId: string, today: LocalDate, isServedAlone: boolean) =>
   defineForm(
     language,
     {
       ...seasonFields(language),
-      awards: awardsField(language, allianceId),
+      awards: awardsField(language, listProvinceAwards(isServedAlone)),
       flags: flagsField(language, allianceId),
       merits: meritsField(language),
     },
@@ -36,13 +36,15 @@ export const toSeasonInput = (season: Season): FieldInput => ({
 
 /** A new season runs from today to the end of the year, with the last one's awards and places. */
 export const suggestSeason = (
-  { id, province }: Organisation,
+  { province }: Organisation,
   last: Season | undefined,
   today: LocalDate,
+  isServedAlone: boolean,
 ): FieldInput => {
   const year = Number(today.slice(0, 4));
   return {
-    ...(last ? toSeasonInput(last) : { awards: listSeasonAwards(id), flags: "1", merits: "2" }),
+    ...(last ? toSeasonInput(last) : { flags: "1", merits: "2" }),
+    awards: listProvinceAwards(isServedAlone).filter((code) => last?.awards.includes(code) ?? true),
     kind: "annual",
     name: defaultSeasonName(province, year),
     year: String(year),

@@ -2,7 +2,7 @@ import { defaultCampaignName } from "#functions/campaigns/choose-campaign.messag
 import { resolveCampaign, campaignFields, checkNewCampaign } from "#functions/campaigns/choose-campaign.rules.ts";
 import { field } from "#functions/platform/forms/field.rules.ts";
 import { type FieldInput, defineForm, type ValuesOf } from "#functions/platform/forms/form.rules.ts";
-import { nationalAwardCodes, getAward } from "#schemas/catalogue/awards.ts";
+import { nationalAwardCodes, getAward, type AwardCode } from "#schemas/catalogue/awards.ts";
 import type { LocalDate, Language } from "#schemas/primitives.ts";
 import type { CampaignYear } from "#schemas/registry/pledge.ts";
 import { type Campaign, type Season, SeasonKind } from "#schemas/registry/registry.ts";
@@ -98,13 +98,14 @@ export const seasonFields = (language: Language) => {
   };
 };
 
-export const awardsField = (language: Language, allianceId: string | undefined) => {
+/** Without `ofProvince` it offers the awards of a national season. */
+export const awardsField = (language: Language, ofProvince?: readonly AwardCode[]) => {
   const messages = seasonMessages[language];
   return field.checkboxes({
     label: messages.awards,
-    hint: allianceId === undefined ? messages.stateAwardsHint : undefined,
+    hint: ofProvince ? undefined : messages.stateAwardsHint,
     error: messages.errors.awards,
-    options: listSeasonAwards(allianceId).map((value) => ({
+    options: (ofProvince ?? listSeasonAwards(undefined)).map((value) => ({
       value,
       label: getAward(value).name[language],
     })),
@@ -184,7 +185,7 @@ export const seasonForm = (language: Language, campaigns: readonly Campaign[], y
     {
       ...seasonFields(language),
       ...campaignFields(language, campaigns),
-      awards: awardsField(language, undefined),
+      awards: awardsField(language),
       flags: flagsField(language, undefined),
       published: publicationDaysField(language),
       pledge: pledgeField(language),

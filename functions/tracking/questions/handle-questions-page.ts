@@ -5,7 +5,7 @@ import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
-import { findAllianceManagerSeat, findOwnerSeat } from "#functions/platform/pure/permissions.ts";
+import { findAllianceManagerSeat, findOwnerSeat, findPaperWriterSeat } from "#functions/platform/pure/permissions.ts";
 import type { Reply } from "#functions/platform/reply.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { handleUnitAnswer } from "./handle-unit-answer.ts";
@@ -23,7 +23,7 @@ const dependencies = [
 ];
 
 /**
- * Handles a nomination's questions page for a signed-in user: its officers answer, while its
+ * Handles a nomination's questions page for a signed-in user: its officers or a paper dossier's writer answer, while its
  * province and the desk ask.
  */
 export async function handleQuestionsPage(
@@ -33,8 +33,8 @@ export async function handleQuestionsPage(
   const { viewer, params } = request;
   const nomination = await loadReadableNomination(deps, viewer, params.id);
   const { person } = viewer;
-  const officer = findOwnerSeat(viewer, nomination);
-  if (officer) return handleUnitAnswer(deps, request, nomination, { person, seat: officer });
+  const forUnit = findOwnerSeat(viewer, nomination) ?? findPaperWriterSeat(viewer, nomination);
+  if (forUnit) return handleUnitAnswer(deps, request, nomination, { person, seat: forUnit });
   const seat = findAllianceManagerSeat(viewer, nomination.allianceId);
   if (!seat) throw new NotFound(`Nomination ${nomination.id} has no questions page for this viewer`);
   return askUnitOrOffice(deps, request, nomination, { person, seat }, routes.nomination(nomination.id));

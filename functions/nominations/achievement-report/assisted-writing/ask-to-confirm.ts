@@ -16,6 +16,7 @@ import { buildMailsForOfficers } from "../../dossier/recipients.ts";
 import { handleFactConfirmation } from "./check-facts.ts";
 import { factsAskedMail } from "./confirm.mails.ts";
 import { mayConfirmFacts } from "./confirmer.rules.ts";
+import { declarePaperCopy } from "./declare-paper-copy.ts";
 
 const dependencies = [
   providers.clock,
@@ -30,7 +31,7 @@ type ConfirmationDeps = DepsFrom<typeof dependencies>;
 
 /**
  * Handles confirmation of a dossier written on a cooperative's behalf. The writer's POST emails
- * each officer a confirmation link; a signed-in officer gets the confirmation page itself.
+ * each officer a confirmation link, or declares it a copy of signed papers; a signed-in officer gets the confirmation page itself.
  */
 export async function askToConfirm(deps: ConfirmationDeps, request: SignedInRequest<{ id: string }>): Promise<Reply> {
   const { viewer, params, method } = request;
@@ -45,6 +46,8 @@ export async function askToConfirm(deps: ConfirmationDeps, request: SignedInRequ
       filesUrl: routes.nominationFiles(nomination.id),
     });
   }
+  if (method === "POST" && request.form.has("onPaper"))
+    return declarePaperCopy(deps, nomination, { seat, seen: request.form.get("onPaper") });
   if (method === "GET" || !isEditable(nomination)) return seeOther(nominationUrl);
   const mails = await buildConfirmationMails(deps, nomination, viewer.person);
   await deps.mailer.send(...mails);

@@ -1,4 +1,4 @@
-import { type AwardCode, getAward, isStateAward } from "#schemas/catalogue/awards.ts";
+import { type AwardCode, getAward, isStateAward, isPaperAward } from "#schemas/catalogue/awards.ts";
 import { signingCapacities } from "#schemas/catalogue/documents/signing-capacities.ts";
 import { awardGrantors } from "#schemas/catalogue/grantors.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
@@ -108,7 +108,8 @@ export const buildSubmissionDocument = (facts: SubmissionFacts): SubmissionDocum
   );
   const opening = `${issuer} đã thẩm định hồ sơ và kính trình ${addressee} xem xét`;
   const minutes = citeBlocMinutes(nominations);
-  const citeLaws = facts.addressee === undefined ? standardLegalBases : stateLegalBases;
+  const isToNational = facts.addressee === undefined || nominations.some(({ award }) => isPaperAward(award));
+  const citeLaws = isToNational ? standardLegalBases : stateLegalBases;
   return {
     ...buildLetterhead(facts),
     number,

@@ -8,6 +8,7 @@ export const reviewListMessages = defineMessages({
     recused: (count: number) => `${count} hồ sơ khác do người khác thẩm định, vì ông/bà có liên quan.`,
     apart: (count: number) => `${count} hồ sơ cần xét riêng`,
     reasons: {
+      paper: "Nhập từ hồ sơ giấy, cần đối chiếu",
       resubmitted: "Nộp lại sau bổ sung",
       scored: "Có bảng điểm",
       ranked: "Xét để xếp hạng",
@@ -56,6 +57,7 @@ export const reviewListMessages = defineMessages({
     recused: (count) => `Someone else must review ${count} more, because you have a conflict of interest.`,
     apart: (count) => `${count} to review separately`,
     reasons: {
+      paper: "Entered from paper, to be compared",
       resubmitted: "Resubmitted",
       scored: "Has a score sheet",
       ranked: "To be ranked",

@@ -1,4 +1,5 @@
 import { getAward } from "#schemas/catalogue/awards.ts";
+import { isPaperDossier } from "#schemas/nominations/assisted-writing.ts";
 import type { Concern } from "#schemas/nominations/concern.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { OpenCount } from "#schemas/nominations/stage.ts";
@@ -48,10 +49,11 @@ export function buildQueueRows(reviews: readonly OpenCount[]): QueueRow[] {
 }
 
 /** Why a dossier needs an answer of its own. */
-export type ApartReason = "concern" | "resubmitted" | "scored" | "ranked";
+export type ApartReason = "concern" | "paper" | "resubmitted" | "scored" | "ranked";
 
 export function findApartReason(nomination: ListedNomination, concerns: readonly Concern[]): ApartReason | undefined {
   if (concerns.some(needsOwnAnswer)) return "concern";
+  if (isPaperDossier(nomination)) return "paper";
   if (nomination.dossierVersion > 1) return "resubmitted";
   if (nomination.scoreSheet) return "scored";
   return getAward(nomination.award).perCluster ? "ranked" : undefined;

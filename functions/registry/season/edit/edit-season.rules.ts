@@ -4,6 +4,7 @@ import { field } from "#functions/platform/forms/field.rules.ts";
 import { defineForm, type FieldInput, toFormInput, type ValuesOf } from "#functions/platform/forms/form.rules.ts";
 import type { Instant, Language, LocalDate } from "#schemas/primitives.ts";
 import type { Campaign, Season } from "#schemas/registry/registry.ts";
+import { listProvinceAwards } from "#schemas/rules/provincial.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { reasonField } from "../../reason-field.rules.ts";
 import { toSeasonInput } from "../province-season.rules.ts";
@@ -25,7 +26,7 @@ export const editSeasonForm = (
   season: Season,
   campaigns: readonly Campaign[],
   today: LocalDate,
-  isDatesOnly: boolean,
+  { isDatesOnly, isServedAlone }: Readonly<Record<"isDatesOnly" | "isServedAlone", boolean>>,
 ) => {
   const { errors, edit } = seasonMessages[language];
   const { allianceId, year } = season;
@@ -41,7 +42,10 @@ export const editSeasonForm = (
       closes,
       campaign: field.when(isNational, campaign),
       ...newCampaign,
-      awards: field.when(!isDatesOnly, awardsField(language, allianceId)),
+      awards: field.when(
+        !isDatesOnly,
+        awardsField(language, isNational ? undefined : listProvinceAwards(isServedAlone, season.awards)),
+      ),
       flags: field.when(!isDatesOnly, flagsField(language, allianceId)),
       merits: field.when(!isNational && !isDatesOnly, meritsField(language)),
       published: field.when(isNational, publicationDaysField(language)),

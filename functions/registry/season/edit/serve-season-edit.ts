@@ -65,7 +65,13 @@ async function serveEditForms(deps: EditDeps, request: EditRequest): Promise<Rep
     ? await Promise.all([registry.listSeasons(), registry.listCampaignYears()])
     : [[], []];
   const campaigns = await registry.findCampaignsForSeasons([before, ...seasons, ...years]);
-  const definition = editSeasonForm(language, before, campaigns, toLocalDate(clock.now()), isDatesOnly);
+  const { ownAlliance } = pageContext;
+  const alliance = ownAlliance && !isNational ? await registry.findOrganisation(seat.organisationId) : undefined;
+  const isServedAlone = alliance !== undefined && alliance.province === ownAlliance?.province;
+  const definition = editSeasonForm(language, before, campaigns, toLocalDate(clock.now()), {
+    isDatesOnly,
+    isServedAlone,
+  });
   const stored = toEditInput(before);
   const render = (state: FormState, removal: FormState = removalForm(language).blank()) => {
     const warning = isNational ? findPledgeWarning(state.input, years, before) : undefined;

@@ -4,8 +4,8 @@ import { waitForEmailedLink } from "../mailbox.ts";
 import type { DemoNominee } from "../nominees.ts";
 
 /** Opens the suggested registration campaign as the desk, which emails each alliance a link. */
-export const openRegistration = async (baseUrl: string): Promise<void> => {
-  const desk = await signedInBrowser(baseUrl, demoUsers.desk);
+export const openRegistration = async (baseUrl: string, email: string = demoUsers.desk): Promise<void> => {
+  const desk = await signedInBrowser(baseUrl, email);
   const page = await desk.open("/campaigns/new");
   const opened = await desk.send(page, ({ action }) => action.endsWith("/campaigns/new"));
   if (opened.status >= 400) throw new Error(`Opening the registration failed: ${opened.text}`);

@@ -1,0 +1,34 @@
+import { getAward } from "#schemas/catalogue/awards.ts";
+import type { DossierFile } from "#schemas/files/dossier.ts";
+import { isPaperDossier } from "#schemas/nominations/assisted-writing.ts";
+import type { Nomination } from "#schemas/nominations/nomination.ts";
+import { isProvincial } from "#schemas/rules/provincial.rules.ts";
+import { awaitsVote } from "#schemas/rules/registry/cluster.rules.ts";
+import { currentFiles } from "../../documents/file-order.rules.ts";
+import { mayEndAlone } from "../../stages/chosen.rules.ts";
+import type { ConfirmableFact } from "../writing.rules.ts";
+
+/** Only a province's own season accepts a copy of signed papers. Giấy khen needs none, and is granted by list. */
+export const acceptsPaperCopy = (nomination: Pick<Nomination, "allianceId" | "award">): boolean =>
+  isProvincial(nomination) && getAward(nomination.award).required.includes("submission-letter");
+
+/** Returns why the writer cannot declare the dossier a copy of the unit's signed papers. */
+export function findPaperObstacle(
+  facts: readonly ConfirmableFact[],
+  files: readonly DossierFile[],
+): "disputed" | "no-scan" | undefined {
+  if (facts.some(({ state }) => state === "wrong")) return "disputed";
+  // Neither a generated letter nor a Word file shows a signature.
+  const isScan = ({ slot, type, confirmed }: ReturnType<typeof currentFiles>[number]) =>
+    slot === "submission-letter" && type !== "docx" && !confirmed;
+  return currentFiles(files).some(isScan) ? undefined : "no-scan";
+}
+
+/** The form posts this, so that the writer declares only what her page showed. */
+export const joinFactDigests = (facts: readonly ConfirmableFact[]): string =>
+  facts.map(({ digest }) => digest).join("");
+
+/** A writer discards any draft, and withdraws a paper dossier unless that would decide a vote or undo one. */
+export const mayWriterWithdraw = (nomination: Nomination, role: string): boolean =>
+  nomination.state === "draft" ||
+  (isPaperDossier(nomination) && !awaitsVote(nomination) && mayEndAlone(nomination, role));
