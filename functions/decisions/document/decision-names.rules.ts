@@ -1,7 +1,8 @@
 import { formatAwardeeCount, formatGrantSubject } from "#functions/nominations/letters/grant.rules.ts";
 import { getAward, shortAwardName } from "#schemas/catalogue/awards.ts";
 import { signingBodies } from "#schemas/catalogue/documents/signing-capacities.ts";
-import type { Amendment, DecisionCancellation, Decision } from "#schemas/decision.ts";
+import type { DecisionCancellation } from "#schemas/decision-cancellation.ts";
+import type { Amendment, Decision } from "#schemas/decision.ts";
 import type { Language } from "#schemas/primitives.ts";
 import type { SeasonKind } from "#schemas/registry/registry.ts";
 import { type NumberAndDate } from "#schemas/rules/decisions/decision-citation.rules.ts";

@@ -2,7 +2,8 @@ import { NotFound } from "#functions/platform/pure/errors.ts";
 import { reportResumeFailure } from "#functions/platform/report-failure.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import type { DecisionCancellation, Decision } from "#schemas/decision.ts";
+import type { DecisionCancellation } from "#schemas/decision-cancellation.ts";
+import type { Decision } from "#schemas/decision.ts";
 import type { Id } from "#schemas/primitives.ts";
 import { isUnsigned } from "../external/signing.rules.ts";
 
