@@ -2,7 +2,7 @@ import { formatPhone, readPhone } from "#functions/platform/forms/typed-values.r
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { type Group, stripGroupNumber } from "#functions/platform/pure/tables/groups.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
-import { normaliseProvince, normaliseUnitName } from "#schemas/values/normalise-text.ts";
+import { normaliseForSearch, normaliseProvince, normaliseUnitName } from "#schemas/values/normalise-text.ts";
 import type { InvalidSheetCell, SheetRow } from "./read-sheet.rules.ts";
 
 /** The only province that the viewer manages or reviews for. An administrator manages them all. */
@@ -30,34 +30,48 @@ export function readKindFromName(name: string): Organisation["kind"] | undefined
 
 /**
  * Finds the rows that would get the form's province, although their group heading or the last row with
- * a province names another. A heading such as "Thành phố Pleiku" or "Tỉnh Kon Tum (cũ)" names a place within it.
+ * a province names another.
  */
 export function findMisplacedRows(
   rows: readonly SheetRow[],
   homeProvince: string | undefined,
   provinces: readonly string[],
 ): InvalidSheetCell[] {
-  const known = new Set(provinces.map(normaliseProvince));
-  const named = new Map<Group, boolean>();
-  const namesProvince = (group: Group): boolean => {
-    const { text } = group;
-    if (!named.has(group))
-      named.set(
-        group,
-        (/^tỉnh /iu.test(text) || known.has(normaliseProvince(stripGroupNumber(text)))) && !/cũ\)?:?$/iu.test(text),
-      );
-    return named.get(group) === true;
-  };
+  const provinceGroups = findProvinceGroups(rows, provinces);
   let above = "";
   return rows.flatMap((row) => {
     above = row.province || above;
     if (row.id + row.province !== "") return [];
-    const found = stripGroupNumber(row.groups.findLast(namesProvince)?.text ?? above);
+    const found = stripGroupNumber(row.groups.findLast((group) => provinceGroups.has(group))?.text ?? above);
     // A heading may go on, as in "Tỉnh Gia Lai: 12 HTX".
     const isHome = found === "" || normaliseProvince(found).startsWith(normaliseProvince(homeProvince ?? found));
     return isHome ? [] : [{ cell: row.at("province"), found, problem: "province-above" } as const];
   });
 }
+
+/**
+ * Finds the headings that name a province. "Thành phố Pleiku" and "Tỉnh Kon Tum (cũ)" are places within one.
+ * Communes share names such as "Hòa Bình", so a bare name counts only if most headings beside it name provinces too.
+ */
+function findProvinceGroups(rows: readonly SheetRow[], provinces: readonly string[]): ReadonlySet<Group> {
+  const known = new Set(provinces.map(normaliseProvince));
+  const namesProvince = ({ text }: Group): boolean =>
+    (known.has(normaliseProvince(stripGroupNumber(text))) || (/^tỉnh /iu.test(text) && !isProvincialLevel(text))) &&
+    !/cũ\)?:?$/iu.test(text);
+  const hasRank = ({ text }: Group): boolean => /^(?:tinh |thanh pho |t\.?p)/u.test(normaliseForSearch(text));
+  const byDepth: Set<Group>[] = [];
+  for (const { groups } of rows) for (const [depth, group] of groups.entries()) (byDepth[depth] ??= new Set()).add(group);
+  return new Set(
+    byDepth.flatMap((siblings) => {
+      const named = [...siblings].filter(namesProvince);
+      return named.length > Math.max(1, siblings.size / 2) ? named : named.filter(hasRank);
+    }),
+  );
+}
+
+/** In "Tỉnh quản lý" the word means a level of government. A province's name would have capitals. */
+const isProvincialLevel = (heading: string): boolean =>
+  /^Tỉnh \p{Ll}/u.test(heading) || /^tinh (?:quan ly|truc tiep|truc thuoc)\b/u.test(normaliseForSearch(heading));
 
 /** Among full rows, a bare text such as "Lĩnh vực nông nghiệp" is more likely a heading than a unit. */
 export const hasOnlyName = (row: SheetRow): boolean =>

@@ -8,7 +8,7 @@ import { type Language, Line } from "#schemas/primitives.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import type { StaffHolder, StaffList } from "#schemas/registry/staff-list.ts";
 import { listFormerNames } from "#schemas/rules/registry/replaced-facts.rules.ts";
-import { normalisePersonForSearch, normaliseProvince, normaliseUnitName } from "#schemas/values/normalise-text.ts";
+import { normalisePersonForSearch, normaliseProvince, normaliseUnitName, toSearchWords } from "#schemas/values/normalise-text.ts";
 import { readPersonName } from "#schemas/values/person-name.ts";
 import { appointForm, assignableRoles } from "../../seats/appoint/appoint.rules.ts";
 import { dropNone, numberResidue } from "../read-sheet.rules.ts";
@@ -44,19 +44,29 @@ export function readStaffRows(
     };
     const context = { row, language, reading, report };
     const isBare = readCell(row, "role") + readCell(row, "email") === "";
-    const nameAsGroup = isBare ? [stripGroupNumber(readCell(row, "name"))].find(namesAlliance(byName)) : undefined;
+    const nameAsGroup = isBare ? [stripGroupNumber(readCell(row, "name"))].find(isHeading(byName)) : undefined;
     const hasPerson = nameAsGroup === undefined && readCell(row, "name") + readCell(row, "email") !== "";
     const own = nameAsGroup ?? (stripGroupNumber(readCell(row, "alliance")) || undefined);
-    if (isBare && !hasPerson && own !== undefined) bareGroup = { row: row.number, text: own };
-    const heading = row.groups.flatMap(readAllianceHeading).at(-1);
-    const named = own ?? ((heading?.row ?? 0) > (bareGroup?.row ?? 0) ? heading : bareGroup)?.text;
+    if (isBare && !hasPerson && own !== undefined) {
+      if (!namesOnlyPosts(own)) bareGroup = { row: row.number, text: own };
+      if (readCell(row, "cluster") === "") continue;
+    }
+    if (isBare && hasPerson && own === undefined) {
+      report("name", errors.nameOnly);
+      continue;
+    }
+    const group = row.groups.flatMap(readAllianceHeading).at(-1);
+    const heading = (group?.row ?? 0) > (bareGroup?.row ?? 0) ? group : bareGroup;
+    const isIrrelevant = heading && !byName.has(allianceKey(heading.text)) && hasOnlyCouncilSeats(row);
+    const named = own ?? (isIrrelevant ? undefined : heading?.text);
     statedAbove = named ?? statedAbove;
     const alliance = byName.get(allianceKey(named ?? "Việt Nam"));
     const parsed = parseStaffRoles(row.text("role"), alliance?.id === nationalAllianceId);
     const roles = parsed.filter((role) => role !== undefined && role !== "job-title");
     const isUnclear = named === undefined && mayContinueProvince(row, statedAbove, byName);
     const isPlaced = alliance !== undefined && !isUnclear && (named !== undefined || roles.every(isNationalRole));
-    const right = isUnclear ? errors.allianceAbove(statedAbove ?? "") : errors.alliance;
+    const unknown = own === undefined && heading ? errors.allianceHeading(heading.row) : errors.alliance;
+    const right = isUnclear ? errors.allianceAbove(statedAbove ?? "") : unknown;
     if (!isPlaced) reading.wrong.push({ cell: row.at("alliance"), found: named ?? "", right });
     if (parsed.includes(undefined) || (hasPerson && parsed.length === 0)) report("role", errors.role);
     const person = hasPerson ? readPerson(context) : undefined;
@@ -69,9 +79,25 @@ export function readStaffRows(
   return reading;
 }
 
-/** Any heading but a department's is taken for an alliance, so that a misspelled one refuses its people. */
+const postWords = new Set(
+  toSearchWords(
+    "danh sách các đồng chí ông bà và khác: ủy viên, thành viên, phó chủ tịch, kiêm thư ký, thường trực Hội đồng Thi đua Khen thưởng TĐKT",
+  ),
+);
+
+/** Every word must fit, as in "Các ủy viên", because any other may be a province's name. */
+const namesOnlyPosts = (heading: string): boolean => toSearchWords(heading).every((word) => postWords.has(word));
+
+/** Unlike a bare "Ủy viên", these seats mean the same in every alliance's list. */
+function hasOnlyCouncilSeats(row: SheetDataRow<StaffColumn>): boolean {
+  const roles = parseStaffRoles(row.text("role"), false);
+  return roles.length > 0 && roles.every((role) => role === "council-member" || role === "council-chair");
+}
+
+/** A heading of neither posts nor a department is taken for an alliance, so that a misspelled one refuses its people. */
 function readAllianceHeading({ row, text }: Group): Pick<Group, "row" | "text">[] {
   const heading = stripGroupNumber(text);
+  if (namesOnlyPosts(heading)) return [];
   const alliance = namesDepartment(heading) ? /(?:liên minh|tỉnh|thành phố) .+/iu.exec(heading)?.[0] : heading;
   return alliance === undefined ? [] : [{ row, text: alliance }];
 }
@@ -87,10 +113,12 @@ const mayContinueProvince = (
   parseStaffRoles(row.text("role"), false).some((role) => role !== "council-member");
 
 /** An unknown province is a group too, so that its people are refused and not given to the one above. */
-const namesAlliance =
+const isHeading =
   (byName: ReadonlyMap<string, Organisation>) =>
   (text: string): boolean =>
-    byName.has(allianceKey(text)) || /^(?:lien minh|lm ?htx|lm|tinh|thanh pho|tp)\b/u.test(normaliseUnitName(text));
+    byName.has(allianceKey(text)) ||
+    /(?:ủy|uỷ|thành) viên|chủ tịch|thư k[ýí]|hội đồng|thường trực|đại diện|cơ quan/iu.test(text) ||
+    /^(?:lien minh|lm ?htx|lm|tinh|thanh pho|tp)\b/u.test(normaliseUnitName(text));
 
 const readCell = (row: SheetDataRow<StaffColumn>, column: StaffColumn): string =>
   dropNone(Line.parse(row.text(column))).replaceAll(numberResidue, "");

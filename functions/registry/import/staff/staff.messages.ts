@@ -54,6 +54,9 @@ export const staffMessages = defineMessages({
     errors: {
       alliance:
         "Không có Liên minh nào đang hoạt động mang tên này. Ghi tên tỉnh, thành phố hiện nay như trong mẫu, hoặc “Liên minh HTX Việt Nam”",
+      allianceHeading: (row: number) =>
+        `Không có Liên minh nào đang hoạt động mang tên của đề mục ở hàng ${row}. Sửa đề mục đó, hoặc ghi vào ô này tên tỉnh, thành phố hiện nay hay “Liên minh HTX Việt Nam”`,
+      nameOnly: "Hàng này chỉ có tên. Nếu là một người, ghi vai trò và thư điện tử; nếu là đề mục, xóa hàng",
       allianceAbove: (above: string) =>
         `Ô này trống mà hàng trên ghi “${above}”, nên chưa rõ người này thuộc đâu. Ghi tên tỉnh, hoặc “Liên minh HTX Việt Nam”`,
       role: `Ghi một hoặc nhiều vai trò sau, cách nhau bằng dấu chấm phẩy: ${roleList}`,
@@ -93,6 +96,9 @@ export const staffMessages = defineMessages({
     errors: {
       alliance:
         "No active alliance has this name. Enter today’s province as in the template, or “Liên minh HTX Việt Nam”",
+      allianceHeading: (row) =>
+        `The heading in row ${row} names no active alliance. Correct it, or enter today’s province or “Liên minh HTX Việt Nam” in this cell`,
+      nameOnly: "This row has only a name. For a person, add the role and email; for a heading, delete the row",
       allianceAbove: (above) =>
         `This cell is empty below “${above}”, so the alliance is unclear. Enter the province, or “Liên minh HTX Việt Nam”`,
       role: `Enter one or more of these roles, separated by semicolons: ${roleList}`,

@@ -59,10 +59,24 @@ it.each([
 
 it.each([
   ["a group row", "STT;Tên HTX;Tỉnh\nI;Tỉnh Gia Lai;\n1;HTX Nam Yang;\nII;Tỉnh Kon Tum: 1 HTX;\n2;HTX Sâm;"],
+  ["a bare name among provinces", "STT;Tên HTX;Tỉnh\nI;Gia Lai;\n1;HTX Nam Yang;\nII;Kon Tum;\n2;HTX Sâm;"],
+  ["a misspelled province", "STT;Tên HTX;Tỉnh\nI;Tỉnh Bắc Gia Lai;\n1;HTX Nam Yang;"],
+  ["a heading in small letters", "STT;Tên HTX;Tỉnh\nI;Tỉnh gia lai;\n1;HTX Nam Yang;"],
   ["the row above", "STT;Tên HTX;Tỉnh\n1;HTX Sâm;Gia Lai\n2;HTX Nam Yang;"],
 ])("refuses a unit that %s puts in another province than the form", async (_name, text) => {
   const { status, page } = await lists.upload("lan", Buffer.from(text));
-  expect([status, page.match(/C\d(?=.{0,200}Gia Lai.{0,200}phía trên ghi một tỉnh khác)/gu)]).toEqual([422, ["C3"]]);
+  expect([status, page.match(/C\d(?=.{0,200}[Gg]ia [Ll]ai.{0,200}phía trên ghi một tỉnh khác)/gu)]).toEqual([422, ["C3"]]);
+});
+
+it.each([
+  ["Tỉnh quản lý", "Huyện quản lý"],
+  ["TỈNH QUẢN LÝ", "XÃ QUẢN LÝ"],
+  ["Tỉnh công nhận", "Khác"],
+  // A commune may have a province's name.
+  ["Gia Lai", "Đắk Hà"],
+])("loads one province's units under the headings %s and %s", async (first, second) => {
+  await load(`STT;Tên HTX;Người đại diện\nI;${first};\n1;HTX Nam Yang;Y Lụa\nII;${second};\n2;HTX Sâm;A Blong`);
+  expect(await readNewUnits()).toMatchObject([{ province: "Kon Tum" }, { province: "Kon Tum" }]);
 });
 
 it("takes a kind from the group row, and a former province as a place within its own", async () => {

@@ -91,6 +91,42 @@ it.each(["II;Đắc Lắc;;;", "Đắc Lắc;;;;"])("refuses a reviewer under th
   expect(parse(page).querySelector("tbody")?.textContent).toMatch(/C4.*Đắc Lắc.*Không có Liên minh nào/u);
 });
 
+const councilHeadings = [
+  "Các ủy viên",
+  "II. CÁC UỶ VIÊN:",
+  "Phó Chủ tịch Hội đồng",
+  "Danh sách thành viên",
+  "Thư ký",
+  "Các đồng chí ủy viên (9 người)",
+  ";Các ủy viên",
+];
+
+it.each(councilHeadings)("reads a member under the heading %s as one of the council", async (heading) => {
+  await (await preview(header, `${heading};;`, "Đỗ Thị Hà;;Ủy viên;ha@vca.example")).save();
+  expect(await listProposed()).toEqual(["Đỗ Thị Hà: council-member"]);
+});
+
+it.each([...councilHeadings, "Đại diện các tỉnh", "Khối cơ quan", "Tỉnh Sông Bé", "Gia Lai"])(
+  "gives a council seat to the national alliance under the heading %s",
+  async (heading) => {
+    await (await preview(header, `${heading};;`, "Đỗ Thị Hà;;Ủy viên Hội đồng;ha@vca.example")).save();
+    expect(await listProposed()).toEqual(["Đỗ Thị Hà: council-member"]);
+  },
+);
+
+it.each(["Tỉnh Đắc Lắc", "Đại diện các tỉnh", "Các ủy viên Đắc Lắc"])(
+  "makes nobody under %s the national chairman, and names the heading's row",
+  async (heading) => {
+    const { page } = await upload(header, `${heading};;;`, "Lê Thị Mai;;Chủ tịch;mai@lm.example");
+    expect(parse(page).querySelector("tbody")?.textContent).toMatch(new RegExp(`B3.*${heading}.*đề mục ở hàng 2`, "u"));
+  },
+);
+
+it("asks whether a row with only a name is a person or a heading", async () => {
+  const { page } = await upload(header, "Khách mời;;;", "Đỗ Thị Hà;;Ủy viên Hội đồng;ha@vca.example");
+  expect(parse(page).querySelector("tbody")?.textContent).toMatch(/^A2Khách mờiHàng này chỉ có tên.*xóa hàng$/u);
+});
+
 it("keeps a name that only looks like a title", async () => {
   await (await preview(header, "Đồng Chí Thanh;Gia Lai;Người thẩm định;thanh@lm.example")).save();
   expect(await nameOf("thanh@lm.example")).toBe("Đồng Chí Thanh");
