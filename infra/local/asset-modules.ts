@@ -6,6 +6,9 @@ type AssetModule = { readonly path: string; readonly text: string };
 
 type Asset = { readonly key: string; readonly path: string; readonly bytes: Uint8Array };
 
+/** esbuild rewrites newer syntax for these. It adds no missing function, selector or unit. */
+const oldestBrowsers = ["chrome88", "safari14.1", "ios14.5", "firefox88"];
+
 const root = new URL("../../", import.meta.url);
 const fontFolder = "node_modules/@fontsource/be-vietnam-pro/files/be-vietnam-pro";
 const fonts = {
@@ -53,7 +56,7 @@ const createAsset = (name: string, extension: string, bytes: Uint8Array): Asset 
 
 const minifyFile = async (file: string, loader: "css" | "js", change = (text: string) => text) => {
   const source = change(await readFile(new URL(file, root), "utf8"));
-  const { code } = await transform(source, { loader, minify: true, legalComments: "none" });
+  const { code } = await transform(source, { loader, minify: true, legalComments: "none", target: oldestBrowsers });
   return Buffer.from(code);
 };
 

@@ -56,6 +56,18 @@ export async function findPageFaults(page: Page, checkedMarkup = new Set<string>
   return faults;
 }
 
+/** Returns only the faults of the layout, on a phone and in a wide window. */
+export async function findLayoutFaults(page: Page): Promise<readonly string[]> {
+  await page.evaluate(checksScript);
+  const faults: string[] = [];
+  for (const width of [1280, 360]) {
+    await page.setViewportSize({ width, height: 800 });
+    const found = Strings.parse(await page.evaluate("[...layoutFaults(), ...squeezedTextFaults()]"));
+    faults.push(...found.map((fault) => `${width} px: ${fault}`));
+  }
+  return faults;
+}
+
 /**
  * Runs axe on a page together with the documents in its frames, which the caller has waited for.
  * A screen reader presents them as one page, so their landmarks must differ too.

@@ -11,7 +11,7 @@ import { watchPage } from "./watch-page.ts";
 const offices: readonly (string | undefined)[] = [demoUsers.desk, "quantri@lmhtxvn.example"];
 
 /** The pages that a nomination passes on its way to a decision. `npm test` checks these. */
-const mainPages = new Set([
+export const mainPages = new Set([
   "sign-in",
   "home-officer",
   "home-desk",

@@ -6,6 +6,7 @@ import { readSampleDossier } from "#infra/scenarios/demo/sample-documents.ts";
 import { launchBrowser } from "./browser.ts";
 import { officerOf } from "./cooperatives.ts";
 import { findPageFaults } from "./find-page-faults.ts";
+import { imitateOldBrowser } from "./old-browser.ts";
 import { openBrowserPage } from "./open-browser-page.ts";
 import { watchPage } from "./watch-page.ts";
 
@@ -86,10 +87,11 @@ const uploadAndDownload = async (page: Page, slot: string, buffer: Buffer): Prom
   return (await page.request.get(`${href}?original`)).body();
 };
 
-it("shrinks a photo to 2,000 pixels, upright, and changes no PDF whatever its name", async () => {
+it.each(["new", "old"])("shrinks a photo to 2,000 pixels, upright, and changes no PDF (%s browser)", async (age) => {
   await using visit = await openBrowserPage(browser, stage.url, { as });
   const { page } = visit;
-  await startDraft(page, "Tổ chụp ảnh");
+  if (age === "old") await imitateOldBrowser(page);
+  await startDraft(page, `Tổ chụp ảnh ${age}`);
   const stored = await uploadAndDownload(page, "minutes", await takePhoto(page));
   const seen = await page.evaluate(`(async () => {
     const bytes = Uint8Array.from(atob("${stored.toString("base64")}"), (c) => c.charCodeAt(0));

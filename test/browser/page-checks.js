@@ -68,6 +68,20 @@ globalThis.layoutFaults = () => {
   return faults;
 };
 
+/** Reports text in a column so narrow that it has only a few letters on each line. */
+globalThis.squeezedTextFaults = () => {
+  const faults = [];
+  const texts = document.createTreeWalker(document.querySelector("main"), NodeFilter.SHOW_TEXT);
+  const range = document.createRange();
+  for (let text = texts.nextNode(); text; text = texts.nextNode()) {
+    if (!text.parentElement.checkVisibility() || text.parentElement.closest(".hidden, thead, svg")) continue;
+    range.selectNodeContents(text);
+    const [lines, content] = [range.getClientRects().length, text.data.trim()];
+    if (lines > 2 && content.length / lines < 3) faults.push(`“${content.slice(0, 40)}” takes ${lines} lines`);
+  }
+  return faults;
+};
+
 /** Names each kind of element by what the stylesheet can select it by, and by its ancestors. */
 globalThis.markupKinds = () => {
   const states = ["type", "role", "open", "hidden", "disabled", "aria-current", "aria-invalid"];

@@ -6,6 +6,7 @@ import { signedInBrowser } from "#infra/scenarios/demo/browser.ts";
 import { waitForEmailedLink } from "#infra/scenarios/demo/mailbox.ts";
 import { launchBrowser } from "./browser.ts";
 import { findPageFaults } from "./find-page-faults.ts";
+import { imitateOldBrowser } from "./old-browser.ts";
 import { openBrowserPage } from "./open-browser-page.ts";
 
 const { url } = inject("stage");
@@ -60,6 +61,8 @@ const waitUntilListed = (page: Page, name: string) => page.locator("main strong"
 it("registers two passkeys, then approves a seat change and signs in with one", async () => {
   await using visit = await openBrowserPage(browser, url, { as: member });
   const { page } = visit;
+  // The ceremony must not need what an iPhone of 2021 lacks.
+  await imitateOldBrowser(page);
   const devtools = await page.context().newCDPSession(page);
   await devtools.send("WebAuthn.enable");
   const removePhone = await attachAuthenticator(devtools, "internal");

@@ -1,7 +1,7 @@
 /*
  * Checks a file against an issued decision without uploading it: the browser computes its SHA-256
- * and loads the result page for that hash. Without this script, or outside a secure context, the
- * form uploads the file.
+ * and loads the result page for that hash. Without this script, outside a secure context or after
+ * a failure, the form uploads the file.
  */
 document.querySelectorAll("form[data-compare]").forEach((form) => {
   if (!globalThis.crypto?.subtle) return;
@@ -16,9 +16,10 @@ document.querySelectorAll("form[data-compare]").forEach((form) => {
       .map((byte) => byte.toString(16).padStart(2, "0"))
       .join("");
 
+  let hasFailed = false;
   form.addEventListener("submit", async (event) => {
     const file = input.files[0];
-    if (!file) return;
+    if (!file || hasFailed) return;
     event.preventDefault();
     button.disabled = true;
     statusLine.textContent = form.dataset.comparing;
@@ -30,6 +31,7 @@ document.querySelectorAll("form[data-compare]").forEach((form) => {
       if (size > 0 && file.size > size) query.set("start", await sha256Hex(bytes.slice(0, size)));
       location.assign(`${form.action}?${query}`);
     } catch {
+      hasFailed = true;
       statusLine.textContent = form.dataset.failed;
       button.disabled = false;
       input.focus();
@@ -41,6 +43,6 @@ document.querySelectorAll("form[data-compare]").forEach((form) => {
     event.preventDefault();
     if (event.dataTransfer.files.length === 0) return;
     input.files = event.dataTransfer.files;
-    form.requestSubmit();
+    button.click();
   });
 });

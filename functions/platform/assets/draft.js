@@ -84,8 +84,9 @@
       restored.push(group);
       group[0].closest("details")?.setAttribute("open", "");
       if (base === served || isChoice(group[0])) continue;
-      notes.push(element("p", "hint as-typed", `${messages.savedSince}\n${served}`));
-      group[0].after(notes.at(-1));
+      const note = element("p", "hint as-typed", `${messages.savedSince}\n${served}`);
+      notes.push(note);
+      group[0].after(note);
     }
     if (restored.length === 0) return;
     const notice = element("div", "notice info", "");
@@ -126,6 +127,8 @@
     if (url.origin !== location.origin || url.pathname.startsWith("/sign-in")) return false;
     const groups = controlsOf(form);
     for (const { name } of form.querySelectorAll("[type=hidden]")) url.searchParams.delete(name);
+    // The list that led here does not make it another form.
+    url.searchParams.delete("back");
     const hidden = [...form.querySelectorAll("[type=hidden]")]
       .filter(({ name }) => !volatileName.test(name))
       .map(({ name, value }) => name + value);
@@ -167,10 +170,10 @@
   addEventListener("paste", (event) => {
     const text = event.clipboardData.getData("text").trim();
     if (event.target.type !== "text" || !/\d\s*\n\s*\d/.test(text)) return;
-    event.preventDefault();
     const input = event.target;
     const cells = text.replaceAll(/\r?\n/g, "\t");
     input.setRangeText(cells, input.selectionStart, input.selectionEnd, "end");
+    event.preventDefault();
     input.dispatchEvent(new Event("input", { bubbles: true }));
   });
 

@@ -2,15 +2,15 @@
 
 /** The URL paths of the stylesheet, scripts, icon and fonts. */
 export const assetPaths = {
-  stylesheet: "/assets/stylesheet.f5c715565fa1.css",
-  upload: "/assets/upload.ca0b7bc6e949.js",
-  compare: "/assets/compare.ebff311a1b0d.js",
+  stylesheet: "/assets/stylesheet.bc4bcd15177f.css",
+  upload: "/assets/upload.ec25deab7611.js",
+  compare: "/assets/compare.87722795690f.js",
   back: "/assets/back.e9ad3fce9875.js",
-  draft: "/assets/draft.32d64843cc47.js",
-  passkey: "/assets/passkey.467c4a71da14.js",
+  draft: "/assets/draft.96fa46a7ef83.js",
+  passkey: "/assets/passkey.4afd56fb0160.js",
   pending: "/assets/pending.d00f34ccb9b7.js",
   points: "/assets/points.53998647550f.js",
-  viewer: "/assets/viewer.e683d71e02f2.js",
+  viewer: "/assets/viewer.cc26bf72b9ad.js",
   icon: "/assets/icon.dbb6f9855ca9.svg",
   regularVietnamese: "/assets/regular-vietnamese.dc085e2fba34.woff2",
   regularLatin: "/assets/regular-latin.03d1b589cff1.woff2",

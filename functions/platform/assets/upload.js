@@ -6,11 +6,30 @@ const jpegQuality = 0.8;
 
 const isJpeg = async (file) => new Uint8Array(await file.slice(0, 3).arrayBuffer()).join() === "255,216,255";
 
+/** Returns the photo upright, because its copy has no Exif data. */
+const decodePhoto = async (file) => {
+  try {
+    return await createImageBitmap(file, { imageOrientation: "from-image" });
+  } catch (error) {
+    if (error.name !== "TypeError" && error.name !== "ReferenceError") throw error;
+  }
+  // Before Chrome 112 and Safari 16 that option is unknown. An `img` is upright since 81 and 13.1.
+  const photo = new Image();
+  await new Promise((resolve, reject) => {
+    const reader = new FileReader();
+    photo.addEventListener("load", resolve);
+    for (const source of [photo, reader]) source.addEventListener("error", reject);
+    // The content security policy allows `data:` images, but not `blob:`.
+    reader.addEventListener("load", () => (photo.src = reader.result));
+    reader.readAsDataURL(file);
+  });
+  return photo;
+};
+
 /** Returns a smaller, upright copy of a large JPEG, and any other file as it is. Rejects if the browser cannot. */
 const shrinkPhoto = async (file) => {
   if (!(await isJpeg(file))) return file;
-  // The copy has no Exif data. A browser that would ignore the orientation rejects this option.
-  const photo = await createImageBitmap(file, { imageOrientation: "from-image" });
+  const photo = await decodePhoto(file);
   try {
     const { width, height } = photo;
     const scale = Math.max(photoPx.longSide / Math.max(width, height), photoPx.minShortSide / Math.min(width, height));
@@ -29,7 +48,7 @@ const shrinkPhoto = async (file) => {
     const copy = await new Promise((resolve) => canvas.toBlob(resolve, "image/jpeg", jpegQuality));
     return copy.size < file.size ? new File([copy], file.name, { type: copy.type }) : file;
   } finally {
-    photo.close();
+    photo.close?.();
   }
 };
 
@@ -43,12 +62,10 @@ document.querySelectorAll("form[data-upload]").forEach((form) => {
   bar.max = 100;
   bar.setAttribute("aria-label", uploading);
   status.setAttribute("role", "status");
-  input.multiple = maxFiles !== undefined;
-
+  const unsent = form.querySelector(".unsent");
   // The button returns only for a retry, so the label has to say what choosing a file does.
-  form.querySelector("label > .hidden").append(`. ${atOnce}`);
-  button.hidden = true;
-  form.querySelector(".unsent").remove();
+  const labelEnd = document.createTextNode(`. ${atOnce}`);
+  let isPlain = false;
 
   // After a lost connection, pressing the button again sends only the files that did not arrive.
   const sent = new Set();
@@ -65,7 +82,7 @@ document.querySelectorAll("form[data-upload]").forEach((form) => {
 
   // The page reloads after an upload, which would lose a file chosen in another form meanwhile.
   const setBusy = (isBusy) => {
-    for (const control of document.querySelectorAll("[data-upload] :is([type=file], button)"))
+    for (const control of document.querySelectorAll("[data-upload] [type=file], [data-upload] button"))
       control.disabled = isBusy;
   };
 
@@ -165,14 +182,40 @@ document.querySelectorAll("form[data-upload]").forEach((form) => {
     location.assign(next);
   };
 
-  input.addEventListener("change", sendChosen);
+  const restorePlainForm = () => {
+    isPlain = true;
+    for (const node of [bar, status, labelEnd]) node.remove();
+    button.hidden = false;
+    button.after(unsent);
+    input.multiple = false;
+    // S3 takes one file per request.
+    if (input.files.length > 1) refuse(failed);
+    setBusy(false);
+  };
+
+  const trySending = async () => {
+    try {
+      if (!isPlain) await sendChosen();
+    } catch (error) {
+      restorePlainForm();
+      throw error;
+    }
+  };
+
+  input.addEventListener("change", trySending);
   form.addEventListener("submit", (event) => {
+    if (isPlain) return;
     event.preventDefault();
-    void sendChosen();
+    void trySending();
   });
   addEventListener("beforeunload", (event) => {
-    if (input.files.length > 0) event.preventDefault();
+    if (!isPlain && input.files.length > 0) event.preventDefault();
   });
+  // The form changes last, so that a failure above leaves it as it was.
+  form.querySelector("label > .hidden").append(labelEnd);
+  input.multiple = maxFiles !== undefined;
+  button.hidden = true;
+  unsent.remove();
   // On a slow connection a file can be chosen before this script has loaded.
-  void sendChosen();
+  void trySending();
 });

@@ -14,6 +14,10 @@ export type PasskeyRequest = { readonly challenge: string; readonly allow: reado
 export const passkeyFormAttributes = (language: Language, on = "") => ({
   "data-passkey": on,
   "data-failed": passkeyMessages[language].failed,
+  "data-other-browser": passkeyMessages[language].otherBrowser,
+  "data-link-label": passkeyMessages[language].linkLabel,
+  "data-copy": passkeyMessages[language].copy,
+  "data-copied": passkeyMessages[language].copied,
 });
 
 type Props = { readonly proof: PasskeyRequest };
