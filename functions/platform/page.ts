@@ -1,5 +1,6 @@
 import type { PersonRole } from "#schemas/registry/registry.ts";
 import { confirmDraftSent, withoutDraftId } from "./forms/draft.ts";
+import { trackOwnAct } from "./http/after-act.ts";
 import { buildPageContext } from "./http/build-page-context.ts";
 import { httpHandler, type HttpHandler } from "./http/http-handler.ts";
 import { type RouteParams, withRouteParams } from "./http/route-params.ts";
@@ -10,6 +11,7 @@ import { parseRequest, parseUpload } from "./middleware/parse-request.ts";
 import { requestOf, type RouteEvent, type RouteMiddleware } from "./middleware/route-event.ts";
 import { loadSession, requireSignIn, sessionCookieOf } from "./middleware/session.ts";
 import type { Audience } from "./pure/audiences.ts";
+import { keepListFilter } from "./pure/list-filter.ts";
 import type { PageContext, Viewer } from "./pure/page-context.ts";
 import type { Reply } from "./reply.ts";
 import type { ParsedRequest } from "./request.ts";
@@ -71,8 +73,19 @@ export const page = <Name extends string>(spec: PageSpec<Name>): HttpHandler =>
     name: spec.name,
     middlewares: middlewaresFor(spec),
     remembersWrites: spec.for !== "everyone",
-    run: async (event) => confirmDraftSent(requestOf(event).form, await runPage(spec, event)),
+    run: async (event) => {
+      const request = requestOf(event);
+      const reply = confirmDraftSent(request.form, await runPage(spec, event));
+      const isSignedInRoute = spec.for !== "everyone" && spec.for !== "link";
+      return isSignedInRoute ? trackOwnAct(event, keepFilterOnRedirect(request, reply)) : reply;
+    },
   });
+
+function keepFilterOnRedirect(request: Pick<ParsedRequest, "method" | "path">, reply: Reply): Reply {
+  const location = reply.headers?.["location"];
+  if (request.method !== "POST" || location === undefined) return reply;
+  return { ...reply, headers: { ...reply.headers, location: keepListFilter(location, request) } };
+}
 
 const middlewaresFor = <Name extends string>(spec: PageSpec<Name>): RouteMiddleware[] => {
   if (spec.for === "everyone") return [parseRequest({ files: spec.files }), rejectCrossSitePost(), loadSession()];

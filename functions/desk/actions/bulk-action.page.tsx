@@ -7,6 +7,7 @@ import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { FormFields } from "#functions/platform/forms/form.page.tsx";
 import type { StateOf } from "#functions/platform/forms/form.rules.ts";
+import { keepListFilter } from "#functions/platform/pure/list-filter.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
@@ -32,7 +33,8 @@ type Props = {
 
 /** Renders the bulk action page: the selected nominations by holder, and the choice of action. */
 export const BulkActionPage = (props: Props) => {
-  const { language } = usePageContext();
+  const pageContext = usePageContext();
+  const { language } = pageContext;
   const { chosen, formInput, form, isActMissing = false } = props;
   const messages = bulkActionMessages[language];
   const errors = isActMissing ? [{ field: "act", message: messages.errors.act }] : form.errors;
@@ -52,7 +54,7 @@ export const BulkActionPage = (props: Props) => {
           },
         ];
   });
-  const back = { href: routes.desk(), label: messages.back };
+  const back = { href: keepListFilter(routes.desk(), pageContext), label: messages.back };
   return (
     <Layout title={messages.title(chosen.length)} width="board">
       <ErrorSummary errors={errors} />

@@ -6,6 +6,7 @@ import { inject } from "#functions/platform/inject.ts";
 import { page, type AuthorisedRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { IllegalMove, NotFound } from "#functions/platform/pure/errors.ts";
+import { keepListFilter } from "#functions/platform/pure/list-filter.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { seatKey } from "#schemas/work/obligation.ts";
@@ -35,7 +36,7 @@ export async function reassignStage(
     if (isRepeated || !form.get("reason")) return seeOther(href);
     const unsaved = reassignForm(language, []).parse(form);
     const { back: label, changed: lead } = reassignMessages[language];
-    const back = { href: routes.desk(), label };
+    const back = { href: keepListFilter(routes.desk(), pageContext), label };
     return htmlReply(pageContext, UnsavedInputPage, { form: unsaved, lead, back }, 409);
   }
   if (!stage || stage.answer || !canReassignStage(nomination))

@@ -7,6 +7,7 @@ import { Notice } from "#functions/platform/components/notice.tsx";
 import { PageLinks } from "#functions/platform/components/page-links.tsx";
 import { StateTag } from "#functions/platform/components/state-tag.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import { keepListFilter } from "#functions/platform/pure/list-filter.ts";
 import { findMarkUnit } from "#functions/platform/pure/marks.ts";
 import type { HeldCount } from "#functions/work/stalls/held-counts.rules.ts";
 import { AlreadyRemindedNotice } from "#functions/work/stalls/reminded.page.tsx";
@@ -60,7 +61,8 @@ type Props = HolderListProps & {
 
 /** Renders the desk's board: the piles and one row per holder, or else one holder's nominations. */
 export const DeskPage = (props: Props) => {
-  const { language } = usePageContext();
+  const pageContext = usePageContext();
+  const { language } = pageContext;
   const { notice, queue } = props;
   const messages = deskMessages[language];
   const worst = queue ? undefined : props.rows[0];
@@ -72,7 +74,7 @@ export const DeskPage = (props: Props) => {
       <div class="lead-head">
         <PageHead title={messages.title} />
         {toRemind > 1 && (
-          <ButtonLink href={routes.deskRemind()} kind="secondary">
+          <ButtonLink href={keepListFilter(routes.deskRemind(), pageContext)} kind="secondary">
             {remindLateMessages[language].button(toRemind)}
           </ButtonLink>
         )}
@@ -99,7 +101,7 @@ const AllHolders = (props: Props) => {
       {counts.length > 0 && (
         <div class="card overview compact">
           <Pipeline
-            piles={buildPipeline(counts, language, (stage) => `${routes.desk()}?stage=${stage}`)}
+            piles={buildPipeline(counts, language, (stage) => deskUrl(filter, { stage }))}
             unit={findMarkUnit(sumCounts(counts))}
           />
         </div>

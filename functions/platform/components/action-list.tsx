@@ -1,5 +1,7 @@
+import { keepListFilter } from "../pure/list-filter.ts";
 import { Button, ButtonLink } from "./forms/button.tsx";
 import { CsrfField } from "./forms/field.tsx";
+import { usePageContext } from "./use-page-context.ts";
 
 /** A link, a form that posts `fields` to `href`, or without `href` a note on who can act. */
 export type Action = {
@@ -17,10 +19,12 @@ type Props = {
 
 /** Renders actions in order of usefulness. The first is a button; later links stay plain. */
 export const ActionList = ({ actions, about, isPrimary }: Props) => {
+  const pageContext = usePageContext();
   const first = actions.find(({ href }) => href !== undefined);
   const renderAction = (action: Action) => {
-    const { text, href, fields } = action;
-    if (href === undefined) return <span class="facts">{text}</span>;
+    const { text, fields } = action;
+    if (action.href === undefined) return <span class="facts">{text}</span>;
+    const href = keepListFilter(action.href, pageContext);
     const kind = isPrimary && action === first ? "primary" : "secondary";
     const label = (
       <>

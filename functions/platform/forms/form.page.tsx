@@ -14,6 +14,7 @@ import {
 import { Notice } from "../components/notice.tsx";
 import { SummaryList } from "../components/summary-list.tsx";
 import { usePageContext } from "../components/use-page-context.ts";
+import { keepListFilter } from "../pure/list-filter.ts";
 import { pagePathname } from "../pure/page-context.ts";
 import { type FieldChange, versionFieldName } from "./concurrent-edit.rules.ts";
 import { formMessages } from "./form.messages.ts";
@@ -43,7 +44,7 @@ export const Form = ({
   children,
 }: FormProps) => {
   const pageContext = usePageContext();
-  const action = givenAction ?? pagePathname(pageContext);
+  const action = keepListFilter(givenAction ?? pagePathname(pageContext), pageContext);
   return (
     <form
       method="post"

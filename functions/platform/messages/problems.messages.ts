@@ -5,6 +5,10 @@ export const problemMessages = defineMessages({
   vi: {
     contact: "Cần giúp đỡ, hãy hỏi Ban Tổ chức cán bộ, Liên minh Hợp tác xã Việt Nam.",
     home: "Về trang đầu",
+    done: {
+      title: "Việc ông/bà vừa làm đã được ghi",
+      lead: "Sau việc này, trang vừa rồi không còn thuộc phần việc của ông/bà. Không phải gửi lại.",
+    },
     problems: {
       "invalid-input": {
         title: "Hệ thống không đọc được nội dung vừa gửi",
@@ -56,6 +60,10 @@ export const problemMessages = defineMessages({
   en: {
     contact: "For help, ask the Organisation and Personnel Board of the Vietnam Cooperative Alliance.",
     home: "Go to the home page",
+    done: {
+      title: "Your action has been recorded",
+      lead: "After it, that page is no longer part of your work. There is no need to send it again.",
+    },
     problems: {
       "invalid-input": {
         title: "We could not read your request",

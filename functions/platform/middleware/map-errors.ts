@@ -2,8 +2,10 @@ import type middy from "@middy/core";
 import type { APIGatewayProxyEventV2 } from "aws-lambda";
 import { prefersJson } from "#schemas/runtime/prefers-json.ts";
 import { retryAfterSeconds } from "#schemas/runtime/retry-after.ts";
+import { ActDonePage } from "../act-done.page.tsx";
 import type { KeptInput } from "../forms/kept-input.rules.ts";
 import { keepInput } from "../forms/kept-input.ts";
+import { followsOwnAct } from "../http/after-act.ts";
 import { toHttpResponse, type HttpResponse } from "../http/http-response.ts";
 import { problemDetails } from "../http/problem-details.ts";
 import { siteContactOf } from "../http/site-contact.ts";
@@ -54,6 +56,7 @@ const errorPage = async (event: APIGatewayProxyEventV2, { status, problem }: Map
   const language = cookies.some((cookie) => cookie.endsWith("language=en")) ? "en" : "vi";
   const input = await readSubmission(event);
   const pageContext = minimalPageContext(language, siteContactOf(event));
+  if ((status === 403 || status === 404) && followsOwnAct(event)) return htmlReply(pageContext, ActDonePage, {});
   return htmlReply(pageContext, ProblemPage, { problem, input }, status);
 };
 

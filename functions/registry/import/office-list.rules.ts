@@ -60,7 +60,8 @@ function findProvinceGroups(rows: readonly SheetRow[], provinces: readonly strin
     !/cũ\)?:?$/iu.test(text);
   const hasRank = ({ text }: Group): boolean => /^(?:tinh |thanh pho |t\.?p)/u.test(normaliseForSearch(text));
   const byDepth: Set<Group>[] = [];
-  for (const { groups } of rows) for (const [depth, group] of groups.entries()) (byDepth[depth] ??= new Set()).add(group);
+  for (const { groups } of rows)
+    for (const [depth, group] of groups.entries()) (byDepth[depth] ??= new Set()).add(group);
   return new Set(
     byDepth.flatMap((siblings) => {
       const named = [...siblings].filter(namesProvince);

@@ -10,6 +10,7 @@ import { ErrorSummary, CsrfField, SelectField } from "#functions/platform/compon
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { spreadsheetMessages } from "#functions/platform/messages/spreadsheet.messages.ts";
+import { keepListFilter } from "#functions/platform/pure/list-filter.ts";
 import type { TableRefusal } from "#functions/platform/pure/tables/rows-by-header.ts";
 import type { CellError, TableNote } from "#schemas/documents/table.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -43,7 +44,8 @@ type Props = UploadProblems & {
  * cells.
  */
 export const UploadSheetPage = (props: Props) => {
-  const { language } = usePageContext();
+  const pageContext = usePageContext();
+  const { language } = pageContext;
   const { provinces, isAdministrator, isStaff = false, questions = [] } = props;
   const messages = sheetMessages[language];
   const sharedMessages = spreadsheetMessages[language];
@@ -97,7 +99,7 @@ export const UploadSheetPage = (props: Props) => {
       <section aria-labelledby="upload">
         <h2 id="upload">{messages.upload}</h2>
         <p>{messages.uploadLead}</p>
-        <form method="post" enctype="multipart/form-data" action={routes.registryUpload()}>
+        <form method="post" enctype="multipart/form-data" action={keepListFilter(routes.registryUpload(), pageContext)}>
           <CsrfField />
           {[...asked, ...questions.filter(({ answer }) => answer !== undefined)].map((question) => (
             <RadioGroup
@@ -134,7 +136,7 @@ export const UploadSheetPage = (props: Props) => {
           <SpreadsheetField errors={errors} required={questions.length > 0} />
           <div class="acts">
             <Button>{sharedMessages.send}</Button>
-            <a href={routes.registryOrganisations()}>{messages.back}</a>
+            <a href={keepListFilter(routes.registryOrganisations(), pageContext)}>{messages.back}</a>
           </div>
         </form>
       </section>

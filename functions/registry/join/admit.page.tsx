@@ -6,6 +6,7 @@ import { usePageContext } from "#functions/platform/components/use-page-context.
 import { Form, FormField, FormFields, FormProblems } from "#functions/platform/forms/form.page.tsx";
 import type { FormState, StateOf } from "#functions/platform/forms/form.rules.ts";
 import { formatDeadline } from "#functions/platform/messages/deadline.messages.ts";
+import { keepListFilter } from "#functions/platform/pure/list-filter.ts";
 import type { JoinRecord } from "#schemas/registry/joining.ts";
 import type { Organisation, Person } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -150,10 +151,11 @@ export const JoinRequestOutcomePage = (view: JoinRequestView) => {
  * Link back to the list, for signed-in viewers only and not for those who followed an emailed link.
  */
 const BackLink = () => {
-  const { viewer, language } = usePageContext();
+  const pageContext = usePageContext();
+  const { viewer, language } = pageContext;
   return viewer ? (
     <p>
-      <a href={routes.registryOrganisations()}>{admitMessages[language].back}</a>
+      <a href={keepListFilter(routes.registryOrganisations(), pageContext)}>{admitMessages[language].back}</a>
     </p>
   ) : null;
 };

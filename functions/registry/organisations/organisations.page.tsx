@@ -6,6 +6,7 @@ import { FilterRow } from "#functions/platform/components/forms/filter-row.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { formatDeadline } from "#functions/platform/messages/deadline.messages.ts";
+import { keepListFilter } from "#functions/platform/pure/list-filter.ts";
 import type { JoinRecord } from "#schemas/registry/joining.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -41,7 +42,8 @@ export const maxUnitsShown = 100;
 
 /** Renders the searchable list of a province's cooperatives. */
 export const OrganisationsPage = (props: Props) => {
-  const { language } = usePageContext();
+  const pageContext = usePageContext();
+  const { language } = pageContext;
   const { provinces, province, search, found, next, isLaterPage = false, total = found.length } = props;
   const listUrl = `${routes.registryOrganisations()}?${new URLSearchParams({ province }).toString()}`;
   const messages = organisationMessages[language];
@@ -51,8 +53,8 @@ export const OrganisationsPage = (props: Props) => {
       <PageHead title={messages.title} lead={messages.lead} />
       {(props.asking.units.length > 0 || props.asking.next !== undefined) && <JoinRequestsSection {...props} />}
       <div class="acts">
-        <ButtonLink href={routes.registryOrganisation("new")}>{messages.add}</ButtonLink>
-        <ButtonLink href={routes.registryUpload()} kind="secondary">
+        <ButtonLink href={keepListFilter(routes.registryOrganisation("new"), pageContext)}>{messages.add}</ButtonLink>
+        <ButtonLink href={keepListFilter(routes.registryUpload(), pageContext)} kind="secondary">
           {messages.sheet}
         </ButtonLink>
       </div>
@@ -90,7 +92,7 @@ export const OrganisationsPage = (props: Props) => {
           { key: "place", title: messages.place },
         ]}
         rows={visibleUnits.map(({ id, name, kind, place }) => ({
-          name: <a href={routes.registryOrganisation(id)}>{name}</a>,
+          name: <a href={keepListFilter(routes.registryOrganisation(id), pageContext)}>{name}</a>,
           kind: registryMessages[language].kinds[kind],
           place: place ?? "",
         }))}
@@ -128,7 +130,7 @@ const JoinRequestsSection = ({ province, asking: { units, next, isLaterPage } }:
           { key: "since", title: messages.requestedSince },
         ]}
         rows={units.map(({ unit: { id, name, province }, asker, at, due }) => ({
-          name: <a href={routes.registryRequest(id)}>{name}</a>,
+          name: <a href={keepListFilter(routes.registryRequest(id), pageContext)}>{name}</a>,
           province,
           asker,
           since: (

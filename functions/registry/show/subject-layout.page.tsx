@@ -3,6 +3,7 @@ import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { registryMessages } from "../registry.messages.ts";
+import { readYear } from "./registry-view.rules.ts";
 
 type Props = {
   readonly title: string;
@@ -11,13 +12,16 @@ type Props = {
 
 /** Renders a page below the registry's start page, with the link back to it. */
 export const SubjectLayout = ({ title, children }: Props) => {
-  const { language } = usePageContext();
+  const { language, path } = usePageContext();
+  const year = readYear(new URLSearchParams(path.split("?")[1]));
   return (
     <Layout title={title} width="board">
       <PageHead title={title} />
       {children}
       <div class="acts">
-        <a href={routes.registry()}>{registryMessages[language].handOver.back}</a>
+        <a href={routes.registry() + (year === undefined ? "" : `?year=${year}`)}>
+          {registryMessages[language].handOver.back}
+        </a>
       </div>
     </Layout>
   );

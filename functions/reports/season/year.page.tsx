@@ -9,6 +9,7 @@ import { PageLinks } from "#functions/platform/components/page-links.tsx";
 import { StateTag } from "#functions/platform/components/state-tag.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { uiMessages } from "#functions/platform/messages/ui.messages.ts";
+import { keepListFilter } from "#functions/platform/pure/list-filter.ts";
 import { findMarkUnit } from "#functions/platform/pure/marks.ts";
 import { findDeskSeat } from "#functions/platform/pure/permissions.ts";
 import { registryMessages } from "#functions/registry/registry.messages.ts";
@@ -39,7 +40,8 @@ type Props = {
 };
 
 export const YearPage = (props: Props) => {
-  const { language, viewer } = usePageContext();
+  const pageContext = usePageContext();
+  const { language, viewer } = pageContext;
   const { today, year, seasonCount, picture, preparation } = props;
   const { total } = picture;
   const messages = seasonMessages[language];
@@ -60,7 +62,10 @@ export const YearPage = (props: Props) => {
           lead={seasonCount === 0 ? messages.none : isCut ? messages.cut : headline}
         />
         {findDeskSeat(viewer) && (
-          <ButtonLink href={routes.newSeason()} kind={seasonCount === 0 ? "primary" : "secondary"}>
+          <ButtonLink
+            href={keepListFilter(routes.newSeason(), pageContext)}
+            kind={seasonCount === 0 ? "primary" : "secondary"}
+          >
             {subjectMessages[language].links.newSeason}
           </ButtonLink>
         )}

@@ -3,6 +3,7 @@ import { ConfirmStep } from "#functions/platform/components/forms/confirm-step.t
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import { keepListFilter } from "#functions/platform/pure/list-filter.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { sumCounts } from "#schemas/rules/open-counts.rules.ts";
 import { deskMessages } from "../../board/desk.messages.ts";
@@ -15,7 +16,8 @@ type Props = { readonly holders: readonly LateHolder[]; readonly isDone: boolean
 const joinNames = (holders: readonly LateHolder[]): string => holders.map(({ name }) => name).join(", ");
 
 export const RemindLatePage = ({ holders, isDone }: Props) => {
-  const { language } = usePageContext();
+  const pageContext = usePageContext();
+  const { language } = pageContext;
   const messages = remindLateMessages[language];
   const { due = [], reached = [] } = Object.groupBy(holders, ({ state }) => state);
   return (
@@ -50,7 +52,7 @@ export const RemindLatePage = ({ holders, isDone }: Props) => {
         }))}
       />
       <div class="acts">
-        <a href={routes.desk()}>{deskMessages[language].holders.back}</a>
+        <a href={keepListFilter(routes.desk(), pageContext)}>{deskMessages[language].holders.back}</a>
       </div>
     </Layout>
   );

@@ -1,6 +1,8 @@
 import type { Child } from "hono/jsx";
 import { VersionField } from "../../forms/form.page.tsx";
 import type { FormState } from "../../forms/form.rules.ts";
+import { keepListFilter } from "../../pure/list-filter.ts";
+import { usePageContext } from "../use-page-context.ts";
 import { Button, type ButtonKind, SubmitScope } from "./button.tsx";
 import { CsrfField } from "./field.tsx";
 
@@ -29,33 +31,37 @@ type Props = {
 export const ConfirmStep = ({
   form,
   draftChoices = false,
-  action,
+  action: givenAction,
   submitLabel,
   kind = "primary",
   preview,
   values = {},
   back,
   children,
-}: Props) => (
-  <form class="confirm" method="post" action={action} data-draft-choices={draftChoices ? "" : undefined}>
-    <CsrfField />
-    {form && <VersionField form={form} />}
-    {Object.entries(values).flatMap(([name, value]) =>
-      [value].flat().map((item) => <input type="hidden" name={name} value={item} />),
-    )}
-    {children}
-    <div class="acts">
-      <SubmitScope action={action}>
-        <Button kind={kind} {...(preview && { name: "step", value: preview.step })}>
-          {submitLabel}
-        </Button>
-        {preview && (
-          <Button kind="secondary" name="step" value="edit">
-            {preview.edit}
+}: Props) => {
+  const pageContext = usePageContext();
+  const action = keepListFilter(givenAction, pageContext);
+  return (
+    <form class="confirm" method="post" action={action} data-draft-choices={draftChoices ? "" : undefined}>
+      <CsrfField />
+      {form && <VersionField form={form} />}
+      {Object.entries(values).flatMap(([name, value]) =>
+        [value].flat().map((item) => <input type="hidden" name={name} value={item} />),
+      )}
+      {children}
+      <div class="acts">
+        <SubmitScope action={action}>
+          <Button kind={kind} {...(preview && { name: "step", value: preview.step })}>
+            {submitLabel}
           </Button>
-        )}
-      </SubmitScope>
-      {back !== undefined && <a href={back.href}>{back.label}</a>}
-    </div>
-  </form>
-);
+          {preview && (
+            <Button kind="secondary" name="step" value="edit">
+              {preview.edit}
+            </Button>
+          )}
+        </SubmitScope>
+        {back !== undefined && <a href={keepListFilter(back.href, pageContext)}>{back.label}</a>}
+      </div>
+    </form>
+  );
+};

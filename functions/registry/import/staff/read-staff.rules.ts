@@ -8,7 +8,12 @@ import { type Language, Line } from "#schemas/primitives.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import type { StaffHolder, StaffList } from "#schemas/registry/staff-list.ts";
 import { listFormerNames } from "#schemas/rules/registry/replaced-facts.rules.ts";
-import { normalisePersonForSearch, normaliseProvince, normaliseUnitName, toSearchWords } from "#schemas/values/normalise-text.ts";
+import {
+  normalisePersonForSearch,
+  normaliseProvince,
+  normaliseUnitName,
+  toSearchWords,
+} from "#schemas/values/normalise-text.ts";
 import { readPersonName } from "#schemas/values/person-name.ts";
 import { appointForm, assignableRoles } from "../../seats/appoint/appoint.rules.ts";
 import { dropNone, numberResidue } from "../read-sheet.rules.ts";

@@ -23,14 +23,14 @@ type Props = {
   readonly isDatesOnly: boolean;
 };
 
-export const EditSeasonPage = ({ season: { allianceId, name }, form, removal, warning, isDatesOnly }: Props) => {
+export const EditSeasonPage = ({ season: { allianceId, name, year }, form, removal, warning, isDatesOnly }: Props) => {
   const pageContext = usePageContext();
   const { edit, remove, ...messages } = seasonMessages[pageContext.language];
   const action = pagePathname(pageContext);
   const isRemoving = removal.errors.length > 0;
   const back =
     allianceId === undefined || isDatesOnly
-      ? { href: routes.deskSeason(), label: messages.back }
+      ? { href: `${routes.deskSeason()}?year=${year}`, label: messages.back }
       : { href: provinceSeasonsPath(allianceId), label: provinceSeasonMessages[pageContext.language].back };
   return (
     <Layout title={edit.title}>

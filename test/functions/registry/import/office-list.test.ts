@@ -65,7 +65,10 @@ it.each([
   ["the row above", "STT;Tên HTX;Tỉnh\n1;HTX Sâm;Gia Lai\n2;HTX Nam Yang;"],
 ])("refuses a unit that %s puts in another province than the form", async (_name, text) => {
   const { status, page } = await lists.upload("lan", Buffer.from(text));
-  expect([status, page.match(/C\d(?=.{0,200}[Gg]ia [Ll]ai.{0,200}phía trên ghi một tỉnh khác)/gu)]).toEqual([422, ["C3"]]);
+  expect([status, page.match(/C\d(?=.{0,200}[Gg]ia [Ll]ai.{0,200}phía trên ghi một tỉnh khác)/gu)]).toEqual([
+    422,
+    ["C3"],
+  ]);
 });
 
 it.each([
