@@ -1,7 +1,7 @@
 import { SFNClient } from "@aws-sdk/client-sfn";
 import type { Access, AccessKeys } from "#infra/local/access.ts";
 import type { InvokeTask } from "#infra/local/emulators/states/invoke.ts";
-import { startStates } from "#infra/local/emulators/states/start-states.ts";
+import { startStates, type UnknownCallers } from "#infra/local/emulators/states/start-states.ts";
 import type { VirtualClock } from "#infra/local/host/clock.ts";
 import { frozenClock } from "./frozen-clock.ts";
 
@@ -9,13 +9,14 @@ type Options = {
   readonly file?: string;
   readonly clock?: VirtualClock;
   readonly access?: Access;
+  readonly unknownCallers?: UnknownCallers;
   readonly invoke?: InvokeTask;
 };
 
 /** Starts the Step Functions emulator on a free port, with a factory of SDK clients for it. */
 export const startEmbeddedStates = async (options: Options = {}) => {
   const { file = ":memory:", clock = frozenClock(), access, invoke = () => Promise.resolve({ payload: {} }) } = options;
-  const states = await startStates({ file, clock, access, invoke });
+  const states = await startStates({ ...options, file, clock, access, invoke });
   const clients: SFNClient[] = [];
 
   const clientOf = (credentials: AccessKeys = { accessKeyId: "any", secretAccessKey: "any" }) => {

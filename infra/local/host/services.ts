@@ -39,6 +39,8 @@ type ServiceOptions = {
   readonly signingKey?: KeyObject | undefined;
   /** A server must survive a power cut. A trial saves the time of syncing its workflows. */
   readonly isServer?: boolean;
+  /** Its people are invented, so anyone may read its executions. */
+  readonly isDemo?: boolean;
   /** Replaces the SES emulator and its mailbox. */
   readonly startMailRelay?: ((port: number) => Promise<Emulator>) | undefined;
   readonly callTask: InvokeTask;
@@ -131,6 +133,7 @@ export const startServices = async (options: ServiceOptions): Promise<Services> 
     startStates({
       file: join(serviceFolder, "states.sqlite"),
       syncsCommits: options.isServer === true,
+      unknownCallers: options.isServer ? "refused" : options.isDemo ? "read-executions" : "own-machines",
       ...(options.onExecutionFailed && { onFailed: options.onExecutionFailed }),
       clock,
       access,

@@ -1,14 +1,19 @@
 import {
   CreateStateMachineCommand,
   DescribeExecutionCommand,
+  GetExecutionHistoryCommand,
+  ListExecutionsCommand,
   SendTaskHeartbeatCommand,
   SendTaskSuccessCommand,
   StartExecutionCommand,
   StopExecutionCommand,
+  UpdateStateMachineCommand,
 } from "@aws-sdk/client-sfn";
 import { expect, it, onTestFinished } from "vitest";
 import type { FunctionSpec, Grants } from "#functions/manifest.ts";
 import { createAccess, operator } from "#infra/local/access.ts";
+import type { UnknownCallers } from "#infra/local/emulators/states/start-states.ts";
+import { machineArn, machineName } from "#infra/local/host/local-config.ts";
 import { startEmbeddedStates } from "#test/support/embedded-states.ts";
 import { finalState } from "./cases/case.ts";
 
@@ -27,8 +32,8 @@ const functions = {
 const access = createAccess("secret", functions);
 const base = "arn:aws:states:ap-southeast-1:000000000000";
 
-const open = async () => {
-  const states = await startEmbeddedStates({ access });
+const open = async (unknownCallers: UnknownCallers = "own-machines") => {
+  const states = await startEmbeddedStates({ access, unknownCallers });
   onTestFinished(states.close);
   const all = states.clientOf(access.credentialsFor(operator));
   const definition = JSON.stringify({
@@ -36,7 +41,7 @@ const open = async () => {
     StartAt: "A",
     States: { A: finalState(1) },
   });
-  for (const name of ["nomination", "session"]) {
+  for (const name of ["nomination", "session"].map(machineName)) {
     await all.send(new CreateStateMachineCommand({ name, definition, roleArn: "role" }));
   }
   return states;
@@ -45,8 +50,8 @@ const open = async () => {
 type Client = ReturnType<Awaited<ReturnType<typeof open>>["clientOf"]>;
 const taskToken = "unknown";
 const start = (machine: string) => (sfn: Client) =>
-  sfn.send(new StartExecutionCommand({ stateMachineArn: `${base}:stateMachine:${machine}` }));
-const executionArn = `${base}:execution:nomination:none`;
+  sfn.send(new StartExecutionCommand({ stateMachineArn: machineArn(machine) }));
+const executionArn = `${base}:execution:${machineName("nomination")}:none`;
 const actions = {
   "start nomination": start("nomination"),
   "start session": start("session"),
@@ -75,6 +80,39 @@ it.each([
   }
 
   expect(permitted).toEqual(allowed);
+});
+
+it.each([
+  ["refused", []],
+  ["own-machines", ["answer", "beat", "create its own"]],
+  ["read-executions", ["answer", "beat", "describe", "list", "history", "create its own"]],
+] as const)("with the rule %s, an unknown caller may only %j", async (rule, allowed) => {
+  const states = await open(rule);
+  const sfn = states.clientOf({ accessKeyId: "any", secretAccessKey: "any" });
+  const stateMachineArn = machineArn("nomination");
+  const tried = {
+    ...actions,
+    list: () => sfn.send(new ListExecutionsCommand({ stateMachineArn })),
+    history: () => sfn.send(new GetExecutionHistoryCommand({ executionArn })),
+    update: () => sfn.send(new UpdateStateMachineCommand({ stateMachineArn, roleArn: "other" })),
+    "create its own": () => sfn.send(new CreateStateMachineCommand({ name: "own", definition: "{}", roleArn: "role" })),
+  };
+
+  const permitted: string[] = [];
+  for (const [action, act] of Object.entries(tried))
+    if ((await act(sfn).then(() => "", nameOf)) !== "AccessDeniedException") permitted.push(action);
+
+  expect(permitted).toEqual(allowed);
+});
+
+it("judges an unknown caller by the execution that it names, even beside a machine of its own", async () => {
+  const states = await open();
+  const response = await fetch(states.url, {
+    method: "POST",
+    headers: { "x-amz-target": "AWSStepFunctions.StopExecution", authorization: "AWS4-HMAC-SHA256 Credential=any/" },
+    body: JSON.stringify({ executionArn, stateMachineArn: `${base}:stateMachine:own` }),
+  });
+  expect(await response.json()).toMatchObject({ __type: "AccessDeniedException" });
 });
 
 it("denies an unknown access key and an unsigned request", async () => {
@@ -111,5 +149,5 @@ it("lets an unknown caller run its own state machines but not touch the product'
     status: "SUCCEEDED",
   });
 
-  await expect(create("nomination")).rejects.toMatchObject({ name: "AccessDeniedException" });
+  await expect(create(machineName("nomination"))).rejects.toMatchObject({ name: "AccessDeniedException" });
 });

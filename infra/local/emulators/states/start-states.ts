@@ -5,12 +5,19 @@ import type { Grants } from "#functions/manifest.ts";
 import { stateMachines } from "#workflows/definitions.ts";
 import type { Access } from "../../access.ts";
 import type { VirtualClock } from "../../host/clock.ts";
+import { machineName } from "../../host/local-config.ts";
 import { type Emulator, startLoopbackServer } from "../emulator.ts";
 import { ApiError } from "./api/operation.ts";
 import { openStatesService, type StatesService } from "./api/states-service.ts";
 import type { Execution } from "./execution.ts";
 import type { InvokeTask } from "./invoke.ts";
 import { fromJson } from "./language/payload.ts";
+
+/**
+ * What a request with an unknown access key may do: nothing, use state machines of its own, or also
+ * read the product's executions.
+ */
+export type UnknownCallers = "refused" | "own-machines" | "read-executions";
 
 type Options = {
   /** The SQLite file that stores machines, executions and histories. */
@@ -19,26 +26,34 @@ type Options = {
   readonly clock: VirtualClock;
   /** The callers' credentials and grants. If omitted, every request is allowed. */
   readonly access?: Access | undefined;
+  readonly unknownCallers?: UnknownCallers;
   readonly invoke: InvokeTask;
   readonly onFailed?: (execution: Execution) => void;
   readonly port?: number;
 };
 
 /** The running Step Functions emulator. */
-export type StatesEmulator = Emulator & Pick<StatesService, "executions" | "settled">;
+export type StatesEmulator = Emulator & Pick<StatesService, "call" | "executions" | "settled">;
 
 /** Starts the Step Functions emulator and resumes the executions stored in its file. */
-export const startStates = async ({ port = 0, access, ...serviceOptions }: Options): Promise<StatesEmulator> => {
+export const startStates = async ({
+  port = 0,
+  access,
+  unknownCallers = "own-machines",
+  ...serviceOptions
+}: Options): Promise<StatesEmulator> => {
   // Bind the port first: opening the file locks it and immediately resumes its executions.
   const opened = Promise.withResolvers<StatesService>();
   const server = await startLoopbackServer(
-    async (request, response) => handleRequest(await opened.promise, access, request, response),
+    async (request, response) =>
+      handleRequest(await opened.promise, access && { access, unknownCallers }, request, response),
     port,
   );
   const service = await openService(serviceOptions, server);
   opened.resolve(service);
   return {
     url: server.url,
+    call: service.call,
     executions: service.executions,
     settled: service.settled,
     close: async () => {
@@ -59,7 +74,7 @@ const openService = async (serviceOptions: Parameters<typeof openStatesService>[
 
 const handleRequest = async (
   service: StatesService,
-  access: Access | undefined,
+  policy: Policy | undefined,
   request: IncomingMessage,
   response: ServerResponse,
 ) => {
@@ -70,7 +85,7 @@ const handleRequest = async (
   try {
     const operation = parseOperation(request);
     const body = await readJsonBody(request);
-    if (access) assertAuthorized(access, request.headers.authorization, operation, body);
+    if (policy) assertAuthorized(policy, request.headers.authorization, operation, body);
     send(200, service.call(operation, body));
   } catch (thrown) {
     const known = thrown instanceof ApiError;
@@ -92,18 +107,20 @@ const readJsonBody = async (request: IncomingMessage): Promise<unknown> => {
   }
 };
 
+type Policy = { readonly access: Access; readonly unknownCallers: UnknownCallers };
+
 type MachineGrants = NonNullable<Grants["machines"]>;
 
 /** Throws AccessDeniedException unless the caller has a grant for the operation. */
 const assertAuthorized = (
-  access: Access,
+  { access, unknownCallers }: Policy,
   authorization: string | undefined,
   operation: string,
   request: unknown,
 ): void => {
   const keyId = /Credential=([^/,\s]+)\//u.exec(authorization ?? "")?.[1];
   const caller = keyId === undefined ? undefined : access.findCaller(keyId);
-  if (keyId !== undefined && !caller && isOpenToUnknownCallers(operation, request)) return;
+  if (keyId !== undefined && !caller && isOpenToUnknownCallers(unknownCallers, operation, request)) return;
   if (!caller) throw new ApiError("AccessDeniedException", "the request is not signed with a known access key");
   if (caller.grants === "everything") return;
   if (isGranted(caller.grants.machines ?? [], operation, request)) return;
@@ -120,20 +137,23 @@ const isGranted = (granted: MachineGrants, operation: string, request: unknown):
     .some((grant) => machine.endsWith(grant.slice("start ".length)));
 };
 
-/**
- * Callers with unknown credentials may use their own state machines, but not the product's.
- * SendTask* needs no grant, because the token is a secret known only to the machine's functions.
- */
-const isOpenToUnknownCallers = (operation: string, request: unknown): boolean => {
+const executionReads = ["ListExecutions", "DescribeExecution", "GetExecutionHistory"];
+const productMachines = Object.keys(stateMachines).map(machineName);
+
+/** SendTask* needs no grant, because the token is a secret known only to the machine's functions. */
+const isOpenToUnknownCallers = (rule: UnknownCallers, operation: string, request: unknown): boolean => {
+  if (rule === "refused") return false;
   if (operation.startsWith("SendTask")) return true;
-  const named = MachineReference.safeParse(request);
-  if (!named.success) return false;
-  const { name, stateMachineArn, executionArn } = named.data;
-  const machine =
-    operation === "CreateStateMachine"
-      ? name
-      : (stateMachineArn ?? executionArn?.replace(/:[^:]*$/u, ""))?.replace(/^.*:/u, "");
-  return machine !== undefined && !Object.hasOwn(stateMachines, machine);
+  if (rule === "read-executions" && executionReads.includes(operation)) return true;
+  const { name, stateMachineArn, executionArn } = MachineReference.safeParse(request).data ?? {};
+  // An operation ignores the fields that it does not take, so every machine named must be the caller's.
+  const machines = [
+    operation === "CreateStateMachine" ? name : undefined,
+    stateMachineArn?.split(":").at(-1),
+    executionArn?.split(":").at(-2),
+  ].filter((machine) => machine !== undefined);
+  const needsNoMachine = operation === "ListStateMachines";
+  return !needsNoMachine && machines.length > 0 && !machines.some((machine) => productMachines.includes(machine));
 };
 
 const MachineReference = z.object({

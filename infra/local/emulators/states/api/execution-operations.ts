@@ -27,7 +27,7 @@ type Deps = {
 
 const executionArn = z.string().min(1).max(256);
 
-/** Implements DescribeExecution, ListExecutions, GetExecutionHistory and StopExecution. */
+/** Implements the operations that read or stop an execution. */
 export const executionOperations = (deps: Deps) => ({
   DescribeExecution: defineOperation(z.object({ executionArn }), (request) => {
     const execution = requireExecution(deps.executions, request.executionArn);
@@ -40,6 +40,13 @@ export const executionOperations = (deps: Deps) => ({
       error,
       cause,
     };
+  }),
+
+  DescribeStateMachineForExecution: defineOperation(z.object({ executionArn }), (request) => {
+    const { machine, revision, role } = requireExecution(deps.executions, request.executionArn);
+    const { name, created } = requireMachine(deps.machines, machine);
+    const definition = deps.machines.definitionOf(revision);
+    return { stateMachineArn: machine, name, definition, roleArn: role, updateDate: toEpochSeconds(created) };
   }),
 
   ListExecutions: defineOperation(
