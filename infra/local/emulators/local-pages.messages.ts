@@ -9,7 +9,7 @@ const vi = {
     tour: ["Tham quan", "Theo một đề nghị đến quyết định có dấu"],
     mail: ["Hộp thư", "Mọi thư mà hệ thống đã gửi"],
     signIn: ["Đăng nhập thử", "Chọn người, không cần mã"],
-    executions: ["Quy trình", "Đang chạy và đã xong"],
+    executions: ["Các lần chạy quy trình", "Sơ đồ và lịch sử của từng hồ sơ, phiên bỏ phiếu và quyết định"],
     home: ["Trang đầu của Suy Tôn"],
     clock: "Đồng hồ",
     now: "Giờ Việt Nam lúc này:",
@@ -33,17 +33,6 @@ const vi = {
     period: (minutes: number) => `trong ${minutes} phút qua`,
     above: (limit: number) => `báo động khi lớn hơn ${limit}`,
     silent: (minutes: number) => `báo động khi ngừng quá ${minutes} phút`,
-  },
-  executions: {
-    title: "Quy trình",
-    count: (count: number) => (count === 0 ? "Chưa có quy trình nào." : `${count} quy trình`),
-    statuses: new Map([
-      ["RUNNING", "Đang chạy"],
-      ["SUCCEEDED", "Đã xong"],
-      ["FAILED", "Hỏng"],
-      ["TIMED_OUT", "Quá hạn"],
-      ["ABORTED", "Đã dừng"],
-    ]),
   },
   people: {
     title: "Chọn người để đăng nhập thử",
@@ -89,7 +78,7 @@ const en: typeof vi = {
     tour: ["Guided tour", "Follow one nomination to its sealed decision"],
     mail: ["Mailbox", "Every email that the system has sent"],
     signIn: ["Trial sign-in", "Pick a person; no code is needed"],
-    executions: ["Workflows", "Running and finished"],
+    executions: ["State machine executions", "The graph and history of each dossier, vote and decision"],
     home: ["Suy Tôn’s home page"],
     clock: "Clock",
     now: "The time in Vietnam:",
@@ -112,17 +101,6 @@ const en: typeof vi = {
     period: (minutes) => `in the last ${minutes} minutes`,
     above: (limit) => `alarm above ${limit}`,
     silent: (minutes) => `alarm after ${minutes} silent minutes`,
-  },
-  executions: {
-    title: "Workflows",
-    count: (count) => `Executions: ${count}`,
-    statuses: new Map([
-      ["RUNNING", "Running"],
-      ["SUCCEEDED", "Succeeded"],
-      ["FAILED", "Failed"],
-      ["TIMED_OUT", "Timed out"],
-      ["ABORTED", "Aborted"],
-    ]),
   },
   people: {
     title: "Pick a person to sign in as",

@@ -10,10 +10,18 @@ type PlainPageProps = {
   readonly title: string;
   readonly body: Markup;
   readonly referrerPolicy?: string;
+  /** CSS that only this page needs. */
+  readonly style?: string;
 };
 
 /** Renders a page of the local tools, with inline styles and no scripts or external resources. */
-export const renderPlainPage = ({ locale, title, body, referrerPolicy = "same-origin" }: PlainPageProps): string =>
+export const renderPlainPage = ({
+  locale,
+  title,
+  body,
+  referrerPolicy = "same-origin",
+  style = "",
+}: PlainPageProps): string =>
   markup`<!doctype html>
 <html lang="${locale?.language ?? "vi"}">
 <head>
@@ -22,7 +30,7 @@ export const renderPlainPage = ({ locale, title, body, referrerPolicy = "same-or
 <meta name="referrer" content="${referrerPolicy}">
 <meta name="color-scheme" content="light dark">
 <title>${title} – Suy Tôn</title>
-<style>${{ html: style }}</style>
+<style>${{ html: commonStyle + style }}</style>
 </head>
 <body>
 ${locale && markup`<header class="trial">${localMessages[locale.language].trial}${renderLanguageSwitch(locale.language, locale.path)}</header>`}
@@ -47,7 +55,7 @@ export const plainPageHeaders = {
   "x-content-type-options": "nosniff",
 };
 
-const style = `
+const commonStyle = `
 :root { --ink: #231c19; --muted: #655b54; --line: #e8e0d4; --paper: #faf7f2; --wash: #f4efe6;
   --red: #a5161d; --link: #a5161d; --focus: #0b63ce; }
 @media (prefers-color-scheme: dark) {
@@ -65,7 +73,7 @@ main { max-inline-size: 44rem; margin: 0 auto; padding: 24px 16px 64px; }
 h1 { margin: 0 0 8px; font-size: 28px; line-height: 1.25; font-weight: 600; }
 h2 { margin: 32px 0 8px; font-size: 19px; font-weight: 600; }
 p { margin: 0 0 16px; }
-a { padding-block: 11px; color: var(--link); }
+a { padding-block: 13px; color: var(--link); }
 small, .muted { color: var(--muted); font-size: 15px; }
 ul { margin: 0; padding: 0; list-style: none; }
 dl { display: grid; grid-template-columns: max-content 1fr; gap: 4px 16px; margin: 0 0 24px; }
@@ -77,10 +85,13 @@ dd { margin: 0; }
 .row { display: block; inline-size: 100%; min-block-size: 44px; padding: 12px 8px; border: 0;
   background: none; color: inherit; font: inherit; text-align: start; text-decoration: none;
   cursor: pointer; }
-button.row b { color: var(--link); }
+:is(a, button).row b { color: var(--link); }
 .row:hover { background: var(--wash); }
 .row b { display: block; font-weight: 600; }
 .row small { display: block; }
+.filters { display: flex; flex-wrap: wrap; gap: 0 20px; }
+.filters [aria-current] { color: inherit; font-weight: 600; text-decoration: none; }
+.range { margin-block-start: 16px; }
 summary { min-block-size: 44px; padding: 10px 0; cursor: pointer; }
 label { display: block; margin: 0 0 4px; font-weight: 600; }
 input { display: block; inline-size: 100%; max-inline-size: 26rem; min-block-size: 44px;

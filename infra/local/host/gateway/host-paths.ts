@@ -1,9 +1,9 @@
 import type { IncomingMessage } from "node:http";
 import type { Mailbox } from "../../emulators/mail/mailbox.ts";
 import type { Figure } from "../monitoring/figures.ts";
+import { createExecutionHandler, type ExecutionDeps } from "./executions/execution-routes.ts";
 import { createInvokeApi, type InvokeApiDeps } from "./local-routes/invoke-path.ts";
 import { type ClockDeps, createClockHandler } from "./local-routes/local-clock.ts";
-import { renderExecutions } from "./local-routes/local-executions.ts";
 import { renderLocalIndex } from "./local-routes/local-index.ts";
 import { createMailHandler } from "./local-routes/local-mail.ts";
 import { createSignInHandler, signInPageReply, type LocalSignInDeps } from "./local-routes/local-sign-in.ts";
@@ -12,6 +12,7 @@ import { jsonReply, type Reply } from "./reply.ts";
 import { readLocale } from "./request-language.ts";
 
 type HostPathDeps = ClockDeps &
+  ExecutionDeps &
   InvokeApiDeps &
   LocalSignInDeps & {
     readonly mailbox: Mailbox | undefined;
@@ -32,7 +33,7 @@ export type HostPages = Readonly<Record<string, Readonly<Record<string, PathHand
  * local, same-origin requests are allowed.
  */
 export const createHostPathHandler = (deps: HostPathDeps) => {
-  const { clock, endpoints, mailbox, workflows } = deps;
+  const { clock, endpoints, mailbox } = deps;
   const invoke = createInvokeApi(deps);
   const pages: HostPages = {
     "/_local": {
@@ -41,9 +42,7 @@ export const createHostPathHandler = (deps: HostPathDeps) => {
     },
     "/_local/metrics": { GET: () => jsonReply(200, deps.figures()) },
     "/_local/clock": { GET: createClockHandler(deps), POST: createClockHandler(deps) },
-    "/_local/executions": {
-      GET: (request) => renderExecutions(workflows?.executions() ?? [], request),
-    },
+    "/_local/executions": { GET: createExecutionHandler(deps) },
     [signInPath]: {
       GET: (request) => signInPageReply(deps, request),
       POST: createSignInHandler(deps),
@@ -61,7 +60,7 @@ export const createHostPathHandler = (deps: HostPathDeps) => {
     if (isForwarded || !isLocalSameOrigin(request)) return problemReply(403, accept);
     if (!isLocal) return (await invoke(request, path)) ?? problemReply(404, accept);
 
-    const page = { ...pages, ...deps.extraPages() }[path.replace(/^(\/_local\/mail)\/.*$|\/$/, "$1")];
+    const page = { ...pages, ...deps.extraPages() }[path.replace(/^(\/_local\/(?:mail|executions))\/.*$|\/$/, "$1")];
     if (!page) return problemReply(404, accept);
     const handle = page[request.method === "HEAD" ? "GET" : (request.method ?? "")];
     return handle ? handle(request) : problemReply(405, accept, { allow: Object.keys(page).join(", ") });

@@ -1,0 +1,67 @@
+import * as z from "zod";
+import { shortAwardName } from "#schemas/catalogue/awards.ts";
+import { type StageName, stages } from "#schemas/catalogue/stages.ts";
+import { PlannedStage } from "#schemas/nominations/nomination.ts";
+import type { Language } from "#schemas/primitives.ts";
+import { padDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
+import { getStageTitles } from "#schemas/rules/provincial.rules.ts";
+import type { NamedExecution } from "./execution-records.ts";
+import { executionMessages } from "./executions.messages.ts";
+import type { StateVisit } from "./read-execution.ts";
+
+type ExecutionLabel = { readonly title: string; readonly facts: string };
+
+/** Names an execution by its dossier, vote or decision, and says where it stands. */
+export function labelExecution(execution: NamedExecution, language: Language): ExecutionLabel {
+  const { machine, name, status, currentState, record } = execution;
+  const messages = executionMessages[language];
+  const label = (title: string, ...facts: (string | undefined)[]) => ({
+    title,
+    facts: [...facts, `${messages.statuses.get(status) ?? status} (${currentState})`].filter(Boolean).join(" · "),
+  });
+  if (!record) return label(name, machine);
+  if (record.SK === "SESSION")
+    return label(`${stages[`${record.body}-vote`].title[language]}: ${record.title}`, record.bodyName);
+  const award = shortAwardName(record.award)[language];
+  if (record.SK === "DECISION") {
+    const { number, date = "", year } = record;
+    const title =
+      number === undefined ? messages.draft : messages.decision(`${padDecisionNumber(number)}/${date.slice(0, 4)}`);
+    return label(`${title}: ${award} ${year}`);
+  }
+  const stage = record.route[record.current]?.name;
+  const holder = record.state === "returned" ? messages.revision : labelStage(stage, record, language);
+  return label(
+    `${record.nominee.name}: ${award}`,
+    record.reference,
+    record.ending ? messages.endings[record.ending] : holder,
+  );
+}
+
+function labelStage(stage: StageName | undefined, record: NamedExecution["record"], language: Language) {
+  if (stage === undefined) return undefined;
+  return (record?.SK === "NOMINATION" ? getStageTitles(stage, record) : stages[stage]).shortTitle[language];
+}
+
+const NominationInput = z.object({ stages: z.array(PlannedStage) });
+const TaskParameters = z.object({ Payload: z.object({ current: z.int().optional(), round: z.int().optional() }) });
+
+/** Says for whom a state waits. A nomination passes all its stages in one state, so the name cannot tell. */
+export function labelVisit(
+  { state, events }: StateVisit,
+  input: string,
+  { record }: NamedExecution,
+  language: Language,
+): string | undefined {
+  const messages = executionMessages[language];
+  const { parameters = "null" } = events.find(({ type }) => type === "TaskScheduled")?.details ?? {};
+  const { current = 0, round = 1 } = TaskParameters.safeParse(JSON.parse(parameters)).data?.Payload ?? {};
+  const stage = NominationInput.safeParse(JSON.parse(input)).data?.stages[current]?.name;
+  return new Map([
+    ["Open stage", labelStage(stage, record, language)],
+    ["Await revision", messages.revision],
+    ["Invite voters", messages.round(round)],
+    ["Ask chair", messages.chair],
+    ["Request signature", stages.decision.shortTitle[language]],
+  ]).get(state);
+}
