@@ -53,7 +53,7 @@ async function savePhoneScreenshot(browser: Browser, home: string, { name, path,
   await saveScreenshot(visit.page, name);
 }
 
-/** The tour at the cluster's vote, and the cooperative's page at its end, in English. */
+/** The tour at the cluster's vote, and the dossier's execution and the cooperative's page at its end, in English. */
 async function takeTourPictures(home: string) {
   await using browser = await launchBrowser();
   await using visit = await openBrowserPage(browser, home, { ...desktop, locale: "en-US" });
@@ -64,6 +64,12 @@ async function takeTourPictures(home: string) {
     if (step === 3) await saveScreenshot(page, "tour");
     await page.getByRole("button", { name: "Do this step for me" }).click();
   }
+  await page.getByRole("link", { name: "See this dossier’s state machine execution" }).click();
+  await page.setViewportSize({ width: 1024, height: 856 });
+  await page.locator(".graph").waitFor();
+  await saveScreenshot(page, "execution");
+  await page.setViewportSize(desktop.viewport);
+  await page.goBack();
   await page.getByRole("button", { name: "See it as the cooperative" }).click();
   await page.locator(".certificate").waitFor();
   await page.context().clearCookies({ name: "tour" });

@@ -28,6 +28,23 @@ async function press(page: Page, name: string) {
 
 const currentStep = (page: Page) => page.locator(".turn .over").textContent();
 
+/** Uploads the paper that the draft's page links, and goes on to the page that submits. Three clicks. */
+async function uploadSample(page: Page) {
+  const download = page.waitForEvent("download");
+  await page.locator(".tour-hint a[download]").click();
+  const buffer = await readFile(await (await download).path());
+  await page.setInputFiles("#minutes [type=file]", { name: "bien-ban.pdf", mimeType: "application/pdf", buffer });
+  await page.locator(".tour-hint a[href$=submit]").click();
+}
+
+/** Whether the selected answer of a ballot is on the screen, and not covered. */
+const showsChoice = (page: Page) =>
+  page.waitForFunction(`{
+    const [label] = document.querySelector(".ballot :checked").labels;
+    const { x, y, width, height } = label.getBoundingClientRect();
+    label.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+  }`);
+
 const clicks = {
   "en-US": [
     ["Open my dossier", "Submit"],
@@ -50,16 +67,21 @@ const clicks = {
 };
 
 it.each(Object.entries(clicks))(
-  "leads a %s browser from / to a PDF that verifies, in at most 15 clicks",
+  "leads a %s browser from / to a PDF that verifies, in at most 18 clicks",
   async (locale, steps) => {
-    await using visit = await openBrowserPage(browser, host.url, { locale });
+    await using visit = await openBrowserPage(browser, host.url, {
+      locale,
+      ...(locale === "en-US" && { viewport: { width: 1200, height: 800 } }),
+    });
     const { page } = visit;
     const names = steps.flat();
-    expect(names.length).toBeLessThanOrEqual(15);
+    expect(names.length + 3).toBeLessThanOrEqual(18);
     await page.goto("/");
     const seen: string[] = [];
     for (const name of names.slice(0, -1)) {
       await press(page, name);
+      if (name === names[0]) await uploadSample(page);
+      if (name === steps[2]?.[0]) await showsChoice(page);
       seen.push(await page.locator("main").innerText());
     }
     expect(seen.join()).not.toMatch(/\([\dA-F]{5}\)|tham quan [\dA-F]{6}/u);
@@ -72,6 +94,11 @@ it.each(Object.entries(clicks))(
     await downloadLink.click();
     const bytes = await readFile(await (await download).path());
     expect(bytes.subarray(0, 5).toString()).toBe("%PDF-");
+    expect(await findPageFaults(page)).toEqual([]);
+
+    await page.getByRole("link", { name: /Watch the state machine|Xem máy trạng thái/ }).click();
+    await page.locator(".graph").waitFor();
+    expect(await page.locator(".waits li").count()).toBe(5);
     expect(await findPageFaults(page)).toEqual([]);
 
     await page.goto(path.replace("/decision.pdf", ""));
@@ -138,6 +165,19 @@ it("is finished by six presses without script, after two returns and after leavi
   expect((await page.goto(awardUrl))?.status()).toBe(200);
 });
 
+it("finishes the first step for a visitor whose own upload was refused", async () => {
+  await using visit = await openBrowserPage(browser, host.url, { locale: "en-US" });
+  const { page } = visit;
+  await page.goto("/_local/tour");
+  await press(page, "Open my dossier");
+  expect(await findPageFaults(page)).toEqual([]);
+  const buffer = Buffer.from("%PDF-1.7 cut short");
+  await page.setInputFiles("#minutes [type=file]", { name: "mine.pdf", mimeType: "application/pdf", buffer });
+  await page.locator("#minutes .notice.problem").waitFor();
+  await press(page, "Do this step for me");
+  expect(await currentStep(page)).toBe("Step 2 of 6");
+});
+
 it("leads back to the tour from its stalled example", async () => {
   await using visit = await openBrowserPage(browser, host.url, { locale: "en-US" });
   const { page } = visit;
@@ -155,6 +195,7 @@ it.each(["", "/mail", "/sign-in", "/executions"])(
     const { page } = visit;
     await page.goto(`/_local${path}`);
     expect(await page.locator("h1").textContent()).toMatch(/^[ -~]+$/);
+    if (path === "/executions") expect(await findPageFaults(page)).toEqual([]);
     await press(page, "Tiếng Việt");
     expect(await page.locator("h1").textContent()).not.toMatch(/^[ -~]+$/);
   },

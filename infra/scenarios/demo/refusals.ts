@@ -11,8 +11,8 @@ export function refusalError(action: string, page: BrowserPage): Error {
   return new Error(`${action} failed: ${problems.length > 0 ? problems.join("; ") : page.text}`);
 }
 
-/** Returns the ids of the refused uploads of these files. */
-export const findRefusedUploads = (page: BrowserPage, files: readonly { readonly fileName: string }[]): string[] =>
+/** Returns the ids of the refused uploads of these files, or else of all. */
+export const findRefusedUploads = (page: BrowserPage, files?: readonly { readonly fileName: string }[]): string[] =>
   findProblems(page)
-    .filter(({ textContent }) => files.some(({ fileName }) => textContent.includes(`“${fileName}”`)))
+    .filter(({ textContent }) => files?.some(({ fileName }) => textContent.includes(`“${fileName}”`)) ?? true)
     .flatMap((notice) => notice.querySelector("input[name=remove]")?.getAttribute("value") ?? []);

@@ -2,7 +2,8 @@ import type { IncomingMessage } from "node:http";
 import type { Reply } from "#infra/local/host/gateway/reply.ts";
 import { readLanguage } from "#infra/local/host/gateway/request-language.ts";
 import type { StepName } from "./progress.ts";
-import { renderTourBar, tourStyleLink } from "./tour-page.ts";
+import { hasSamplePaper, sampleSlot } from "./tour-dossier.ts";
+import { renderDraftHint, renderTourBar, tourStyleLink } from "./tour-page.ts";
 import type { TourRun } from "./tour-run.ts";
 
 const pathOf = ({ url = "" }: IncomingMessage): string => url.split("?")[0] ?? "";
@@ -43,16 +44,26 @@ export function finishesStep(
 /** Adds the tour's bar to a product page, and selects the sample answer on the run's own forms. */
 export function addTourToPage(request: IncomingMessage, reply: Reply, run: TourRun, step: StepName | undefined): Reply {
   if (reply.headers["content-type"]?.startsWith("text/html") !== true) return reply;
-  const html = reply.body.toString();
+  const html = step === "submit" ? addDraftHint(request, reply.body.toString(), run) : reply.body.toString();
   const radio =
     request.method === "GET" && run.mode === "on" ? findSampleAnswer(pathOf(request), html, run) : undefined;
-  const bar = renderTourBar(readLanguage(request), step);
+  const bar = renderTourBar(readLanguage(request), run, step);
   return {
     ...reply,
     body: (radio === undefined ? html : html.replace(radio, `${radio} checked`))
       .replace("</head>", `${tourStyleLink.html}</head>`)
       .replace('<header class="site">', (header) => bar.html + header),
   };
+}
+
+/** The tour opens the draft at the missing paper, and an upload returns to the top of the page. */
+function addDraftHint(request: IncomingMessage, html: string, run: TourRun): string {
+  const draftPath = `/nominations/${run.nominationId}`;
+  const isDraft = [draftPath, `${draftPath}/files`].includes(pathOf(request)) && html.includes(`id="${sampleSlot}"`);
+  if (!isDraft || html.includes("data-pending")) return html;
+  const next = hasSamplePaper(html) ? "submit" : "upload";
+  const place = next === "submit" ? /<main[^>]*>/u : new RegExp(`<section[^>]* id="${sampleSlot}"[^>]*>`, "u");
+  return html.replace(place, (tag) => tag + renderDraftHint(readLanguage(request), run, next).html);
 }
 
 function findSampleAnswer(path: string, html: string, run: TourRun): string | undefined {

@@ -11,7 +11,7 @@ import { issueSubmissionByMail } from "../demo/steps/submission.ts";
 import { castByLink, castByMail, closeSession, openSession } from "../demo/steps/vote.ts";
 import { actors, type Progress, readProgress, type StepName, waitForNextStep } from "./progress.ts";
 import { findStepMail, tourSessionId } from "./step-mail.ts";
-import { correctTourDossier, draftTourDossier } from "./tour-dossier.ts";
+import { completeTourDossier, correctTourDossier, draftTourDossier, sampleSlot } from "./tour-dossier.ts";
 import { tourAward, tourNomineeId, tourPath, type TourRun } from "./tour-run.ts";
 import { closeTourSeason, findTourYear } from "./tour-season.ts";
 
@@ -26,15 +26,18 @@ const votes = {
   "council-vote": { body: "council", opener: demoUsers.desk, voters: demoUsers.council },
 } as const;
 
-const isVote = (step: StepName): step is keyof typeof votes => step in votes;
+export const isVote = (step: StepName | undefined): step is keyof typeof votes => step !== undefined && step in votes;
 
 /** Does what others do before the visitor's turn, and returns the page of the task. Idempotent. */
 export async function prepareStep(host: Host, run: TourRun, progress: Progress): Promise<string | undefined> {
   const { step, nomination } = progress;
   if (step === undefined) return undefined;
   if (step === "submit" || !nomination) {
-    if (nomination?.state === "returned") await correctTourDossier(host, run, nomination.returnReasons);
-    else await draftTourDossier(host, run);
+    if (nomination?.state !== "returned") {
+      await draftTourDossier(host, run);
+      return `/nominations/${run.nominationId}/files#${sampleSlot}`;
+    }
+    await correctTourDossier(host, run, nomination.returnReasons);
     return `/nominations/${run.nominationId}/submit`;
   }
   if (step === "province-review") {
@@ -114,6 +117,7 @@ export async function playStep(host: Host, run: TourRun, progress: Progress): Pr
   if (step === undefined || path === undefined || path === tourPath) return;
   if (step === "submit") {
     const which = nomination?.state === "returned" ? "again" : "first";
+    if (which === "first") await completeTourDossier(host, run);
     await submitNomination(host.url, run.nominationId, actors.submit, which);
   } else if (step === "decision") await signByLink(host.url, path);
   else if (isVote(step)) await castByLink(host.url, path, () => "agree");

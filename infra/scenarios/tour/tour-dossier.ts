@@ -1,9 +1,13 @@
+import { parse } from "node-html-parser";
 import { PDFDocument } from "pdf-lib";
 import type { Host } from "#infra/local/host/host-types.ts";
 import type { ReturnReason } from "#schemas/nominations/nomination.ts";
+import { hasPendingUploads, pollUntil, signedInBrowser } from "../demo/browser.ts";
 import { buildNominationInput, readDemoNominees } from "../demo/nominees.ts";
+import { findRefusedUploads } from "../demo/refusals.ts";
 import { type DossierFile, readSampleDossier } from "../demo/sample-documents.ts";
 import { draftNomination, type NominationInput, uploadAndWaitForChecks } from "../demo/steps/nominate.ts";
+import { actors } from "./progress.ts";
 import { tourAward, tourNomineeId, type TourRun } from "./tour-run.ts";
 import { openTourSeason } from "./tour-season.ts";
 
@@ -19,12 +23,37 @@ export function buildTourDossier(seasonId: string): NominationInput {
   };
 }
 
-/** Opens the run's season and fills in its draft. Idempotent. */
+/** The one paper that the visitor uploads. */
+export const sampleSlot = "minutes";
+
+export function readSamplePaper(): DossierFile {
+  const minutes = readSampleDossier(tourNomineeId, tourAward).find(({ slot }) => slot === sampleSlot);
+  if (!minutes) throw new Error(`The sample dossier of ${tourNomineeId} has no minutes`);
+  return minutes;
+}
+
+/** Opens the run's season and fills in its draft, except for the sample paper. Idempotent. */
 export async function draftTourDossier(host: Host, run: TourRun): Promise<void> {
   await openTourSeason(host, run);
   const dossier = buildTourDossier(run.seasonId);
   await draftNomination(host.url, dossier);
-  await uploadAndWaitForChecks(host.url, run.nominationId, dossier.officer, dossier.files);
+  const files = dossier.files.filter(({ slot }) => slot !== sampleSlot);
+  await uploadAndWaitForChecks(host.url, run.nominationId, dossier.officer, files);
+}
+
+/** Whether a draft's page lists a file where the sample paper belongs. It may be one of the visitor's own. */
+export const hasSamplePaper = (html: string): boolean => parse(html).querySelector(`#${sampleSlot} .file`) !== null;
+
+/** Uploads the sample paper unless the visitor has, and removes what she sent in vain. */
+export async function completeTourDossier({ url }: Host, { nominationId }: TourRun): Promise<void> {
+  const officer = await signedInBrowser(url, actors.submit);
+  let page = await pollUntil("the check of the visitor's upload", async () => {
+    const opened = await officer.open(`/nominations/${nominationId}/files`);
+    return hasPendingUploads(opened) ? undefined : opened;
+  });
+  for (const refused of findRefusedUploads(page))
+    page = await officer.send(page, ({ fields }) => fields.get("remove") === refused);
+  if (!hasSamplePaper(page.html)) await uploadAndWaitForChecks(url, nominationId, actors.submit, [readSamplePaper()]);
 }
 
 /** Sends a new copy of each PDF that the reviewer asked about. Other requests stay open. */

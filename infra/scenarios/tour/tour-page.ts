@@ -1,9 +1,11 @@
 import { type Markup, markup, renderLanguageSwitch } from "#infra/local/emulators/plain-page.ts";
+import { executionPath, executionsPath } from "#infra/local/host/gateway/executions/execution-list-page.ts";
+import { machineName } from "#infra/local/host/local-config.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { listDemoUsers } from "../demo/people.ts";
 import { actors, type Progress, type StepName, stepNames } from "./progress.ts";
 import type { StepMail } from "./step-mail.ts";
-import { tourPath } from "./tour-run.ts";
+import { tourPath, type TourRun } from "./tour-run.ts";
 import { tourMessages } from "./tour.messages.ts";
 
 /* The markup uses the classes of the product's stylesheet, and a few of tour-style.ts. */
@@ -13,6 +15,7 @@ type Props = {
   /** The product's `<link>` elements and logo. */
   readonly assets: Markup;
   readonly logo: Markup;
+  readonly run: TourRun | undefined;
   readonly progress: Progress;
   readonly mail: StepMail | undefined;
   readonly failure?: string | undefined;
@@ -55,6 +58,7 @@ ${progress.step === undefined ? renderEnding(props) : renderTurn(props, progress
 </div>
 <div class="tiles">
 ${renderAction("trace", tile(messages.stalled), "card")}
+<a class="card" href="${findExecutionPath(props)}">${tile(messages.executions)}</a>
 <a class="card" href="/_local/sign-in">${tile(messages.explore)}</a>
 <a class="card" href="/_local/mail">${tile(messages.mailbox)}</a>
 </div>
@@ -95,7 +99,6 @@ function renderTurn({ language, progress: { nomination }, mail }: Props, step: S
 <h2>${messages.youAre(nameOf(step))}</h2>
 <p class="facts">${text.role}</p>
 <p>${text.task}</p>
-${step === "submit" && markup`<p><a href="${tourPath}/sample.pdf">${messages.sample}</a></p>`}
 <div class="acts">${renderAction("play", messages.play, "plain", step)}${nomination !== undefined && renderAction("restart", messages.restart, "plain")}</div>
 </div>
 <div class="inbox"><div class="card">
@@ -108,22 +111,43 @@ ${mail !== undefined && markup`<details class="fold"><summary>${messages.wholeMa
 </div>`;
 }
 
-function renderEnding({ language, progress: { nomination } }: Props): Markup {
-  const { issued, ended, restart } = tourMessages[language];
-  const decision = nomination?.decision;
+const executionPathOf = (run: TourRun): string =>
+  executionPath({ machine: machineName("nomination"), name: run.nominationId });
+
+/** A draft has no execution yet, so its link leads to the list. */
+const findExecutionPath = ({ run, progress: { nomination } }: Props): string =>
+  run && nomination && nomination.state !== "draft" ? executionPathOf(run) : executionsPath;
+
+function renderEnding(props: Props): Markup {
+  const { issued, ended, restart, ownExecution } = tourMessages[props.language];
+  const decision = props.progress.nomination?.decision;
+  const execution = markup`<p><a href="${findExecutionPath(props)}">${ownExecution}</a></p>`;
   if (!decision)
-    return markup`<div class="ending"><h2>${ended.title}</h2><p>${ended.lead}</p>${renderAction("restart", restart, "button primary")}</div>`;
-  return markup`<div class="ending"><h2>${issued.title(decision.number)}</h2><p>${issued.lead}</p>
+    return markup`<div class="ending"><h2>${ended.title}</h2><p>${ended.lead}</p>${execution}${renderAction("restart", restart, "button primary")}</div>`;
+  return markup`<div class="ending"><h2>${issued.title(decision.number)}</h2><p>${issued.lead}</p>${execution}
 <div class="acts"><a class="button primary" href="${decision.path}/decision.pdf" download>${issued.download}</a>${renderAction("award", issued.certificate, "button secondary")}<a href="${decision.path}">${issued.verify}</a>${renderAction("restart", restart, "plain")}</div></div>`;
 }
 
+/** What the visitor does next on her draft's page: upload the sample paper, or submit. */
+export function renderDraftHint(language: Language, run: TourRun, next: "upload" | "submit"): Markup {
+  const [before, link, after] = tourMessages[language].hints[next];
+  const target =
+    next === "upload"
+      ? markup`href="${tourPath}/sample.pdf" download="bien-ban.pdf"`
+      : markup`href="/nominations/${run.nominationId}/submit"`;
+  return markup`<p class="tour-hint">${before} <a ${target}>${link}</a>${after}</p>`;
+}
+
 /** The slim bar above a product page. */
-export function renderTourBar(language: Language, step: StepName | undefined): Markup {
+export function renderTourBar(language: Language, run: TourRun, step: StepName | undefined): Markup {
+  // The chairman ends on the product's page of the signed decision, not on the tour's.
+  const isAtEnd = run.mode === "on" && (step === undefined || step === "decision");
   const messages = tourMessages[language];
   const place = step && `: ${messages.stepOf(stepNames.indexOf(step) + 1).toLowerCase()}`;
   return markup`<aside class="tour-bar" aria-label="${messages.bar}"><div class="bar">
 <a href="${tourPath}">${place === undefined ? messages.back : messages.bar + place}</a>
 <p>${step && messages.youAre(nameOf(step))}</p>
+${isAtEnd && markup`<a href="${executionPathOf(run)}">${messages.executions[0]}</a>`}
 ${step && renderAction("play", messages.play, "plain", step)}${renderAction("leave", messages.leave, "plain")}
 </div></aside>`;
 }

@@ -14,13 +14,16 @@ export const tourStyle = `
 .inbox { background: var(--wash); }
 .inbox > .card { margin: 0; }
 .inbox .fold { margin-block-start: var(--step); font-size: var(--small); }
-.tiles { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(17rem, 100%), 1fr)); gap: var(--gap); }
+.tiles { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(15rem, 100%), 1fr)); gap: var(--gap); }
 .tiles .card { display: block; inline-size: 100%; block-size: 100%; margin: 0; padding-block: 1.1rem;
   text-align: start; text-decoration: none; cursor: pointer; }
 .tiles .card:hover { border-color: var(--edge); }
 .tiles .facts { display: block; }
-.tour-bar { --focus: var(--gold-light); background: #2a211d; color: var(--on-deep); font-size: var(--small); }
+.tour-bar, .tour-hint { --focus: var(--gold-light); background: #2a211d; color: var(--on-deep); font-size: var(--small); }
 .tour-bar a { display: flex; align-items: center; min-block-size: var(--target); font-weight: 600; }
+.tour-hint { margin-block: 0 var(--gap); padding: 0.8rem 1rem; border-radius: 0.5rem; }
+.tour-hint a { color: var(--gold-light); font-weight: 600; }
+.ballot input:target, .slot-of-dossier:target { scroll-margin-block-start: 55vh; }
 .tour-bar p { flex: 1 1 10rem; margin: 0; }
 .tour-bar .plain:hover { color: var(--gold-light); }
 @media (max-width: 37.49rem) { .tour-bar p { display: none; } }

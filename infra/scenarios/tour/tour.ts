@@ -11,8 +11,8 @@ import { advanceClockTo } from "../demo/scenario.ts";
 import { addTourToPage, finishesStep } from "./product-pages.ts";
 import { actors, type Progress, readProgress } from "./progress.ts";
 import { findStepMail } from "./step-mail.ts";
-import { finishStep, playStep, prepareStep } from "./steps.ts";
-import { buildTourDossier } from "./tour-dossier.ts";
+import { finishStep, isVote, playStep, prepareStep } from "./steps.ts";
+import { readSamplePaper } from "./tour-dossier.ts";
 import { renderTourPage } from "./tour-page.ts";
 import { createRun, readRun, runCookie, tourPath, type TourRun } from "./tour-run.ts";
 import { tourStyle } from "./tour-style.ts";
@@ -74,7 +74,12 @@ export function createTour(host: Host): HostExtension {
       switch (action) {
         case "open": {
           const path = isStale ? undefined : await prepareStep(host, run, progress);
-          return goTo(path ?? tourPath, progress.step === "submit" ? actors.submit : undefined);
+          // The answer is selected for her, and would otherwise be below the fold.
+          const anchor = isVote(progress.step) ? `#choice-${run.nominationId}` : "";
+          return goTo(
+            path === undefined ? tourPath : path + anchor,
+            progress.step === "submit" ? actors.submit : undefined,
+          );
         }
         case "play":
           if (!isStale) await playStep(host, run, progress);
@@ -103,12 +108,7 @@ export function createTour(host: Host): HostExtension {
         POST: handleForm,
       },
       [`${tourPath}/style.css`]: { GET: () => fileReply("text/css; charset=utf-8", tourStyle) },
-      [`${tourPath}/sample.pdf`]: {
-        GET: () => {
-          const minutes = buildTourDossier("").files.find(({ slot }) => slot === "minutes");
-          return fileReply("application/pdf", Buffer.from(minutes?.bytes ?? []));
-        },
-      },
+      [`${tourPath}/sample.pdf`]: { GET: () => fileReply("application/pdf", Buffer.from(readSamplePaper().bytes)) },
     },
     aroundRoute: async (request, body, invokeRoute) => {
       if (isFirstVisit(request)) return seeOther(tourPath);
@@ -160,7 +160,7 @@ async function showTour(
     headers: pageHeaders,
     // Product pages know only this cookie, and should continue in the same language.
     cookies: [`language=${language}; Path=/; Max-Age=31536000; HttpOnly; SameSite=Lax`],
-    body: renderTourPage({ language, assets, logo, progress, mail, failure }),
+    body: renderTourPage({ language, assets, logo, run, progress, mail, failure }),
   };
 }
 
