@@ -3,6 +3,7 @@ import { formatCurrentEnding } from "#functions/nominations/dossier/nomination.m
 import { ButtonLink } from "#functions/platform/components/forms/button.tsx";
 import { ConfirmStep } from "#functions/platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
+import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
@@ -21,13 +22,14 @@ type Props = {
   readonly blocker: "chosen" | "closed" | "moving" | "signed" | "submitted" | "voted" | undefined;
   /** The day on which the blocker `chosen` ends. */
   readonly allowedFrom?: LocalDate | undefined;
+  readonly isSeasonClosed?: boolean;
 };
 
 /**
  * Renders the confirmation for withdrawing a nomination or discarding a draft, or the reason why
  * that is not possible.
  */
-export const WithdrawNominationPage = ({ nomination, blocker, allowedFrom }: Props) => {
+export const WithdrawNominationPage = ({ nomination, blocker, allowedFrom, isSeasonClosed }: Props) => {
   const { language } = usePageContext();
   const messages = withdrawMessages[language];
   const nominationPath = routes.nomination(nomination.id);
@@ -48,6 +50,7 @@ export const WithdrawNominationPage = ({ nomination, blocker, allowedFrom }: Pro
   return (
     <Layout title={title}>
       <PageHead title={title} caption={over} lead={isDraft ? messages.discardLead : messages.withdrawLead} />
+      {isSeasonClosed && <Notice kind="warning" title={messages.noOther} />}
       <ConfirmStep
         action={routes.nominationWithdraw(nomination.id)}
         submitLabel={isDraft ? messages.discardAct : messages.withdrawAct}

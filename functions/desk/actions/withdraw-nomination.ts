@@ -8,6 +8,7 @@ import { audiences } from "#functions/platform/pure/audiences.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { isPaperDossier } from "#schemas/nominations/assisted-writing.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { toLocalDate } from "#schemas/values/dates.ts";
 import { findWithdrawalWait, isSigned, withdrawDossier } from "./withdraw-dossier.ts";
 import { WithdrawNominationPage } from "./withdraw-nomination.page.tsx";
 
@@ -38,7 +39,10 @@ export async function withdrawNomination(
       const allowedFrom = await findWithdrawalWait(deps, nomination, seat);
       const isTooLate = isSigned(await findActiveDecision(deps, nomination));
       const blocker = isTooLate ? "signed" : allowedFrom === undefined ? undefined : "chosen";
-      return htmlReply(pageContext, WithdrawNominationPage, { nomination, blocker, allowedFrom }, blocker ? 409 : 200);
+      const season = await deps.registry.findSeason(nomination.seasonId);
+      const isSeasonClosed = season !== undefined && season.closes < toLocalDate(deps.clock.now());
+      const props = { nomination, blocker, allowedFrom, isSeasonClosed } as const;
+      return htmlReply(pageContext, WithdrawNominationPage, props, blocker ? 409 : 200);
     }
     return nomination.ending === "withdrawn"
       ? seeOther(nominationPath)

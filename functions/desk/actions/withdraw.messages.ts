@@ -7,6 +7,7 @@ export const withdrawMessages = defineMessages({
     withdrawLead:
       "Hồ sơ dừng lại ngay, mọi đường dẫn đã gửi cho người thẩm định và bỏ phiếu hết hiệu lực. Không mở lại được; muốn đề nghị lại phải tạo hồ sơ mới.",
     discardLead: "Hồ sơ chưa gửi cho ai. Bỏ rồi thì không sửa tiếp được; nội dung vẫn còn để xem lại.",
+    noOther: "Đợt xét đã hết hạn nộp, nên không nộp được hồ sơ khác thay cho hồ sơ này",
     withdrawAct: "Rút đề nghị",
     discardAct: "Bỏ hồ sơ",
     keep: "Không, giữ lại",
@@ -43,6 +44,7 @@ export const withdrawMessages = defineMessages({
     withdrawLead:
       "It stops at once, and the links mailed to reviewers and voters no longer work. It cannot be reopened; to nominate again, start a new dossier.",
     discardLead: "It was not sent to anybody. Once discarded it cannot be edited; it can still be read.",
+    noOther: "The season has closed, so no other dossier can be submitted in place of this one",
     withdrawAct: "Withdraw the nomination",
     discardAct: "Discard the dossier",
     keep: "No, keep it",

@@ -9,6 +9,7 @@ export const traceMessages = defineMessages({
     since: "Từ",
     due: "Hạn",
     missed: "đã quá hạn",
+    changeSeasonDates: "Đổi ngày nhận hồ sơ của đợt xét",
     originalDue: "Hạn ban đầu",
     extension: (to: string, at: string, reason: string) => `Dời đến ${to} (${reason}, ${at})`,
     extensionReasons: {
@@ -71,6 +72,7 @@ export const traceMessages = defineMessages({
     since: "Since",
     due: "Due",
     missed: "overdue",
+    changeSeasonDates: "Change the season’s dates",
     originalDue: "First due",
     extension: (to, at, reason) => `Moved to ${to} (${reason}, ${at})`,
     extensionReasons: {

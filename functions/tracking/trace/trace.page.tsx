@@ -78,6 +78,9 @@ export const TraceSection = (view: NominationView) => {
               {freezeMessages[language].links[activeFreeze(nomination) ? "lift" : "freeze"]}
             </a>
           )}
+          {is.desk && view.season.allianceId !== undefined && (
+            <a href={routes.registrySeason(view.season.id)}>{messages.changeSeasonDates}</a>
+          )}
           {offersRefusal && (
             <a href={routes.deskNominationRefuse(nomination.id)}>
               {freezeMessages[language].links[nomination.refusal ? "proposal" : "refuse"]}

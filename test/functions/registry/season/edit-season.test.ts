@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { buildQrCode } from "#functions/adapters/pdf/drawing/qr-code.ts";
+import { withdrawNomination } from "#functions/desk/actions/withdraw-nomination.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
 import { startNomination } from "#functions/nominations/start/start-nomination.ts";
 import { buildPress } from "#functions/nominations/submit/timely-press.rules.ts";
@@ -131,6 +132,14 @@ describe("correcting a season", () => {
     expect(text).not.toContain("Đến hết ngày");
   });
 
+  it("is linked for the desk from a province's dossier", async () => {
+    await addProvincialSeason();
+    const { id } = await deps.nominate(1, "kon-tum", { seasonId: provincial.id, award: "FLAG_PROVINCE" });
+    const request = aSignedInRequest(signedInAs("desk"), { params: { id } });
+    const { links } = parsePage(await showDossier({ ...deps, drawCode: buildQrCode }, request));
+    expect(links.map(({ href }) => href)).toContain(`/registry/seasons/${provincial.id}`);
+  });
+
   it("lets the desk change a province's dates, and nothing else", async () => {
     await addProvincialSeason();
     const before = await deps.registry.findSeason(provincial.id);
@@ -155,6 +164,15 @@ describe("correcting a season", () => {
     await expect(send(removal, who, season)).rejects.toMatchObject({ name: "NotFound" });
     expect((await deps.registry.findSeason(season))?.removed).toBeUndefined();
   });
+});
+
+it("tells an officer who withdraws after the last day that no other dossier can follow", async () => {
+  const { id } = await saveDraft(1);
+  const read = async () =>
+    parsePage(await withdrawNomination(deps, aSignedInRequest(signedInAs("hoa"), { params: { id } }))).text;
+  expect(await read()).not.toContain("không nộp được hồ sơ khác");
+  deps.setNow("2023-01-02T03:00:00.000Z");
+  expect(await read()).toContain("không nộp được hồ sơ khác");
 });
 
 describe("a new last day", () => {
