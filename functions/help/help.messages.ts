@@ -15,7 +15,8 @@ type Guide = {
   readonly steps: readonly [HelpEntry, HelpEntry, HelpEntry];
   readonly questions: readonly HelpEntry[];
 };
-type Guides = Readonly<Record<Exclude<HelpRole, "administrator">, Guide>>;
+export type ShortGuideRole = Exclude<HelpRole, "administrator" | "province">;
+type Guides = Readonly<Record<ShortGuideRole, Guide>>;
 
 const maxMegabytes = maxDossierFileBytes / 1024 ** 2;
 const provinceDays = stages["province-review"].workingDays;
@@ -76,8 +77,8 @@ const vi: Guides = {
       ],
       [
         "Tỉnh thẩm định xong thì làm gì?",
-        "Mỗi đợt xét, tỉnh gửi một tờ trình cho các hồ sơ đã đồng ý, ở trang",
-        ["Tờ trình", routes.submissions(), audiences.provinceManagers],
+        "Mỗi đợt xét, tỉnh gửi một tờ trình cho các hồ sơ đã đồng ý, từ trang Việc của tôi. Về khối thi đua, giấy khen và trình Ủy ban nhân dân, xin xem",
+        ["Một năm khen thưởng của tỉnh", routes.help("province")],
       ],
       ["Không tìm thấy thư?", "Ông/bà đăng nhập rồi mở hồ sơ từ trang", ["Việc của tôi", routes.home()]],
       [
@@ -188,8 +189,8 @@ const en: Guides = {
       ],
       [
         "What follows a province’s review?",
-        "The province sends one submission per season for the approved dossiers, on the page",
-        ["Submissions", routes.submissions(), audiences.provinceManagers],
+        "The province sends one submission per season for the approved dossiers, from My tasks. For blocs, letters of commendation and the People’s Committee, see",
+        ["A province’s year of awards", routes.help("province")],
       ],
       ["What if I cannot find the email?", "Sign in and open the dossier from", ["My tasks", routes.home()]],
       [
@@ -256,6 +257,7 @@ export const helpMessages = defineMessages({
       voter: "người bỏ phiếu",
       signer: "người ký",
       administrator: "Ban Tổ chức cán bộ và người quản trị",
+      province: "văn phòng Liên minh tỉnh",
     },
     helpFor: "Trợ giúp cho",
     questions: "Câu hỏi thường gặp",
@@ -272,6 +274,7 @@ export const helpMessages = defineMessages({
       voter: "voters",
       signer: "signers",
       administrator: "the desk and administrators",
+      province: "a province’s office",
     },
     helpFor: "Help for",
     questions: "Common questions",

@@ -8,17 +8,20 @@ import { routes } from "#schemas/routes/routes.ts";
 import { deskGuideMessages } from "./desk-guide.messages.ts";
 import type { HelpLink } from "./guide-names.messages.ts";
 import type { Guide, GuideEntries, GuideText, Mention } from "./guide.rules.ts";
-import { type HelpEntry, helpMessages } from "./help.messages.ts";
+import { type HelpEntry, helpMessages, type ShortGuideRole } from "./help.messages.ts";
+import { provinceGuideMessages } from "./province-guide.messages.ts";
 
 export const HelpPage = ({ helpRole }: { readonly helpRole: HelpRole }) => {
   const { language, helpLine, ownAlliance } = usePageContext();
   const messages = helpMessages[language];
-  const { title } = helpRole === "administrator" ? deskGuideMessages[language] : messages.guides[helpRole];
+  const { title } = { ...messages.guides, administrator: deskGuideMessages[language], province: provinceGuideMessages[language] }[helpRole];
   return (
     <Layout title={title}>
       <PageHead title={title} caption={`${messages.helpFor} ${messages.audiences[helpRole]}`} />
       {helpRole === "administrator" ? (
         <LongGuide guide={deskGuideMessages[language]} />
+      ) : helpRole === "province" ? (
+        <LongGuide guide={provinceGuideMessages[language]} />
       ) : (
         <ShortGuide helpRole={helpRole} />
       )}
@@ -43,7 +46,7 @@ export const HelpPage = ({ helpRole }: { readonly helpRole: HelpRole }) => {
   );
 };
 
-const ShortGuide = ({ helpRole }: { readonly helpRole: Exclude<HelpRole, "administrator"> }) => {
+const ShortGuide = ({ helpRole }: { readonly helpRole: ShortGuideRole }) => {
   const messages = helpMessages[usePageContext().language];
   const { steps, questions } = messages.guides[helpRole];
   return (

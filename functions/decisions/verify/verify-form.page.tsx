@@ -45,6 +45,7 @@ export const VerifyFormPage = ({ formInput, errors, compared }: Props) => {
         </Notice>
       )}
       <PageHead title={messages.formTitle} lead={messages.formLead} />
+      <OwnPapersNotice />
       <form method="get" action={routes.verify()}>
         <TextField
           errors={errors}
@@ -71,6 +72,12 @@ export const VerifyFormPage = ({ formInput, errors, compared }: Props) => {
   );
 };
 
+/** A province signs its papers outside the system, so an unknown number says nothing about them. */
+const OwnPapersNotice = () => {
+  const { language, ownAlliance } = usePageContext();
+  return ownAlliance ? <Notice kind="warning" title={verifyMessages[language].ownPapers(ownAlliance.name)} /> : null;
+};
+
 type UnknownDecisionPageProps = {
   readonly number: DecisionNumber;
   readonly year?: number;
@@ -86,6 +93,7 @@ export const UnknownDecisionPage = ({ number, year, isUsed }: UnknownDecisionPag
   return (
     <Layout title={title}>
       <PageHead title={title} lead={isUsed ? messages.notHeldLead : messages.notFoundLead(year)} />
+      <OwnPapersNotice />
       <h2>{messages.checkTitle}</h2>
       <ul>
         {messages.checks.map((check) => (

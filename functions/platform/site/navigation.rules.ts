@@ -80,7 +80,7 @@ export function findCurrentItem(items: readonly NavigationItem[], pathname: stri
   return matches.toSorted((a, b) => b.length - a.length)[0]?.item;
 }
 
-export const helpRoles = ["officer", "reviewer", "voter", "signer", "administrator"] as const;
+export const helpRoles = ["officer", "reviewer", "voter", "signer", "administrator", "province"] as const;
 export type HelpRole = (typeof helpRoles)[number];
 
 /** The first that fits decides, for a person with several seats. */
@@ -100,10 +100,11 @@ const helpByLinkRoute: readonly (readonly [HelpRole, (link: string) => string])[
   ["signer", routes.signLink],
 ];
 
-export function helpRoleFor({ path, viewer }: Pick<PageContext, "path" | "viewer">): HelpRole {
+export function helpRoleFor({ path, viewer, ownAlliance }: Pick<PageContext, "ownAlliance" | "path" | "viewer">): HelpRole {
   const [role = "officer"] =
     helpByLinkRoute.find(([, route]) => path.startsWith(route("-").slice(0, -1))) ??
     helpBySeat.find(([, roles]) => viewer && findViewerSeat(viewer, roles)) ??
     [];
-  return role;
+  const runsProvince = ownAlliance && viewer && (role === "administrator" || role === "reviewer");
+  return runsProvince ? "province" : role;
 }

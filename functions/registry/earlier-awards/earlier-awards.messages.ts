@@ -3,7 +3,7 @@ import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 export const earlierAwardMessages = defineMessages({
   vi: {
     title: "Khen thưởng trước đây",
-    lead: "Khai báo danh hiệu, hình thức khen thưởng đã được tặng mà Liên minh chưa ghi nhận. Sau khi Liên minh HTX tỉnh hoặc Ban Tổ chức cán bộ xác nhận, khen thưởng mới được tính khi xét điều kiện.",
+    lead: "Khai báo danh hiệu, hình thức khen thưởng đã được tặng mà Liên minh chưa ghi nhận. Sau khi Liên minh xác nhận, khen thưởng mới được tính khi xét điều kiện.",
     entered: "Đã khai báo",
     none: "Chưa khai báo khen thưởng nào.",
     add: "Khai báo một khen thưởng",
@@ -71,7 +71,7 @@ export const earlierAwardMessages = defineMessages({
     removePage: "Bỏ tệp này",
     send: "Gửi để xác nhận",
     waitingNext:
-      "Liên minh HTX tỉnh hoặc Ban Tổ chức cán bộ sẽ đối chiếu với bản chụp. Người khai báo và người được khen thưởng không tự xác nhận.",
+      "Cán bộ Liên minh sẽ đối chiếu với bản chụp. Người khai báo và người được khen thưởng không tự xác nhận.",
     confirmHint: "Xin đối chiếu tên, danh hiệu, năm, số, ngày và thẩm quyền của người ký với bản chụp.",
     together: (count: number) => `Xác nhận cả ${count} khen thưởng trên, của cùng quyết định`,
     moreToConfirm: "Đã xác nhận một phần danh sách. Xin xác nhận lần nữa cho phần còn lại.",
@@ -88,7 +88,7 @@ export const earlierAwardMessages = defineMessages({
   },
   en: {
     title: "Earlier awards",
-    lead: "Enter awards that were granted but are not on the Alliance’s record. They count in eligibility checks once the provincial alliance or the appraisal desk has confirmed them.",
+    lead: "Enter awards that were granted but are not on the Alliance’s record. They count in eligibility checks once the Alliance has confirmed them.",
     entered: "Entered awards",
     none: "No award has been entered.",
     add: "Enter an award",
@@ -156,7 +156,7 @@ export const earlierAwardMessages = defineMessages({
     removePage: "Remove this file",
     send: "Send for confirmation",
     waitingNext:
-      "The provincial alliance or the appraisal desk will compare it with the scan. Neither the person who entered it nor the awardee can confirm it.",
+      "The Alliance’s staff will compare it with the scan. Neither the person who entered it nor the awardee can confirm it.",
     confirmHint: "Compare the name, award, year, number, date and the signer’s competence with the scan.",
     together: (count: number) => `Confirm all ${count} awards above, which share this decision`,
     moreToConfirm: "Part of the list is confirmed. Confirm again for the rest.",

@@ -18,6 +18,12 @@ function readConfirmation({ kind, before, after }: Change): Confirmation | undef
       by: after.answered?.by.id,
       writtenAt: (after.sent ?? after.entered).at,
     };
+  if (kind === "nomination" && after.writing && before?.current === 0 && after.current > 0)
+    return {
+      what: `the written dossier ${after.id}`,
+      authors: [after.writing.personId],
+      by: after.participants?.find(({ approved }) => approved === after.route[0]?.name)?.personId,
+    };
   if (kind === "meeting" && after.confirmed && !before?.confirmed)
     return {
       what: `the meeting record ${after.id}`,

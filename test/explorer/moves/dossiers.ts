@@ -1,8 +1,10 @@
 import { draftNomination, submitNomination, uploadFiles } from "#infra/scenarios/demo/steps/nominate.ts";
 import { createSampleScan } from "#infra/scenarios/demo/steps/submission.ts";
 import { type AwardCode, getAward } from "#schemas/catalogue/awards.ts";
+import { type Nomination } from "#schemas/nominations/nomination.ts";
 import { byId } from "../chooser.ts";
-import { describePerson, findPerson } from "../world/directory.ts";
+import { describePerson, findPerson, currentRoles } from "../world/directory.ts";
+import { type World } from "../world/world.ts";
 import type { Play } from "./play.ts";
 import type { Move } from "./step.ts";
 import { uploadInHaste } from "./uploads.ts";
@@ -24,9 +26,9 @@ export async function drive<Result>(play: Play, action: () => Promise<Result>) {
 /** Returns the id of the draft, unless the product refuses it. */
 export async function nominate(play: Play, move: Extract<Move, { move: "nominate" }>) {
   const { world } = play;
-  const { unit, season, person, isDraft = false } = move;
+  const { unit, season, person, writer, isDraft = false } = move;
   const award = move.award as AwardCode;
-  const officer = findPerson(world, `officer@${unit}`);
+  const officer = findPerson(world, writer ?? `officer@${unit}`);
   if (!officer) return undefined;
   world.tell(`As ${describePerson(world, officer)}, draft ${award} in ${season} for ${person ?? "the unit"}`);
   const id = await drive(play, () =>
@@ -34,6 +36,7 @@ export async function nominate(play: Play, move: Extract<Move, { move: "nominate
       // The draft's id derives from this, and a new unit's id differs between runs.
       name: `${byId(world.records.find("organisation", unit) ?? { id: unit })} ${play.chooser.seed}`,
       officer: officer.email,
+      ...(writer !== undefined && { unit }),
       season,
       award,
       ...(person !== undefined && { person: { name: person, position: "Giám đốc" } }),
@@ -47,11 +50,22 @@ export async function nominate(play: Play, move: Extract<Move, { move: "nominate
   return id;
 }
 
+/** A reviewer finishes what she wrote in her province's season, unless she has left. Then the unit's officer does. */
+function findPaperWriter(world: World, { writing, allianceId, seasonId, award }: Nomination) {
+  const isOwnSeason = world.records.find("season", seasonId)?.allianceId !== undefined;
+  const isReviewer = currentRoles(world).some(
+    ({ personId, role, organisationId }) =>
+      personId === writing?.personId && role === "reviewer" && organisationId === allianceId,
+  );
+  return isOwnSeason && isReviewer && award !== "COMMENDATION" ? findPerson(world, writing?.personId) : undefined;
+}
+
 /** Scores a draft or a returned dossier, uploads what it lacks and, if asked to, submits it. */
 export async function completeDossier(play: Play, id: string, isSubmitted: boolean) {
   const { world } = play;
   const nomination = world.records.find("nomination", id);
-  const officer = findPerson(world, `officer@${nomination?.ownerId}`);
+  const writer = nomination && findPaperWriter(world, nomination);
+  const officer = writer ?? findPerson(world, `officer@${nomination?.ownerId}`);
   const browser = officer && (await world.browsers.signIn(officer));
   if (!nomination || !browser || !["draft", "returned"].includes(nomination.state)) return;
   const { award, state, returnReasons, visit, scoreSheet } = nomination;
@@ -77,7 +91,16 @@ export async function completeDossier(play: Play, id: string, isSubmitted: boole
   await world.finishScans();
   if (!isSubmitted) return;
   const which = state === "returned" ? "again" : "first";
-  const submit = () => drive(play, () => submitNomination(world.host.url, id, officer.email, which));
+  const confirmFacts = async () => {
+    const page = await browser.open(`/nominations/${id}`);
+    if (!page.main.querySelector(writer ? "[name=onPaper]" : "a[href$=confirm]")) return;
+    const fields = writer ? { onPaper: [page.main.querySelector("[name=onPaper]")!.getAttribute("value")!] } : {};
+    await walk(play, browser, page, { goal: "/nominations/{id}/confirm", fields, isDutiful: true, sending: "once" });
+  };
+  const submit = async () => {
+    if (nomination.writing) await confirmFacts();
+    await drive(play, () => submitNomination(world.host.url, id, officer.email, which));
+  };
   const filesPage = world.traits.includes("scan-lag") && (await browser.open(`/nominations/${id}/files`));
   if (filesPage && (await uploadInHaste(play, browser, filesPage))) {
     await submit();

@@ -41,6 +41,8 @@ const Action = z.discriminatedUnion("move", [
     award: z.string(),
     person: z.string().optional(),
     isDraft: z.boolean().optional(),
+    /** The reviewer who enters it from paper. */
+    writer: Who.optional(),
   }),
   z.object({ move: z.literal("submit"), nomination: z.string() }),
   z.object({ move: z.literal("submit-at-closing"), unit: z.string() }),

@@ -171,6 +171,13 @@ const assistedScene: Scene = (world, chooser) => {
   return [[visit(reviewer, `${goal}?season=${season}&award=COMMENDATION&unit=${units[0]?.id}`, { goal })]];
 };
 
+/** A reviewer enters a paper dossier, which somebody else must appraise. */
+const paperScene: Scene = (world, chooser) => {
+  const { season, units, reviewer } = pickProvince(world, chooser, "MERIT_PROVINCE");
+  const move = nominate(chooser, units[0]?.id ?? "", season, "MERIT_PROVINCE");
+  return move.move === "nominate" ? [[{ ...move, writer: reviewer }]] : [];
+};
+
 /** A province opens a season for one day, and a unit submits in its last minute. */
 const closingNightScene: Scene = (world, chooser) => {
   if (!world.traits.includes("scan-lag")) return [];
@@ -283,6 +290,7 @@ const scenes: Record<string, Scene> = {
   earlierAward: earlierAwardScene,
   peopleList: peopleListScene,
   assisted: assistedScene,
+  paper: paperScene,
   newcomer: newcomerScene,
   campaign: campaignScene,
   tie: tieScene,

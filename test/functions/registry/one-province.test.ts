@@ -1,12 +1,15 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { verifyDecision } from "#functions/decisions/verify/verify-decision.ts";
+import { buildStaffWorkbook } from "#functions/registry/import/staff/staff-table.rules.ts";
 import { editOrganisation } from "#functions/registry/organisations/edit-organisation.ts";
 import { listOrganisations } from "#functions/registry/organisations/list-organisations.ts";
+import { registryMessages } from "#functions/registry/registry.messages.ts";
 import { showRegistry } from "#functions/registry/show/show-registry.ts";
 import { showHome } from "#functions/work/home/show-home.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { aProvincialSeason } from "#test/support/a-provincial-season.ts";
-import { aSignedInRequest } from "#test/support/a-request.ts";
+import { aSignedInRequest, aPageRequest } from "#test/support/a-request.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { inProcessReadMeter } from "#test/support/read-meter.ts";
 import { sampleRegistry, signedInAs } from "#test/support/sample-registry.ts";
@@ -49,4 +52,22 @@ it("starts the list of units and a new unit in that province", async () => {
   const request = { ...aProvinceRequest(), params: { organisation: "new" } };
   for (const show of [listOrganisations, editOrganisation])
     expect(String((await show(deps, request)).body).match(/(?<= selected[^>]*>)[^<]+/gu)).toEqual(["Kon Tum"]);
+});
+
+it("offers no check of decisions on the front page, and says so on that page", async () => {
+  const national = aPageRequest();
+  const request = { ...national, pageContext: { ...national.pageContext, ownAlliance } };
+  expect(parsePage(await showHome(deps, national)).html).toContain('action="/verify"');
+  const { html, text } = parsePage(await showHome(deps, request));
+  expect(html).not.toMatch(/"\/verify|"\/nominees/u);
+  expect(text).toContain(ownAlliance.name);
+  const unknown = await verifyDecision(deps, { ...request, params: { number: "45", year: "2022" } });
+  expect(parsePage(unknown).text).toContain(`không kiểm tra được văn bản của ${ownAlliance.name}`);
+});
+
+it("has a staff template with only the province's reviewers", () => {
+  const alliances = sampleRegistry.organisations.filter(({ kind }) => kind.endsWith("alliance"));
+  const [list] = buildStaffWorkbook(alliances, [], ownAlliance.province).sheets;
+  const reviewer = [ownAlliance.name, registryMessages.vi.roleNames.reviewer];
+  expect(list?.rows.map((row) => row.slice(1, 3))).toEqual([reviewer, reviewer]);
 });

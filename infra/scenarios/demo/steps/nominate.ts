@@ -18,6 +18,8 @@ import { submitSelfScores } from "../score.ts";
 export type NominationInput = {
   readonly name: string;
   readonly officer: string;
+  /** The unit for which `officer`, a reviewer, writes the dossier. */
+  readonly unit?: string;
   readonly season: string;
   readonly award: AwardCode;
   /** Set for an individual; omitted when the whole unit is nominated. */
@@ -48,9 +50,9 @@ export const demoNominationId = (season: string, award: string, name: string): s
 /** Creates a draft nomination through the pages, fills in its text and returns its id. */
 export const draftNomination = async (baseUrl: string, nomination: NominationInput): Promise<string> => {
   const officer = await signedInBrowser(baseUrl, nomination.officer);
-  const { season, award, person } = nomination;
+  const { season, award, person, unit } = nomination;
   const id = demoNominationId(season, award, nomination.name);
-  const start = await officer.open(`/nominations/new?season=${season}&award=${award}`);
+  const start = await officer.open(`/nominations/new?season=${season}&award=${award}${unit === undefined ? "" : `&unit=${unit}`}`);
   const started = await officer.send(start, postsTo(start, "/nominations/new"), {
     id,
     ...(person ? { who: "person", personName: person.name, position: person.position } : { who: "unit" }),

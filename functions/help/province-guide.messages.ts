@@ -1,0 +1,186 @@
+import { registerMessages } from "#functions/campaigns/register/register.messages.ts";
+import { nominationMessages } from "#functions/nominations/dossier/nomination.messages.ts";
+import { answerMessages } from "#functions/nominations/province-submission/answers/answers.messages.ts";
+import { getSubmissionMessages } from "#functions/nominations/province-submission/submission.messages.ts";
+import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { uiMessages } from "#functions/platform/messages/ui.messages.ts";
+import { audiences } from "#functions/platform/pure/audiences.ts";
+import { blocMessages } from "#functions/registry/blocs/blocs.messages.ts";
+import { earlierAwardMessages } from "#functions/registry/earlier-awards/earlier-awards.messages.ts";
+import { sheetMessages } from "#functions/registry/import/sheet.messages.ts";
+import { organisationMessages } from "#functions/registry/organisations/organisations.messages.ts";
+import { provinceSeasonMessages } from "#functions/registry/season/province-season.messages.ts";
+import { chooseProvinceMessages } from "#functions/registry/setup/choose-province.messages.ts";
+import { traceMessages } from "#functions/tracking/trace/trace.messages.ts";
+import { stages } from "#schemas/catalogue/stages.ts";
+import type { Language } from "#schemas/primitives.ts";
+import { routes } from "#schemas/routes/routes.ts";
+import { type HelpLink, nameButtons, namePages } from "./guide-names.messages.ts";
+import { type Guide, lines, text } from "./guide.rules.ts";
+
+const reviewDays = stages["province-review"].workingDays;
+
+function nameProvincePages(language: Language) {
+  const { nav } = uiMessages[language];
+  const { administrators, provinceManagers, reviewers } = audiences;
+  return {
+    ...namePages(language),
+    chooseProvince: [chooseProvinceMessages[language].title, routes.registryProvince(), administrators],
+    units: [nav.units, routes.registryOrganisations(), provinceManagers],
+    sheet: [sheetMessages[language].title, routes.registryUpload(), provinceManagers],
+    campaigns: [nav.campaigns, routes.campaigns(), provinceManagers],
+    blocs: [blocMessages[language].link.split(":")[0] ?? "", routes.blocs(), reviewers],
+    submissions: [provinceSeasonMessages[language].submissions, routes.submissions(), provinceManagers],
+    dossiers: [nav.alliance, routes.nominations(), reviewers],
+    awards: [nav.awards, routes.awards(), provinceManagers],
+  } as const satisfies Record<string, HelpLink>;
+}
+
+const nameProvinceButtons = (language: Language) => ({
+  ...nameButtons(language),
+  unit: organisationMessages[language],
+  savePledge: registerMessages[language].paper.save,
+  dossier: nominationMessages[language],
+  bloc: blocMessages[language].actions,
+  commend: provinceSeasonMessages[language].commend,
+  submission: getSubmissionMessages(language),
+  answer: answerMessages[language],
+  entry: earlierAwardMessages[language],
+  reconsider: traceMessages[language].dispatch.reconsider,
+});
+
+const vi = (page = nameProvincePages("vi"), button = nameProvinceButtons("vi")) => ({
+  title: "Một năm khen thưởng của tỉnh",
+  lead: text`Mỗi ngày, ông/bà mở ${page.home}. Chữ in đậm là tên nút hoặc mục trên màn hình. Nếu không ghi khác, người thẩm định của tỉnh làm các việc dưới đây. Giao ước giấy và đề nghị Liên minh HTX Việt Nam bằng giấy chỉ có trên hệ thống dùng riêng cho một tỉnh.`,
+  headings: { year: "Các bước trong năm", paper: "Hồ sơ giấy", mistakes: "Tôi đã làm nhầm" },
+  year: {
+    "Chuẩn bị": lines`
+      Người quản trị chọn tỉnh ở trang ${page.chooseProvince}, rồi mở ${page.registry} và làm theo bảng ${button.checklist}. Nên có hai người thẩm định.
+      Gửi danh sách hợp tác xã ở trang ${page.sheet}. Điền cột “Khối” và “Vai trò” để lập luôn các khối thi đua.
+      Xem và sửa khối ở trang ${page.blocs}.`,
+    "Đăng ký thi đua": lines`
+      Người quản trị mở ${page.newCampaign}, bấm ${button.launch}. Cán bộ của mỗi đơn vị nhận một thư.
+      Đơn vị nộp bản giấy: mở đơn vị ở trang ${page.units}, chọn nhập giao ước giấy, rồi bấm ${button.savePledge}.
+      Xem ai đã ký ở trang ${page.campaigns}. Hết hạn, người quản trị chọn ${button.admitLate} ở đó.`,
+    "Mở đợt xét": lines`
+      Ở trang ${page.province}, chọn ngày, các hình thức khen thưởng và số cờ của mỗi khối.
+      Bấm ${button.season.act}. Đơn vị tự nộp hồ sơ, hoặc gửi hồ sơ giấy để ông/bà nhập.`,
+    "Thẩm định": lines`
+      Ở trang ${page.home}, bấm ${button.openReview} hoặc ${button.beginReviews}. Ông/bà có ${reviewDays} ngày làm việc.
+      Chọn ý kiến rồi bấm ${button.review.approve.act}. Hồ sơ đề nghị cờ của Ủy ban nhân dân cần có điểm.`,
+    "Khối bình xét": lines`
+      Ở trang ${page.blocs}, khối trưởng hoặc ông/bà chọn ${button.bloc.vote} để bỏ phiếu kín qua thư.
+      Khối đã họp thì chọn ${button.bloc.meeting}, ghi thứ hạng và tải biên bản lên. Người thứ hai xác nhận từ trang ${page.home}.`,
+    "Tặng giấy khen": lines`
+      Ở trang ${page.province}, chọn ${button.commend}. Dán danh sách hoặc gửi bảng tính; không cần hồ sơ.
+      In quyết định và giấy khen, trình ký, rồi tải bản đã ký lên.`,
+    "Trình khen thưởng": lines`
+      Ở trang ${page.submissions}, ghi số, ngày và người ký, bấm ${button.submission.prepare.act}.
+      Lập hai tờ trình riêng: một gửi Ủy ban nhân dân, một gửi Liên minh HTX Việt Nam.
+      In, trình ký, tải bản đã ký lên, bấm ${button.submission.issue.act}.
+      Bấm ${button.answer.pack}, tải về và tự gửi đi: hệ thống không chuyển văn bản.`,
+    "Ghi nhận trả lời": lines`
+      Có quyết định thì mở tờ trình ở trang ${page.submissions}, tải quyết định lên, đánh dấu từng tên, bấm ${button.answer.act}.
+      Người thẩm định khác hoặc người quản trị xác nhận ở trang ${page.earlierAwards}, cả với giấy khen.
+      Tra cứu ai đã được khen ở trang ${page.awards}.`,
+    "Báo cáo, nộp lưu": lines`
+      Tải báo cáo năm (Word) ở trang ${page.province}, rồi viết tiếp những chỗ được đánh dấu.
+      Nhờ người vận hành máy chủ chạy lệnh ${"npx suy-ton export"} để lưu hồ sơ của năm.`,
+  },
+  paper: {
+    "Nhập một hồ sơ giấy": lines`
+      Mở đơn vị ở trang ${page.units}, bấm ${button.unit.write} và chọn hình thức khen thưởng.
+      Tải lên bản chụp các giấy tờ, trong đó có tờ trình đã ký của đơn vị, và ghi thành tích.
+      Ở cuối trang hồ sơ, bấm ${button.dossier.writing.paper.declare}, rồi nộp.`,
+    "Ai thẩm định hồ sơ giấy": lines`
+      Một người thẩm định khác đối chiếu nội dung với bản chụp. Người nhập trả lời câu hỏi thay đơn vị.
+      Tỉnh chỉ có một người thẩm định thì cứ nộp cho kịp hạn. Người quản trị mở Liên minh tỉnh ở trang ${page.units}, bấm ${button.unit.appoint}.`,
+    "Đơn vị xin lại hồ sơ": lines`
+      Người nhập mở hồ sơ ở trang ${page.dossiers}, chọn ${button.dossier.withdraw}.
+      Hồ sơ đang chờ khối bình xét thì chờ kết quả. Hồ sơ đã được chọn thì chọn ${button.hold.refuse}, và cần người thứ hai đồng ý.`,
+  },
+  mistakes: {
+    "Ghi sai đợt xét, hoặc cần gia hạn": lines`
+      Mở đợt xét ở trang ${page.province}, sửa rồi bấm ${button.season.edit.act}.`,
+    "Ghi sai tên hoặc loại của đơn vị": lines`
+      Mở đơn vị ở trang ${page.units}, sửa ở mục ${button.unit.correct} và ghi lý do.`,
+    "Đơn vị đề nghị cờ mà chưa thuộc khối nào": lines`
+      Ở trang ${page.blocs}, chọn ${button.bloc.edit} của một khối chưa bình xét để thêm đơn vị.
+      Không còn khối nào thì chọn không khen thưởng ngay ở việc đó, trên trang ${page.home}.`,
+    "Đã đồng ý nhầm, hoặc tờ trình sai": lines`
+      Chưa gửi tờ trình thì mở hồ sơ, bấm ${button.reconsider}.
+      Soạn lại ở trang ${page.submissions}: tờ trình mới thay bản chưa gửi.`,
+    "Ghi sai khen thưởng đã được tặng": lines`
+      Sai tên hoặc hình thức: mở văn bản ở trang ${page.submissions}, chọn ${button.answer.correct}. Người thứ hai xác nhận.
+      Đánh dấu nhầm người không được khen: mở dòng đó ở trang ${page.awards}, chọn ${button.entry.withdraw}.`,
+  },
+});
+
+const en = (page = nameProvincePages("en"), button = nameProvinceButtons("en")) => ({
+  title: "A province’s year of awards",
+  lead: text`Open ${page.home} every day. Words in bold are buttons or headings on the screen. The province’s reviewer does each step, unless it names someone else. Paper pledges, and paper proposals to the national Alliance, need a system that serves one province.`,
+  headings: { year: "The year, step by step", paper: "Paper dossiers", mistakes: "I made a mistake" },
+  year: {
+    Prepare: lines`
+      The administrator chooses the province at ${page.chooseProvince}, opens ${page.registry} and follows ${button.checklist}. Appoint two reviewers if you can.
+      Upload the cooperatives at ${page.sheet}. The columns “Khối” and “Vai trò” also set up the blocs.
+      Check and edit the blocs at ${page.blocs}.`,
+    Pledges: lines`
+      The administrator opens ${page.newCampaign} and presses ${button.launch}. Each unit’s officer gets one email.
+      For a pledge on paper, open the unit at ${page.units}, choose its paper pledge and press ${button.savePledge}.
+      See who has signed at ${page.campaigns}. After the deadline, the administrator chooses ${button.admitLate} there.`,
+    "Open the season": lines`
+      At ${page.province}, choose the dates, the awards and each bloc’s number of flags.
+      Press ${button.season.act}. Units submit their dossiers, or send papers for you to enter.`,
+    Review: lines`
+      At ${page.home}, press ${button.openReview} or ${button.beginReviews}. You have ${reviewDays} working days.
+      Choose your answer and press ${button.review.approve.act}. A dossier for the People’s Committee’s flag needs a score.`,
+    "Blocs vote": lines`
+      At ${page.blocs}, you or the bloc’s leader choose ${button.bloc.vote} for a secret ballot by email.
+      After a meeting, choose ${button.bloc.meeting}, enter the ranks and upload the minutes. A second person confirms from ${page.home}.`,
+    "Grant letters of commendation": lines`
+      At ${page.province}, choose ${button.commend}. Paste the names or upload a spreadsheet. No dossier is needed.
+      Print the decision and the letters, have them signed, and upload the signed decision.`,
+    "Propose awards": lines`
+      At ${page.submissions}, enter the number, date and signer, and press ${button.submission.prepare.act}.
+      Prepare one submission for the People’s Committee, and another for the national Alliance.
+      Print it, have it signed, upload it and press ${button.submission.issue.act}.
+      Press ${button.answer.pack}, download the bundle and send it yourself. The system delivers nothing.`,
+    "Record the answer": lines`
+      When a decision arrives, open the submission at ${page.submissions}, upload the decision, tick each name and press ${button.answer.act}.
+      Another reviewer or the administrator confirms at ${page.earlierAwards}, also for letters of commendation.
+      Look up who holds an award at ${page.awards}.`,
+    "Report and archive": lines`
+      Download the year’s report (Word) at ${page.province}, and complete its marked places.
+      Ask the server’s operator to run ${"npx suy-ton export"} to archive the year.`,
+  },
+  paper: {
+    "Enter a paper dossier": lines`
+      Open the unit at ${page.units}, press ${button.unit.write} and choose the award.
+      Upload scans of the papers, including the unit’s signed submission letter, and enter the achievements.
+      At the end of the dossier’s page, press ${button.dossier.writing.paper.declare}, and submit it.`,
+    "Who reviews it": lines`
+      Another reviewer compares the text with the scans. The writer answers questions for the unit.
+      If there is only one reviewer, submit it in time anyway. The administrator opens the alliance at ${page.units} and presses ${button.unit.appoint}.`,
+    "The unit takes it back": lines`
+      Its writer opens it at ${page.dossiers} and chooses ${button.dossier.withdraw}.
+      If it awaits its bloc’s vote, wait for the result. If it has won, choose ${button.hold.refuse}, which a second person approves.`,
+  },
+  mistakes: {
+    "The season is wrong, or needs more time": lines`
+      Open it at ${page.province}, correct it and press ${button.season.edit.act}.`,
+    "A unit’s name or kind is wrong": lines`
+      Open it at ${page.units}, change it under ${button.unit.correct} and give a reason.`,
+    "A nominee for the flag is in no bloc": lines`
+      At ${page.blocs}, choose ${button.bloc.edit} for a bloc that has not voted, and add the unit.
+      If there is none, refuse the award from its task at ${page.home}.`,
+    "I approved by mistake, or the submission is wrong": lines`
+      Until the submission is sent, open the dossier and press ${button.reconsider}.
+      Prepare it again at ${page.submissions}. The new one replaces the unsent one.`,
+    "A granted award was recorded wrongly": lines`
+      For a wrong name or award, open the paper at ${page.submissions} and choose ${button.answer.correct}. A second person confirms.
+      If somebody was ticked by mistake, open that line at ${page.awards} and choose ${button.entry.withdraw}.`,
+  },
+});
+
+export const provinceGuideMessages = defineMessages<Guide<"mistakes" | "paper">>({ vi: vi(), en: en() });
