@@ -154,7 +154,7 @@ const StaffAwardPage = (view: Props & { readonly decision: Decision }) => {
           {is.desk && state === "held" && <AwardActions decision={decision} nominationId={nomination.id} />}
           <ConcernNotice concerns={view.concerns} />
           <div class="card">
-            <Fold title={messages.dossier} result={withReference(season.name, nomination, language)}>
+            <Fold title={messages.dossier} result={season.name}>
               <DossierTrack {...view} />
               <SummaryCard
                 merit={nomination.merit}

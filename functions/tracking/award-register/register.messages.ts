@@ -34,7 +34,7 @@ export const registerMessages = defineMessages({
     cut: (count: number) => `Bảng dừng ở ${count} dòng đầu. Xin tải theo từng tỉnh để có đủ.`,
     amended: "Còn hiệu lực, đã được đính chính hoặc sửa đổi",
     seeDecision: "Xem cả quyết định trong sổ khen thưởng",
-    dossier: "Hồ sơ đề nghị",
+    dossier: "Giấy tờ và các bước đã qua",
     withoutDossier: "Khen thưởng không có hồ sơ",
   },
   en: {
@@ -70,7 +70,7 @@ export const registerMessages = defineMessages({
     cut: (count) => `The table stops after ${count} rows. Download each province to get them all.`,
     amended: "In force, corrected or changed",
     seeDecision: "See the whole decision in the register of awards",
-    dossier: "The dossier",
+    dossier: "Papers and past stages",
     withoutDossier: "Awards without a dossier",
   },
 });
