@@ -14,7 +14,11 @@ import { provinceGuideMessages } from "./province-guide.messages.ts";
 export const HelpPage = ({ helpRole }: { readonly helpRole: HelpRole }) => {
   const { language, helpLine, ownAlliance } = usePageContext();
   const messages = helpMessages[language];
-  const { title } = { ...messages.guides, administrator: deskGuideMessages[language], province: provinceGuideMessages[language] }[helpRole];
+  const { title } = {
+    ...messages.guides,
+    administrator: deskGuideMessages[language],
+    province: provinceGuideMessages[language],
+  }[helpRole];
   return (
     <Layout title={title}>
       <PageHead title={title} caption={`${messages.helpFor} ${messages.audiences[helpRole]}`} />

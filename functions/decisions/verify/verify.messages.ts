@@ -89,7 +89,8 @@ export const verifyMessages = defineMessages({
     asNow: "Danh sách dưới đây ghi theo nội dung hiện nay, sau các quyết định sửa.",
     revokedLine: (number: string) => `đã bị thu hồi theo Quyết định số ${number}`,
     concerned: (count: string) => `Đối tượng: ${count}`,
-    ownPapers: (alliance: string) => `Trang này không kiểm tra được văn bản của ${alliance}. Xin hỏi văn phòng Liên minh.`,
+    ownPapers: (alliance: string) =>
+      `Trang này không kiểm tra được văn bản của ${alliance}. Xin hỏi văn phòng Liên minh.`,
     notFound: (number: string) => `Không có quyết định số ${number}`,
     notHeld: (number: string) => `Hệ thống không còn lưu quyết định số ${number}`,
     notHeldLead: "Số này đã được dùng, nhưng hệ thống hiện không có tệp để đối chiếu.",

@@ -178,7 +178,7 @@ const obstacleMessages = defineMessages({
     unconfirmed: (province: string) =>
       `Liên minh hợp tác xã ${province} chưa xác nhận hợp tác xã của ông/bà. Hồ sơ được giữ nguyên; khi có trả lời, ông/bà nhận được thư và nộp được ngay.`,
     factsUnconfirmed: (facts: string) =>
-      `Hợp tác xã chưa xác nhận: ${facts}. Người lập hồ sơ xem cách xác nhận ở cuối trang hồ sơ; xác nhận đủ thì nộp được.`,
+      `Chưa được xác nhận: ${facts}. Người lập hồ sơ xem cách xác nhận ở cuối trang hồ sơ; xác nhận đủ thì nộp được.`,
     notPledged: (year: number, until: string) =>
       `Đơn vị chưa ký giao ước thi đua năm ${year}, nên chưa được đề nghị xét tặng cờ và danh hiệu thi đua của năm. Đăng ký mất vài phút, hạn đến hết ${until}: mở “Hồ sơ của tôi” rồi bấm “Đăng ký thi đua”.`,
     notPledgedLate: (year: number) =>
@@ -212,7 +212,7 @@ const obstacleMessages = defineMessages({
     unconfirmed: (province: string) =>
       `The cooperative alliance of ${province} has not confirmed your cooperative yet. Your dossier is saved; you will get an email as soon as you can submit it.`,
     factsUnconfirmed: (facts: string) =>
-      `The cooperative has not confirmed: ${facts}. The end of the nomination’s page says how; once everything is confirmed, it can be submitted.`,
+      `Not confirmed yet: ${facts}. The end of the nomination’s page says how; once everything is confirmed, it can be submitted.`,
     notPledged: (year: number, until: string) =>
       `Your unit has not signed the pledge for ${year}, so it cannot nominate for the flag or a title of the year yet. Registering takes a few minutes and is open until the end of ${until}: open “My nominations” and press “Register”.`,
     notPledgedLate: (year: number) =>

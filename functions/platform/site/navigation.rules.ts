@@ -100,7 +100,11 @@ const helpByLinkRoute: readonly (readonly [HelpRole, (link: string) => string])[
   ["signer", routes.signLink],
 ];
 
-export function helpRoleFor({ path, viewer, ownAlliance }: Pick<PageContext, "ownAlliance" | "path" | "viewer">): HelpRole {
+export function helpRoleFor({
+  path,
+  viewer,
+  ownAlliance,
+}: Pick<PageContext, "ownAlliance" | "path" | "viewer">): HelpRole {
   const [role = "officer"] =
     helpByLinkRoute.find(([, route]) => path.startsWith(route("-").slice(0, -1))) ??
     helpBySeat.find(([, roles]) => viewer && findViewerSeat(viewer, roles)) ??

@@ -15,7 +15,10 @@ it("gives the same directions in both languages", async () => {
   const readLines = async (language: "en" | "vi") =>
     parse((await open("province", language)).html)
       .querySelectorAll(".guide li")
-      .map((line) => [line.querySelectorAll("a").map((link) => link.getAttribute("href")), line.querySelectorAll("b").length]);
+      .map((line) => [
+        line.querySelectorAll("a").map((link) => link.getAttribute("href")),
+        line.querySelectorAll("b").length,
+      ]);
   const lines = await readLines("vi");
   expect(lines.length).toBeGreaterThan(20);
   expect(await readLines("en")).toEqual(lines);

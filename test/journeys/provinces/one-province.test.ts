@@ -21,7 +21,14 @@ import { openRegistration } from "#infra/scenarios/demo/steps/register.ts";
 import { reviewByMail } from "#infra/scenarios/demo/steps/reviews.ts";
 import { drawSubmission, packBundle, sendAsScan } from "#infra/scenarios/demo/steps/submission.ts";
 import { readBlocs, readConfirmedAwards, readUnits } from "#infra/scenarios/season/provinces/read-pages.ts";
-import { allianceIdOf, answerProposal, confirmAwards, importUnits, sampleSigner as signer, sampleUnits } from "#infra/scenarios/season/provinces/reviewer-steps.ts";
+import {
+  allianceIdOf,
+  answerProposal,
+  confirmAwards,
+  importUnits,
+  sampleSigner as signer,
+  sampleUnits,
+} from "#infra/scenarios/season/provinces/reviewer-steps.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import { createTempFolder } from "#test/local/host/test-host.ts";
 import { exportHost, readTable } from "../export/exported-files.ts";
@@ -37,7 +44,11 @@ const director = { who: "person", personName: "Nông Văn Mẫu", position: "Gi�
 
 const rightName = "Nông Văn Mậu";
 
-async function openSeason(reviewer: SimulatedBrowser, name: string, fields: Record<string, string | readonly string[]>) {
+async function openSeason(
+  reviewer: SimulatedBrowser,
+  name: string,
+  fields: Record<string, string | readonly string[]>,
+) {
   const { links } = await postForm(reviewer, "/province/seasons", "name", { name, ...fields });
   return /[\w-]+$/u.exec(links.find(({ text }) => text.includes(name))!.href)![0];
 }
@@ -55,7 +66,11 @@ it("takes a system that serves one province through a year", async () => {
     const admin = await signedInBrowser(url, emails.admin);
     await postForm(admin, "/registry/province", "province", { province });
     const appoint = async (name: string, email: string) =>
-      postForm(await signedInBrowser(url, emails.admin), `/registry/organisations/${alliance}/people`, "email", { role: ["reviewer"], name, email });
+      postForm(await signedInBrowser(url, emails.admin), `/registry/organisations/${alliance}/people`, "email", {
+        role: ["reviewer"],
+        name,
+        email,
+      });
     await appoint("Lý Thị Lan", emails.clerk);
     const clerk = await signedInBrowser(url, emails.clerk);
     await importUnits(clerk, { province, year }, units);
@@ -81,7 +96,12 @@ it("takes a system that serves one province through a year", async () => {
       "MERIT_CHAIR_PAPER",
       "MEDAL_COOP_PAPER",
     ] as const;
-    const season = await openSeason(clerk, "Năm 2021", { year: String(year), closes: "2021-01-04", awards, merits: "" });
+    const season = await openSeason(clerk, "Năm 2021", {
+      year: String(year),
+      closes: "2021-01-04",
+      awards,
+      merits: "",
+    });
     const flag = await submitSampleDossier(url, season, "FLAG_PROVINCE", leader);
     const certificate = await submitSampleDossier(url, season, "MERIT_CHAIR_PAPER", units[1]!);
     const startMedal = async (writer: SimulatedBrowser, seasonId: string, personName: string) => {
@@ -118,9 +138,6 @@ it("takes a system that serves one province through a year", async () => {
     const toCommittee = await sendProposal(reviewer, { alliance, season, signer, dossiers: 1 });
     const list = `/submissions?alliance=${alliance}&season=${season}&kind=proposal&to=national`;
     const drawn = await drawSubmission(reviewer, list, { number: "02", signer, dossiers: 2 });
-      (await import("node:fs")).writeFileSync(
-        await reviewer.download(drawn.links.find(({ href }) => href.endsWith("?file=drawn"))!.href),
-      );
     const toAlliance = await sendAsScan(reviewer, drawn);
     expect(await packBundle(reviewer, toAlliance)).toHaveLength(1);
     await answerProposal(reviewer, toCommittee, { number: "11/QĐ-UBND", date, granted: [flag] });
@@ -137,7 +154,9 @@ it("takes a system that serves one province through a year", async () => {
     const { links } = await reviewer.open(toAlliance.url);
     const line = links.find(({ text }) => text.includes("Đính chính") && text.includes(director.personName))!;
     const draft = await postForm(reviewer, line.href, "reason", { name: rightName, reason: "Gõ sai dấu" });
-    expectAccepted(await reviewer.send(draft, ({ action, multipart }) => action === draft.url && !multipart, { action: "send" }));
+    expectAccepted(
+      await reviewer.send(draft, ({ action, multipart }) => action === draft.url && !multipart, { action: "send" }),
+    );
     await host.settled();
     await confirmAwards(url, emails.admin);
 
@@ -152,8 +171,6 @@ it("takes a system that serves one province through a year", async () => {
     // The medal is for life.
     const again = await startMedal(reviewer, await openSeason(reviewer, "Đợt sau", {}), rightName);
     expect([again.status, again.text]).toEqual([422, expect.stringContaining(`năm ${year}`)]);
-      await host.settled();
-    }
   } finally {
     closeBrowsers();
     await host.close();

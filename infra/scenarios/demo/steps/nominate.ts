@@ -52,7 +52,9 @@ export const draftNomination = async (baseUrl: string, nomination: NominationInp
   const officer = await signedInBrowser(baseUrl, nomination.officer);
   const { season, award, person, unit } = nomination;
   const id = demoNominationId(season, award, nomination.name);
-  const start = await officer.open(`/nominations/new?season=${season}&award=${award}${unit === undefined ? "" : `&unit=${unit}`}`);
+  const start = await officer.open(
+    `/nominations/new?season=${season}&award=${award}${unit === undefined ? "" : `&unit=${unit}`}`,
+  );
   const started = await officer.send(start, postsTo(start, "/nominations/new"), {
     id,
     ...(person ? { who: "person", personName: person.name, position: person.position } : { who: "unit" }),
