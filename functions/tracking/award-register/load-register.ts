@@ -41,7 +41,7 @@ async function loadYearView(
 ): Promise<Listing> {
   const messages = registerMessages[language];
   const today = toLocalDate(clock.now());
-  const yearText = query.get("year") || String(yearOf(today));
+  const yearText = query.get("year") ?? String(yearOf(today));
   if (!/^[1-9]\d{3}$/u.test(yearText)) throw new InvalidInput('Query parameter "year" must have four digits');
   const year = Number(yearText);
   const alliances = await registry.listAlliances();

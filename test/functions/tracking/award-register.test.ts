@@ -216,7 +216,7 @@ describe("the register", () => {
       ["lan", 301],
     ] as const) {
       const names: string[] = [];
-      let query: string | undefined = "year=2012";
+      let query = "year=2012" as string | undefined;
       while (query !== undefined) {
         const asked: string = query;
         const reads = await meter.measure(async () => {

@@ -72,7 +72,13 @@ it("leaves out the held news whose page none of a person's present seats can ope
     })),
   );
 
-  expect(await sendDigests(deps)).toEqual(["former-awardees", "former-dossier", "former-entry", "former-register", "former-session"]);
+  expect(await sendDigests(deps)).toEqual([
+    "former-awardees",
+    "former-dossier",
+    "former-entry",
+    "former-register",
+    "former-session",
+  ]);
   const { text } = deps.mails.find(({ kind, to }) => kind === "daily" && to.personId === "hoa")!;
   expect(Object.values(paths).filter((path) => text.includes(path))).toEqual([paths["own-dossier"], "/receipts"]);
 });
