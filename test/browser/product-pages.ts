@@ -226,6 +226,8 @@ export const productPages = (stage: BrowserSeason): readonly ProductPage[] => {
     { name: "search-unknown", path: "/search?q=22-9999", as: desk },
     { name: "desk-remind", path: "/desk/remind?said=reminded", as: desk },
     { name: "desk-season", path: "/desk/season", as: desk },
+    { name: "season", path: "/desk/season?season=co-thi-dua-2022&said=season", as: desk },
+    { name: "season-forecast", path: "/desk/season?forecast=yes", as: desk },
     { name: "desk-several", path: `/desk/several?n=${nominations.inStage}`, as: desk },
     { name: "show-to-desk", path: nominationPath("inStage"), as: desk },
     { name: "reassign", path: `/desk/nominations/${nominations.inStage}/reassign`, as: desk },
@@ -283,7 +285,7 @@ export const productPages = (stage: BrowserSeason): readonly ProductPage[] => {
     { name: "fairness", path: "/reports/fairness?from=2019&to=2022&award=all", as: desk },
     { name: "results", path: "/reports/results?year=2022&part=H2", as: desk },
     { name: "registry", path: "/registry", as: desk },
-    { name: "registry-year", path: "/registry?year=2023&said=season", as: desk },
+    { name: "registry-year", path: "/registry?year=2023&said=cluster", as: desk },
     { name: "registry-search", path: "/registry?q=kon+tum", as: administrator },
     ...registrySubjects.map((subject) => ({
       name: `registry-${subject}`,
@@ -353,6 +355,11 @@ export const productPages = (stage: BrowserSeason): readonly ProductPage[] => {
     { name: "admit-late", path: `/campaigns/${stage.campaign}/late?q=Diên+Hồng`, as: desk },
     { name: "new-season", path: "/registry/seasons/new", as: desk },
     { name: "season-days", path: "/registry/seasons/co-thi-dua-2022", as: desk },
+    {
+      name: "province-season-steps",
+      path: "/province/seasons?season=lien-minh-htx-lam-dong-nam-2022",
+      as: demoUsers.reviewerIn["Lâm Đồng"],
+    },
     { name: "province-seasons", path: "/province/seasons", as: demoUsers.reviewerIn["Gia Lai"] },
     {
       name: "province-season",

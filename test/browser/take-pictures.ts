@@ -94,8 +94,12 @@ async function takeSeasonPictures(dataDir: string) {
   });
   await using visit = await openBrowserPage(browser, host.url, { ...desktop, as: nationalUsers.desk });
   await visit.page.context().addCookies([{ name: "language", value: "en", url: host.url }]);
+  await visit.page.goto("/desk/season");
+  const lateSeason = await visit.page.locator(".seasons li:has(.is-alert) a").first().getAttribute("href");
+  if (lateSeason === null) throw new Error("No season has an overdue dossier");
   for (const [name, path, height] of [
-    ["season", "/desk/season", 930],
+    ["season", "/desk/season", 1320],
+    ["steps", lateSeason, 1100],
     ["desk", "/desk", 860],
   ] as const) {
     await visit.page.setViewportSize({ ...desktop.viewport, height });

@@ -131,7 +131,7 @@ describe("while the indexes lag", () => {
     const award = { organisationId: "htx-po-ko", award: "MERIT_BCH", year: 2019 } as const;
     await deps.registry.recordAwards([{ ...award, nominee: "Y Hoa" }]);
     await deps.importRegistryFile(RegistryFile.parse({ pastAwards: [{ ...award, nominee: "Y Lụa" }] }));
-    const sums = (await deps.reportSums.listAwardSums()).filter(({ year }) => year === 2019);
+    const sums = await deps.reportSums.listAwardSums(2019, 2019);
     expect(sums.reduce((sum, { awarded }) => sum + awarded, 0)).toBe(2);
   });
 

@@ -28,8 +28,9 @@ it("an administrator sets up a new year whose flag nominations reach a decision"
     closes: "2024-12-15",
   });
   expect(opened.text).toContain("Xét tặng Cờ thi đua năm 2024");
-  expect(opened.text).toContain("Tiếp theo: lập lại các cụm thi đua còn thiếu của năm 2024");
-  const next = opened.links.find(({ href }) => href.endsWith("/clusters/2024/tay-nguyen"));
+  expect(opened.text).toContain("Năm 2024 chưa có cụm nào");
+  const clusters = await administrator.open(opened.links.find(({ text }) => text === "Hoàn thiện các cụm")?.href ?? "");
+  const next = clusters.links.find(({ href }) => href.endsWith("/clusters/2024/tay-nguyen"));
   const cluster = await administrator.send(await administrator.open(next?.href ?? ""), hasNameField, {
     leader: "lien-minh-htx-kon-tum",
   });

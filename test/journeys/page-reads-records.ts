@@ -61,12 +61,11 @@ async function seedRegistrySheet(url: string): Promise<Visit> {
 }
 
 /** Stores this many bounced emails in all, each to another person. */
-export async function storeBounces(host: SeasonHost, count: number): Promise<void> {
-  const client = DynamoDBDocumentClient.from(new DynamoDBClient(operatorClientConfig(host, "dynamodb")));
-  const puts = Array.from({ length: count }, (_, number) => ({
-    Put: {
-      TableName: localConfig.tables.work,
-      Item: buildMailItem({
+export const storeBounces = (host: SeasonHost, count: number): Promise<void> =>
+  storeItems(
+    host,
+    Array.from({ length: count }, (_, number) =>
+      buildMailItem({
         id: `bounced-mail-${number}`,
         kind: "reminder",
         state: "bounced",
@@ -76,9 +75,13 @@ export async function storeBounces(host: SeasonHost, count: number): Promise<voi
         about: [],
         at: "2022-10-01T00:00:00.000Z",
       }),
-    },
-  }));
-  for (let start = 0; start < count; start += 100)
+    ),
+  );
+
+export async function storeItems(host: SeasonHost, items: readonly Record<string, unknown>[]): Promise<void> {
+  const client = DynamoDBDocumentClient.from(new DynamoDBClient(operatorClientConfig(host, "dynamodb")));
+  const puts = items.map((Item) => ({ Put: { TableName: localConfig.tables.work, Item } }));
+  for (let start = 0; start < puts.length; start += 100)
     await client.send(new TransactWriteCommand({ TransactItems: puts.slice(start, start + 100) }));
   client.destroy();
 }

@@ -10,14 +10,17 @@ import { homeUsers, productPages } from "#test/browser/product-pages.ts";
 import { startSeasonCopy } from "#test/browser/season-copy.ts";
 import { routeOf } from "#test/rehearsal/coverage.ts";
 import type { Visit } from "#test/rehearsal/explore.ts";
+import { buildEarlierYears } from "#test/support/earlier-years.ts";
 import { cloneRecords } from "#test/support/many-records.ts";
 import { unscheduledFunctions } from "#test/support/unscheduled-functions.ts";
 import { findEveryPage, openPage } from "./find-every-page.ts";
-import { seedOtherPages, storeBounces } from "./page-reads-records.ts";
+import { seedOtherPages, storeBounces, storeItems } from "./page-reads-records.ts";
 import type { SeasonHost } from "./season-host.ts";
 
 /** With `many`, every list is longer than its page. Objections are copied with their nominations. */
 const storedNominations = { few: 1_000, many: 6_000 };
+/** Both are more than the fairness report compares by default. Each year has four seasons. */
+const earlierYears = { few: 8, many: 12 };
 const nominationsPerBounce = 10;
 const limits = { requests: 20, items: 500, kilobytes: 500 };
 
@@ -31,12 +34,17 @@ const wholeLists = [
   "GET /review/{link}/files/{file}",
 ];
 
+/** It reads the totals of each season in its period, so it may exceed the limits, but must not grow with other years. */
+const isFairnessReport = ({ path }: Visit) => path.startsWith("/reports/fairness");
+
 /** Partitions that are read whole, because nominations that have been decided add nothing to them. */
 const wholePartitions = [
   // The votes in progress. A page that missed one would show its nominations as waiting.
   /^SESSIONS$/u,
   // The names of one province's units. No index can search for a part of a name.
   /^UNIT-NAMES#/u,
+  // A few small rows a year.
+  /^SEASONS$/u,
 ];
 
 /** Routes for which the seeded season has no record. Seed one for a new route, if you can. */
@@ -56,6 +64,8 @@ const withoutRecord = [
 const searches = [
   "/desk?province=kon+tum",
   "/desk?holder=reviewer@lien-minh-htx-gia-lai",
+  "/desk/season?year=2020",
+  "/desk/season?season=dot-0-nam-2020",
   "/search?q=htx+po+ko",
   "/search?q=nguyen+thi+so",
   "/search?q=mau",
@@ -128,7 +138,9 @@ async function measureVisit(visit: Visit): Promise<Reads> {
   return measured;
 }
 
-async function measure(visits: readonly Visit[], nominations: number): Promise<Reads[]> {
+async function measure(visits: readonly Visit[], size: "few" | "many"): Promise<Reads[]> {
+  const nominations = storedNominations[size];
+  await storeItems(host, buildEarlierYears(2021, earlierYears[size]));
   cloneRecords(join(host.folder, "dynamodb/tables.sqlite"), nominations);
   await storeBounces(host, nominations / nominationsPerBounce);
   const measured: Reads[] = [];
@@ -159,12 +171,13 @@ it("measures every GET route of the manifest", () => {
 it("no page exceeds its limits, or reads more as more is stored", async () => {
   const routeKeyOf = ({ path }: Visit) => routeOf("GET", new URL(path, host.url).pathname)?.routeKey ?? path;
   const visits = found.visits.filter((visit) => !wholeLists.includes(routeKeyOf(visit)));
-  const few = await measure(visits, storedNominations.few);
-  const many = await measure(visits, storedNominations.many);
+  const few = await measure(visits, "few");
+  const many = await measure(visits, "many");
   const faults = visits.flatMap((visit, index) =>
-    [...describeExcess(many[index]!), ...describeGrowth(visit, few[index]!, many[index]!)].map(
-      (fault) => `${visit.path} (${visit.as ?? "anyone"}): ${fault}`,
-    ),
+    [
+      ...(isFairnessReport(visit) ? [] : describeExcess(many[index]!)),
+      ...describeGrowth(visit, few[index]!, many[index]!),
+    ].map((fault) => `${visit.path} (${visit.as ?? "anyone"}): ${fault}`),
   );
   expect([...new Set(faults)]).toEqual([]);
 });

@@ -73,7 +73,7 @@ export const YearPage = (props: Props) => {
       {seasonCount > 0 && <Seasons {...props} />}
       <FurtherLinks {...props} />
       {preparation.length > 0 && (
-        <>
+        <section class="preparation">
           <h2>{messages.preparation(year)}</h2>
           <div class="card">
             <StepList
@@ -82,7 +82,7 @@ export const YearPage = (props: Props) => {
               isAcross
             />
           </div>
-        </>
+        </section>
       )}
       {total.nominated > 0 && <Overview {...picture} />}
       {total.open > 0 && (
@@ -150,7 +150,7 @@ const FurtherLinks = ({ otherYears }: Props) => {
   const { nav } = uiMessages[language];
   const messages = seasonMessages[language];
   return (
-    <div class="acts">
+    <div class="acts links">
       <a href={routes.sessions()}>{nav.sessions}</a>
       {findDeskSeat(viewer) && (
         <>

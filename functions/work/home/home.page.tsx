@@ -3,6 +3,7 @@ import { RouteDots } from "#functions/nominations/dossier/view/route-dots.page.t
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import { uiMessages } from "#functions/platform/messages/ui.messages.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findDeskSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { listCoveredSeats } from "#functions/registry/seats/stand-in/stand-in.rules.ts";
@@ -29,6 +30,8 @@ export type HomeView = {
   readonly areAwardsCut: boolean;
   readonly sent: readonly SentRow[];
   readonly isSentCut: boolean;
+  readonly provinceAwards: readonly SentRow[];
+  readonly signed: readonly SentRow[];
   readonly isSignedCut: boolean;
   readonly now: Instant;
   readonly said: ResendOutcome | undefined;
@@ -85,34 +88,53 @@ export const TasksPage = (props: Props) => {
       )}
       {props.children}
       {!isFirst && panel}
-      {sent.length > 0 && (
-        <section aria-labelledby="sent">
-          <h2 id="sent">{messages.sentTitle}</h2>
-          <dl class="home-sent">
-            {sent.map(({ title: subject, href, status, progress }) => (
-              <div>
-                <dt>
-                  <a href={href}>{subject}</a>
-                </dt>
-                <dd>
-                  {progress && <RouteDots nomination={progress} />}
-                  {status}
-                </dd>
-              </div>
-            ))}
-          </dl>
-          {props.isSignedCut && <p class="hint">{messages.signedCut}</p>}
-          {props.isSentCut && (
-            <p class="hint">
-              {messages.sentCut} <a href={fullListPath(viewer, linkPath)}>{messages.sentMore}</a>
-            </p>
-          )}
-        </section>
-      )}
+      <SentRows id="awarded" title={messages.provinceAwards.title} rows={props.provinceAwards}>
+        <p class="hint">
+          {messages.provinceAwards.cut} <a href={routes.awards()}>{uiMessages[language].nav.awards}</a>
+        </p>
+      </SentRows>
+      <SentRows id="sent" title={messages.sentTitle} rows={sent}>
+        {props.isSentCut && (
+          <p class="hint">
+            {messages.sentCut} <a href={fullListPath(viewer, linkPath)}>{messages.sentMore}</a>
+          </p>
+        )}
+      </SentRows>
+      <SentRows id="signed" title={messages.signedTitle} rows={props.signed}>
+        {props.isSignedCut && <p class="hint">{messages.signedCut}</p>}
+      </SentRows>
       <FurtherLinks {...props} />
     </Layout>
   );
 };
+
+type SentProps = {
+  readonly id: string;
+  readonly title: string;
+  readonly rows: readonly SentRow[];
+  readonly children?: Child;
+};
+
+const SentRows = ({ id, title, rows, children }: SentProps) =>
+  rows.length === 0 ? null : (
+    <section aria-labelledby={id}>
+      <h2 id={id}>{title}</h2>
+      <dl class="home-sent">
+        {rows.map(({ title: subject, href, status, progress }) => (
+          <div>
+            <dt>
+              <a href={href}>{subject}</a>
+            </dt>
+            <dd>
+              {progress && <RouteDots nomination={progress} />}
+              {status}
+            </dd>
+          </div>
+        ))}
+      </dl>
+      {children}
+    </section>
+  );
 
 function fullListPath(viewer: Viewer, linkPath: string): string {
   if (findDeskSeat(viewer)) return routes.desk();

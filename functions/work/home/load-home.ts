@@ -13,8 +13,10 @@ import { resendOutcomes } from "./resend-outcome.rules.ts";
 import {
   describeJoinRequests,
   describeOpened,
+  describeProvinceAwards,
   describeSentDossiers,
   describeSigned,
+  isProvinceAward,
   maxSentRows,
   selectSentDossiers,
 } from "./sent.rules.ts";
@@ -34,7 +36,7 @@ export const loadHome = async (
     findViewerSeat(viewer, ["cluster-voter"]) ? deps.sessions.listUnfinished("national") : [],
   ]);
   const awards = selectNewAwards(owned.items, now);
-  const others = sent.filter(({ id }) => !awards.some((award) => award.id === id));
+  const others = sent.filter((one) => !awards.some(({ id }) => id === one.id) && !isProvinceAward(one, viewer));
   const shown = selectSentDossiers(others);
   const votes = await loadAwaitedVotes(deps, shown);
   const opened = sessions.filter(({ openedBy, state }) => openedBy === viewer.person.id && state !== "cancelled");
@@ -51,8 +53,12 @@ export const loadHome = async (
       ...describeJoinRequests(organisations, now, language),
       ...describeOpened(opened, now, language),
       ...describeSentDossiers(shown, votes, now, language),
-      ...describeSigned(signed.items, language),
     ],
+    signed: describeSigned(signed.items, language),
+    provinceAwards: describeProvinceAwards(
+      sent.filter((one) => isProvinceAward(one, viewer)),
+      language,
+    ),
     now,
     said: resendOutcomes.find((outcome) => outcome === query.get("said")),
   };

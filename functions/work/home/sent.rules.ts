@@ -1,17 +1,23 @@
 import { decisionCaption } from "#functions/decisions/document/decision-names.rules.ts";
+import { decisionDetailMessages } from "#functions/decisions/record/decision.messages.ts";
 import { formatProposalOutcome } from "#functions/nominations/dossier/submission-facts.messages.ts";
 import { formatBlock } from "#functions/nominations/eligibility/freeze.messages.ts";
 import { isFrozen } from "#functions/nominations/eligibility/freeze.rules.ts";
+import { formatAwardeeCount } from "#functions/nominations/letters/grant.rules.ts";
 import { findVoteClosing } from "#functions/nominations/stages/waiting.rules.ts";
+import type { Viewer } from "#functions/platform/pure/page-context.ts";
+import { findOwnerSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { shortAwardName } from "#schemas/catalogue/awards.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { Instant, Language } from "#schemas/primitives.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
+import { awardsPath } from "#schemas/routes/awards-path.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { nominationDeadline } from "#schemas/rules/deadline.rules.ts";
+import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { printedName, printedNominee } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { getStageTitles } from "#schemas/rules/provincial.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
@@ -94,18 +100,42 @@ export const describeJoinRequests = (units: readonly Organisation[], now: Instan
     };
   });
 
+/** Whether the viewer sees an award only as its province's reviewer. A revoked one keeps its own row. */
+export const isProvinceAward = (nomination: ListedNomination, viewer: Viewer): boolean =>
+  nomination.ending === "decided" &&
+  nomination.decisionId !== undefined &&
+  awardStanding(nomination).state === "held" &&
+  !findOwnerSeat(viewer, nomination) &&
+  findViewerSeat(viewer, ["reviewer"], nomination.allianceId) !== undefined;
+
+/** Gives one row per decision, latest first. It has no count, because a reviewer's list of dossiers is cut. */
+export const describeProvinceAwards = (awarded: readonly ListedNomination[], language: Language): SentRow[] => {
+  const latestFirst = awarded.toSorted((a, b) => b.since.localeCompare(a.since));
+  return [...new Map(latestFirst.map((one) => [one.decisionId ?? "", one]))].map(([decision, one]) => ({
+    title: shortAwardName(one.award)[language],
+    href: awardsPath({ decision }),
+    status: decisionDetailMessages[language].title(one.decisionNumber ?? ""),
+  }));
+};
+
+/** A longer list of awardees is counted instead. */
+const maxNames = 2;
+
 /** Describes the decisions that have been signed. */
 export const describeSigned = (decisions: readonly Decision[], language: Language): SentRow[] =>
   decisions
     .filter(({ state }) => state !== "waiting" && state !== "cancelled")
     .map(({ award, amends, awardees, state, number, date }) => {
-      const names = awardees.map(printedName).join(", ");
-      const isIssued = state === "published" && date !== undefined;
+      const names =
+        awardees.length > maxNames ? formatAwardeeCount(awardees, language) : awardees.map(printedName).join(", ");
+      const isIssued = state === "published" && number !== undefined && date !== undefined;
       const messages = taskMessages[language];
       return {
         title: `${decisionCaption({ award, amends }, language)}: ${shorten(names)}`,
         href: isIssued ? routes.verifyDecision(String(number), date.slice(0, 4)) : routes.toSign(),
-        status: isIssued ? messages.signed(formatLongDate(date, language)) : messages.issuing,
+        status: isIssued
+          ? messages.signed(formatDecisionNumber(number), formatLongDate(date, language))
+          : messages.issuing,
       };
     });
 

@@ -56,27 +56,28 @@ it.each([
 });
 
 describe("the desk's guide", () => {
-  const readParagraphs = async (language: "en" | "vi", part: string) => {
+  const readLists = async (language: "en" | "vi", part: string) => {
     const { html } = await open("administrator", language, signedInAs("desk"));
     return parse(html)
-      .querySelectorAll(`[aria-labelledby=${part}] p`)
-      .map((paragraph) => ({
-        pages: paragraph.querySelectorAll("a").map((link) => link.getAttribute("href")),
-        buttons: paragraph.querySelectorAll("b").length,
-        numbers: paragraph.text.match(/\d+/gu),
+      .querySelectorAll(`[aria-labelledby=${part}] ul`)
+      .map((list) => ({
+        pages: list.querySelectorAll("a").map((link) => link.getAttribute("href")),
+        lines: list.querySelectorAll("li").length,
+        buttons: list.querySelectorAll("b").length,
+        numbers: list.text.match(/\d+/gu),
       }));
   };
 
-  it.each(["year", "mistakes"])("links a page and names a button in each paragraph of its %s", async (part) => {
-    const paragraphs = await readParagraphs("vi", part);
-    expect(paragraphs.length).toBeGreaterThan(5);
-    expect(paragraphs.filter(({ pages, buttons }) => pages.length === 0 || buttons === 0)).toEqual([]);
+  it.each(["year", "mistakes"])("links a page and names a button in each list of its %s", async (part) => {
+    const lists = await readLists("vi", part);
+    expect(lists.length).toBeGreaterThan(5);
+    expect(lists.filter(({ pages, buttons }) => pages.length === 0 || buttons === 0)).toEqual([]);
   });
 
   it.each(["year", "mistakes", "departures"])(
     "gives the same directions in both languages for its %s",
     async (part) => {
-      expect(await readParagraphs("en", part)).toEqual(await readParagraphs("vi", part));
+      expect(await readLists("en", part)).toEqual(await readLists("vi", part));
     },
   );
 

@@ -45,13 +45,15 @@ type Task = {
   readonly name: "blocs" | "clusters" | "law" | "pledges";
   readonly isDone: boolean;
   readonly href: string;
+  /** The viewer may look, but somebody else must act. */
+  readonly isOthers?: boolean;
   readonly hint?: string | undefined;
 };
 
-function toStep({ language, viewer }: Reader, { name, isDone, href, hint }: Task): Step {
+function toStep({ language, viewer }: Reader, { name, isDone, href, hint, isOthers }: Task): Step {
   const { title, button } = progressMessages[language].preparation[name];
-  if (name !== "blocs" && !findDeskSeat(viewer)) return { title, hint, state: isDone ? "done" : "running" };
-  if (isDone) return { title, hint, href, state: "done" };
+  if (name !== "blocs" && !findDeskSeat(viewer)) return { title, hint, state: isDone ? "done" : "undone" };
+  if (isDone || isOthers) return { title, hint, href, state: isDone ? "done" : "undone" };
   return { title, hint, href, state: "yours", next: { kind: "own", title, button: { text: button, href } } };
 }
 
@@ -83,6 +85,7 @@ async function loadClustersStep({ clock, registry }: PreparationDeps, reader: Re
   return toStep(reader, {
     name: "clusters",
     isDone: done,
+    isOthers: ownHref === undefined && lacking.length > 0 && outside.length === 0,
     href: ownHref ?? `${routes.registrySubject("clusters")}?year=${year}`,
     hint: clusters.length > 0 ? (gap ?? covered) : covered,
   });

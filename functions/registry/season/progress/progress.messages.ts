@@ -43,7 +43,8 @@ export const progressMessages = defineMessages({
       done: "Đã xong",
       yours: "Cần làm",
       late: "Quá hạn",
-      running: "Chưa xong",
+      running: "Đang diễn ra",
+      undone: "Chưa xong",
       clear: "Không có hồ sơ chờ",
       behind: "Chờ bước trước",
       later: "Chưa tới lượt",
@@ -87,7 +88,8 @@ export const progressMessages = defineMessages({
     },
     decided: {
       awarded: (count: number) => `${count} được khen`,
-      others: (count: number) => `, ${count} không được khen, không kể khen thưởng cấp Nhà nước.`,
+      others: (count: number) =>
+        `${count > 0 ? `, ${count} không được khen` : ""} (không kể khen thưởng cấp Nhà nước).`,
     },
     amending: "Có quyết định đính chính, sửa đổi hoặc thu hồi chưa ban hành",
     answer: {
@@ -116,9 +118,10 @@ export const progressMessages = defineMessages({
   en: {
     lead: {
       before: "Intake has not begun.",
-      during: "Intake is open.",
+      during: "Units can submit.",
       after: "Intake has closed.",
-      open: (count) => (count === 0 ? "No dossier is open." : `${dossiers(count)} ${count === 1 ? "is" : "are"} open.`),
+      open: (count) =>
+        count === 0 ? "No dossier is waiting." : `${dossiers(count)} ${count === 1 ? "is" : "are"} open.`,
     },
     heads: { late: "Next", own: "Next", waiting: "Nothing for you to do now", result: "Result" },
     next: {
@@ -152,7 +155,8 @@ export const progressMessages = defineMessages({
       done: "Done",
       yours: "To do",
       late: "Overdue",
-      running: "Not finished",
+      running: "In progress",
+      undone: "Not done",
       clear: "Nothing waits",
       behind: "After earlier steps",
       later: "Not yet",
@@ -176,7 +180,7 @@ export const progressMessages = defineMessages({
     blocVote: { title: "Bloc vote", how: "the bloc’s leader opens a vote or sends a meeting’s minutes." },
     how: {
       revision: `the unit has ${revisionWorkingDays} working days to submit again.`,
-      "province-review": `the province has ${stages["province-review"].workingDays} working days for each.`,
+      "province-review": `the province has ${stages["province-review"].workingDays} working days for each dossier.`,
       "cluster-vote": "the cluster’s leader opens a vote on the flags.",
       appraisal: "a province’s whole list can be approved at once.",
       "council-vote": "the desk opens the vote, and members vote by emailed link.",
@@ -192,7 +196,7 @@ export const progressMessages = defineMessages({
     },
     decided: {
       awarded: (count) => `${count} awarded`,
-      others: (count) => ` and ${count} not, without State awards.`,
+      others: (count) => `${count > 0 ? `, ${count} not awarded` : ""} (without State awards).`,
     },
     amending: "A correction, change or revocation is not yet issued",
     answer: { title: "Record the grantor’s answer", hint: "Enter its number, its date and each awardee." },

@@ -12,8 +12,11 @@ import { isCountBlocked } from "#schemas/rules/open-counts.rules.ts";
 /** A stage, or the unit's response to a return. */
 export type Stop = OpenCount["awaited"];
 
-/** `clear` has nothing waiting for now, `behind` waits for an earlier step, and `later` has not begun. */
-export type StepState = "behind" | "clear" | "done" | "late" | "later" | "running" | "yours";
+/**
+ * `clear` has nothing waiting for now, `behind` waits for an earlier step, and `later` has not begun.
+ * `undone` is preparation that somebody else must do.
+ */
+export type StepState = "behind" | "clear" | "done" | "late" | "later" | "running" | "undone" | "yours";
 
 export type SeasonProgress = {
   readonly season: Season;

@@ -99,7 +99,7 @@ function buildStageStep(stage: Stop, facts: SeasonFacts): Step {
     state,
     href: findStageHref(stage, facts),
     figure: messages.dossiers(sumCounts(here)),
-    hint: `${describeWaiting(here, language)}: ${how}`,
+    hint: describeWaiting(here, language) + (here.every(isVoting) ? "." : `: ${how}`),
     runs: [
       ["late", late],
       ["open", sumCounts(here) - late],
@@ -115,9 +115,10 @@ function buildStageStep(stage: Stop, facts: SeasonFacts): Step {
   };
 }
 
+const isVoting = ({ seat, awaited }: HeldCount): boolean => !seat && awaited !== "revision";
+
 function describeWaiting(counts: readonly HeldCount[], language: Language): string {
   const { waiting } = progressMessages[language];
-  const isVoting = ({ seat, awaited }: HeldCount) => !seat && awaited !== "revision";
   const count = (test: (one: HeldCount) => boolean, format: (count: number) => string) =>
     counts.some(test) ? [format(sumCounts(counts.filter(test)))] : [];
   const [due] = counts.flatMap((one) => (one.isLate || isVoting(one) ? [] : (one.due ?? []))).toSorted();

@@ -13,7 +13,7 @@ import type { Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { sumCounts } from "#schemas/rules/open-counts.rules.ts";
 import { sessionDisplayState } from "#schemas/rules/votes/rounds.rules.ts";
-import { formatDateTime, toLocalDate } from "#schemas/values/dates.ts";
+import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 import { registryMessages } from "../../registry.messages.ts";
 import { progressMessages } from "./progress.messages.ts";
@@ -92,7 +92,7 @@ const Votes = ({ votes, nextVotes, now }: SeasonView) => {
   const items = votes.map(({ session, mayOpen }) => ({
     href: mayOpen ? routes.session(session.id) : undefined,
     title: session.bodyName,
-    hint: `${labelSessionState(session, sessionDisplayState(session, now), language)} · ${formatDateTime(session.closesAt, language)}`,
+    hint: `${labelSessionState(session, sessionDisplayState(session, now), language)} · ${formatShortDate(toLocalDate(session.closesAt))}`,
   }));
   return <RecordsCard {...progressMessages[language].sessions} items={items} next={nextVotes} parameter="votes" />;
 };
@@ -131,7 +131,7 @@ const About = ({ season, campaignName, edits }: SeasonView & Pick<Props, "edits"
         </p>
       ))}
       {edits.length > 0 && (
-        <div class="acts">
+        <div class="acts links">
           {edits.map(({ href, text }) => (
             <a href={href}>{text}</a>
           ))}

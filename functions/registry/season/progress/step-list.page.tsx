@@ -12,6 +12,7 @@ const looks: Readonly<Record<StepState, readonly [Task["state"], IconName]>> = {
   yours: ["missing", "dot"],
   late: ["fix", "alert"],
   running: ["fix", "half"],
+  undone: ["fix", "ring"],
   clear: ["waiting", "ring"],
   behind: ["waiting", "ring"],
   later: ["waiting", "ring"],

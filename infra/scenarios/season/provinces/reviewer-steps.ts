@@ -94,7 +94,7 @@ export async function openProvinceSeason(
   });
   const id = links
     .find(({ text }) => text.includes(name))
-    ?.href.split("/")
+    ?.href.split("?season=")
     .at(-1);
   if (id === undefined) throw new Error(`The list of seasons lacks “${name}”`);
   return id;

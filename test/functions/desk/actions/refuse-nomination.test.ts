@@ -84,7 +84,7 @@ describe("a dossier that no council judges", () => {
     expect([(await refuse()).status, (await refuse()).status]).toEqual([303, 303]);
     expect(await deps.find()).toMatchObject({ state: "closed", ending: "rejected", endingReason: reason });
     expect([await deps.reportSums.listStageSums(""), await deps.nominations.countOpen()]).toEqual([[], []]);
-    expect(await deps.reportSums.listNominationSums()).toMatchObject([{ ended: 1, chosen: 0 }]);
+    expect(await deps.reportSums.listNominationSums("dot-xuat")).toMatchObject([{ ended: 1, chosen: 0 }]);
   });
 
   it("is not refused here while its reviewer can judge it", async () => {

@@ -30,7 +30,7 @@ describe("every page", () => {
       path: "/desk?season=x",
     });
     expect(atDesk).toContain('<a href="/desk" aria-current="page">Hồ sơ đang xét</a>');
-    expect(atDesk).toContain('<a href="/registry">Danh bạ</a>');
+    expect(atDesk).toContain('<a href="/registry">Thiết lập</a>');
     expect(atDesk.match(/aria-current/g)).toHaveLength(1);
   });
 

@@ -1,3 +1,4 @@
+import { parse } from "node-html-parser";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { editCluster } from "#functions/registry/clusters/edit-cluster.ts";
 import { mergeAlliances } from "#functions/registry/merge/merge-alliances.ts";
@@ -26,6 +27,20 @@ const clusterForm = (name: string, leader: string, ...members: string[]): [strin
   ["leader", `lm-${leader}`],
   ...members.map((member): [string, string] => ["members", `lm-${member}`]),
 ];
+
+it("lists a cluster's members, then the alliances without a cluster, and no others", async ({ onTestFinished }) => {
+  onTestFinished(deps.keep());
+  await requestCluster("2025", "new", clusterForm("Cụm một", "kon-tum", "kon-tum", "lam-dong"));
+  await requestCluster("2025", "new", clusterForm("Cụm hai", "gia-lai", "gia-lai", "dak-nong"));
+  const page = parse(String((await requestCluster("2025", "cum-mot")).body));
+  const listValues = (selector: string) => page.querySelectorAll(selector).map((one) => one.getAttribute("value"));
+  expect(listValues("[name=members]").filter((id) => id !== "lm-hai-phong")).toEqual([
+    "lm-kon-tum",
+    "lm-lam-dong",
+    "lm-dak-lak",
+  ]);
+  expect(listValues("[name=leader] option")).not.toContain("lm-gia-lai");
+});
 
 describe("the clusters of a year", () => {
   it("are prefilled from the previous year and can be rolled over with a new leader", async () => {
@@ -84,7 +99,7 @@ it("offers a city's alliance among the provinces', not before them", async () =>
     { kind: "corrected", actor: { kind: "system" }, facts: {} },
   );
   const merger = await mergeAlliances(deps, aSignedInRequest(signedInAs("admin")));
-  for (const { body } of [await requestCluster("2023", "new"), merger])
+  for (const { body } of [await requestCluster("2030", "new"), merger])
     expect([...String(body).matchAll(/name="members" value="([^"]+)"/gu)].map(([, id]) => id).join()).toContain(
       "lm-gia-lai,lm-hai-phong,lm-kon-tum",
     );

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { serveSeasonEdit } from "#functions/registry/season/edit/serve-season-edit.ts";
-import { showRegistry } from "#functions/registry/show/show-registry.ts";
+import { showSeason } from "#functions/reports/season/show-season.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
@@ -81,7 +81,7 @@ it("confirms a change of the pledge setting by name", async () => {
       pledge,
     });
     const query = new URLSearchParams(location.split("?")[1]);
-    return parsePage(await showRegistry(deps, aSignedInRequest(signedInAs("desk"), { query }))).text;
+    return parsePage(await showSeason(deps, aSignedInRequest(signedInAs("desk"), { query }))).text;
   };
   expect(await confirm("optional")).toContain("đợt xét: không bắt buộc ký giao ước");
   expect(await confirm("required")).toContain("đợt xét: bắt buộc ký giao ước");

@@ -29,17 +29,19 @@ describe("the registry's pages", () => {
   it("start with each subject's state in one line, and no table", async () => {
     const page = await open("/registry", "desk");
     expect(page.querySelectorAll("table")).toEqual([]);
-    expect(page.querySelectorAll(".subjects dd").map(({ textContent }) => textContent)).toEqual([
+    expect(page.querySelectorAll(".settings .hint").map(({ textContent }) => textContent)).toEqual([
       "15 vai trò có người, 3 còn trống",
       expect.stringContaining("Thêm, sửa"),
+      "Ai đã đổi gì, vào lúc nào",
       "2 đợt đang nhận hồ sơ, hạn gần nhất 31/12/2022",
       "Năm 2022: 1 cụm, 5 liên minh",
       "1 phong trào, 1 đang có hiệu lực",
-      expect.stringMatching(/^[1-9]\d* văn bản, [1-9]\d* đang có hiệu lực$/),
+      expect.stringMatching(/^[1-9]\d* nội dung chưa đối chiếu$/u),
+      "Ghi khi quy chế thay đổi",
       "Không có việc sáp nhập nào đang chờ",
     ]);
     deps.setNow("2023-01-05T03:00:00.000Z");
-    expect(await textsOf("/registry", "#seasons dd, #clusters dd")).toEqual([
+    expect(await textsOf("/registry", "#seasons .hint, #clusters .hint")).toEqual([
       "Không có đợt nào đang nhận hồ sơ",
       "Năm 2023: chưa có cụm nào",
     ]);

@@ -24,8 +24,8 @@ const award = {
 };
 
 const loadTotals = async () => ({
-  nominations: await deps.reportSums.listNominationSums(),
-  awards: await deps.reportSums.listAwardSums(),
+  nominations: await deps.reportSums.listNominationSums("nam-2022"),
+  awards: await deps.reportSums.listAwardSums(2000, 2100),
   compared: await deps.reportSums.listComparedSessions(2022, 10),
 });
 

@@ -8,11 +8,10 @@ function listLabels(days: Partial<SeasonTally>): string[] {
 }
 
 it("labels days that are far enough apart", () => {
-  expect(listLabels({ decidedOn: "2021-03-10", due: "2021-05-20" })).toEqual(["due", "decidedOn", "closes"]);
+  expect(listLabels({ due: "2021-05-20" })).toEqual(["due", "closes"]);
 });
 
 it("drops a label that would overlap another, or leave the axis", () => {
-  expect(listLabels({ decidedOn: "2021-05-15", due: "2021-05-20" })).toEqual(["due", "closes"]);
-  expect(listLabels({ decidedOn: "2021-02-10" })).toEqual(["decidedOn"]);
+  expect(listLabels({ due: "2021-02-10" })).toEqual(["due"]);
   expect(listLabels({ closes: "2021-01-05" })).toEqual([]);
 });

@@ -143,7 +143,7 @@ it("counts a withdrawn dossier as not awarded", async () => {
   await expectFigures({ "Kon Tum": [4, 2, 1, 1, 0], "Lâm Đồng": [2, 1, 0, 1, 1], Cộng: [6, 3, 1, 2, 1] });
 });
 
-it("counts a revoked award as not awarded, and keeps the day of the grant", async () => {
+it("counts a revoked award as not awarded, also after a registry file loads", async () => {
   restoreAfterTest();
   deps.setNow("2022-11-15T03:00:00.000Z");
   const id = anId("d", 99);
@@ -158,9 +158,11 @@ it("counts a revoked award as not awarded, and keeps the day of the grant", asyn
   });
   await publish(id);
   await expectFigures({ "Kon Tum": [4, 1, 1, 2, 1], "Lâm Đồng": [2, 1, 0, 1, 1], Cộng: [6, 2, 1, 3, 2] });
-  expect(
-    (await openPicture()).querySelectorAll(".calendar svg").map((one) => one.getAttribute("aria-label")),
-  ).toContain("Nhận hồ sơ 01/01/2022 – 31/12/2022; Ra quyết định 10/11/2022; Hạn bước đang xét 18/11/2022");
+  await deps.importRegistryFile(
+    RegistryFile.parse({ people: [{ id: "moi", name: "Người Mới", email: "moi@vca.example" }] }),
+  );
+  const season = parse(String((await showSeason(deps, request("season=dot-xuat"))).body));
+  expect(season.querySelector("tfoot")?.querySelectorAll("td")[1]?.text).toBe("2");
 });
 
 it("adds merged provinces to their successor", async () => {

@@ -4,9 +4,8 @@ import { parse } from "node-html-parser";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
 import { htmlReply } from "#functions/platform/reply.ts";
-import { ForecastSection } from "#functions/reports/season/forecast.page.tsx";
+import { ForecastPage } from "#functions/reports/season/forecast.page.tsx";
 import { showSeason } from "#functions/reports/season/show-season.ts";
-import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import type { RoleName } from "#schemas/registry/registry.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { aViewer, aSignedInRequest } from "#test/support/a-request.ts";
@@ -28,24 +27,9 @@ const readPiles = async (query = "") =>
 
 it("shows the nominations per stage, and the late ones, without waiting for a sweep", async () => {
   expect(await readPiles()).toEqual(["3 Tỉnh thẩm định"]);
-  expect(await readPiles("season=nam-2022")).toEqual([]);
+  expect(await readPiles("year=2021")).toEqual([]);
   deps.setNow("2022-10-19T03:00:00.000Z");
   expect(await readPiles()).toEqual(["3 Tỉnh thẩm định 3 quá hạn"]);
-});
-
-it("shows the latest year with dossiers, and an older season only while it has open ones", async () => {
-  const season = (await deps.registry.findSeason("dot-xuat"))!;
-  await deps.importRegistryFile(
-    RegistryFile.parse({ seasons: [{ ...season, id: "sau", name: "Năm sau", year: 2023 }] }),
-  );
-  const readSeasons = async () =>
-    (await openPicture())
-      .querySelectorAll(".calendar li > span:first-child")
-      .map(({ text }) => text)
-      .toSorted();
-  expect(await readSeasons()).toEqual(["Năm 2022", "Đột xuất 2022"]);
-  await deps.nominate(4, { seasonId: "sau" });
-  expect(await readSeasons()).toEqual(["Năm sau", "Đột xuất 2022"]);
 });
 
 it("keeps the counters when a sweep takes several runs", async () => {
@@ -74,23 +58,9 @@ it("links the desk from a reviewer forecast to be late to that reviewer's dossie
   const renderAs = async (role: RoleName) => {
     const { pageContext } = aSignedInRequest(aViewer(role));
     const nameOf = () => ({ name: "Liên minh HTX tỉnh Kon Tum", people: ["Y Lan"] });
-    return String((await htmlReply(pageContext, ForecastSection, { late: [day], nameOf })).body);
+    return String((await htmlReply(pageContext, ForecastPage, { late: [day], nameOf })).body);
   };
   expect(await renderAs("desk")).toContain('href="/desk?name=Y+Lan"');
   expect(await renderAs("chairman")).toContain("Y Lan");
   expect(await renderAs("chairman")).not.toContain("/desk?");
-});
-
-it("links its counts to the board, and offers the reminder, for the desk only", async () => {
-  deps.setNow("2022-10-18T03:00:00.000Z");
-  const readLinks = async (role: RoleName) =>
-    (await openPicture("season=dot-xuat", role)).querySelectorAll("main a").map((link) => link.getAttribute("href"));
-  expect(await readLinks("desk")).toEqual([
-    "/desk/remind",
-    "/desk?stage=province-review&season=dot-xuat",
-    "/desk?province=Kon+Tum&season=dot-xuat",
-    "/desk/season",
-    "/desk",
-  ]);
-  expect(await readLinks("chairman")).toEqual(["/desk/season"]);
 });
