@@ -2,7 +2,6 @@ import type { Deps } from "#functions/ports/deps.ts";
 import { findSecondPersons } from "#functions/votes/session/second-persons.ts";
 import { findSecondApprovers } from "#functions/work/records/load-approvers.ts";
 import { findConflictingAwardees } from "#functions/work/records/signer-conflicts.ts";
-import { sendNewMails } from "#functions/work/reminders/send-new-mails.ts";
 import { seatRules } from "#schemas/catalogue/seat-rules.ts";
 import { linkTokenPlaceholder, type Mail } from "#schemas/messaging/mail.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
@@ -100,7 +99,8 @@ export async function followUpRefusal(
   const proposal = refusal && state !== "closed" && (await deps.seatChanges.find(refusal.proposalId));
   if (!proposal) return before;
   const mails = await buildRefusalRequests(deps, proposal, before);
-  await sendNewMails(deps, mails);
+  const sent = await deps.mailRecords.findMany(mails.map((mail) => mail.id));
+  await deps.mailer.send(...mails.filter((mail) => !sent.some((one) => one.id === mail.id)));
   const lacksApprover = mails.length === 0 || undefined;
   if (lacksApprover === refusal.lacksApprover) return before;
   return deps.nominations.save({ before, after: { ...before, refusal: { ...refusal, lacksApprover } }, events: [] });

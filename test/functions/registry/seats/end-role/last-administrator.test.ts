@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { answerProposal } from "#functions/registry/second-approval/answer-proposal.ts";
 import { proposeChange } from "#functions/registry/second-approval/propose-change.ts";
+import { administratorSeat } from "#schemas/work/obligation.ts";
 import { aSeatRequest } from "#test/support/a-request.ts";
 import { type StoredFixture, storedFixture } from "#test/support/stored-fixture.ts";
 import { registryFormDriver } from "../../registry-forms.ts";
@@ -43,15 +44,13 @@ it("a successor who starts later must leave no gap", async () => {
 });
 
 it("approves only one of two endings left pending by an earlier release, even concurrently", async () => {
-  for (const [by, from] of [
-    ["admin", "admin-2"],
-    ["admin-2", "admin"],
-  ] as const) {
-    const { person, seats } = await forms.viewer(by);
+  // A proposal by either of them would end with their seat.
+  const { person, seats } = await forms.viewer("chu-tich");
+  for (const from of ["admin-2", "admin"]) {
     const leaving = (await forms.viewer(from)).person;
     await proposeChange(deps, {
       by: { person, seat: seats[0]! },
-      seat: seats[0]!,
+      seat: administratorSeat,
       leaving,
       next: leaving,
       signsAs: undefined,
@@ -64,6 +63,8 @@ it("approves only one of two endings left pending by an earlier release, even co
   await Promise.all(tokens.map((token) => answerProposal(deps, aSeatRequest(token, { answer: "agreed" }))));
   deps.setNow("2022-10-11T03:00:00.000Z");
   expect(await forms.holders("administrator")).toHaveLength(1);
-  const pages = [await forms.proposalHtml("admin"), await forms.proposalHtml("admin-2")];
-  expect(pages.filter((page) => page.includes("sẽ không còn quản trị"))).toHaveLength(1);
+  const pages = await Promise.all(
+    deps.mailedTokens("seat", "admin").map((token) => answerProposal(deps, aSeatRequest(token))),
+  );
+  expect(pages.filter(({ body }) => String(body).includes("sẽ không còn quản trị"))).toHaveLength(1);
 });
