@@ -121,14 +121,16 @@ export const SessionsPage = (props: Props) => {
           <a href={routes.registryClusterScale(year, id)}>{messages.scale(year, name)}</a>
         </p>
       ))}
-      <details>
-        <summary>{messages.power.title}</summary>
-        <ul>
-          {(["vote", "run", "written", "cancel", "seats"] as const).map((topic) => (
-            <li>{messages.power[topic]}</li>
-          ))}
-        </ul>
-      </details>
+      {!pageContext.ownAlliance && (
+        <details>
+          <summary>{messages.power.title}</summary>
+          <ul>
+            {(["vote", "run", "written", "cancel", "seats"] as const).map((topic) => (
+              <li>{messages.power[topic]}</li>
+            ))}
+          </ul>
+        </details>
+      )}
     </Layout>
   );
 };

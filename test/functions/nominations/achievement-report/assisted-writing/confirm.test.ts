@@ -109,7 +109,7 @@ describe("a dossier that a provincial reviewer writes for a cooperative", () => 
     expect(deps.mails.at(-1)).toMatchObject({ kind: "facts-answered", to: { personId: "lan" } });
     expect(deps.mails.at(-1)?.text).toContain("Doanh thu là 3 tỷ");
     await writeAchievements("Doanh thu 3 tỷ.");
-    expect(String((await submit()).body)).toContain("chưa xác nhận: Tóm tắt thành tích.");
+    expect(String((await submit()).body)).toContain("Chưa được xác nhận: Tóm tắt thành tích.");
 
     const second = await requestConfirmation();
     expect((await answer(first, { achievements: "right" })).status).toBe(410);
