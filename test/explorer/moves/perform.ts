@@ -42,7 +42,7 @@ export async function perform(play: Play, move: Exclude<Move, MoveOf<"finish">>)
     case "file-paper":
       return filePaper(play, move.decision);
     case "replace-paper":
-      return replacePaper(play, move.decision);
+      return replacePaper(play);
     case "roll-call":
       return callRoll(play);
   }

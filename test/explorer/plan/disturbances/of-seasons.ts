@@ -1,5 +1,5 @@
 import { toLocalDate } from "#schemas/values/dates.ts";
-import { byId } from "../../chooser.ts";
+import { listFiledDecisions } from "../../moves/papers.ts";
 import { administrator, desk, send } from "../scenes.ts";
 import type { Aim, Disturbances } from "./target.ts";
 
@@ -48,14 +48,5 @@ export const ofSeasons: Disturbances = {
       return day >= world.today() && [send(administrator, "/registry/days-off", fields), { move: "wait", hours: 2 }];
     },
   ],
-  "replace a signed copy": [
-    8,
-    ({ world, chooser }) => {
-      const filed = world.records
-        .all("decision")
-        .filter(({ state, signedCopy }) => state === "published" && signedCopy);
-      const decision = chooser.pick("decision", filed, byId);
-      return decision && [{ move: "replace-paper", decision: decision.id }];
-    },
-  ],
+  "replace a signed copy": [8, ({ world }) => listFiledDecisions(world).length > 0 && [{ move: "replace-paper" }]],
 };
