@@ -3,6 +3,7 @@ import { ButtonLink } from "#functions/platform/components/forms/button.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import { keepListFilter } from "#functions/platform/pure/list-filter.ts";
 import { findDeskSeat } from "#functions/platform/pure/permissions.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import type { CampaignYear, Pledge } from "#schemas/registry/pledge.ts";
@@ -47,7 +48,7 @@ export const RegisteredPage = (props: Props) => {
   const messages = registeredMessages[language];
   const launchButton = findDeskSeat(pageContext.viewer) && (
     <p>
-      <ButtonLink href={routes.newCampaign()} kind={year ? "secondary" : "primary"}>
+      <ButtonLink href={keepListFilter(routes.newCampaign(), pageContext)} kind={year ? "secondary" : "primary"}>
         {year ? messages.launch : messages.launchFirst}
       </ButtonLink>
     </p>
@@ -89,11 +90,13 @@ export const RegisteredPage = (props: Props) => {
       {findDeskSeat(pageContext.viewer) && (
         <ul>
           <li>
-            <a href={`${routes.newCampaign()}?year=${year.id}`}>{messages.extend}</a>
+            <a href={keepListFilter(`${routes.newCampaign()}?year=${year.id}`, pageContext)}>{messages.extend}</a>
           </li>
           {today > year.until && (
             <li>
-              <a href={routes.campaignLate(year.id)}>{lateAdmissionMessages[language].title}</a>
+              <a href={keepListFilter(routes.campaignLate(year.id), pageContext)}>
+                {lateAdmissionMessages[language].title}
+              </a>
             </li>
           )}
         </ul>

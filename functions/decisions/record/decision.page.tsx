@@ -121,7 +121,7 @@ export const DecisionPage = (view: DecisionView) => {
       <DecisionHistory decision={decision} replacement={view.replacement} />
       <DecisionActions decision={decision} reminderRefusal={view.reminderRefusal} />
       <p>
-        <a href={routes.decisions()}>{messages.back}</a>
+        <a href={`${routes.decisions()}?season=${decision.seasonId}`}>{messages.back}</a>
       </p>
     </Layout>
   );
