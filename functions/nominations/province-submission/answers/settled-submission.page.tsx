@@ -1,5 +1,4 @@
 import { FileList, FileRow } from "#functions/platform/components/documents/file-list.tsx";
-import { Fold } from "#functions/platform/components/fold.tsx";
 import { Button } from "#functions/platform/components/forms/button.tsx";
 import { CsrfField } from "#functions/platform/components/forms/field.tsx";
 import type { PresignedUploadForm } from "#functions/platform/components/forms/upload-form.tsx";
@@ -9,14 +8,12 @@ import { usePageContext } from "#functions/platform/components/use-page-context.
 import { Form, FormField, FormFields } from "#functions/platform/forms/form.page.tsx";
 import type { StateOf } from "#functions/platform/forms/form.rules.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
-import { getAward } from "#schemas/catalogue/awards.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
-import { correctionPath } from "#schemas/routes/correction-path.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import type { BundlePart } from "#schemas/submissions/bundle-part.ts";
 import { awaitsAnswer } from "#schemas/submissions/province-submission.ts";
-import { mapAnsweredLines, type SubmissionAnswer } from "#schemas/submissions/submission-answer.ts";
-import { formatDateTime, formatShortDate } from "#schemas/values/dates.ts";
+import type { SubmissionAnswer } from "#schemas/submissions/submission-answer.ts";
+import { formatDateTime } from "#schemas/values/dates.ts";
 import type { UploadStatus } from "../../documents/files.rules.ts";
 import { submissionFactMessages } from "../../dossier/submission-facts.messages.ts";
 import { SignatureFacts } from "../../dossier/view/dossier-parts.page.tsx";
@@ -34,6 +31,7 @@ import {
 import { UnsignedMinutes, type UnsignedMinutesProps } from "../unsigned-minutes.page.tsx";
 import { type answerForm, entryKey, otherAwardField } from "./answer-form.rules.ts";
 import { answerMessages } from "./answers.messages.ts";
+import { RecordedAnswers } from "./recorded-answers.page.tsx";
 import { RemainingNotice, type RemainingProps } from "./remaining.page.tsx";
 
 export type AnswerFormProps = {
@@ -96,7 +94,7 @@ export const SettledSubmissionPage = (props: Props) => {
         </>
       )}
       {kind === "proposal" && state === "issued" && <Bundle {...props} />}
-      {answers.length > 0 && <Answers {...props} />}
+      {answers.length > 0 && <RecordedAnswers {...props} />}
       {answering && <AnswerForm {...props} {...answering} scanErrors={scanErrors} />}
     </SubmissionLayout>
   );
@@ -167,70 +165,6 @@ const Bundle = ({ submission: { id }, parts, unsignedBallots }: Props) => {
           <Button kind="secondary">{last ? messages.packNext(parts.length + 1) : messages.pack}</Button>
         </form>
       )}
-    </section>
-  );
-};
-
-const Answers = ({ submission, answers }: Props) => {
-  const pageContext = usePageContext();
-  const { language } = pageContext;
-  const messages = answerMessages[language];
-  const isProposal = submission.kind === "proposal";
-  const current = mapAnsweredLines(answers);
-  const describe = ({ name, granted }: SubmissionAnswer["outcomes"][number]) =>
-    `${name}: ${granted ? getAward(granted.award).name[language] : messages.notGranted}`;
-  const corrected = [...current.values()].filter(({ answer }) => answer.revision !== undefined);
-  return (
-    <section aria-labelledby="answers">
-      <h2 id="answers">{isProposal ? messages.answers : messages.awards}</h2>
-      {isProposal && <p>{messages.secondPerson}</p>}
-      {corrected.length > 0 && (
-        <Notice kind="info" title={messages.corrected}>
-          <ul>
-            {corrected.map((line) => (
-              <li>
-                <a href={routes.earlierAward(line.granted?.earlierAwardId ?? "")}>{describe(line)}</a> (
-                {messages.printedAs(submission.entries[line.entry]?.name ?? "")})
-              </li>
-            ))}
-          </ul>
-          <p>{messages.pdfsUnchanged}</p>
-        </Notice>
-      )}
-      {answers
-        .filter(({ revision }) => revision === undefined)
-        .map(({ number, date, issuer, scan, outcomes, recorded, state }) => {
-          const lines = outcomes.flatMap(({ entry }) => current.get(entry) ?? []);
-          const grantedCount = lines.filter(({ granted }) => granted).length;
-          return (
-            <Fold
-              title={messages.answer(number, formatShortDate(date))}
-              result={messages.summary(grantedCount, lines.length - grantedCount)}
-            >
-              <p>{messages.recordedBy(issuer, recorded.by.name)}</p>
-              {isProposal && (
-                <FileList>
-                  {scan.map(({ id, name, size }) => (
-                    <FileRow name={name} href={`${pagePathname(pageContext)}?file=${id}`} bytes={size} />
-                  ))}
-                </FileList>
-              )}
-              <ol>
-                {lines.map((line) => (
-                  <li>
-                    {describe(line)}{" "}
-                    {state === "recorded" && (
-                      <a href={correctionPath(submission, line.entry)}>
-                        {messages.correct}
-                        <span class="hidden"> – {line.name}</span>
-                      </a>
-                    )}
-                  </li>
-                ))}
-              </ol>
-            </Fold>
-          );
-        })}
     </section>
   );
 };

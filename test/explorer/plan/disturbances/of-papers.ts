@@ -17,7 +17,7 @@ const underPaper =
 
 export const ofPapers: Disturbances = {
   "correct a line of a recorded paper": [
-    20,
+    60,
     ({ world: { records }, chooser, waiting, reviewer }) => {
       const entry = records.find("earlierAward", waiting.id);
       const paper = records.find("submission", entry?.source?.submissionId);

@@ -1,0 +1,79 @@
+import { FileList, FileRow } from "#functions/platform/components/documents/file-list.tsx";
+import { Fold } from "#functions/platform/components/fold.tsx";
+import { Notice } from "#functions/platform/components/notice.tsx";
+import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import { pagePathname } from "#functions/platform/pure/page-context.ts";
+import { getAward } from "#schemas/catalogue/awards.ts";
+import { correctionPath } from "#schemas/routes/correction-path.ts";
+import { routes } from "#schemas/routes/routes.ts";
+import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
+import { mapAnsweredLines, type SubmissionAnswer } from "#schemas/submissions/submission-answer.ts";
+import { formatShortDate } from "#schemas/values/dates.ts";
+import { answerMessages } from "./answers.messages.ts";
+
+type Props = { readonly submission: ProvinceSubmission; readonly answers: readonly SubmissionAnswer[] };
+
+/** Renders what a paper granted and refused, as it stands after corrections. */
+export const RecordedAnswers = ({ submission, answers }: Props) => {
+  const pageContext = usePageContext();
+  const { language } = pageContext;
+  const messages = answerMessages[language];
+  const isProposal = submission.kind === "proposal";
+  const current = mapAnsweredLines(answers);
+  const describe = ({ name, granted }: SubmissionAnswer["outcomes"][number]) =>
+    `${name}: ${granted ? getAward(granted.award).name[language] : messages.notGranted}`;
+  const corrected = [...current.values()].filter(({ answer }) => answer.revision !== undefined);
+  return (
+    <section aria-labelledby="answers">
+      <h2 id="answers">{isProposal ? messages.answers : messages.awards}</h2>
+      {isProposal && <p>{messages.secondPerson}</p>}
+      {corrected.length > 0 && (
+        <Notice kind="info" title={messages.corrected}>
+          <ul>
+            {corrected.map((line) => (
+              <li>
+                <a href={routes.earlierAward(line.granted?.earlierAwardId ?? "")}>{describe(line)}</a> (
+                {messages.printedAs(submission.entries[line.entry]?.name ?? "")})
+              </li>
+            ))}
+          </ul>
+          <p>{messages.pdfsUnchanged}</p>
+        </Notice>
+      )}
+      {answers
+        .filter(({ revision }) => revision === undefined)
+        .map(({ number, date, issuer, scan, outcomes, recorded, state }) => {
+          const lines = outcomes.flatMap(({ entry }) => current.get(entry) ?? []);
+          const grantedCount = lines.filter(({ granted }) => granted).length;
+          return (
+            <Fold
+              title={messages.answer(number, formatShortDate(date))}
+              result={messages.summary(grantedCount, lines.length - grantedCount)}
+            >
+              <p>{messages.recordedBy(issuer, recorded.by.name)}</p>
+              {isProposal && (
+                <FileList>
+                  {scan.map(({ id, name, size }) => (
+                    <FileRow name={name} href={`${pagePathname(pageContext)}?file=${id}`} bytes={size} />
+                  ))}
+                </FileList>
+              )}
+              <ol>
+                {lines.map((line) => (
+                  <li>
+                    {describe(line)}{" "}
+                    {state === "recorded" && (
+                      <a href={correctionPath(submission, line.entry)}>
+                        {messages.correct}
+                        <span class="hidden"> – {line.name}</span>
+                      </a>
+                    )}
+                  </li>
+                ))}
+              </ol>
+            </Fold>
+          );
+        })}
+    </section>
+  );
+};
