@@ -16,6 +16,8 @@ import { type AmendmentInput, startAmendment } from "#functions/decisions/amend/
 import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
 import { publishDecision } from "#functions/decisions/issue/publish-decision.ts";
 import { closeNomination } from "#functions/nominations/stages/close-nomination.ts";
+import { buildExport } from "#functions/personal-data/export.rules.ts";
+import { loadSubject } from "#functions/personal-data/load-subject.ts";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
 import { downloadRegister } from "#functions/tracking/award-register/download-register.ts";
 import { showRegister } from "#functions/tracking/award-register/show-register.ts";
@@ -199,6 +201,27 @@ describe("the register", () => {
       expect(await list("desk", `${query}&after=nonsense`)).toHaveLength(3);
   });
 
+  it("starts in the province that a server belongs to", async () => {
+    const asked = request("desk", "year=2022");
+    const pageContext = {
+      ...asked.pageContext,
+      ownAlliance: { name: "Liên minh HTX tỉnh Gia Lai", province: "Gia Lai" },
+    };
+    expect(readLines(parsePage(await showRegister(deps, { ...asked, pageContext })))).toEqual(["Võ Thị Cúc"]);
+  });
+
+  it("says that a workbook stopped at 2,000 rows", async () => {
+    const award = { organisationId: "htx-po-ko", award: "MEDAL_COOP", year: 2005 };
+    const writes = Array.from({ length: 2001 }, (_, index) => ({
+      ...buildPastAwardWrite({ ...award, nominee: `Người ${index}` }, undefined),
+      skipsMemberRows: true,
+    }));
+    for (let at = 0; at < writes.length; at += 100) await table().write(writes.slice(at, at + 100));
+    const rows = await download("desk", "year=2005");
+    expect(rows.filter((cells) => cells[4] === 2005)).toHaveLength(2000);
+    expect(rows.flat()).toContainEqual(expect.stringContaining("dừng ở 2000 dòng"));
+  });
+
   it("pages through one of ten years of 800 within the read budget, and lists each award once", async () => {
     const units = sampleRegistry.organisations.filter(({ kind }) => kind === "cooperative");
     const writes = Array.from({ length: 8000 }, (_, index) => {
@@ -238,6 +261,12 @@ it("finds an old commendation without a dossier by the whole name, only within t
   const search = async (who: string) => parsePage(await searchDossiers(deps, request(who, "q=Bà dinh thi xua")));
   for (const who of ["desk", "lan"]) expect(hrefs(await search(who))).toContain(`/earlier-awards/${anId("e", 1)}`);
   expect((await search("binh")).text).not.toContain("Đinh Thị Xưa");
+});
+
+it("exports a corrected dossier with the data of the person under her new name", async () => {
+  await correctAn();
+  const subject = await loadSubject(deps, { organisation: "htx-po-ko", nominee: "Lê Văn Ân", namesake: "" });
+  expect(buildExport(subject, "vi").nominations).toMatchObject([{ correctedName: "Lê Văn Ân" }]);
 });
 
 describe("one award", () => {
