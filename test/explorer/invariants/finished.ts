@@ -2,14 +2,10 @@ import { listWaiting, type Waiting } from "../plan/waiting.ts";
 import { currentRoles, type Directory, findByAddress, groupOf } from "../world/directory.ts";
 import type { World } from "../world/world.ts";
 
-export const listUnfinished = (world: World): Waiting[] =>
-  listWaiting(world).filter(({ id, kind }) => kind !== "draft" && !hasNoBlocLeft(world, id));
+export const listUnfinished = (world: World): Waiting[] => listWaiting(world).filter(({ kind }) => kind !== "draft");
 
-/**
- * A known dead end: a bloc that has voted takes no new member, and the reviewer may not refuse a dossier
- * for lack of a bloc. Only its unit, or a hold by the desk, can end it.
- */
-function hasNoBlocLeft(world: World, id: string): boolean {
+/** A bloc that has voted takes no new member. */
+export function hasNoBlocLeft(world: World, id: string): boolean {
   const { records } = world;
   const nomination = listWithoutBloc(world).find((one) => one.id === id);
   if (!nomination) return false;

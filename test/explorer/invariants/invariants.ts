@@ -2,6 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { Step } from "../moves/step.ts";
 import type { Change } from "../world/records.ts";
 import type { World } from "../world/world.ts";
+import { checkChosen } from "./chosen.ts";
 import { checkCounters } from "./counts.ts";
 import { verifyRecords, watchDocuments } from "./documents.ts";
 import { checkDuplicates } from "./duplicates.ts";
@@ -10,7 +11,6 @@ import { checkEndings } from "./endings.ts";
 import { watchErrors } from "./errors.ts";
 import { checkPrintedNames } from "./names.ts";
 import { watchPlaces } from "./places.ts";
-import { checkLateRefusals } from "./refusals.ts";
 import { checkOpenQuestions } from "./requests.ts";
 import { watchScores } from "./scores.ts";
 import { checkEndedSeats } from "./seats.ts";
@@ -65,7 +65,7 @@ export function watchInvariants(world: World) {
       }
       checkCounters(world);
       checkEndings(world, changes);
-      checkLateRefusals(world, changes);
+      checkChosen(world, changes);
       checkEndedSeats(world, changes);
       checkDuplicates(world, changes);
       checkPrintedNames(world, changes);

@@ -1,5 +1,6 @@
 import { byId, type Chooser } from "../chooser.ts";
-import { checkFinished, listUnfinished } from "../invariants/finished.ts";
+import { checkFinished, hasNoBlocLeft, listUnfinished, listWithoutBloc } from "../invariants/finished.ts";
+import { watchLapses } from "../invariants/lapses.ts";
 import { checkOpenQuestions } from "../invariants/requests.ts";
 import { openHome, standingKinds } from "../moves/home.ts";
 import type { Move } from "../moves/step.ts";
@@ -17,7 +18,15 @@ const maxTasksPerRound = 12;
 const recentEmails = 60;
 
 /** One person does these, and only once the work itself has come to a halt. */
-const chasingKinds = new Set(["overdue", "turnout", "stalled", "takeOver", "silentReviewer"]);
+const chasingKinds = new Set([
+  "overdue",
+  "turnout",
+  "stalled",
+  "takeOver",
+  "silentReviewer",
+  "lateRefusal",
+  "unanswerableRefusal",
+]);
 
 const skippedKinds = new Set([...standingKinds, "draft", "report", "facts", "refusedJoin"]);
 
@@ -45,7 +54,9 @@ export async function* planFinish(world: World, chooser: Chooser): AsyncGenerato
     }
     readCount = world.emails.length;
     idleRounds = describe() === before ? idleRounds + 1 : 0;
+    const checkLapses = await watchLapses(world);
     yield { move: "wait", hours: idleRounds === 0 ? 2 : 48 * Math.min(idleRounds, 4) };
+    checkLapses();
   }
   checkFinished(world);
 }
@@ -82,6 +93,7 @@ async function* doTasks(
       if (kind === "decision") yield* planRefusal(world, task);
       if (kind === "stalled") yield* endWithoutFlag(world, task);
       if ((kind === "stalled" || kind === "overdue") && idleRounds > 2) yield* endWithoutCluster(world, task);
+      if (kind === "bloc") yield* endWithoutBloc(world, person.id);
       if (kind === "earlierAward" && idleRounds > 0) yield { ...task, ...refusingEntry };
       // A bloc without enough voters or places can only meet.
       const goal = kind === "blocSession" && round % 2 === 1 ? "/meetings/new" : goals[kind];
@@ -109,11 +121,24 @@ function* endWithoutCluster({ records }: World, task: Extract<Move, { move: "tas
   }
 }
 
+/** The task's row links the refusal. */
+function* endWithoutBloc(world: World, who: string): Generator<Move> {
+  for (const { id } of listWithoutBloc(world).filter((one) => hasNoBlocLeft(world, one.id)))
+    yield visit(who, "/", {
+      toward: [`/desk/nominations/${id}/refuse`],
+      goal: "/desk/nominations/{id}/refuse",
+      sending: "once",
+    });
+}
+
 /** An entry that repeats a recorded award cannot be confirmed. */
 const refusingEntry = { goal: "/earlier-awards/{id}", fields: { reason: ["Đã ghi nhận trước đó (mẫu)."] } };
 
 /** The form that ends a task whose page offers many. */
-const goals: Readonly<Record<string, string>> = { bloc: "/blocs/{year}/{bloc}" };
+const goals: Readonly<Record<string, string>> = {
+  bloc: "/blocs/{year}/{bloc}",
+  unanswerableRefusal: "/registry/proposals/{proposal}",
+};
 
 /** Several holds share one task, which leads to the board. */
 const listHoldPaths = ({ records }: World): string[] =>

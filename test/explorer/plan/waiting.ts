@@ -102,7 +102,11 @@ export function listWaiting(world: World): Waiting[] {
     ...records.all("proposal").flatMap(({ id, answer, expires, seat, refuses, renewal }): Waiting[] => {
       // The sweep renews a proposal only after it has lapsed.
       const lastMs = Date.parse(expires) + (renewal === "allowed" ? 86_400_000 : 0);
-      if (answer || lastMs < world.host.clock.now()) return [];
+      const dossier = records.find("nomination", refuses?.nominationId);
+      const isOver = dossier
+        ? dossier.state === "closed" || dossier.refusal?.proposalId !== id
+        : lastMs < world.host.clock.now();
+      if (answer || isOver) return [];
       const holders = [`${seat.role}@${seat.organisationId}`];
       return [{ id, kind: "proposal", state: "waiting", holders, ...about(refuses ? [refuses.nominationId] : []) }];
     }),

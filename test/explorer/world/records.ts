@@ -8,6 +8,7 @@ import type { Decision } from "#schemas/decision.ts";
 import type { ReplacementProgress } from "#schemas/documents/copy-replacement.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { MailRecord } from "#schemas/messaging/mail.ts";
+import type { NominationEvent } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { ScoringScale } from "#schemas/nominations/scale.ts";
 import type { Stall } from "#schemas/nominations/stage.ts";
@@ -23,6 +24,7 @@ export type Stored = {
   counters: { SK: string; version: number };
   decision: Decision;
   earlierAward: EarlierAward;
+  event: NominationEvent;
   mail: MailRecord;
   meeting: BlocMeeting;
   nomination: Nomination;
@@ -49,6 +51,7 @@ const keyPatterns: Record<Kind, RegExp> = {
   counters: /^OPEN-COUNTS /,
   decision: /^DECISION#\S+ DECISION$/,
   earlierAward: /^ORG#\S+ AWARD-ENTRY#/,
+  event: /^NOMINATION#\S+ EVENT#/,
   mail: /^MAIL#\S+ MAIL$/,
   meeting: /^BLOC-MEETING#\S+ MEETING$/,
   nomination: /^NOMINATION#\S+ NOMINATION$/,

@@ -29,6 +29,7 @@ export type Invariant =
   | "places are kept"
   | "scores fit their scale"
   | "a second person confirms"
+  | "a vote stands"
   | "ends are final"
   | "a form acts once"
   | "counts are true"

@@ -1,6 +1,9 @@
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { byId } from "../../chooser.ts";
+import { inventAddress, inventName } from "../../forms/answers.ts";
+import { isChosen } from "../../invariants/chosen.ts";
 import type { Move } from "../../moves/step.ts";
+import { findPerson } from "../../world/directory.ts";
 import { administrator, desk, send, task, visit } from "../scenes.ts";
 import type { Waiting } from "../waiting.ts";
 import { type Aim, approval, type Disturbances } from "./target.ts";
@@ -26,6 +29,9 @@ const nominateAgain = ({ ownerId, award, nominee }: Nomination, season: string):
   award,
   ...(nominee.kind === "individual" && { person: nominee.name }),
 });
+
+const findWinner = ({ world, nomination }: Aim): Nomination | undefined =>
+  nomination && nomination.state !== "closed" && isChosen(world, nomination) ? nomination : undefined;
 
 export const ofRecords: Disturbances = {
   withdraw: [
@@ -108,6 +114,61 @@ export const ofRecords: Disturbances = {
         send(organiser, `/desk/nominations/${nomination.id}/refuse`),
         ...(chooser.chance("approved", 0.6) ? [approval] : []),
       ],
+  ],
+  "hold and refuse a winner": [
+    12,
+    (aim) => {
+      const { id } = findWinner(aim) ?? {};
+      return (
+        id !== undefined && [
+          send(administrator, `/desk/nominations/${id}/freeze`),
+          send(administrator, `/desk/nominations/${id}/refuse`),
+          ...(aim.chooser.chance("approved", 0.5) ? [approval] : []),
+        ]
+      );
+    },
+  ],
+  "reject a winner in a review": [
+    8,
+    (aim) => {
+      const fields = { answer: ["reject"], reason: ["Không đủ điều kiện (mẫu)."] };
+      const review = { move: "email", link: "/review/{link}", goal: reviewRoute, fields, sending: "once" } as const;
+      const holder = /appraisal|dispatch/.test(aim.waiting.state) && findPerson(aim.world, aim.waiting.holders[0]);
+      return findWinner(aim) && holder && [{ ...review, to: holder.email }];
+    },
+  ],
+  "close a winner as a duplicate": [
+    8,
+    (aim) => {
+      const winner = findWinner(aim);
+      return (
+        winner && [
+          nominateAgain(winner, winner.seasonId),
+          send(administrator, `/desk/nominations/${winner.id}/duplicate`, { act: ["close"] }),
+        ]
+      );
+    },
+  ],
+  "withdraw a winner from a new mailbox": [
+    12,
+    (aim) => {
+      const { world, chooser, reviewer } = aim;
+      const { id, ownerId } = findWinner(aim) ?? {};
+      const officer = findPerson(world, `officer@${ownerId}`);
+      const email = [inventAddress(chooser)];
+      return (
+        officer && [
+          chooser.chance("appointed", 0.5)
+            ? send(reviewer, `/registry/organisations/${ownerId}/people`, {
+                email,
+                name: [inventName(chooser)],
+                role: ["officer"],
+              })
+            : send(reviewer, `/registry/people/${officer.id}`, { email }),
+          send(email[0], `/nominations/${id}/withdraw`),
+        ]
+      );
+    },
   ],
   reassign: [
     4,

@@ -1,0 +1,37 @@
+import type { SeatProposal } from "#schemas/registry/seat-change.ts";
+import { readForms } from "../forms/page.ts";
+import type { World } from "../world/world.ts";
+
+/** Call this before a wait of the finishing phase, and its result afterwards. Work that lapses was not finished. */
+export async function watchLapses(world: World): Promise<() => void> {
+  const { records, host, fail } = world;
+  const hasLapsed = ({ answer, expires, refuses }: SeatProposal) =>
+    !answer && !refuses && Date.parse(expires) <= host.clock.now();
+  const open = records.all("nomination").filter(({ state }) => state !== "draft" && state !== "closed");
+  const answerable: string[] = [];
+  for (const proposal of records.all("proposal"))
+    if (!proposal.answer && !hasLapsed(proposal) && (await isAnswerable(world, proposal))) answerable.push(proposal.id);
+  return () => {
+    for (const { id } of open)
+      if (records.find("nomination", id)?.ending === "lapsed")
+        fail("everything finishes", "lapsed dossier", `The nomination ${id} has lapsed`);
+    for (const id of answerable)
+      if (hasLapsed(records.find("proposal", id)!))
+        fail("everything finishes", "lapsed proposal", `The proposal ${id} lapsed although somebody could answer it`);
+  };
+}
+
+/** Several proposals can share a subject, so all emails with it must still offer the answer. */
+async function isAnswerable({ browsers, emails, records, setbacks }: World, { id }: SeatProposal): Promise<boolean> {
+  for (const { id: mailId, kind, personId, subject } of records.all("mail")) {
+    if (kind !== "seat-proposed" || !mailId.includes(id) || personId === setbacks.gone?.id) continue;
+    const address = records.find("person", personId)?.email;
+    const links = emails
+      .flatMap((email) => (email.to === address && email.subject === subject ? email.links : []))
+      .filter(({ route }) => route === "/seat/{link}");
+    const pages = [];
+    for (const { path } of links) pages.push(await browsers.anonymous().open(path));
+    if (pages.length > 0 && pages.every((page) => readForms(page).length > 0)) return true;
+  }
+  return false;
+}
