@@ -3,7 +3,9 @@ import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { PageContext, Viewer } from "#functions/platform/pure/page-context.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Decision } from "#schemas/decision.ts";
+import { type Organisation } from "#schemas/registry/registry.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { loadTasks } from "../records/load-tasks.ts";
 import type { WorkDeps } from "../records/work-deps.ts";
@@ -26,7 +28,7 @@ const maxRows = { seasons: 3, decisionsPerSeason: 3 };
 export const loadHome = async (
   deps: WorkDeps,
   viewer: Viewer,
-  { language }: PageContext,
+  { language, ownAlliance }: PageContext,
   query: URLSearchParams,
 ): Promise<HomeView> => {
   const now = deps.clock.now();
@@ -40,9 +42,12 @@ export const loadHome = async (
   const shown = selectSentDossiers(others);
   const votes = await loadAwaitedVotes(deps, shown);
   const opened = sessions.filter(({ openedBy, state }) => openedBy === viewer.person.id && state !== "cancelled");
+  // An administrator's seat is at the national Alliance, also on a province's own server.
+  const nameOffice = ({ id, name }: Organisation) =>
+    ownAlliance && id === nationalAllianceId ? ownAlliance.name : name;
   return {
     viewer,
-    caption: organisations.map(({ name }) => name).join(", "),
+    caption: [...new Set(organisations.map(nameOffice))].join(", "),
     rows,
     areRowsCut,
     awards,

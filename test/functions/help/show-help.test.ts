@@ -12,7 +12,7 @@ const open = async (role: string, language: "en" | "vi" = "vi", reader = signedI
   return parsePage(await showHelp({ ...request, pageContext }));
 };
 
-const shortGuides = helpRoles.filter((role) => role !== "administrator");
+const shortGuides = helpRoles.filter((role) => role !== "administrator" && role !== "province");
 
 it.each(shortGuides)("gives the %s three steps, a few questions and a phone number", async (role) => {
   for (const language of ["vi", "en"] as const) {
@@ -21,7 +21,7 @@ it.each(shortGuides)("gives the %s three steps, a few questions and a phone numb
     expect(html.match(/<details/gu)?.length).toBeLessThanOrEqual(5);
     const hrefs = links.map(({ href }) => href);
     expect(hrefs.filter((href) => href.startsWith("tel:"))).toEqual(["tel:02400000000"]);
-    expect(hrefs.filter((href) => href.startsWith("/help/"))).toHaveLength(4);
+    expect(hrefs.filter((href) => href.startsWith("/help/"))).toHaveLength(role === "reviewer" ? 6 : 5);
   }
 });
 

@@ -71,3 +71,8 @@ it("has a staff template with only the province's reviewers", () => {
   const reviewer = [ownAlliance.name, registryMessages.vi.roleNames.reviewer];
   expect(list?.rows.map((row) => row.slice(1, 3))).toEqual([reviewer, reviewer]);
 });
+
+it("names the province, not the national Alliance, on its administrator's home page", async () => {
+  const { text } = parsePage(await showHome(deps, aProvinceRequest()));
+  expect([text.split(ownAlliance.name).length - 1, text.includes("LMHTXVN")]).toEqual([1, false]);
+});
