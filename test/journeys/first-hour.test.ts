@@ -3,11 +3,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parse } from "node-html-parser";
 import { expect, it } from "vitest";
-import { startHost } from "#infra/local/host/host.ts";
+import { type Host, startHost } from "#infra/local/host/host.ts";
 import { type Form, type BrowserPage, pollUntil, createBrowser } from "#infra/scenarios/demo/browser.ts";
-import { fetchEmailsTo } from "#infra/scenarios/demo/mailbox.ts";
+import { fetchEmailsTo, waitForEmailedLink } from "#infra/scenarios/demo/mailbox.ts";
 import { readSampleDossier } from "#infra/scenarios/demo/sample-documents.ts";
 import { appointAdministrator, loadBaseRegistry } from "#infra/scenarios/demo/start-demo.ts";
+import { signByMail } from "#infra/scenarios/demo/steps/sign.ts";
+import { castByLink } from "#infra/scenarios/demo/steps/vote.ts";
 import { createTempFolder } from "#test/local/host/test-host.ts";
 import { aCertificateChain } from "#test/support/a-certificate-chain.ts";
 import { certificatesToPem, privateKeyToPem } from "#test/support/a-certificate.ts";
@@ -72,7 +74,39 @@ const aSealFolder = () => {
   };
 };
 
-it("the setup checklist leads from the first email to a nomination reviewed by its province", async () => {
+/** The desk presses only the button at the head of the season's page, and the others follow their emails. */
+async function followSeasonPage(host: Host, people: readonly string[]): Promise<void> {
+  const holdersOf = (role: string) => people.filter((email) => email.startsWith(`${role}-`));
+  const [clerk = ""] = holdersOf("desk");
+  let { browser: desk } = await signInByCode(host.url, clerk);
+  const follow = (page: BrowserPage, label: string) =>
+    desk.open(page.links.find(({ text }) => text === label)?.href ?? label);
+  const year = await follow(await desk.open("/"), "Đợt xét");
+  const openSeason = async () => {
+    await host.settled();
+    return desk.open(year.links.find(({ href }) => href.includes("?season="))?.href ?? "");
+  };
+
+  const review = await desk.send(await openSeason(), postsTo("/open"));
+  await desk.send(review, postsTo(pathOf(review)), { answer: "approve" });
+  expect((await openSeason()).text).toContain("đang công khai đến hết 16/03/2026");
+
+  await host.clock.advance(15 * 86_400_000, { isIdle: true });
+  ({ browser: desk } = await signInByCode(host.url, clerk));
+  const opening = await follow(await openSeason(), "Mở phiên bỏ phiếu");
+  const preview = await desk.send(opening, ({ fields }) => fields.has("id"));
+  await desk.send(preview, ({ fields }) => fields.has("id"), { step: "open" });
+  expect((await openSeason()).text).toContain("1 đang bỏ phiếu");
+
+  for (const member of holdersOf("council"))
+    await castByLink(host.url, await waitForEmailedLink(host.url, member, "ballot", ""), () => "agree");
+  await signByMail(host.url, holdersOf("chairman")[0] ?? "", "");
+  const decided = await openSeason();
+  expect(decided.text).toContain("1 được khen");
+  expect(decided.text).toContain("Quyết định số 01/");
+}
+
+it("the setup checklist leads from the first email to a season, and its page to a decision", async () => {
   await using folder = await createTempFolder();
   using seal = aSealFolder();
   let host = await startHostIn(folder.path, { DEMO: "0" });
@@ -104,18 +138,20 @@ it("the setup checklist leads from the first email to a nomination reviewed by i
     const forms: string[] = [];
     const lists = [page.text];
     let reviewer = "";
+    const people: string[] = [];
     for (let [task] = tasksOn(page); task !== undefined; [task] = tasksOn(page)) {
       forms.push(task);
       expect(forms.length, page.text).toBeLessThan(20);
       const form = await admin.open(task);
       const fields = formInput(task, forms.length);
+      people.push(fields["email"] ?? "");
       if (task.includes("gia-lai")) reviewer = fields["email"] ?? "";
       const sent = await admin.send(form, postsTo(pathOf(form)), fields);
       expect(sent.status, sent.text).toBe(200);
       if (task === "/registry/organisations/new") {
-        const people = `${pathOf(sent)}/people`;
+        const path = `${pathOf(sent)}/people`;
         const who = { name: "Rơ Châm Lập", email: officer };
-        await admin.send(await admin.open(people), postsTo(people), who);
+        await admin.send(await admin.open(path), postsTo(path), who);
       }
       page = await admin.open("/registry");
       lists.push(page.text);
@@ -155,6 +191,7 @@ it("the setup checklist leads from the first email to a nomination reviewed by i
     const agreed = await reading.send(review, postsTo(pathOf(review)), { answer: "approve" });
     expect(agreed.text).toContain("Đã ghi ý kiến của ông/bà");
     expect(agreed.text).not.toContain("Thẩm định: ");
+    await followSeasonPage(host, people);
   } finally {
     await host.close();
   }

@@ -108,10 +108,7 @@ const maxListSeasons = 3;
 
 const loadOverview = async (deps: DrawDeps, request: SenderRequest) => {
   const ids = [...new Set(request.seats.map(({ organisationId }) => organisationId))];
-  const [alliances, nationalSeasons] = await Promise.all([
-    deps.registry.findOrganisations(ids),
-    deps.registry.listSeasons(),
-  ]);
+  const alliances = await deps.registry.findOrganisations(ids);
   const overviews = await Promise.all(
     alliances.map(async (alliance) => {
       const [{ items, next }, submissions, ownSeasons] = await Promise.all([
@@ -119,6 +116,11 @@ const loadOverview = async (deps: DrawDeps, request: SenderRequest) => {
         listOwnSubmissions(deps, alliance),
         alliance.id === nationalAllianceId ? [] : deps.registry.listSeasons(alliance.id),
       ]);
+      // The national seasons of all years would take a full page of dossiers past the read limit.
+      const seasonIds = [...new Set(items.map(({ seasonId }) => seasonId))];
+      const nationalSeasons = (await Promise.all(seasonIds.map((id) => deps.registry.findSeason(id))))
+        .flatMap((season) => (season && season.allianceId === undefined ? [season] : []))
+        .toSorted((a, b) => (`${a.closes}#${a.id}` < `${b.closes}#${b.id}` ? 1 : -1));
       const groups = [...nationalSeasons, ...ownSeasons].flatMap((season) =>
         groupByKind(alliance, season, items, submissions),
       );

@@ -23,6 +23,9 @@ import { YearPage } from "./year.page.tsx";
 /** Each season's totals take one of the page's 20 requests. */
 const seasonsPerPage = 8;
 
+/** Far more than wait at once. */
+const maxUnfinishedDecisions = 50;
+
 const dependencies = [
   providers.clock,
   providers.registry,
@@ -90,17 +93,19 @@ async function showOneSeason(
   const { pageContext, viewer, query } = request;
   const now = deps.clock.now();
   const counts = allCounts.filter(({ seasonId }) => seasonId === season.id);
-  const [picture, unfinished, decisions] = await Promise.all([
+  const [picture, unfinished, decisions, publishedUntil] = await Promise.all([
     loadPicture(deps, [season], counts),
-    deps.decisions.listUnfinished(),
+    deps.decisions.listUnfinishedPage(maxUnfinishedDecisions),
     deps.decisions.listBriefPageBySeason(season.id, recordsPerPage, query.get("decisions") ?? undefined),
+    findPublicationEnd(deps, season, counts),
   ]);
   const mayRemind = findDeskSeat(viewer) !== undefined && countHoldersToRemind(counts, now) > 0;
   const { remind } = progressMessages[pageContext.language].buttons;
   const view = await loadSeasonView(deps, request, season, {
     counts,
     totals: picture.total,
-    amendment: unfinished.find(({ seasonId, amends }) => seasonId === season.id && amends),
+    publishedUntil,
+    amendment: unfinished.items.find(({ seasonId, amends }) => seasonId === season.id && amends),
     reminder: mayRemind ? { text: remind(countHoldersToRemind(allCounts, now)), href: routes.deskRemind() } : undefined,
   });
   return htmlReply(pageContext, SeasonPage, {
@@ -110,6 +115,14 @@ async function showOneSeason(
     nextDecisions: decisions.next,
     notice: seasonNotices.find((value) => value === query.get("said")),
   });
+}
+
+/** No counter knows of a publication. The dossier that has waited longest is the first whose publication ends. */
+async function findPublicationEnd({ clock, nominations }: SeasonDeps, season: Season, counts: readonly HeldCount[]) {
+  if (!counts.some(({ awaited }) => awaited === "council-vote")) return undefined;
+  const [first] = (await nominations.listByStage(season.id, "council-vote", { limit: 1 })).items;
+  const until = first?.published?.until;
+  return until !== undefined && until >= clock.now() ? toLocalDate(until) : undefined;
 }
 
 export const handler = page({

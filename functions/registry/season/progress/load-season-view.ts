@@ -16,7 +16,7 @@ export async function loadSeasonView(
   deps: Pick<Deps, "clock" | "nominations" | "registry" | "sessions">,
   { pageContext, viewer, query }: Pick<SignedInRequest, "pageContext" | "query" | "viewer">,
   season: Season,
-  known: Pick<SeasonFacts, "amendment" | "counts" | "reminder" | "totals">,
+  known: Pick<SeasonFacts, "amendment" | "counts" | "publishedUntil" | "reminder" | "totals">,
 ): Promise<SeasonView> {
   const { counts, totals } = known;
   const { language } = pageContext;

@@ -91,6 +91,7 @@ export const progressMessages = defineMessages({
       others: (count: number) =>
         `${count > 0 ? `, ${count} không được khen` : ""} (không kể khen thưởng cấp Nhà nước).`,
     },
+    published: (day: string) => `đang công khai đến hết ${day}, sau đó mới mở phiên được`,
     amending: "Có quyết định đính chính, sửa đổi hoặc thu hồi chưa ban hành",
     answer: {
       title: "Ghi kết quả của cấp khen thưởng",
@@ -198,6 +199,7 @@ export const progressMessages = defineMessages({
       awarded: (count) => `${count} awarded`,
       others: (count) => `${count > 0 ? `, ${count} not awarded` : ""} (without State awards).`,
     },
+    published: (day) => `published until ${day}, after which the vote can be opened`,
     amending: "A correction, change or revocation is not yet issued",
     answer: { title: "Record the grantor’s answer", hint: "Enter its number, its date and each awardee." },
     report: {

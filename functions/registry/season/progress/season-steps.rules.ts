@@ -3,7 +3,7 @@ import { blocsPath } from "#functions/votes/session/bloc-paths.rules.ts";
 import type { HeldCount } from "#functions/work/stalls/held-counts.rules.ts";
 import { getStageRule } from "#schemas/catalogue/stages.ts";
 import type { Decision } from "#schemas/decision.ts";
-import type { Language } from "#schemas/primitives.ts";
+import type { Language, LocalDate } from "#schemas/primitives.ts";
 import { awardsPath } from "#schemas/routes/awards-path.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { isCountBlocked, sumCounts } from "#schemas/rules/open-counts.rules.ts";
@@ -27,6 +27,8 @@ export type SeasonFacts = SeasonProgress & {
   readonly totals?: Readonly<Record<"awarded" | "notAwarded", number>>;
   /** An amending decision of the season that is not yet published. */
   readonly amendment?: Pick<Decision, "id" | "state"> | undefined;
+  /** Set while the public may still object, so that the council's vote cannot be opened. */
+  readonly publishedUntil?: LocalDate | undefined;
   /** Set if a reminder would reach somebody who holds one of the season's late dossiers. */
   readonly reminder?: StepButton | undefined;
 };
@@ -94,7 +96,7 @@ function buildStageStep(stage: Stop, facts: SeasonFacts): Step {
   }
   const late = sumCounts(here.filter(({ isLate }) => isLate));
   const own = here.filter((count) => awaitsViewer(count, viewer));
-  return {
+  const step: Step = {
     title,
     state,
     href: findStageHref(stage, facts),
@@ -113,6 +115,9 @@ function buildStageStep(stage: Stop, facts: SeasonFacts): Step {
             button: findStageButton(stage, facts),
           },
   };
+  if (stage !== "council-vote" || facts.publishedUntil === undefined) return step;
+  const wait = messages.published(formatShortDate(facts.publishedUntil));
+  return { ...step, state: "running", hint: `, ${wait}.`, next: undefined };
 }
 
 const isVoting = ({ seat, awaited }: HeldCount): boolean => !seat && awaited !== "revision";

@@ -154,6 +154,17 @@ describe("a national season", () => {
     expect(page.querySelector(".status a")?.text).toBe("Nhắc 2 nơi quá hạn, ở mọi đợt xét");
   });
 
+  it("offers to open the council's vote only once the publication has ended", async () => {
+    const route = [{ name: "council-vote", secondsToAnswer: 1000 } as const];
+    const published = { from: deps.clock.now(), until: "2022-11-17T16:59:59.999Z" };
+    await waitingAt("appraisal", "2022-12-01", { seasonId: "nam-2022", route, published });
+    const during = await open(annual);
+    expect(during.text).toContain("đang công khai đến hết 17/11/2022");
+    expect(listLinks(during)).not.toContain("/sessions/new?season=nam-2022&body=council");
+    deps.setNow("2022-11-18T03:00:00.000Z");
+    expect(readNext(await open(annual))[1]).toBe("/sessions/new?season=nam-2022&body=council");
+  });
+
   it("reaches each of 14 votes by its links", async () => {
     for (let number = 1; number <= 14; number += 1) await deps.sessions.save(aSession({}, { id: anId("s", number) }));
     const first = await open(annual);
