@@ -64,12 +64,16 @@ export function listHelpActions(facts: HelpFacts): readonly HelpAction[] {
   const actions = [
     ...listRemedies(facts),
     ...withoutOwnReminder(facts, listNextSteps(facts, work)),
-    ...(work.kind === "review" ? [reassign] : []),
+    ...(work.kind === "review" && !(facts.isAdministrator && needsSecondReviewer(facts)) ? [reassign] : []),
     ...listStandIn(facts, work),
   ];
   const isNote = ({ name }: HelpAction) => name === "phone" || name === "remindedToday";
   return [...actions.filter((action) => !isNote(action)), ...actions.filter(isNote)];
 }
+
+/** No other province may take a province's own review, and there may be no desk to take it. */
+const needsSecondReviewer = ({ wait, stall }: HelpFacts): boolean =>
+  stall?.kind === "recused" && isProvincial(wait.nomination);
 
 /** Someone who holds the work is led to it, instead of being offered a reminder or their own phone. */
 function withoutOwnReminder({ wait, viewerId }: HelpFacts, steps: readonly HelpAction[]) {
@@ -90,6 +94,8 @@ function listRemedies(facts: HelpFacts): HelpAction[] {
       { name: "cluster", href: work.href },
       { name: "endUnplaced", href: routes.deskNominationRefuse(nomination.id) },
     ];
+  if (seat && needsSecondReviewer(facts))
+    return [isAdministrator ? { name: "appointSecond", href: appointPath(seat) } : { name: "appointBy" }];
   if (stall?.kind !== "adrift") return listRegistryRemedies(seat, stall, isAdministrator);
   const fields = { n: `${nomination.id} ${nominationFormId(nomination)}`, act: "run" };
   return [{ name: "run", href: routes.deskBulkAction(), fields }];

@@ -126,6 +126,13 @@ describe("a submitted paper dossier", () => {
     expect(findApartReason(await deps.nomination(1), [])).toBe("paper");
   });
 
+  it("leads the administrator to appoint a second reviewer if its writer is the only one", async () => {
+    await submitFromPaper();
+    const hrefs = (await show("admin")).links.map(({ href }) => href);
+    expect(hrefs).toContain("/registry/organisations/lm-kon-tum/people?role=reviewer");
+    expect(hrefs).not.toContain(`/desk/nominations/${id}/reassign`);
+  });
+
   it("tells the unit's officers that it was entered from paper", async () => {
     await submitFromPaper({ unit: "htx-po-ko" });
     const receipt = deps.mails.find(({ kind, to }) => kind === "submitted" && to.personId === "hoa");
