@@ -6,6 +6,7 @@ import { submitSignedIn } from "#functions/nominations/province-submission/submi
 import { hashDossier } from "#functions/nominations/submit/submission.rules.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { isPaperAward } from "#schemas/catalogue/awards.ts";
 import type { Slot } from "#schemas/catalogue/documents/slots.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { anAcceptedFile, stageRecordFor } from "#test/support/a-nomination.ts";
@@ -96,7 +97,8 @@ export async function submissionFixture() {
     drawProposal: async (person: string, nomination: Nomination, fields: Readonly<Record<string, string>>) => {
       const { id, allianceId, seasonId } = nomination;
       const heading = { date: "10/10/2022", signer: "Trần Bình", signsAs: "own", listed: id };
-      const query = `?alliance=${allianceId}&season=${seasonId}&kind=proposal`;
+      const to = isPaperAward(nomination.award) ? "&to=national" : "";
+      const query = `?alliance=${allianceId}&season=${seasonId}&kind=proposal${to}`;
       const { headers } = await request(person, query, { fields: { ...heading, ...fields } });
       const submissionId = headers!["location"]!.split("/").at(-1)!;
       await uploadScan(submissionId, "submission-letter");
