@@ -10,7 +10,12 @@ import { join } from "node:path";
 /** @typedef {{ readonly name: string, readonly version: string, readonly binary: string }} PlatformPackage */
 
 const databaseVersion = "1.2.1";
-const nodeVersion = "24.21.0";
+const nodeVersion = "24.24.0";
+/** The newest Node 24 of the platforms whose package lacks `nodeVersion`. */
+const olderNodeVersions = new Map([
+  ["darwin-arm64", "24.23.0"],
+  ["darwin-x64", "24.18.1"],
+]);
 
 /** Package names by `process.platform` and `process.arch`. */
 const packageNames = new Map([
@@ -37,7 +42,7 @@ export function platformPackages(platform) {
   const extension = platform.startsWith("win32") ? ".exe" : "";
   return {
     database: { name: names.database, version: databaseVersion, binary: `dynoxide${extension}` },
-    node: { name: names.node, version: nodeVersion, binary: `bin/node${extension}` },
+    node: { name: names.node, version: olderNodeVersions.get(platform) ?? nodeVersion, binary: `bin/node${extension}` },
   };
 }
 

@@ -13,11 +13,11 @@ const [from, to] = ["thu@suyton.example", "lan@coop.example"];
 const subject = "Hồ sơ đề nghị khen thưởng ".repeat(30).trim();
 const now = () => Date.parse("2026-03-02T02:00:00Z");
 
-async function setUp(options?: Parameters<typeof startSmtpInbox>[0]) {
+async function setUp(options?: Parameters<typeof startSmtpInbox>[0], sender = from) {
   const printed = vi.spyOn(console, "error").mockImplementation(() => undefined);
   const inbox = await startSmtpInbox(options);
   const clock = frozenClock(now());
-  const env = { PUBLIC_URL: "http://localhost:3000", MAIL_FROM: from, ALARM_EMAIL: to };
+  const env = { PUBLIC_URL: "http://localhost:3000", MAIL_FROM: sender, ALARM_EMAIL: to };
   const settings = readServerSettings({ ...env, SMTP_URL: inbox.url() });
   const smtp = createSmtpClient(settings.smtp);
   const access = createAccess("secret");
@@ -138,6 +138,14 @@ it("emails an alarm once, after the mail server is back, and never from a held c
   await reportAlarms(figures(), false);
   await inbox.restart();
   await reportAlarms(figures(), false);
+  await reportAlarms(figures(), false);
+  expect(inbox.mails).toMatchObject([{ to, subject: "Suy Tôn alarm: ServerErrors" }]);
+});
+
+it("emails an alarm from a sender whose name is an address", async () => {
+  const { inbox, reportAlarms } = await setUp(undefined, "khen@thuong.example <khong-tra-loi@suyton.example>");
+  const { record, figures } = createFigureStore(now);
+  record("ServerErrors");
   await reportAlarms(figures(), false);
   expect(inbox.mails).toMatchObject([{ to, subject: "Suy Tôn alarm: ServerErrors" }]);
 });

@@ -10,6 +10,9 @@ export function createAlarmReporter(
   smtp: Pick<SmtpClient, "send">,
   { alarmEmail, mailFrom, publicUrl }: Omit<ServerSettings, "smtp">,
 ): (figures: readonly Figure[], isSendingHeld: boolean) => Promise<void> {
+  // In one string, nodemailer refuses a name with an "@" or an unclosed bracket.
+  const [senderName = "", address = ""] = mailFrom.split(/ <|>/u);
+  const from = { name: senderName, address };
   let firing = new Set<string>();
   const unsent = new Map<string, string>();
 
@@ -26,7 +29,7 @@ export function createAlarmReporter(
 
     const batch = new Map(unsent);
     const failure = await smtp.send({
-      from: mailFrom,
+      from,
       to: alarmEmail,
       subject: `Suy Tôn alarm: ${[...batch.keys()].join(", ")}`,
       text: [publicUrl, "", ...batch.values(), "", "See logs/functions.jsonl in DATA_DIR."].join("\n"),
