@@ -28,6 +28,15 @@ describe("a Lambda bundle", () => {
     expect(code).toContain("registered");
   });
 
+  it("leaves out a provider that shares its file with one that is used", async () => {
+    const code = await bundleColdStart({
+      "entry.ts": `export { dataFormat } from ${JSON.stringify(join(codeRoot, "functions/adapters/providers.ts"))};`,
+    });
+
+    expect(code).toContain("dataFormat");
+    expect(code.includes("auditKeyFingerprints")).toBe(false);
+  });
+
   it("loads the adapters of a later page with that page", async () => {
     const providers = `import * as providers from ${JSON.stringify(join(codeRoot, "functions/adapters/providers.ts"))};`;
     const code = await bundleColdStart({
