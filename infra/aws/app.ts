@@ -1,11 +1,11 @@
 import { readFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { App, Validations } from "aws-cdk-lib";
 import { AwsSolutionsChecks } from "cdk-nag";
 import * as z from "zod";
 import { codeRoot, isPackaged } from "#infra/installation.ts";
 import { printLines } from "./deployment/command-line.ts";
-import { buildLambdaBundles, prebuiltLambdasPath } from "./lambda-bundles.ts";
+import { prebuiltLambdasPath, prepareLambdaBundles } from "./lambda-bundles.ts";
 import { checkSettings, readRawSettings, readTrialDomain, sampleSettings, UpgradeContext } from "./settings.ts";
 import { addStacks } from "./stacks.ts";
 import { addTrialStacks } from "./trial/trial-stacks.ts";
@@ -21,8 +21,7 @@ const stage: unknown = app.node.tryGetContext("stage");
 if (stage !== undefined && stage !== "trial") throw new Error('stage must be "trial" or absent');
 Validations.of(app).addPlugins(new AwsSolutionsChecks(app));
 
-const bundles = isPackaged ? join(codeRoot, prebuiltLambdasPath) : resolve(app.outdir, "bundles");
-if (!isPackaged) await buildLambdaBundles(bundles, printLines);
+const bundles = isPackaged ? join(codeRoot, prebuiltLambdasPath) : await prepareLambdaBundles(printLines);
 printLines("Building and checking the templates");
 if (stage === "trial") addTrialStacks(app, bundles, readTrialDomain(rawSettings));
 else {

@@ -1,4 +1,4 @@
-import { cpSync, existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { manifest } from "#functions/manifest.ts";
 import { prepareBundleFolder } from "#infra/bundle-cache.ts";
@@ -16,14 +16,13 @@ import { prepareEntryFile } from "#infra/routes.ts";
 export const prebuiltLambdasPath = "bundles/lambda";
 
 /**
- * Writes a folder for every function of the manifest, replacing `folder`. The same sources are
- * bundled only once. Needs a checkout.
+ * Returns a cache folder with a subfolder for every function of the manifest. The same sources are
+ * bundled only once, so the caller must not change it. Needs a checkout.
  */
-export async function buildLambdaBundles(folder: string, report?: (progress: string) => void): Promise<void> {
+export async function prepareLambdaBundles(report?: (progress: string) => void): Promise<string> {
   const cached = join(prepareBundleFolder(codeRoot, manifest, ["lambda"]), "functions");
   if (!existsSync(cached)) await bundleAll(cached, report);
-  rmSync(folder, { recursive: true, force: true });
-  cpSync(cached, folder, { recursive: true });
+  return cached;
 }
 
 /** Builds beside `folder` and renames, so that it is never partial. */

@@ -1,13 +1,15 @@
 import { execFile } from "node:child_process";
+import { readFileSync } from "node:fs";
 import { chmod, cp, glob, mkdir, readFile, rm, writeFile } from "node:fs/promises";
-import { dirname, join, relative } from "node:path";
+import { dirname, join, relative, resolve } from "node:path";
 import { promisify } from "node:util";
 import * as z from "zod";
 import { manifest } from "#functions/manifest.ts";
-import { buildLambdaBundles, prebuiltLambdasPath } from "#infra/aws/lambda-bundles.ts";
+import { prebuiltLambdasPath, prepareLambdaBundles } from "#infra/aws/lambda-bundles.ts";
 import { codeRoot } from "#infra/installation.ts";
-import { prepareBundle } from "#infra/local/host/functions/bundler.ts";
+import { metafileName, prepareBundle } from "#infra/local/host/functions/bundler.ts";
 import { prebuiltBundlePath } from "#infra/local/host/functions/prebuilt-bundle.ts";
+import { writeNotices } from "./write-notices.ts";
 
 /**
  * Builds what the package ships, replacing the folder's contents. Node does not run TypeScript
@@ -18,13 +20,14 @@ export const buildPackage = async (dist: string): Promise<void> => {
   await mkdir(dist, { recursive: true });
   // First, because esbuild reads the package.json above its entry files.
   await writePackageJson(dist);
-  await Promise.all([
+  const [, , ...bundledFiles] = await Promise.all([
     compileHosts(dist),
     copyDataFiles(dist),
     writeEmbeddedBundle(dist, true),
     writeEmbeddedBundle(dist, false),
     writeLambdaBundles(join(dist, prebuiltLambdasPath)),
   ]);
+  await writeNotices(dist, bundledFiles.flat());
 };
 
 /** Compiles file by file, so that paths relative to a module stay valid. */
@@ -68,14 +71,31 @@ const writePackageJson = async (dist: string) => {
   await writeFile(join(dist, "package.json"), `${JSON.stringify(content, null, 2)}\n`);
 };
 
-/** Leaves out the source maps, which are larger than the code and which the stack does not turn on. */
-const writeLambdaBundles = async (folder: string) => {
-  await buildLambdaBundles(folder);
-  for (const map of await Array.fromAsync(glob("**/*.js.map", { cwd: folder }))) await rm(join(folder, map));
+const SourceMap = z.object({ sources: z.array(z.string()) });
+
+/**
+ * Leaves out the source maps, which are larger than the code and which the stack does not turn on.
+ * Returns the files that were bundled.
+ */
+const writeLambdaBundles = async (folder: string): Promise<string[]> => {
+  const cached = await prepareLambdaBundles();
+  await cp(cached, folder, { recursive: true, filter: (path) => !path.endsWith(".js.map") });
+  const maps = await Array.fromAsync(glob("**/*.js.map", { cwd: cached }));
+  return maps.flatMap((map) => {
+    const path = join(cached, map);
+    const { sources } = SourceMap.parse(JSON.parse(readFileSync(path, "utf8")));
+    return sources.map((source) => resolve(dirname(path), source));
+  });
 };
 
-const writeEmbeddedBundle = async (dist: string, inProcessDatabase: boolean) => {
+const Metafile = z.object({ outputs: z.record(z.string(), z.object({ inputs: z.record(z.string(), z.unknown()) })) });
+
+/** Returns the files that were bundled. */
+const writeEmbeddedBundle = async (dist: string, inProcessDatabase: boolean): Promise<string[]> => {
   const path = join(dist, prebuiltBundlePath(inProcessDatabase));
   await mkdir(dirname(path), { recursive: true });
-  await writeFile(path, await prepareBundle(codeRoot, manifest, inProcessDatabase).text());
+  const bundle = prepareBundle(codeRoot, manifest, inProcessDatabase);
+  await writeFile(path, await bundle.text());
+  const { outputs } = Metafile.parse(JSON.parse(await readFile(join(bundle.folder, metafileName), "utf8")));
+  return Object.values(outputs).flatMap(({ inputs }) => Object.keys(inputs).map((file) => resolve(codeRoot, file)));
 };

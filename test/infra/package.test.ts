@@ -86,6 +86,25 @@ describe("the installed package", () => {
     expect(filesAsInstalled.filter((file) => unwanted.test(file))).toEqual([]);
   });
 
+  it("has the licence and the version of each bundled library", () => {
+    const read = (name: string) => readFileSync(join(installed.packageFolder, "dist", name), "utf8");
+    const { components } = JSON.parse(read("bundled.cdx.json")) as { components: { name: string; version: string }[] };
+    const notices = read("THIRD-PARTY-NOTICES.txt");
+
+    expect(components.map(({ name }) => name)).toEqual(
+      expect.arrayContaining(["hono", "@middy/core", "@aws-sdk/client-sfn", "@cantoo/pdf-lib"]),
+    );
+    expect(components.filter(({ name, version }) => !notices.includes(`\n${name}@${version} (`))).toEqual([]);
+    expect(notices).toContain("Permission is hereby granted");
+  });
+
+  it("gives the migration only the adapters that it uses", () => {
+    const cwd = join(installed.packageFolder, "dist/bundles/lambda/MigrateData");
+    const bytes = globSync("**/*.js", { cwd }).reduce((sum, file) => sum + statSync(join(cwd, file)).size, 0);
+
+    expect(bytes).toBeLessThan(1024 ** 2);
+  });
+
   it("declares every package that its code imports", () => {
     const imported = globSync("dist/{infra,schemas,workflows}/**/*.js", {
       cwd: installed.packageFolder,

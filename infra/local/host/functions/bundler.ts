@@ -28,6 +28,9 @@ export type Bundle = {
   readonly close: () => Promise<void>;
 };
 
+/** The file in a bundle's folder in which esbuild lists the bundle's sources. */
+export const metafileName = "metafile.json";
+
 const inProcessClientPath = "infra/local/emulators/dynamodb/in-process-client.ts";
 
 /**
@@ -87,7 +90,8 @@ const startBuild = (root: string, functions: Functions, aliases: readonly string
     return `exports[${JSON.stringify(name)}] = () => require(${file}).handler;`;
   });
   writeFileSync(entry, handlers.join("\n"));
-  const args = [entry, ...flags, ...aliases, `--outfile=${output}`, "--log-level=error"];
+  const metafile = join(buildFolder, metafileName);
+  const args = [entry, ...flags, ...aliases, `--outfile=${output}`, `--metafile=${metafile}`, "--log-level=error"];
   const child = spawn(findEsbuildBinary(), args, {
     cwd: root,
     stdio: ["ignore", "ignore", "pipe"],
@@ -96,6 +100,7 @@ const startBuild = (root: string, functions: Functions, aliases: readonly string
     try {
       const [stderr] = await Promise.all([text(child.stderr), once(child, "close")]);
       if (child.exitCode !== 0) throw new Error(stderr.trim() || "the bundler was stopped");
+      renameSync(metafile, join(path, "..", metafileName));
       renameSync(output, path);
     } finally {
       rmSync(buildFolder, { recursive: true, force: true });
