@@ -24,7 +24,7 @@ export const isInReview = ({ state, route, current }: Progress): boolean => {
 };
 
 /** `clusterId` follows a change of the blocs only at the next sweep. */
-export const lacksBloc = (nomination: ListedNomination): boolean =>
+const lacksBloc = (nomination: ListedNomination): boolean =>
   isProvincial(nomination) && awaitsVote(nomination) && nomination.clusterId === undefined;
 
 /** Before a vote, a dossier that can advance is for its reviewer or its cluster to judge. */

@@ -84,7 +84,7 @@ describe("a dossier that no council judges", () => {
     expect([(await refuse()).status, (await refuse()).status]).toEqual([303, 303]);
     expect(await deps.find()).toMatchObject({ state: "closed", ending: "rejected", endingReason: reason });
     expect([await deps.reportSums.listStageSums(""), await deps.nominations.countOpen()]).toEqual([[], []]);
-    expect(await deps.reportSums.listNominationSums("dot-xuat")).toMatchObject([{ ended: 1, chosen: 0 }]);
+    expect(await deps.reportSums.listNominationSums("nam-2022")).toMatchObject([{ ended: 1, chosen: 0 }]);
   });
 
   it("is not refused here while its reviewer can judge it", async () => {
@@ -94,7 +94,8 @@ describe("a dossier that no council judges", () => {
 
   it("is refused before its cluster's vote only if no flag is left", async () => {
     await deps.nominateAt("appraisal");
-    await deps.change({ route: routeOf("cluster-vote", "appraisal"), current: 0 });
+    const holder = { role: "cluster-voter", organisationId: "lm-lam-dong" } as const;
+    await deps.change({ route: routeOf("cluster-vote", "appraisal"), current: 0, holder });
     await expectObstacle("thuộc về bước đó");
     await deps.change({ wait: { voteObstacle: "places" } });
     await refuse();
