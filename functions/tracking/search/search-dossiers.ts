@@ -123,7 +123,7 @@ async function searchNames(deps: SearchDeps, viewer: Viewer, text: string): Prom
     first ? (queuesOfRole[first.role.role] ?? []).map((queue) => ({ seat: first.role, queue })) : [],
   );
   // A search with too many matches has spent most of the page's requests on finding them.
-  const listCount = hasMore ? 1 : maxLists;
+  const listCount = hasMore || units.length > maxLists ? 1 : maxLists;
   const queues = allQueues.slice(0, listCount - Math.min(1, units.length));
   const listedUnits = units.slice(0, listCount - queues.length);
   const [owned, held] = await Promise.all([
