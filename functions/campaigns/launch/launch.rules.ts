@@ -11,6 +11,11 @@ import { launchMessages } from "./launch.messages.ts";
 /** From October, the form suggests the following year. */
 const nextYearFromMonth = 10;
 
+export const suggestRegistrationYear = (today: LocalDate): number => {
+  const [year = 0, month = 0] = today.split("-").map(Number);
+  return month >= nextYearFromMonth ? year + 1 : year;
+};
+
 /** The suggested deadline leaves units at least two weeks. */
 const minRegistrationDays = 14;
 
@@ -23,8 +28,7 @@ export const defaultLaunchForm = (
   pledge: string,
   today: LocalDate,
 ): FieldInput => {
-  const [thisYear = 0, month = 0] = today.split("-").map(Number);
-  const year = month >= nextYearFromMonth ? thisYear + 1 : thisYear;
+  const year = suggestRegistrationYear(today);
   const earliestDeadline = new Date(Date.parse(today) + minRegistrationDays * 86_400_000).toISOString().slice(0, 10);
   const usualDeadline = `${year}-02-28`;
   const until = usualDeadline > earliestDeadline ? usualDeadline : earliestDeadline;

@@ -1,3 +1,4 @@
+import { suggestRegistrationYear } from "#functions/campaigns/launch/launch.rules.ts";
 import type { PageContext } from "#functions/platform/pure/page-context.ts";
 import { findDeskSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
@@ -22,7 +23,7 @@ export const loadYearPreparation = (deps: PreparationDeps, reader: Reader, year:
     loadClustersStep(deps, reader, year),
     loadPledgesStep(deps, reader, { year }),
     loadLawStep(deps, reader),
-  ]);
+  ]).then((steps) => steps.filter((step) => step !== undefined));
 
 /** Loads only what the season's awards need. */
 export async function loadSeasonPreparation(deps: PreparationDeps, reader: Reader, season: Season): Promise<Step[]> {
@@ -92,13 +93,15 @@ async function loadClustersStep({ clock, registry }: PreparationDeps, reader: Re
 }
 
 async function loadPledgesStep(
-  { registry }: PreparationDeps,
+  { clock, registry }: PreparationDeps,
   reader: Reader,
   { year, campaignId }: Pick<Season, "campaignId" | "year">,
-): Promise<Step> {
+): Promise<Step | undefined> {
   const opened = (await registry.listCampaignYears()).find(
     (one) => one.year === year && one.campaignId === (campaignId ?? one.campaignId),
   );
+  // A pledge is made for the year ahead: the form offers the next year by now, and refuses one that has ended.
+  if (!opened && year < suggestRegistrationYear(toLocalDate(clock.now()))) return undefined;
   return toStep(reader, {
     name: "pledges",
     isDone: opened !== undefined,

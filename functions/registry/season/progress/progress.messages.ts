@@ -64,7 +64,7 @@ export const progressMessages = defineMessages({
       law: {
         title: "Đối chiếu căn cứ và tiền thưởng",
         button: "Bắt đầu đối chiếu",
-        missing: (count: number) => `Còn ${count} nội dung chưa đối chiếu, nên quyết định không in.`,
+        missing: (count: number) => `Quyết định sẽ bỏ qua ${count} nội dung chưa đối chiếu.`,
       },
     },
     intake: { title: "Nhận hồ sơ", between: (opens: string, closes: string) => `Từ ${opens} đến hết ${closes}.` },

@@ -75,6 +75,7 @@ describe("a national season", () => {
   ];
 
   it("lists only the stages and the preparation that its awards need", async () => {
+    deps.setNow("2022-09-30T03:00:00.000Z");
     const [law, last] = ["Đối chiếu căn cứ và tiền thưởng", "In bằng, báo cáo, nộp lưu"];
     expect(Object.keys(readSteps(await open(adHoc)))).toEqual([law, "Nhận hồ sơ", province, desk, signing, last]);
     expect(readSteps(await open(annual))).toMatchObject({
@@ -82,6 +83,15 @@ describe("a national season", () => {
       "Mở đăng ký thi đua": "Cần làm",
       "Cụm thi đua bình xét, suy tôn": "Chưa tới lượt",
     });
+  });
+
+  it("stops asking for the year's registration once the form offers the next year's", async () => {
+    deps.setNow("2022-10-01T03:00:00.000Z");
+    for (const path of [annual, "/desk/season?year=2022"]) {
+      const steps = readSteps(await open(path));
+      expect(steps).toHaveProperty("Lập cụm thi đua");
+      expect(steps).not.toHaveProperty("Mở đăng ký thi đua");
+    }
   });
 
   it("marks no stage done during intake, although dossiers have passed it", async () => {
