@@ -1,5 +1,5 @@
+import { decisionCaption } from "#functions/decisions/document/decision-names.rules.ts";
 import { longListMessages } from "#functions/platform/messages/long-list.messages.ts";
-import { shortAwardName } from "#schemas/catalogue/awards.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { rowMessages, workLabels } from "./kinds.messages.ts";
 import type { Work } from "./kinds.rules.ts";
@@ -39,17 +39,17 @@ export function rowGroup({ group, tasks, hasMore, subject }: Row): string {
 
 /** Among several lists, a first name says less than the award and the size. */
 function listedName(task: Work, language: Language): string {
-  const { award, unnamedCount = 0 } = task.subject;
-  return award !== undefined && unnamedCount > 0
-    ? `${shortAwardName(award)[language]} (${unnamedCount + 1})`
+  const { award, amends, unnamedCount = 0 } = task.subject;
+  return award !== undefined && (amends !== undefined || unnamedCount > 0)
+    ? `${decisionCaption({ award, amends }, language)} (${unnamedCount + 1})`
     : subjectName(task, language);
 }
 
 /** Says what a row's heading leaves out: the award of one subject, or the first names. */
 export function rowSubjects({ tasks, hasMore, subject }: Row, language: Language): string {
-  const { award, detail = "" } = subject;
+  const { award, amends, detail = "" } = subject;
   if (tasks.length === 1 && !hasMore)
-    return award === undefined ? shorten(detail) : `${shortAwardName(award)[language]}.`;
+    return award === undefined ? shorten(detail) : `${decisionCaption({ award, amends }, language)}.`;
   const names = [...new Set(tasks.map((task) => listedName(task, language)))].filter((name) => name !== "");
   if (names.length === 0) return "";
   const rest = names.length - maxNames;

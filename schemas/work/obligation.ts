@@ -1,5 +1,6 @@
 import type { AwardCode } from "../catalogue/awards.ts";
 import { nationalAllianceId } from "../catalogue/national-alliance.ts";
+import type { Amendment } from "../decision.ts";
 import type { ListedNomination } from "../nominations/nomination.ts";
 import type { Instant } from "../primitives.ts";
 import type { Seat, Person, PersonRole } from "../registry/registry.ts";
@@ -46,6 +47,7 @@ export type Obligation<Kind extends string = string> = Request<Kind> & {
     /** How many awardees `name` leaves out. */
     readonly unnamedCount?: number | undefined;
     readonly award?: AwardCode | undefined;
+    readonly amends?: Amendment | undefined;
     /** Shown where there is no award. */
     readonly detail?: string | undefined;
     readonly vacantRole?: RequiredRole | undefined;

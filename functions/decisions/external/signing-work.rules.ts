@@ -42,9 +42,10 @@ export const confirmationRequest = (
   mayAct: ({ person }) => isSecondPerson(decision, filing, person),
 });
 
-export const toSubject = ({ id, award, awardees }: Decision): Obligation["subject"] => ({
+export const toSubject = ({ id, award, amends, awardees }: Decision): Obligation["subject"] => ({
   id,
   award,
+  amends,
   name: awardees[0]?.nominee.name ?? "",
   unnamedCount: awardees.length - 1,
 });

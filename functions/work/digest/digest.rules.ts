@@ -1,6 +1,6 @@
+import { decisionLabel } from "#functions/decisions/document/decision-names.rules.ts";
 import { urgencyForDueDate } from "#functions/nominations/stages/waiting.rules.ts";
 import { deadlinePhrase } from "#functions/platform/mails/deadline-phrase.rules.ts";
-import { getAward } from "#schemas/catalogue/awards.ts";
 import type { MailRecord } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { addSeconds, formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
@@ -54,8 +54,8 @@ export function selectDigest(allRows: readonly TaskRow[], last: LastDigest, now:
   return { rowCount: allRows.length, reviews, returned, dossiers, rows };
 }
 
-export const nominationLabel = ({ subject: { name, award } }: Work): string =>
-  award === undefined ? name : `${name}, ${getAward(award).name.vi}`;
+export const nominationLabel = ({ subject: { name, award, amends } }: Work): string =>
+  award === undefined ? name : `${name}, ${decisionLabel({ award, amends }, "vi")}`;
 
 export function describeRow(row: TaskRow, now: Instant): string {
   const { kind, group, deadline } = row;

@@ -2,6 +2,7 @@ import { startDecision } from "#functions/decisions/draft/start-decision.ts";
 import { showHome } from "#functions/work/home/show-home.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { StageName } from "#schemas/catalogue/stages.ts";
+import type { Amendment } from "#schemas/decision.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Seat } from "#schemas/registry/registry.ts";
@@ -70,8 +71,9 @@ export const homeFixture = async (through?: DatabaseInterceptor) => {
         },
       }),
     /** Stores a decision that waits for the chairman. */
-    awaitSignature: (number: number, name = `HTX Số ${number}`, length = 1) =>
+    awaitSignature: (number: number, name = `HTX Số ${number}`, length = 1, amends?: Amendment) =>
       startDecision(deps, {
+        ...(amends && { amends }),
         id: anId("d", number),
         seasonId: "nam-2022",
         award: "MERIT_CHAIR",

@@ -272,6 +272,26 @@ describe("the home page", () => {
     expect(page.links).toContainEqual({ text: "Xem và ký", href: "/sign" });
   });
 
+  it("tells the chairman that a decision revokes an award, alone or among others", async () => {
+    await deps.awaitSignature(1, "HTX Số 1", 1, {
+      act: "revoke",
+      decisionId: anId("d", 2),
+      number: 4,
+      date: "2022-10-01",
+      subject: "Về việc tặng Bằng khen",
+      changes: [],
+      whole: false,
+      lines: [{ name: "HTX Số 1" }],
+      reason: "Kê khai gian dối",
+      basis: "Điều 8 Quy chế",
+      askedBy: "Liên minh HTX tỉnh",
+    });
+    const label = "Thu hồi khen thưởng tại Quyết định số 04/QĐ-LMHTXVN";
+    expect((await deps.home("chu-tich")).text).toContain(label);
+    await deps.awaitSignature(3);
+    expect((await deps.home("chu-tich")).text).toContain(label);
+  });
+
   it("counts the awardees of a long decision instead of cutting their names", async () => {
     await deps.awaitSignature(1, "HTX Số 1", 40);
     expect(await deps.rows("chu-tich")).toEqual(["Ký: HTX Số 1 và 39 trường hợp khác"]);
