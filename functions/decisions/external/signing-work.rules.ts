@@ -5,6 +5,7 @@ import type { Instant } from "#schemas/primitives.ts";
 import type { Seat } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { type DeadlineFacts, deadlineFacts, signatureDue } from "#schemas/rules/deadline.rules.ts";
+import { printedName } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { type Obligation, administratorSeat } from "#schemas/work/obligation.ts";
 import type { WorkRecords } from "#schemas/work/work-records.ts";
 import { isSecondPerson } from "./signing.rules.ts";
@@ -46,7 +47,7 @@ export const toSubject = ({ id, award, amends, awardees }: Decision): Obligation
   id,
   award,
   amends,
-  name: awardees[0]?.nominee.name ?? "",
+  name: awardees[0] ? printedName(awardees[0]) : "",
   unnamedCount: awardees.length - 1,
 });
 

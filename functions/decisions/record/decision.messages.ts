@@ -80,7 +80,7 @@ export const decisionDetailMessages = defineMessages({
       `Người đang giữ vai trò ký không ký được, vì trong danh sách có chính mình, đơn vị của mình hoặc hồ sơ đã tự mình thẩm định: ${names}. Xin đề nghị quản trị danh bạ giao vai trò ký cho một Phó Chủ tịch (ký thay) cho đến khi ký xong.`,
     replaced: (count: number) => `Đã lập lại dự thảo, bỏ ${count} đối tượng chưa đủ điều kiện ký.`,
     sentBack: (reason: string) => `Người ký trả lại: ${reason}`,
-    nobodyLeft: "Mọi đề nghị trong danh sách đã được rút.",
+    nobodyLeft: "Mọi đề nghị trong danh sách đã được rút hoặc không được chấp thuận.",
     unreachedTitle: (names: string) => `Thư chưa tới: ${names}`,
     unreached:
       "Quyết định vẫn chờ ký và không mất gì. Xin hỏi lại địa chỉ thư; nếu sai, báo người quản trị sửa ở trang Thiết lập hoặc giao vai trò cho người khác, rồi bấm nút nhắc ký ở cuối trang.",
@@ -224,7 +224,7 @@ export const decisionDetailMessages = defineMessages({
       `The holder of the signing seat cannot sign, because the list includes the signer or one of the signer’s units: ${names}. Ask an administrator to assign the seat to a vice chairman until the decision is signed.`,
     replaced: (count) => `Drafted again without the ${count} that blocked the signature.`,
     sentBack: (reason: string) => `Sent back by the signer: ${reason}`,
-    nobodyLeft: "Every nomination on its list was withdrawn.",
+    nobodyLeft: "Every nomination on its list was withdrawn or refused.",
     unreachedTitle: (names: string) => `Email could not be delivered to: ${names}`,
     unreached:
       "The decision is still awaiting signature, and nothing is lost. Confirm the address. If it is wrong, have an administrator correct it or reassign the role, then use the button at the end of this page.",

@@ -292,6 +292,14 @@ describe("the home page", () => {
     expect((await deps.home("chu-tich")).text).toContain(label);
   });
 
+  it("names an awardee as the draft prints the name", async () => {
+    await deps.awaitSignature(1, "HTX Sô 1");
+    const draft = (await deps.decisions.find(anId("d", 1)))!;
+    const respelled = { at: deps.clock.now(), by: { kind: "system" }, line: { name: "HTX Số 1" } } as const;
+    await deps.decisions.save({ ...draft, awardees: draft.awardees.map((one) => ({ ...one, respelled })) });
+    expect(await deps.rows("chu-tich")).toEqual(["Ký: HTX Số 1"]);
+  });
+
   it("counts the awardees of a long decision instead of cutting their names", async () => {
     await deps.awaitSignature(1, "HTX Số 1", 40);
     expect(await deps.rows("chu-tich")).toEqual(["Ký: HTX Số 1 và 39 trường hợp khác"]);
