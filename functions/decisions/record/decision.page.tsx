@@ -186,7 +186,7 @@ const DecisionSummary = ({ decision, signer }: DecisionView) => {
 const AwardeeTable = ({ decision, lines }: DecisionView) => {
   const { language } = usePageContext();
   const messages = decisionDetailMessages[language];
-  const title = messages.listTitle(formatAwardeeCount(decision.awardees, language));
+  const title = messages.listTitle(formatAwardeeCount(decision.awardees, language) || "0");
   const revokingDecisionNumber = (by: string) =>
     (decision.amendedBy ?? []).find((amendment) => amendment.by === by)?.number ?? 0;
   const editLink = (act: "merit" | "name", nominationId: string, name: string) =>

@@ -5,7 +5,7 @@ import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
-import type { Decision } from "#schemas/decision.ts";
+import type { Awardee, Decision } from "#schemas/decision.ts";
 import { loadAwardeeConcerns } from "../concerns/load-awardee-concerns.ts";
 import { decisionSubject } from "../document/decision-names.rules.ts";
 import { loadCurrentText, loadUnconfirmedLaw } from "../document/load-draft.ts";
@@ -47,11 +47,16 @@ export async function showDecision(
     ({ state, personId }) => state === "bounced" && signers.includes(personId),
   );
   const listed = await loadAwardeeConcerns(deps, decision, decision.approval ? {} : { conflicting });
+  // A withdrawn or refused nomination stays in the stored draft until the approval drops it.
+  const isKept = ({ nominationId }: Pick<Awardee, "nominationId">): boolean =>
+    decision.state !== "waiting" ||
+    decision.amends !== undefined ||
+    listed.some(({ awardee }) => awardee.nominationId === nominationId);
   return htmlReply(pageContext, DecisionPage, {
-    decision,
+    decision: { ...decision, awardees: decision.awardees.filter(isKept) },
     subject: decisionSubject(decision, season.kind),
     season: season.name,
-    lines,
+    lines: lines.filter(isKept),
     ...unconfirmedLaw,
     listed,
     certificateExpiresAt,

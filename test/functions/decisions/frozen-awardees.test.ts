@@ -168,3 +168,18 @@ describe("an awardee frozen between signing and numbering", () => {
     expect(await issueDecision(deps, { decisionId: id })).toHaveProperty("number");
   });
 });
+
+it("lists for the desk only the awardees whom the signer will see", async () => {
+  const id = await draftAndRequestSignature();
+  const [refused, kept] = nominations as [Nomination, Nomination];
+  const before = (await deps.nominations.find(refused.id))!;
+  const { holder: _holder, due: _due, ...ended } = before;
+  await deps.nominations.save({ before, after: { ...ended, state: "closed", ending: "rejected" }, events: [] });
+  const page = parse(
+    String((await showDecision(deps, { pageContext, params: { id }, query: new URLSearchParams() })).body),
+  );
+  const links = page.querySelectorAll("table a").map((link) => link.getAttribute("href"));
+  expect(links).toContain(`/nominations/${kept.id}`);
+  expect(links).not.toContain(`/nominations/${refused.id}`);
+  expect(page.text).toContain("Danh sách: 01 ");
+});
