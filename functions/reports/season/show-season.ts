@@ -14,6 +14,7 @@ import type { HeldCount } from "#functions/work/stalls/held-counts.rules.ts";
 import { loadHeldCounts } from "#functions/work/stalls/load-held-counts.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { SeasonPage, seasonNotices } from "./season.page.tsx";
 import { buildSeasonPicture, selectYearSeasons } from "./season.rules.ts";
@@ -73,7 +74,7 @@ async function showYear(
   return htmlReply(pageContext, YearPage, {
     today,
     year,
-    otherYears: [...new Set(seasons.map((season) => season.year))]
+    otherYears: [...new Set([yearOf(today), ...seasons.map((season) => season.year)])]
       .filter((one) => one !== year)
       .toSorted((a, b) => b - a),
     seasonCount: listed.length,

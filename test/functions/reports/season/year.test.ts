@@ -89,3 +89,10 @@ it.each(["year=2019", "year=abc", "season=khong-co", "after=%00"])(
     );
   },
 );
+
+it("links a new year before it has a season, so that the desk can prepare it", async () => {
+  deps.setNow("2023-01-05T03:00:00.000Z");
+  expect((await open()).querySelectorAll("main a").map((link) => link.getAttribute("href"))).toContain(
+    "/desk/season?year=2023",
+  );
+});
