@@ -57,7 +57,7 @@ export const passedOnMail = (context: NominationMailContext, { id, party, due }:
       context,
       "escalated",
       id,
-      `Hồ sơ chậm, đã chuyển người khác xử lý: ${context.nomination.nominee.name}`,
+      `Hồ sơ chậm, ${party === "chairman" ? "quyết định chưa được ký" : "đã chuyển người khác xử lý"}: ${context.nomination.nominee.name}`,
       [
         paragraph(`${nominatorTexts[party](formatDay(due))} Ông/bà không cần làm gì thêm.`),
         factsBlock(context),
