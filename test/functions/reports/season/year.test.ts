@@ -84,7 +84,9 @@ it("pages through a year of many seasons, and says that its figures are the page
 it.each(["year=2019", "year=abc", "season=khong-co", "after=%00"])(
   "links the year's other pages at ?%s",
   async (search) => {
-    expect((await open(search)).querySelectorAll("main a").map((link) => link.getAttribute("href"))).toEqual(
+    expect(
+      (await open(search)).querySelectorAll("main a").map((link) => link.getAttribute("href")?.split("?back=")[0]),
+    ).toEqual(
       expect.arrayContaining(["/sessions", "/decisions", "/campaigns", "/registry/seasons", "/registry/seasons/new"]),
     );
   },
