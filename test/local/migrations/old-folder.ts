@@ -23,6 +23,7 @@ const archivedAt = {
   "format-6-open-vote": "2022-10-10T02:35:47Z",
   "format-7-open-vote": "2022-10-10T02:40:17Z",
   "format-8-open-vote": "2022-10-10T02:38:20Z",
+  "format-9-open-vote": "2022-10-18T02:44:07Z",
 };
 
 export type FixtureName = keyof typeof archivedAt;

@@ -396,3 +396,32 @@ describe.each(samples)("$name", ({ name, seats, openBallots, blocSessionIds, nex
     expect(await verifyAll(host)).toEqual([]);
   });
 });
+
+describe("format-9-open-vote, in order", { shuffle: false }, () => {
+  const upgraded = useSample("format-9-open-vote");
+  itOpensWhole(upgraded, 36);
+
+  it("answers every emailed link as before, after a sweep", async () => {
+    const links = Object.entries(upgraded.folder.facts().links);
+    await expectLinksToOutlastSweep(upgraded, Object.fromEntries(links.map(([path, { status }]) => [path, status])));
+  });
+
+  it("keeps its stored refusal waiting past the day on which it would have lapsed", async () => {
+    const { host, folder } = upgraded;
+    const readRefused = () =>
+      readRows(folder.data).find(({ SK, reference }) => SK === "NOMINATION" && reference === "22-0003");
+    const { refusal } = readRefused()!;
+
+    await host.clock.advance(12 * 86_400_000, { isIdle: true });
+    await host.invoke("SweepDeadlines", {});
+    await host.settled();
+
+    expect(refusal).toHaveProperty("proposalId");
+    expect(readRefused()).toMatchObject({ state: "in-stage", refusal });
+  });
+
+  it("verifies every record", async () => {
+    await upgraded.host.invoke("SealRecords", {});
+    expect(await verifyAll(upgraded.host)).toEqual([]);
+  });
+});
