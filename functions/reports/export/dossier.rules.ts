@@ -1,8 +1,8 @@
 import { filesOfVersion } from "#functions/nominations/documents/file-order.rules.ts";
 import { formatCurrentEnding } from "#functions/nominations/dossier/nomination.messages.ts";
+import { pastAwardTitle } from "#functions/nominations/eligibility/past-awards.rules.ts";
 import { extractRequests } from "#functions/nominations/questions/council-requests.rules.ts";
 import type { TimelineNames } from "#functions/tracking/timeline/timeline.rules.ts";
-import { getAward } from "#schemas/catalogue/awards.ts";
 import { slots } from "#schemas/catalogue/documents/slots.ts";
 import type { DossierFile, DossierVersion } from "#schemas/files/dossier.ts";
 import type { NominationEvent } from "#schemas/nominations/event.ts";
@@ -56,7 +56,7 @@ export function describeDossier({ nomination, season, versions, files, events, n
     reference,
     name,
     season: { id: season.id, name: season.name, year: season.year },
-    award: { code: award, name: getAward(award).name.vi },
+    award: { code: award, name: pastAwardTitle({ award, year: season.year }, "vi") },
     unit: { id: ownerId, name: unit && asOf(unit, latest?.submittedAt).name, currentName: unit?.name },
     province: nomination.province,
     ending,

@@ -5,7 +5,7 @@ import {
   decisionLabel,
   formatBriefCitation,
 } from "#functions/decisions/document/decision-names.rules.ts";
-import { getAward } from "#schemas/catalogue/awards.ts";
+import { pastAwardTitle } from "#functions/nominations/eligibility/past-awards.rules.ts";
 import type { Decision, DecisionReference } from "#schemas/decision.ts";
 import type { ExportEntry } from "#schemas/documents/export.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
@@ -87,7 +87,8 @@ function describeAwardees(
   const { amends, amendedBy = [], approval, awardees, date, year } = decision;
   const printed = currentAwardeeLines({ ...decision, amendedBy: [] }, []);
   return currentAwardeeLines(decision, []).map(({ nominationId: id, line, revokedBy }, index) => {
-    const unitId = awardees[index]?.nominee.organisationId ?? "";
+    const { nominee, province = "" } = awardees[index] ?? {};
+    const unitId = nominee?.organisationId ?? "";
     const unit = units.find((one) => one.id === unitId);
     const revocation = amendedBy.find(({ by }) => by === revokedBy);
     const standing = revocation
@@ -99,8 +100,8 @@ function describeAwardees(
       name: amends?.changes.find(({ nominationId, part }) => nominationId === id && part === "name")?.to ?? line.name,
       formerName: printed[index]?.line.name,
       year,
-      award: getAward(decision.award).name.vi,
-      unit: unit ? asOf(unit, approval?.at) : { id: unitId },
+      award: pastAwardTitle(decision, "vi"),
+      unit: { ...(unit && asOf(unit, approval?.at)), id: unitId, province },
       number: formatDecisionNumber(decision.number),
       date,
       state: amends ? decisionLabel(decision, "vi") : standing,

@@ -1,7 +1,8 @@
 import { findResponsibleAlliance } from "#functions/campaigns/home-alliance.ts";
+import { pastAwardTitle } from "#functions/nominations/eligibility/past-awards.rules.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Page } from "#functions/ports/paging.ts";
-import { getAward, isAwardCode } from "#schemas/catalogue/awards.ts";
+import { isAwardCode } from "#schemas/catalogue/awards.ts";
 import type { ExportEntry, ExportPage, ExportPart } from "#schemas/documents/export.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import { firstImportedYear, type Organisation, type PastAward } from "#schemas/registry/registry.ts";
@@ -68,7 +69,7 @@ function buildEntries(row: EarlierAward | PastAward, unit: Organisation | undefi
   const exported: ExportedAward = {
     key: [code, namesake, paper?.number, paper?.date].join(" "),
     year,
-    award: isAwardCode(code) ? getAward(code).name.vi : code,
+    award: pastAwardTitle({ award: code, year }, "vi"),
     name,
     unit: unit ?? { id: organisationId },
     number: paper?.number,

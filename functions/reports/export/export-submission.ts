@@ -1,6 +1,6 @@
 import { currentFiles } from "#functions/nominations/documents/file-order.rules.ts";
 import { formatSubmissionName } from "#functions/nominations/dossier/submission-facts.messages.ts";
-import { getAward, isAwardCode } from "#schemas/catalogue/awards.ts";
+import { pastAwardTitle } from "#functions/nominations/eligibility/past-awards.rules.ts";
 import type { ExportEntry } from "#schemas/documents/export.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Season } from "#schemas/registry/registry.ts";
@@ -97,7 +97,7 @@ async function exportGrants(
       const exported: ExportedAward = {
         key: id,
         year,
-        award: isAwardCode(award) ? getAward(award).name.vi : award,
+        award: pastAwardTitle({ award, year }, "vi"),
         name: nominee,
         formerName: corrects && submission.entries[corrects.line]?.name,
         unit: unit ? asOf(unit, submission.createdAt) : { id: organisationId },

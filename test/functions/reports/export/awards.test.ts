@@ -116,6 +116,20 @@ it("holds a revocation of 2023 in the export of 2023, and no other awardee of 20
   await expect(exportStored(deps, { year: 2024 })).rejects.toThrow("No season is of 2024");
 });
 
+it("calls an award by the name that it had in its year, as the register does", async () => {
+  const pastAwards = [{ organisationId: "htx-po-ko", nominee: "Lê Văn Mẫu", award: "FIGHTER_BASE", year: 2021 }];
+  await deps.importRegistryFile(RegistryFile.parse({ pastAwards }));
+  expect(String((await exportStored(deps)).get("danh-sach.html"))).toContain("Chiến sỹ thi đua cơ sở (2021)");
+});
+
+it("lists an award under its decision's province after its unit has moved", async () => {
+  const { awardees } = await grantTwo();
+  await changeUnit("htx-quy-anh", { province: "Kon Tum" });
+  const names = String((await exportStored(deps, { year: 2022 })).get("danh-sach.html"));
+  expect(names).toContain(` · ${awardees[0]!.province}`);
+  expect(names).not.toContain("Kon Tum");
+});
+
 it("keeps a tax code as text and a date as a date in the workbook", async () => {
   await changeUnit("htx-quy-anh", { registrationNumber: "0101234567" });
   await grantTwo();
