@@ -2,6 +2,7 @@ import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { buildLegalRegister } from "#schemas/law/legal-register.rules.ts";
 import type { Organisation, Season } from "#schemas/registry/registry.ts";
+import { nameNominee } from "#schemas/rules/registry/nominee-name.rules.ts";
 import type { ProvinceSubmission, SubmissionEntry, SubmissionFile } from "#schemas/submissions/province-submission.ts";
 import type { UnsubmittedNomination } from "#schemas/submissions/unsubmitted.ts";
 import { withoutAcademicTitles } from "#schemas/values/academic-titles.ts";
@@ -90,7 +91,7 @@ export async function drawAndStore(deps: DrawDeps, input: DrawInput): Promise<Dr
   const otherDecisions = (kind === "decision" ? existing : []).filter(
     (one) => one.kind === kind && one.year === season.year && one.state !== "replaced" && !replaced.includes(one),
   );
-  const entries = markRepeatedNames(buildEntries(input), otherDecisions);
+  const entries = markRepeatedNames(buildEntries(input, organisations), otherDecisions);
   const contentHash = hasher(canonicalJson({ document, entries }));
   const same = replaced.find((one) => one.contentHash === contentHash);
   if (same) return { outcome: "drawn", id: same.id };
@@ -165,9 +166,11 @@ function isReplacedBy(draft: ProvinceSubmission, input: DrawInput): boolean {
   );
 }
 
-function buildEntries({ kind, listed }: DrawInput): SubmissionEntry[] {
+/** An entry bears the name that the paper prints, because the answer is recorded under it. */
+function buildEntries({ kind, listed }: DrawInput, organisations: readonly Organisation[]): SubmissionEntry[] {
   return listed.map(({ id, dossierVersion, nominee, award }) => {
-    const { name, organisationId, namesake } = nominee;
+    const unit = organisations.find((one) => one.id === nominee.organisationId);
+    const { name, organisationId, namesake } = nameNominee(nominee, unit);
     const entry = { name, ...(id !== undefined && { nominationId: id, dossierVersion }) };
     if (!kind) return entry;
     return {
