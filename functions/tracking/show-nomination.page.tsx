@@ -100,6 +100,7 @@ export const ShowNominationPage = (view: Props) => {
           {hasTasks && <FactConfirmationSection {...view} />}
           <ConcernNotice concerns={view.concerns} />
           <SummaryCard
+            award={nomination.award}
             merit={nomination.merit}
             scores={nomination.scoreSheet}
             appraisedScore={nomination.appraisedScore}
@@ -157,6 +158,7 @@ const StaffAwardPage = (view: Props & { readonly decision: Decision }) => {
             <Fold title={messages.dossier} result={season.name}>
               <DossierTrack {...view} />
               <SummaryCard
+                award={nomination.award}
                 merit={nomination.merit}
                 scores={nomination.scoreSheet}
                 appraisedScore={nomination.appraisedScore}

@@ -9,6 +9,7 @@ import { getAward } from "#schemas/catalogue/awards.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { proposedAward } from "#schemas/rules/registry/cluster.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import { withdrawMessages } from "./withdraw.messages.ts";
@@ -33,7 +34,7 @@ export const WithdrawNominationPage = ({ nomination, blocker, allowedFrom, isSea
   const { language } = usePageContext();
   const messages = withdrawMessages[language];
   const nominationPath = routes.nomination(nomination.id);
-  const over = `${labelNominee(nomination.nominee)} · ${getAward(nomination.award).name[language]}`;
+  const over = `${labelNominee(nomination.nominee)} · ${getAward(proposedAward(nomination)).name[language]}`;
   if (blocker !== undefined) {
     const { title, next } = messages.blockers[blocker];
     const lead = next ?? formatCurrentEnding(nomination, language);

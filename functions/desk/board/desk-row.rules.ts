@@ -4,6 +4,7 @@ import { shortAwardName } from "#schemas/catalogue/awards.ts";
 import { getStageRule } from "#schemas/catalogue/stages.ts";
 import type { Stall, StallKind } from "#schemas/nominations/stage.ts";
 import type { Language } from "#schemas/primitives.ts";
+import { proposedAward } from "#schemas/rules/registry/cluster.rules.ts";
 import { lacksCluster } from "#schemas/rules/registry/cluster.rules.ts";
 import { toLocalDate, formatShortDate } from "#schemas/values/dates.ts";
 import { deskMessages } from "./desk.messages.ts";
@@ -42,6 +43,9 @@ export const describeRowProblems = (row: DeskRow, language: Language): readonly 
   ];
 };
 
-export function describeDossier({ reference, award, province }: DeskRow["nomination"], language: Language): string {
-  return [reference, shortAwardName(award)[language], province].filter(Boolean).join(", ");
+export function describeDossier(
+  { reference, province, ...dossier }: DeskRow["nomination"],
+  language: Language,
+): string {
+  return [reference, shortAwardName(proposedAward(dossier))[language], province].filter(Boolean).join(", ");
 }

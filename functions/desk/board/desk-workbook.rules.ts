@@ -3,6 +3,7 @@ import { getAward } from "#schemas/catalogue/awards.ts";
 import type { Sheet } from "#schemas/documents/workbook.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
+import { proposedAward } from "#schemas/rules/registry/cluster.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { stageTitle, describeRowProblems } from "./desk-row.rules.ts";
 import { deskMessages } from "./desk.messages.ts";
@@ -28,11 +29,11 @@ export const buildDeskSheet = (rows: readonly DeskRow[], language: Language): Om
     ],
     rows: rows.map((row) => {
       const { nomination, holder, daysLeft } = row;
-      const { nominee, award, province, since, due } = nomination;
+      const { nominee, province, since, due } = nomination;
       const blocked = isBlocked(nomination);
       return [
         nominee.name,
-        getAward(award).name[language],
+        getAward(proposedAward(nomination)).name[language],
         province,
         stageTitle(row, language),
         holder.organisation,

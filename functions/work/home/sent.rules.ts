@@ -20,6 +20,7 @@ import { nominationDeadline } from "#schemas/rules/deadline.rules.ts";
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { printedName, printedNominee } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { getStageTitles } from "#schemas/rules/provincial.rules.ts";
+import { proposedAward } from "#schemas/rules/registry/cluster.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { formatDateTime, formatLongDate, toLocalDate } from "#schemas/values/dates.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
@@ -52,7 +53,7 @@ export const describeSentDossiers = (
   language: Language,
 ): SentRow[] =>
   nominations.map((nomination) => ({
-    title: `${shortAwardName(nomination.award)[language]}: ${labelNominee(printedNominee(nomination))}`,
+    title: `${shortAwardName(proposedAward(nomination))[language]}: ${labelNominee(printedNominee(nomination))}`,
     href: routes.nomination(nomination.id),
     status: describeProgress(nomination, votes, now, language),
     ...(nomination.state !== "closed" && { progress: nomination }),

@@ -14,6 +14,7 @@ import { shortAwardName } from "#schemas/catalogue/awards.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Person, PersonRole } from "#schemas/registry/registry.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
+import { proposedAward } from "#schemas/rules/registry/cluster.rules.ts";
 import { awaitsVote, competesIn } from "#schemas/rules/registry/cluster.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import type { RefusalObstacle } from "./refuse.messages.ts";
@@ -82,7 +83,7 @@ async function proposeRefusal(
   by: Refuser,
   reason: string,
 ): Promise<RefusalObstacle | undefined> {
-  const { id, reference, nominee, award, eventCount } = before;
+  const { id, reference, nominee, eventCount } = before;
   const result = await proposeChange(deps, {
     by,
     reason,
@@ -92,7 +93,7 @@ async function proposeRefusal(
     formVersion: `${id} ${eventCount}`,
     refuses: {
       nominationId: id,
-      dossier: [reference, labelNominee(nominee), shortAwardName(award).vi].filter(Boolean).join(", "),
+      dossier: [reference, labelNominee(nominee), shortAwardName(proposedAward(before)).vi].filter(Boolean).join(", "),
       proposerSeat: { role: by.seat.role, organisationId: by.seat.organisationId },
       recused: isProvincial(before) ? [] : await listConflictedHeads(deps, before),
     },

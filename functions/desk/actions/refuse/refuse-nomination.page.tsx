@@ -12,6 +12,7 @@ import type { Language } from "#schemas/primitives.ts";
 import type { SeatProposal } from "#schemas/registry/seat-change.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
+import { proposedAward } from "#schemas/rules/registry/cluster.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
 import { type RefusalObstacle, refuseMessages } from "./refuse.messages.ts";
@@ -38,10 +39,10 @@ type Props = {
 export const RefuseNominationPage = ({ nomination, isAlone, pending, obstacle, form }: Props) => {
   const { language } = usePageContext();
   const messages = refuseMessages[language];
-  const { id, nominee, award, decisionId } = nomination;
+  const { id, nominee, decisionId } = nomination;
   const office = isProvincial(nomination) ? "province" : "national";
   const { lead, send } = isAlone ? messages.alone : { lead: messages.propose[office], send: messages.propose.send };
-  const caption = `${labelNominee(nominee)} · ${shortAwardName(award)[language]}`;
+  const caption = `${labelNominee(nominee)} · ${shortAwardName(proposedAward(nomination))[language]}`;
   const back = { href: routes.nomination(id), label: dossierMessages[language].back };
   if (!obstacle)
     return (

@@ -59,6 +59,7 @@ export const DossierReading = (props: Props) => {
     <>
       <ConcernNotice concerns={props.concerns} />
       <SummaryCard
+        award={props.award}
         merit={props.merit}
         scores={scores}
         appraisedScore={nomination?.appraisedScore}

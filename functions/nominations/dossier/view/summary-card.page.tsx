@@ -1,8 +1,9 @@
 import { StateTag } from "#functions/platform/components/state-tag.tsx";
 import { SummaryList } from "#functions/platform/components/summary-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
-import { getStageRule } from "#schemas/catalogue/stages.ts";
+import type { AwardCode } from "#schemas/catalogue/awards.ts";
 import type { ScoreSheet } from "#schemas/nominations/scores.ts";
+import { getStageTitles } from "#schemas/rules/provincial.rules.ts";
 import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 import { meritMessages } from "../../achievement-report/merit.messages.ts";
 import { scoreMessages } from "../../scores/scores.messages.ts";
@@ -11,6 +12,7 @@ import type { StageResult } from "./stage-results.rules.ts";
 import { summaryCardMessages } from "./summary-card.messages.ts";
 
 type Props = {
+  readonly award: AwardCode;
   readonly merit: string | undefined;
   readonly scores: Pick<ScoreSheet, "lines"> | undefined;
   /** Set without `scores` where the cluster has no scale. */
@@ -36,7 +38,7 @@ export const SummaryCard = (props: Props) => {
   const hasScores = Object.values(totals).some((total) => total !== undefined);
   const rows = [
     ...results.map((result) => ({
-      label: getStageRule(result.stage).shortTitle[language],
+      label: getStageTitles(result.stage, props).shortTitle[language],
       value: (
         <>
           <StateTag shape="tick" text={messages.result(result)} />{" "}

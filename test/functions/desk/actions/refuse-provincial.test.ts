@@ -60,6 +60,14 @@ describe("a bloc's winner", () => {
     expect(checks.map(({ differences }) => differences)).toEqual([[]]);
   });
 
+  it("is named with the certificate that its bloc proposed, on the form and to the second person", async () => {
+    await start();
+    await awaitDispatch({ ...winner, blocResult: { rank: 2, award: "MERIT_PROVINCE" } });
+    await refuse("admin");
+    for (const { text } of [await refuse("desk"), parsePage(await forms.openProposal("lan"))])
+      expect(text).toContain("Bằng khen của UBND tỉnh");
+  });
+
   it("is not held by an office of one, until it has appointed a second reviewer", async () => {
     await start({ seats: [["administrator", administratorSeat.organisationId, "lan"]] });
     const roles = ["desk", "admin"].map((one) => ({ ...deps.viewer(one).seats[0], until: "2021-01-01" }));
