@@ -44,6 +44,7 @@ const nameProvinceButtons = (language: Language) => ({
   bloc: blocMessages[language].actions,
   commend: provinceSeasonMessages[language].commend,
   submission: getSubmissionMessages(language),
+  recordDecision: getSubmissionMessages(language, "decision").issue.act,
   answer: answerMessages[language],
   entry: earlierAwardMessages[language],
   reconsider: traceMessages[language].dispatch.reconsider,
@@ -56,7 +57,7 @@ const vi = (page = nameProvincePages("vi"), button = nameProvinceButtons("vi")) 
   year: {
     "Chuẩn bị": lines`
       Người quản trị chọn tỉnh ở trang ${page.chooseProvince}, rồi mở ${page.registry} và làm theo bảng ${button.checklist}. Nên có hai người thẩm định.
-      Gửi danh sách hợp tác xã ở trang ${page.sheet}. Điền cột “Khối” và “Vai trò” để lập luôn các khối thi đua.
+      Gửi danh sách hợp tác xã ở trang ${page.sheet}, với các cột “Tên HTX”, “Người đại diện” và “Email”. Điền cột “Khối” và “Vai trò” để lập luôn các khối thi đua.
       Xem và sửa khối ở trang ${page.blocs}.`,
     "Đăng ký thi đua": lines`
       Người quản trị mở ${page.newCampaign}, bấm ${button.launch}. Cán bộ của mỗi đơn vị nhận một thư.
@@ -73,11 +74,11 @@ const vi = (page = nameProvincePages("vi"), button = nameProvinceButtons("vi")) 
       Khối đã họp thì chọn ${button.bloc.meeting}, ghi thứ hạng và tải biên bản lên. Người thứ hai xác nhận từ trang ${page.home}.`,
     "Tặng giấy khen": lines`
       Ở trang ${page.province}, chọn ${button.commend}. Dán danh sách hoặc gửi bảng tính; không cần hồ sơ.
-      In quyết định và giấy khen, trình ký, rồi tải bản đã ký lên.`,
+      In quyết định và giấy khen, trình ký, tải bản đã ký lên, rồi bấm ${button.recordDecision}.`,
     "Trình khen thưởng": lines`
       Ở trang ${page.submissions}, ghi số, ngày và người ký, bấm ${button.submission.prepare.act}.
       Lập hai tờ trình riêng: một gửi Ủy ban nhân dân, một gửi Liên minh HTX Việt Nam.
-      In, trình ký, tải bản đã ký lên, bấm ${button.submission.issue.act}.
+      In, trình ký, tải bản đã ký và biên bản họp Hội đồng lên, bấm ${button.submission.issue.act}.
       Bấm ${button.answer.pack}, tải về và tự gửi đi: hệ thống không chuyển văn bản.`,
     "Ghi nhận trả lời": lines`
       Có quyết định thì mở tờ trình ở trang ${page.submissions}, tải quyết định lên, đánh dấu từng tên, bấm ${button.answer.act}.
@@ -101,18 +102,18 @@ const vi = (page = nameProvincePages("vi"), button = nameProvinceButtons("vi")) 
   },
   mistakes: {
     "Ghi sai đợt xét, hoặc cần gia hạn": lines`
-      Mở đợt xét ở trang ${page.province}, sửa rồi bấm ${button.season.edit.act}.`,
+      Mở đợt xét ở trang ${page.province}, chọn ${button.editSeason}, sửa rồi bấm ${button.season.edit.act}.`,
     "Ghi sai tên hoặc loại của đơn vị": lines`
       Mở đơn vị ở trang ${page.units}, sửa ở mục ${button.unit.correct} và ghi lý do.`,
     "Đơn vị đề nghị cờ mà chưa thuộc khối nào": lines`
       Ở trang ${page.blocs}, chọn ${button.bloc.edit} của một khối chưa bình xét để thêm đơn vị.
       Không còn khối nào thì chọn không khen thưởng ngay ở việc đó, trên trang ${page.home}.`,
     "Đã đồng ý nhầm, hoặc tờ trình sai": lines`
-      Chưa gửi tờ trình thì mở hồ sơ, bấm ${button.reconsider}.
+      Chưa gửi tờ trình thì mở hồ sơ, bấm ${button.reconsider}. Hồ sơ đã được khối chọn thì cần người thứ hai đồng ý mới không khen thưởng được.
       Soạn lại ở trang ${page.submissions}: tờ trình mới thay bản chưa gửi.`,
     "Ghi sai khen thưởng đã được tặng": lines`
-      Sai tên hoặc hình thức: mở văn bản ở trang ${page.submissions}, chọn ${button.answer.correct}. Người thứ hai xác nhận.
-      Đánh dấu nhầm người không được khen: mở dòng đó ở trang ${page.awards}, chọn ${button.entry.withdraw}.`,
+      Sai tên, sai hình thức, hoặc được khen mà ghi là không: mở văn bản ở trang ${page.submissions}, chọn ${button.answer.correct}, sửa rồi bấm ${button.entry.send}. Người thứ hai xác nhận. Các tệp PDF, kể cả giấy khen, vẫn ghi như cũ.
+      Không được khen mà ghi là được khen: mở dòng đó ở trang ${page.awards}, chọn ${button.entry.withdraw}.`,
   },
 });
 
@@ -123,7 +124,7 @@ const en = (page = nameProvincePages("en"), button = nameProvinceButtons("en")) 
   year: {
     Prepare: lines`
       The administrator chooses the province at ${page.chooseProvince}, opens ${page.registry} and follows ${button.checklist}. Appoint two reviewers if you can.
-      Upload the cooperatives at ${page.sheet}. The columns “Khối” and “Vai trò” also set up the blocs.
+      Upload the cooperatives at ${page.sheet}, under “Tên HTX”, “Người đại diện” and “Email”. The columns “Khối” and “Vai trò” also set up the blocs.
       Check and edit the blocs at ${page.blocs}.`,
     Pledges: lines`
       The administrator opens ${page.newCampaign} and presses ${button.launch}. Each unit’s officer gets one email.
@@ -140,11 +141,11 @@ const en = (page = nameProvincePages("en"), button = nameProvinceButtons("en")) 
       After a meeting, choose ${button.bloc.meeting}, enter the ranks and upload the minutes. A second person confirms from ${page.home}.`,
     "Grant letters of commendation": lines`
       At ${page.province}, choose ${button.commend}. Paste the names or upload a spreadsheet. No dossier is needed.
-      Print the decision and the letters, have them signed, and upload the signed decision.`,
+      Print the decision and the letters, have them signed, upload the signed decision and press ${button.recordDecision}.`,
     "Propose awards": lines`
       At ${page.submissions}, enter the number, date and signer, and press ${button.submission.prepare.act}.
       Prepare one submission for the People’s Committee, and another for the national Alliance.
-      Print it, have it signed, upload it and press ${button.submission.issue.act}.
+      Print it, have it signed, upload it with the council’s minutes and press ${button.submission.issue.act}.
       Press ${button.answer.pack}, download the bundle and send it yourself. The system delivers nothing.`,
     "Record the answer": lines`
       When a decision arrives, open the submission at ${page.submissions}, upload the decision, tick each name and press ${button.answer.act}.
@@ -168,18 +169,18 @@ const en = (page = nameProvincePages("en"), button = nameProvinceButtons("en")) 
   },
   mistakes: {
     "The season is wrong, or needs more time": lines`
-      Open it at ${page.province}, correct it and press ${button.season.edit.act}.`,
+      Open it at ${page.province}, choose ${button.editSeason}, correct it and press ${button.season.edit.act}.`,
     "A unit’s name or kind is wrong": lines`
       Open it at ${page.units}, change it under ${button.unit.correct} and give a reason.`,
     "A nominee for the flag is in no bloc": lines`
       At ${page.blocs}, choose ${button.bloc.edit} for a bloc that has not voted, and add the unit.
       If there is none, refuse the award from its task at ${page.home}.`,
     "I approved by mistake, or the submission is wrong": lines`
-      Until the submission is sent, open the dossier and press ${button.reconsider}.
+      Until the submission is sent, open the dossier and press ${button.reconsider}. Refusing a bloc’s winner needs a second person.
       Prepare it again at ${page.submissions}. The new one replaces the unsent one.`,
     "A granted award was recorded wrongly": lines`
-      For a wrong name or award, open the paper at ${page.submissions} and choose ${button.answer.correct}. A second person confirms.
-      If somebody was ticked by mistake, open that line at ${page.awards} and choose ${button.entry.withdraw}.`,
+      For a wrong name or award, or a winner recorded as refused, open the paper at ${page.submissions}, choose ${button.answer.correct} and then ${button.entry.send}. A second person confirms. The PDFs, letters included, stay as they were.
+      If somebody was recorded as a winner by mistake, open that line at ${page.awards} and choose ${button.entry.withdraw}.`,
   },
 });
 

@@ -76,7 +76,8 @@ export const sheetMessages = defineMessages({
       "until-order":
         "Trong bảng có ngày ghi tháng trước, nên ô này hiểu được hai cách; ghi ngày trước, tháng sau, dạng 31/12/2026",
       busy: "Đơn vị còn hồ sơ đang xét; xóa ngày này, chờ có kết quả hoặc rút hồ sơ trước",
-      officers: "Mỗi địa chỉ thư cần một họ tên, tối đa 120 ký tự, cách nhau bằng dấu chấm phẩy; tối đa 10 người",
+      officers:
+        "Mỗi địa chỉ thư cần một họ tên ở cột “Cán bộ lập hồ sơ” hoặc “Người đại diện”, tối đa 120 ký tự, cách nhau bằng dấu chấm phẩy; tối đa 10 người",
       email: "Ghi địa chỉ thư đúng dạng, ví dụ: lan@lienminhhtx.vn",
       "email-other": "Địa chỉ này là của người khác trong danh bạ; ghi địa chỉ khác, hoặc đúng tên người đó",
       "email-judges":
@@ -189,7 +190,8 @@ export const sheetMessages = defineMessages({
       "until-order":
         "Another date in the sheet has the month first, so this one is ambiguous; put the day first, as in 31/12/2026",
       busy: "The unit has nominations in progress; remove this date, wait for them to finish or withdraw them first",
-      officers: "Each email address needs a name of at most 120 characters, separated by semicolons; at most 10 people",
+      officers:
+        "Each email address needs a name under “Cán bộ lập hồ sơ” or “Người đại diện”, of at most 120 characters, separated by semicolons; at most 10 people",
       email: "Enter an email address, for example lan@lienminhhtx.vn",
       "email-other":
         "Another person in the registry has this address; enter a different address, or that person’s name",
