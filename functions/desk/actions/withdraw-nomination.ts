@@ -23,7 +23,10 @@ const dependencies = [
   providers.sessions,
 ];
 
-/** Shows the withdrawal confirmation on GET and withdraws the nomination on POST. */
+/**
+ * Shows the withdrawal confirmation on GET and withdraws the nomination on POST. The dossier links here even if a vote
+ * protects it, so that its author learns what to do instead; only her POST is then refused.
+ */
 export async function withdrawNomination(
   deps: DepsFrom<typeof dependencies>,
   { viewer, params, method, pageContext }: SignedInRequest<{ id: string }>,
@@ -31,7 +34,8 @@ export async function withdrawNomination(
   const { nomination, seat } = await loadNominationForAuthor(deps, viewer, params.id);
   if (seat.role !== "officer" && nomination.state !== "closed" && !mayWriterWithdraw(nomination, seat.role)) {
     const blocker = isPaperDossier(nomination) && seat.role === "reviewer" ? "voted" : "submitted";
-    return htmlReply(pageContext, WithdrawNominationPage, { nomination, blocker }, 409);
+    const status = blocker === "voted" && method === "GET" ? 200 : 409;
+    return htmlReply(pageContext, WithdrawNominationPage, { nomination, blocker }, status);
   }
   const nominationPath = routes.nomination(nomination.id);
   if (method === "GET") {
@@ -42,7 +46,7 @@ export async function withdrawNomination(
       const season = await deps.registry.findSeason(nomination.seasonId);
       const isSeasonClosed = season !== undefined && season.closes < toLocalDate(deps.clock.now());
       const props = { nomination, blocker, allowedFrom, isSeasonClosed } as const;
-      return htmlReply(pageContext, WithdrawNominationPage, props, blocker ? 409 : 200);
+      return htmlReply(pageContext, WithdrawNominationPage, props, isTooLate ? 409 : 200);
     }
     return nomination.ending === "withdrawn"
       ? seeOther(nominationPath)

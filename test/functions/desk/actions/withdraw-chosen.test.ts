@@ -27,8 +27,9 @@ async function recordEvent(kind: "resubmitted" | "submitted", personId: string) 
 }
 
 async function expectToWait(personId: string) {
-  for (const page of [await withdraw(personId, "GET"), await withdraw(personId)])
-    expect([page.status, page.text]).toEqual([409, expect.stringContaining("từ ngày 09/11/2022")]);
+  const text: unknown = expect.stringContaining("từ ngày 09/11/2022");
+  expect(await withdraw(personId, "GET")).toMatchObject({ status: 200, text });
+  expect(await withdraw(personId)).toMatchObject({ status: 409, text });
   expect((await deps.find()).state).toBe("in-stage");
 }
 
