@@ -84,10 +84,13 @@ export async function openProvinceSeason(
   { year, awards, flags = 1, merits = 0 }: SeasonFields,
 ): Promise<string> {
   const name = `Khen thưởng năm ${year} (mẫu)`;
+  const closes = "2021-06-30";
   const { links } = await postForm(reviewer, "/province/seasons", "name", {
     name,
     year: String(year),
-    closes: "2021-06-30",
+    closes,
+    // Earlier years are replayed in 2021, which the form would otherwise question.
+    dayAsked: closes,
     awards,
     flags: String(flags),
     merits: String(merits),
