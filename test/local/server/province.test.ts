@@ -101,8 +101,8 @@ it("leads one province from an empty server to a recorded giấy khen", async ()
   expect([...(await readTasks()).keys()].join(", ")).not.toMatch(/Người|Danh sách|đợt xét/u);
 
   const season = links
-    .find(({ href }) => href.includes("/province/seasons/"))!
-    .href.split("/")
+    .find(({ href }) => href.includes("/province/seasons?season="))!
+    .href.split("=")
     .at(-1)!;
   await commendByList(admin, season, {
     lines: "HTX mật ong Mẫu",
