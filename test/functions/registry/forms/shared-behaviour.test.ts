@@ -70,7 +70,7 @@ describe.each([
     what: "a season's dates",
     open: () => openTab(serveSeasonEdit, "desk", { season: "nam-2022" }),
     name: "closes",
-    versions: ["05/03/2027", "06/04/2027"],
+    versions: ["05/03/2023", "06/04/2023"],
     load: async () => (await deps.registry.findSeason("nam-2022"))?.closes.split("-").toReversed().join("/"),
   },
 ] as const)("editing $what", ({ open, name, versions: [first, second], load }) => {
