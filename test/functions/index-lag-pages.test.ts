@@ -64,7 +64,7 @@ describe("the page after a redirect, while the indexes lag", () => {
       () => correctPerson(deps, post("admin", fields, { person: "chu-tich" })),
       () => showRegistry(deps, get("admin")),
     );
-    expect(page).toContain("<dd>1 đề nghị</dd>");
+    expect(page).toContain(">1 đề nghị<");
   });
 
   it("shows the drafted decision, and no longer offers to draft it", async () => {

@@ -101,8 +101,9 @@ describe("a question to another office", () => {
     for (const email of ["hoa@poko.example", "HOA+thue@poko.example", "lan@kontum.example"])
       expect((await ask({ email })).alerts.join()).toContain("Xin hỏi một cơ quan khác");
     expect((await ask({ office: "HTX Pô Kô" })).alerts.join()).toContain("một cơ quan khác");
-    for (const until of ["", "2022-13-01", dayAfter(-1), dayAfter(0), dayAfter(200)])
+    for (const until of ["", dayAfter(-1), dayAfter(0), dayAfter(200)])
       expect((await ask({ until })).alerts.join()).toContain("Chọn một ngày sau hôm nay");
+    expect((await ask({ until: "2022-13-01" })).alerts.join()).toContain("một ngày có thật");
     expect((await ask({ email: "thue" })).alerts.join()).toContain("Ghi địa chỉ thư");
     expect(officeMails()).toEqual([]);
   });

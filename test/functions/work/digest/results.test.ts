@@ -110,7 +110,7 @@ it.each([1, 2, 5])("stays within 600 words with %i decisions of 419, and links e
   const notices = numbers(count).map((number) => provinceNotice(number, numbers(419, number * 1_000)));
   const digest = digestOf([...numbers(200).map(ended("not-chosen")), ...notices]);
   expect(digest.subject).toContain(`${count * 419} được khen thưởng, 200 không được chọn`);
-  expect(new Set(digest.text.match(/\/nominations\/n-\w+/gu)).size).toBe(count);
+  expect(new Set(digest.text.match(/\/awards\?decision=d-\w+/gu)).size).toBe(count);
   expect(countWords(digest)).toBeLessThanOrEqual(600);
 });
 
