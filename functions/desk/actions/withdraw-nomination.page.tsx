@@ -9,6 +9,7 @@ import { getAward } from "#schemas/catalogue/awards.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { proposedAward } from "#schemas/rules/registry/cluster.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
@@ -41,7 +42,9 @@ export const WithdrawNominationPage = ({ nomination, blocker, allowedFrom, isSea
     return (
       <Layout title={title}>
         <PageHead title={title} caption={over} lead={lead} />
-        {blocker === "chosen" && allowedFrom && <p>{messages.allowedFrom(formatShortDate(allowedFrom))}</p>}
+        {blocker === "chosen" && allowedFrom && (
+          <p>{messages.allowedFrom(formatShortDate(allowedFrom), isProvincial(nomination))}</p>
+        )}
         <ButtonLink href={nominationPath}>{dossierMessages[language].back}</ButtonLink>
       </Layout>
     );

@@ -11,8 +11,8 @@ export const withdrawMessages = defineMessages({
     withdrawAct: "Rút đề nghị",
     discardAct: "Bỏ hồ sơ",
     keep: "Không, giữ lại",
-    allowedFrom: (day: string) =>
-      `Ông/bà rút được từ ngày ${day}. Nếu không chờ được, xin đề nghị Ban Tổ chức cán bộ tạm dừng hồ sơ.`,
+    allowedFrom: (day: string, isProvincial: boolean) =>
+      `Ông/bà rút được từ ngày ${day}. Nếu không chờ được, xin đề nghị ${isProvincial ? "người quản trị" : "Ban Tổ chức cán bộ"} tạm dừng hồ sơ.`,
     blockers: {
       chosen: {
         title: "Ông/bà chưa rút được hồ sơ này",
@@ -48,7 +48,8 @@ export const withdrawMessages = defineMessages({
     withdrawAct: "Withdraw the nomination",
     discardAct: "Discard the dossier",
     keep: "No, keep it",
-    allowedFrom: (day) => `You may withdraw it from ${day}. If that is too late, ask the desk to put it on hold.`,
+    allowedFrom: (day, isProvincial) =>
+      `You may withdraw it from ${day}. If that is too late, ask ${isProvincial ? "an administrator" : "the desk"} to put it on hold.`,
     blockers: {
       chosen: {
         title: "You cannot withdraw this dossier yet",

@@ -69,3 +69,10 @@ it("lets a new officer withdraw a dossier before any vote", async () => {
   await withdraw(newcomerId);
   expect((await deps.find()).ending).toBe("withdrawn");
 });
+
+it("sends a new officer to the administrator, not the national desk, for a province's dossier", async () => {
+  await deps.nominateAt("decision");
+  await deps.change({ award: "FLAG_PROVINCE" });
+  const { text } = await withdraw(newcomerId, "GET");
+  expect(text).toContain("xin đề nghị người quản trị tạm dừng hồ sơ");
+});
