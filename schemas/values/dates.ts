@@ -12,8 +12,10 @@ const padTwoDigits = (value: number) => String(value).padStart(2, "0");
 export const toLocalDate = (instant: Instant): LocalDate =>
   new Date(Date.parse(instant) + vietnamOffsetMs).toISOString().slice(0, 10);
 
-export const dayBefore = (day: LocalDate): LocalDate =>
-  new Date(Date.parse(`${day}T00:00:00Z`) - 86_400_000).toISOString().slice(0, 10);
+export const addDays = (day: LocalDate, days: number): LocalDate =>
+  new Date(Date.parse(`${day}T00:00:00Z`) + days * 86_400_000).toISOString().slice(0, 10);
+
+export const dayBefore = (day: LocalDate): LocalDate => addDays(day, -1);
 
 /** Formats a date as `12/10/2026`. */
 export const formatShortDate = (day: LocalDate): string => day.split("-").reverse().join("/");

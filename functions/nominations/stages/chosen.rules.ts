@@ -5,7 +5,7 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import type { SeatHolder } from "#schemas/registry/registry.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
-import { addSeconds, startOfDay, toLocalDate } from "#schemas/values/dates.ts";
+import { addDays } from "#schemas/values/dates.ts";
 
 type Progress = Pick<Nomination, "current" | "route">;
 
@@ -27,8 +27,6 @@ export function mayEndAlone(nomination: Pick<Nomination, "allianceId" | "award">
   return !isProtectedByVote(nomination) && (role === "reviewer" || !isProvincial(nomination));
 }
 
-const daysAfter = (day: LocalDate, days: number): LocalDate => toLocalDate(addSeconds(startOfDay(day), days * 86_400));
-
 /**
  * Returns the first day on which an officer may withdraw a chosen dossier. One reviewer can create an officer or change
  * her address, so a new one must wait. A stand-in's affiliation has no end, and does not count.
@@ -37,6 +35,6 @@ export function findEstablishedDay({ person, role }: SeatHolder, events: readonl
   const submitter = events.find(({ kind }) => kind === "submitted")?.actor;
   const hasSubmitted = submitter?.kind === "person" && submitter.personId === person.id;
   return (person.ties ?? [])
-    .flatMap(({ until }) => (until === undefined ? [] : daysAfter(until, 1)))
-    .reduce((a, b) => (a > b ? a : b), hasSubmitted ? role.from : daysAfter(role.from, seatRules.coolingOffDays));
+    .flatMap(({ until }) => (until === undefined ? [] : addDays(until, 1)))
+    .reduce((a, b) => (a > b ? a : b), hasSubmitted ? role.from : addDays(role.from, seatRules.coolingOffDays));
 }

@@ -1,6 +1,6 @@
 import type { LocalDate } from "#schemas/primitives.ts";
 import type { PersonRole } from "#schemas/registry/registry.ts";
-import { isInForce } from "#schemas/values/dates.ts";
+import { addDays, isInForce } from "#schemas/values/dates.ts";
 
 /** An administrator and their last day in the role. */
 export type AdministratorEnding = { readonly personId: string; readonly until: LocalDate };
@@ -26,9 +26,7 @@ export const leavesNoAdministrator = (
   const others = pending.filter(({ personId }) => personId !== ending.personId);
   // A gap can begin only today or on the day after a term ends.
   const lastDays = [...terms, ...others, ending].flatMap(({ until }) => until ?? []);
-  return [today, ...lastDays.map(dayAfter)].some(
+  return [today, ...lastDays.map((day) => addDays(day, 1))].some(
     (day) => day >= today && isAdministered(day, others) && !isAdministered(day, [...others, ending]),
   );
 };
-
-const dayAfter = (day: LocalDate): LocalDate => new Date(Date.parse(day) + 86_400_000).toISOString().slice(0, 10);

@@ -4,6 +4,7 @@ import { loadDecision } from "#functions/decisions/record/find-decision.ts";
 import type { SignedInRequest } from "#functions/platform/page.ts";
 import { InvalidInput, NotFound } from "#functions/platform/pure/errors.ts";
 import { findReportSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
+import { slicePage } from "#functions/platform/pure/slice-page.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Page } from "#functions/ports/paging.ts";
 import { loadUnitAccess } from "#functions/registry/earlier-awards/load-entries.ts";
@@ -80,9 +81,10 @@ async function loadUnitView(deps: RegisterDeps, request: RegisterRequest, slice:
     title: unit.name,
     caption: registerMessages[request.pageContext.language].title,
     view: { unit: unit.id },
-    rows: cutRows(
+    rows: slicePage(
       rows.toSorted((a, b) => b.year - a.year || compareNames(a.award, b.award) || compareNames(a.nominee, b.nominee)),
-      slice,
+      slice.limit,
+      slice.cursor,
     ),
   };
 }
@@ -101,13 +103,6 @@ async function loadDecisionView(deps: RegisterDeps, request: RegisterRequest, sl
     caption: messages.title,
     view: { decision: decision.id },
     hasCertificates: rows.some(({ revokedBy }) => revokedBy === undefined),
-    rows: cutRows(rows, slice),
+    rows: slicePage(rows, slice.limit, slice.cursor),
   };
-}
-
-/** The cursor is the number of rows before the page. Any other restarts the list. */
-function cutRows(rows: readonly RegisterRow[], { limit, cursor = "" }: Slice): Page<RegisterRow> {
-  const start = /^\d+$/u.test(cursor) && Number(cursor) < rows.length ? Number(cursor) : 0;
-  const end = start + limit;
-  return { items: rows.slice(start, end), ...(end < rows.length && { next: String(end) }) };
 }

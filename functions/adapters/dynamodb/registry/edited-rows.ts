@@ -1,3 +1,4 @@
+import type { RegistryRows } from "#functions/ports/registry/registry.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { Cluster, Organisation, Person } from "#schemas/registry/registry.ts";
@@ -14,21 +15,20 @@ import { buildRegistryWrites } from "./registry-writes.ts";
 /** Rows per transaction when writing the registry in bulk. DynamoDB allows 100. */
 export const registryBatchSize = 90;
 
-export const emptyRegistryFile: RegistryFile = {
+export const emptyRegistryFile: Required<RegistryRows> = {
   organisations: [],
   people: [],
   roles: [],
   clusters: [],
   campaigns: [],
   seasons: [],
-  pastAwards: [],
 };
 
 /**
  * Builds the writes for registry rows edited in the web UI, flagged so that a data file does not
  * overwrite them.
  */
-export const buildEditedRowWrites = (rows: Partial<RegistryFile>): TableWrite[] =>
+export const buildEditedRowWrites = (rows: RegistryRows): TableWrite[] =>
   buildRegistryWrites({ ...emptyRegistryFile, ...rows }).map((write) =>
     "put" in write ? { ...write, put: { ...write.put, keptHere: true } } : write,
   );
