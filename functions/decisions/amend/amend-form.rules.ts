@@ -42,7 +42,7 @@ export const listRows = (input: URLSearchParams): readonly number[] => {
   return all.slice(0, last + (input.get("action") === "more" ? 2 : 1));
 };
 
-/** Replaces whomever a posted form names by one awardee. A further row that was left empty stays so. */
+/** Restricts a posted form to one awardee. An empty additional row stays empty. */
 export function withOneAwardee(posted: URLSearchParams, nominationId: Id): URLSearchParams {
   const input = new URLSearchParams(posted);
   input.set("scope", "named");

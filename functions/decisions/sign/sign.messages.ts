@@ -123,7 +123,7 @@ export const signMessages = defineMessages({
       ownTitle: "Somebody else has to sign this decision",
       lead: "The reasons are below. Nothing was recorded.",
       refusing: (names) =>
-        `A refusal has been proposed and awaits its second person: ${names}. Whoever is asked answers by the link in that email.`,
+        `A refusal has been proposed and awaits its second person: ${names}. Each approver has an email with a link to answer it.`,
       next: {
         hold: "The appraisal desk has been notified. If it drafts a new decision for any other names, you will receive a new email.",
         duplicate: "Please ask the appraisal desk to resolve the duplicate, or to draft a new decision for the others.",

@@ -19,7 +19,7 @@ type ApproverDeps = Pick<Deps, "clock" | "nominations" | "registry">;
 
 const roundSeconds = seatRules.daysBetweenRefusalRequests * 86_400;
 
-/** Loads who may answer a refusal today. Seats change while it waits, so conflicts are checked anew. */
+/** Loads a refusal's current approvers. Seats change while it waits, so conflicts are checked again. */
 export async function findRefusalApprovers(
   deps: ApproverDeps,
   proposal: SeatProposal,

@@ -25,7 +25,7 @@ export async function selectOutdatedNews(
 async function mayOpen({ nominations, publicUrl, registry, taskSources }: NewsDeps, viewer: Viewer, mail?: Mail) {
   const path = (mail && findButtonUrl(mail, publicUrl))?.slice(publicUrl.length) ?? "";
   const id = path.slice(path.lastIndexOf("/") + 1);
-  // A decision's view in the register opens for whoever may read one of the notice's dossiers.
+  // A viewer who may read one of the notice's dossiers may also open its decision in the register.
   const awardeeId = path.startsWith(`${routes.awards()}?`) ? mail?.result?.nominationIds[0] : undefined;
   if (awardeeId !== undefined || path === routes.nomination(id)) {
     const nomination = await nominations.find(awardeeId ?? id);

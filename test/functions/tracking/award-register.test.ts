@@ -294,7 +294,7 @@ describe("one award", () => {
     expect([blocked.includes(path), blocked.includes(`/decisions/${anId("d", 80)}`)]).toEqual([false, true]);
   });
 
-  it("is revoked alone through preview and edit, whomever the form names", async () => {
+  it("is revoked alone through preview and edit, even if the form names another awardee", async () => {
     for (const page of [
       await send("revoke", bao),
       await send("revoke", bao, { action: "preview" }),
