@@ -14,7 +14,7 @@ import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { step } from "#functions/platform/step.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { ExecutionRef } from "#functions/ports/workflows.ts";
-import { followUpRefusal } from "#functions/registry/second-approval/ask-for-refusal.ts";
+import { followUpAwardRefusal } from "#functions/registry/second-approval/ask-for-award-refusal.ts";
 import { followUpLapse, listLapsedProposals } from "#functions/registry/second-approval/lapse-proposal.ts";
 import { sendDigestToHolders, sendDigestsForHeldMails } from "#functions/work/digest/send-digest.ts";
 import { loadDossiers } from "#functions/work/records/load-dossiers.ts";
@@ -183,7 +183,8 @@ async function scanNominations(
     const merged = (await applyMergers?.(batch)) ?? batch;
     const contextOf = await attempt("Load units", () => loadUnitContexts(deps, merged));
     const noted = await mapInBatches(merged, async (one) => {
-      if (one.refusal) return (await attempt("Follow up refusal", () => followUpRefusal(deps, one.id), one.id)) ?? one;
+      if (one.refusal)
+        return (await attempt("Follow up refusal", () => followUpAwardRefusal(deps, one.id), one.id)) ?? one;
       // Every other approval refreshes the concerns itself, but a ballot reads no nomination.
       const isOnBallot = findVoteClosing(one, unfinished, deps.clock.now()) !== undefined;
       if (!isOnBallot && contextOf && !mayBeOutdated(one, contextOf(one))) return one;

@@ -5,7 +5,7 @@ import { replacementWork } from "#functions/decisions/replace/replacement.rules.
 import { awaitedSignatureWork, signatureWork } from "#functions/decisions/sign/signature-work.rules.ts";
 import { factsWork } from "#functions/nominations/achievement-report/assisted-writing/facts-work.rules.ts";
 import { confirmationWork } from "#functions/nominations/achievement-report/head-confirmation/confirmation-work.rules.ts";
-import { duplicateWork, freezeWork, lateRefusalWork } from "#functions/nominations/concerns/block-work.rules.ts";
+import { duplicateWork, freezeWork, lateAwardRefusalWork } from "#functions/nominations/concerns/block-work.rules.ts";
 import {
   answerWork,
   dispatchWork,
@@ -51,7 +51,7 @@ const kinds: {
     silentProvinceWork,
     freezeWork,
     duplicateWork,
-    lateRefusalWork,
+    lateAwardRefusalWork,
   ],
   decision: [signatureWork],
   replacement: [replacementWork],

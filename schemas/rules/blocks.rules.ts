@@ -37,6 +37,6 @@ export const blocksDecision = ({ state }: Pick<Decision, "state">, block: Block 
   state === "waiting" ? block !== undefined : state === "signing" && block === "hold";
 
 /** Whether a stage ended with a refusal that was not its holder's own review. */
-export const isRefusalByOverseer = ({ answer, answeredBy, holder, kind }: StageRecord): boolean =>
+export const isAwardRefusalByOverseer = ({ answer, answeredBy, holder, kind }: StageRecord): boolean =>
   answer?.outcome === "rejected" &&
   (kind !== "review" || (answeredBy?.kind === "person" && answeredBy.role !== holder.role));

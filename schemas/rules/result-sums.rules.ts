@@ -7,7 +7,7 @@ import type { Organisation } from "../registry/registry.ts";
 import { GrantSum, StageSum } from "../report-sums.ts";
 import { toLocalDate } from "../values/dates.ts";
 import { workingDaysBetween } from "../values/working-days.ts";
-import { isRefusalByOverseer } from "./blocks.rules.ts";
+import { isAwardRefusalByOverseer } from "./blocks.rules.ts";
 
 /** Returns the half-year that contains a day, such as `2021-H1`. */
 const halfYearOf = (day: LocalDate): string => `${day.slice(0, 4)}-H${Number(day.slice(5, 7)) <= 6 ? 1 : 2}`;
@@ -87,7 +87,7 @@ export const stageSumDelta = (
   const { answer, answeredAt, due, escalations, kind, openedAt, stage } = record;
   if (!answer || answeredAt === undefined || !isNationalAward(award)) return undefined;
   const { outcome } = answer;
-  if (outcome === "withdrawn" || outcome === "lapsed" || isRefusalByOverseer(record)) return undefined;
+  if (outcome === "withdrawn" || outcome === "lapsed" || isAwardRefusalByOverseer(record)) return undefined;
   const missingSlots = outcome === "returned" ? answer.reasons.map(({ slot = "text" }) => slot) : [];
   return StageSum.parse({
     half: halfYearOf(toLocalDate(answeredAt)),

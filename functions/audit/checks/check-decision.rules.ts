@@ -8,8 +8,8 @@ import type { DecisionNumber } from "#schemas/primitives.ts";
 import { formatDecisionNumber, yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import type { Session } from "#schemas/votes/session.ts";
+import { findLateAwardRefusal } from "./check-award-refusals.rules.ts";
 import { isWithdrawnOrLapsed, type NominationRecord } from "./check-nominations.rules.ts";
-import { findLateRefusal } from "./check-refusals.rules.ts";
 import { listDifferences } from "./differences.rules.ts";
 
 type DecisionEvidence = {
@@ -76,8 +76,10 @@ const diffAwardeesWithVote = (decision: Decision, session: Session, records: rea
       // Skip nominees withdrawn between the vote and the signature, or frozen and left for another
       // decision.
       .filter(({ nominationId }) => !hasWithdrawn(records, nominationId))
-      // `checkLateRefusals` compares these with the log.
-      .filter(({ nominationId }) => !records.some((one) => one.nomination.id === nominationId && findLateRefusal(one)))
+      // `checkLateAwardRefusals` compares these with the log.
+      .filter(
+        ({ nominationId }) => !records.some((one) => one.nomination.id === nominationId && findLateAwardRefusal(one)),
+      )
       .filter(({ nominationId }) => !isDeferredToOtherDecision(decision, records, nominationId))
       .map(({ name }) => `${name} was chosen but is not an awardee`),
     ...(awardeeIds.size === awardees.length ? [] : ["an awardee is listed twice"]),

@@ -19,7 +19,7 @@ import { verifyCorrections } from "./verify-corrections.ts";
 import { verifyDossierFiles } from "./verify-files.ts";
 import { verifyMeeting } from "./verify-meeting.ts";
 import { verifyOpinions } from "./verify-opinions.ts";
-import { verifyAppliedRegulations, verifyLateRefusals } from "./verify-seats.ts";
+import { verifyAppliedRegulations, verifyLateAwardRefusals } from "./verify-seats.ts";
 import { verifySubmissions } from "./verify-submissions.ts";
 
 /** The checks, plus the loaded records so that callers can run further checks on them. */
@@ -77,7 +77,7 @@ export async function verifyNominations(
       ...(await verifyCheckpoints(deps, { records, sessions, decisions })),
       ...recounted.flatMap((item) => item.checks),
       ...(await mapInBatches(meetingIds, (id) => verifyMeeting(deps, id, records))),
-      ...(await verifyLateRefusals(deps, records)),
+      ...(await verifyLateAwardRefusals(deps, records)),
       ...(await verifyAppliedRegulations(deps, sessions)),
     ],
   };

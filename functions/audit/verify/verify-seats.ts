@@ -6,9 +6,9 @@ import type { Decision } from "#schemas/decision.ts";
 import { isDecidingRole } from "#schemas/rules/registry/seat-log.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import type { Session } from "#schemas/votes/session.ts";
+import { checkLateAwardRefusals, findLateAwardRefusal } from "../checks/check-award-refusals.rules.ts";
 import { checkEarlierAwards, checkLegalChanges } from "../checks/check-entries.rules.ts";
 import type { NominationRecord } from "../checks/check-nominations.rules.ts";
-import { checkLateRefusals, findLateRefusal } from "../checks/check-refusals.rules.ts";
 import { checkAppliedRegulations, checkRegulations } from "../checks/check-regulations.rules.ts";
 import { checkSeats, checkSigner, type SeatLog } from "../checks/check-seats.rules.ts";
 import { tryRead } from "./read-records.ts";
@@ -49,15 +49,15 @@ export async function verifyAppliedRegulations(
 }
 
 /** Verifies that a second person approved each refusal of a dossier that had reached the council. */
-export async function verifyLateRefusals(
+export async function verifyLateAwardRefusals(
   deps: Pick<Deps, "seatChanges">,
   records: readonly NominationRecord[],
 ): Promise<readonly VerificationCheck[]> {
-  const refused = records.filter(findLateRefusal);
+  const refused = records.filter(findLateAwardRefusal);
   if (refused.length === 0) return [];
   const result = await tryRead("the log of roles", () => loadSeatLog(deps));
   return result.outcome === "read"
-    ? [checkLateRefusals(refused, result.found.events)]
+    ? [checkLateAwardRefusals(refused, result.found.events)]
     : [{ checked: "Refusals.", differences: [result.why] }];
 }
 

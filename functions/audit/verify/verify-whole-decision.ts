@@ -18,7 +18,7 @@ import { tryRead, tryReadFile, loadNominationRecords } from "./read-records.ts";
 import { verifyRowsOfDecision } from "./verify-award-rows.ts";
 import { verifyNominations } from "./verify-nominations.ts";
 import { verifyNumberSeries } from "./verify-numbers.ts";
-import { verifySeatOfSigner, verifyLateRefusals } from "./verify-seats.ts";
+import { verifySeatOfSigner, verifyLateAwardRefusals } from "./verify-seats.ts";
 import { verifyAgainstSignedFile } from "./verify-signed.ts";
 
 /**
@@ -76,7 +76,7 @@ export async function verifyWholeDecision(
   });
   return [
     decisionCheck,
-    ...(await verifyLateRefusals(deps, records)),
+    ...(await verifyLateAwardRefusals(deps, records)),
     ...(await verifySeatOfSigner(deps, decision)),
     ...(await verifyDraft(deps, decision)),
     ...(await verifyArchivedPdf(deps, decision)),

@@ -52,7 +52,7 @@ export function duplicateWork({ nomination, decision }: DossierRecord, now: Inst
 }
 
 /** A refusal never lapses, so once it is late or nobody can answer it, all who could propose it must follow it up. */
-export function lateRefusalWork(
+export function lateAwardRefusalWork(
   { nomination }: DossierRecord,
   now: Instant,
 ): Obligation<"lateRefusal" | "unanswerableRefusal">[] {

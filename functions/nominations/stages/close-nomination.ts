@@ -8,12 +8,12 @@ import type { Mail } from "#schemas/messaging/mail.ts";
 import type { NominationEnding, Nomination, StageOutcome } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { Seat } from "#schemas/registry/registry.ts";
-import { isRefusalByOverseer } from "#schemas/rules/blocks.rules.ts";
+import { isAwardRefusalByOverseer } from "#schemas/rules/blocks.rules.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { CloseNominationInput, CloseNominationOutput } from "#schemas/runtime/steps.ts";
 import { buildMailsForOfficers, buildMailsForHolders } from "../dossier/recipients.ts";
 import { discardedListReason } from "../people-list/people-list.rules.ts";
-import { nominationEndedMail, refusalNoticeMail } from "./stages.mails.ts";
+import { nominationEndedMail, awardRefusalNoticeMail } from "./stages.mails.ts";
 
 type Input = CloseNominationInput;
 
@@ -63,7 +63,7 @@ async function buildEndingMails(
   if (ending === "withdrawn" && nomination.endingReason === discardedListReason) return [];
   const mails = await buildMailsForOfficers(deps, nomination, (facts) => nominationEndedMail(facts, ending, reason));
   if (ending === "rejected" && (await wasRefusedLate(deps, nomination)))
-    return [...mails, ...(await buildRefusalNotices(deps, nomination, reason, mails))];
+    return [...mails, ...(await buildAwardRefusalNotices(deps, nomination, reason, mails))];
   // A province runs its blocs' votes itself, and hears of its awardees once per decision.
   if (ending !== "not-chosen" || !isNationalAward(nomination.award)) return mails;
   const seat = { role: "reviewer", organisationId: nomination.allianceId } as const;
@@ -79,11 +79,11 @@ async function wasRefusedLate(
   { id, visit, refusal }: Nomination,
 ): Promise<boolean> {
   const stage = await nominations.findStage(id, visit);
-  return refusal !== undefined || (stage !== undefined && isRefusalByOverseer(stage));
+  return refusal !== undefined || (stage !== undefined && isAwardRefusalByOverseer(stage));
 }
 
 /** Tells the province and, if two people ended a national dossier, the council and the desk. `sent` go to the unit. */
-async function buildRefusalNotices(
+async function buildAwardRefusalNotices(
   deps: DepsFrom<typeof dependencies>,
   nomination: Nomination,
   reason: string,
@@ -96,7 +96,7 @@ async function buildRefusalNotices(
     ...roles.map((role) => ({ role, organisationId: nationalAllianceId })),
   ];
   const perSeat = seats.map((seat) =>
-    buildMailsForHolders(deps, seat, nomination, (facts) => refusalNoticeMail(facts, reason)),
+    buildMailsForHolders(deps, seat, nomination, (facts) => awardRefusalNoticeMail(facts, reason)),
   );
   const byId = new Map((await Promise.all(perSeat)).flat().map((mail) => [mail.id, mail]));
   return [...byId.values()].filter(({ id }) => !sent.some((mail) => mail.id === id));

@@ -39,8 +39,10 @@ export const isRefusable = (nomination: ListedNomination): boolean =>
   nomination.route[nomination.current]?.name === "decision";
 
 /** A province's reviewer may refuse only the dossiers of the province's own seasons. */
-export const findRefusalSeat = (viewer: Viewer | undefined, nomination: Pick<Nomination, "allianceId" | "award">) =>
-  findAllianceManagerSeat(viewer, isProvincial(nomination) ? nomination.allianceId : undefined);
+export const findAwardRefusalSeat = (
+  viewer: Viewer | undefined,
+  nomination: Pick<Nomination, "allianceId" | "award">,
+) => findAllianceManagerSeat(viewer, isProvincial(nomination) ? nomination.allianceId : undefined);
 
 /**
  * Builds a form's idempotency key from the nomination's state, so that a double submit acts once.

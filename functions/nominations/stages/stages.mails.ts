@@ -76,7 +76,7 @@ export const nominationEndedMail = (facts: NominationMailContext, ending: Nomina
 };
 
 /** Has no button, because a council member cannot open the dossier's page. */
-export const refusalNoticeMail = (facts: NominationMailContext, reason: string): Mail =>
+export const awardRefusalNoticeMail = (facts: NominationMailContext, reason: string): Mail =>
   buildNominationMail(facts, "rejected", "end", `Không khen thưởng: ${facts.nomination.nominee.name}`, [
     paragraph(
       facts.nomination.refusal && !isProvincial(facts.nomination)

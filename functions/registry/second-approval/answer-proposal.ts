@@ -13,7 +13,7 @@ import type { SeatProposal } from "#schemas/registry/seat-change.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { simulateRegulation } from "../vote-regulations/simulate-regulation.ts";
 import { type ProposalAnswerDeps, applyProposal, followUpOnProposal, recordProposalAnswer } from "./apply-proposal.ts";
-import { findRefusalApprovers } from "./ask-for-refusal.ts";
+import { findAwardRefusalApprovers } from "./ask-for-award-refusal.ts";
 import { tellCouncilOfResult } from "./lapse-proposal.ts";
 import { proposalForm } from "./proposal-form.rules.ts";
 import { mailsByKind } from "./proposal-kinds.mails.ts";
@@ -125,7 +125,7 @@ export async function answerProposal(deps: ProposalAnswerDeps, request: LinkRequ
 
 async function findApprovers(deps: ProposalAnswerDeps, proposal: SeatProposal): Promise<SeatHolder[]> {
   const nomination = proposal.refuses && (await deps.nominations.find(proposal.refuses.nominationId));
-  return nomination ? findRefusalApprovers(deps, proposal, nomination) : findSecondApprovers(deps, proposal);
+  return nomination ? findAwardRefusalApprovers(deps, proposal, nomination) : findSecondApprovers(deps, proposal);
 }
 
 const toPersonRef = ({ id, name }: Person) => ({ personId: id, name });

@@ -18,7 +18,7 @@ import { traitsOf } from "./proposal-kinds.rules.ts";
 import { loadProposalState } from "./proposal-state.ts";
 import { nonSeatLogFacts, proposalLogFacts } from "./propose-change.ts";
 import { revokeForeignPasskeys } from "./revoke-foreign-passkeys.ts";
-import { settleRefusal } from "./settle-refusal.ts";
+import { settleAwardRefusal } from "./settle-award-refusal.ts";
 
 export type ProposalAnswerDeps = Pick<
   Deps,
@@ -145,7 +145,7 @@ export const followUpOnProposal = async (
   from: Person | undefined,
 ): Promise<void> => {
   const { answer, id, seat, to, corrects } = proposal;
-  if (proposal.refuses) await settleRefusal(deps, proposal.refuses.nominationId);
+  if (proposal.refuses) await settleAwardRefusal(deps, proposal.refuses.nominationId);
   if (answer?.given !== "agreed") return;
   if (proposal.regulates) {
     const proposer = await deps.registry.findPerson(proposal.by.personId);

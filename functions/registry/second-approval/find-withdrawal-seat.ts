@@ -1,5 +1,5 @@
 import { holdsSeat } from "#functions/auth/holds-seat.ts";
-import { findRefusalSeat } from "#functions/nominations/stages/desk-actions.rules.ts";
+import { findAwardRefusalSeat } from "#functions/nominations/stages/desk-actions.rules.ts";
 import { isRecusedFromRefusing } from "#functions/nominations/stages/recusals.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import type { Deps } from "#functions/ports/deps.ts";
@@ -17,7 +17,7 @@ export async function findWithdrawalSeat(
   if (!refuses || (await holdsSeat(deps, by.personId, refuses.proposerSeat, toLocalDate(deps.clock.now()))))
     return undefined;
   const nomination = await deps.nominations.find(refuses.nominationId);
-  const seat = nomination && findRefusalSeat(viewer, nomination);
+  const seat = nomination && findAwardRefusalSeat(viewer, nomination);
   return seat && !(await isRecusedFromRefusing(deps, nomination, { person: viewer.person, role: seat }))
     ? seat
     : undefined;

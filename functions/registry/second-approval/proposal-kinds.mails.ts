@@ -2,8 +2,8 @@ import { mergerProposedMail, mergerRefusedMail } from "../merge/merger.mails.ts"
 import { seatEndingProposedMail, seatEndingRefusedMail } from "../seats/end-role/ending.mails.ts";
 import { seatProposedMail, seatRefusedMail } from "../seats/seat-changes.mails.ts";
 import { regulationProposedMail, regulationRefusedMail } from "../vote-regulations/regulation.mails.ts";
+import { awardRefusalDeclinedMail, awardRefusalProposedMail } from "./award-refusal.mails.ts";
 import type { ProposalKind } from "./proposal-kinds.rules.ts";
-import { refusalDeclinedMail, refusalProposedMail } from "./refusal.mails.ts";
 
 const seat = { proposed: seatProposedMail, declined: seatRefusedMail };
 const merger = { proposed: mergerProposedMail, declined: mergerRefusedMail };
@@ -18,5 +18,5 @@ export const mailsByKind: Readonly<Record<ProposalKind, typeof seat>> = {
   merger,
   unmerger: merger,
   regulation: { proposed: regulationProposedMail, declined: regulationRefusedMail },
-  refusal: { proposed: refusalProposedMail, declined: refusalDeclinedMail },
+  refusal: { proposed: awardRefusalProposedMail, declined: awardRefusalDeclinedMail },
 };

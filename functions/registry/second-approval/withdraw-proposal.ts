@@ -12,7 +12,7 @@ import { tellCouncilOfResult } from "./lapse-proposal.ts";
 import { loadProposalState } from "./proposal-state.ts";
 import { ProposalPage } from "./proposal.page.tsx";
 import { proposalLogFacts } from "./propose-change.ts";
-import { settleRefusal } from "./settle-refusal.ts";
+import { settleAwardRefusal } from "./settle-award-refusal.ts";
 
 const dependencies = [
   providers.clock,
@@ -53,7 +53,7 @@ export function withdrawProposal(
       const facts = proposalLogFacts(proposal, from);
       await seatChanges.save(withdrawn, { kind: "proposal-withdrawn", at, actor: actorFromSeat(seat), facts });
     }
-    if (proposal.refuses) await settleRefusal(deps, proposal.refuses.nominationId);
+    if (proposal.refuses) await settleAwardRefusal(deps, proposal.refuses.nominationId);
     await tellCouncilOfResult(deps, withdrawn);
     return seeOther(routes.registryProposal(proposal.id));
   });

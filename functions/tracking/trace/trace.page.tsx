@@ -1,6 +1,6 @@
 import { freezeMessages } from "#functions/nominations/eligibility/freeze.messages.ts";
 import { activeFreeze } from "#functions/nominations/eligibility/freeze.rules.ts";
-import { findRefusalSeat, isRefusable } from "#functions/nominations/stages/desk-actions.rules.ts";
+import { findAwardRefusalSeat, isRefusable } from "#functions/nominations/stages/desk-actions.rules.ts";
 import { ActionList } from "#functions/platform/components/action-list.tsx";
 import { PhoneLink } from "#functions/platform/components/phone-link.tsx";
 import { StateTag } from "#functions/platform/components/state-tag.tsx";
@@ -30,8 +30,8 @@ export const TraceSection = (view: NominationView) => {
   const { people, since, remindedAt, deadline, stall, session, actions } = trace;
   const stage = nomination.route[nomination.current];
   const meetingId = nomination.clusterVotes?.meetingId;
-  const offersRefusal =
-    findRefusalSeat(viewer, nomination) !== undefined &&
+  const offersAwardRefusal =
+    findAwardRefusalSeat(viewer, nomination) !== undefined &&
     isRefusable(nomination) &&
     !actions.some(({ href }) => href === routes.deskNominationRefuse(nomination.id));
   const rows: readonly SummaryRow[] = [
@@ -66,7 +66,7 @@ export const TraceSection = (view: NominationView) => {
         )}
       </h2>
       <SummaryList rows={rows} />
-      {(is.desk || offersRefusal || actions.length > 0) && (
+      {(is.desk || offersAwardRefusal || actions.length > 0) && (
         <div class="acts">
           <ActionList actions={labelHelpActions(actions, language)} isPrimary />
           {session && <a href={routes.session(session.id)}>{messages.seeSession}</a>}
@@ -81,7 +81,7 @@ export const TraceSection = (view: NominationView) => {
           {is.desk && view.season.allianceId !== undefined && (
             <a href={routes.registrySeason(view.season.id)}>{messages.changeSeasonDates}</a>
           )}
-          {offersRefusal && (
+          {offersAwardRefusal && (
             <a href={routes.deskNominationRefuse(nomination.id)}>
               {freezeMessages[language].links[nomination.refusal ? "proposal" : "refuse"]}
             </a>

@@ -42,7 +42,7 @@ export const TaskListItem = (props: Props) => {
       <div>
         <h2>{rowTitle(task, language)}</h2>
         {notes.length > 0 && <p>{notes.join(" ")}</p>}
-        {task.kind === "bloc" && <RefusalLinks task={task} />}
+        {task.kind === "bloc" && <AwardRefusalLinks task={task} />}
         {task.contacts?.map(({ name, phone, email }) => (
           <p>
             {name}: {phone === undefined ? <a href={`mailto:${email}`}>{email}</a> : <PhoneLink phone={phone} />}
@@ -60,13 +60,13 @@ export const TaskListItem = (props: Props) => {
 };
 
 /** A unit may belong in no bloc, for example if its own has voted. */
-const maxRefusalLinks = 3;
+const maxAwardRefusalLinks = 3;
 
-const RefusalLinks = ({ task }: Pick<Props, "task">) => {
+const AwardRefusalLinks = ({ task }: Pick<Props, "task">) => {
   const { language } = usePageContext();
   return (
     <>
-      {task.tasks.slice(0, maxRefusalLinks).map(({ subject }) => (
+      {task.tasks.slice(0, maxAwardRefusalLinks).map(({ subject }) => (
         <p>
           <a href={routes.deskNominationRefuse(subject.id)}>{taskMessages[language].refuseWithoutBloc(subject.name)}</a>
         </p>

@@ -9,7 +9,7 @@ import type { RoleName, Seat, SeatHolder } from "#schemas/registry/registry.ts";
 import { isDecidingRole, isGuardedSeat } from "#schemas/rules/registry/seat-log.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 
-/** Loads the people who may currently give the second approval for a proposal. For a refusal, call `findRefusalApprovers`. */
+/** Loads the people who may currently give the second approval for a proposal. For a refusal, call `findAwardRefusalApprovers`. */
 export async function findSecondApprovers(
   { registry, clock }: Pick<Deps, "clock" | "registry">,
   parties: ProposalParties,

@@ -8,7 +8,7 @@ import { currentRoles, seatHolders, successorOf } from "../world/directory.ts";
 import { needsLink } from "../world/routes.ts";
 import type { World } from "../world/world.ts";
 import { visit } from "./scenes.ts";
-import { loseHolder, markUnfitDossier, planRefusal } from "./setbacks.ts";
+import { loseHolder, markUnfitDossier, planAwardRefusal } from "./setbacks.ts";
 import { listWaiting } from "./waiting.ts";
 
 /** Far fewer than the 200 working days after which an unanswered stage lapses. */
@@ -90,7 +90,7 @@ async function* doTasks(
       }
       const task = { move: "task", who: person.id, kind, title, isDutiful: true } as const;
       if (kind === "sign") markUnfitDossier(world, chooser);
-      if (kind === "decision") yield* planRefusal(world, task);
+      if (kind === "decision") yield* planAwardRefusal(world, task);
       if (kind === "stalled") yield* endWithoutFlag(world, task);
       if ((kind === "stalled" || kind === "overdue") && idleRounds > 2) yield* endWithoutCluster(world, task);
       if (kind === "bloc") yield* endWithoutBloc(world, person.id);

@@ -55,7 +55,7 @@ export function markUnfitDossier(world: World, chooser: Chooser): void {
  * The desk drafts the returned decision once more. After the second return, it goes from its task to
  * the dossier, and from there to the refusal.
  */
-export function* planRefusal(world: World, task: Extract<Move, { move: "task" }>): Generator<Move> {
+export function* planAwardRefusal(world: World, task: Extract<Move, { move: "task" }>): Generator<Move> {
   const { unfitId = "" } = world.setbacks;
   const { state = "closed", refusal } = world.records.find("nomination", unfitId) ?? {};
   const returned = world.records

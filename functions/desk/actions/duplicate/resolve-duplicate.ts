@@ -4,7 +4,7 @@ import { loadReadableNomination } from "#functions/nominations/dossier/find-nomi
 import { loadUnitAwards } from "#functions/nominations/eligibility/past-awards.ts";
 import { findRivals, type Rivals } from "#functions/nominations/eligibility/rivals.ts";
 import { mayEndAlone } from "#functions/nominations/stages/chosen.rules.ts";
-import { findRefusalSeat } from "#functions/nominations/stages/desk-actions.rules.ts";
+import { findAwardRefusalSeat } from "#functions/nominations/stages/desk-actions.rules.ts";
 import { serveForm } from "#functions/platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { type AuthorisedRequest, page } from "#functions/platform/page.ts";
@@ -14,14 +14,14 @@ import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { refusalDependencies, refuseDossier } from "../refuse/refuse-dossier.ts";
+import { awardRefusalDependencies, refuseDossier } from "../refuse/refuse-dossier.ts";
 import { refuseMessages } from "../refuse/refuse.messages.ts";
 import { withdrawDossier } from "../withdraw-dossier.ts";
 import { withdrawMessages } from "../withdraw.messages.ts";
 import { duplicateMessages } from "./duplicate.messages.ts";
 import { duplicateForm, ResolveDuplicatePage, StandingFindingPage } from "./resolve-duplicate.page.tsx";
 
-type ResolveDeps = DepsFrom<typeof refusalDependencies>;
+type ResolveDeps = DepsFrom<typeof awardRefusalDependencies>;
 
 /** Lets the desk close a duplicate, or record that its rival is about another person. Idempotent. */
 export function resolveDuplicate(deps: ResolveDeps, request: AuthorisedRequest<{ id: string }>): Promise<Reply> {
@@ -35,7 +35,7 @@ async function serveDuplicateForm(deps: ResolveDeps, request: AuthorisedRequest<
   const { id, distinctFrom = [] } = nomination;
   const { duplicate, namesake } = await findOpenRivals(deps, nomination);
   const rival = duplicate ?? namesake;
-  const refuser = findRefusalSeat(viewer, nomination) ?? seat;
+  const refuser = findAwardRefusalSeat(viewer, nomination) ?? seat;
   const needsSecondPerson = !mayEndAlone(nomination, refuser.role);
   return serveForm(request, {
     form: duplicateForm(language, nomination.nominee),
@@ -87,5 +87,5 @@ async function findOpenRivals(deps: ResolveDeps, nomination: Nomination): Promis
 export const handler = page({
   name: "resolve-duplicate",
   for: audiences.desk,
-  run: inject(refusalDependencies, resolveDuplicate),
+  run: inject(awardRefusalDependencies, resolveDuplicate),
 });

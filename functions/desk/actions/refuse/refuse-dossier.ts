@@ -8,7 +8,10 @@ import { isRecusedFromRefusing } from "#functions/nominations/stages/recusals.ts
 import type { DepsFrom } from "#functions/platform/inject.ts";
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
-import { buildRefusalRequests, listConflictedHeads } from "#functions/registry/second-approval/ask-for-refusal.ts";
+import {
+  buildAwardRefusalRequests,
+  listConflictedHeads,
+} from "#functions/registry/second-approval/ask-for-award-refusal.ts";
 import { proposeChange } from "#functions/registry/second-approval/propose-change.ts";
 import { shortAwardName } from "#schemas/catalogue/awards.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
@@ -17,9 +20,9 @@ import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { proposedAward } from "#schemas/rules/registry/cluster.rules.ts";
 import { awaitsVote, competesIn } from "#schemas/rules/registry/cluster.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
-import type { RefusalObstacle } from "./refuse.messages.ts";
+import type { AwardRefusalObstacle } from "./refuse.messages.ts";
 
-export const refusalDependencies = [
+export const awardRefusalDependencies = [
   providers.clock,
   providers.decisions,
   providers.executions,
@@ -33,14 +36,14 @@ export const refusalDependencies = [
   providers.sessions,
 ];
 
-type RefusalDeps = DepsFrom<typeof refusalDependencies>;
+type AwardRefusalDeps = DepsFrom<typeof awardRefusalDependencies>;
 type Refuser = { readonly person: Person; readonly seat: PersonRole };
 
-export async function findRefusalObstacle(
-  deps: RefusalDeps,
+export async function findAwardRefusalObstacle(
+  deps: AwardRefusalDeps,
   nomination: Nomination,
   { person, seat }: Refuser,
-): Promise<RefusalObstacle | undefined> {
+): Promise<AwardRefusalObstacle | undefined> {
   const { id, state, visit } = nomination;
   if (state === "draft" || state === "closed") return "notOpen";
   if (nomination.refusal) return "proposed";
@@ -64,25 +67,25 @@ export async function findRefusalObstacle(
  * dossier has changed since it was read.
  */
 export async function refuseDossier(
-  deps: RefusalDeps,
+  deps: AwardRefusalDeps,
   nomination: Nomination,
   by: Refuser,
   reason: string,
-): Promise<RefusalObstacle | undefined> {
-  const obstacle = await findRefusalObstacle(deps, nomination, by);
+): Promise<AwardRefusalObstacle | undefined> {
+  const obstacle = await findAwardRefusalObstacle(deps, nomination, by);
   if (obstacle) return obstacle;
-  if (!mayEndAlone(nomination, by.seat.role)) return proposeRefusal(deps, nomination, by, reason);
+  if (!mayEndAlone(nomination, by.seat.role)) return proposeAwardRefusal(deps, nomination, by, reason);
   const { ending } = await closeAsRefused(deps, nomination, actorFromSeat(by.seat), reason);
   return ending === "rejected" ? undefined : "moving";
 }
 
 /** A proposal is void until the nomination names it, so a failure between the two writes leaves nothing to approve. */
-async function proposeRefusal(
-  deps: RefusalDeps,
+async function proposeAwardRefusal(
+  deps: AwardRefusalDeps,
   before: Nomination,
   by: Refuser,
   reason: string,
-): Promise<RefusalObstacle | undefined> {
+): Promise<AwardRefusalObstacle | undefined> {
   const { id, reference, nominee, eventCount } = before;
   const result = await proposeChange(deps, {
     by,
@@ -97,7 +100,7 @@ async function proposeRefusal(
       proposerSeat: { role: by.seat.role, organisationId: by.seat.organisationId },
       recused: isProvincial(before) ? [] : await listConflictedHeads(deps, before),
     },
-    buildRequests: (proposal) => buildRefusalRequests(deps, proposal, before),
+    buildRequests: (proposal) => buildAwardRefusalRequests(deps, proposal, before),
   });
   if (result.outcome === "nobody") return isProvincial(before) ? "nobodyInProvince" : "nobody";
   const listedIn = await findActiveDecision(deps, before);
@@ -112,7 +115,7 @@ async function proposeRefusal(
   return undefined;
 }
 
-async function withCurrentBloc({ registry }: RefusalDeps, nomination: Nomination): Promise<Nomination> {
+async function withCurrentBloc({ registry }: AwardRefusalDeps, nomination: Nomination): Promise<Nomination> {
   const season = isProvincial(nomination) && awaitsVote(nomination) && (await registry.findSeason(nomination.seasonId));
   if (!season) return nomination;
   const blocs = await registry.listClusters(season.year, season.allianceId);

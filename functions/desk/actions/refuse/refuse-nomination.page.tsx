@@ -15,14 +15,14 @@ import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { proposedAward } from "#schemas/rules/registry/cluster.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
-import { type RefusalObstacle, refuseMessages } from "./refuse.messages.ts";
+import { type AwardRefusalObstacle, refuseMessages } from "./refuse.messages.ts";
 
-export const refusalForm = (language: Language) => {
+export const awardRefusalForm = (language: Language) => {
   const { reason: label, reasonHint: hint } = refuseMessages[language];
   return defineForm(language, { reason: field.prose({ label, hint, minChars: 5, maxChars: 500, rows: 4 }) });
 };
 
-type PendingRefusal = {
+type PendingAwardRefusal = {
   readonly proposal: SeatProposal;
   readonly approvers: readonly string[];
   readonly mayWithdraw: boolean;
@@ -31,9 +31,9 @@ type PendingRefusal = {
 type Props = {
   readonly nomination: Nomination;
   readonly isAlone: boolean;
-  readonly pending: PendingRefusal | undefined;
-  readonly obstacle: RefusalObstacle | undefined;
-  readonly form: StateOf<typeof refusalForm>;
+  readonly pending: PendingAwardRefusal | undefined;
+  readonly obstacle: AwardRefusalObstacle | undefined;
+  readonly form: StateOf<typeof awardRefusalForm>;
 };
 
 export const RefuseNominationPage = ({ nomination, isAlone, pending, obstacle, form }: Props) => {

@@ -1,6 +1,6 @@
 import { loadReadableNomination } from "#functions/nominations/dossier/find-nomination.ts";
 import { mayEndAlone } from "#functions/nominations/stages/chosen.rules.ts";
-import { findRefusalSeat } from "#functions/nominations/stages/desk-actions.rules.ts";
+import { findAwardRefusalSeat } from "#functions/nominations/stages/desk-actions.rules.ts";
 import { serveForm } from "#functions/platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { page, type SignedInRequest } from "#functions/platform/page.ts";
@@ -8,22 +8,22 @@ import { audiences } from "#functions/platform/pure/audiences.ts";
 import { Forbidden } from "#functions/platform/pure/errors.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
-import { findRefusalApprovers } from "#functions/registry/second-approval/ask-for-refusal.ts";
+import { findAwardRefusalApprovers } from "#functions/registry/second-approval/ask-for-award-refusal.ts";
 import { findWithdrawalSeat } from "#functions/registry/second-approval/find-withdrawal-seat.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { findRefusalObstacle, refusalDependencies, refuseDossier } from "./refuse-dossier.ts";
-import { refusalForm, RefuseNominationPage } from "./refuse-nomination.page.tsx";
+import { findAwardRefusalObstacle, awardRefusalDependencies, refuseDossier } from "./refuse-dossier.ts";
+import { awardRefusalForm, RefuseNominationPage } from "./refuse-nomination.page.tsx";
 
 /** Refuses a dossier outside its reviews, or proposes that. Idempotent. */
 export function refuseNomination(
-  deps: DepsFrom<typeof refusalDependencies>,
+  deps: DepsFrom<typeof awardRefusalDependencies>,
   request: SignedInRequest<{ id: string }>,
 ): Promise<Reply> {
   const { viewer, params, pageContext } = request;
   return retryOnConflict(async () => {
     const nomination = await loadReadableNomination(deps, viewer, params.id);
     const { id, refusal, ending, endingReason } = nomination;
-    const seat = findRefusalSeat(viewer, nomination);
+    const seat = findAwardRefusalSeat(viewer, nomination);
     if (!seat) throw new Forbidden(`Only the desk may refuse the national nomination ${id}`);
     const by = { person: viewer.person, seat };
     const isAlone = mayEndAlone(nomination, seat.role);
@@ -31,14 +31,14 @@ export function refuseNomination(
     const proposal = refusal && (await deps.seatChanges.find(refusal.proposalId));
     const pending = proposal && {
       proposal,
-      approvers: (await findRefusalApprovers(deps, proposal, nomination)).map(({ person }) => person.name),
+      approvers: (await findAwardRefusalApprovers(deps, proposal, nomination)).map(({ person }) => person.name),
       mayWithdraw: (await findWithdrawalSeat(deps, viewer, proposal)) !== undefined,
     };
     const props = { nomination, isAlone, pending };
     return serveForm(request, {
-      form: refusalForm(pageContext.language),
+      form: awardRefusalForm(pageContext.language),
       show: async (form, status) => {
-        const obstacle = await findRefusalObstacle(deps, nomination, by);
+        const obstacle = await findAwardRefusalObstacle(deps, nomination, by);
         return htmlReply(pageContext, RefuseNominationPage, { ...props, obstacle, form }, status);
       },
       save: async ({ reason }, form) => {
@@ -55,5 +55,5 @@ export function refuseNomination(
 export const handler = page({
   name: "refuse-nomination",
   for: audiences.provinceManagers,
-  run: inject(refusalDependencies, refuseNomination),
+  run: inject(awardRefusalDependencies, refuseNomination),
 });

@@ -83,4 +83,4 @@ export const refuseMessages = defineMessages({
   },
 });
 
-export type RefusalObstacle = keyof typeof refuseMessages.vi.obstacles;
+export type AwardRefusalObstacle = keyof typeof refuseMessages.vi.obstacles;

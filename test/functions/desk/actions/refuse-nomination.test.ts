@@ -1,5 +1,5 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
-import { verifyLateRefusals } from "#functions/audit/verify/verify-seats.ts";
+import { verifyLateAwardRefusals } from "#functions/audit/verify/verify-seats.ts";
 import { startDecision } from "#functions/decisions/draft/start-decision.ts";
 import { closeAsRefused } from "#functions/decisions/record/close-as-refused.ts";
 import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
@@ -67,7 +67,7 @@ async function listToldOfEnding() {
 
 async function listDifferences() {
   const record = { nomination: await deps.find(), events: await deps.nominations.listEvents(id) };
-  const checks = await verifyLateRefusals(deps, [{ ...record, dossiers: [], files: [], stages: [] }]);
+  const checks = await verifyLateAwardRefusals(deps, [{ ...record, dossiers: [], files: [], stages: [] }]);
   return checks.map(({ differences }) => differences);
 }
 

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it } from "vitest";
-import { verifyLateRefusals } from "#functions/audit/verify/verify-seats.ts";
+import { verifyLateAwardRefusals } from "#functions/audit/verify/verify-seats.ts";
 import { refuseNomination } from "#functions/desk/actions/refuse/refuse-nomination.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
 import { parseReviewForm } from "#functions/nominations/review/review-form.rules.ts";
@@ -56,7 +56,7 @@ describe("a bloc's winner", () => {
     expect(new Set(deps.mails.map(({ to }) => to.personId))).toEqual(new Set(["lan", "hoa"]));
     expect([...pages, ...deps.mails].map(({ text }) => text).join()).not.toMatch(/Chủ tịch|Hội đồng/u);
     const record = { nomination: await find(), events: await deps.nominations.listEvents(id) };
-    const checks = await verifyLateRefusals(deps, [{ ...record, dossiers: [], files: [], stages: [] }]);
+    const checks = await verifyLateAwardRefusals(deps, [{ ...record, dossiers: [], files: [], stages: [] }]);
     expect(checks.map(({ differences }) => differences)).toEqual([[]]);
   });
 

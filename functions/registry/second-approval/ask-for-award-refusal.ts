@@ -12,15 +12,15 @@ import { routes } from "#schemas/routes/routes.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { addSeconds, secondsBetween, toLocalDate } from "#schemas/values/dates.ts";
 import { administratorSeat } from "#schemas/work/obligation.ts";
-import { refusalProposedMail } from "./refusal.mails.ts";
-import { type RefusalDeps, settleRefusal } from "./settle-refusal.ts";
+import { awardRefusalProposedMail } from "./award-refusal.mails.ts";
+import { type AwardRefusalDeps, settleAwardRefusal } from "./settle-award-refusal.ts";
 
 type ApproverDeps = Pick<Deps, "clock" | "nominations" | "registry">;
 
 const roundSeconds = seatRules.daysBetweenRefusalRequests * 86_400;
 
 /** Loads a refusal's current approvers. Seats change while it waits, so conflicts are checked again. */
-export async function findRefusalApprovers(
+export async function findAwardRefusalApprovers(
   deps: ApproverDeps,
   proposal: SeatProposal,
   nomination: Nomination,
@@ -64,7 +64,7 @@ async function findProvinceApprovers(
 }
 
 /** Builds this round's email to each approver. A link outlasts the next round, so that one always works. */
-export async function buildRefusalRequests(
+export async function buildAwardRefusalRequests(
   deps: ApproverDeps & Pick<Deps, "hasher" | "publicUrl">,
   proposal: SeatProposal,
   nomination: Nomination,
@@ -78,27 +78,29 @@ export async function buildRefusalRequests(
     occasion: 1,
     expires: addSeconds(now, 2 * roundSeconds),
   } as const;
-  return (await findRefusalApprovers(deps, proposal, nomination)).map(({ person, role: { role, organisationId } }) => {
-    const recipient = { personId: person.id, email: person.email, role, organisationId };
-    return {
-      ...refusalProposedMail({ proposal }, person, url),
-      id: `seat-proposed-${proposal.id}-${round}-${deps.hasher(JSON.stringify(recipient)).slice(0, 16)}`,
-      link: { ...request, ...recipient },
-      keepsLinks: true,
-    };
-  });
+  return (await findAwardRefusalApprovers(deps, proposal, nomination)).map(
+    ({ person, role: { role, organisationId } }) => {
+      const recipient = { personId: person.id, email: person.email, role, organisationId };
+      return {
+        ...awardRefusalProposedMail({ proposal }, person, url),
+        id: `seat-proposed-${proposal.id}-${round}-${deps.hasher(JSON.stringify(recipient)).slice(0, 16)}`,
+        link: { ...request, ...recipient },
+        keepsLinks: true,
+      };
+    },
+  );
 }
 
 /** Settles a refusal that has its answer. Otherwise asks its approvers, and stores whether there are any. Idempotent. */
-export async function followUpRefusal(
-  deps: Pick<Deps, "hasher" | "mailRecords"> & RefusalDeps,
+export async function followUpAwardRefusal(
+  deps: Pick<Deps, "hasher" | "mailRecords"> & AwardRefusalDeps,
   id: Id,
 ): Promise<Nomination> {
-  const before = await settleRefusal(deps, id);
+  const before = await settleAwardRefusal(deps, id);
   const { refusal, state } = before;
   const proposal = refusal && state !== "closed" && (await deps.seatChanges.find(refusal.proposalId));
   if (!proposal) return before;
-  const mails = await buildRefusalRequests(deps, proposal, before);
+  const mails = await buildAwardRefusalRequests(deps, proposal, before);
   const sent = await deps.mailRecords.findMany(mails.map((mail) => mail.id));
   await deps.mailer.send(...mails.filter((mail) => !sent.some((one) => one.id === mail.id)));
   const lacksApprover = mails.length === 0 || undefined;

@@ -5,7 +5,7 @@ import type { SeatEvent } from "#schemas/registry/seat-change.ts";
 import type { NominationRecord } from "./check-nominations.rules.ts";
 
 /** Finds the refusal that needed two people. Earlier releases let one person refuse a dispatch, also a bloc's winner. */
-export const findLateRefusal = ({ nomination, events }: NominationRecord): NominationEvent | undefined =>
+export const findLateAwardRefusal = ({ nomination, events }: NominationRecord): NominationEvent | undefined =>
   events.find(
     ({ kind, facts }) =>
       kind === "rejected" &&
@@ -13,9 +13,12 @@ export const findLateRefusal = ({ nomination, events }: NominationRecord): Nomin
         (hasCouncilVote(nomination.route) && (facts["stage"] === "council-vote" || facts["stage"] === "decision"))),
   );
 
-export function checkLateRefusals(refused: readonly NominationRecord[], log: readonly SeatEvent[]): VerificationCheck {
+export function checkLateAwardRefusals(
+  refused: readonly NominationRecord[],
+  log: readonly SeatEvent[],
+): VerificationCheck {
   const isApproved = (record: NominationRecord) => {
-    const refusal = findLateRefusal(record);
+    const refusal = findLateAwardRefusal(record);
     const proposerId = refusal?.actor.kind === "person" ? refusal.actor.personId : undefined;
     return log.some(
       ({ kind, facts, actor }) =>

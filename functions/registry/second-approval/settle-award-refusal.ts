@@ -10,7 +10,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Id } from "#schemas/primitives.ts";
 
-export type RefusalDeps = Pick<
+export type AwardRefusalDeps = Pick<
   Deps,
   "clock" | "decisions" | "executions" | "links" | "mailer" | "nominations" | "publicUrl" | "registry" | "seatChanges"
 >;
@@ -19,7 +19,7 @@ export type RefusalDeps = Pick<
  * Brings a nomination in line with the proposal to refuse it: closes it if that was approved, and ends its hold if
  * that was declined or withdrawn. Idempotent, and repeated by the sweep.
  */
-export function settleRefusal(deps: RefusalDeps, id: Id): Promise<Nomination> {
+export function settleAwardRefusal(deps: AwardRefusalDeps, id: Id): Promise<Nomination> {
   return retryOnConflict(async () => {
     const before = await deps.nominations.find(id);
     if (!before) throw new NotFound(`Nomination ${id} was not found`);

@@ -18,14 +18,14 @@ const factsBlock = ({ refuses, reason }: SeatProposal): MailBlock => ({
   ],
 });
 
-export const refusalProposedMail = ({ proposal }: MailContext, to: Person, url: string): Mail =>
+export const awardRefusalProposedMail = ({ proposal }: MailContext, to: Person, url: string): Mail =>
   buildRoleMail("seat-proposed", `seat-proposed-${proposal.id}`, to, `Cần ý kiến: ${messages.title}`, [
     paragraph(messages.lead(proposal.by.name, formatDateTime(proposal.expires, "vi"))),
     factsBlock(proposal),
     { kind: "button", label: "Xem và trả lời", url },
   ]);
 
-export const refusalDeclinedMail = ({ proposal }: MailContext, to: Person, by: string): Mail =>
+export const awardRefusalDeclinedMail = ({ proposal }: MailContext, to: Person, by: string): Mail =>
   buildRoleMail("seat-refused", `seat-refused-${proposal.id}`, to, `Không được đồng ý: ${messages.title}`, [
     paragraph(`${by} không đồng ý với đề nghị dưới đây của ông/bà. ${messages.states.refused.detail}`),
     factsBlock(proposal),
