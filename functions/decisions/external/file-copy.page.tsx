@@ -21,7 +21,7 @@ import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 import { AwardeeConcernsCard } from "../concerns/awardee-concerns.page.tsx";
 import type { AwardeeConcerns } from "../concerns/awardee-concerns.rules.ts";
 import { decisionCaption } from "../document/decision-names.rules.ts";
-import { FiledNotice, RefusalNotice, ReturnedNotice, UploadStep } from "./filing-parts.page.tsx";
+import { FiledNotice, CopyRefusalNotice, ReturnedNotice, UploadStep } from "./filing-parts.page.tsx";
 import { type ChangeSinceApproval, isWarning } from "./findings.rules.ts";
 import { SigningHoldNotice } from "./hold-notice.page.tsx";
 import type { entryForm } from "./signing-forms.rules.ts";
@@ -63,7 +63,7 @@ export function FileCopyPage(props: Props) {
   return (
     <Layout title={messages.title} script="upload" refresh={uploadStatus.refresh}>
       <FormProblems form={form} />
-      <RefusalNotice refusal={refusal} />
+      <CopyRefusalNotice refusal={refusal} />
       <PageHead
         title={messages.title}
         caption={`${decisionCaption(decision, language)} · ${formatAwardeeCount(decision.awardees, language)}`}

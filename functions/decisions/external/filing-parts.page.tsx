@@ -13,7 +13,7 @@ import { FindingNotices } from "./findings.page.tsx";
 import { type CopyRefusal, signingMessages } from "./signing.messages.ts";
 import { findCurrentUpload } from "./signing.rules.ts";
 
-export function RefusalNotice({ refusal }: { readonly refusal: CopyRefusal | undefined }) {
+export function CopyRefusalNotice({ refusal }: { readonly refusal: CopyRefusal | undefined }) {
   const messages = signingMessages[usePageContext().language];
   return refusal ? (
     <Notice kind="problem" title={messages.refusedTitle}>

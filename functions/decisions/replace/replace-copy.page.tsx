@@ -15,7 +15,7 @@ import type { Person } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatShortCitation } from "#schemas/rules/decisions/decision-citation.rules.ts";
 import { confirmCopyMessages } from "../external/confirm-copy.messages.ts";
-import { FiledNotice, RefusalNotice, ReturnedNotice, UploadStep } from "../external/filing-parts.page.tsx";
+import { FiledNotice, CopyRefusalNotice, ReturnedNotice, UploadStep } from "../external/filing-parts.page.tsx";
 import { type CopyRefusal, signingMessages } from "../external/signing.messages.ts";
 import { findCurrentUpload } from "../external/signing.rules.ts";
 import { ReplacementList } from "./replacement-list.page.tsx";
@@ -51,7 +51,7 @@ export function ReplaceCopyPage(props: Props) {
   return (
     <Layout title={messages.title} script="upload" refresh={uploadStatus.refresh}>
       <FormProblems form={form} />
-      <RefusalNotice refusal={props.refusal} />
+      <CopyRefusalNotice refusal={props.refusal} />
       <PageHead title={messages.title} caption={formatShortCitation(decision)} lead={messages.lead} />
       <PendingUploads status={uploadStatus} />
       {progress.awaitsSigning && <Notice kind="done" title={confirmCopyMessages[language].states.replaced} />}

@@ -1,6 +1,6 @@
 import {
   CellErrorTable,
-  describeRefusal,
+  describeTableRefusal,
   SpreadsheetField,
   TableNotes,
 } from "#functions/platform/components/documents/spreadsheet.tsx";
@@ -38,7 +38,7 @@ export const CommendByListPage = (props: CommendByListProps) => {
   const messages = commendationMessages[language];
   const { prepare, issue } = getSubmissionMessages(language, "decision");
   const path = `${pagePathname(pageContext)}?commend=${season.id}`;
-  const refusal = describeRefusal(props.refusal, language, messages.unread);
+  const refusal = describeTableRefusal(props.refusal, language, messages.unread);
   const errors = [
     ...(linesError === undefined ? [] : [{ field: "lines", message: linesError }]),
     ...refusal.errors,

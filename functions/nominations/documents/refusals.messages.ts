@@ -4,8 +4,8 @@ import type { FileRefusalReason } from "#schemas/files/inspection.ts";
 import type { Language } from "#schemas/primitives.ts";
 
 /** Why a file was refused, and what the user can do about it. */
-type Refusal = { readonly why: string; readonly next: string };
-type Reasons = Readonly<Record<FileRefusalReason | "too-many-files" | "dossier-full" | "not-a-scan", Refusal>>;
+type FileRefusalText = { readonly why: string; readonly next: string };
+type Reasons = Readonly<Record<FileRefusalReason | "too-many-files" | "dossier-full" | "not-a-scan", FileRefusalText>>;
 
 const reasons = defineMessages<Reasons>({
   vi: {
@@ -232,7 +232,11 @@ const isReason = (code: string, catalog: Reasons): code is keyof Reasons => Obje
  * Returns the explanation and advice for a file refusal code. An unknown code is reported as a
  * damaged file.
  */
-export const describeFileRefusal = (code: string, language: Language, details: readonly string[] = []): Refusal => {
+export const describeFileRefusal = (
+  code: string,
+  language: Language,
+  details: readonly string[] = [],
+): FileRefusalText => {
   const catalog = reasons[language];
   const { why, next } = isReason(code, catalog) ? catalog[code] : catalog.damaged;
   const names: Readonly<Record<string, string>> = detailNames[language];

@@ -27,7 +27,7 @@ export const SlotFiles = (props: Props) => {
     <>
       <ReturnReasonsNotice reasons={entry.reasons} />
       {entry.refused.map((file) => (
-        <RefusalNotice uploadUrl={uploadUrl} file={file} />
+        <FileRefusalNotice uploadUrl={uploadUrl} file={file} />
       ))}
       {entry.files.length > 0 && (
         <FileList>
@@ -124,7 +124,7 @@ type FileActionProps = {
   readonly file: { readonly id: string; readonly name: string };
 };
 
-export const RefusalNotice = ({ file, ...props }: FileActionProps & { readonly file: RefusedFile }) => {
+export const FileRefusalNotice = ({ file, ...props }: FileActionProps & { readonly file: RefusedFile }) => {
   const { language } = usePageContext();
   const { why, next } = describeFileRefusal(file.reason, language, file.details);
   return (

@@ -14,7 +14,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import { meritMessages } from "../achievement-report/merit.messages.ts";
 import type { UploadStatus } from "../documents/files.rules.ts";
 import { PendingUploads } from "../documents/pending/pending-uploads.page.tsx";
-import { RefusalNotice } from "../documents/slot-files.page.tsx";
+import { FileRefusalNotice } from "../documents/slot-files.page.tsx";
 import type { SlotEntry } from "../dossier/checklist.rules.ts";
 import { dossierMessages } from "../dossier/dossier.messages.ts";
 import type { NominationObstacle } from "../eligibility/eligibility.rules.ts";
@@ -141,7 +141,7 @@ const CreatedNominationsPage = (props: CreatedProps) => {
       {!isSubmitted && props.press && <TimelyPressNotice {...props.press} />}
       <PendingUploads status={props.uploadStatus} action={filesUrl} />
       {refused.map((file) => (
-        <RefusalNotice uploadUrl={filesUrl} file={file} />
+        <FileRefusalNotice uploadUrl={filesUrl} file={file} />
       ))}
       <PageHead title={title} caption={over} lead={isPressed ? undefined : lead} />
       {!isSubmitted && left > 0 && <SubmitStep {...props} left={left} />}

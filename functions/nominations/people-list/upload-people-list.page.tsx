@@ -1,6 +1,6 @@
 import {
   CellErrorTable,
-  describeRefusal,
+  describeTableRefusal,
   SpreadsheetField,
   TableNotes,
 } from "#functions/platform/components/documents/spreadsheet.tsx";
@@ -41,7 +41,7 @@ export const UploadPeopleListPage = (props: Props) => {
   const { language } = usePageContext();
   const { season, award, obstacles, wrong = [] } = props;
   const messages = bySheetMessages[language];
-  const { errors, cells } = describeRefusal(props.refusal, language, messages.unread);
+  const { errors, cells } = describeTableRefusal(props.refusal, language, messages.unread);
   const invalidCells = [
     ...cells,
     ...wrong.map((cell) => ({ ...cell, right: formatPersonProblem(cell.problem, language) })),

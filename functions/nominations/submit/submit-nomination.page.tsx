@@ -14,7 +14,7 @@ import { toLocalDate, formatLongDate } from "#schemas/values/dates.ts";
 import type { Doubt } from "../achievement-report/doubts.rules.ts";
 import type { UploadStatus } from "../documents/files.rules.ts";
 import { PendingUploads } from "../documents/pending/pending-uploads.page.tsx";
-import { RefusalNotice } from "../documents/slot-files.page.tsx";
+import { FileRefusalNotice } from "../documents/slot-files.page.tsx";
 import type { Checklist, DossierGap } from "../dossier/checklist.rules.ts";
 import { dossierMessages } from "../dossier/dossier.messages.ts";
 import { DoubtNotice } from "../dossier/view/dossier-parts.page.tsx";
@@ -73,7 +73,7 @@ export const SubmitNominationPage = (props: Props) => {
       {list.slots
         .flatMap(({ refused }) => refused)
         .map((file) => (
-          <RefusalNotice uploadUrl={filesUrl} file={file} />
+          <FileRefusalNotice uploadUrl={filesUrl} file={file} />
         ))}
       <Gaps {...props} gaps={gaps} />
       <DuplicateNotice

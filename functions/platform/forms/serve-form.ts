@@ -12,10 +12,10 @@ import {
 } from "./form.rules.ts";
 
 /** Errors that only the stored data reveals. The status is 422 unless given. */
-type Refusal<F extends Fields> = { readonly errors: FieldMessages<F>; readonly status?: number };
+type FormRefusal<F extends Fields> = { readonly errors: FieldMessages<F>; readonly status?: number };
 
 /** The path to redirect to, a refusal, or any other reply. */
-type SaveResult<F extends Fields> = string | Refusal<F> | Reply;
+type SaveResult<F extends Fields> = string | FormRefusal<F> | Reply;
 
 /** Use `show` if the page loads data of its own or needs other headers. */
 type FormView<F extends Fields> =

@@ -1,6 +1,6 @@
 import {
   CellErrorTable,
-  describeRefusal,
+  describeTableRefusal,
   SpreadsheetField,
   TableNotes,
 } from "#functions/platform/components/documents/spreadsheet.tsx";
@@ -50,7 +50,7 @@ export const UploadSheetPage = (props: Props) => {
   const messages = sheetMessages[language];
   const sharedMessages = spreadsheetMessages[language];
   const staff = staffMessages[language];
-  const refusal = describeRefusal(props.refusal, language, (isStaff ? staff : messages).unread);
+  const refusal = describeTableRefusal(props.refusal, language, (isStaff ? staff : messages).unread);
   const invalidCells = [...refusal.cells, ...(props.invalidCells ?? [])];
   const open = questions.filter(({ answer }) => answer === undefined);
   const asked = open.slice(0, maxOpenQuestions);

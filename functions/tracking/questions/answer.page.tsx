@@ -1,7 +1,7 @@
 import { filesMessages } from "#functions/nominations/documents/files.messages.ts";
 import type { UploadStatus } from "#functions/nominations/documents/files.rules.ts";
 import { PendingUploads } from "#functions/nominations/documents/pending/pending-uploads.page.tsx";
-import { RefusalNotice } from "#functions/nominations/documents/slot-files.page.tsx";
+import { FileRefusalNotice } from "#functions/nominations/documents/slot-files.page.tsx";
 import type { RefusedFile } from "#functions/nominations/dossier/checklist.rules.ts";
 import { QuestionList } from "#functions/nominations/dossier/view/questions.page.tsx";
 import { unitAnswerForm } from "#functions/nominations/questions/ask-forms.rules.ts";
@@ -127,7 +127,7 @@ const AttachedFiles = ({ question, files, refused, status, capacity, form }: Att
   return (
     <>
       {refused.map((file) => (
-        <RefusalNotice uploadUrl={`${pagePathname(pageContext)}?to=${question}`} file={file} />
+        <FileRefusalNotice uploadUrl={`${pagePathname(pageContext)}?to=${question}`} file={file} />
       ))}
       {files.map(({ id, name }) => (
         <form class="file-acts" method="post" action={pagePathname(pageContext)}>

@@ -67,7 +67,7 @@ export const CellErrorTable = (props: { readonly invalidCells: readonly CellErro
 type LimitMessages = Readonly<Record<"empty" | "too-large" | "too-many", string>>;
 
 /** Turns a refusal into the error of the file field, or into the cells to correct. */
-export const describeRefusal = (
+export const describeTableRefusal = (
   refusal: TableRefusal | undefined,
   language: Language,
   limits: LimitMessages,
@@ -75,7 +75,7 @@ export const describeRefusal = (
   if (!refusal) return { errors: [], cells: [] };
   if (refusal.outcome !== "cells")
     return {
-      errors: [{ field: "file", message: formatRefusal(refusal, language, limits) }],
+      errors: [{ field: "file", message: formatTableRefusal(refusal, language, limits) }],
       cells: [],
     };
   const { faults } = spreadsheetMessages[language];
@@ -85,7 +85,7 @@ export const describeRefusal = (
   };
 };
 
-const formatRefusal = (
+const formatTableRefusal = (
   refusal: Exclude<TableRefusal, { readonly outcome: "cells" }>,
   language: Language,
   limits: LimitMessages,

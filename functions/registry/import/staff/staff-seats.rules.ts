@@ -6,7 +6,7 @@ import type { SeatProposal } from "#schemas/registry/seat-change.ts";
 import type { StaffHolder } from "#schemas/registry/staff-list.ts";
 import { isGuardedSeat } from "#schemas/rules/registry/seat-log.rules.ts";
 import { formatShortDate, isInForce } from "#schemas/values/dates.ts";
-import { checkAppointment, describeRefusal } from "../../seats/appoint/appoint.rules.ts";
+import { checkAppointment, describeAppointmentRefusal } from "../../seats/appoint/appoint.rules.ts";
 import { findSkipReason, isOrWasNamed } from "../outdated-holder.rules.ts";
 import { staffMessages } from "./staff.messages.ts";
 
@@ -74,7 +74,7 @@ export function planStaffSeats(holders: readonly StaffHolder[], stored: Stored, 
     const appointment = { ...holder, name, owner, organisation, roles, proposedRoles };
     const { refusal } = check(roles);
     if (refusal) {
-      const { field, message } = describeRefusal(refusal, language);
+      const { field, message } = describeAppointmentRefusal(refusal, language);
       const isVoterAbove =
         field === "role" &&
         appointments.some((above) => above.organisation === organisation && above.roles.includes("cluster-voter"));

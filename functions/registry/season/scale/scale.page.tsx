@@ -1,7 +1,7 @@
 import { DataTable } from "#functions/platform/components/data-table.tsx";
 import {
   CellErrorTable,
-  describeRefusal,
+  describeTableRefusal,
   SpreadsheetField,
   TableNotes,
 } from "#functions/platform/components/documents/spreadsheet.tsx";
@@ -47,7 +47,7 @@ export const ScalePage = (props: Props) => {
     ...scaleMessages[language],
     ...(cluster.allianceId !== undefined && scaleMessages[language].bloc),
   };
-  const refused = describeRefusal(props.refusal, language, messages.unread);
+  const refused = describeTableRefusal(props.refusal, language, messages.unread);
   const errors = problem?.outcome === "sum" ? [{ field: "file", message: messages.sum(problem.sum) }] : refused.errors;
   const invalidCells =
     problem?.outcome === "wrong"

@@ -14,7 +14,7 @@ import { loadManagedOrganisation } from "../../organisations/managed-provinces.t
 import { proposedPath } from "../../second-approval/proposed-path.rules.ts";
 import { appointMessages } from "./appoint.messages.ts";
 import { AppointPage } from "./appoint.page.tsx";
-import { assignableRoles, appointForm, describeRefusal } from "./appoint.rules.ts";
+import { assignableRoles, appointForm, describeAppointmentRefusal } from "./appoint.rules.ts";
 import { appoint, mustPropose } from "./appoint.ts";
 
 const dependencies = [
@@ -81,7 +81,7 @@ export async function appointPerson(
         formVersion: toLocalDate(deps.clock.now()),
       });
       if (result.outcome === "refused") {
-        const { field, message } = describeRefusal(result.refusal, language);
+        const { field, message } = describeAppointmentRefusal(result.refusal, language);
         return { errors: { [field]: message } };
       }
       if (result.outcome === "no-reason") return { errors: { reason: errors.reason } };

@@ -48,7 +48,7 @@ export function checkAppointment(
   return { newRoles, refusal: unfit ?? (isSecondVoter ? { reason: "voter-exists" } : undefined) };
 }
 
-export function describeRefusal(
+export function describeAppointmentRefusal(
   refusal: AppointmentRefusal,
   language: Language,
 ): { readonly field: "email" | "role"; readonly message: string } {

@@ -91,14 +91,14 @@ const describeSeat = async ({ registry }: StandInDeps, seat: CoveredSeat, langua
 };
 
 type StandInInput = Omit<Person, "id"> & { readonly from: LocalDate; readonly until: LocalDate };
-type Refusal = "held" | "nobody" | "self" | "term" | RoleIneligibility["reason"];
+type StandInRefusal = "held" | "nobody" | "self" | "term" | RoleIneligibility["reason"];
 
 const appointStandIn = async (
   deps: StandInDeps,
   by: Person,
   { role, organisationId, actingSeat, until: termEnd }: CoveredSeat,
   { name, email, from, until }: StandInInput,
-): Promise<"done" | "proposed" | Refusal> => {
+): Promise<"done" | "proposed" | StandInRefusal> => {
   const { registry, clock } = deps;
   if (termEnd !== undefined && until > termEnd) return "term";
   const next = await findOrBuildPerson(deps, { name, email });
