@@ -12,8 +12,8 @@ import {
   createInspectionBudget,
   defaultInspectionLimits,
 } from "./inspection-budget.ts";
+import { InvalidFile } from "./invalid-file.ts";
 import { inspectPdf } from "./pdf/inspect-pdf.ts";
-import { Refusal } from "./refusal.ts";
 import { makeThumbnail } from "./thumbnail.ts";
 
 /** An uploaded file's content and declared media type. */
@@ -41,7 +41,7 @@ export const inspectFile = async (file: UploadedFile): Promise<FileInspection> =
   try {
     return await inspect(file);
   } catch (error) {
-    if (!(error instanceof Refusal)) {
+    if (!(error instanceof InvalidFile)) {
       reportHandledError(error, "Inspect file");
       return { outcome: "refused", reason: "damaged" };
     }
@@ -52,8 +52,8 @@ export const inspectFile = async (file: UploadedFile): Promise<FileInspection> =
 
 const inspect = async ({ bytes, declaredType, limits }: UploadedFile): Promise<FileInspection> => {
   const budget = createInspectionBudget({ ...defaultInspectionLimits, ...limits });
-  if (bytes.length === 0) throw new Refusal("empty");
-  if (bytes.length > budget.limits.bytes) throw new Refusal("too-large");
+  if (bytes.length === 0) throw new InvalidFile("empty");
+  if (bytes.length > budget.limits.bytes) throw new InvalidFile("too-large");
   const content = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const type = detectAllowedType(content, declaredType);
   const pages = await inspectors[type](content, budget);
@@ -73,7 +73,7 @@ const inspect = async ({ bytes, declaredType, limits }: UploadedFile): Promise<F
 const detectAllowedType = (content: Buffer, declaredType: string): FileType => {
   const declared = parseDeclaredType(declaredType);
   const sniffed = sniffContent(content);
-  if (!sniffed) throw new Refusal("unknown-type");
+  if (!sniffed) throw new InvalidFile("unknown-type");
   if ("unsupported" in sniffed) throw buildUnsupportedRefusal(content, sniffed.unsupported, declared);
   return sniffed.kind;
 };
@@ -81,15 +81,15 @@ const detectAllowedType = (content: Buffer, declaredType: string): FileType => {
 const buildUnsupportedRefusal = (content: Buffer, format: string, declared: string) => {
   if (format === "ole") return buildOleRefusal(content);
   const claimed = declared !== "none" && declared !== "other";
-  return new Refusal(claimed ? "type-mismatch" : "unknown-type", format);
+  return new InvalidFile(claimed ? "type-mismatch" : "unknown-type", format);
 };
 
 /** An encrypted .docx is also an OLE container. Stream names are UTF-16. */
 const buildOleRefusal = (content: Buffer) => {
   const hasStream = (name: string) => content.includes(Buffer.from(name, "utf16le"));
-  if (hasStream("EncryptedPackage")) return new Refusal("encrypted");
-  if (hasStream("WordDocument")) return new Refusal("legacy-word");
-  return new Refusal("unknown-type", "ole");
+  if (hasStream("EncryptedPackage")) return new InvalidFile("encrypted");
+  if (hasStream("WordDocument")) return new InvalidFile("legacy-word");
+  return new InvalidFile("unknown-type", "ole");
 };
 
 const typesByMediaType: Readonly<Record<string, FileType | "none">> = {

@@ -1,5 +1,5 @@
 import type { InspectionBudget } from "./inspection-budget.ts";
-import { Refusal, assertNoHiddenPdf, assertNoHiddenZip } from "./refusal.ts";
+import { InvalidFile, assertNoHiddenPdf, assertNoHiddenZip } from "./invalid-file.ts";
 
 /**
  * Validates the top-level boxes of an HEIC photo (ISO/IEC 23008-12) and rejects a truncated file.
@@ -12,7 +12,7 @@ export const inspectHeic = async (bytes: Buffer, budget: InspectionBudget): Prom
   for (let offset = 0; missing.size > 0;) {
     budget.spend();
     const size = readBoxSize(bytes, offset);
-    if (size < 8 || offset + size > bytes.length) throw new Refusal("damaged", "heic");
+    if (size < 8 || offset + size > bytes.length) throw new InvalidFile("damaged", "heic");
     missing.delete(bytes.toString("latin1", offset + 4, offset + 8));
     offset += size;
   }

@@ -1,6 +1,6 @@
 import { crc32 } from "node:zlib";
 import type { InspectionBudget } from "./inspection-budget.ts";
-import { Refusal, assertSafeTrailingData, assertNoHiddenPdf, assertNoHiddenZip } from "./refusal.ts";
+import { InvalidFile, assertSafeTrailingData, assertNoHiddenPdf, assertNoHiddenZip } from "./invalid-file.ts";
 
 const maxScans = 200;
 
@@ -26,21 +26,21 @@ const findImageEnd = (bytes: Buffer, budget: InspectionBudget): number => {
     // Decoders skip fill bytes, and the zeros with which some scanners pad a segment.
     while (bytes[offset] === 0 || (bytes[offset] === 0xff && bytes[offset + 1] === 0xff)) offset += 1;
     const marker = bytes[offset + 1];
-    if (bytes[offset] !== 0xff || marker === undefined) throw new Refusal("damaged", "jpeg");
+    if (bytes[offset] !== 0xff || marker === undefined) throw new InvalidFile("damaged", "jpeg");
     if (marker === 0xd9) {
-      if (frames === 0 || scans === 0) throw new Refusal("damaged", "jpeg");
+      if (frames === 0 || scans === 0) throw new InvalidFile("damaged", "jpeg");
       return offset + 2;
     }
-    if (offset + 4 > bytes.length) throw new Refusal("damaged", "jpeg");
+    if (offset + 4 > bytes.length) throw new InvalidFile("damaged", "jpeg");
     const next = offset + 2 + bytes.readUInt16BE(offset + 2);
-    if (next > bytes.length || next < offset + 4) throw new Refusal("damaged", "jpeg");
+    if (next > bytes.length || next < offset + 4) throw new InvalidFile("damaged", "jpeg");
     if (isFrameMarker(marker)) {
       frames += 1;
       checkSize(bytes.subarray(offset + 4, next), budget);
     }
     if (marker === 0xda) {
       scans += 1;
-      if (scans > maxScans) throw new Refusal("decompression-bomb", "scans");
+      if (scans > maxScans) throw new InvalidFile("decompression-bomb", "scans");
     }
     offset = marker === 0xda ? findScanEnd(bytes, next, budget) : next;
   }
@@ -50,10 +50,10 @@ const findImageEnd = (bytes: Buffer, budget: InspectionBudget): number => {
 const isFrameMarker = (marker: number) => marker >= 0xc0 && marker <= 0xcf && ![0xc4, 0xc8, 0xcc].includes(marker);
 
 const checkSize = (frame: Buffer, budget: InspectionBudget) => {
-  if (frame.length < 6) throw new Refusal("damaged", "jpeg");
+  if (frame.length < 6) throw new InvalidFile("damaged", "jpeg");
   const pixels = frame.readUInt16BE(1) * frame.readUInt16BE(3);
-  if (pixels === 0) throw new Refusal("damaged", "jpeg");
-  if (pixels > budget.limits.pixels) throw new Refusal("too-many-pixels");
+  if (pixels === 0) throw new InvalidFile("damaged", "jpeg");
+  if (pixels > budget.limits.pixels) throw new InvalidFile("too-many-pixels");
 };
 
 /** Finds the end of a scan. Within entropy-coded data, FF is followed by 00 or a restart marker. */
@@ -64,7 +64,7 @@ const findScanEnd = (bytes: Buffer, start: number, budget: InspectionBudget): nu
     const coded = next === 0x00 || next === 0xff || (next >= 0xd0 && next <= 0xd7);
     if (!coded) return offset;
   }
-  throw new Refusal("damaged", "jpeg");
+  throw new InvalidFile("damaged", "jpeg");
 };
 
 type Chunk = { readonly type: string; readonly data: Buffer };
@@ -77,7 +77,7 @@ export const inspectPng = async (bytes: Buffer, budget: InspectionBudget): Promi
   assertNoHiddenZip(bytes);
   const chunks = readChunks(bytes, budget);
   const [header] = chunks;
-  if (header?.type !== "IHDR" || header.data.length !== 13) throw new Refusal("damaged", "png");
+  if (header?.type !== "IHDR" || header.data.length !== 13) throw new InvalidFile("damaged", "png");
   const expected = computePixelBytes(header.data, budget);
   for (const { type, data } of chunks) {
     if (type === "iCCP") budget.inflate(data.subarray(data.indexOf(0) + 2), "zlib");
@@ -85,9 +85,9 @@ export const inspectPng = async (bytes: Buffer, budget: InspectionBudget): Promi
   const pixels = chunks.filter(({ type }) => type === "IDAT").map(({ data }) => data);
   const length = await budget.measure(Buffer.concat(pixels), "zlib", (lengthSoFar) => {
     if (lengthSoFar > expected + header.data.readUInt32BE(4) * 4 + 64)
-      throw new Refusal("decompression-bomb", "pixels");
+      throw new InvalidFile("decompression-bomb", "pixels");
   });
-  if (length < expected) throw new Refusal("damaged", "png");
+  if (length < expected) throw new InvalidFile("damaged", "png");
   return null;
 };
 
@@ -98,7 +98,7 @@ const readChunks = (bytes: Buffer, budget: InspectionBudget): Chunk[] => {
     const end = offset + 8 + bytes.readUInt32BE(offset);
     if (end + 4 > bytes.length) break;
     const type = bytes.toString("latin1", offset + 4, offset + 8);
-    if (crc32(bytes.subarray(offset + 4, end)) !== bytes.readUInt32BE(end)) throw new Refusal("damaged", "png");
+    if (crc32(bytes.subarray(offset + 4, end)) !== bytes.readUInt32BE(end)) throw new InvalidFile("damaged", "png");
     if (type === "IEND") {
       assertSafeTrailingData(bytes.subarray(end + 4));
       return chunks;
@@ -106,15 +106,15 @@ const readChunks = (bytes: Buffer, budget: InspectionBudget): Chunk[] => {
     chunks.push({ type, data: bytes.subarray(offset + 8, end) });
     offset = end + 4;
   }
-  throw new Refusal("damaged", "png");
+  throw new InvalidFile("damaged", "png");
 };
 
 const computePixelBytes = (header: Buffer, budget: InspectionBudget): number => {
   const width = header.readUInt32BE(0);
   const height = header.readUInt32BE(4);
   const samples = samplesPerPixel[header.readUInt8(9)];
-  if (width === 0 || height === 0 || samples === undefined) throw new Refusal("damaged", "png");
-  if (width * height > budget.limits.pixels) throw new Refusal("too-many-pixels");
+  if (width === 0 || height === 0 || samples === undefined) throw new InvalidFile("damaged", "png");
+  if (width * height > budget.limits.pixels) throw new InvalidFile("too-many-pixels");
   const bits = width * samples * header.readUInt8(8);
   // An interlaced image has more, shorter rows, so only a lower bound on its size is computed.
   const interlaced = header.readUInt8(12) !== 0;

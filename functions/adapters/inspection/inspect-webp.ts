@@ -1,5 +1,5 @@
 import type { InspectionBudget } from "./inspection-budget.ts";
-import { Refusal, assertNoHiddenPdf, assertNoHiddenZip, assertSafeTrailingData } from "./refusal.ts";
+import { InvalidFile, assertNoHiddenPdf, assertNoHiddenZip, assertSafeTrailingData } from "./invalid-file.ts";
 
 /** Validates the chunks of a WebP picture (RFC 9649) and rejects a truncated or oversized one. */
 // oxlint-disable-next-line typescript/require-await -- one shape for all inspectors
@@ -7,19 +7,19 @@ export const inspectWebp = async (bytes: Buffer, budget: InspectionBudget): Prom
   assertNoHiddenPdf(bytes);
   assertNoHiddenZip(bytes);
   const end = 8 + bytes.readUInt32LE(4);
-  if (end > bytes.length) throw new Refusal("damaged", "webp");
+  if (end > bytes.length) throw new InvalidFile("damaged", "webp");
   let hasPicture = false;
   for (let offset = 12; offset + 8 <= end;) {
     budget.spend();
     const type = bytes.toString("latin1", offset, offset + 4);
     const size = bytes.readUInt32LE(offset + 4);
-    if (offset + 8 + size > end) throw new Refusal("damaged", "webp");
+    if (offset + 8 + size > end) throw new InvalidFile("damaged", "webp");
     const data = bytes.subarray(offset + 8, offset + 8 + size);
-    if (countPixels(type, data) > budget.limits.pixels) throw new Refusal("too-many-pixels");
+    if (countPixels(type, data) > budget.limits.pixels) throw new InvalidFile("too-many-pixels");
     hasPicture ||= ["VP8 ", "VP8L", "ANMF"].includes(type);
     offset += 8 + size + (size % 2);
   }
-  if (!hasPicture) throw new Refusal("damaged", "webp");
+  if (!hasPicture) throw new InvalidFile("damaged", "webp");
   assertSafeTrailingData(bytes.subarray(end));
   return null;
 };

@@ -1,6 +1,6 @@
 import type { InspectionBudget } from "./inspection-budget.ts";
+import { InvalidFile, assertNoHiddenPdf } from "./invalid-file.ts";
 import { isLocalPath, isProgram } from "./link-targets.ts";
-import { Refusal, assertNoHiddenPdf } from "./refusal.ts";
 import { iterateXmlTags } from "./xml-tags.ts";
 import { readZipEntries, readZipEntry, streamZipEntry, type ZipEntry } from "./zip-entries.ts";
 
@@ -22,10 +22,10 @@ export const inspectWord = async (bytes: Buffer, budget: InspectionBudget): Prom
   assertNoHiddenPdf(bytes);
   const entries = readZipEntries(bytes, budget);
   const types = entries.find(({ name }) => name === contentTypes);
-  if (!types) throw new Refusal("unknown-type", "zip");
+  if (!types) throw new InvalidFile("unknown-type", "zip");
   checkContentTypes(readZipEntry(types, budget), wordMain, budget);
   for (const entry of entries) await checkEntry(entry, budget);
-  if (!entries.some(({ name }) => name.startsWith("word/document"))) throw new Refusal("damaged", "no-document");
+  if (!entries.some(({ name }) => name.startsWith("word/document"))) throw new InvalidFile("damaged", "no-document");
   return null;
 };
 
@@ -35,24 +35,24 @@ const checkContentTypes = (xml: Buffer, mainType: string, budget: InspectionBudg
     const type = tag.attribute("ContentType") ?? "";
     const name = tag.attribute("PartName") ?? `.${tag.attribute("Extension") ?? "xml"}`;
     // Parts are scanned by file extension, so XML under another extension would escape the checks.
-    if (/^(?!image\/).*xml$/i.test(type) && !isXml(name)) throw new Refusal("damaged", "part-name");
+    if (/^(?!image\/).*xml$/i.test(type) && !isXml(name)) throw new InvalidFile("damaged", "part-name");
     types.push(type);
   }
-  if (types.some((type) => /macroEnabled|vbaProject|vbaData/i.test(type))) throw new Refusal("macros");
-  if (types.some((type) => /activeX/i.test(type))) throw new Refusal("active-content", "ActiveX");
+  if (types.some((type) => /macroEnabled|vbaProject|vbaData/i.test(type))) throw new InvalidFile("macros");
+  if (types.some((type) => /activeX/i.test(type))) throw new InvalidFile("active-content", "ActiveX");
   if (types.includes(mainType)) return;
   const other = otherKinds.find(([pattern]) => types.some((type) => pattern.test(type)));
-  throw new Refusal("unknown-type", other?.[1] ?? "zip");
+  throw new InvalidFile("unknown-type", other?.[1] ?? "zip");
 };
 
 /** .NET libraries store the document's properties as `.psmdcp`. */
 const isXml = (name: string) => /\.(xml|rels|psmdcp)$/i.test(name);
 
 const checkEntry = async (entry: ZipEntry, budget: InspectionBudget): Promise<void> => {
-  if (/vba(project|data)/i.test(entry.name)) throw new Refusal("macros");
-  if (/activeX/i.test(entry.name)) throw new Refusal("active-content", "ActiveX");
+  if (/vba(project|data)/i.test(entry.name)) throw new InvalidFile("macros");
+  if (/activeX/i.test(entry.name)) throw new InvalidFile("active-content", "ActiveX");
   if (/^word\/embeddings\/.*\.xlsx$/i.test(entry.name)) return checkChartData(entry, budget);
-  if (/\/embeddings\/./i.test(entry.name)) throw new Refusal("active-content", "EmbeddedFile");
+  if (/\/embeddings\/./i.test(entry.name)) throw new InvalidFile("active-content", "EmbeddedFile");
   if (!isXml(entry.name)) return streamZipEntry(entry, budget);
   const xml = readZipEntry(entry, budget);
   if (/\.rels$/i.test(entry.name)) checkRelationships(entry.name, xml, budget);
@@ -68,10 +68,10 @@ const checkChartData = async (workbook: ZipEntry, budget: InspectionBudget): Pro
   const entries = bytes.toString("latin1", 0, 2) === "PK" ? readZipEntries(bytes, budget) : [];
   const types = entries.find(({ name }) => name === contentTypes);
   if (!types || entries.some(({ name }) => /embeddings\/./i.test(name))) {
-    throw new Refusal("active-content", "EmbeddedFile");
+    throw new InvalidFile("active-content", "EmbeddedFile");
   }
   if (entries.some(({ name }) => /externalLinks\/.|connections\.xml/i.test(name))) {
-    throw new Refusal("external-link", "workbook");
+    throw new InvalidFile("external-link", "workbook");
   }
   checkContentTypes(readZipEntry(types, budget), workbookMain, budget);
   for (const entry of entries) await checkEntry(entry, budget);
@@ -106,17 +106,17 @@ const checkRelationships = (part: string, bytes: Buffer, budget: InspectionBudge
     const type = tag.attribute("Type")?.split("/").at(-1) ?? "";
     const target = tag.attribute("Target")?.trim() ?? "";
     const external = tag.attribute("TargetMode")?.trim().toLowerCase() === "external";
-    if (/vba|macro/i.test(type)) throw new Refusal("macros");
+    if (/vba|macro/i.test(type)) throw new InvalidFile("macros");
     const isLocal = isLocalPath(target) && !isProgram(target);
     const isChartSource =
       type === "oleObject" && external && part.startsWith("word/charts/") && /\.xlsx?$|^[\w ]+$/i.test(target);
     const activeLabel = Object.hasOwn(activeParts, type) ? activeParts[type] : undefined;
-    if (activeLabel !== undefined && !isChartSource) throw new Refusal("active-content", activeLabel);
+    if (activeLabel !== undefined && !isChartSource) throw new InvalidFile("active-content", activeLabel);
     if (type === "hyperlink" && safeHyperlink.test(target)) continue;
     if (["hyperlink", "image"].includes(type) && pastedStub.test(target)) continue;
     const mayLeavePackage =
       isChartSource || ["hyperlink", "image", "attachedTemplate", "mailMergeSource"].includes(type);
-    if (!isLocal || (external && !mayLeavePackage)) throw new Refusal("external-link", type);
+    if (!isLocal || (external && !mayLeavePackage)) throw new InvalidFile("external-link", type);
   }
 };
 
@@ -141,7 +141,7 @@ const checkFields = (bytes: Buffer, budget: InspectionBudget) => {
     const field = openFields.at(-1);
     if (step === "begin") {
       // A field name computed by another field is only used for obfuscation.
-      if (field && !field.inResult && field.instruction.trim() === "") throw new Refusal("active-content", "field");
+      if (field && !field.inResult && field.instruction.trim() === "") throw new InvalidFile("active-content", "field");
       openFields.push({ instruction: "", inResult: false });
     }
     if (!field) continue;
@@ -159,5 +159,5 @@ const rejectActiveField = (instruction: string) => {
   const source = storedPicturePattern.exec(instruction)?.[1];
   if (source && (/^https?:/i.test(source) || pastedStub.test(source) || isLocalPath(source))) return;
   const fieldName = activeFieldPattern.exec(instruction)?.[1];
-  if (fieldName !== undefined) throw new Refusal("active-content", fieldName.toUpperCase());
+  if (fieldName !== undefined) throw new InvalidFile("active-content", fieldName.toUpperCase());
 };

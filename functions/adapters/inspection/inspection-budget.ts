@@ -1,7 +1,7 @@
 import { constants, createInflate, createInflateRaw, inflateRawSync, inflateSync } from "node:zlib";
 import { maxDossierFileBytes } from "#schemas/files/dossier.ts";
 import { startInspectionTimer, type TimeLimits } from "./inspection-timer.ts";
-import { Refusal } from "./refusal.ts";
+import { InvalidFile } from "./invalid-file.ts";
 
 /**
  * Resource limits for inspecting one file. A file that exceeds them is rejected: Lambda memory is
@@ -57,7 +57,7 @@ const inflatedBytesPerCpuMs = 250_000;
 type Format = "zlib" | "raw";
 
 /**
- * Tracks the time, values and decompressed bytes spent on one file. Throws `Refusal` when a limit
+ * Tracks the time, values and decompressed bytes spent on one file. Throws `InvalidFile` when a limit
  * is exceeded.
  */
 export type InspectionBudget = ReturnType<typeof createInspectionBudget>;
@@ -71,14 +71,15 @@ export const createInspectionBudget = (limits: InspectionLimits) => {
   const spend = (cost = 1) => {
     const before = values;
     values += cost;
-    if (values > limits.values) throw new Refusal("decompression-bomb", "objects");
+    if (values > limits.values) throw new InvalidFile("decompression-bomb", "objects");
     if (before >> 12 !== values >> 12) timer.checkCpu();
   };
 
   const charge = (compressed: number, decompressed: number) => {
     const ratio = decompressed / Math.max(compressed, 1);
-    if (inflated + decompressed > limits.inflatedBytes) throw new Refusal("decompression-bomb", "size");
-    if (decompressed > suspiciousSizeBytes && ratio > suspiciousRatio) throw new Refusal("decompression-bomb", "ratio");
+    if (inflated + decompressed > limits.inflatedBytes) throw new InvalidFile("decompression-bomb", "size");
+    if (decompressed > suspiciousSizeBytes && ratio > suspiciousRatio)
+      throw new InvalidFile("decompression-bomb", "ratio");
   };
 
   /** Decompresses a whole part into memory, for parsing. */
@@ -125,7 +126,7 @@ export const createInspectionBudget = (limits: InspectionLimits) => {
         timer.checkCpu();
       }
     } catch (error) {
-      throw error instanceof Refusal ? error : new Refusal("damaged", "inflate");
+      throw error instanceof InvalidFile ? error : new InvalidFile("damaged", "inflate");
     } finally {
       stream.destroy();
     }
@@ -155,6 +156,6 @@ const inflateOrRefuse = (decompress: () => Buffer): Buffer => {
     return decompress();
   } catch (error) {
     const tooLarge = error instanceof RangeError;
-    throw tooLarge ? new Refusal("decompression-bomb", "size") : new Refusal("damaged", "inflate");
+    throw tooLarge ? new InvalidFile("decompression-bomb", "size") : new InvalidFile("damaged", "inflate");
   }
 };

@@ -1,4 +1,4 @@
-import { Refusal } from "./refusal.ts";
+import { InvalidFile } from "./invalid-file.ts";
 
 export type TimeLimits = {
   /** Maximum CPU time of this file's own check. Only this limit is held against the file. */
@@ -37,14 +37,14 @@ export const startInspectionTimer = ({ cpuMs, wallMs, retryMs }: TimeLimits): In
 
   const checkWallTime = (): void => {
     if (performance.now() <= wallDeadline) return;
-    if (isRetry) throw new Refusal("interrupted");
+    if (isRetry) throw new InvalidFile("interrupted");
     isRetry = true;
     wallDeadline = performance.now() + retryMs;
   };
 
   return {
     checkCpu: () => {
-      if (readThreadCpuMs() >= cpuDeadline) throw new Refusal("timed-out");
+      if (readThreadCpuMs() >= cpuDeadline) throw new InvalidFile("timed-out");
     },
     addCpu: (estimatedMs) => {
       cpuDeadline -= estimatedMs;

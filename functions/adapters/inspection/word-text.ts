@@ -3,7 +3,7 @@ import type { WordTextReader } from "#functions/ports/files.ts";
 import type { WordBlock, WordCell, WordText } from "#schemas/documents/word-text.ts";
 import { Prose } from "#schemas/primitives.ts";
 import { createInspectionBudget, defaultInspectionLimits } from "./inspection-budget.ts";
-import { Refusal } from "./refusal.ts";
+import { InvalidFile } from "./invalid-file.ts";
 import { iterateXmlTags, type XmlTag } from "./xml-tags.ts";
 import { readZipEntries, readZipEntry } from "./zip-entries.ts";
 
@@ -31,7 +31,7 @@ export const extractWordText: WordTextReader = (bytes) => {
     const body = entries.find(({ name }) => /^word\/document[^/]*\.xml$/.test(name));
     return body && collectBlocks(visibleTags(iterateXmlTags(readZipEntry(body, budget), budget)));
   } catch (error) {
-    if (!(error instanceof Refusal)) throw error;
+    if (!(error instanceof InvalidFile)) throw error;
     reportHandledError(error, "Read Word text");
     return undefined;
   }

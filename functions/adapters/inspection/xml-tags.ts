@@ -1,5 +1,5 @@
 import type { InspectionBudget } from "./inspection-budget.ts";
-import { Refusal } from "./refusal.ts";
+import { InvalidFile } from "./invalid-file.ts";
 
 /**
  * An XML tag without namespace prefixes. `text` is the content of an `instrText` element, and empty
@@ -24,7 +24,7 @@ export const iterateXmlTags = function* (bytes: Buffer, budget: InspectionBudget
       offset = xml.indexOf("<", skipped);
       continue;
     }
-    if (xml.startsWith("<!", offset)) throw new Refusal("doctype");
+    if (xml.startsWith("<!", offset)) throw new InvalidFile("doctype");
     const end = findTagEnd(xml, offset);
     const next = xml.indexOf("<", end);
     const inner = xml.slice(offset + 1, end - 1);
@@ -43,11 +43,11 @@ export const iterateXmlTags = function* (bytes: Buffer, budget: InspectionBudget
 const decodeXml = (bytes: Buffer): string => {
   const isUtf16 = (bytes[0] === 0xff && bytes[1] === 0xfe) || bytes[1] === 0;
   const isBigEndian = (bytes[0] === 0xfe && bytes[1] === 0xff) || bytes[0] === 0;
-  if (isBigEndian) throw new Refusal("damaged", "encoding");
+  if (isBigEndian) throw new InvalidFile("damaged", "encoding");
   const xml = bytes.toString(isUtf16 ? "utf16le" : "utf8");
   const declared = /^\uFEFF?<\?xml[^>]*encoding\s*=\s*["']([^"']+)["']/.exec(xml)?.[1] ?? "utf-8";
   const expected = isUtf16 ? /^utf-16(le)?$/i : /^(utf-8|us-ascii|iso-8859-1|windows-125\d)$/i;
-  if (!expected.test(declared)) throw new Refusal("damaged", "encoding");
+  if (!expected.test(declared)) throw new InvalidFile("damaged", "encoding");
   return xml;
 };
 
@@ -62,7 +62,7 @@ const skipNonElement = (xml: string, offset: number): number | undefined => {
   ] as const) {
     if (!xml.startsWith(open, offset)) continue;
     const end = xml.indexOf(close, offset + open.length);
-    if (end < 0) throw new Refusal("damaged", "xml");
+    if (end < 0) throw new InvalidFile("damaged", "xml");
     return end + close.length;
   }
   return undefined;
@@ -80,12 +80,12 @@ const findTagEnd = (xml: string, offset: number): number => {
     else if (character === '"' || character === "'") quote = character;
     else if (character === ">") return end + 1;
   }
-  throw new Refusal("damaged", "xml");
+  throw new InvalidFile("damaged", "xml");
 };
 
 /** Reads a field instruction. Word never writes CDATA there, so it is rejected. */
 const readFieldText = (xml: string, from: number, next: number): string => {
-  if (next >= 0 && xml.startsWith("<!", next)) throw new Refusal("damaged", "cdata");
+  if (next >= 0 && xml.startsWith("<!", next)) throw new InvalidFile("damaged", "cdata");
   return decodeXmlEntities(xml.slice(from, next < 0 ? undefined : next));
 };
 

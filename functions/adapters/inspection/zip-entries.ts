@@ -1,6 +1,6 @@
 import { crc32 } from "node:zlib";
 import type { InspectionBudget } from "./inspection-budget.ts";
-import { Refusal } from "./refusal.ts";
+import { InvalidFile } from "./invalid-file.ts";
 
 /** A ZIP entry with its still-compressed data, whose position in the archive has been validated. */
 export type ZipEntry = {
@@ -12,7 +12,7 @@ export type ZipEntry = {
 };
 
 const maxEntries = 3000;
-const zipError = () => new Refusal("damaged", "zip");
+const zipError = () => new InvalidFile("damaged", "zip");
 
 /** Web servers and mail programs leave zeros or line ends after a download. */
 const isPadding = (byte: number): boolean => byte <= 0x20;
@@ -27,11 +27,11 @@ export const readZipEntries = (bytes: Buffer, budget: InspectionBudget): readonl
   const commentBytes = bytes.readUInt16LE(end + 20);
   const archiveEnd = end + 22 + commentBytes;
   if (archiveEnd > bytes.length || !bytes.subarray(archiveEnd).every(isPadding))
-    throw new Refusal("polyglot", "trailing-data");
+    throw new InvalidFile("polyglot", "trailing-data");
   const count = bytes.readUInt16LE(end + 10);
   const directory = bytes.readUInt32LE(end + 16);
-  if (count > maxEntries || directory === 0xff_ff_ff_ff) throw new Refusal("decompression-bomb", "entries");
-  if (directory + bytes.readUInt32LE(end + 12) !== end) throw new Refusal("polyglot", "zip");
+  if (count > maxEntries || directory === 0xff_ff_ff_ff) throw new InvalidFile("decompression-bomb", "entries");
+  if (directory + bytes.readUInt32LE(end + 12) !== end) throw new InvalidFile("polyglot", "zip");
 
   const spans: Span[] = [];
   const entries: ZipEntry[] = [];
@@ -56,11 +56,11 @@ type Span = { readonly from: number; readonly to: number };
 
 const readEntry = (bytes: Buffer, offset: number, nameEnd: number, directory: number) => {
   const name = bytes.toString("utf8", offset + 46, nameEnd);
-  if (isUnsafePath(name)) throw new Refusal("unsafe-path");
+  if (isUnsafePath(name)) throw new InvalidFile("unsafe-path");
   const flags = bytes.readUInt16LE(offset + 8);
   const method = bytes.readUInt16LE(offset + 10);
-  if ((flags & 0x41) !== 0) throw new Refusal("encrypted");
-  if (method !== 0 && method !== 8) throw new Refusal("damaged", "zip-method");
+  if ((flags & 0x41) !== 0) throw new InvalidFile("encrypted");
+  if (method !== 0 && method !== 8) throw new InvalidFile("damaged", "zip-method");
   const packedSize = bytes.readUInt32LE(offset + 20);
   const size = bytes.readUInt32LE(offset + 24);
   const from = bytes.readUInt32LE(offset + 42);
@@ -87,11 +87,11 @@ const isUnsafePath = (name: string) =>
 const checkSpans = (spans: readonly Span[], directory: number) => {
   let previous = 0;
   for (const { from, to } of [...spans].sort((a, b) => a.from - b.from)) {
-    if (from < previous) throw new Refusal("decompression-bomb", "overlap");
-    if (from - previous > 24 || (previous === 0 && from > 0)) throw new Refusal("polyglot", "hidden-data");
+    if (from < previous) throw new InvalidFile("decompression-bomb", "overlap");
+    if (from - previous > 24 || (previous === 0 && from > 0)) throw new InvalidFile("polyglot", "hidden-data");
     previous = to;
   }
-  if (directory - previous > 24) throw new Refusal("polyglot", "hidden-data");
+  if (directory - previous > 24) throw new InvalidFile("polyglot", "hidden-data");
 };
 
 /** Decompresses a ZIP entry into memory and verifies its size and CRC. */

@@ -1,5 +1,5 @@
 import type { ColumnRange, MergedRange, Table, TableCell } from "#schemas/documents/table.ts";
-import { Refusal } from "../inspection/refusal.ts";
+import { InvalidFile } from "../inspection/invalid-file.ts";
 import type { ZipEntry } from "../inspection/zip-entries.ts";
 import { type CellFormatter, toSerialDay } from "./display-cell.ts";
 import { type AttributeReader, copyCellText, isTrue, streamXml } from "./stream-xml.ts";
@@ -34,7 +34,7 @@ export const readSheet = async (entry: ZipEntry, workbook: WorkbookContext, budg
       stored = { type: attribute("t") ?? "n", style, hasFormula: false, value: undefined };
     } else if (name === "row") {
       const next = Number(attribute("r") ?? number + 1);
-      if (!Number.isSafeInteger(next) || next <= number) throw new Refusal("damaged", "row");
+      if (!Number.isSafeInteger(next) || next <= number) throw new InvalidFile("damaged", "row");
       [number, column, hidden, cells] = [next, -1, isHidden(attribute, "ht"), []];
     } else if (name === "col" && isHidden(attribute, "width"))
       hiddenColumns.push({
@@ -43,7 +43,7 @@ export const readSheet = async (entry: ZipEntry, workbook: WorkbookContext, budg
       });
     else if (name === "mergeCell") merges.push(...parseRange(attribute("ref")));
     if (column >= maxColumns || hiddenColumns.length > maxColumns || merges.length > maxRanges)
-      throw new Refusal("decompression-bomb", "ranges");
+      throw new InvalidFile("decompression-bomb", "ranges");
   };
   const close = (name: string, text: string, parent: string): void => {
     if (name === "v" || (name === "t" && parent !== "rPh")) {
@@ -73,7 +73,7 @@ const displayCell = (stored: StoredCell, workbook: WorkbookContext): TableCell =
   if (type === "e") return copyCellText(value);
   const parsed = parseValue(type, value, workbook);
   if (parsed === undefined || (typeof parsed === "number" && !Number.isFinite(parsed)))
-    throw new Refusal("damaged", "cell");
+    throw new InvalidFile("damaged", "cell");
   return workbook.formatters[stored.style]?.(parsed) ?? parsed;
 };
 

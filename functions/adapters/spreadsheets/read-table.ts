@@ -1,5 +1,5 @@
 import type { SpreadsheetReader, TableSearch } from "#functions/ports/documents.ts";
-import { Refusal } from "../inspection/refusal.ts";
+import { InvalidFile } from "../inspection/invalid-file.ts";
 import { readCsv } from "./read-csv.ts";
 import { readWorkbook } from "./read-workbook.ts";
 import { createTableBudget, maxTableRows } from "./table-limits.ts";
@@ -24,7 +24,7 @@ export const readSpreadsheet: SpreadsheetReader = async (file, search = anyTable
     const table = readCsv(bytes, search, budget);
     return "outcome" in table ? table : { outcome: "read", ...table, hiddenSheets: [], otherSheets: [] };
   } catch (error) {
-    if (!(error instanceof Refusal)) throw error;
+    if (!(error instanceof InvalidFile)) throw error;
     if (error.reason === "encrypted") return { outcome: "password" };
     if (error.reason === "interrupted") return { outcome: "interrupted" };
     const large = error.reason === "decompression-bomb" || error.reason === "timed-out";

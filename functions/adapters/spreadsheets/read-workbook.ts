@@ -1,6 +1,6 @@
 import type { TableSearch, UploadedTable } from "#functions/ports/documents.ts";
 import type { Table, UnreadableFile } from "#schemas/documents/table.ts";
-import { Refusal } from "../inspection/refusal.ts";
+import { InvalidFile } from "../inspection/invalid-file.ts";
 import { readZipEntries, readZipEntry, streamZipEntry, type ZipEntry } from "../inspection/zip-entries.ts";
 import { type CellFormatter, createCellFormatter } from "./display-cell.ts";
 import { readSheet } from "./read-sheet.ts";
@@ -45,7 +45,7 @@ export const readWorkbook = async (
     if (!best || candidate.score > best.score) best = candidate;
     if (best.score === 1) break;
   }
-  if (!best) throw new Refusal("damaged", "no-sheet");
+  if (!best) throw new InvalidFile("damaged", "no-sheet");
   const otherSheets: string[] = [];
   for (const sheet of visible)
     if (sheet !== best.sheet && (await hasCells(sheet.entry, budget))) otherSheets.push(sheet.name);
@@ -79,7 +79,7 @@ const readSheetList = async (findPart: PartFinder, budget: TableBudget) => {
       if (name !== "sheet") return;
       budget.zip.spend(styleCost);
       const entry = parts.get(attribute("id"));
-      if (!entry) throw new Refusal("damaged", "no-sheet");
+      if (!entry) throw new InvalidFile("damaged", "no-sheet");
       const hidden = (attribute("state") ?? "visible") !== "visible";
       sheets.push({ name: copyCellText(attribute("name") ?? "").slice(0, 31), hidden, entry });
     },

@@ -1,7 +1,7 @@
 import { crc32 } from "node:zlib";
 import sax from "sax";
 import { detectUtf16 } from "#schemas/values/decode-text.ts";
-import { Refusal } from "../inspection/refusal.ts";
+import { InvalidFile } from "../inspection/invalid-file.ts";
 import { streamZipEntry, type ZipEntry } from "../inspection/zip-entries.ts";
 import type { TableBudget } from "./table-limits.ts";
 
@@ -38,7 +38,7 @@ export const streamXml = async (
     parser.write(decoder.decode(chunk, { stream: true }));
   });
   parser.close();
-  if (checksum !== entry.checksum) throw new Refusal("damaged", "zip");
+  if (checksum !== entry.checksum) throw new InvalidFile("damaged", "zip");
 };
 
 const createParser = ({ open, close }: XmlListener): sax.SAXParser => {
@@ -46,7 +46,7 @@ const createParser = ({ open, close }: XmlListener): sax.SAXParser => {
   const path: string[] = [];
   let text = "";
   const refuse = (): never => {
-    throw new Refusal("damaged", "xml");
+    throw new InvalidFile("damaged", "xml");
   };
   const addText = (more: string): void => {
     text += more;

@@ -1,6 +1,6 @@
 import type { TableRow } from "#schemas/documents/table.ts";
 import { createInspectionBudget, defaultInspectionLimits } from "../inspection/inspection-budget.ts";
-import { Refusal } from "../inspection/refusal.ts";
+import { InvalidFile } from "../inspection/invalid-file.ts";
 
 /** Non-empty rows of a sheet, hidden ones included. The country has about 35,000 cooperatives. */
 export const maxTableRows = 62_000;
@@ -9,7 +9,7 @@ export const maxTableRows = 62_000;
 const maxItems = 2_000_000;
 const maxCharacters = 30_000_000;
 
-/** Tracks what one uploaded table costs. Throws `Refusal` as soon as a limit is exceeded. */
+/** Tracks what one uploaded table costs. Throws `InvalidFile` as soon as a limit is exceeded. */
 export type TableBudget = ReturnType<typeof createTableBudget>;
 
 /** Creates the budget of one file, whose sheets may each show up to `maxVisibleRows` rows. */
@@ -25,7 +25,7 @@ export const createTableBudget = (maxVisibleRows: number) => {
   let characters = 0;
   const spendText = (text: string): void => {
     characters += text.length;
-    if (characters > maxCharacters) throw new Refusal("decompression-bomb", "text");
+    if (characters > maxCharacters) throw new InvalidFile("decompression-bomb", "text");
   };
   const collectRows = () => {
     const rows: TableRow[] = [];
@@ -33,7 +33,8 @@ export const createTableBudget = (maxVisibleRows: number) => {
     const add = (row: TableRow): void => {
       zip.spend(row.cells.length);
       if (!row.hidden) visible += 1;
-      if (rows.push(row) > maxTableRows || visible > maxVisibleRows) throw new Refusal("decompression-bomb", "rows");
+      if (rows.push(row) > maxTableRows || visible > maxVisibleRows)
+        throw new InvalidFile("decompression-bomb", "rows");
     };
     return { rows, add };
   };

@@ -59,17 +59,17 @@ const credentialPattern = /^AWS4-HMAC-SHA256 Credential=([^/,\s]+)\//;
 export const identifyCaller = ({ headers }: Pick<IncomingMessage, "headers">, access: Access): Caller => {
   const [, accessKeyId] = credentialPattern.exec(headers.authorization ?? "") ?? [];
   if (accessKeyId === undefined) {
-    throw new Refusal("MissingAuthenticationTokenException", "The request is not signed.", 403);
+    throw new ServiceError("MissingAuthenticationTokenException", "The request is not signed.", 403);
   }
   const caller = access.findCaller(accessKeyId);
   if (!caller) {
-    throw new Refusal("UnrecognizedClientException", "The access key is not known here.", 403);
+    throw new ServiceError("UnrecognizedClientException", "The access key is not known here.", 403);
   }
   return caller;
 };
 
 /**
- * Reads a request body. Throws a 413 `Refusal` if it exceeds `limit` bytes, without buffering the
+ * Reads a request body. Throws a 413 `ServiceError` if it exceeds `limit` bytes, without buffering the
  * excess.
  */
 export const readRequestBody = async (request: IncomingMessage, limit: number): Promise<Buffer> => {
@@ -82,13 +82,13 @@ export const readRequestBody = async (request: IncomingMessage, limit: number): 
     if (length <= limit) parts.push(part);
   }
   if (length > limit) {
-    throw new Refusal("RequestEntityTooLargeException", `larger than ${limit} bytes`, 413);
+    throw new ServiceError("RequestEntityTooLargeException", `larger than ${limit} bytes`, 413);
   }
   return Buffer.concat(parts);
 };
 
 /** An AWS error response. `name` is the error type that SDK clients throw. */
-export class Refusal extends Error {
+export class ServiceError extends Error {
   override readonly name: string;
   readonly status: number;
 

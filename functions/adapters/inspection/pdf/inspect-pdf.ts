@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import { pdfObjectCost, type InspectionBudget } from "../inspection-budget.ts";
-import { Refusal, assertSafeTrailingData, assertNoHiddenZip } from "../refusal.ts";
+import { InvalidFile, assertSafeTrailingData, assertNoHiddenZip } from "../invalid-file.ts";
 import { findActiveContent } from "./pdf-active-content.ts";
 import { createEmptyPasswordDecryptor } from "./pdf-encryption.ts";
 import { findPdfObjects, type PdfObjects } from "./pdf-objects.ts";
@@ -18,7 +18,7 @@ import { getStreamFilters, decompressStream, chargeStream } from "./pdf-streams.
 
 /**
  * Inspects every object of a PDF, including those in object streams, and returns the page count.
- * Throws `Refusal` for an unsafe or damaged file.
+ * Throws `InvalidFile` for an unsafe or damaged file.
  */
 export const inspectPdf = async (file: Buffer, budget: InspectionBudget): Promise<number> => {
   assertNoHiddenZip(file);
@@ -30,15 +30,15 @@ export const inspectPdf = async (file: Buffer, budget: InspectionBudget): Promis
   await chargeStreams(objects, budget);
   const openedStreams = openObjectStreams(objects, budget);
   const active = findActiveContent(objects, budget);
-  if (active.length > 0) throw new Refusal("active-content", ...active);
+  if (active.length > 0) throw new InvalidFile("active-content", ...active);
   const trailers = readTrailers({ bytes, objects, openedStreams, budget });
   return countPages(trailers, objects, budget);
 };
 
 const checkHeaderAndEof = (bytes: Buffer) => {
-  if (!/^%PDF-[12]\.\d/.test(bytes.toString("latin1", 0, 8))) throw new Refusal("damaged", "header");
+  if (!/^%PDF-[12]\.\d/.test(bytes.toString("latin1", 0, 8))) throw new InvalidFile("damaged", "header");
   const end = bytes.lastIndexOf("%%EOF");
-  if (end < 0) throw new Refusal("damaged", "truncated");
+  if (end < 0) throw new InvalidFile("damaged", "truncated");
   assertSafeTrailingData(bytes.subarray(end + 5));
 };
 
@@ -55,7 +55,7 @@ const decryptIfNeeded = (objects: PdfObjects, bytes: Buffer, budget: InspectionB
   const [encryption] = definitions;
   const allEqual = definitions.every((definition) => isDeepStrictEqual(definition, encryption));
   const decrypt = allEqual && encryption && createEmptyPasswordDecryptor(encryption, trailer);
-  if (!decrypt) throw new Refusal("encrypted");
+  if (!decrypt) throw new InvalidFile("encrypted");
   return findPdfObjects(bytes, budget, decrypt);
 };
 
@@ -86,7 +86,7 @@ const countPages = (trailers: readonly PdfDictionary[], objects: PdfObjects, bud
   const resolve = createResolver(objects);
   const root = trailers.map((trailer) => getDictValue(trailer, "Root")).find((value) => value);
   const catalog = resolve(root);
-  if (catalog?.kind !== "dictionary") throw new Refusal("damaged", "catalog");
+  if (catalog?.kind !== "dictionary") throw new InvalidFile("damaged", "catalog");
 
   const visited = new Set<number>();
   const pending = [getDictValue(catalog, "Pages")];
@@ -99,13 +99,13 @@ const countPages = (trailers: readonly PdfDictionary[], objects: PdfObjects, bud
     const kids = resolve(getDictValue(node, "Kids"));
     if (kids?.kind !== "array") pages += 1;
     else if (link?.kind === "reference") {
-      if (visited.has(link.number)) throw new Refusal("damaged", "page-tree");
+      if (visited.has(link.number)) throw new InvalidFile("damaged", "page-tree");
       visited.add(link.number);
       pending.push(...kids.items.slice(0, budget.limits.pages + 1));
     }
-    if (pages > budget.limits.pages) throw new Refusal("too-many-pages");
+    if (pages > budget.limits.pages) throw new InvalidFile("too-many-pages");
   }
-  if (pages === 0) throw new Refusal("damaged", "no-pages");
+  if (pages === 0) throw new InvalidFile("damaged", "no-pages");
   return pages;
 };
 
@@ -117,7 +117,7 @@ const openObjectStreams = (objects: PdfObjects, budget: InspectionBudget): Reado
     const bytes = decompressStream(stream, budget);
     const count = getDictInteger(stream.dictionary, "N") ?? -1;
     const first = getDictInteger(stream.dictionary, "First") ?? -1;
-    if (count < 0 || first < 0 || first > bytes.length) throw new Refusal("damaged", "ObjStm");
+    if (count < 0 || first < 0 || first > bytes.length) throw new InvalidFile("damaged", "ObjStm");
     const entries = readObjectIndex(bytes.subarray(0, first), count, budget);
     for (const [number, offset] of entries) objects.addLocation(number, { bytes, at: first + offset });
     opened.add(stream.number);
@@ -133,7 +133,7 @@ const readObjectIndex = (bytes: Buffer, count: number, budget: InspectionBudget)
     const start = skipWhitespace(bytes, position);
     position = findTokenEnd(bytes, start);
     const value = Number(bytes.toString("latin1", start, position));
-    if (position === start || !Number.isInteger(value)) throw new Refusal("damaged", "ObjStm");
+    if (position === start || !Number.isInteger(value)) throw new InvalidFile("damaged", "ObjStm");
     return value;
   };
   for (let index = 0; index < count; index += 1) {

@@ -1,5 +1,5 @@
 import { pdfObjectCost, type InspectionBudget } from "../inspection-budget.ts";
-import { Refusal } from "../refusal.ts";
+import { InvalidFile } from "../invalid-file.ts";
 import {
   hasDictName,
   isPdfWhitespace,
@@ -69,7 +69,7 @@ export const findPdfObjects = (bytes: Buffer, budget: InspectionBudget, decrypt?
       offset = end;
       if (keyword !== "stream") continue;
       const [dictionary] = values;
-      if (dictionary?.kind !== "dictionary") throw new Refusal("damaged", "stream");
+      if (dictionary?.kind !== "dictionary") throw new InvalidFile("damaged", "stream");
       const data = streamData(bytes, end, dictionary);
       // Cross-reference streams are never encrypted.
       const plain = decrypt && !hasDictName(dictionary, "Type", "XRef") ? decrypt("stream", data, header) : data;
@@ -149,6 +149,6 @@ const streamData = (bytes: Buffer, keywordEnd: number, dictionary: PdfDictionary
     if (ended) return bytes.subarray(start, start + length);
   }
   const end = bytes.indexOf(endKeyword, start);
-  if (end < 0) throw new Refusal("damaged", "stream");
+  if (end < 0) throw new InvalidFile("damaged", "stream");
   return bytes.subarray(start, end);
 };

@@ -1,5 +1,5 @@
 import type { InspectionBudget } from "../inspection-budget.ts";
-import { Refusal } from "../refusal.ts";
+import { InvalidFile } from "../invalid-file.ts";
 
 /**
  * A parsed PDF value. Dictionaries keep duplicate keys, because viewers disagree on which one wins.
@@ -33,7 +33,7 @@ const maxDepth = 100;
 const maxTokenBytes = 4096;
 /** Maximum number of values in one object, all of which are held in memory together. */
 const maxValues = 500_000;
-const syntaxError = () => new Refusal("damaged", "syntax");
+const syntaxError = () => new InvalidFile("damaged", "syntax");
 
 /** Parses PDF values up to the next keyword or the end of the input. */
 export const readPdfStatement = (bytes: Buffer, start: number, budget: InspectionBudget): PdfStatement => {
@@ -61,13 +61,13 @@ type Reader = {
 type Terminator = "keyword" | "one" | "]" | ">>";
 
 const readValues = (reader: Reader, values: PdfValue[], until: Terminator, depth: number): string => {
-  if (depth > maxDepth) throw new Refusal("damaged", "nesting");
+  if (depth > maxDepth) throw new InvalidFile("damaged", "nesting");
   const { bytes, budget } = reader;
   for (;;) {
     if (until === "one" && values.length > 0) return "";
     budget.spend();
     reader.valuesLeft -= 1;
-    if (reader.valuesLeft < 0) throw new Refusal("decompression-bomb", "objects");
+    if (reader.valuesLeft < 0) throw new InvalidFile("decompression-bomb", "objects");
     reader.offset = skipWhitespace(bytes, reader.offset);
     const start = reader.offset;
     const character = String.fromCharCode(bytes[start] ?? 0);

@@ -1,5 +1,5 @@
 import type { InspectionBudget } from "../inspection-budget.ts";
-import { Refusal } from "../refusal.ts";
+import { InvalidFile } from "../invalid-file.ts";
 import { parseObjectHeader, type PdfObjects } from "./pdf-objects.ts";
 import {
   isPdfWhitespace,
@@ -13,7 +13,7 @@ import {
 import { decompressStream } from "./pdf-streams.ts";
 
 const maxSections = 1000;
-const xrefError = () => new Refusal("damaged", "xref");
+const xrefError = () => new InvalidFile("damaged", "xref");
 
 /** The parsed PDF that cross-reference sections are validated against. */
 type XrefContext = {
@@ -31,7 +31,7 @@ export const readTrailers = (context: XrefContext): readonly PdfDictionary[] => 
   try {
     return validateXrefSections(context);
   } catch (error) {
-    const isXrefError = error instanceof Refusal && error.details[0] === "xref";
+    const isXrefError = error instanceof InvalidFile && error.details[0] === "xref";
     if (!isXrefError || hasUninspectedObjects(context)) throw error;
     const { trailers, streams } = context.objects;
     return [...trailers, ...streams.map(({ dictionary }) => dictionary)].toReversed();

@@ -1,5 +1,5 @@
 import type { InspectionBudget } from "../inspection-budget.ts";
-import { Refusal } from "../refusal.ts";
+import { InvalidFile } from "../invalid-file.ts";
 import { hasDictName, getDictInteger, type PdfDictionary, type PdfValue, getDictValue } from "./pdf-reader.ts";
 
 /** A stream with its dictionary. `data` is decrypted but still compressed. */
@@ -14,14 +14,14 @@ export type PdfStream = {
 const maxFilters = 3;
 const deflateFilters = new Set(["FlateDecode", "Fl"]);
 
-/** Returns the names of a stream's filters, in order. Throws `Refusal` if there are too many. */
+/** Returns the names of a stream's filters, in order. Throws `InvalidFile` if there are too many. */
 export const getStreamFilters = (
   { dictionary }: PdfStream,
   resolve: (value: PdfValue | undefined) => PdfValue | undefined,
 ): readonly string[] => {
   const value = resolve(getDictValue(dictionary, "Filter"));
   const items = value?.kind === "array" ? value.items.map(resolve) : value ? [value] : [];
-  if (items.length > maxFilters) throw new Refusal("decompression-bomb", "filters");
+  if (items.length > maxFilters) throw new InvalidFile("decompression-bomb", "filters");
   return items.flatMap((item) => (item?.kind === "name" ? [item.text] : []));
 };
 
@@ -34,11 +34,11 @@ export const chargeStream = async (
   budget: InspectionBudget,
 ): Promise<void> => {
   const compressionFilters = filters.filter((filter) => deflateFilters.has(filter) || filter.startsWith("LZW"));
-  if (compressionFilters.length > 1) throw new Refusal("decompression-bomb", "filters");
+  if (compressionFilters.length > 1) throw new InvalidFile("decompression-bomb", "filters");
   if (hasDictName(stream.dictionary, "Subtype", "Image")) {
     const width = getDictInteger(stream.dictionary, "Width") ?? 0;
     const height = getDictInteger(stream.dictionary, "Height") ?? 0;
-    if (width * height > budget.limits.pixels) throw new Refusal("too-many-pixels");
+    if (width * height > budget.limits.pixels) throw new InvalidFile("too-many-pixels");
     return;
   }
   if (!deflateFilters.has(filters[0] ?? "")) return;
@@ -46,7 +46,7 @@ export const chargeStream = async (
     await budget.measureCharged(stream.data, "zlib");
   } catch (error) {
     // Viewers tolerate a bad checksum in page content, and only the size matters here.
-    if (!(error instanceof Refusal) || error.reason !== "damaged") throw error;
+    if (!(error instanceof InvalidFile) || error.reason !== "damaged") throw error;
   }
 };
 
@@ -57,12 +57,12 @@ export const chargeStream = async (
 export const decompressStream = (stream: PdfStream, budget: InspectionBudget): Buffer => {
   const { dictionary, data } = stream;
   const keys = dictionary.entries.map(([key]) => key);
-  if (new Set(keys).size < keys.length) throw new Refusal("damaged", "stream");
+  if (new Set(keys).size < keys.length) throw new InvalidFile("damaged", "stream");
   const filters = getStreamFilters(stream, (value) => value);
   const [filter] = filters;
   if (filters.length === 0 && getDictValue(dictionary, "Filter") === undefined) return data;
   if (filters.length !== 1 || filter === undefined || !deflateFilters.has(filter))
-    throw new Refusal("damaged", ...filters);
+    throw new InvalidFile("damaged", ...filters);
   const unpacked = budget.inflate(data, "zlib");
   return undoPredictor(unpacked, getDecodeParameters(dictionary));
 };
@@ -71,18 +71,18 @@ const getDecodeParameters = (dictionary: PdfDictionary): PdfDictionary | undefin
   const value = getDictValue(dictionary, "DecodeParms");
   const first = value?.kind === "array" ? value.items[0] : value;
   if (first === undefined || first.kind === "word") return undefined;
-  if (first.kind !== "dictionary") throw new Refusal("damaged", "DecodeParms");
+  if (first.kind !== "dictionary") throw new InvalidFile("damaged", "DecodeParms");
   return first;
 };
 
 const undoPredictor = (bytes: Buffer, parameters: PdfDictionary | undefined): Buffer => {
   const predictor = (parameters && getDictInteger(parameters, "Predictor")) ?? 1;
   if (predictor === 1 || parameters === undefined) return bytes;
-  if (predictor < 10) throw new Refusal("damaged", "Predictor");
+  if (predictor < 10) throw new InvalidFile("damaged", "Predictor");
   const columns = getDictInteger(parameters, "Columns") ?? 1;
   const plain = (getDictInteger(parameters, "Colors") ?? 1) === 1;
   const bytewise = (getDictInteger(parameters, "BitsPerComponent") ?? 8) === 8;
-  if (!plain || !bytewise || columns < 1) throw new Refusal("damaged", "Predictor");
+  if (!plain || !bytewise || columns < 1) throw new InvalidFile("damaged", "Predictor");
   const rows = Math.floor(bytes.length / (columns + 1));
   const result = Buffer.alloc(rows * columns);
   for (let row = 0; row < rows; row += 1) {

@@ -1,7 +1,7 @@
 import type { Grants, TableAction } from "#functions/manifest.ts";
 import type { Caller } from "../../access.ts";
 import { isRecord } from "../../is-record.ts";
-import { Refusal } from "../emulator.ts";
+import { ServiceError } from "../emulator.ts";
 import type { ForwardRequest } from "./forward.ts";
 import { assertWithinLimits } from "./request-limits.ts";
 
@@ -29,7 +29,7 @@ export const createAuthorizer =
       const { status, body } = await pending.catch(throwUnavailable);
       return { status, body: fieldsOf(JSON.parse(body)) };
     } catch (error) {
-      if (error instanceof Refusal) return toDynamodbError(error);
+      if (error instanceof ServiceError) return toDynamodbError(error);
       throw error;
     }
   };
@@ -38,15 +38,15 @@ const assertAuthorized = ({ name, grants }: Caller, names: TableNames, operation
   if (grants === "everything") return;
   const missing = missingPermission(grants, names, operation, input);
   if (missing === undefined) return;
-  throw new Refusal("AccessDeniedException", `${name} is not authorized to perform: ${missing}`);
+  throw new ServiceError("AccessDeniedException", `${name} is not authorized to perform: ${missing}`);
 };
 
 const throwUnavailable = () => {
   // As on AWS, the outcome of a write is now unknown; the SDK retries.
-  throw new Refusal("InternalServerError", "The database is starting again.", 500);
+  throw new ServiceError("InternalServerError", "The database is starting again.", 500);
 };
 
-export const toDynamodbError = ({ name, message, status }: Refusal): DynamodbResponse => ({
+export const toDynamodbError = ({ name, message, status }: ServiceError): DynamodbResponse => ({
   // DynamoDB rejects unknown callers with 400, where other services use 403.
   status: status === 403 ? 400 : status,
   body: { __type: `com.amazon.coral.service#${name}`, message },

@@ -6,7 +6,7 @@
 import * as z from "zod";
 import { maxKeyBytes, workTable } from "#schemas/runtime/tables.ts";
 import { isRecord } from "../../is-record.ts";
-import { Refusal } from "../emulator.ts";
+import { ServiceError } from "../emulator.ts";
 
 /*
  * AWS documents the sizes of keys, the empty attribute name and the update of a key. The checks for
@@ -55,7 +55,7 @@ export function assertWithinLimits(operation: string, input: unknown): void {
   }
 }
 
-const invalid = (message: string) => new Refusal("ValidationException", message);
+const invalid = (message: string) => new ServiceError("ValidationException", message);
 
 function hasEmptyName(value: unknown): boolean {
   if (!isRecord(value)) return false;

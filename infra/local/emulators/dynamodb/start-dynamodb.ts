@@ -3,7 +3,7 @@ import type { IncomingMessage } from "node:http";
 import { join } from "node:path";
 import type { Access, Caller } from "../../access.ts";
 import { describeError } from "../../errors.ts";
-import { readRequestBody, type Emulator, startLoopbackServer, Refusal, identifyCaller } from "../emulator.ts";
+import { readRequestBody, type Emulator, startLoopbackServer, ServiceError, identifyCaller } from "../emulator.ts";
 import { type SendDynamodbRequest, createAuthorizer, toDynamodbError } from "./authorizer.ts";
 import { findDatabaseBinary, superviseDatabase } from "./database.ts";
 import { claimDatabaseFolder } from "./folder-owner.ts";
@@ -81,7 +81,7 @@ export const startDynamodb = async ({
   };
   const proxy = await startLoopbackServer(async (request, response) => {
     const { status, body } = await handle(request).catch((error: unknown) => {
-      if (error instanceof Refusal) return toDynamodbError(error);
+      if (error instanceof ServiceError) return toDynamodbError(error);
       throw error;
     });
     response.writeHead(status, { "content-type": "application/x-amz-json-1.0" });
@@ -119,6 +119,6 @@ const parseJsonBody = (body: Buffer): unknown => {
   try {
     return JSON.parse(body.toString());
   } catch {
-    throw new Refusal("SerializationException", "The body is not JSON.");
+    throw new ServiceError("SerializationException", "The body is not JSON.");
   }
 };

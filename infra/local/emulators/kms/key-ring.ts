@@ -11,7 +11,7 @@ import { mkdir, readFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 import * as z from "zod";
-import { Refusal } from "../emulator.ts";
+import { ServiceError } from "../emulator.ts";
 import { writeDurably } from "../write-durably.ts";
 
 /** The symmetric key that wraps ballot keys. */
@@ -94,7 +94,7 @@ export const openKeyRing = async (folder: string, externalKey?: KeyObject): Prom
     const id = short.replace(/^key\//, "");
     const known = [wrapping, ...elliptic].find((key) => key.id === id || short === `alias/${key.alias}`);
     const found = known ?? [await loadSigningKey()].find((key) => key.id === id);
-    if (!found) throw new Refusal("NotFoundException", `Key '${name}' does not exist`);
+    if (!found) throw new ServiceError("NotFoundException", `Key '${name}' does not exist`);
     return found;
   };
   return { wrapping, findKey };

@@ -9,7 +9,7 @@ import {
   sign,
 } from "node:crypto";
 import * as z from "zod";
-import { Refusal } from "../emulator.ts";
+import { ServiceError } from "../emulator.ts";
 import { kmsInputSchemas, type KmsOperation } from "./inputs.ts";
 import { keyArn, generateDerKeyPair, type KeyRing, type SigningKey, type WrappingKey } from "./key-ring.ts";
 
@@ -52,7 +52,7 @@ export const createKmsOperations = (keys: KeyRing): Operations => ({
   Sign: withInput(kmsInputSchemas.Sign, async ({ KeyId, Message, MessageType, SigningAlgorithm }) => {
     const key = await findSigningKey(keys, KeyId);
     if (!specOf(key).SigningAlgorithms.includes(SigningAlgorithm)) {
-      throw new Refusal("InvalidKeyUsageException", `${keyArn(key)} does not sign by ${SigningAlgorithm}.`);
+      throw new ServiceError("InvalidKeyUsageException", `${keyArn(key)} does not sign by ${SigningAlgorithm}.`);
     }
     const Signature = base64(
       key.alias === "decisions" ? signRsa(key, Message, MessageType) : signEcdsa(key, Message, MessageType),
@@ -94,7 +94,7 @@ const withInput =
   async (input) => {
     const { success, data, error } = schema.safeParse(input);
     if (success) return run(data);
-    throw new Refusal("ValidationException", z.prettifyError(error));
+    throw new ServiceError("ValidationException", z.prettifyError(error));
   };
 
 const base64 = (bytes: Buffer) => bytes.toString("base64");
@@ -102,13 +102,13 @@ const base64 = (bytes: Buffer) => bytes.toString("base64");
 const findWrappingKey = async (keys: KeyRing, name: string): Promise<WrappingKey> => {
   const key = await keys.findKey(name);
   if (key.alias === "ballots") return key;
-  throw new Refusal("InvalidKeyUsageException", `${keyArn(key)} signs, it does not encrypt.`);
+  throw new ServiceError("InvalidKeyUsageException", `${keyArn(key)} signs, it does not encrypt.`);
 };
 
 const findSigningKey = async (keys: KeyRing, name: string): Promise<SigningKey> => {
   const key = await keys.findKey(name);
   if (key.alias !== "ballots") return key;
-  throw new Refusal("InvalidKeyUsageException", `${keyArn(key)} encrypts, it does not sign.`);
+  throw new ServiceError("InvalidKeyUsageException", `${keyArn(key)} encrypts, it does not sign.`);
 };
 
 const sha256Length = 32;
@@ -120,7 +120,7 @@ const digestInfo = Buffer.from("3031300d060960864801650304020105000420", "hex");
 const signRsa = ({ pair }: SigningKey, message: Buffer, type: "RAW" | "DIGEST"): Buffer => {
   const digest = type === "RAW" ? createHash("sha256").update(message).digest() : message;
   if (digest.length !== sha256Length) {
-    throw new Refusal("ValidationException", "Digest is invalid length for algorithm SHA_256.");
+    throw new ServiceError("ValidationException", "Digest is invalid length for algorithm SHA_256.");
   }
   const padding = constants.RSA_PKCS1_PADDING;
   return privateEncrypt({ key: pair, padding }, Buffer.concat([digestInfo, digest]));
@@ -129,7 +129,7 @@ const signRsa = ({ pair }: SigningKey, message: Buffer, type: "RAW" | "DIGEST"):
 /** Signs a message with ECDSA P-256 and SHA-256. Node cannot sign a precomputed digest. */
 const signEcdsa = ({ pair }: SigningKey, message: Buffer, type: "RAW" | "DIGEST"): Buffer => {
   if (type === "RAW") return sign("sha256", message, pair);
-  throw new Refusal("UnsupportedOperationException", "Elliptic keys sign raw messages here.");
+  throw new ServiceError("UnsupportedOperationException", "Elliptic keys sign raw messages here.");
 };
 
 /** A KMS encryption context: bound to a ciphertext and required to decrypt it. */
@@ -172,4 +172,4 @@ const canonicalContext = (context: Context) =>
   Buffer.from(JSON.stringify(Object.entries(context).sort(([a], [b]) => (a < b ? -1 : 1))));
 
 const invalidCiphertext = () =>
-  new Refusal("InvalidCiphertextException", "The ciphertext or its encryption context is not right.");
+  new ServiceError("InvalidCiphertextException", "The ciphertext or its encryption context is not right.");

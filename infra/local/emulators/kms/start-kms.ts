@@ -3,7 +3,7 @@ import type { IncomingMessage } from "node:http";
 import * as z from "zod";
 import type { Grants } from "#functions/manifest.ts";
 import type { Access, Caller } from "../../access.ts";
-import { readRequestBody, type Emulator, startLoopbackServer, Refusal, identifyCaller } from "../emulator.ts";
+import { readRequestBody, type Emulator, startLoopbackServer, ServiceError, identifyCaller } from "../emulator.ts";
 import { kmsInputSchemas, type KmsOperation } from "./inputs.ts";
 import { type Key, openKeyRing, type KeyRing } from "./key-ring.ts";
 import { createKmsOperations } from "./operations.ts";
@@ -40,7 +40,7 @@ export const startKms = async (options: Options): Promise<Emulator> => {
     const { status, body } = await handle(request).then(
       (body) => ({ status: 200, body }),
       (error: unknown) => {
-        if (!(error instanceof Refusal)) throw error;
+        if (!(error instanceof ServiceError)) throw error;
         return { status: 400, body: { __type: error.name, message: error.message } };
       },
     );
@@ -52,14 +52,14 @@ export const startKms = async (options: Options): Promise<Emulator> => {
 const parseOperation = ({ headers }: IncomingMessage): KmsOperation => {
   const [service, name = ""] = String(headers["x-amz-target"]).split(".");
   if (service === "TrentService" && isOperation(name)) return name;
-  throw new Refusal("UnsupportedOperationException", `The embedded KMS does not know ${name}.`);
+  throw new ServiceError("UnsupportedOperationException", `The embedded KMS does not know ${name}.`);
 };
 
 const parseJsonBody = (body: Buffer): unknown => {
   try {
     return JSON.parse(body.toString());
   } catch {
-    throw new Refusal("SerializationException", "The body is not JSON.");
+    throw new ServiceError("SerializationException", "The body is not JSON.");
   }
 };
 
@@ -72,7 +72,7 @@ const assertAuthorized = async (keys: KeyRing, { name, grants }: Caller, operati
   const { alias } = await keys.findKey(KeyId);
   if (canUseKey(grants, operation, alias)) return;
   const message = `${name} is not authorized to perform: kms:${operation} on alias/${alias}`;
-  throw new Refusal("AccessDeniedException", message);
+  throw new ServiceError("AccessDeniedException", message);
 };
 
 const canUseKey = (grants: Grants, operation: KmsOperation, alias: Key["alias"]): boolean =>

@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto";
 import PostalMime, { type Address, addressParser, type Email } from "postal-mime";
 import * as z from "zod";
 import { encodeMailHeader } from "#schemas/messaging/mail-header.ts";
-import { Refusal } from "../emulator.ts";
+import { ServiceError } from "../emulator.ts";
 
 /** A validated email, ready to be stored. */
 export type OutgoingMail = {
@@ -55,7 +55,7 @@ const headerRecipients = ({ to = [], cc = [], bcc = [] }: Email) =>
 
 const expandGroup = ({ address, group }: Address) => (group ? group.map((member) => member.address) : [address]);
 
-const badRequest = (message: string) => new Refusal("BadRequestException", message);
+const badRequest = (message: string) => new ServiceError("BadRequestException", message);
 
 const addressPattern = /^[\w.!#$%&'*+/=?^`{|}~-]{1,64}@[a-z0-9]([a-z0-9.-]{0,252}[a-z0-9])?$/i;
 const printable = /^[\x20-\x7e]+$/;
@@ -69,7 +69,7 @@ const parseAddress = (text: string, role: "sender" | "recipient"): string => {
   const [first, ...others] = printable.test(text) ? addressParser(text) : [];
   const address = first?.address;
   if (others.length > 0 || address === undefined || !addressPattern.test(address) || address.includes("..")) {
-    throw new Refusal("BadRequestException", `Not an address of a ${role}: ${JSON.stringify(text)}`);
+    throw new ServiceError("BadRequestException", `Not an address of a ${role}: ${JSON.stringify(text)}`);
   }
   return address;
 };
@@ -143,13 +143,13 @@ type SimpleContent = z.infer<typeof Simple>;
 const parseSendRequest = (body: Buffer): SendRequest => {
   const { success, data, error } = SendEmail.safeParse(parseJsonBody(body));
   if (success) return data;
-  throw new Refusal("BadRequestException", z.prettifyError(error));
+  throw new ServiceError("BadRequestException", z.prettifyError(error));
 };
 
 const parseJsonBody = (body: Buffer): unknown => {
   try {
     return JSON.parse(body.toString());
   } catch {
-    throw new Refusal("BadRequestException", "The body is not JSON.");
+    throw new ServiceError("BadRequestException", "The body is not JSON.");
   }
 };

@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { toSqsEvent } from "#infra/routes.ts";
 import type { Access } from "../../access.ts";
-import { type Emulator, Refusal } from "../../emulators/emulator.ts";
+import { type Emulator, ServiceError } from "../../emulators/emulator.ts";
 import type { OutgoingMail } from "../../emulators/mail/outgoing.ts";
 import { serveSendEmail } from "../../emulators/mail/send-email-api.ts";
 import type { VirtualClock } from "../clock.ts";
@@ -45,8 +45,8 @@ export function startSmtpRelay(smtp: SmtpClient, options: RelayOptions, port: nu
     const message = `the mail server ${failure.reason}`;
     console.error(`suy-ton: an email was not sent: ${message}`);
     // The sender pauses all emails after a 503, but not after MessageRejected. It retries both.
-    if (failure.kind === "deferred") throw new Refusal("MessageRejected", message);
-    if (failure.kind !== "rejected") throw new Refusal("ServiceUnavailable", message, 503);
+    if (failure.kind === "deferred") throw new ServiceError("MessageRejected", message);
+    if (failure.kind !== "rejected") throw new ServiceError("ServiceUnavailable", message, 503);
     // Like SES, which accepts such an email and then reports a bounce.
     if (mail.mailId !== undefined) enqueue("RecordBounce", JSON.stringify(toSqsEvent({ mailId: mail.mailId })));
     return messageId;

@@ -4,8 +4,8 @@ import type { FileRefusalReason } from "#schemas/files/inspection.ts";
  * Thrown by a file parser to reject the file. The parser's entry point catches it and reports the
  * reason.
  */
-export class Refusal extends Error {
-  override readonly name = "Refusal";
+export class InvalidFile extends Error {
+  override readonly name = "InvalidFile";
   readonly reason: FileRefusalReason;
   readonly details: readonly string[];
 
@@ -31,7 +31,7 @@ export const assertNoHiddenZip = (bytes: Buffer) => {
     const end = bytes.length - tail.length + offset;
     const directory = end - tail.readUInt32LE(offset + 12);
     const hasDirectory = directory >= 0 && bytes.subarray(directory, directory + 4).equals(centralHeader);
-    if (hasDirectory) throw new Refusal("polyglot", "zip");
+    if (hasDirectory) throw new InvalidFile("polyglot", "zip");
   }
 };
 
@@ -43,7 +43,7 @@ const embeddedDocumentPattern = /%PDF-[12]\.|<\?php\s|<script[\s>]|<html[\s>]|<s
  * scanners add padding, so only HTML, a script or a second document is rejected.
  */
 export const assertSafeTrailingData = (tail: Buffer): void => {
-  if (embeddedDocumentPattern.test(tail.toString("latin1"))) throw new Refusal("polyglot", "trailing-data");
+  if (embeddedDocumentPattern.test(tail.toString("latin1"))) throw new InvalidFile("polyglot", "trailing-data");
 };
 
 const findPreviousEndRecord = (tail: Buffer, offset: number) =>
@@ -54,5 +54,5 @@ const findPreviousEndRecord = (tail: Buffer, offset: number) =>
  * the first kilobyte.
  */
 export const assertNoHiddenPdf = (bytes: Buffer) => {
-  if (bytes.subarray(0, 1024 + 5).includes("%PDF-")) throw new Refusal("polyglot", "pdf");
+  if (bytes.subarray(0, 1024 + 5).includes("%PDF-")) throw new InvalidFile("polyglot", "pdf");
 };
