@@ -27,7 +27,7 @@ import { SweepDeadlinesInput, SweepDeadlinesOutput } from "#schemas/runtime/step
 import type { SessionSummary } from "#schemas/votes/session.ts";
 import { seatKey, deskSeat, type Party } from "#schemas/work/obligation.ts";
 import type { DossierRecord } from "#schemas/work/work-records.ts";
-import { refreshQueuedEmail } from "./email/refresh-queued-email.ts";
+import { refreshQueuedMail } from "./email/refresh-queued-mail.ts";
 import { createVoteObstacleMarker } from "./mark-vote-obstacles.ts";
 import { applyAllianceMergers, type ApplyMergers } from "./mergers/apply-mergers.ts";
 import { createClusterReassigner } from "./mergers/reassign-to-cluster.ts";
@@ -78,16 +78,16 @@ export async function sweepDeadlines(
   input: SweepDeadlinesInput = {},
 ): Promise<SweepDeadlinesOutput> {
   const { runStep, failureCount } = createSweep(deps.clock);
-  const sendWaitingEmails = (only?: { readonly queuedBefore: Instant }) =>
+  const sendWaitingMails = (only?: { readonly queuedBefore: Instant }) =>
     runStep("Send waiting emails", ({ isOutOfTime }) =>
-      deps.mailer.retryPending((mail) => refreshQueuedEmail(deps, mail), {
+      deps.mailer.retryPending((mail) => refreshQueuedMail(deps, mail), {
         isOutOfTime,
         ...(only && { only }),
       }),
     );
   if (input.only === "outbox") {
     // The server's relay sends an email once, even if the function that queued it is still trying.
-    const mails = await sendWaitingEmails({ queuedBefore: deps.clock.now() });
+    const mails = await sendWaitingMails({ queuedBefore: deps.clock.now() });
     return { ...noTotals, mails: mails ?? 0, failed: failureCount() };
   }
   // An accepted spreadsheet whose upload request ended before all rows were written.
@@ -98,7 +98,7 @@ export async function sweepDeadlines(
   const applyMergers = await runStep("Apply mergers", (steps) => applyAllianceMergers(deps, steps));
   await runStep("Submit waiting dossiers", (steps) => submitWaiting(deps, steps));
   // Early, because a link that someone is waiting for matters more than a reminder.
-  const mails = await sendWaitingEmails();
+  const mails = await sendWaitingMails();
   const unfinished = await deps.sessions.listUnfinished();
   const findings: Findings = { news: new Map(), escalations: new Map() };
   const reminders: (number | undefined)[] = [];

@@ -1,5 +1,5 @@
 import { countDueWarnings } from "#functions/decisions/keys/certificate-work.rules.ts";
-import { certificateExpiryEmail } from "#functions/decisions/keys/certificate.mails.ts";
+import { certificateExpiryMail } from "#functions/decisions/keys/certificate.mails.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { sendNewMails } from "#functions/work/reminders/send-new-mails.ts";
 import type { Instant } from "#schemas/primitives.ts";
@@ -19,7 +19,7 @@ export async function watchCertificate(
   const holders = await deps.registry.listSeatHolders(administratorSeat, toLocalDate(now));
   await sendNewMails(
     deps,
-    holders.map(({ person }) => certificateExpiryEmail(person, expiresAt, now)),
+    holders.map(({ person }) => certificateExpiryMail(person, expiresAt, now)),
   );
   return expiresAt;
 }

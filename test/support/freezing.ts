@@ -23,7 +23,7 @@ export const freezeAsDesk = (
     nominationId,
     seat,
     shown: 999,
-    buildEmails: () => Promise.resolve([]),
+    buildMails: () => Promise.resolve([]),
     action: {
       act: "freeze",
       mark: { kind: "complaint", paper: "Đơn đề ngày 01/10/2022", note },
@@ -39,6 +39,6 @@ export const unfreezeAsDesk = (
     nominationId,
     seat,
     shown: 999,
-    buildEmails: () => Promise.resolve([]),
+    buildMails: () => Promise.resolve([]),
     action: { act: "lift", outcome: "nothing-found", note: "Thanh tra kết luận." },
   });

@@ -17,7 +17,7 @@ import { isTypoCorrection } from "#schemas/rules/decisions/typo.rules.ts";
 import { isFormerUnitName } from "#schemas/rules/registry/nominee-name.rules.ts";
 import { namesTeam } from "#schemas/values/person-name.ts";
 import { spellingMessages } from "../document/spelling.messages.ts";
-import { nameCorrectedEmail } from "../record/amendment.mails.ts";
+import { nameCorrectedMail } from "../record/amendment.mails.ts";
 import { loadDecision } from "../record/find-decision.ts";
 import { loadEligibleSigners } from "../sign/ask-signer.ts";
 import { findAwardee } from "./edit-merit.ts";
@@ -85,7 +85,7 @@ async function saveName(deps: CorrectDeps, decision: Decision, awardee: Awardee,
     await refreshConcerns(deps, [saved]);
   }
   const mails = await buildMailsForOfficers(deps, before, (facts) =>
-    nameCorrectedEmail(facts, decision, formerName, name),
+    nameCorrectedMail(facts, decision, formerName, name),
   );
   const awardees = decision.awardees.map((listed) => (listed === awardee ? corrected : listed));
   await deps.decisions.save({ ...decision, awardees }, mails);

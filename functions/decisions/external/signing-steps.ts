@@ -9,7 +9,7 @@ import { deskSeat } from "#schemas/work/obligation.ts";
 import { resumeDecisionWorkflow } from "../record/end-decision.ts";
 import type { FiledCopy } from "./check-copy.ts";
 import { leaderSeats } from "./signing-work.rules.ts";
-import { signingStepEmail } from "./signing.mails.ts";
+import { signingStepMail } from "./signing.mails.ts";
 import type { CopyRefusal } from "./signing.messages.ts";
 import { isSecondPerson, startSigningStep } from "./signing.rules.ts";
 
@@ -60,7 +60,7 @@ export async function saveSigningStep(deps: StepDeps, before: Decision, external
   const people = external.filing
     ? (await findConfirmers(deps, decision, external.filing)).people
     : await listHolders(deps, [deskSeat]);
-  const mails = people.map((to) => signingStepEmail({ decision, season, to }, deps.publicUrl, now));
+  const mails = people.map((to) => signingStepMail({ decision, season, to }, deps.publicUrl, now));
   if (!(await deps.decisions.saveWithEntry(decision, mails))) return false;
   await deps.mailer.sendQueued(...mails);
   return true;

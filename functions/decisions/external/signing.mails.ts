@@ -5,8 +5,8 @@ import { routes } from "#schemas/routes/routes.ts";
 import { signatureDue } from "#schemas/rules/deadline.rules.ts";
 import {
   type DecisionMailFacts,
-  buildDecisionEmail,
-  decisionEmailLabel,
+  buildDecisionMail,
+  decisionMailLabel,
   decisionFactsBlock,
   paragraph,
 } from "../record/decision.mails.ts";
@@ -30,16 +30,16 @@ const messages = {
 };
 
 /** Asks for the step that has just begun. */
-export function signingStepEmail(facts: DecisionMailFacts, publicUrl: string, now: Instant): Mail {
+export function signingStepMail(facts: DecisionMailFacts, publicUrl: string, now: Instant): Mail {
   const { decision, to } = facts;
   const { filing, returned } = decision.external ?? {};
   const { subject, body, button } = messages[filing ? "filed" : returned ? "returned" : "approved"];
   const path = (filing ? routes.decisionConfirm : routes.decisionIssue)(decision.id);
-  return buildDecisionEmail(
+  return buildDecisionMail(
     filing ? "copy-to-confirm" : "copy-asked",
     `copy-${decision.id}-${decision.version}-${to.id}`.slice(0, 120),
     facts,
-    `${subject}, ${deadlinePhrase(signatureDue(decision), now)}: ${decisionEmailLabel(decision)}`,
+    `${subject}, ${deadlinePhrase(signatureDue(decision), now)}: ${decisionMailLabel(decision)}`,
     [
       paragraph(body),
       decisionFactsBlock(facts, returned && !filing ? [{ label: "Lý do trả lại", value: returned.reason }] : []),

@@ -5,7 +5,7 @@ import type { Mail } from "#schemas/messaging/mail.ts";
 import { awardsPath } from "#schemas/routes/awards-path.ts";
 import { printedName } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
-import { buildDecisionEmail, decisionEmailLabel, type DecisionMailFacts, paragraph } from "../record/decision.mails.ts";
+import { buildDecisionMail, decisionMailLabel, type DecisionMailFacts, paragraph } from "../record/decision.mails.ts";
 
 type NoticeFacts = DecisionMailFacts & {
   /** The decision's cited number. */
@@ -23,11 +23,11 @@ const labelAwardee = (awardee: Awardee): string => {
 /** Builds the notice that tells a reviewer which of the province's nominees a decision awards. */
 export function buildProvinceNotice(facts: NoticeFacts, publicUrl: string): Mail {
   const { decision, season, to, number, awardees, allianceId } = facts;
-  const grant = `${formatAwardeeCount(awardees)} được tặng ${decisionEmailLabel(decision)}`;
+  const grant = `${formatAwardeeCount(awardees)} được tặng ${decisionMailLabel(decision)}`;
   const id = `province-awarded-${decision.id}-${to.id}-${allianceId}`.slice(0, 120);
   const path = awardsPath({ decision: decision.id });
   return {
-    ...buildDecisionEmail("province-awarded", id, facts, `Quyết định số ${number}: ${grant}`, [
+    ...buildDecisionMail("province-awarded", id, facts, `Quyết định số ${number}: ${grant}`, [
       paragraph(`Theo Quyết định số ${number} (${season.name}), địa phương của ông/bà có ${grant}. Xin chúc mừng!`),
       { kind: "button", label: "Xem kết quả và tải danh sách", url: publicUrl + path },
       { kind: "list", items: abridgeList(awardees.map(labelAwardee), "vi") },

@@ -7,7 +7,7 @@ import { findCorrection, listCorrectedNames } from "#schemas/rules/decisions/cor
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { type NumberedDecision, buildDecidedRow } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { buildAmendmentEntry } from "../archive/legal-status.rules.ts";
-import { awardAmendedEmail } from "../record/amendment.mails.ts";
+import { awardAmendedMail } from "../record/amendment.mails.ts";
 import { recordDecisionEvent } from "../record/listed-nominations.ts";
 import { signerActor } from "../sign/signer.rules.ts";
 
@@ -78,6 +78,6 @@ const recordAndNotify = async (
   const nomination = await deps.nominations.find(nominationId);
   if (!nomination) return;
   await deps.mailer.send(
-    ...(await buildMailsForOfficers(deps, nomination, (facts) => awardAmendedEmail(facts, decision, amends))),
+    ...(await buildMailsForOfficers(deps, nomination, (facts) => awardAmendedMail(facts, decision, amends))),
   );
 };

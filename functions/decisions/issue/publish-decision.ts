@@ -12,7 +12,7 @@ import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.r
 import { type NumberedDecision, buildDecidedRow } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { PublishDecisionInput, PublishDecisionOutput } from "#schemas/runtime/steps.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
-import { decisionNotIssuedEmail, decisionPublishedEmail } from "../record/decision.mails.ts";
+import { decisionNotIssuedMail, decisionPublishedMail } from "../record/decision.mails.ts";
 import { signerActor } from "../sign/signer.rules.ts";
 import { notifyProvinces } from "./notify-provinces.ts";
 import { publishAmendment } from "./publish-amendment.ts";
@@ -40,7 +40,7 @@ export async function publishDecision(
 ): Promise<PublishDecisionOutput> {
   const found = await deps.decisions.find(decisionId);
   if (found?.cancelled?.why === "frozen") {
-    await notifyDesk(deps, found, decisionNotIssuedEmail);
+    await notifyDesk(deps, found, decisionNotIssuedMail);
     return { published: 0 };
   }
   const decision = requireIssued(found);
@@ -51,7 +51,7 @@ export async function publishDecision(
     decision.awardees.map(({ nominee }) => nominee.organisationId),
     decision.awardees.map(({ nominationId }) => nominationId),
   );
-  await notifyDesk(deps, decision, decisionPublishedEmail, decision.approval?.personId);
+  await notifyDesk(deps, decision, decisionPublishedMail, decision.approval?.personId);
   if (!decision.amends) await notifyProvinces(deps, decision);
   if (decision.state !== "published") {
     await deps.decisions.save({
@@ -112,7 +112,7 @@ const applyToNomination = async (
 const notifyDesk = async (
   { registry, mailer, clock, publicUrl }: Pick<Deps, "clock" | "mailer" | "publicUrl" | "registry">,
   decision: Decision,
-  buildEmail: typeof decisionPublishedEmail,
+  buildMail: typeof decisionPublishedMail,
   signerId?: string,
 ): Promise<void> => {
   const seat = { role: "desk", organisationId: nationalAllianceId } as const;
@@ -121,7 +121,7 @@ const notifyDesk = async (
   const signer = signerId === undefined ? undefined : await registry.findPerson(signerId);
   for (const to of [...desk.map(({ person }) => person), ...(signer ? [signer] : [])]) {
     const facts = { decision, season: { name: season?.name ?? decision.seasonId }, to };
-    await mailer.send(buildEmail(facts, publicUrl));
+    await mailer.send(buildMail(facts, publicUrl));
   }
 };
 

@@ -6,7 +6,7 @@ import { toLocalDate } from "#schemas/values/dates.ts";
 import { countDueWarnings } from "./certificate-work.rules.ts";
 import { certificateExpiryMessages, formatCertificateExpiry } from "./certificate.messages.ts";
 
-export function certificateExpiryEmail(to: Person, expiresAt: Instant, now: Instant): Mail {
+export function certificateExpiryMail(to: Person, expiresAt: Instant, now: Instant): Mail {
   const { effect, renew } = certificateExpiryMessages.vi;
   const subject = formatCertificateExpiry(expiresAt, now, "vi");
   const paragraphs = [`Kính gửi ông/bà ${to.name},`, `${subject}.`, renew, effect];

@@ -36,7 +36,7 @@ export const amendmentMessages = {
 };
 
 /** Builds the email that notifies an officer that an award was corrected, changed or revoked. */
-export const awardAmendedEmail = (
+export const awardAmendedMail = (
   { nomination, to, publicUrl }: NominationMailContext,
   { id, number, date }: NumberedDecision,
   amends: Amendment,
@@ -75,7 +75,7 @@ export const awardAmendedEmail = (
   };
 };
 
-export const nameCorrectedEmail = (
+export const nameCorrectedMail = (
   { nomination, to, publicUrl }: NominationMailContext,
   { id, version }: Decision,
   formerName: string,

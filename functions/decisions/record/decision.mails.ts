@@ -82,7 +82,7 @@ export type DecisionMailFacts = {
  * Builds the email that requests a signature. `occasion` makes the email id unique per request;
  * `again` words it as a reminder.
  */
-export const signatureRequestEmail = (
+export const signatureRequestMail = (
   facts: DecisionMailFacts,
   link: string,
   {
@@ -96,9 +96,9 @@ export const signatureRequestEmail = (
   const due = signatureDue(decision);
   const day = formatLongDate(toLocalDate(due), "vi");
   const asked = mode === "external" ? messages.askedToApprove : messages.asked;
-  const label = decisionEmailLabel(decision);
+  const label = decisionMailLabel(decision);
   const name = decision.amends ? label : `Quyết định tặng ${label} cho ${formatAwardeeCount(decision.awardees)}`;
-  return buildDecisionEmail(
+  return buildDecisionMail(
     "sign-asked",
     `sign-asked-${decision.id}-${occasion}-${to.id}`.slice(0, 120),
     facts,
@@ -117,15 +117,15 @@ export const signatureRequestEmail = (
  * Builds the email that announces a published decision to the desk or the signer. The signer's copy
  * warns about misuse, since another person may have used the signing link.
  */
-export const decisionPublishedEmail = (facts: DecisionMailFacts, publicUrl: string): Mail => {
+export const decisionPublishedMail = (facts: DecisionMailFacts, publicUrl: string): Mail => {
   const { decision, to } = facts;
   const { number = 0, date = "", approval, signedCopy } = decision;
   const isSigner = approval?.personId === to.id;
-  const mail = buildDecisionEmail(
+  const mail = buildDecisionMail(
     "decided",
     `decided-${decision.id}-${to.id}`.slice(0, 120),
     facts,
-    messages.decided.subject(formatDecisionNumber(number), decisionEmailLabel(decision)),
+    messages.decided.subject(formatDecisionNumber(number), decisionMailLabel(decision)),
     [
       paragraph(messages.decided.body),
       decisionFactsBlock(facts, [
@@ -148,13 +148,13 @@ export const decisionPublishedEmail = (facts: DecisionMailFacts, publicUrl: stri
  * Builds the email that notifies the desk that a signed decision was not issued because a listed
  * nomination was frozen.
  */
-export const decisionNotIssuedEmail = (facts: DecisionMailFacts, publicUrl: string): Mail => {
+export const decisionNotIssuedMail = (facts: DecisionMailFacts, publicUrl: string): Mail => {
   const { decision, to } = facts;
-  return buildDecisionEmail(
+  return buildDecisionMail(
     "frozen",
     `not-issued-${decision.id}-${to.id}`.slice(0, 120),
     facts,
-    held.subject(decisionEmailLabel(decision)),
+    held.subject(decisionMailLabel(decision)),
     [
       paragraph(held.body),
       decisionFactsBlock(facts, []),
@@ -164,17 +164,17 @@ export const decisionNotIssuedEmail = (facts: DecisionMailFacts, publicUrl: stri
   );
 };
 
-export function draftSentBackEmail(
+export function draftSentBackMail(
   facts: DecisionMailFacts,
   publicUrl: string,
   { signer, reason }: { readonly signer: string; readonly reason: string },
 ): Mail {
   const { decision, to } = facts;
-  return buildDecisionEmail(
+  return buildDecisionMail(
     "returned",
     `sent-back-${decision.id}-${to.id}`.slice(0, 120),
     facts,
-    sentBack.subject(decisionEmailLabel(decision)),
+    sentBack.subject(decisionMailLabel(decision)),
     [
       paragraph(sentBack.body(signer)),
       decisionFactsBlock(facts, [{ label: sentBack.reason, value: reason }]),
@@ -184,7 +184,7 @@ export function draftSentBackEmail(
   );
 }
 
-export const decisionEmailLabel = (decision: Decision): string => decisionLabel(decision, "vi");
+export const decisionMailLabel = (decision: Decision): string => decisionLabel(decision, "vi");
 
 export const paragraph = (text: string): MailBlock => ({ kind: "paragraph", text });
 
@@ -197,7 +197,7 @@ export const decisionFactsBlock = (
   rows: [
     {
       label: decision.amends ? amendmentMessages.act : messages.award,
-      value: decisionEmailLabel(decision),
+      value: decisionMailLabel(decision),
     },
     { label: messages.season, value: season.name },
     {
@@ -210,7 +210,7 @@ export const decisionFactsBlock = (
 });
 
 /** Builds an email about a decision, starting with the greeting. */
-export const buildDecisionEmail = (
+export const buildDecisionMail = (
   kind: MailKind,
   id: string,
   { decision, to }: DecisionMailFacts,

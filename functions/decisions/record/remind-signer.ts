@@ -9,7 +9,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { listManualReminders } from "#schemas/rules/deadline.rules.ts";
-import { loadEligibleSigners, buildSignatureRequestEmails } from "../sign/ask-signer.ts";
+import { loadEligibleSigners, buildSignatureRequestMails } from "../sign/ask-signer.ts";
 import { findSignerReminderRefusal, type SignerReminderRefusal } from "../sign/signature-work.rules.ts";
 import { loadDecision } from "./find-decision.ts";
 import { hasBlockedAwardee } from "./listed-nominations.ts";
@@ -40,11 +40,11 @@ export async function remindSigner(
   if (form.get("form") !== String(version)) return redirectWith("changed");
   const now = deps.clock.now();
   const signers = (await loadEligibleSigners(deps, decision)).eligible.map(({ person }) => person.id);
-  const hasBounced = await hasBouncedEmail(deps, decision, signers);
+  const hasBounced = await hasBouncedMail(deps, decision, signers);
   const isBlocked = await hasBlockedAwardee(deps, decision);
   const refusal = findSignerReminderRefusal(decision, { hasSigner: signers.length > 0, hasBounced, isBlocked }, now);
   if (refusal) return redirectWith(refusal);
-  const mails = await buildSignatureRequestEmails(deps, decision, true, `m${version}`);
+  const mails = await buildSignatureRequestMails(deps, decision, true, `m${version}`);
   // A reminder that replaces a bounced one does not count again.
   const earlier = listManualReminders(decision);
   const reminderTimes = [...(hasBounced ? earlier.slice(0, -1) : earlier), now];
@@ -59,7 +59,7 @@ export async function remindSigner(
 }
 
 /** The board also counts a bounced digest, which is recorded under its recipient. */
-async function hasBouncedEmail(
+async function hasBouncedMail(
   { clock, mailRecords }: Pick<Deps, "clock" | "mailRecords">,
   { id }: Decision,
   signers: readonly string[],

@@ -5,7 +5,7 @@ import type { SignedCopy } from "#schemas/documents/external-signing.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { loadSignedCopies } from "../archive/signed-copies.ts";
-import { type ReplacementNotice, replacementEmail } from "./replacement.mails.ts";
+import { type ReplacementNotice, replacementMail } from "./replacement.mails.ts";
 import { type FiledDecision, hasFiledCopy } from "./replacement.rules.ts";
 
 export async function loadFiledCopies(
@@ -24,7 +24,7 @@ export async function saveReplacementStep(
 ): Promise<void> {
   const season = (await deps.registry.findSeason(decision.seasonId)) ?? { name: decision.seasonId };
   const details = { ...notice, at: deps.clock.now(), version: progress.version };
-  const mails = recipients.map((to) => replacementEmail({ decision, season, to }, details, deps.publicUrl));
+  const mails = recipients.map((to) => replacementMail({ decision, season, to }, details, deps.publicUrl));
   await deps.decisions.saveReplacement(progress, mails);
   await deps.mailer.sendQueued(...mails);
 }

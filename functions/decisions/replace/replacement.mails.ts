@@ -5,7 +5,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import { formatShortCitation } from "#schemas/rules/decisions/decision-citation.rules.ts";
 import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { signingStepDue } from "../external/signing.rules.ts";
-import { type DecisionMailFacts, buildDecisionEmail, decisionFactsBlock, paragraph } from "../record/decision.mails.ts";
+import { type DecisionMailFacts, buildDecisionMail, decisionFactsBlock, paragraph } from "../record/decision.mails.ts";
 import type { FiledDecision } from "./replacement.rules.ts";
 
 const messages = {
@@ -41,7 +41,7 @@ export type ReplacementNotice = {
   readonly version: number;
 };
 
-export function replacementEmail(
+export function replacementMail(
   facts: DecisionMailFacts & { readonly decision: FiledDecision },
   { step, by, reason, at, version }: ReplacementNotice,
   publicUrl: string,
@@ -54,7 +54,7 @@ export function replacementEmail(
     returned: routes.decisionReplace(decision.id),
     confirmed: routes.verifyDecision(decision.number, yearOf(decision.date)),
   };
-  return buildDecisionEmail(
+  return buildDecisionMail(
     texts.kind,
     `replace-${decision.id}-${version}-${to.id}`.slice(0, 120),
     facts,

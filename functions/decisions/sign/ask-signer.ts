@@ -7,9 +7,9 @@ import type { SeatHolder } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { signatureDue } from "#schemas/rules/deadline.rules.ts";
 import { addSeconds, toLocalDate } from "#schemas/values/dates.ts";
-import { signatureRequestEmail } from "../record/decision.mails.ts";
+import { signatureRequestMail } from "../record/decision.mails.ts";
 import { signingSeat } from "./signature-work.rules.ts";
-import { noEligibleSignerEmail } from "./signer-conflicts.mails.ts";
+import { noEligibleSignerMail } from "./signer-conflicts.mails.ts";
 
 /**
  * How long a signing link stays valid after the due date, so that a late signature is still
@@ -23,7 +23,7 @@ const graceSeconds = 60 * 86_400;
  * new holder gets a new email. `reminder` makes the id of a manual reminder unique. Holders with a
  * conflict of interest are skipped; if that leaves no signer, the emails go to the desk instead.
  */
-export async function buildSignatureRequestEmails(
+export async function buildSignatureRequestMails(
   deps: Pick<Deps, "clock" | "mode" | "nominations" | "publicUrl" | "registry">,
   decision: Decision,
   isReminder: boolean,
@@ -39,11 +39,11 @@ export async function buildSignatureRequestEmails(
     const seat = { role: "desk", organisationId: nationalAllianceId } as const;
     const desk = await registry.listSeatHolders(seat, toLocalDate(clock.now()));
     return desk.map(({ person: to }) =>
-      noEligibleSignerEmail({ decision, season, to }, publicUrl, conflictingNames, occasion),
+      noEligibleSignerMail({ decision, season, to }, publicUrl, conflictingNames, occasion),
     );
   }
   return eligible.map(({ person: to }) => ({
-    ...signatureRequestEmail({ decision, season, to }, `${publicUrl}${routes.signLink(linkTokenPlaceholder)}`, {
+    ...signatureRequestMail({ decision, season, to }, `${publicUrl}${routes.signLink(linkTokenPlaceholder)}`, {
       occasion,
       again: isReminder,
       now: clock.now(),

@@ -6,7 +6,7 @@ import { step } from "#functions/platform/step.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { TaskTokenStepOutput, RequestSignatureInput } from "#schemas/runtime/steps.ts";
 import { isUnsigned } from "../external/signing.rules.ts";
-import { buildSignatureRequestEmails } from "./ask-signer.ts";
+import { buildSignatureRequestMails } from "./ask-signer.ts";
 
 const dependencies = [
   providers.clock,
@@ -38,7 +38,7 @@ export async function requestSignature(
   const saved = await deps.decisions.save({ ...decision, taskToken });
   if (saved.state !== "waiting") return { parked: true };
   const [mails, isReplacement] = await Promise.all([
-    buildSignatureRequestEmails(deps, saved, false),
+    buildSignatureRequestMails(deps, saved, false),
     replacesEarlierDraft(deps, saved),
   ]);
   await deps.mailer.send(

@@ -4,7 +4,7 @@ import type { Link } from "#schemas/auth/link.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
-import { draftSentBackEmail } from "../record/decision.mails.ts";
+import { draftSentBackMail } from "../record/decision.mails.ts";
 import { cancelUnsignedDecision } from "../record/end-decision.ts";
 
 type SendBackInput = {
@@ -30,7 +30,7 @@ export async function sendDraftBack(
   if ((await cancelUnsignedDecision(deps, decision.id, cancellation)) !== "cancelled") return false;
   const facts = { decision, season: { name: seasonName } };
   await deps.mailer.send(
-    ...desk.map(({ person }) => draftSentBackEmail({ ...facts, to: person }, deps.publicUrl, { signer, reason })),
+    ...desk.map(({ person }) => draftSentBackMail({ ...facts, to: person }, deps.publicUrl, { signer, reason })),
   );
   return true;
 }

@@ -2,10 +2,10 @@ import { abridgeNames } from "#functions/platform/messages/long-list.messages.ts
 import type { Mail } from "#schemas/messaging/mail.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import {
-  decisionEmailLabel,
+  decisionMailLabel,
   type DecisionMailFacts,
   decisionFactsBlock,
-  buildDecisionEmail,
+  buildDecisionMail,
   paragraph,
 } from "../record/decision.mails.ts";
 
@@ -22,18 +22,18 @@ const messages = {
  * Builds the email that notifies the desk that every holder of the signing seat has a conflict of
  * interest.
  */
-export const noEligibleSignerEmail = (
+export const noEligibleSignerMail = (
   facts: DecisionMailFacts,
   publicUrl: string,
   names: readonly string[],
   occasion: string,
 ): Mail => {
   const { decision, to } = facts;
-  return buildDecisionEmail(
+  return buildDecisionMail(
     "sign-recused",
     `sign-recused-${decision.id}-${occasion}-${to.id}`.slice(0, 120),
     facts,
-    messages.subject(decisionEmailLabel(decision)),
+    messages.subject(decisionMailLabel(decision)),
     [
       paragraph(messages.body(abridgeNames(names, "vi"))),
       decisionFactsBlock(facts, []),

@@ -10,7 +10,7 @@ import type { Decision } from "#schemas/decision.ts";
 import { Id } from "#schemas/primitives.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { buildSignatureRequestEmails } from "./ask-signer.ts";
+import { buildSignatureRequestMails } from "./ask-signer.ts";
 import { signingSeat } from "./signature-work.rules.ts";
 import { PendingSignaturesPage, resendLinkOutcomes } from "./to-sign.page.tsx";
 
@@ -74,7 +74,7 @@ const resendSigningLink = async (
 ): Promise<(typeof resendLinkOutcomes)[number]> => {
   if (decision?.state !== "waiting") return "gone";
   const hour = deps.clock.now().slice(0, 13).replace("T", "-");
-  const mails = await buildSignatureRequestEmails(deps, decision, false, `own-${hour}`);
+  const mails = await buildSignatureRequestMails(deps, decision, false, `own-${hour}`);
   const viewerMails = mails.filter(({ to, link }) => to.personId === id && link !== undefined);
   await deps.mailer.send(...viewerMails);
   return viewerMails.length > 0 ? "sent" : "nobody";

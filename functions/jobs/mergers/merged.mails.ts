@@ -30,7 +30,7 @@ type SeatMergerFacts = MovedSeat & {
 };
 
 /** Builds the email that explains to a seat holder how an alliance merger affects their seat. */
-export const seatMergedEmail = ({ from, holder, next, before, heir }: SeatMergerFacts): Mail => {
+export const seatMergedMail = ({ from, holder, next, before, heir }: SeatMergerFacts): Mail => {
   const role = roleDescriptions[from.role] ?? "giữ vai trò của mình";
   const paragraphs = [
     messages.hello(holder.name),

@@ -14,7 +14,7 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Organisation, PersonRole } from "#schemas/registry/registry.ts";
 import { dayBefore, toLocalDate, isInForce } from "#schemas/values/dates.ts";
 import type { Session } from "#schemas/votes/session.ts";
-import { seatMergedEmail } from "./merged.mails.ts";
+import { seatMergedMail } from "./merged.mails.ts";
 
 export type MergerDeps = ReissueDeps;
 
@@ -110,7 +110,7 @@ const moveSeat = async (
   if (!holder || !next || !predecessor) return;
   // First, because an interrupted sweep comes back only to a seat that has not moved.
   if (holder.id === next.id) await resendLinksOfSeat(deps, holder, from, successor.id);
-  const mail = seatMergedEmail({ ...moved, holder, next, before: predecessor, heir: successor });
+  const mail = seatMergedMail({ ...moved, holder, next, before: predecessor, heir: successor });
   const facts = {
     role: from.role,
     organisation: from.organisationId,

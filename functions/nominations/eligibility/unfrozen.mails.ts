@@ -14,7 +14,7 @@ export const unfrozenSubject = ({ nomination }: NominationMailContext): string =
   `Hồ sơ được xét tiếp: ${nomination.nominee.name}`;
 
 /** Tells an officer that a hold has ended, and whether they need to act. */
-export const unfrozenOwnerEmail = (
+export const unfrozenOwnerMail = (
   facts: NominationMailContext,
   { stage }: Pick<StageRecord, "stage">,
   occasion: string,

@@ -5,7 +5,7 @@ import type { Organisation, Person } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { addSeconds, toLocalDate } from "#schemas/values/dates.ts";
 import type { WorkRecords } from "#schemas/work/work-records.ts";
-import { joinRequestEmail } from "./joining.mails.ts";
+import { joinRequestMail } from "./joining.mails.ts";
 
 /** How long a link stays valid after the due date, so that a late answer is still possible. */
 const graceSeconds = 60 * 86_400;
@@ -14,7 +14,7 @@ const graceSeconds = 60 * 86_400;
  * Builds the emails, each with a personal link, that ask to confirm a cooperative's request to join
  * the registry. `occasion` makes the email ids unique per request.
  */
-export function buildJoinApprovalEmails(
+export function buildJoinApprovalMails(
   { clock, publicUrl }: Pick<Deps, "clock" | "publicUrl">,
   { unit, requester }: { readonly unit: Organisation; readonly requester: Person },
   approvers: readonly AskedPerson[],
@@ -30,7 +30,7 @@ export function buildJoinApprovalEmails(
     joining && role
       ? [
           {
-            ...joinRequestEmail({ unit, joining, asker: requester }, person, request),
+            ...joinRequestMail({ unit, joining, asker: requester }, person, request),
             link: {
               purpose: "unit",
               subjectId: unit.id,

@@ -45,7 +45,7 @@ const messages = {
 
 const paragraph = (text: string): MailBlock => ({ kind: "paragraph", text });
 
-const buildEmail = (
+const buildMail = (
   to: Person,
   { id, kind, subject }: Pick<Mail, "id" | "kind" | "subject">,
   blocks: readonly MailBlock[],
@@ -69,7 +69,7 @@ type JoinRequestFacts = {
  * Builds the email that asks an approver to confirm a cooperative's join request. `occasion` makes
  * the email id unique per request.
  */
-export const joinRequestEmail = (
+export const joinRequestMail = (
   { unit, joining, asker }: JoinRequestFacts,
   to: Person,
   options: { readonly link: string; readonly occasion: string; readonly now: Instant },
@@ -84,7 +84,7 @@ export const joinRequestEmail = (
     { label: messages.phone, value: joining.phone ?? "" },
   ].filter(({ value }) => value !== "");
   const id = `unit-asked-${unit.id}-${joining.version}-${options.occasion}`;
-  return buildEmail(
+  return buildMail(
     to,
     {
       id,
@@ -105,19 +105,19 @@ export const joinRequestEmail = (
  * Builds the email that notifies the requester of the answer to a join request. Returns undefined
  * if it is unanswered.
  */
-export const joinAnsweredEmail = ({ unit, joining, asker }: JoinRequestFacts, publicUrl: string): Mail | undefined => {
+export const joinAnsweredMail = ({ unit, joining, asker }: JoinRequestFacts, publicUrl: string): Mail | undefined => {
   const { answer, version } = joining;
   if (!answer) return undefined;
   const head = { id: `unit-answered-${unit.id}-${version}`, kind: "unit-answered" } as const;
   if (answer.given === "confirmed") {
     const { subject, body, button } = messages.confirmed;
-    return buildEmail(asker, { ...head, subject: subject(unit.name) }, [
+    return buildMail(asker, { ...head, subject: subject(unit.name) }, [
       paragraph(body(unit.name)),
       { kind: "button", label: button, url: `${publicUrl}${routes.nominations()}` },
     ]);
   }
   const { subject, body, next, button } = messages.refused;
-  return buildEmail(asker, { ...head, subject: subject(unit.name) }, [
+  return buildMail(asker, { ...head, subject: subject(unit.name) }, [
     paragraph(body(`${answer.by.name}, ngày ${formatLongDate(toLocalDate(answer.at), "vi")},`)),
     paragraph(answer.reason ?? ""),
     paragraph(next),
@@ -126,10 +126,10 @@ export const joinAnsweredEmail = ({ unit, joining, asker }: JoinRequestFacts, pu
 };
 
 /** Builds the email that notifies a cooperative's officer that another officer has been added. */
-export const officerJoinedEmail = ({ unit, joining, asker }: JoinRequestFacts, to: Person, by: string): Mail => {
+export const officerJoinedMail = ({ unit, joining, asker }: JoinRequestFacts, to: Person, by: string): Mail => {
   const { subject, body, wrong } = messages.another;
   const id = `officer-joined-${asker.id}-${joining.version}-${unit.id}`.slice(0, 80);
-  return buildEmail(to, { id, kind: "seat-changed", subject: subject(unit.name) }, [
+  return buildMail(to, { id, kind: "seat-changed", subject: subject(unit.name) }, [
     paragraph(body(asker.name, asker.email, by)),
     paragraph(wrong),
   ]);

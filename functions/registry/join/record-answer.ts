@@ -7,7 +7,7 @@ import { toLocalDate } from "#schemas/values/dates.ts";
 import type { JoinRequestView } from "./admit.page.tsx";
 import { applyUnitCorrections, type UnitDetails } from "./admit.rules.ts";
 import { completeUnitJoin } from "./complete-unit-join.ts";
-import { joinAnsweredEmail, officerJoinedEmail } from "./joining.mails.ts";
+import { joinAnsweredMail, officerJoinedMail } from "./joining.mails.ts";
 
 export type AnswerJoinRequestDeps = Pick<Deps, "clock" | "mailer" | "nominations" | "publicUrl" | "registry">;
 
@@ -83,11 +83,11 @@ export const confirmRequest = async (
   const needsOfficerRole = duplicate !== undefined && !officers.some(({ id }) => id === applicant.id);
   const existingOfficers = needsOfficerRole ? officers : [];
   const answerMails = duplicate
-    ? [joinAnsweredEmail(admitted, deps.publicUrl)].filter((mail) => mail !== undefined)
+    ? [joinAnsweredMail(admitted, deps.publicUrl)].filter((mail) => mail !== undefined)
     : await buildOfficerMails(deps, admitted);
   const mails = [
     ...answerMails,
-    ...existingOfficers.map((officer) => officerJoinedEmail(admitted, officer, manager.person.name)),
+    ...existingOfficers.map((officer) => officerJoinedMail(admitted, officer, manager.person.name)),
   ];
   const { name, id } = admitted.unit;
   await deps.registry.saveEdit(
@@ -121,9 +121,9 @@ export const confirmRequest = async (
 /** The applicant may have handed the officer's seat over while the request waited. */
 async function buildOfficerMails(
   { clock, publicUrl, registry }: AnswerJoinRequestDeps,
-  request: Parameters<typeof joinAnsweredEmail>[0],
+  request: Parameters<typeof joinAnsweredMail>[0],
 ): Promise<Mail[]> {
   const seat = { role: "officer", organisationId: request.unit.id } as const;
   const holders = await registry.listSeatHolders(seat, toLocalDate(clock.now()));
-  return holders.flatMap(({ person }) => joinAnsweredEmail({ ...request, asker: person }, publicUrl) ?? []);
+  return holders.flatMap(({ person }) => joinAnsweredMail({ ...request, asker: person }, publicUrl) ?? []);
 }

@@ -18,7 +18,7 @@ import { toLocalDate } from "#schemas/values/dates.ts";
 import { dueAfterWorkingDays } from "#schemas/values/working-days.ts";
 import { listDuplicateUnits } from "../organisations/duplicate-units.ts";
 import { findOrBuildPerson } from "../people/find-or-build-person.ts";
-import { buildJoinApprovalEmails, loadJoinRecord } from "./join-approval.ts";
+import { buildJoinApprovalMails, loadJoinRecord } from "./join-approval.ts";
 import { joinWork } from "./join-work.rules.ts";
 import { joinMessages } from "./join.messages.ts";
 import { JoinPage } from "./join.page.tsx";
@@ -121,7 +121,7 @@ const submitJoinRequest = async (
   const seat = { role: "officer", organisationId: unit.id, personId: person.id } as const;
   const [work] = joinWork(await loadJoinRecord(deps, unit, person), deps.clock.now());
   const approvers = work ? (await loadAsked(deps, work)).responsible : [];
-  const mails = buildJoinApprovalEmails(deps, { unit, requester: person }, approvers, "1");
+  const mails = buildJoinApprovalMails(deps, { unit, requester: person }, approvers, "1");
   try {
     await registry.saveJoinRequest(unit, {
       people: [person],

@@ -1,4 +1,4 @@
-import { buildSignatureRequestEmails } from "#functions/decisions/sign/ask-signer.ts";
+import { buildSignatureRequestMails } from "#functions/decisions/sign/ask-signer.ts";
 import { signingSeat } from "#functions/decisions/sign/signature-work.rules.ts";
 import { buildNoReviewerAlerts } from "#functions/nominations/dossier/recipients.ts";
 import { loadRecusedHolders } from "#functions/nominations/stages/recusals.ts";
@@ -45,7 +45,7 @@ export async function forwardPendingWork(
   const unsigned = await loadUnsignedDecisions(deps, seat);
   await mapInBatches(unsigned.slice(0, maxMailsPerRequest), async (decision) => {
     if (await shouldRequestSignature(decision.id))
-      await deps.mailer.send(...filterMailsFor(newHolder, await buildSignatureRequestEmails(deps, decision, true)));
+      await deps.mailer.send(...filterMailsFor(newHolder, await buildSignatureRequestMails(deps, decision, true)));
   });
   const left = Math.max(0, unsigned.length - maxMailsPerRequest);
   return { asked: waiting.length + unsigned.length - left, left };

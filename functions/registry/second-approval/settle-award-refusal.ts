@@ -2,7 +2,7 @@ import { closeAsRefused } from "#functions/decisions/record/close-as-refused.ts"
 import { alignSignatureDeadline } from "#functions/decisions/sign/align-signature-deadline.ts";
 import { buildMailsForOfficers } from "#functions/nominations/dossier/recipients.ts";
 import { isFrozen, resumeAfterHold } from "#functions/nominations/eligibility/freeze.rules.ts";
-import { unfrozenOwnerEmail } from "#functions/nominations/eligibility/unfrozen.mails.ts";
+import { unfrozenOwnerMail } from "#functions/nominations/eligibility/unfrozen.mails.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
@@ -38,7 +38,7 @@ export function settleAwardRefusal(deps: AwardRefusalDeps, id: Id): Promise<Nomi
     const resumed = resumeAfterHold(released, stage, at);
     const mails =
       stage && !isFrozen(released)
-        ? await buildMailsForOfficers(deps, resumed.after, (facts) => unfrozenOwnerEmail(facts, stage, proposal.id))
+        ? await buildMailsForOfficers(deps, resumed.after, (facts) => unfrozenOwnerMail(facts, stage, proposal.id))
         : [];
     const saved = await deps.nominations.save({
       before,

@@ -20,7 +20,7 @@ import {
   findResponsibleSeat,
   isLateApart,
 } from "../task.rules.ts";
-import { ownEmails } from "./own-emails.ts";
+import { ownMails } from "./own-mails.ts";
 import { passOnIfSilent } from "./pass-on.ts";
 import type { ReminderDeps } from "./reminder-round.ts";
 import { sendNewMails } from "./send-new-mails.ts";
@@ -65,12 +65,12 @@ export async function followUp<Type extends WorkRecordType>(
     }
     const escalatedTo = await findLastAskedRole(deps, work);
     noteWork(findings, pointer, { ...work, escalatedTo }, now);
-    const buildEmails = ownEmails[type]?.[work.kind];
+    const buildMails = ownMails[type]?.[work.kind];
     const number = countDueReminders({ reminders: work.deadline?.reminders ?? [] }, now);
     const isPassedOn = findPassOnTime(work, now) !== undefined;
-    if (!buildEmails || !maySend || (number === 0 && !isPassedOn)) continue;
+    if (!buildMails || !maySend || (number === 0 && !isPassedOn)) continue;
     const round = { work, number, isPassedOn, ...(await loadAsked(deps, work)) };
-    sent += await sendNewMails(deps, await buildEmails(deps, record, round));
+    sent += await sendNewMails(deps, await buildMails(deps, record, round));
   }
   return sent;
 }

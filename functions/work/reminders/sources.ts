@@ -20,7 +20,7 @@ import type { DossierRecord } from "#schemas/work/work-records.ts";
 import { listWork } from "../kinds.rules.ts";
 import { withListPresses } from "../records/list-presses.ts";
 import { loadOpenReplacements } from "../records/load-replacements.ts";
-import { loadDraftProgress } from "./draft-emails.ts";
+import { loadDraftProgress } from "./draft-mails.ts";
 import { type Findings, followUp } from "./follow-up.ts";
 import type { ReminderDeps } from "./reminder-round.ts";
 import { sendNewMails } from "./send-new-mails.ts";

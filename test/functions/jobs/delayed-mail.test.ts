@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { refreshQueuedEmail } from "#functions/jobs/email/refresh-queued-email.ts";
+import { refreshQueuedMail } from "#functions/jobs/email/refresh-queued-mail.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import { aReviewRequest } from "#test/support/a-request.ts";
@@ -17,12 +17,12 @@ afterEach(() => deps.close());
 
 describe("a delayed email", () => {
   it("is sent unchanged while the recipient's action is still pending", async () => {
-    expect(await refreshQueuedEmail(deps, queuedMail)).toEqual(queuedMail);
+    expect(await refreshQueuedMail(deps, queuedMail)).toEqual(queuedMail);
   });
 
   it("is dropped once the stage has been answered", async () => {
     await reviewDossier(deps, aReviewRequest(deps.tokens("lan")[0]!, { answer: "approve" }));
-    expect(await refreshQueuedEmail(deps, queuedMail)).toBeUndefined();
+    expect(await refreshQueuedMail(deps, queuedMail)).toBeUndefined();
   });
 
   it("is dropped once the nomination has another holder or is closed", async () => {
@@ -33,14 +33,14 @@ describe("a delayed email", () => {
       after: { ...before, holder },
       events: [],
     });
-    expect(await refreshQueuedEmail(deps, queuedMail)).toBeUndefined();
+    expect(await refreshQueuedMail(deps, queuedMail)).toBeUndefined();
     const after = { ...before, state: "closed" as const, version: passed.version };
     await deps.nominations.save({ before: passed, after, events: [] });
-    expect(await refreshQueuedEmail(deps, queuedMail)).toBeUndefined();
+    expect(await refreshQueuedMail(deps, queuedMail)).toBeUndefined();
   });
 
   it("is dropped if it is a reminder about a dossier that has been resubmitted", async () => {
     const { link: _none, ...reminder } = { ...queuedMail, kind: "reminder" as const };
-    expect(await refreshQueuedEmail(deps, reminder)).toBeUndefined();
+    expect(await refreshQueuedMail(deps, reminder)).toBeUndefined();
   });
 });

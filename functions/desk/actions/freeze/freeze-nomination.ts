@@ -8,7 +8,7 @@ import {
   buildMailsForOfficers,
 } from "#functions/nominations/dossier/recipients.ts";
 import { activeFreeze, isFrozen } from "#functions/nominations/eligibility/freeze.rules.ts";
-import { unfrozenOwnerEmail } from "#functions/nominations/eligibility/unfrozen.mails.ts";
+import { unfrozenOwnerMail } from "#functions/nominations/eligibility/unfrozen.mails.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { page, type AuthorisedRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
@@ -25,7 +25,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { freezeForm, toFreezeAction } from "./freeze-form.rules.ts";
 import { FreezeNominationPage } from "./freeze-nomination.page.tsx";
-import { frozenInDraftEmail, frozenHolderEmail, frozenOwnerEmail, unfrozenHolderEmail } from "./freeze.mails.ts";
+import { frozenInDraftMail, frozenHolderMail, frozenOwnerMail, unfrozenHolderMail } from "./freeze.mails.ts";
 import { type FreezeActionName, keepsFreeze } from "./freeze.rules.ts";
 import { saveFreezeAction } from "./mark-freeze.ts";
 
@@ -76,7 +76,7 @@ export async function freezeNomination(
     seat,
     shown: eventsShown,
     action,
-    buildEmails: (updated, stage) => buildFreezeEmails(deps, act, updated, stage, String(eventsShown)),
+    buildMails: (updated, stage) => buildFreezeMails(deps, act, updated, stage, String(eventsShown)),
   });
   if (result.outcome === "stale" || result.outcome === "not-under-way") {
     return showFreezePage(deps, pageContext, { ...propsOf(result.nomination), stale: parsed }, 409);
@@ -126,7 +126,7 @@ const parseShownEventCount = (form: URLSearchParams): number => {
  * reason. The desk is notified if the freeze blocks a draft decision. `occasion` makes the email
  * ids unique per action.
  */
-async function buildFreezeEmails(
+async function buildFreezeMails(
   deps: Pick<Deps, "clock" | "decisions" | "nominations" | "publicUrl" | "registry">,
   act: FreezeActionName,
   nomination: Nomination,
@@ -136,8 +136,8 @@ async function buildFreezeEmails(
   const currentStage = stage ?? plannedStage(nomination);
   // A violation, an unanswered objection or a proposed refusal keeps the nomination on hold.
   if (!currentStage || (act === "lift" && isFrozen(nomination))) return [];
-  const toOwner = act === "freeze" ? frozenOwnerEmail : unfrozenOwnerEmail;
-  const toHolder = act === "freeze" ? frozenHolderEmail : unfrozenHolderEmail;
+  const toOwner = act === "freeze" ? frozenOwnerMail : unfrozenOwnerMail;
+  const toHolder = act === "freeze" ? frozenHolderMail : unfrozenHolderMail;
   const { holder, decisionId } = nomination;
   const decision = act === "freeze" && decisionId !== undefined ? await deps.decisions.find(decisionId) : undefined;
   const inDraft =
@@ -150,7 +150,7 @@ async function buildFreezeEmails(
       ? await buildMailsForHolders(deps, holder, nomination, (facts) => toHolder(facts, currentStage, occasion))
       : []),
     ...(inDraft
-      ? await buildMailsForDesk(deps, nomination, (facts) => frozenInDraftEmail(facts, decision, occasion))
+      ? await buildMailsForDesk(deps, nomination, (facts) => frozenInDraftMail(facts, decision, occasion))
       : []),
   ];
 }

@@ -25,7 +25,7 @@ const nominationButton = (facts: NominationMailContext, label: string): MailBloc
 });
 
 /** Builds the email that notifies an officer that their nomination is frozen. */
-export const frozenOwnerEmail = (facts: NominationMailContext, { stage }: StageInfo, occasion: string): Mail =>
+export const frozenOwnerMail = (facts: NominationMailContext, { stage }: StageInfo, occasion: string): Mail =>
   buildNominationMail(facts, "frozen", occasion, messages.frozen.subject(facts.nomination.nominee.name), [
     ...messages.frozen.owner.map(paragraph),
     ...(facts.nomination.state === "returned" ? [paragraph(messages.frozen.ownerReturned)] : []),
@@ -37,7 +37,7 @@ export const frozenOwnerEmail = (facts: NominationMailContext, { stage }: StageI
  * Builds the email that notifies the holder that a nomination is frozen, and what they can still
  * do.
  */
-export const frozenHolderEmail = (facts: NominationMailContext, { stage, kind }: StageInfo, occasion: string): Mail =>
+export const frozenHolderMail = (facts: NominationMailContext, { stage, kind }: StageInfo, occasion: string): Mail =>
   buildNominationMail(facts, "frozen", occasion, messages.frozen.subject(facts.nomination.nominee.name), [
     paragraph(messages.frozen.holder),
     ...stageParagraph(messages.frozen.byStageKind, kind),
@@ -45,7 +45,7 @@ export const frozenHolderEmail = (facts: NominationMailContext, { stage, kind }:
   ]);
 
 /** Builds the email that notifies the holder that a freeze was lifted, with the new due date. */
-export const unfrozenHolderEmail = (facts: NominationMailContext, { stage, kind }: StageInfo, occasion: string): Mail =>
+export const unfrozenHolderMail = (facts: NominationMailContext, { stage, kind }: StageInfo, occasion: string): Mail =>
   buildNominationMail(facts, "unfrozen", occasion, unfrozenSubject(facts), [
     paragraph(messages.unfrozen.holder(formatDueDate(facts.nomination))),
     ...stageParagraph(messages.unfrozen.byStageKind, kind),
@@ -56,7 +56,7 @@ export const unfrozenHolderEmail = (facts: NominationMailContext, { stage, kind 
  * Builds the email that notifies the desk that an unsigned draft decision lists a frozen
  * nomination.
  */
-export const frozenInDraftEmail = (facts: NominationMailContext, { id, state }: Decision, occasion: string): Mail => {
+export const frozenInDraftMail = (facts: NominationMailContext, { id, state }: Decision, occasion: string): Mail => {
   const { subject, body, next, button } = state === "signing" ? messages.approved : messages.drafted;
   return buildNominationMail(facts, "frozen", `draft-${occasion}`, subject(facts.nomination.nominee.name), [
     paragraph(body),

@@ -18,7 +18,7 @@ type FreezeCommand = {
   readonly shown: number;
   readonly action: FreezeAction;
   /** Builds the notification emails for the updated nomination. */
-  readonly buildEmails: (nomination: Nomination, stage: StageRecord | undefined) => Promise<Mail[]>;
+  readonly buildMails: (nomination: Nomination, stage: StageRecord | undefined) => Promise<Mail[]>;
 };
 
 /**
@@ -45,7 +45,7 @@ export function saveFreezeAction(
 
 const attemptFreezeAction = async (
   deps: Pick<Deps, "clock" | "decisions" | "mailer" | "nominations">,
-  { nominationId, seat, shown, action, buildEmails }: FreezeCommand,
+  { nominationId, seat, shown, action, buildMails }: FreezeCommand,
 ): Promise<FreezeResult> => {
   const { nominations, clock, mailer } = deps;
   const nomination = await nominations.find(nominationId);
@@ -65,7 +65,7 @@ const attemptFreezeAction = async (
   const matchesState = (action.act === "freeze") === (nomination.frozen === undefined);
   if (change !== "nothing" || !matchesState) return { outcome: "stale", nomination, stage: currentStage };
   const next = applyFreezeAction(nomination, currentStage, action, { seat, at: clock.now() });
-  const mails = await buildEmails(next.after, next.stage ?? currentStage);
+  const mails = await buildMails(next.after, next.stage ?? currentStage);
   const saved = await nominations.save({
     before: nomination,
     after: next.after,

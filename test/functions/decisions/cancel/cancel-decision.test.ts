@@ -10,7 +10,7 @@ import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
 import { cancelUnsignedDecision } from "#functions/decisions/record/end-decision.ts";
 import { showDecision } from "#functions/decisions/record/show-decision.ts";
 import { approveDecision } from "#functions/decisions/sign/approve-decision.ts";
-import { buildSignatureRequestEmails } from "#functions/decisions/sign/ask-signer.ts";
+import { buildSignatureRequestMails } from "#functions/decisions/sign/ask-signer.ts";
 import { escalateSignature } from "#functions/decisions/sign/escalate-signature.ts";
 import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
 import { signDecision } from "#functions/decisions/sign/sign-decision.ts";
@@ -92,7 +92,7 @@ describe("cancelling a decision", () => {
   it("says in a signing email that is sent again that it replaces the first", async () => {
     const { id } = await createWaitingDecision();
     expect(deps.mails.at(-1)?.html).not.toContain(replacesLink);
-    await deps.mailer.send(...(await buildSignatureRequestEmails(deps, await deps.getDecision(id), false, "own")));
+    await deps.mailer.send(...(await buildSignatureRequestMails(deps, await deps.getDecision(id), false, "own")));
     expect(deps.mails.at(-1)?.html).toContain(replacesLink);
     expect(deps.mails.at(-1)?.text.replaceAll("\n", " ")).toContain(replacesLink);
   });

@@ -5,7 +5,7 @@ import { cancelUnsignedDecision } from "#functions/decisions/record/end-decision
 import { remindSigner } from "#functions/decisions/record/remind-signer.ts";
 import { showDecision } from "#functions/decisions/record/show-decision.ts";
 import { alignSignatureDeadline } from "#functions/decisions/sign/align-signature-deadline.ts";
-import { buildSignatureRequestEmails } from "#functions/decisions/sign/ask-signer.ts";
+import { buildSignatureRequestMails } from "#functions/decisions/sign/ask-signer.ts";
 import { escalateSignature } from "#functions/decisions/sign/escalate-signature.ts";
 import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
 import { signDecision } from "#functions/decisions/sign/sign-decision.ts";
@@ -44,7 +44,7 @@ const readTrace = async (number: number) => parsePage(await showDossier(deps, re
 /** Checks that the desk's pages, the chairman's page and his next email name the same day. */
 const expectDeadlineEverywhere = async (day: string) => {
   const token = deps.mailedTokens("sign").at(-1)!;
-  const [mail] = await buildSignatureRequestEmails(deps, await decision(), true);
+  const [mail] = await buildSignatureRequestMails(deps, await decision(), true);
   const labelled = new RegExp(`[Hh]ạn [^,]+, ${day}`);
   for (const number of [1, 2]) expect((await readTrace(number)).text).toMatch(labelled);
   expect(parsePage(await showDecision(deps, request())).text).toMatch(labelled);

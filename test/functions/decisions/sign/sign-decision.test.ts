@@ -1,6 +1,6 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
-import { buildSignatureRequestEmails } from "#functions/decisions/sign/ask-signer.ts";
+import { buildSignatureRequestMails } from "#functions/decisions/sign/ask-signer.ts";
 import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
 import { showAwardeeDossier } from "#functions/decisions/sign/show-awardee-dossier.ts";
 import { showDraft } from "#functions/decisions/sign/show-draft.ts";
@@ -162,7 +162,7 @@ describe("the chairman's signing link", () => {
     } as const;
     await registry.handOverSeat({ ...own, until: "2022-11-09" }, instead, deputy);
     expect((await openLink({ action: "sign" })).status).toBe(410);
-    await deps.mailer.send(...(await buildSignatureRequestEmails(deps, await deps.getDecision(id), true)));
+    await deps.mailer.send(...(await buildSignatureRequestMails(deps, await deps.getDecision(id), true)));
     expect(deps.mails.at(-1)?.to.email).toBe(deputy.email);
     token = deps.signToken();
     const { page } = await openLink();

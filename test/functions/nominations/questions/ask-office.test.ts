@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { dynamoMailRecords } from "#functions/adapters/dynamodb/messaging/dynamo-mail-records.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { recordBounce } from "#functions/jobs/email/record-bounce.ts";
-import { refreshQueuedEmail } from "#functions/jobs/email/refresh-queued-email.ts";
+import { refreshQueuedMail } from "#functions/jobs/email/refresh-queued-mail.ts";
 import { answerForOffice } from "#functions/nominations/questions/answer-for-office.ts";
 import { askByReview } from "#functions/nominations/questions/ask-by-review.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
@@ -82,9 +82,9 @@ describe("a question to another office", () => {
     const waiting = mails.filter(({ state }) => state === "pending").map((one) => one.waiting);
     const reminders = waiting.filter((one) => one?.notBefore !== undefined);
     expect(reminders).toMatchObject([{ notBefore: "2022-10-20T01:00:00.000Z", to: { email: taxOffice.email } }]);
-    expect(await refreshQueuedEmail(deps, reminders[0]!)).toBeDefined();
+    expect(await refreshQueuedMail(deps, reminders[0]!)).toBeDefined();
     await answer({ verdict: "clear", ...signer });
-    expect(await refreshQueuedEmail(deps, reminders[0]!)).toBeUndefined();
+    expect(await refreshQueuedMail(deps, reminders[0]!)).toBeUndefined();
   });
 
   it("can be asked again after a bounce, which is not shown as a missing answer", async () => {

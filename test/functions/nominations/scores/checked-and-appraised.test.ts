@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { refreshQueuedEmail } from "#functions/jobs/email/refresh-queued-email.ts";
+import { refreshQueuedMail } from "#functions/jobs/email/refresh-queued-mail.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
 import { checkScores } from "#functions/nominations/scores/check-scores.ts";
 import { openScoredFile } from "#functions/nominations/scores/open-scored-file.ts";
@@ -114,7 +114,7 @@ it("reminds a checker who has not answered once, on the working day before the d
     to: { personId: "binh" },
     notBefore: "2022-10-14T01:00:00.000Z",
   });
-  const refreshReminder = () => refreshQueuedEmail(deps, reminder!);
+  const refreshReminder = () => refreshQueuedMail(deps, reminder!);
   deps.setNow("2022-10-14T02:00:00.000Z");
   expect(await refreshReminder()).toBeDefined();
   expect((await crossCheck(3, pointsForm("60", "40"))).status).toBe(303);

@@ -8,7 +8,7 @@ import { showNomination as describeNomination } from "#functions/api/show-nomina
 import { startDecision } from "#functions/decisions/draft/start-decision.ts";
 import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
 import { signDecision } from "#functions/decisions/sign/sign-decision.ts";
-import { refreshQueuedEmail } from "#functions/jobs/email/refresh-queued-email.ts";
+import { refreshQueuedMail } from "#functions/jobs/email/refresh-queued-mail.ts";
 import { checkFile } from "#functions/nominations/documents/check-file.ts";
 import { openFile } from "#functions/nominations/documents/open-file.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
@@ -151,9 +151,9 @@ describe("a council member's request", () => {
     const mail = deps.mails.find(({ kind }) => kind === "council-asked")!;
     expect(mail.subject).toContain("hạn 16/10/2022: HTX Pô Kô");
     await answer({ to: "1", "answer-1": "Có." });
-    expect(await refreshQueuedEmail(deps, mail)).toBeDefined();
+    expect(await refreshQueuedMail(deps, mail)).toBeDefined();
     await answer({ to: "2", "answer-2": "45 hộ." });
-    expect([await tasks(), await refreshQueuedEmail(deps, mail)]).toEqual([[], undefined]);
+    expect([await tasks(), await refreshQueuedMail(deps, mail)]).toEqual([[], undefined]);
   });
 
   it("is due at the new closing time after an extension", async () => {
@@ -164,7 +164,7 @@ describe("a council member's request", () => {
     expect(rows.find(({ kind }) => kind === "question")?.deadline).toEqual({ due: closesAt });
     expect((await answer()).text).toContain("20/10/2022");
     const mail = deps.mails.find(({ kind }) => kind === "council-asked")!;
-    expect((await refreshQueuedEmail(deps, { ...mail, notBefore: deps.clock.now() }))?.subject).toMatch(
+    expect((await refreshQueuedMail(deps, { ...mail, notBefore: deps.clock.now() }))?.subject).toMatch(
       /^Nhắc.*hạn 20\/10\/2022/u,
     );
   });
@@ -193,7 +193,7 @@ describe("a council member's request", () => {
     await ask("council-2", text);
     const mail = deps.mails.find(({ kind }) => kind === "council-asked")!;
     await deps.sessions.save({ ...(await deps.loadSession(1)), state: "cancelled" });
-    expect(await refreshQueuedEmail(deps, mail)).toBeUndefined();
+    expect(await refreshQueuedMail(deps, mail)).toBeUndefined();
   });
 
   it("is answered by a file alone, once no other is being checked", async () => {

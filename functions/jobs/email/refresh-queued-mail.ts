@@ -16,14 +16,14 @@ type RefreshDeps = WorkDeps & Pick<Deps, "publicUrl">;
  * Rechecks a delayed email before sending. Returns it, or undefined if its request
  * has been completed, cancelled or reassigned.
  */
-export async function refreshQueuedEmail(deps: RefreshDeps, mail: Mail): Promise<Mail | undefined> {
+export async function refreshQueuedMail(deps: RefreshDeps, mail: Mail): Promise<Mail | undefined> {
   const { kind, about, link } = mail;
   if (!link) {
     if (kind !== "returned" && kind !== "reminder") return mail;
     const nomination = await deps.nominations.find(about[0] ?? "");
     return nomination?.state === "returned" ? mail : undefined;
   }
-  if (kind === "council-asked") return refreshRequestEmail(deps, mail, link);
+  if (kind === "council-asked") return refreshRequestMail(deps, mail, link);
   if (link.purpose === "report" || link.purpose === "office")
     return (await isLinkActionPending(deps, link)) ? mail : undefined;
   const today = toLocalDate(deps.clock.now());
@@ -32,7 +32,7 @@ export async function refreshQueuedEmail(deps: RefreshDeps, mail: Mail): Promise
 }
 
 /** A request can still be answered after its vote, but the email names the vote's deadline. */
-async function refreshRequestEmail(
+async function refreshRequestMail(
   deps: RefreshDeps,
   mail: Mail,
   { subjectId, occasion }: NewLink,

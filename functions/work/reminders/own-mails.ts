@@ -1,28 +1,28 @@
 import { buildPledgeInvitation } from "#functions/campaigns/pledge-invitations.ts";
-import { buildSignatureRequestEmails } from "#functions/decisions/sign/ask-signer.ts";
+import { buildSignatureRequestMails } from "#functions/decisions/sign/ask-signer.ts";
 import { findEntrySeat } from "#functions/registry/earlier-awards/earlier-award.rules.ts";
-import { buildJoinApprovalEmails } from "#functions/registry/join/join-approval.ts";
+import { buildJoinApprovalMails } from "#functions/registry/join/join-approval.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { WorkRecords, WorkRecordType } from "#schemas/work/work-records.ts";
 import type { WorkKind } from "../kinds.messages.ts";
 import { loadPeopleWho } from "../load-people-who.ts";
 import { dueOf } from "../task.rules.ts";
-import { remindHead, remindOfDraft, reportMissedSeason } from "./draft-emails.ts";
+import { remindHead, remindOfDraft, reportMissedSeason } from "./draft-mails.ts";
 import { earlierAwardReminderMail } from "./earlier-award-reminders.mails.ts";
 import { appointSignerMail, joinPassedOnMail } from "./pass-on.mails.ts";
 import { buildPassOnNotices, compactDay } from "./pass-on.ts";
 import type { ReminderDeps, ReminderRound } from "./reminder-round.ts";
-import { remindVoters } from "./voter-emails.ts";
+import { remindVoters } from "./voter-mails.ts";
 
-type BuildEmails<Type extends WorkRecordType> = (
+type BuildMails<Type extends WorkRecordType> = (
   deps: ReminderDeps,
   record: WorkRecords[Type],
   round: ReminderRound,
 ) => Promise<readonly Mail[]>;
 
 /** The kinds that remind or escalate in emails of their own. The daily digest does so for the rest. */
-export const ownEmails: {
-  readonly [Type in WorkRecordType]?: Partial<Record<WorkKind, BuildEmails<Type>>>;
+export const ownMails: {
+  readonly [Type in WorkRecordType]?: Partial<Record<WorkKind, BuildMails<Type>>>;
 } = {
   dossier: { draft: remindOfDraft, missedSeason: reportMissedSeason, report: remindHead },
   decision: { sign: remindSigner },
@@ -40,7 +40,7 @@ async function remindSigner(
 ): Promise<Mail[]> {
   return isPassedOn
     ? successors.map(({ person }) => appointSignerMail(decision, person, deps.publicUrl))
-    : buildSignatureRequestEmails(deps, decision, true, `r${number}`);
+    : buildSignatureRequestMails(deps, decision, true, `r${number}`);
 }
 
 async function reportUnansweredObjection(
@@ -62,7 +62,7 @@ function remindOfJoinRequest(
   if (!requester) return Promise.resolve([]);
   const requestId = `${unit.id}-${unit.joining?.version}`;
   return Promise.resolve([
-    ...buildJoinApprovalEmails(deps, { unit, requester }, [...responsible, ...successors], `r${number}`),
+    ...buildJoinApprovalMails(deps, { unit, requester }, [...responsible, ...successors], `r${number}`),
     ...(isPassedOn ? [joinPassedOnMail(requestId, unit.name, requester)] : []),
   ]);
 }
