@@ -12,7 +12,7 @@ export type OpenVote = z.infer<typeof OpenVote>;
  * A proposed change to a deciding seat, a voter, a merger or a vote regulation, or a proposed refusal. It takes effect only when a
  * second person approves it.
  */
-export const SeatProposal = z.object({
+export const Proposal = z.object({
   id: Id,
   seat: Seat,
   /** The outgoing holder. Absent if a holder is being added. */
@@ -62,7 +62,7 @@ export const SeatProposal = z.object({
     .optional(),
   version: NonNegativeInt,
 });
-export type SeatProposal = z.infer<typeof SeatProposal>;
+export type Proposal = z.infer<typeof Proposal>;
 
 /**
  * The kinds of event in the log of seats, organisations and seasons. `begun` (the log's start) and

@@ -9,7 +9,7 @@ import type { StageRecord, Stall } from "../nominations/stage.ts";
 import type { Instant } from "../primitives.ts";
 import type { CampaignYear, Pledge } from "../registry/pledge.ts";
 import type { Campaign, Cluster, Organisation, Person, PersonRole, Season, Seat } from "../registry/registry.ts";
-import type { SeatProposal } from "../registry/seat-change.ts";
+import type { Proposal } from "../registry/seat-change.ts";
 import type { SilentVote } from "../runtime/operation.ts";
 import type { AwaitedAnswer } from "../submissions/submission-answer.ts";
 import type { Session, SessionSummary } from "../votes/session.ts";
@@ -47,7 +47,7 @@ export type SessionHead = SessionSummary & Pick<Session, "chairDecision" | "chai
 
 /** A proposed registry change with the records that can overtake it. */
 export type ProposalFacts = {
-  readonly proposal: SeatProposal;
+  readonly proposal: Proposal;
   /** The current and future seats of the outgoing holder. */
   readonly seats: readonly PersonRole[];
   /** The alliances of a merger. */

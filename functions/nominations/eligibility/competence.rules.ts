@@ -13,7 +13,7 @@ export type CompetenceObstacle = {
   readonly competences: readonly Competence[];
 };
 
-type Proposal = {
+type CompetenceInput = {
   readonly season: Pick<Season, "openToCooperatives">;
   readonly award: AwardCode;
   readonly owner: Pick<Organisation, "kind">;
@@ -22,7 +22,7 @@ type Proposal = {
 
 /** Returns the powers to grant an award within an organisation on a day. */
 export const findCompetences = (
-  { award, owner, legalChanges = [] }: Omit<Proposal, "season">,
+  { award, owner, legalChanges = [] }: Omit<CompetenceInput, "season">,
   day: LocalDate,
 ): readonly Competence[] =>
   selectLegalRows(buildLegalRegister(legalChanges), "competence").filter(
@@ -33,7 +33,7 @@ export const findCompetences = (
  * Returns an obstacle if only other offices grant the award and the season makes no exception.
  * Checked when a nomination is started, not when it is submitted, so that open ones continue.
  */
-export const competenceObstacles = (proposal: Proposal, day: LocalDate): readonly CompetenceObstacle[] => {
+export const competenceObstacles = (proposal: CompetenceInput, day: LocalDate): readonly CompetenceObstacle[] => {
   const { season, award } = proposal;
   const inForce = findCompetences(proposal, day);
   const isOffered =
@@ -45,8 +45,8 @@ export const competenceObstacles = (proposal: Proposal, day: LocalDate): readonl
 
 /** Returns the obstacle to an award if none of a user's organisations may nominate for it. */
 export const findSharedCompetenceObstacle = (
-  proposal: Omit<Proposal, "owner">,
-  owners: readonly Proposal["owner"][],
+  proposal: Omit<CompetenceInput, "owner">,
+  owners: readonly CompetenceInput["owner"][],
   day: LocalDate,
 ): CompetenceObstacle | undefined => {
   const perOwner = owners.map((owner) => competenceObstacles({ ...proposal, owner }, day));

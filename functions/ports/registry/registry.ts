@@ -16,7 +16,7 @@ import type {
   UnitName,
   SeatHolder,
 } from "#schemas/registry/registry.ts";
-import type { NewSeatEvent, SeatProposal } from "#schemas/registry/seat-change.ts";
+import type { NewSeatEvent, Proposal } from "#schemas/registry/seat-change.ts";
 import type { UnitNamePart } from "#schemas/registry/unit-search.ts";
 import type { VoteRegulation } from "#schemas/votes/vote-regulation.ts";
 import type { SubmissionCount } from "../nominations/nominations.ts";
@@ -34,7 +34,7 @@ export type RegistryRows = Partial<Omit<RegistryFile, "pastAwards">>;
 type RegistryEditContext = Omit<NewSeatEvent, "at"> & {
   readonly precondition?: Precondition | undefined;
   readonly mails?: readonly Mail[];
-  readonly proposal?: SeatProposal | undefined;
+  readonly proposal?: Proposal | undefined;
   /**
    * The cooperative whose join request this edit answers. The write throws `StaleWrite` if the
    * request changed concurrently.

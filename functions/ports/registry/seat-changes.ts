@@ -8,7 +8,7 @@ import type {
   UnitWithOfficers,
 } from "#schemas/registry/registry-sheet.ts";
 import type { Person } from "#schemas/registry/registry.ts";
-import type { NewSeatEvent, SeatEvent, SeatLogHead, SeatProposal } from "#schemas/registry/seat-change.ts";
+import type { NewSeatEvent, SeatEvent, SeatLogHead, Proposal } from "#schemas/registry/seat-change.ts";
 import type { Page } from "../paging.ts";
 import type { Precondition } from "./seat-log.ts";
 
@@ -52,12 +52,12 @@ export type RegistrySheetStore = {
  * approval.
  */
 export type SeatChangeStore = {
-  readonly find: (id: Id) => Promise<SeatProposal | undefined>;
+  readonly find: (id: Id) => Promise<Proposal | undefined>;
   /** Lists unanswered proposals, including expired ones. */
-  readonly listPending: () => Promise<SeatProposal[]>;
+  readonly listPending: () => Promise<Proposal[]>;
   /** Saves a proposal together with its log event. Throws `StaleWrite` on a conflict. */
   readonly save: (
-    proposal: SeatProposal,
+    proposal: Proposal,
     event: NewSeatEvent,
     mails?: readonly Mail[],
     precondition?: Precondition,

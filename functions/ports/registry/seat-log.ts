@@ -1,5 +1,5 @@
 import type { Mail } from "#schemas/messaging/mail.ts";
-import type { NewSeatEvent, SeatProposal } from "#schemas/registry/seat-change.ts";
+import type { NewSeatEvent, Proposal } from "#schemas/registry/seat-change.ts";
 
 /**
  * A check that throws to abort a registry write. No other logged change can happen between the
@@ -13,7 +13,7 @@ export type Precondition = () => Promise<void>;
  */
 export type SeatChangeContext = Pick<NewSeatEvent, "actor" | "facts"> & {
   readonly precondition?: Precondition | undefined;
-  readonly proposal?: SeatProposal | undefined;
+  readonly proposal?: Proposal | undefined;
   /** Queued in the same transaction, so that a seat never changes without a notification. */
   readonly mails?: readonly Mail[];
 };

@@ -1,7 +1,7 @@
 import type { MailBlock } from "#functions/platform/mails/mail-body.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Person } from "#schemas/registry/registry.ts";
-import type { SeatProposal } from "#schemas/registry/seat-change.ts";
+import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { formatMerger } from "#schemas/rules/registry/merger.rules.ts";
 import { formatDateTime, formatShortDate } from "#schemas/values/dates.ts";
 import { buildRoleMail } from "../people/role-email.mails.ts";
@@ -32,7 +32,7 @@ const messages = {
   until: "Hạn trả lời",
 };
 
-type MailContext = { readonly proposal: SeatProposal };
+type MailContext = { readonly proposal: Proposal };
 
 /**
  * Builds the email that asks a second approver to approve a merger of alliances, or its
@@ -59,9 +59,9 @@ export const mergerRefusedMail = ({ proposal }: MailContext, to: Person, by: str
   ]);
 };
 
-const messagesFor = ({ merges }: SeatProposal) => (merges?.undone ? messages.undo : messages);
+const messagesFor = ({ merges }: Proposal) => (merges?.undone ? messages.undo : messages);
 
-const factsBlock = ({ merges, reason, by, expires }: SeatProposal): MailBlock => ({
+const factsBlock = ({ merges, reason, by, expires }: Proposal): MailBlock => ({
   kind: "facts",
   rows: [
     { label: messages.merger, value: merges ? formatMerger(merges) : "" },

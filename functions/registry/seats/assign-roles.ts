@@ -4,7 +4,7 @@ import type { Precondition } from "#functions/ports/registry/seat-log.ts";
 import type { Actor } from "#schemas/nominations/event.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import type { Person, PersonRole, RoleName } from "#schemas/registry/registry.ts";
-import type { SeatProposal } from "#schemas/registry/seat-change.ts";
+import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { dayBefore, toLocalDate } from "#schemas/values/dates.ts";
 import { rolesAssignedMail } from "../people/people.mails.ts";
 
@@ -17,9 +17,9 @@ type RoleAssignment = {
   readonly givenBy: readonly string[];
   readonly reason: string;
   /** The dates of a stand-in. A term never begins before today. */
-  readonly standsIn?: SeatProposal["standsIn"];
-  readonly signsAs?: SeatProposal["signsAs"];
-  readonly proposal?: SeatProposal;
+  readonly standsIn?: Proposal["standsIn"];
+  readonly signsAs?: Proposal["signsAs"];
+  readonly proposal?: Proposal;
   readonly precondition?: Precondition;
 };
 

@@ -1,7 +1,7 @@
 import type { MailBlock } from "#functions/platform/mails/mail-body.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Person, Seat } from "#schemas/registry/registry.ts";
-import type { SeatProposal } from "#schemas/registry/seat-change.ts";
+import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { formatDateTime, formatLongDate, formatShortDate } from "#schemas/values/dates.ts";
 import { messages, buildRoleMail, paragraph } from "../people/role-email.mails.ts";
 import { registryMessages } from "../registry.messages.ts";
@@ -15,7 +15,7 @@ const seatRows = (seat: Seat, organisation: string) => [
 ];
 
 export type ProposalMailContext = {
-  readonly proposal: SeatProposal;
+  readonly proposal: Proposal;
   readonly organisation: string;
   /** Name of the current holder, if the seat is being handed over. */
   readonly fromName?: string | undefined;

@@ -9,7 +9,7 @@ import { IllegalMove, InvalidInput, NotFound, StaleWrite } from "#functions/plat
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { findSecondApprovers } from "#functions/work/records/load-approvers.ts";
 import type { Person, SeatHolder } from "#schemas/registry/registry.ts";
-import type { SeatProposal } from "#schemas/registry/seat-change.ts";
+import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { simulateRegulation } from "../vote-regulations/simulate-regulation.ts";
 import { type ProposalAnswerDeps, applyProposal, followUpOnProposal, recordProposalAnswer } from "./apply-proposal.ts";
@@ -123,7 +123,7 @@ export async function answerProposal(deps: ProposalAnswerDeps, request: LinkRequ
   return seeOther(pageContext.path);
 }
 
-async function findApprovers(deps: ProposalAnswerDeps, proposal: SeatProposal): Promise<SeatHolder[]> {
+async function findApprovers(deps: ProposalAnswerDeps, proposal: Proposal): Promise<SeatHolder[]> {
   const nomination = proposal.refuses && (await deps.nominations.find(proposal.refuses.nominationId));
   return nomination ? findAwardRefusalApprovers(deps, proposal, nomination) : findSecondApprovers(deps, proposal);
 }

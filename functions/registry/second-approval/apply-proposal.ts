@@ -4,7 +4,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { Precondition } from "#functions/ports/registry/seat-log.ts";
 import type { Link } from "#schemas/auth/link.ts";
 import type { Person, SeatHolder } from "#schemas/registry/registry.ts";
-import type { SeatProposal } from "#schemas/registry/seat-change.ts";
+import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { type PersonCorrection, followUpOnCorrection, saveCorrection } from "../people/correct-record.ts";
 import { passkeysRemovedMail } from "../people/passkeys/passkey.mails.ts";
@@ -42,7 +42,7 @@ export type ProposalAnswerDeps = Pick<
   | "taskSources"
 >;
 
-const proposedHolder = ({ to }: SeatProposal): Person => ({
+const proposedHolder = ({ to }: Proposal): Person => ({
   id: to.personId,
   name: to.name,
   email: to.email,
@@ -51,7 +51,7 @@ const proposedHolder = ({ to }: SeatProposal): Person => ({
 /** Applies an approved proposal to the registry and stores its answer in the same write. */
 export const applyProposal = async (
   deps: ProposalAnswerDeps,
-  proposal: SeatProposal,
+  proposal: Proposal,
   link: Link,
   holding: SeatHolder | undefined,
 ): Promise<void> => {
@@ -104,7 +104,7 @@ export const applyProposal = async (
   await handOverSeat(deps, { holding, next, signsAs, occasion: proposal.id, givenBy, ...audit });
 };
 
-const toCorrection = (proposal: SeatProposal, was: NonNullable<SeatProposal["corrects"]>): PersonCorrection => ({
+const toCorrection = (proposal: Proposal, was: NonNullable<Proposal["corrects"]>): PersonCorrection => ({
   was,
   now: proposedHolder(proposal),
   reason: proposal.reason,
@@ -118,7 +118,7 @@ const toCorrection = (proposal: SeatProposal, was: NonNullable<SeatProposal["cor
 export const recordProposalAnswer = (
   { seatChanges }: Pick<Deps, "seatChanges">,
   kind: "refused" | "passkeys-removed" | "refusal-approved",
-  proposal: SeatProposal,
+  proposal: Proposal,
   link: Link,
   from: Person | undefined,
   precondition?: Precondition,
@@ -141,7 +141,7 @@ export const recordProposalAnswer = (
  */
 export const followUpOnProposal = async (
   deps: ProposalAnswerDeps,
-  proposal: SeatProposal,
+  proposal: Proposal,
   from: Person | undefined,
 ): Promise<void> => {
   const { answer, id, seat, to, corrects } = proposal;

@@ -7,7 +7,7 @@ import { linkTokenPlaceholder, type Mail } from "#schemas/messaging/mail.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Id } from "#schemas/primitives.ts";
 import type { Seat, SeatHolder } from "#schemas/registry/registry.ts";
-import type { SeatProposal } from "#schemas/registry/seat-change.ts";
+import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { addSeconds, secondsBetween, toLocalDate } from "#schemas/values/dates.ts";
@@ -22,7 +22,7 @@ const roundSeconds = seatRules.daysBetweenRefusalRequests * 86_400;
 /** Loads a refusal's current approvers. Seats change while it waits, so conflicts are checked again. */
 export async function findAwardRefusalApprovers(
   deps: ApproverDeps,
-  proposal: SeatProposal,
+  proposal: Proposal,
   nomination: Nomination,
 ): Promise<SeatHolder[]> {
   if (isProvincial(nomination)) return findProvinceApprovers(deps, proposal, nomination);
@@ -47,7 +47,7 @@ export async function listConflictedHeads(
 /** The dossier's writer may approve, or an office of two could never refuse a paper dossier. */
 async function findProvinceApprovers(
   deps: ApproverDeps,
-  { at, by, expires }: SeatProposal,
+  { at, by, expires }: Proposal,
   { allianceId, nominee, ownerId }: Nomination,
 ): Promise<SeatHolder[]> {
   const now = deps.clock.now();
@@ -66,7 +66,7 @@ async function findProvinceApprovers(
 /** Builds this round's email to each approver. A link outlasts the next round, so that one always works. */
 export async function buildAwardRefusalRequests(
   deps: ApproverDeps & Pick<Deps, "hasher" | "publicUrl">,
-  proposal: SeatProposal,
+  proposal: Proposal,
   nomination: Nomination,
 ): Promise<Mail[]> {
   const now = deps.clock.now();

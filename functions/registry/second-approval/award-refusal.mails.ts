@@ -1,16 +1,16 @@
 import type { MailBlock } from "#functions/platform/mails/mail-body.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Person } from "#schemas/registry/registry.ts";
-import type { SeatProposal } from "#schemas/registry/seat-change.ts";
+import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
 import { buildRoleMail, paragraph } from "../people/role-email.mails.ts";
 import { approvalMessages } from "./agree.messages.ts";
 
-type MailContext = { readonly proposal: SeatProposal };
+type MailContext = { readonly proposal: Proposal };
 
 const { refusal: messages, reason: reasonLabel } = approvalMessages.vi;
 
-const factsBlock = ({ refuses, reason }: SeatProposal): MailBlock => ({
+const factsBlock = ({ refuses, reason }: Proposal): MailBlock => ({
   kind: "facts",
   rows: [
     { label: messages.dossier, value: refuses?.dossier ?? "" },

@@ -4,14 +4,14 @@ import { isRecusedFromRefusing } from "#functions/nominations/stages/recusals.ts
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { PersonRole } from "#schemas/registry/registry.ts";
-import type { SeatProposal } from "#schemas/registry/seat-change.ts";
+import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 
 /** A proposal is its proposer's to withdraw. Once a refusal's proposer has lost her seat, so may anyone who could propose it. */
 export async function findWithdrawalSeat(
   deps: Pick<Deps, "clock" | "nominations" | "registry">,
   viewer: Viewer,
-  { by, refuses }: SeatProposal,
+  { by, refuses }: Proposal,
 ): Promise<PersonRole | undefined> {
   if (by.personId === viewer.person.id) return viewer.seats[0];
   if (!refuses || (await holdsSeat(deps, by.personId, refuses.proposerSeat, toLocalDate(deps.clock.now()))))

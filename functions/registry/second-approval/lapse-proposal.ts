@@ -3,7 +3,7 @@ import { findSecondApprovers } from "#functions/work/records/load-approvers.ts";
 import { seatRules } from "#schemas/catalogue/seat-rules.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Person } from "#schemas/registry/registry.ts";
-import type { SeatProposal } from "#schemas/registry/seat-change.ts";
+import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { addSeconds, toLocalDate } from "#schemas/values/dates.ts";
 import { dueAfterWorkingDays } from "#schemas/values/working-days.ts";
 import { loadProposalState } from "./proposal-state.ts";
@@ -18,7 +18,7 @@ const followUpSeconds = 30 * 86_400;
 /** A transaction holds 100 items, and a council may have more members. */
 const maxQueuedMails = 90;
 
-export async function listLapsedProposals({ clock, seatChanges }: LapseDeps): Promise<SeatProposal[]> {
+export async function listLapsedProposals({ clock, seatChanges }: LapseDeps): Promise<Proposal[]> {
   const now = clock.now();
   const pending = await seatChanges.listPending();
   return pending.filter(
@@ -27,7 +27,7 @@ export async function listLapsedProposals({ clock, seatChanges }: LapseDeps): Pr
 }
 
 /** Renews a lapsed proposal if it may be, and tells its proposer. Idempotent. */
-export async function followUpLapse(deps: LapseDeps, proposal: SeatProposal): Promise<void> {
+export async function followUpLapse(deps: LapseDeps, proposal: Proposal): Promise<void> {
   const proposer = await deps.registry.findPerson(proposal.by.personId);
   if (!proposer) return;
   const lapsed = proposalLapsedMail(proposal, proposer, deps.publicUrl);
@@ -37,13 +37,13 @@ export async function followUpLapse(deps: LapseDeps, proposal: SeatProposal): Pr
 }
 
 /** Keeps `at`, so that waiting for the lapse ends no affiliation. Returns the emails to send. */
-async function renewProposal(deps: LapseDeps, lapsed: SeatProposal, proposer: Person): Promise<Mail[] | undefined> {
+async function renewProposal(deps: LapseDeps, lapsed: Proposal, proposer: Person): Promise<Mail[] | undefined> {
   const at = deps.clock.now();
   const [before, withHeads] = await Promise.all([
     findSecondApprovers(deps, lapsed),
     findSecondApprovers(deps, { ...lapsed, renewal: "heads" }),
   ]);
-  const proposal: SeatProposal = {
+  const proposal: Proposal = {
     ...lapsed,
     renewal: withHeads.length > before.length ? "heads" : "council",
     expires: dueAfterWorkingDays(at, seatRules.workingDaysToAgree),
@@ -65,7 +65,7 @@ async function renewProposal(deps: LapseDeps, lapsed: SeatProposal, proposer: Pe
 /** Tells the council how a proposal ended for which it was asked. Idempotent. */
 export async function tellCouncilOfResult(
   { clock, mailer, registry }: Pick<Deps, "clock" | "mailer" | "registry">,
-  proposal: SeatProposal,
+  proposal: Proposal,
 ): Promise<void> {
   const { answer, renewal } = proposal;
   if (!answer || renewal !== "council") return;

@@ -1,5 +1,5 @@
 import type { Organisation, Person } from "#schemas/registry/registry.ts";
-import type { SeatEvent, SeatProposal } from "#schemas/registry/seat-change.ts";
+import type { SeatEvent, Proposal } from "#schemas/registry/seat-change.ts";
 import { isGuardedSeat } from "#schemas/rules/registry/seat-log.rules.ts";
 import { traitsOf } from "./proposal-kinds.rules.ts";
 
@@ -17,7 +17,7 @@ type CurrentRecords = {
   readonly log: readonly LogEntry[];
 };
 
-export const isProposalLogEntry = ({ id }: SeatProposal, { kind, facts }: LogEntry): boolean =>
+export const isProposalLogEntry = ({ id }: Proposal, { kind, facts }: LogEntry): boolean =>
   kind === "proposed" && facts["proposal"] === id;
 
 /**
@@ -25,7 +25,7 @@ export const isProposalLogEntry = ({ id }: SeatProposal, { kind, facts }: LogEnt
  * The log catches a change that was reverted; the records catch one made by a registry file. Only
  * fields that every release stored are used.
  */
-export const haveProposalDetailsChanged = (proposal: SeatProposal, current: CurrentRecords): boolean => {
+export const haveProposalDetailsChanged = (proposal: Proposal, current: CurrentRecords): boolean => {
   const { log } = current;
   const position = log.findIndex((entry) => isProposalLogEntry(proposal, entry));
   const since = position < 0 ? log.filter(({ at }) => at >= proposal.at) : log.slice(position + 1);
@@ -37,7 +37,7 @@ export const haveProposalDetailsChanged = (proposal: SeatProposal, current: Curr
 };
 
 const peopleDiffer = (
-  { by, corrects, from, to }: SeatProposal,
+  { by, corrects, from, to }: Proposal,
   { people, addressOwner }: CurrentRecords,
   leaverName: string | undefined,
 ): boolean => {
@@ -53,7 +53,7 @@ const peopleDiffer = (
   );
 };
 
-const alliancesDiffer = ({ merges }: SeatProposal, alliances: readonly Organisation[]): boolean =>
+const alliancesDiffer = ({ merges }: Proposal, alliances: readonly Organisation[]): boolean =>
   merges !== undefined &&
   alliances.some(({ id, name, from }) =>
     id === merges.heir.id
@@ -69,7 +69,7 @@ const endsSeatOf = (proposer: LogEntry["actor"] | undefined, { kind, facts }: Lo
   facts["organisation"] === proposer.organisationId &&
   facts["role"]?.split(" ").includes(proposer.role) === true;
 
-const affects = (proposal: SeatProposal, { kind, facts }: LogEntry): boolean => {
+const affects = (proposal: Proposal, { kind, facts }: LogEntry): boolean => {
   const { by, corrects, ends, from, removes, seat, to } = proposal;
   if (kind === "corrected" && facts["person"] !== undefined)
     return [by.personId, to.personId, from].includes(facts["person"]);

@@ -1,12 +1,12 @@
 import { field } from "#functions/platform/forms/field.rules.ts";
 import { defineForm } from "#functions/platform/forms/form.rules.ts";
 import type { Language } from "#schemas/primitives.ts";
-import type { SeatProposal } from "#schemas/registry/seat-change.ts";
+import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { approvalMessages } from "./agree.messages.ts";
 import { changeKind } from "./proposal-kinds.rules.ts";
 
 /** The form with which the second approver agrees or refuses. */
-export const proposalForm = (language: Language, proposal: SeatProposal) => {
+export const proposalForm = (language: Language, proposal: Proposal) => {
   const messages = approvalMessages[language];
   return defineForm(language, {
     answer: field.choice({

@@ -1,4 +1,4 @@
-import type { SeatProposal } from "#schemas/registry/seat-change.ts";
+import type { Proposal } from "#schemas/registry/seat-change.ts";
 
 type Traits = {
   /** It concerns `seat` and its holder. For the other kinds, `seat` only says who approves. */
@@ -21,15 +21,7 @@ const traitsByKind = {
 
 export type ProposalKind = keyof typeof traitsByKind;
 
-export const changeKind = ({
-  corrects,
-  merges,
-  regulates,
-  refuses,
-  removes,
-  from,
-  ends,
-}: SeatProposal): ProposalKind => {
+export const changeKind = ({ corrects, merges, regulates, refuses, removes, from, ends }: Proposal): ProposalKind => {
   if (refuses) return "refusal";
   if (ends !== undefined) return "ended";
   if (regulates) return "regulation";
@@ -37,4 +29,4 @@ export const changeKind = ({
   return corrects ? "record" : (removes ?? (from === undefined ? "added" : "holder"));
 };
 
-export const traitsOf = (proposal: SeatProposal): Traits => traitsByKind[changeKind(proposal)];
+export const traitsOf = (proposal: Proposal): Traits => traitsByKind[changeKind(proposal)];

@@ -1,6 +1,6 @@
 import type { Deps } from "#functions/ports/deps.ts";
 import { loadProposalFacts, type ProposalFactDeps } from "#functions/work/records/load-proposal.ts";
-import type { SeatProposal } from "#schemas/registry/seat-change.ts";
+import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { findRegulationConflict } from "#schemas/rules/votes/regulation-conflicts.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { leavesNoAdministrator } from "../seats/last-administrator.rules.ts";
@@ -17,7 +17,7 @@ const recentLogEntryCount = 200;
  * Loads a proposal's state: `waiting` if it can still be approved, otherwise its answer or the
  * reason it no longer can.
  */
-export const loadProposalState = async (deps: ProposalStateDeps, proposal: SeatProposal): Promise<ProposalState> => {
+export const loadProposalState = async (deps: ProposalStateDeps, proposal: Proposal): Promise<ProposalState> => {
   if (proposal.answer) return proposal.answer.given;
   // Neither time nor a change of names may release a dossier that somebody wants refused.
   if (proposal.refuses) return (await isOvertaken(deps, proposal)) ? "overtaken" : "waiting";
@@ -39,8 +39,8 @@ export const loadProposalState = async (deps: ProposalStateDeps, proposal: SeatP
 /** Returns the proposed changes to the registry that can still be approved. */
 export const filterOpenProposals = async (
   deps: ProposalStateDeps,
-  proposals: readonly SeatProposal[],
-): Promise<SeatProposal[]> => {
+  proposals: readonly Proposal[],
+): Promise<Proposal[]> => {
   const unexpired = proposals.filter(({ expires, refuses }) => !refuses && deps.clock.now() < expires);
   const states = await Promise.all(unexpired.map((proposal) => loadProposalState(deps, proposal)));
   return unexpired.filter((_proposal, index) => states[index] === "waiting");
@@ -50,14 +50,14 @@ export const filterOpenProposals = async (
  * Returns whether events made a proposal void: the outgoing holder has left, the alliances have
  * merged or a conflicting regulation exists.
  */
-const isOvertaken = async (deps: ProposalStateDeps, proposal: SeatProposal): Promise<boolean> => {
+const isOvertaken = async (deps: ProposalStateDeps, proposal: Proposal): Promise<boolean> => {
   const { regulates } = proposal;
   return regulates
     ? findRegulationConflict(regulates, await deps.registry.listRegulations()) !== undefined
     : hasSubjectGone(await loadProposalFacts(deps, proposal), toLocalDate(deps.clock.now()));
 };
 
-const isChanged = async ({ registry, seatChanges }: ProposalStateDeps, proposal: SeatProposal): Promise<boolean> => {
+const isChanged = async ({ registry, seatChanges }: ProposalStateDeps, proposal: Proposal): Promise<boolean> => {
   const { by, from, merges, to } = proposal;
   const [people, addressOwner, alliances, recent] = await Promise.all([
     registry.findPeople([by.personId, to.personId, ...(from === undefined ? [] : [from])]),

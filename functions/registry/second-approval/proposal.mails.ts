@@ -1,7 +1,7 @@
 import type { MailBlock } from "#functions/platform/mails/mail-body.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Person } from "#schemas/registry/registry.ts";
-import type { SeatProposal } from "#schemas/registry/seat-change.ts";
+import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
 import { buildRoleMail, messages, paragraph } from "../people/role-email.mails.ts";
@@ -9,9 +9,9 @@ import { registryMessages } from "../registry.messages.ts";
 import { approvalMessages } from "./agree.messages.ts";
 import { changeKind } from "./proposal-kinds.rules.ts";
 
-const titleOf = (proposal: SeatProposal): string => approvalMessages.vi[changeKind(proposal)].title;
+const titleOf = (proposal: Proposal): string => approvalMessages.vi[changeKind(proposal)].title;
 
-const factsOf = ({ at, reason, refuses, renewal, seat, to }: SeatProposal): MailBlock => ({
+const factsOf = ({ at, reason, refuses, renewal, seat, to }: Proposal): MailBlock => ({
   kind: "facts",
   rows: [
     ...(refuses ? [{ label: approvalMessages.vi.refusal.dossier, value: refuses.dossier }] : []),
@@ -21,13 +21,13 @@ const factsOf = ({ at, reason, refuses, renewal, seat, to }: SeatProposal): Mail
   ],
 });
 
-const buttonTo = ({ id }: SeatProposal, publicUrl: string): MailBlock => ({
+const buttonTo = ({ id }: Proposal, publicUrl: string): MailBlock => ({
   kind: "button",
   label: "Xem đề nghị",
   url: `${publicUrl}${routes.registryProposal(id)}`,
 });
 
-export const proposalSentMail = (proposal: SeatProposal, to: Person, publicUrl: string): Mail =>
+export const proposalSentMail = (proposal: Proposal, to: Person, publicUrl: string): Mail =>
   buildRoleMail("proposal-news", `proposal-sent-${proposal.id}`, to, `Đã gửi đề nghị: ${titleOf(proposal)}`, [
     paragraph("Đề nghị dưới đây của ông/bà đang chờ người thứ hai. Khi chưa ai trả lời, ông/bà rút lại được."),
     factsOf(proposal),
@@ -35,7 +35,7 @@ export const proposalSentMail = (proposal: SeatProposal, to: Person, publicUrl: 
   ]);
 
 /** Tells the proposer of a lapse. `asked` names the approvers of a proposal that is renewed. */
-export function proposalLapsedMail(proposal: SeatProposal, to: Person, publicUrl: string, asked?: string[]): Mail {
+export function proposalLapsedMail(proposal: Proposal, to: Person, publicUrl: string, asked?: string[]): Mail {
   const [id, subject, outcome] = asked
     ? [
         "renewed",
@@ -51,11 +51,7 @@ export function proposalLapsedMail(proposal: SeatProposal, to: Person, publicUrl
 }
 
 /** Any one member could answer for the council, so all of them learn who did. */
-export function proposalResultMail(
-  proposal: SeatProposal,
-  answer: NonNullable<SeatProposal["answer"]>,
-  to: Person,
-): Mail {
+export function proposalResultMail(proposal: Proposal, answer: NonNullable<Proposal["answer"]>, to: Person): Mail {
   const verdict = { agreed: "đã đồng ý", refused: "không đồng ý", withdrawn: "đã rút" }[answer.given];
   return buildRoleMail("proposal-news", `proposal-result-${proposal.id}`, to, `Kết quả: ${titleOf(proposal)}`, [
     paragraph(`${answer.by.name} ${verdict} đề nghị dưới đây của ${proposal.by.name}. Ông/bà không cần trả lời nữa.`),

@@ -16,7 +16,7 @@ import type { FormState } from "#functions/platform/forms/form.rules.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { decisionSigningCapacities } from "#schemas/catalogue/documents/signing-capacities.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
-import type { SeatProposal } from "#schemas/registry/seat-change.ts";
+import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { normaliseMailbox } from "#schemas/rules/registry/same-person.rules.ts";
 import { formatDateTime, dayBefore, toLocalDate, formatLongDate } from "#schemas/values/dates.ts";
 import { registryMessages } from "../registry.messages.ts";
@@ -29,7 +29,7 @@ import { changeKind } from "./proposal-kinds.rules.ts";
 import type { ProposalState } from "./second-approval.rules.ts";
 
 type Props = {
-  readonly proposal: SeatProposal;
+  readonly proposal: Proposal;
   readonly organisation: string;
   /** Name of the current or former holder, if the seat is being handed over. */
   readonly fromName?: string | undefined;
@@ -147,7 +147,7 @@ export const ProposalPage = (props: Props) => {
   );
 };
 
-const usesProposersMailbox = ({ by, to }: SeatProposal): boolean =>
+const usesProposersMailbox = ({ by, to }: Proposal): boolean =>
   to.personId !== by.personId && normaliseMailbox(to.email) === normaliseMailbox(by.email);
 
 /** A seat never ends retroactively: the earliest last day is the day before the approval. */

@@ -7,7 +7,7 @@ import { seatRules } from "#schemas/catalogue/seat-rules.ts";
 import { linkTokenPlaceholder, type Mail } from "#schemas/messaging/mail.ts";
 import type { Id } from "#schemas/primitives.ts";
 import type { Person, PersonRole, Seat, SeatHolder } from "#schemas/registry/registry.ts";
-import type { NewSeatEvent, SeatProposal } from "#schemas/registry/seat-change.ts";
+import type { NewSeatEvent, Proposal } from "#schemas/registry/seat-change.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { mergerLogFacts, type Merger } from "#schemas/rules/registry/merger.rules.ts";
 import { isDecidingRole } from "#schemas/rules/registry/seat-log.rules.ts";
@@ -34,19 +34,19 @@ type ProposalInput = {
   readonly reason: string;
   readonly formVersion: string;
   readonly removes?: "passkeys";
-  readonly corrects?: SeatProposal["corrects"];
+  readonly corrects?: Proposal["corrects"];
   readonly merges?: Merger;
-  readonly regulates?: SeatProposal["regulates"];
-  readonly refuses?: SeatProposal["refuses"];
-  readonly ends?: SeatProposal["ends"];
-  readonly standsIn?: SeatProposal["standsIn"];
-  readonly duringVote?: SeatProposal["duringVote"];
+  readonly regulates?: Proposal["regulates"];
+  readonly refuses?: Proposal["refuses"];
+  readonly ends?: Proposal["ends"];
+  readonly standsIn?: Proposal["standsIn"];
+  readonly duringVote?: Proposal["duringVote"];
   /** Builds the email to each approver, if they depend on more than the registry. */
-  readonly buildRequests?: (proposal: SeatProposal) => Promise<Mail[]>;
+  readonly buildRequests?: (proposal: Proposal) => Promise<Mail[]>;
 };
 
 /** `nobody`: no second approver is available, so nothing was stored. */
-type ProposeResult = { readonly outcome: "proposed"; readonly proposal: SeatProposal } | { readonly outcome: "nobody" };
+type ProposeResult = { readonly outcome: "proposed"; readonly proposal: Proposal } | { readonly outcome: "nobody" };
 
 /**
  * Stores a proposal for a registry change that needs a second approval, and emails every possible
@@ -95,11 +95,11 @@ export const nonSeatLogFacts = ({
   merges,
   regulates,
   reason,
-}: SeatProposal): Readonly<Record<string, string>> | undefined =>
+}: Proposal): Readonly<Record<string, string>> | undefined =>
   merges ? mergerLogFacts(merges, reason) : regulates && regulationLogFacts(regulates);
 
 /** The seat log fields that every event of a proposal carries. */
-export function proposalLogFacts(proposal: SeatProposal, from: Person | undefined): Record<string, string> {
+export function proposalLogFacts(proposal: Proposal, from: Person | undefined): Record<string, string> {
   const { id, seat, to, corrects, ends, refuses } = proposal;
   if (refuses) return { proposal: id, nomination: refuses.nominationId };
   return {
@@ -110,7 +110,7 @@ export function proposalLogFacts(proposal: SeatProposal, from: Person | undefine
   };
 }
 
-const buildProposal = ({ clock, hasher }: Pick<Deps, "clock" | "hasher">, input: ProposalInput): SeatProposal => {
+const buildProposal = ({ clock, hasher }: Pick<Deps, "clock" | "hasher">, input: ProposalInput): Proposal => {
   const {
     by,
     seat,
@@ -147,7 +147,7 @@ const buildProposal = ({ clock, hasher }: Pick<Deps, "clock" | "hasher">, input:
   const expires = dueAfterWorkingDays(at, seatRules.workingDaysToAgree);
   const deadlineDay = standsIn?.until ?? regulates?.from ?? (merges?.undone && dayBefore(merges.heir.from));
   const deadline = deadlineDay && endOfDay(deadlineDay);
-  const proposal: SeatProposal = {
+  const proposal: Proposal = {
     id: `h-${hasher(JSON.stringify(idParts)).slice(0, 16)}` satisfies Id,
     seat: { role, organisationId },
     reason,
@@ -173,13 +173,13 @@ const buildProposal = ({ clock, hasher }: Pick<Deps, "clock" | "hasher">, input:
 };
 
 /** The only approver of a change to a deciding seat may be its holder, who may be gone for good. */
-const isRenewable = (proposal: SeatProposal): boolean =>
+const isRenewable = (proposal: Proposal): boolean =>
   isDecidingRole(proposal.seat.role) && !proposal.standsIn && traitsOf(proposal).changesHolders;
 
 /** Builds one email per possible second approver, each with its own link. */
 export const buildApprovalMails = async (
   { registry, publicUrl }: Pick<Deps, "publicUrl" | "registry">,
-  proposal: SeatProposal,
+  proposal: Proposal,
   from: Person | undefined,
   approvers: readonly SeatHolder[],
 ): Promise<Mail[]> => {

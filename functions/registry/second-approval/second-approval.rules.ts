@@ -1,15 +1,15 @@
 import { seatRules } from "#schemas/catalogue/seat-rules.ts";
 import type { Instant, LocalDate } from "#schemas/primitives.ts";
 import type { Person, PersonRole, RoleName, SeatHolder } from "#schemas/registry/registry.ts";
-import type { SeatProposal } from "#schemas/registry/seat-change.ts";
+import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { areIndependent } from "#schemas/rules/registry/independence.rules.ts";
 import { mayBeSamePerson } from "#schemas/rules/registry/same-person.rules.ts";
 
 /**
  * The parts of a proposal that determine who may approve it. `from` and `to` may not be known yet.
  */
-export type ProposalParties = Pick<SeatProposal, "seat" | "by"> &
-  Partial<Pick<SeatProposal, "at" | "corrects" | "expires" | "from" | "refuses" | "renewal" | "standsIn" | "to">>;
+export type ProposalParties = Pick<Proposal, "seat" | "by"> &
+  Partial<Pick<Proposal, "at" | "corrects" | "expires" | "from" | "refuses" | "renewal" | "standsIn" | "to">>;
 
 /** The role holders from whom second approvers are chosen. */
 type ApproverPool = {
@@ -68,7 +68,7 @@ export const rolesAskedAfterLapse = {
   allowed: [],
   heads: ["chairman", "council-chair"],
   council: ["chairman", "council-chair", "council-member"],
-} as const satisfies Record<NonNullable<SeatProposal["renewal"]>, readonly RoleName[]>;
+} as const satisfies Record<NonNullable<Proposal["renewal"]>, readonly RoleName[]>;
 
 /**
  * Returns whether a person is still setting up a new system and may fill seats without approval: no

@@ -1,6 +1,6 @@
 import type { LocalDate } from "#schemas/primitives.ts";
 import type { Cluster, Organisation, Season } from "#schemas/registry/registry.ts";
-import type { SeatProposal } from "#schemas/registry/seat-change.ts";
+import type { Proposal } from "#schemas/registry/seat-change.ts";
 
 /** The values of the `said` parameter: the action just completed. */
 export const registryNotices = [
@@ -16,7 +16,7 @@ export const registryNotices = [
 
 /** A proposal awaiting a second approval. */
 export type PendingProposal = {
-  readonly proposal: SeatProposal;
+  readonly proposal: Proposal;
   readonly fromName?: string | undefined;
 };
 

@@ -1,7 +1,7 @@
 import type { MailBlock } from "#functions/platform/mails/mail-body.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Person } from "#schemas/registry/registry.ts";
-import type { SeatProposal } from "#schemas/registry/seat-change.ts";
+import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { formatDateTime, formatShortDate } from "#schemas/values/dates.ts";
 import { buildRoleMail } from "../people/role-email.mails.ts";
 import { describeRegulationFields } from "./regulation.rules.ts";
@@ -33,10 +33,10 @@ const messages = {
   },
 };
 
-type MailContext = { readonly proposal: Pick<SeatProposal, "by" | "expires" | "id" | "regulates"> };
+type MailContext = { readonly proposal: Pick<Proposal, "by" | "expires" | "id" | "regulates"> };
 
 const factsBlock = (
-  regulates: SeatProposal["regulates"],
+  regulates: Proposal["regulates"],
   extraRows: readonly (readonly [string, string])[] = [],
 ): MailBlock => ({
   kind: "facts",

@@ -5,7 +5,7 @@ import { usePageContext } from "#functions/platform/components/use-page-context.
 import { FormFields, FormProblems } from "#functions/platform/forms/form.page.tsx";
 import type { FormState } from "#functions/platform/forms/form.rules.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
-import type { SeatProposal } from "#schemas/registry/seat-change.ts";
+import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import type { VoteRegulation } from "#schemas/votes/vote-regulation.ts";
 import { approvalMessages } from "../second-approval/agree.messages.ts";
@@ -15,7 +15,7 @@ import { RegulationDetails } from "./rule-simulation.page.tsx";
 type Props = {
   readonly regulation: VoteRegulation;
   /** The proposal that adopted the regulation, or that still awaits approval. */
-  readonly proposal: SeatProposal;
+  readonly proposal: Proposal;
   readonly inForce: boolean;
   readonly form: FormState;
   /** Titles of the sessions whose members were invited to vote under it. */

@@ -8,7 +8,7 @@ import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import type { SeatProposal } from "#schemas/registry/seat-change.ts";
+import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import type { VoteRegulation } from "#schemas/votes/vote-regulation.ts";
@@ -89,7 +89,7 @@ export async function withdrawRegulation(
 const findRegulation = async (
   { registry, seatChanges }: Pick<Deps, "registry" | "seatChanges">,
   requestedId: string,
-): Promise<{ regulation: VoteRegulation; proposal: SeatProposal } | undefined> => {
+): Promise<{ regulation: VoteRegulation; proposal: Proposal } | undefined> => {
   const regulation = (await registry.listRegulations()).find(({ id }) => id === requestedId);
   const proposal = regulation
     ? await seatChanges.find(regulation.proposal ?? "")

@@ -5,7 +5,7 @@ import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { hasOwnBallot } from "#functions/votes/ballot/own-ballot.rules.ts";
 import type { Link } from "#schemas/auth/link.ts";
 import type { NominationEvent } from "#schemas/nominations/event.ts";
-import type { SeatProposal } from "#schemas/registry/seat-change.ts";
+import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { areIndependent } from "#schemas/rules/registry/independence.rules.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import type { WorkRecords } from "#schemas/work/work-records.ts";
@@ -103,7 +103,7 @@ export async function loadWorkOfLink(
  * The heads are asked only while nobody else may approve, so they get the page's whole check. For anyone
  * else it would take a home page beyond its 20 requests, and only their independence is checked again.
  */
-async function mayApprove(deps: WorkDeps, link: WorkRecords["link"]["link"], proposal: SeatProposal): Promise<boolean> {
+async function mayApprove(deps: WorkDeps, link: WorkRecords["link"]["link"], proposal: Proposal): Promise<boolean> {
   if (link.role === "chairman" || link.role === "council-chair")
     return (await findSecondApprovers(deps, proposal)).some(({ person }) => person.id === link.personId);
   const [proposer, approver] = await Promise.all([

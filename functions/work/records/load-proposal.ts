@@ -1,5 +1,5 @@
 import type { Deps } from "#functions/ports/deps.ts";
-import type { SeatProposal } from "#schemas/registry/seat-change.ts";
+import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import type { ProposalFacts } from "#schemas/work/work-records.ts";
 
@@ -8,7 +8,7 @@ export type ProposalFactDeps = Pick<Deps, "clock" | "registry"> & Partial<Pick<D
 
 export async function loadProposalFacts(
   { clock, nominations, registry }: ProposalFactDeps,
-  proposal: SeatProposal,
+  proposal: Proposal,
 ): Promise<ProposalFacts> {
   const { from, merges, refuses } = proposal;
   const [seats, alliances, nomination] = await Promise.all([

@@ -1,13 +1,13 @@
 import type { LocalDate } from "../../primitives.ts";
 import type { Organisation } from "../../registry/registry.ts";
-import type { SeatProposal } from "../../registry/seat-change.ts";
+import type { Proposal } from "../../registry/seat-change.ts";
 import { formatShortDate } from "../../values/dates.ts";
 
 /**
  * A merger of alliances: the successor (`heir`) and the names of the alliances it replaces
  * (`before`).
  */
-export type Merger = NonNullable<SeatProposal["merges"]>;
+export type Merger = NonNullable<Proposal["merges"]>;
 
 /**
  * Formats a merger as one line, for example `Liên minh A; Liên minh B → Liên minh C, 01/07/2025`.

@@ -1,11 +1,11 @@
-import type { SeatProposal } from "#schemas/registry/seat-change.ts";
+import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { readForms } from "../forms/page.ts";
 import type { World } from "../world/world.ts";
 
 /** Call this before a wait of the finishing phase, and its result afterwards. Work that lapses was not finished. */
 export async function watchLapses(world: World): Promise<() => void> {
   const { records, host, fail } = world;
-  const hasLapsed = ({ answer, expires, refuses }: SeatProposal) =>
+  const hasLapsed = ({ answer, expires, refuses }: Proposal) =>
     !answer && !refuses && Date.parse(expires) <= host.clock.now();
   const open = records.all("nomination").filter(({ state }) => state !== "draft" && state !== "closed");
   const answerable: string[] = [];
@@ -22,7 +22,7 @@ export async function watchLapses(world: World): Promise<() => void> {
 }
 
 /** Several proposals can share a subject, so all emails with it must still offer the answer. */
-async function isAnswerable({ browsers, emails, records, setbacks }: World, { id }: SeatProposal): Promise<boolean> {
+async function isAnswerable({ browsers, emails, records, setbacks }: World, { id }: Proposal): Promise<boolean> {
   for (const { id: mailId, kind, personId, subject } of records.all("mail")) {
     if (kind !== "seat-proposed" || !mailId.includes(id) || personId === setbacks.gone?.id) continue;
     const address = records.find("person", personId)?.email;

@@ -13,7 +13,7 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { ScoringScale } from "#schemas/nominations/scale.ts";
 import type { Stall } from "#schemas/nominations/stage.ts";
 import type * as registry from "#schemas/registry/registry.ts";
-import type { SeatProposal } from "#schemas/registry/seat-change.ts";
+import type { Proposal } from "#schemas/registry/seat-change.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import type { BlocMeeting } from "#schemas/votes/bloc-meeting.ts";
 import type { Session } from "#schemas/votes/session.ts";
@@ -32,7 +32,7 @@ export type Stored = {
   organisation: registry.Organisation;
   pastAward: registry.PastAward;
   person: registry.Person;
-  proposal: SeatProposal;
+  proposal: Proposal;
   replacement: ReplacementProgress;
   role: registry.PersonRole;
   scale: ScoringScale;

@@ -1,6 +1,6 @@
 import type { LocalDate } from "#schemas/primitives.ts";
 import { type Affiliation, PersonRole } from "#schemas/registry/registry.ts";
-import { SeatEvent, SeatProposal } from "#schemas/registry/seat-change.ts";
+import { SeatEvent, Proposal } from "#schemas/registry/seat-change.ts";
 import { affiliationsOfCorrection, mayAffiliate } from "#schemas/rules/registry/affiliations.rules.ts";
 import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
 import { keys } from "../keys.ts";
@@ -21,7 +21,7 @@ type AccountHistory = {
   readonly corrections: readonly { position: number; affiliations: Affiliation[] }[];
 };
 
-type Entry = SeatEvent & { readonly day: LocalDate; readonly proposal: SeatProposal | undefined };
+type Entry = SeatEvent & { readonly day: LocalDate; readonly proposal: Proposal | undefined };
 
 /** Reads the registry log once. The result places a person's terms and corrections in its order. */
 export async function loadAccountHistories(
@@ -76,7 +76,7 @@ async function loadEntries(table: WorkTable): Promise<Entry[]> {
       .filter(({ kind }) => ["appointed", "passed", "ended", "corrected"].includes(kind))
       .map(async (event) => {
         const id = event.facts["proposal"];
-        const proposal = id === undefined ? undefined : await table.get(SeatProposal, keys.seatProposal(id));
+        const proposal = id === undefined ? undefined : await table.get(Proposal, keys.seatProposal(id));
         return { ...event, day: toLocalDate(event.at), proposal };
       }),
   );

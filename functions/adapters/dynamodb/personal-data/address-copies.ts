@@ -2,7 +2,7 @@ import * as z from "zod";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { MailRecord } from "#schemas/messaging/mail.ts";
 import { Person } from "#schemas/registry/registry.ts";
-import { SeatProposal } from "#schemas/registry/seat-change.ts";
+import { Proposal } from "#schemas/registry/seat-change.ts";
 import { eraseIfAddress, toErasedAddress } from "#schemas/values/erased.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { keys } from "../keys.ts";
@@ -36,7 +36,7 @@ export async function blankCopies(table: WorkTable, email: string, person: Perso
   const [current, former, proposals] = await Promise.all([
     listCopies(table, email),
     mapInBatches([...new Set(formerAddresses)], (address) => listCopies(table, address)),
-    table.getMany(SeatProposal, [...proposalIds].map(keys.seatProposal)),
+    table.getMany(Proposal, [...proposalIds].map(keys.seatProposal)),
   ]);
   // An address may have belonged to another account before or since.
   const ownerIds = new Set(current.flatMap(({ personId }) => personId ?? []));
@@ -65,7 +65,7 @@ function buildBlankWrite(row: CopyRow): TableWrite {
   return { put: { ...fields, email, ...(row.SK === "LINK" && { void: "address-changed" }) } };
 }
 
-function buildBlankProposalWrites({ id, to, by, corrects }: SeatProposal, personId: string): TableWrite[] {
+function buildBlankProposalWrites({ id, to, by, corrects }: Proposal, personId: string): TableWrite[] {
   const blank = <Party extends { readonly name: string }>(party: Party) => ({
     ...party,
     name: eraseIfAddress(party.name),

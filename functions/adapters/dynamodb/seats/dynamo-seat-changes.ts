@@ -1,5 +1,5 @@
 import type { SeatChangeStore } from "#functions/ports/registry/seat-changes.ts";
-import { SeatEvent, SeatProposal } from "#schemas/registry/seat-change.ts";
+import { SeatEvent, Proposal } from "#schemas/registry/seat-change.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { buildLeaveWrite } from "../indexes/tracked-lists.ts";
 import { keys } from "../keys.ts";
@@ -12,8 +12,8 @@ const pendingProposals = { index: "byDue", partition: indexPartitions.dueOf("SEA
 
 /** Creates the DynamoDB store for the seat log and for proposals to change a deciding seat. */
 export const dynamoSeatChanges = (table: WorkTable): SeatChangeStore => ({
-  find: (id) => table.get(SeatProposal, keys.seatProposal(id)),
-  listPending: () => table.queryTracked(SeatProposal, pendingProposals),
+  find: (id) => table.get(Proposal, keys.seatProposal(id)),
+  listPending: () => table.queryTracked(Proposal, pendingProposals),
   save: (proposal, event, mails = [], precondition) => {
     const writes = [...buildProposalWrites(proposal), ...buildOutboxWrites(mails, event.at)];
     return writeWithSeatLog(table, () => Promise.resolve({ event, writes }), precondition);
@@ -35,7 +35,7 @@ function listEventPage(table: WorkTable, limit: number, cursor?: string) {
  * Builds the writes for a seat proposal, with an optimistic lock. It is indexed as pending until it
  * is answered.
  */
-export function buildProposalWrites(proposal: SeatProposal | undefined): TableWrite[] {
+export function buildProposalWrites(proposal: Proposal | undefined): TableWrite[] {
   if (!proposal) return [];
   const { id, answer, expires, version } = proposal;
   const key = keys.seatProposal(id);

@@ -9,7 +9,7 @@ import { defineForm, type StateOf } from "#functions/platform/forms/form.rules.t
 import { shortAwardName } from "#schemas/catalogue/awards.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Language } from "#schemas/primitives.ts";
-import type { SeatProposal } from "#schemas/registry/seat-change.ts";
+import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { proposedAward } from "#schemas/rules/registry/cluster.rules.ts";
@@ -23,7 +23,7 @@ export const awardRefusalForm = (language: Language) => {
 };
 
 type PendingAwardRefusal = {
-  readonly proposal: SeatProposal;
+  readonly proposal: Proposal;
   readonly approvers: readonly string[];
   readonly mayWithdraw: boolean;
 };

@@ -4,7 +4,7 @@ import { findSecondApprovers } from "#functions/work/records/load-approvers.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Language } from "#schemas/primitives.ts";
 import type { Organisation, Person } from "#schemas/registry/registry.ts";
-import type { SeatProposal } from "#schemas/registry/seat-change.ts";
+import type { Proposal } from "#schemas/registry/seat-change.ts";
 import type { StaffList } from "#schemas/registry/staff-list.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { normalisePersonName } from "#schemas/values/normalise-text.ts";
@@ -73,13 +73,13 @@ export async function planStaff(deps: PlanStaffDeps, list: StaffList, sender: Pe
   };
 }
 
-const givesSeat = (proposal: SeatProposal): boolean => traitsOf(proposal).givesSeat && !proposal.standsIn;
+const givesSeat = (proposal: Proposal): boolean => traitsOf(proposal).givesSeat && !proposal.standsIn;
 
 /** Loads the refused proposals of a seat for one of these addresses, oldest first. Only the log lists them. */
 export async function loadRefusals(
   { seatChanges }: Pick<Deps, "seatChanges">,
   emails: readonly string[],
-): Promise<SeatProposal[]> {
+): Promise<Proposal[]> {
   if (emails.length === 0) return [];
   const ids = (await seatChanges.listEvents()).flatMap(({ kind, facts }) =>
     kind === "refused" && emails.includes(facts["email"] ?? "") ? (facts["proposal"] ?? []) : [],

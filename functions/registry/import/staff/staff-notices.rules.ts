@@ -1,5 +1,5 @@
 import type { ImportLine } from "#schemas/registry/registry-sheet.ts";
-import type { SeatProposal } from "#schemas/registry/seat-change.ts";
+import type { Proposal } from "#schemas/registry/seat-change.ts";
 import type { StaffHolder } from "#schemas/registry/staff-list.ts";
 import { formatShortDate, isInForce, toLocalDate } from "#schemas/values/dates.ts";
 import { normalisePersonName } from "#schemas/values/normalise-text.ts";
@@ -10,7 +10,7 @@ type Facts = {
   readonly appointments: readonly PlannedAppointment[];
   readonly stored: Stored;
   /** Oldest first. */
-  readonly refusals: readonly SeatProposal[];
+  readonly refusals: readonly Proposal[];
 };
 
 /** Lists what the sender should know about the sheet's people. None of it stops the sheet. */

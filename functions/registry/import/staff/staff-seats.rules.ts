@@ -2,7 +2,7 @@ import type { CellError } from "#schemas/documents/table.ts";
 import type { Language, LocalDate } from "#schemas/primitives.ts";
 import type { ImportLine } from "#schemas/registry/registry-sheet.ts";
 import type { Organisation, Person, PersonRole, RoleName } from "#schemas/registry/registry.ts";
-import type { SeatProposal } from "#schemas/registry/seat-change.ts";
+import type { Proposal } from "#schemas/registry/seat-change.ts";
 import type { StaffHolder } from "#schemas/registry/staff-list.ts";
 import { isGuardedSeat } from "#schemas/rules/registry/seat-log.rules.ts";
 import { formatShortDate, isInForce } from "#schemas/values/dates.ts";
@@ -18,7 +18,7 @@ export type Stored = {
   /** The people of these terms, and those who have one of the list's addresses. */
   readonly people: readonly Person[];
   readonly formerOwners: ReadonlyMap<string, Person>;
-  readonly openProposals: readonly SeatProposal[];
+  readonly openProposals: readonly Proposal[];
   readonly needsApproval: boolean;
 };
 

@@ -8,7 +8,7 @@ import { type StallDeps, recordStallsAtSeats } from "#functions/work/stalls/reco
 import type { Actor } from "#schemas/nominations/event.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import type { SeatHolder } from "#schemas/registry/registry.ts";
-import type { SeatProposal } from "#schemas/registry/seat-change.ts";
+import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { dayBefore, toLocalDate } from "#schemas/values/dates.ts";
 import { seatEndedMail } from "./ending.mails.ts";
 
@@ -18,7 +18,7 @@ type EndSeatInput = {
   readonly until: LocalDate;
   readonly reason: string;
   readonly actor: Actor;
-  readonly proposal?: SeatProposal;
+  readonly proposal?: Proposal;
   readonly precondition?: Precondition;
 };
 

@@ -7,7 +7,7 @@ import type { SigningCapacity } from "#schemas/catalogue/documents/signing-capac
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Actor } from "#schemas/nominations/event.ts";
 import type { Person, Seat, SeatHolder } from "#schemas/registry/registry.ts";
-import type { SeatProposal } from "#schemas/registry/seat-change.ts";
+import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { type ForwardedWork, forwardPendingWork } from "../../people/forward-pending-work.ts";
 import { forwardOpenRequests } from "../../people/resend-moved-links.ts";
@@ -34,7 +34,7 @@ type HandOverInput = {
   readonly actor: Actor;
   /** Ids of the people who had a part in the appointment, other than the outgoing holder. */
   readonly givenBy: readonly string[];
-  readonly proposal?: SeatProposal;
+  readonly proposal?: Proposal;
   readonly precondition?: Precondition;
   /** Idempotency key; the follow-up must use the same one. */
   readonly occasion: string;

@@ -1,7 +1,7 @@
 import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import type { Language } from "#schemas/primitives.ts";
-import type { SeatProposal } from "#schemas/registry/seat-change.ts";
+import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatMerger } from "#schemas/rules/registry/merger.rules.ts";
 import { formatDateTime, formatShortDate } from "#schemas/values/dates.ts";
@@ -14,7 +14,7 @@ import { authorityMessages } from "./authority.messages.ts";
 
 /** Returns the subject and change cells of a proposal's table row. */
 const describeProposal = (
-  { id, merges, regulates, seat, to, ends }: SeatProposal,
+  { id, merges, regulates, seat, to, ends }: Proposal,
   fromName: string | undefined,
   language: Language,
 ) => {

@@ -73,7 +73,7 @@ export async function recordMeeting(
   return expectAccepted(await leader.send(uploaded, hasField("act"))).url;
 }
 
-type Proposal = Readonly<Record<"alliance" | "season" | "signer", string>> & {
+type ProvinceProposal = Readonly<Record<"alliance" | "season" | "signer", string>> & {
   readonly dossiers: number;
   readonly number?: string;
 };
@@ -81,7 +81,7 @@ type Proposal = Readonly<Record<"alliance" | "season" | "signer", string>> & {
 /** Draws and sends the proposal once all its dossiers wait for it, and returns its URL. */
 export async function sendProposal(
   sender: SimulatedBrowser,
-  { alliance, season, signer, dossiers, number = "01" }: Proposal,
+  { alliance, season, signer, dossiers, number = "01" }: ProvinceProposal,
 ): Promise<string> {
   const path = `/submissions?alliance=${alliance}&season=${season}&kind=proposal`;
   const drawn = await drawSubmission(sender, path, { number, signer, dossiers });
