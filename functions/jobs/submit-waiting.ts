@@ -1,20 +1,20 @@
 import { buildMailsForOfficers } from "#functions/nominations/dossier/recipients.ts";
-import { loadPressStatus } from "#functions/nominations/eligibility/submission-blockers.ts";
-import { judgeListPress } from "#functions/nominations/people-list/people-list.rules.ts";
+import { loadSubmitAttemptStatus } from "#functions/nominations/eligibility/submission-blockers.ts";
+import { judgeListSubmitAttempt } from "#functions/nominations/people-list/people-list.rules.ts";
 import {
   loadListJob,
   loadListMembers,
   type PeopleListDeps,
   processPeopleList,
 } from "#functions/nominations/people-list/process-people-list.ts";
-import { stoppedPressMail } from "#functions/nominations/submit/stopped-press.mails.ts";
+import { stoppedAttemptMail } from "#functions/nominations/submit/stopped-attempt.mails.ts";
 import { submitDossier } from "#functions/nominations/submit/submit-dossier.ts";
-import { graceEndsAt, type StopCause } from "#functions/nominations/submit/timely-press.rules.ts";
-import { buildStop } from "#functions/nominations/submit/waiting-press.ts";
+import { graceEndsAt, type StopCause } from "#functions/nominations/submit/timely-attempt.rules.ts";
+import { buildStop } from "#functions/nominations/submit/waiting-attempt.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
-import type { Press } from "#schemas/nominations/press.ts";
+import type { SubmitAttempt } from "#schemas/nominations/submit-attempt.ts";
 import type { Id } from "#schemas/primitives.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import type { SweepSteps } from "./sweep-steps.ts";
@@ -38,7 +38,7 @@ async function followDossier(deps: PeopleListDeps, id: Id): Promise<void> {
   const nomination = await deps.nominations.find(id);
   if (!nomination?.press || nomination.state === "closed") return;
   const { press, version: seenVersion } = nomination;
-  const { next } = (await loadPressStatus(deps, nomination)) ?? {};
+  const { next } = (await loadSubmitAttemptStatus(deps, nomination)) ?? {};
   if (next === undefined || next === "wait") return;
   if (next === "submit") {
     const { outcome } = await submitDossier(deps, { nominationId: id, seat: press.seat, seenVersion });
@@ -59,7 +59,7 @@ async function followList(deps: PeopleListDeps, id: Id, isOutOfTime: () => boole
   let list = stored;
   if (list.state === "drafted") {
     const now = deps.clock.now();
-    const status = judgeListPress(list, job.files, now);
+    const status = judgeListSubmitAttempt(list, job.files, now);
     if (status && now > status.graceEndsAt) await deps.peopleLists.save({ ...list, press: undefined });
     if (status?.next === undefined || status.next === "wait") return;
     if (status.next !== "submit") {
@@ -77,12 +77,12 @@ async function followList(deps: PeopleListDeps, id: Id, isOutOfTime: () => boole
 async function buildStopMails(
   deps: PeopleListDeps,
   nomination: Nomination,
-  stop: { readonly press: Press; readonly cause: StopCause; readonly listId?: Id },
+  stop: { readonly press: SubmitAttempt; readonly cause: StopCause; readonly listId?: Id },
 ): Promise<Mail[]> {
   const end = graceEndsAt(deps.clock.now());
   const season = await deps.registry.findSeason(nomination.seasonId);
   const needsGrace = nomination.state !== "returned" && season !== undefined && season.closes < toLocalDate(end);
   return buildMailsForOfficers(deps, nomination, (context) =>
-    stoppedPressMail(context, { ...stop, graceEndsAt: needsGrace ? end : undefined }),
+    stoppedAttemptMail(context, { ...stop, graceEndsAt: needsGrace ? end : undefined }),
   );
 }

@@ -9,14 +9,14 @@ import { extractConsultations } from "#functions/nominations/questions/offices.r
 import { extractQuestions } from "#functions/nominations/questions/questions.rules.ts";
 import { loadScoringScale } from "#functions/nominations/scores/scoring-scale.ts";
 import { getStageRoute } from "#functions/nominations/stages/routes.rules.ts";
-import { judgeDossierPress } from "#functions/nominations/submit/timely-press.rules.ts";
+import { judgeDossierSubmitAttempt } from "#functions/nominations/submit/timely-attempt.rules.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findFreezeSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { NominationStore } from "#functions/ports/nominations/nominations.ts";
 import type { Registry } from "#functions/ports/registry/registry.ts";
-import { withListPresses } from "#functions/work/records/list-presses.ts";
+import { withListSubmitAttempts } from "#functions/work/records/list-submit-attempts.ts";
 import type { AmendmentSummary } from "#schemas/decision.ts";
 import type { DossierVersion } from "#schemas/files/dossier.ts";
 import type { MailRecord } from "#schemas/messaging/mail.ts";
@@ -94,8 +94,10 @@ export async function loadStatusOf(
     findSignedPledge(deps, season, owner),
     state === "draft" ? findPledgeObstacles(deps, { season, award, owner }) : [],
   ]);
-  const [pressed = nomination] = await withListPresses(deps, [nomination]);
-  const press = isEditable(nomination) ? judgeDossierPress(deps.hasher, pressed, { files, events }, now) : undefined;
+  const [pressed = nomination] = await withListSubmitAttempts(deps, [nomination]);
+  const press = isEditable(nomination)
+    ? judgeDossierSubmitAttempt(deps.hasher, pressed, { files, events }, now)
+    : undefined;
   const isSeasonClosed = state === "draft" && season.closes < toLocalDate(now);
   return {
     nomination,

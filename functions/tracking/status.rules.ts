@@ -4,7 +4,7 @@ import type { AnsweredObjection } from "#functions/nominations/dossier/objection
 import type { NominationObstacle } from "#functions/nominations/eligibility/eligibility.rules.ts";
 import type { OfficeConsultation } from "#functions/nominations/questions/offices.rules.ts";
 import type { Question } from "#functions/nominations/questions/questions.rules.ts";
-import type { PressNotice } from "#functions/nominations/submit/timely-press.rules.ts";
+import type { SubmitAttemptNotice } from "#functions/nominations/submit/timely-attempt.rules.ts";
 import type { StageName } from "#schemas/catalogue/stages.ts";
 import type { AmendmentSummary } from "#schemas/decision.ts";
 import type { CertificatesDocument } from "#schemas/documents/certificate-document.ts";
@@ -27,7 +27,7 @@ export type NominationStatus = {
   /** It is a draft, and its season no longer accepts dossiers. */
   /** The season no longer takes this draft: it has closed, or dropped the award. */
   readonly hasMissedSeason: boolean;
-  readonly press: PressNotice | undefined;
+  readonly press: SubmitAttemptNotice | undefined;
   readonly owner: Organisation;
   /** The owner's pledge for the year. */
   readonly pledge: Pledge | undefined;

@@ -21,8 +21,8 @@ import { Concern } from "./concern.ts";
 import { historySummaryFields } from "./event.ts";
 import { Freeze } from "./freeze.ts";
 import { Merit } from "./merit.ts";
-import { Press } from "./press.ts";
 import { ScoreSheet } from "./scores.ts";
+import { SubmitAttempt } from "./submit-attempt.ts";
 import { UnitHead } from "./unit-head.ts";
 
 /** The unit or individual proposed for an award. `position` is an individual's job title. */
@@ -128,7 +128,7 @@ export const Nomination = z.object({
   /** The people list that created it. Retained after submission only if it was submitted with that list. */
   listId: Id.optional(),
   /** Set from a press of "Submit" during a scan until the submission. */
-  press: Press.optional(),
+  press: SubmitAttempt.optional(),
   /** The head of the unit, as named by its officer. */
   head: UnitHead.optional(),
   /** Set only if the dossier was written on the cooperative's behalf. */

@@ -4,7 +4,7 @@ import { TableNote } from "../documents/table.ts";
 import { Id, Instant, Slug, NonNegativeInt, PositiveInt } from "../primitives.ts";
 import { Merit } from "./merit.ts";
 import { NominationDetails, Nominee } from "./nomination.ts";
-import { Press } from "./press.ts";
+import { SubmitAttempt } from "./submit-attempt.ts";
 
 /** One nominee of an uploaded list, with the number of their spreadsheet row. */
 export const ListedPerson = NominationDetails.extend({
@@ -35,7 +35,7 @@ export const PeopleList = z.object({
   /** How many rows, in order, have reached that state. */
   done: NonNegativeInt,
   /** Set while a submission waits for a scan, and until every row is submitted or discarded. */
-  press: Press.optional(),
+  press: SubmitAttempt.optional(),
   /** The `textDigest` of each row at that press, by row number. */
   rowDigests: z.record(z.string(), z.string()).optional(),
   /** Written only by release 0.7.0: when "Submit" was last pressed on the season's closing day. */

@@ -12,7 +12,7 @@ import { dossierMessages } from "../dossier/dossier.messages.ts";
 import type { DetailField } from "../dossier/editing.rules.ts";
 import { ConfirmedTextNotice, DoubtNotice, ReturnReasonsNotice } from "../dossier/view/dossier-parts.page.tsx";
 import { withoutListMark } from "../eligibility/declared-awards.rules.ts";
-import { WaitingPressWarning } from "../submit/timely-press.page.tsx";
+import { WaitingAttemptWarning } from "../submit/timely-attempt.page.tsx";
 import { describeMessages } from "./describe.messages.ts";
 import type { Doubt } from "./doubts.rules.ts";
 import { meritMessages } from "./merit.messages.ts";
@@ -56,7 +56,7 @@ export const DescribeNominationPage = (props: Props) => {
         lead={part === "merit" ? undefined : messages.leads[part]}
       />
       <ReturnReasonsNotice reasons={reasons} />
-      <WaitingPressWarning press={props.nomination.press} />
+      <WaitingAttemptWarning press={props.nomination.press} />
       <ConfirmedTextNotice confirmedBy={props.confirmedBy} />
       <DoubtNotice doubts={doubts} />
       {props.isPrefilled && <p>{messages.carried}</p>}

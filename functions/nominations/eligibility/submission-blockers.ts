@@ -11,7 +11,7 @@ import { listConfirmableFacts } from "../achievement-report/writing.rules.ts";
 import { buildChecklist, findDossierGaps, type DossierGap } from "../dossier/checklist.rules.ts";
 import { loadIndexedNominations, loadOtherDossiers, findFirstDossier } from "../dossier/season-nominations.ts";
 import { loadScoringScale } from "../scores/scoring-scale.ts";
-import { judgeDossierPress, type PressStatus } from "../submit/timely-press.rules.ts";
+import { judgeDossierSubmitAttempt, type SubmitAttemptStatus } from "../submit/timely-attempt.rules.ts";
 import { certificateObstacles, checkEligibility, type NominationObstacle, unitObstacles } from "./eligibility.rules.ts";
 import { findRevokedAwardLines } from "./new-nomination.rules.ts";
 import { loadPastAwards } from "./past-awards.ts";
@@ -60,7 +60,7 @@ export const loadSubmissionBlockers = async (
     registry.findSeasonCampaign(season),
     loadPastAwards({ registry }, nominee),
     findPledgeObstacles({ registry, clock }, { season, award, owner }),
-    loadPressStatus({ nominations, clock, hasher }, nomination),
+    loadSubmitAttemptStatus({ nominations, clock, hasher }, nomination),
   ]);
   const day = toLocalDate(clock.now());
   const pressedAt = press?.counts ? press.pressedAt : undefined;
@@ -82,16 +82,16 @@ export const loadSubmissionBlockers = async (
   };
 };
 
-export async function loadPressStatus(
+export async function loadSubmitAttemptStatus(
   { nominations, clock, hasher }: Pick<Deps, "clock" | "hasher" | "nominations">,
   nomination: Nomination,
-): Promise<PressStatus | undefined> {
+): Promise<SubmitAttemptStatus | undefined> {
   if (!mayHaveEvent(nomination, ["submit-pressed"])) return undefined;
   const [files, events] = await Promise.all([
     nominations.listFiles(nomination.id),
     nominations.listEvents(nomination.id),
   ]);
-  return judgeDossierPress(hasher, nomination, { files, events }, clock.now());
+  return judgeDossierSubmitAttempt(hasher, nomination, { files, events }, clock.now());
 }
 
 export const loadSeasonAndOwner = async (registry: Registry, { seasonId, ownerId }: Nomination) => {

@@ -4,7 +4,7 @@ import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
-import { withListPresses } from "#functions/work/records/list-presses.ts";
+import { withListSubmitAttempts } from "#functions/work/records/list-submit-attempts.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { ListNominationsPage } from "./list-nominations.page.tsx";
 import { loadAwaitedVotes } from "./load-votes.ts";
@@ -47,7 +47,7 @@ export async function listNominations(
     (mayHideDrafts ? ownIds : []).map((id) => deps.taskSources.listOwnDrafts(id, maxDrafts)),
   );
   const ownById = new Map([...(mine?.items ?? []), ...drafts.flat()].map((one) => [one.id, one]));
-  const own = await withListPresses(deps, [...ownById.values()]);
+  const own = await withListSubmitAttempts(deps, [...ownById.values()]);
   const listed = [...written, ...own, ...(waiting?.items ?? [])];
   const relatedIds = listed.flatMap(({ ownerId, holder }) => (holder ? [ownerId, holder.organisationId] : [ownerId]));
   const [votes, organisations, ...seasons] = await Promise.all([

@@ -1,5 +1,5 @@
 import type { Nomination } from "#schemas/nominations/nomination.ts";
-import { isWaiting } from "#schemas/nominations/press.ts";
+import { isWaiting } from "#schemas/nominations/submit-attempt.ts";
 import type { Id } from "#schemas/primitives.ts";
 import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
 import { submittedListId } from "../people-list/people-list.rules.ts";

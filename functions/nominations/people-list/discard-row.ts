@@ -1,7 +1,7 @@
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import type { Press } from "#schemas/nominations/press.ts";
+import type { SubmitAttempt } from "#schemas/nominations/submit-attempt.ts";
 import type { Id } from "#schemas/primitives.ts";
 import { findBlock } from "#schemas/rules/blocks.rules.ts";
 import { closeAsWithdrawn } from "../dossier/withdraw-draft.ts";
@@ -15,7 +15,7 @@ import { discardedListReason } from "./people-list.rules.ts";
 export async function discardRow(
   deps: Pick<Deps, "clock" | "executions" | "nominations">,
   id: Id,
-  seat: Press["seat"],
+  seat: SubmitAttempt["seat"],
 ): Promise<void> {
   const answered = await retryOnConflict(async () => {
     const before = await deps.nominations.find(id);

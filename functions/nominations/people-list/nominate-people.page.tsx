@@ -22,8 +22,8 @@ import { formatObstacle } from "../eligibility/start.messages.ts";
 import { ListMembers } from "../list/list-members.page.tsx";
 import { InformNominee } from "../submit/inform-nominee.page.tsx";
 import { submitMessages } from "../submit/submit.messages.ts";
-import { TimelyPressNotice } from "../submit/timely-press.page.tsx";
-import { type PressNotice, willBeSubmitted } from "../submit/timely-press.rules.ts";
+import { TimelyAttemptNotice } from "../submit/timely-attempt.page.tsx";
+import { type SubmitAttemptNotice, willBeSubmitted } from "../submit/timely-attempt.rules.ts";
 import { CertificateLinks } from "./certificate-links.page.tsx";
 import type { PeopleListTarget } from "./check-people.rules.ts";
 import { bySheetMessages } from "./people-list.messages.ts";
@@ -36,7 +36,7 @@ type Props = {
   /** The documents shared by everyone on the list. */
   readonly papers: readonly SlotEntry[];
   readonly uploadStatus: UploadStatus;
-  readonly press?: PressNotice;
+  readonly press?: SubmitAttemptNotice;
   /** The page asks whether to discard the list. */
   readonly isDiscarding?: boolean;
   /** What would stop another list in place of a discarded one. */
@@ -138,7 +138,7 @@ const CreatedNominationsPage = (props: CreatedProps) => {
   const refused = isSubmitted ? [] : props.papers.flatMap((paper) => paper.refused);
   return (
     <Layout title={title} width="board">
-      {!isSubmitted && props.press && <TimelyPressNotice {...props.press} />}
+      {!isSubmitted && props.press && <TimelyAttemptNotice {...props.press} />}
       <PendingUploads status={props.uploadStatus} action={filesUrl} />
       {refused.map((file) => (
         <FileRefusalNotice uploadUrl={filesUrl} file={file} />

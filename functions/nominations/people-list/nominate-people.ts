@@ -6,18 +6,18 @@ import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { withListPresses } from "#functions/work/records/list-presses.ts";
+import { withListSubmitAttempts } from "#functions/work/records/list-submit-attempts.ts";
 import type { ListedPerson, PeopleList } from "#schemas/nominations/people-list.ts";
-import { isWaiting } from "#schemas/nominations/press.ts";
+import { isWaiting } from "#schemas/nominations/submit-attempt.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { addSeconds, toLocalDate } from "#schemas/values/dates.ts";
 import { loadUnrecordedUploads, loadUploadStatus } from "../documents/pending/pending-uploads.ts";
-import { backdatePress, buildPress, digestText } from "../submit/timely-press.rules.ts";
+import { backdateSubmitAttempt, buildSubmitAttempt, digestText } from "../submit/timely-attempt.rules.ts";
 import type { PeopleListTarget } from "./check-people.rules.ts";
 import { loadOwnPeopleList } from "./find-people-list.ts";
 import { NominatePeoplePage, PeopleListProgressPage } from "./nominate-people.page.tsx";
-import { hasSentDocuments, judgeListPress, nominationIdForRow, takesFiles } from "./people-list.rules.ts";
+import { hasSentDocuments, judgeListSubmitAttempt, nominationIdForRow, takesFiles } from "./people-list.rules.ts";
 import { loadListJob, loadListMembers, processPeopleList, type PeopleListDeps } from "./process-people-list.ts";
 import { loadPeopleListObstacles, validatePeopleList } from "./validate-people-list.ts";
 
@@ -50,9 +50,9 @@ export async function nominatePeople(deps: PageDeps, request: SignedInRequest<{ 
     return { ...reply, headers: { ...reply.headers, refresh: "1" } };
   }
   const members = await loadListMembers(deps, job);
-  const created = processed.press ? await withListPresses(deps, members) : members;
+  const created = processed.press ? await withListSubmitAttempts(deps, members) : members;
   const press = {
-    status: judgeListPress(processed, files, now),
+    status: judgeListSubmitAttempt(processed, files, now),
     isSeasonClosed: target.season.closes < toLocalDate(now),
     submitUrl: routes.peopleList(list.id),
   };
@@ -76,7 +76,7 @@ async function changeList(
   const save = async (change: Partial<PeopleList>) => Boolean(await deps.peopleLists.save({ ...list, ...change }));
   const isDrafted = list.state === "drafted" && list.done === list.people;
   if (form.get("action") === "discard") {
-    const press = { ...buildPress(seat, now), stoppedAt: now };
+    const press = { ...buildSubmitAttempt(seat, now), stoppedAt: now };
     return isDrafted || list.state === "submitted" ? save({ state: "discarded", done: 0, press }) : true;
   }
   if (form.get("action") === "cancel")
@@ -91,10 +91,10 @@ async function changeList(
   if (!isDrafted) return true;
   const { pending } = await loadUnrecordedUploads(deps, { ownerId: list.id, files, isOpen: true });
   if (!hasSentDocuments(papers, pending)) return pending.length === 0;
-  const fresh = buildPress(seat, now, files, pending);
-  const earlier = purpose.season.closes < toLocalDate(now) ? judgeListPress(list, files, now) : undefined;
+  const fresh = buildSubmitAttempt(seat, now, files, pending);
+  const earlier = purpose.season.closes < toLocalDate(now) ? judgeListSubmitAttempt(list, files, now) : undefined;
   const pressed = earlier?.counts
-    ? { press: backdatePress(fresh, earlier.pressedAt, list.press) }
+    ? { press: backdateSubmitAttempt(fresh, earlier.pressedAt, list.press) }
     : { press: fresh, rowDigests: await loadRowDigests(deps, job) };
   if (pending.length === 0) return save({ ...pressed, state: "submitted", done: 0 });
   const obstacles = await loadPeopleListObstacles(deps, purpose, pressed.press.at);

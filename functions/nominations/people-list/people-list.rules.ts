@@ -4,7 +4,7 @@ import type { ListedPerson, PeopleList } from "#schemas/nominations/people-list.
 import type { Id, Instant } from "#schemas/primitives.ts";
 import { type NominationFilesUpdate, addCheckedFile, type UnrecordedUpload } from "../documents/files.rules.ts";
 import { type SlotEntry, buildSlotEntries, countMissingDocuments } from "../dossier/checklist.rules.ts";
-import { judgePress, type PressStatus } from "../submit/timely-press.rules.ts";
+import { judgeSubmitAttempt, type SubmitAttemptStatus } from "../submit/timely-attempt.rules.ts";
 
 /**
  * Derives the nomination id for a row of a people list. Deterministic, so that retries create no
@@ -34,11 +34,11 @@ export const hasSentDocuments = (papers: readonly SlotEntry[], pending: readonly
   countMissingDocuments(papers.filter((paper) => !pending.some(({ slot }) => slot === paper.slot))) === 0;
 
 /** Judges a list's press by its shared files. Each row's text is judged when the row is submitted. */
-export const judgeListPress = (
+export const judgeListSubmitAttempt = (
   { press, pressedAt: legacyAt }: PeopleList,
   files: readonly DossierFile[],
   now: Instant,
-): PressStatus | undefined => judgePress({ press, legacyAt, files, events: [] }, now);
+): SubmitAttemptStatus | undefined => judgeSubmitAttempt({ press, legacyAt, files, events: [] }, now);
 
 export const takesFiles = ({ state }: PeopleList): boolean => state === "checked" || state === "drafted";
 

@@ -5,7 +5,7 @@ import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Nomination, NominationSummary } from "#schemas/nominations/nomination.ts";
 import type { ListedPerson, PeopleList } from "#schemas/nominations/people-list.ts";
-import { isWaiting, type Press } from "#schemas/nominations/press.ts";
+import { isWaiting, type SubmitAttempt } from "#schemas/nominations/submit-attempt.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { changeDraft } from "../dossier/change-draft.ts";
@@ -13,21 +13,21 @@ import { buildMailsForOfficers, loadHolderName } from "../dossier/recipients.ts"
 import { buildNameClaim, loadIndexedNominations } from "../dossier/season-nominations.ts";
 import { buildDraftNomination } from "../eligibility/new-nomination.rules.ts";
 import { submitDossier } from "../submit/submit-dossier.ts";
-import { buildPress, buildPressEvent, digestText } from "../submit/timely-press.rules.ts";
+import { buildSubmitAttempt, buildSubmitAttemptEvent, digestText } from "../submit/timely-attempt.rules.ts";
 import type { PeopleListTarget } from "./check-people.rules.ts";
 import { discardRow } from "./discard-row.ts";
 import { listDiscardedMail, listSubmittedMail } from "./people-list.mails.ts";
 import {
   nominationIdForRow,
   addSharedDocuments,
-  judgeListPress,
+  judgeListSubmitAttempt,
   sharedDocumentSlots,
   takesFiles,
 } from "./people-list.rules.ts";
 
 export type PeopleListDeps = Parameters<typeof submitDossier>[0] & Pick<Deps, "peopleLists">;
 
-type ListJob = Awaited<ReturnType<typeof loadListJob>> & { readonly seat: Press["seat"] };
+type ListJob = Awaited<ReturnType<typeof loadListJob>> & { readonly seat: SubmitAttempt["seat"] };
 
 export async function loadListJob(deps: Pick<Deps, "peopleLists" | "registry">, list: PeopleList) {
   const [season, owner, people, files] = await Promise.all([
@@ -166,9 +166,10 @@ const submitDrafts = async (
       if (current.state !== "draft") return undefined;
       const at = deps.clock.now();
       const change = addSharedDocuments(current, await deps.nominations.listFiles(nominationId), { papers, at });
-      const press = isAsPressed(current) && !isWaiting(current.press) ? buildRowPress(job, textDigest, at) : undefined;
+      const press =
+        isAsPressed(current) && !isWaiting(current.press) ? buildRowSubmitAttempt(job, textDigest, at) : undefined;
       if (!press || current.press?.at === press.at) return change;
-      const event = buildPressEvent(press.at, { actor: actorFromSeat(seat), at });
+      const event = buildSubmitAttemptEvent(press.at, { actor: actorFromSeat(seat), at });
       return { ...change, after: { ...current, press, updatedAt: at }, events: [...(change?.events ?? []), event] };
     });
     // Until the workflow has opened a stage, an earlier attempt may have been interrupted.
@@ -181,16 +182,16 @@ const submitDrafts = async (
 };
 
 /** From the closing day on, each draft gets the list's timely press. One that is refused then has its day of grace. */
-function buildRowPress(
+function buildRowSubmitAttempt(
   { list, files, seat, purpose }: ListJob,
   textDigest: string | undefined,
   now: Instant,
-): Press | undefined {
+): SubmitAttempt | undefined {
   const { closes } = purpose.season;
-  const status = judgeListPress(list, files, now);
+  const status = judgeListSubmitAttempt(list, files, now);
   if (!status?.counts || toLocalDate(now) < closes || toLocalDate(status.pressedAt) > closes) return undefined;
   return {
-    ...buildPress(seat, status.pressedAt, files),
+    ...buildSubmitAttempt(seat, status.pressedAt, files),
     ...(textDigest !== undefined && { textDigest }),
     stoppedAt: now,
   };

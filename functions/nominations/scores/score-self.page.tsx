@@ -11,7 +11,7 @@ import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { dossierMessages } from "../dossier/dossier.messages.ts";
 import { ConfirmedTextNotice, ReturnReasonsNotice } from "../dossier/view/dossier-parts.page.tsx";
 import { CriterionFields } from "../dossier/view/scores.page.tsx";
-import { WaitingPressWarning } from "../submit/timely-press.page.tsx";
+import { WaitingAttemptWarning } from "../submit/timely-attempt.page.tsx";
 import { getScaleMessages, scoreMessages } from "./scores.messages.ts";
 import { listDroppedInput } from "./self-score-form.rules.ts";
 
@@ -46,7 +46,7 @@ export const ScoreSelfPage = (props: Props) => {
       )}
       <PageHead title={messages.title} caption={labelNominee(nomination.nominee)} lead={messages.lead} />
       {nomination.state === "returned" && <ReturnReasonsNotice reasons={reasons} />}
-      <WaitingPressWarning press={props.nomination.press} />
+      <WaitingAttemptWarning press={props.nomination.press} />
       <ConfirmedTextNotice confirmedBy={props.confirmedBy} />
       <Form form={form}>
         <input type="hidden" name="scale" value={props.scaleHash} />

@@ -7,7 +7,7 @@ import type { DossierVersion } from "#schemas/files/dossier.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import { isPaperDossier } from "#schemas/nominations/assisted-writing.ts";
 import type { NominationSummary, Nomination } from "#schemas/nominations/nomination.ts";
-import type { Press } from "#schemas/nominations/press.ts";
+import type { SubmitAttempt } from "#schemas/nominations/submit-attempt.ts";
 import type { Id } from "#schemas/primitives.ts";
 import { buildAwardClaim } from "#schemas/rules/award-claims.rules.ts";
 import { mayHaveEvent } from "#schemas/rules/history-summary.rules.ts";
@@ -27,14 +27,14 @@ import { determineNextHolder } from "../stages/next-holder.ts";
 import { getStageRoute } from "../stages/routes.rules.ts";
 import { buildSubmission } from "./submission.rules.ts";
 import {
-  backdatePress,
-  buildPress,
-  buildPressEvent,
+  backdateSubmitAttempt,
+  buildSubmitAttempt,
+  buildSubmitAttemptEvent,
   digestSeen,
   digestText,
   excludeAwaitedGaps,
   fileEditKinds,
-} from "./timely-press.rules.ts";
+} from "./timely-attempt.rules.ts";
 
 /**
  * A request to submit a dossier. `seenVersion` is an optimistic lock: only the version that the
@@ -42,7 +42,7 @@ import {
  */
 type SubmitInput = {
   readonly nominationId: Id;
-  readonly seat: Press["seat"];
+  readonly seat: SubmitAttempt["seat"];
   readonly seenVersion: number;
   /** What `digestSeen` gave for the officer's page. It stands for the version, which a scan changes. */
   readonly seenDigest?: string | undefined;
@@ -130,10 +130,13 @@ const saveSubmission = async (
   if (pending.length > 0) {
     if (excludeAwaitedGaps(blockers.gaps, pending).length + blockers.obstacles.length > 0)
       return { outcome: "uploads-pending" };
-    const fresh = { ...buildPress(seat, pressedAt, files, pending), textDigest: digestText(hasher, nomination) };
+    const fresh = {
+      ...buildSubmitAttempt(seat, pressedAt, files, pending),
+      textDigest: digestText(hasher, nomination),
+    };
     const earlierAt = season.closes < toLocalDate(pressedAt) ? blockers.pressedAt : undefined;
-    const press = earlierAt === undefined ? fresh : backdatePress(fresh, earlierAt, nomination.press);
-    const events = [buildPressEvent(press.at, { actor: actorFromSeat(seat), at: pressedAt })];
+    const press = earlierAt === undefined ? fresh : backdateSubmitAttempt(fresh, earlierAt, nomination.press);
+    const events = [buildSubmitAttemptEvent(press.at, { actor: actorFromSeat(seat), at: pressedAt })];
     await changeDraft(deps, nominationId, (current) => Promise.resolve({ after: { ...current, press }, events }));
     return { outcome: "waiting" };
   }

@@ -24,8 +24,8 @@ import { DuplicateNotice } from "../eligibility/warnings.page.tsx";
 import { DossierSummary, GapLink } from "./dossier-summary.page.tsx";
 import { InformNominee } from "./inform-nominee.page.tsx";
 import { submitMessages } from "./submit.messages.ts";
-import { TimelyPressNotice } from "./timely-press.page.tsx";
-import { excludeAwaitedGaps, type PressStatus, willBeSubmitted } from "./timely-press.rules.ts";
+import { TimelyAttemptNotice } from "./timely-attempt.page.tsx";
+import { excludeAwaitedGaps, type SubmitAttemptStatus, willBeSubmitted } from "./timely-attempt.rules.ts";
 
 type Props = {
   readonly nomination: Nomination;
@@ -35,7 +35,7 @@ type Props = {
   readonly gaps: readonly DossierGap[];
   readonly obstacles: readonly NominationObstacle[];
   readonly uploadStatus: UploadStatus;
-  readonly press: PressStatus | undefined;
+  readonly press: SubmitAttemptStatus | undefined;
   readonly isSeasonClosed: boolean;
   readonly seen: string;
   readonly doubts: readonly Doubt[];
@@ -64,7 +64,7 @@ export const SubmitNominationPage = (props: Props) => {
           <p>{messages.changedNext}</p>
         </Notice>
       )}
-      <TimelyPressNotice
+      <TimelyAttemptNotice
         status={props.press}
         isSeasonClosed={props.isSeasonClosed}
         submitUrl={routes.nominationSubmit(nomination.id)}

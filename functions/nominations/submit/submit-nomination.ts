@@ -21,8 +21,8 @@ import { determineNextHolder } from "../stages/next-holder.ts";
 import { getStageRoute } from "../stages/routes.rules.ts";
 import { submitDossier, type SubmitDossierDeps } from "./submit-dossier.ts";
 import { SubmitNominationPage } from "./submit-nomination.page.tsx";
-import { digestSeen, judgeDossierPress } from "./timely-press.rules.ts";
-import { cancelPress } from "./waiting-press.ts";
+import { digestSeen, judgeDossierSubmitAttempt } from "./timely-attempt.rules.ts";
+import { cancelSubmitAttempt } from "./waiting-attempt.ts";
 
 /** Shows a dossier for a final check (GET) and submits it or cancels its waiting submission (POST). */
 export async function submitNomination(
@@ -35,7 +35,7 @@ export async function submitNomination(
     return isEditable(nomination) ? showSummary(deps, request, nomination) : seeOther(nominationUrl);
   }
   if (request.form.get("action") === "cancel") {
-    await cancelPress(deps, nomination.id, seat);
+    await cancelSubmitAttempt(deps, nomination.id, seat);
     return seeOther(nominationUrl);
   }
   const seen = request.form.get("seen") ?? undefined;
@@ -103,7 +103,7 @@ const showSummary = async (
         legalChanges,
       ),
       next: { holderName: body?.name ?? holder.organisationId, due },
-      press: judgeDossierPress(deps.hasher, nomination, { files, events }, deps.clock.now()),
+      press: judgeDossierSubmitAttempt(deps.hasher, nomination, { files, events }, deps.clock.now()),
       isSeasonClosed: nomination.state === "draft" && season.closes < toLocalDate(deps.clock.now()),
       seen: digestSeen(deps.hasher, nomination, { files, events, pending: uploadStatus.pending }),
       changed: failure === "changed-meanwhile" && obstacles.obstacles.length === 0,

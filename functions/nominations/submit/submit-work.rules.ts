@@ -1,5 +1,5 @@
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
-import { isWaiting } from "#schemas/nominations/press.ts";
+import { isWaiting } from "#schemas/nominations/submit-attempt.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { Seat } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -9,7 +9,7 @@ import { deskSeat, type Obligation } from "#schemas/work/obligation.ts";
 import type { DossierRecord } from "#schemas/work/work-records.ts";
 import { aboutNomination, aboutStage, askAuthors, hasOwnerEnded } from "../dossier/dossier-work.rules.ts";
 import { offersAward } from "../eligibility/eligibility.rules.ts";
-import { findGraceEnd } from "./timely-press.rules.ts";
+import { findGraceEnd } from "./timely-attempt.rules.ts";
 
 /** How long a draft that missed its season stays listed, since the desk may extend the season. */
 export const missedDraftDays = 60;

@@ -5,7 +5,7 @@ import { discardUpload } from "#functions/nominations/documents/pending/pending-
 import { changeDraft } from "#functions/nominations/dossier/change-draft.ts";
 import { isEditable } from "#functions/nominations/dossier/editing.rules.ts";
 import { loadNominationForAuthor } from "#functions/nominations/dossier/find-nomination.ts";
-import { noteRemoval } from "#functions/nominations/submit/timely-press.rules.ts";
+import { noteRemoval } from "#functions/nominations/submit/timely-attempt.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";

@@ -16,8 +16,8 @@ import {
   NoFlagNotice,
 } from "#functions/nominations/eligibility/warnings.page.tsx";
 import { findConfirmingHead } from "#functions/nominations/letters/report-documents.rules.ts";
-import { TimelyPressNotice } from "#functions/nominations/submit/timely-press.page.tsx";
-import { willBeSubmitted } from "#functions/nominations/submit/timely-press.rules.ts";
+import { TimelyAttemptNotice } from "#functions/nominations/submit/timely-attempt.page.tsx";
+import { willBeSubmitted } from "#functions/nominations/submit/timely-attempt.rules.ts";
 import { Fold } from "#functions/platform/components/fold.tsx";
 import { Button } from "#functions/platform/components/forms/button.tsx";
 import { UploadExpiryNote } from "#functions/platform/components/forms/upload-form.tsx";
@@ -66,7 +66,7 @@ export const DraftPage = (props: Props) => {
   return (
     <Layout title={nomination.nominee.name} script="upload" refresh={refresh}>
       <ActionNotice {...props} />
-      {props.press && <TimelyPressNotice {...props.press} />}
+      {props.press && <TimelyAttemptNotice {...props.press} />}
       <PendingUploads status={uploadStatus} action={routes.nominationFiles(nomination.id)} />
       <ReceivedNotice files={props.received} />
       {props.removed && <Notice kind="done" title={filesMessages[language].removed} />}

@@ -10,7 +10,7 @@ import { isDecisionBlocked } from "#schemas/rules/open-counts.rules.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 import type { DossierRecord, VoteConditions } from "#schemas/work/work-records.ts";
-import { withListPresses } from "./list-presses.ts";
+import { withListSubmitAttempts } from "./list-submit-attempts.ts";
 
 export type DossierDeps = Pick<Deps, "decisions" | "nominations" | "registry" | "sessions">;
 
@@ -40,7 +40,7 @@ export async function loadDossiers<Item extends ListedNomination>(
     loadOnce(seasons, id, async () => findById(known.seasons, id) ?? deps.registry.findSeason(id));
   const findDecision = (id: string) =>
     loadOnce(decisions, id, async () => findById(known.decisions, id) ?? deps.decisions.find(id));
-  const pending = (await withListPresses(deps, nominations)).map(async (nomination) => {
+  const pending = (await withListSubmitAttempts(deps, nominations)).map(async (nomination) => {
     const { state, seasonId, decisionId, ownerId } = nomination;
     if (state === "closed" || waitsForAnswer(nomination)) return { nomination };
     const [scope] = votingScopes(nomination);

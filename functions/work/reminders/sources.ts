@@ -5,7 +5,7 @@ import { isUnsigned } from "#functions/decisions/external/signing.rules.ts";
 import { hasBlockedAwardee } from "#functions/decisions/record/listed-nominations.ts";
 import { alignSignatureDeadline } from "#functions/decisions/sign/align-signature-deadline.ts";
 import { confirmationWork } from "#functions/nominations/achievement-report/head-confirmation/confirmation-work.rules.ts";
-import { findGraceEnd } from "#functions/nominations/submit/timely-press.rules.ts";
+import { findGraceEnd } from "#functions/nominations/submit/timely-attempt.rules.ts";
 import { groupObjections } from "#functions/objections/answer/objection-work.rules.ts";
 import { completeUnitJoin } from "#functions/registry/join/complete-unit-join.ts";
 import { loadJoinRecord } from "#functions/registry/join/join-approval.ts";
@@ -18,7 +18,7 @@ import { sum } from "#schemas/values/sum.ts";
 import { isWorkingHour, workingDaysBetween } from "#schemas/values/working-days.ts";
 import type { DossierRecord } from "#schemas/work/work-records.ts";
 import { listWork } from "../kinds.rules.ts";
-import { withListPresses } from "../records/list-presses.ts";
+import { withListSubmitAttempts } from "../records/list-submit-attempts.ts";
 import { loadOpenReplacements } from "../records/load-replacements.ts";
 import { loadDraftProgress } from "./draft-mails.ts";
 import { type Findings, followUp } from "./follow-up.ts";
@@ -175,7 +175,10 @@ async function followUpDrafts(deps: ReminderDeps, { findings, attemptEach, isOut
     do {
       const paging = { limit: draftPageSize, cursor };
       const page = await deps.nominations.listByStage(season.id, "draft", paging);
-      const drafts = await withListPresses(deps, await deps.nominations.findMany(page.items.map(({ id }) => id)));
+      const drafts = await withListSubmitAttempts(
+        deps,
+        await deps.nominations.findMany(page.items.map(({ id }) => id)),
+      );
       const counts = await attemptEach("Remind of draft", drafts, async (nomination) => {
         if (nomination.state !== "draft" || findGraceEnd(nomination, due, now) !== undefined) return 0;
         const owner = await deps.registry.findOrganisation(nomination.ownerId);

@@ -1,5 +1,5 @@
 import type { Nomination } from "#schemas/nominations/nomination.ts";
-import { isWaiting, type Press, WaitingSubmission } from "#schemas/nominations/press.ts";
+import { isWaiting, type SubmitAttempt, WaitingSubmission } from "#schemas/nominations/submit-attempt.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
@@ -17,7 +17,7 @@ export async function listWaitingSubmissions(table: WorkTable): Promise<WaitingS
 /** A row without a press expires, because the functions that submit and close may not delete. */
 export const buildWaitingWrite = (
   { id, seasonId, award }: Omit<WaitingSubmission, "press">,
-  press: Press | undefined,
+  press: SubmitAttempt | undefined,
   now: Instant,
 ): TableWrite => ({
   put: {

@@ -4,7 +4,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import { countTakenPlaces } from "#functions/votes/session/places.rules.ts";
 import { loadWaitingListWithHistory } from "#functions/votes/session/session-nominations.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
-import { isWaiting } from "#schemas/nominations/press.ts";
+import { isWaiting } from "#schemas/nominations/submit-attempt.ts";
 import type { Language } from "#schemas/primitives.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { mayBeSameSpelling } from "#schemas/values/normalise-text.ts";

@@ -3,7 +3,7 @@ import { buildQrCode } from "#functions/adapters/pdf/drawing/qr-code.ts";
 import { withdrawNomination } from "#functions/desk/actions/withdraw-nomination.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
 import { startNomination } from "#functions/nominations/start/start-nomination.ts";
-import { buildPress } from "#functions/nominations/submit/timely-press.rules.ts";
+import { buildSubmitAttempt } from "#functions/nominations/submit/timely-attempt.rules.ts";
 import { serveSeasonEdit } from "#functions/registry/season/edit/serve-season-edit.ts";
 import { openSeason } from "#functions/registry/season/open-season.ts";
 import { showSeatLog } from "#functions/registry/seats/log/show-seat-log.ts";
@@ -278,7 +278,7 @@ describe("removing a season", () => {
 
   it("is refused while a submission waits for its scan", async () => {
     const [draft, at] = [await saveDraft(1), deps.clock.now()];
-    const press = buildPress({ personId: "hoa", role: "officer", organisationId: "htx-po-ko" }, at);
+    const press = buildSubmitAttempt({ personId: "hoa", role: "officer", organisationId: "htx-po-ko" }, at);
     await deps.nominations.save({ before: draft, after: { ...draft, press }, events: [] });
     await expectRefusal(remove, "Đã có hồ sơ nộp");
   });

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { requestSignInCode } from "#functions/auth/sign-in/request-sign-in-code.ts";
-import { buildPressEvent } from "#functions/nominations/submit/timely-press.rules.ts";
+import { buildSubmitAttemptEvent } from "#functions/nominations/submit/timely-attempt.rules.ts";
 import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.ts";
 import { sendDigestNow } from "#functions/work/digest/send-digest.ts";
 import { resendOwnLinks } from "#functions/work/home/resend-links.ts";
@@ -81,7 +81,7 @@ describe("the home page", () => {
 
   it("does not call a draft missed while a press on the closing day may still count", async () => {
     const pressedAt = "2022-12-31T16:58:00.000Z";
-    const events = [buildPressEvent(pressedAt, { actor: { kind: "system" }, at: pressedAt })];
+    const events = [buildSubmitAttemptEvent(pressedAt, { actor: { kind: "system" }, at: pressedAt })];
     await deps.nominations.save({ after: aDraft(), events });
     deps.setNow("2023-01-01T03:00:00.000Z");
     expect(await deps.rows("hoa")).toEqual(["Làm tiếp và nộp: HTX Pô Kô"]);

@@ -4,7 +4,7 @@ import { Id, Instant, Slug } from "../primitives.ts";
 import { Seat } from "../registry/registry.ts";
 
 /** A press of "Submit" on a dossier or a people list that is not carried out yet. Deadlines are judged at `at`. */
-export const Press = z.object({
+export const SubmitAttempt = z.object({
   at: Instant,
   seat: Seat.extend({ personId: Slug }),
   /** Of a dossier's text and scores. Without it, any later edit counts as a change. */
@@ -18,10 +18,11 @@ export const Press = z.object({
   /** When it was cancelled or failed. For a day, a further press of the same content still has its time. */
   stoppedAt: Instant.optional(),
 });
-export type Press = z.infer<typeof Press>;
+export type SubmitAttempt = z.infer<typeof SubmitAttempt>;
 
 /** A dossier or a list whose press the sweep has to follow. */
-export const WaitingSubmission = z.object({ id: Id, seasonId: Slug, award: AwardCodeSchema, press: Press });
+export const WaitingSubmission = z.object({ id: Id, seasonId: Slug, award: AwardCodeSchema, press: SubmitAttempt });
 export type WaitingSubmission = z.infer<typeof WaitingSubmission>;
 
-export const isWaiting = (press: Press | undefined): boolean => press !== undefined && press.stoppedAt === undefined;
+export const isWaiting = (press: SubmitAttempt | undefined): boolean =>
+  press !== undefined && press.stoppedAt === undefined;

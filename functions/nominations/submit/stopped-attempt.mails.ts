@@ -1,5 +1,5 @@
 import type { Mail } from "#schemas/messaging/mail.ts";
-import type { Press } from "#schemas/nominations/press.ts";
+import type { SubmitAttempt } from "#schemas/nominations/submit-attempt.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
 import {
@@ -8,7 +8,7 @@ import {
   type NominationMailContext,
   paragraph,
 } from "../dossier/nomination.mails.ts";
-import type { StopCause } from "./timely-press.rules.ts";
+import type { StopCause } from "./timely-attempt.rules.ts";
 
 const causes: Readonly<Record<StopCause, string>> = {
   changed: "nội dung hoặc giấy tờ đã thay đổi sau đó",
@@ -18,7 +18,7 @@ const causes: Readonly<Record<StopCause, string>> = {
 };
 
 type Stop = {
-  readonly press: Press;
+  readonly press: SubmitAttempt;
   readonly cause: StopCause;
   /** Set if the season closes before then. */
   readonly graceEndsAt: Instant | undefined;
@@ -26,7 +26,7 @@ type Stop = {
 };
 
 /** Builds the email that says why a press of "Submit" was not carried out. */
-export function stoppedPressMail(context: NominationMailContext, { press, cause, graceEndsAt, listId }: Stop): Mail {
+export function stoppedAttemptMail(context: NominationMailContext, { press, cause, graceEndsAt, listId }: Stop): Mail {
   const { id, name, noun, facts, url } = nameDraftOrList(context, listId);
   const grace =
     graceEndsAt === undefined

@@ -9,7 +9,7 @@ import { checkFile } from "#functions/nominations/documents/check-file.ts";
 import { listNominations } from "#functions/nominations/list/list-nominations.ts";
 import { handleStageTimeout } from "#functions/nominations/stages/wait.ts";
 import { submitNomination } from "#functions/nominations/submit/submit-nomination.ts";
-import { buildPressEvent } from "#functions/nominations/submit/timely-press.rules.ts";
+import { buildSubmitAttemptEvent } from "#functions/nominations/submit/timely-attempt.rules.ts";
 import { collectFiles } from "#functions/tracking/draft/collect-files.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
 import type { Slot } from "#schemas/catalogue/documents/slots.ts";
@@ -265,7 +265,7 @@ describe("a dossier whose scan outlasts the closing day", () => {
     await deps.nominations.save({
       before,
       after: before,
-      events: [buildPressEvent(at, { actor: { kind: "system" }, at })],
+      events: [buildSubmitAttemptEvent(at, { actor: { kind: "system" }, at })],
     });
     setTime(afterMidnight);
     await endScan();

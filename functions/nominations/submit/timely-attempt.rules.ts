@@ -7,7 +7,7 @@
 import type { DossierFile } from "#schemas/files/dossier.ts";
 import type { Actor, NewEvent } from "#schemas/nominations/event.ts";
 import type { ListedNomination, Nomination } from "#schemas/nominations/nomination.ts";
-import { isWaiting, type Press } from "#schemas/nominations/press.ts";
+import { isWaiting, type SubmitAttempt } from "#schemas/nominations/submit-attempt.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
@@ -49,12 +49,12 @@ export function digestSeen(
   );
 }
 
-export const buildPress = (
-  { personId, role, organisationId }: Press["seat"],
+export const buildSubmitAttempt = (
+  { personId, role, organisationId }: SubmitAttempt["seat"],
   at: Instant,
   files: readonly DossierFile[] = [],
   pending: readonly UnrecordedUpload[] = [],
-): Press => ({
+): SubmitAttempt => ({
   at,
   seat: { personId, role, organisationId },
   fileIds: listFileIds(currentFiles(files), pending),
@@ -62,21 +62,28 @@ export const buildPress = (
 });
 
 /** A late press that repeats a timely one takes its time, and covers no file that was sent since. */
-export const backdatePress = (press: Press, at: Instant, earlier: Press | undefined): Press => ({
+export const backdateSubmitAttempt = (
+  press: SubmitAttempt,
+  at: Instant,
+  earlier: SubmitAttempt | undefined,
+): SubmitAttempt => ({
   ...press,
   at,
   fileIds: earlier?.fileIds ?? [],
 });
 
 /** `pressedAt` is earlier than `at` if the press was on the dossier's list, or repeats an earlier one. */
-export const buildPressEvent = (pressedAt: Instant, by: { readonly actor: Actor; readonly at: Instant }): NewEvent => ({
+export const buildSubmitAttemptEvent = (
+  pressedAt: Instant,
+  by: { readonly actor: Actor; readonly at: Instant },
+): NewEvent => ({
   ...by,
   kind: "submit-pressed",
   facts: { pressedAt },
 });
 
 /** Marks a waiting press if the removed id is part of what it would submit. */
-export const noteRemoval = (press: Press | undefined, id: string | null): Press | undefined =>
+export const noteRemoval = (press: SubmitAttempt | undefined, id: string | null): SubmitAttempt | undefined =>
   press && isWaiting(press) && !press.hasRemoval && [...press.fileIds, ...press.uploadIds].includes(id ?? "")
     ? { ...press, hasRemoval: true }
     : undefined;
@@ -89,7 +96,7 @@ export const excludeAwaitedGaps = (
 
 export type StopCause = "changed" | "expired" | "obstacle" | "refused";
 
-export type PressStatus = {
+export type SubmitAttemptStatus = {
   readonly pressedAt: Instant;
   /** Its day of grace has not ended, and the text and files are those of the press. */
   readonly counts: boolean;
@@ -99,8 +106,8 @@ export type PressStatus = {
   readonly graceEndsAt: Instant;
 };
 
-export type PressNotice = {
-  readonly status: PressStatus | undefined;
+export type SubmitAttemptNotice = {
+  readonly status: SubmitAttemptStatus | undefined;
   /** Only the press can then keep the dossier or list on time. */
   readonly isSeasonClosed: boolean;
   /** The page with the submit button, which also takes the cancellation. */
@@ -108,16 +115,16 @@ export type PressNotice = {
 };
 
 type Pressed = Content & {
-  readonly press: Press | undefined;
+  readonly press: SubmitAttempt | undefined;
   /** The time that release 0.7.0 recorded. */
   readonly legacyAt: Instant | undefined;
   readonly textDigest?: string;
 };
 
-export function judgePress(
+export function judgeSubmitAttempt(
   { press, legacyAt, textDigest, files, events }: Pressed,
   now: Instant,
-): PressStatus | undefined {
+): SubmitAttemptStatus | undefined {
   const pressedAt = press?.at ?? legacyAt;
   if (pressedAt === undefined) return undefined;
   const isEdit = ({ kind, actor, at }: NewEvent) =>
@@ -128,12 +135,17 @@ export function judgePress(
   );
   const isChanged = isEdited || hasLaterFile;
   const end = graceEndsAt(press ? (press.stoppedAt ?? now) : pressedAt);
-  const next = press && isWaiting(press) ? planPress(press, files, isChanged, now) : undefined;
+  const next = press && isWaiting(press) ? planSubmitAttempt(press, files, isChanged, now) : undefined;
   return { pressedAt, counts: !isChanged && now <= end, next, graceEndsAt: end };
 }
 
 /** A change is judged only once the scans have ended, so that it can still be undone. */
-function planPress(press: Press, files: readonly DossierFile[], isChanged: boolean, now: Instant): PressStatus["next"] {
+function planSubmitAttempt(
+  press: SubmitAttempt,
+  files: readonly DossierFile[],
+  isChanged: boolean,
+  now: Instant,
+): SubmitAttemptStatus["next"] {
   const states = press.uploadIds.map((id) => files.find((file) => file.id === id)?.state);
   if (states.includes("refused")) return "refused";
   if (press.hasRemoval) return "changed";
@@ -141,16 +153,16 @@ function planPress(press: Press, files: readonly DossierFile[], isChanged: boole
   return isChanged ? "changed" : "submit";
 }
 
-export function judgeDossierPress(
+export function judgeDossierSubmitAttempt(
   hasher: Hasher,
   nomination: Nomination,
   content: Content,
   now: Instant,
-): PressStatus | undefined {
+): SubmitAttemptStatus | undefined {
   const { press, state } = nomination;
   const event = state === "draft" ? content.events.findLast(({ kind }) => kind === "submit-pressed") : undefined;
   const legacyAt = event?.facts["pressedAt"];
-  return judgePress({ ...content, press, legacyAt, textDigest: digestText(hasher, nomination) }, now);
+  return judgeSubmitAttempt({ ...content, press, legacyAt, textDigest: digestText(hasher, nomination) }, now);
 }
 
 /** Judges without its events and files until when a draft may still be submitted after its season has closed. */
@@ -164,5 +176,5 @@ export function findGraceEnd(
   return isTimely && closedAt < now && now <= end ? end : undefined;
 }
 
-export const willBeSubmitted = (status: PressStatus | undefined): boolean =>
+export const willBeSubmitted = (status: SubmitAttemptStatus | undefined): boolean =>
   status?.counts === true && (status.next === "wait" || status.next === "submit");

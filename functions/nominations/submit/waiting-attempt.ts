@@ -2,20 +2,25 @@ import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Actor } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
-import { isWaiting, type Press } from "#schemas/nominations/press.ts";
+import { isWaiting, type SubmitAttempt } from "#schemas/nominations/submit-attempt.ts";
 import type { Id, Instant } from "#schemas/primitives.ts";
 import { changeDraft } from "../dossier/change-draft.ts";
 import type { NominationUpdate } from "../dossier/editing.rules.ts";
 
-export const buildStop = (nomination: Nomination, press: Press, actor: Actor, at: Instant): NominationUpdate => ({
+export const buildStop = (
+  nomination: Nomination,
+  press: SubmitAttempt,
+  actor: Actor,
+  at: Instant,
+): NominationUpdate => ({
   after: { ...nomination, press: { ...press, stoppedAt: at }, updatedAt: at },
   events: [{ kind: "submit-stopped", at, actor, facts: {} }],
 });
 
-export async function cancelPress(
+export async function cancelSubmitAttempt(
   deps: Pick<Deps, "clock" | "nominations">,
   id: Id,
-  seat: Press["seat"],
+  seat: SubmitAttempt["seat"],
 ): Promise<void> {
   await changeDraft(deps, id, (nomination) => {
     const { press } = nomination;

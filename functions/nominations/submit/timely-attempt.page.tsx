@@ -3,12 +3,12 @@ import { CsrfField } from "#functions/platform/components/forms/field.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
-import { isWaiting, type Press } from "#schemas/nominations/press.ts";
+import { isWaiting, type SubmitAttempt } from "#schemas/nominations/submit-attempt.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
 import { submitMessages } from "./submit.messages.ts";
-import { type PressNotice, willBeSubmitted } from "./timely-press.rules.ts";
+import { type SubmitAttemptNotice, willBeSubmitted } from "./timely-attempt.rules.ts";
 
-export const TimelyPressNotice = ({ status, isSeasonClosed, submitUrl }: PressNotice) => {
+export const TimelyAttemptNotice = ({ status, isSeasonClosed, submitUrl }: SubmitAttemptNotice) => {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const isInGrace = isSeasonClosed && status?.counts === true;
@@ -41,7 +41,7 @@ export const TimelyPressNotice = ({ status, isSeasonClosed, submitUrl }: PressNo
 };
 
 /** For the pages that edit a dossier. */
-export const WaitingPressWarning = ({ press }: { readonly press: Press | undefined }) => {
+export const WaitingAttemptWarning = ({ press }: { readonly press: SubmitAttempt | undefined }) => {
   const messages = submitMessages[usePageContext().language].press;
   return isWaiting(press) ? (
     <Notice kind="warning" title={messages.waiting}>
