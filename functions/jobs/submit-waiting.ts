@@ -1,5 +1,5 @@
 import { buildMailsForOfficers } from "#functions/nominations/dossier/recipients.ts";
-import { loadSubmitAttemptStatus } from "#functions/nominations/eligibility/submission-blockers.ts";
+import { loadSubmitAttemptStatus } from "#functions/nominations/eligibility/submit-obstacles.ts";
 import { judgeListSubmitAttempt } from "#functions/nominations/people-list/people-list.rules.ts";
 import {
   loadListJob,
@@ -25,7 +25,7 @@ export async function submitWaiting(
   { attempt, attemptEach, isOutOfTime }: SweepSteps,
 ): Promise<void> {
   const deps = { ...sweepDeps, uploadInbox: undefined };
-  const waiting = await deps.nominations.listWaitingSubmissions();
+  const waiting = await deps.nominations.listWaitingSubmitAttempts();
   const { lists = [], dossiers = [] } = Object.groupBy(waiting, ({ id }) =>
     id.startsWith("l-") ? "lists" : "dossiers",
   );

@@ -21,8 +21,8 @@ export const SubmitAttempt = z.object({
 export type SubmitAttempt = z.infer<typeof SubmitAttempt>;
 
 /** A dossier or a list whose press the sweep has to follow. */
-export const WaitingSubmission = z.object({ id: Id, seasonId: Slug, award: AwardCodeSchema, press: SubmitAttempt });
-export type WaitingSubmission = z.infer<typeof WaitingSubmission>;
+export const WaitingSubmitAttempt = z.object({ id: Id, seasonId: Slug, award: AwardCodeSchema, press: SubmitAttempt });
+export type WaitingSubmitAttempt = z.infer<typeof WaitingSubmitAttempt>;
 
 export const isWaiting = (press: SubmitAttempt | undefined): boolean =>
   press !== undefined && press.stoppedAt === undefined;

@@ -187,7 +187,7 @@ export const nominationsInMemory = () => {
     listAnswerFiles: () => Promise.resolve([]),
     saveAnswerFiles: () => Promise.reject(new Error("no council here")),
     listRequestCounts: () => Promise.resolve([]),
-    listWaitingSubmissions: () => Promise.resolve([]),
+    listWaitingSubmitAttempts: () => Promise.resolve([]),
     listObjections: () => Promise.resolve([]),
     listOpenObjections: () => Promise.resolve([]),
     listPublished: () => Promise.resolve({ items: [] }),

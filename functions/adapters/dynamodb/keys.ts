@@ -24,7 +24,7 @@ export const padTo6 = (value: number) => String(value).padStart(6, "0");
 /** Builds the primary keys of the work table's items, except those private to one store. */
 export const keys = {
   organisation: (id: string): ItemKey => ({ PK: `ORG#${id}`, SK: "ORG" }),
-  submissionCount: (id: string): ItemKey => ({ PK: `ORG#${id}`, SK: "SUBMITTED" }),
+  submitCount: (id: string): ItemKey => ({ PK: `ORG#${id}`, SK: "SUBMITTED" }),
   /** One partition per province, so that a single query reads thousands of unit names. */
   unitName: (province: string, id: string): ItemKey => ({ PK: `UNIT-NAMES#${province}`, SK: id }),
   pastAward: (id: string, year: number, award: string, nominee: string): ItemKey => ({

@@ -73,7 +73,7 @@ export function buildMailsForDesk(deps: RecipientDeps, nomination: Nomination, b
 }
 
 /** Builds the officers' receipt emails for a submission. A people list sends its own. */
-export async function buildSubmissionReceipts(deps: RecipientDeps, nomination: Nomination): Promise<Mail[]> {
+export async function buildSubmittedMails(deps: RecipientDeps, nomination: Nomination): Promise<Mail[]> {
   if (submittedListId(nomination) !== undefined) return [];
   const holder = await loadHolderName(deps, nomination);
   return buildMailsForOfficers(deps, nomination, (context) =>

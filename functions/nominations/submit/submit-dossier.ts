@@ -15,17 +15,17 @@ import { toLocalDate } from "#schemas/values/dates.ts";
 import { loadUnrecordedUploads } from "../documents/pending/pending-uploads.ts";
 import { changeDraft } from "../dossier/change-draft.ts";
 import type { DossierGap } from "../dossier/checklist.rules.ts";
-import { buildSubmissionReceipts } from "../dossier/recipients.ts";
+import { buildSubmittedMails } from "../dossier/recipients.ts";
 import { keepsNominee } from "../dossier/season-nominations.ts";
 import type { NominationObstacle } from "../eligibility/eligibility.rules.ts";
 import { loadNomineeClassification } from "../eligibility/past-awards.ts";
-import { loadSubmissionBlockers, loadSeasonAndOwner } from "../eligibility/submission-blockers.ts";
+import { loadSubmitObstacles, loadSeasonAndOwner } from "../eligibility/submit-obstacles.ts";
 import { submittedListId } from "../people-list/people-list.rules.ts";
 import { assignScoreChecker } from "../scores/scoring-scale.ts";
 import { resumeWorkflow } from "../stages/answer-stage.ts";
 import { determineNextHolder } from "../stages/next-holder.ts";
 import { getStageRoute } from "../stages/routes.rules.ts";
-import { buildSubmission } from "./submission.rules.ts";
+import { buildSubmitUpdate } from "./submit-update.rules.ts";
 import {
   backdateSubmitAttempt,
   buildSubmitAttempt,
@@ -81,7 +81,7 @@ type SubmitResult =
  * and sends receipts. Idempotent: a repeat retries only the workflow and emails.
  */
 export async function submitDossier(deps: SubmitDossierDeps, input: SubmitInput): Promise<SubmitResult> {
-  const done = await saveSubmission(deps, input);
+  const done = await saveSubmitUpdate(deps, input);
   if (done.outcome === "submitted" || done.outcome === "already") {
     // The submission is saved. The sweep recovers any failure here, so it must not be reported as
     // an error.
@@ -89,7 +89,7 @@ export async function submitDossier(deps: SubmitDossierDeps, input: SubmitInput)
       startOrResumeWorkflow(deps, done.nomination),
       done.written
         ? deps.mailer.sendQueued(...done.written)
-        : buildSubmissionReceipts(deps, done.nomination).then((mails) => deps.mailer.send(...mails)),
+        : buildSubmittedMails(deps, done.nomination).then((mails) => deps.mailer.send(...mails)),
     ]);
     for (const result of results) {
       if (result.status === "fulfilled") continue;
@@ -106,7 +106,7 @@ export async function submitDossier(deps: SubmitDossierDeps, input: SubmitInput)
 /** A submission result with the emails saved in the same transaction. */
 type SaveResult = SubmitResult & { readonly written?: readonly Mail[] };
 
-const saveSubmission = async (
+const saveSubmitUpdate = async (
   deps: SubmitDossierDeps,
   { nominationId, seat, seenVersion, seenDigest, listNominations }: SubmitInput,
 ): Promise<SaveResult> => {
@@ -126,7 +126,7 @@ const saveSubmission = async (
   }
   // Read before the checks, because the write is conditional on this owner.
   const { season, owner } = await loadSeasonAndOwner(registry, nomination);
-  const blockers = await loadSubmissionBlockers(deps, nomination, listNominations);
+  const blockers = await loadSubmitObstacles(deps, nomination, listNominations);
   if (pending.length > 0) {
     if (excludeAwaitedGaps(blockers.gaps, pending).length + blockers.obstacles.length > 0)
       return { outcome: "uploads-pending" };
@@ -168,7 +168,7 @@ const saveSubmission = async (
   const at = clock.now();
   const next = await determineNextHolder(deps, submitted, stage);
   const answer = { answer: { outcome: "advanced" }, answeredAt: at, answeredBy: actor } as const;
-  const update = buildSubmission(
+  const update = buildSubmitUpdate(
     {
       nomination: { ...submitted, ...(await assignScoreChecker(deps, submitted, stage)) },
       files,
@@ -183,7 +183,7 @@ const saveSubmission = async (
   );
   // A people list shares one receipt, which is sent when the list is finished.
   const ownMails = submittedListId(update.after) === undefined && {
-    mails: await buildSubmissionReceipts(deps, update.after),
+    mails: await buildSubmittedMails(deps, update.after),
   };
   try {
     const saved = await nominations.save({

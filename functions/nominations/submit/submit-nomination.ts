@@ -15,7 +15,7 @@ import { buildChecklist, textEditedAt } from "../dossier/checklist.rules.ts";
 import { isEditable } from "../dossier/editing.rules.ts";
 import { loadNominationForAuthor } from "../dossier/find-nomination.ts";
 import { loadLatestNominations, loadSeasonNominations } from "../dossier/season-nominations.ts";
-import { loadSubmissionBlockers, loadSeasonAndOwner } from "../eligibility/submission-blockers.ts";
+import { loadSubmitObstacles, loadSeasonAndOwner } from "../eligibility/submit-obstacles.ts";
 import { loadScoringScale } from "../scores/scoring-scale.ts";
 import { determineNextHolder } from "../stages/next-holder.ts";
 import { getStageRoute } from "../stages/routes.rules.ts";
@@ -75,7 +75,7 @@ const showSummary = async (
   const [files, events, obstacles, legalChanges] = await Promise.all([
     nominations.listFiles(nomination.id),
     nominations.listEvents(nomination.id),
-    loadSubmissionBlockers(deps, nomination, listed),
+    loadSubmitObstacles(deps, nomination, listed),
     registry.listLegalChanges(),
   ]);
   const stage = getStageRoute(nomination, season, owner)[nomination.current];

@@ -9,7 +9,7 @@ import { objectionAnswerMessages } from "./answer.messages.ts";
 /**
  * Limit on objections answered in one submission; each adds an email and several rows to the write.
  */
-const maxAnswersPerSubmission = 20;
+const maxAnswersPerPost = 20;
 
 /** The form that answers an objection. The text is optional when the finding is `vague`. */
 export const objectionAnswerForm = (language: Language, openCount: number) => {
@@ -62,6 +62,6 @@ export const selectObjectionsToAnswer = (
   const open = objections.filter(({ answeredAt }) => answeredAt === undefined);
   // If the form is submitted twice, the second submission must not answer other objections.
   return open.some(({ number }) => number === shownNumber)
-    ? open.filter(({ number }) => all || number === shownNumber).slice(0, maxAnswersPerSubmission)
+    ? open.filter(({ number }) => all || number === shownNumber).slice(0, maxAnswersPerPost)
     : [];
 };

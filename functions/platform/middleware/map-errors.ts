@@ -54,13 +54,13 @@ export const mapErrors = (format: ErrorFormat): middy.MiddlewareObj<APIGatewayPr
 const errorPage = async (event: APIGatewayProxyEventV2, { status, problem }: Mapping): Promise<Reply> => {
   const { cookies = [] } = event;
   const language = cookies.some((cookie) => cookie.endsWith("language=en")) ? "en" : "vi";
-  const input = await readSubmission(event);
+  const input = await readPostedForm(event);
   const pageContext = minimalPageContext(language, siteContactOf(event));
   if ((status === 403 || status === 404) && followsOwnAct(event)) return htmlReply(pageContext, ActDonePage, {});
   return htmlReply(pageContext, ProblemPage, { problem, input }, status);
 };
 
-const readSubmission = async (event: APIGatewayProxyEventV2): Promise<KeptInput | undefined> => {
+const readPostedForm = async (event: APIGatewayProxyEventV2): Promise<KeptInput | undefined> => {
   try {
     return await keepInput(parseHttpEvent(event, { files: true }));
   } catch (error) {

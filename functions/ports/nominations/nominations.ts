@@ -11,7 +11,7 @@ import type { ListedPerson, PeopleList } from "#schemas/nominations/people-list.
 import type { PublishedNomination } from "#schemas/nominations/published-nomination.ts";
 import type { ReportedNomination } from "#schemas/nominations/reported-nomination.ts";
 import type { OpenCount, StageRecord } from "#schemas/nominations/stage.ts";
-import type { WaitingSubmission } from "#schemas/nominations/submit-attempt.ts";
+import type { WaitingSubmitAttempt } from "#schemas/nominations/submit-attempt.ts";
 import type { Id, Instant, LocalDate } from "#schemas/primitives.ts";
 import type { Organisation, Seat } from "#schemas/registry/registry.ts";
 import type { QueuedReview } from "#schemas/work/queued-review.ts";
@@ -44,7 +44,7 @@ export type NominationChange = {
   readonly exclusive?: NominationClaim | undefined;
   /**
    * The owner as it was read for a first submission. The write throws `StaleWrite` if its end date
-   * has changed, and raises its `SubmissionCount`.
+   * has changed, and raises its `SubmitCount`.
    */
   readonly submitter?: Organisation | undefined;
   readonly events: readonly NewEvent[];
@@ -61,7 +61,7 @@ export type NominationChange = {
 };
 
 /** An optimistic lock on a unit's dossiers in progress. It leaves out those of earlier releases. */
-export type SubmissionCount = { readonly ownerId: string; readonly count: number };
+export type SubmitCount = { readonly ownerId: string; readonly count: number };
 
 /** Stores nominations with their events, stages, files, dossier versions and objections. */
 export type NominationStore = {
@@ -96,7 +96,7 @@ export type NominationStore = {
   /** Lists the season's nominations whose concerns changed while they waited for a vote, each as it last did. */
   readonly listConcernChanges: (seasonId: string) => Promise<ConcernChange[]>;
   /** Lists the dossiers whose press of "Submit" waits, and the people lists that have a press. */
-  readonly listWaitingSubmissions: () => Promise<WaitingSubmission[]>;
+  readonly listWaitingSubmitAttempts: () => Promise<WaitingSubmitAttempt[]>;
   /** Lists a nomination's objections, oldest first. */
   readonly listObjections: (id: Id) => Promise<Objection[]>;
   /** Lists all unanswered objections, oldest first. Pages use `TaskSources` instead. */
@@ -114,7 +114,7 @@ export type NominationStore = {
   ) => Lagging<Page<Nomination>>;
   /** Lists all of an organisation's nominations, or those created since `from`, oldest first. Not for a page. */
   readonly listAllByOwner: (ownerId: string, from?: LocalDate) => Promise<Nomination[]>;
-  readonly getSubmissionCount: (ownerId: string) => Promise<SubmissionCount>;
+  readonly getSubmitCount: (ownerId: string) => Promise<SubmitCount>;
   /** `listByOwner` without the dossiers' texts. */
   readonly listLatestByOwner: (ownerId: string, limit: number, cursor?: string) => Lagging<Page<ListedNomination>>;
   /** Finds the first submitted nominations whose nominee's name has the words of the text, open ones first. */

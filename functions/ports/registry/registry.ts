@@ -19,7 +19,7 @@ import type {
 import type { NewSeatEvent, Proposal } from "#schemas/registry/seat-change.ts";
 import type { UnitNamePart } from "#schemas/registry/unit-search.ts";
 import type { VoteRegulation } from "#schemas/votes/vote-regulation.ts";
-import type { SubmissionCount } from "../nominations/nominations.ts";
+import type { SubmitCount } from "../nominations/nominations.ts";
 import type { Lagging, Page } from "../paging.ts";
 import type { PledgeStore } from "./pledges.ts";
 import type { Precondition, SeatChangeContext } from "./seat-log.ts";
@@ -41,7 +41,7 @@ type RegistryEditContext = Omit<NewSeatEvent, "at"> & {
    */
   readonly answeredRequest?: Organisation;
   /** Of a unit that this edit ends. The write throws `StaleWrite` if it has submitted since. */
-  readonly seenSubmissions?: SubmissionCount | undefined;
+  readonly seenSubmitCount?: SubmitCount | undefined;
 };
 
 /**

@@ -144,9 +144,9 @@ export function editOrganisation(
         });
         if (successorQuery !== "" && !successor) return { errors: { heir: errors.heir } };
         // Read first, so that it covers every submission that the check misses.
-        const seenSubmissions =
-          organisation.until === undefined ? undefined : await deps.nominations.getSubmissionCount(organisation.id);
-        if (seenSubmissions && (await hasNominationsInProgress(deps, organisation.id)))
+        const seenSubmitCount =
+          organisation.until === undefined ? undefined : await deps.nominations.getSubmitCount(organisation.id);
+        if (seenSubmitCount && (await hasNominationsInProgress(deps, organisation.id)))
           return { errors: { until: errors.busy } };
         const organisations = withSuccessorLinks(organisation, successor, previousSuccessor);
         // A resubmitted correction changes nothing, so nothing is written.
@@ -156,7 +156,7 @@ export function editOrganisation(
             {
               kind: existing ? "corrected" : "added",
               precondition: assertUnchanged(existing, () => registry.findOrganisation(organisation.id)),
-              seenSubmissions,
+              seenSubmitCount,
               actor: managerActor(viewer),
               facts: {
                 name: organisation.name,

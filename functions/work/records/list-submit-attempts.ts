@@ -8,7 +8,7 @@ export async function withListSubmitAttempts<Item extends ListedNomination>(
 ): Promise<readonly Item[]> {
   const followsList = ({ state, listId, press }: Item) => state === "draft" && listId !== undefined && !press;
   if (!items.some(followsList)) return items;
-  const presses = new Map((await nominations.listWaitingSubmissions()).map(({ id, press }) => [id, press]));
+  const presses = new Map((await nominations.listWaitingSubmitAttempts()).map(({ id, press }) => [id, press]));
   return items.map((item) => {
     const press = followsList(item) ? presses.get(item.listId ?? "") : undefined;
     return press ? { ...item, press } : item;

@@ -1,6 +1,6 @@
 import { pendingHeadName } from "#functions/nominations/dossier/checklist.rules.ts";
 import { buildMailsForOfficers } from "#functions/nominations/dossier/recipients.ts";
-import { loadSubmissionBlockers } from "#functions/nominations/eligibility/submission-blockers.ts";
+import { loadSubmitObstacles } from "#functions/nominations/eligibility/submit-obstacles.ts";
 import { emptyGeneratedSlots } from "#functions/nominations/letters/report-documents.rules.ts";
 import { copyLink } from "#schemas/auth/link.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
@@ -97,7 +97,7 @@ export async function remindHead(
 }
 
 export async function loadDraftProgress(deps: ReminderDeps, draft: Nomination): Promise<DraftProgress> {
-  const { gaps, obstacles } = await loadSubmissionBlockers(deps, draft);
+  const { gaps, obstacles } = await loadSubmitObstacles(deps, draft);
   if (gaps.length > 0) return (await awaitsHead(deps, draft)) ? "head" : "incomplete";
   return obstacles.every(({ kind }) => kind === "season-closed") ? "complete" : "incomplete";
 }

@@ -1,10 +1,10 @@
-import type { loadSubmissionBlockers } from "#functions/nominations/eligibility/submission-blockers.ts";
+import type { loadSubmitObstacles } from "#functions/nominations/eligibility/submit-obstacles.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Work } from "../kinds.rules.ts";
 import type { AskedPeople } from "../load-asked.ts";
 import type { DossierDeps } from "../records/load-dossiers.ts";
 
-export type ReminderDeps = Parameters<typeof loadSubmissionBlockers>[0] &
+export type ReminderDeps = Parameters<typeof loadSubmitObstacles>[0] &
   DossierDeps &
   Pick<
     Deps,

@@ -1,5 +1,5 @@
 import { sha256Hex } from "#functions/adapters/dynamodb/keys.ts";
-import { buildSubmission } from "#functions/nominations/submit/submission.rules.ts";
+import { buildSubmitUpdate } from "#functions/nominations/submit/submit-update.rules.ts";
 import type { NominationStore } from "#functions/ports/nominations/nominations.ts";
 import type { AcceptedFile } from "#schemas/files/dossier.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
@@ -73,7 +73,7 @@ export const seedNominationAtCouncil = async (
     holder: { role: "council-chair", organisationId: "vca" },
     due: "2022-11-01T16:59:59.999Z",
   } as const;
-  const submitted = buildSubmission(
+  const submitted = buildSubmitUpdate(
     { nomination: drafted, files: [file], route, stage: "council-vote", next, actor, at },
     sha256Hex,
   );

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { buildSubmissionReceipts } from "#functions/nominations/dossier/recipients.ts";
+import { buildSubmittedMails } from "#functions/nominations/dossier/recipients.ts";
 import { editOrganisation } from "#functions/registry/organisations/edit-organisation.ts";
 import { searchDossiers } from "#functions/tracking/search/search-dossiers.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
@@ -94,7 +94,7 @@ it("shows the reference on the dossier's page, in its emails and on the unit's p
   expect((await open("hoa")).text).toContain("Mã hồ sơ 22-0001");
   expect((await open("hoa")).html).not.toContain('role="search"');
   expect((await open("lan")).html).toContain('role="search"');
-  const [receipt] = await buildSubmissionReceipts(deps, await deps.nomination(2));
+  const [receipt] = await buildSubmittedMails(deps, await deps.nomination(2));
   expect(receipt?.text).toContain("Mã hồ sơ: 22-0002");
   const request = aSignedInRequest(signedInAs("desk"), { params: { organisation: "htx-po-ko" } });
   expect(referencesIn(parsePage(await editOrganisation(deps, request)))).toEqual(all);

@@ -34,8 +34,8 @@ import { loadOpenQuestionWrites } from "./open-questions.ts";
 import { createdSince, createListCreatedSince, createListByOwner } from "./owner-nominations.ts";
 import { allocateReference, findByReference, restoreReference } from "./references.ts";
 import { createReviewQueueMethods } from "./review-queue.ts";
-import { buildSubmitterWrites, loadSubmissionCount } from "./submission-counts.ts";
-import { buildWaitingDossierWrites, listWaitingSubmissions } from "./waiting-submissions.ts";
+import { buildSubmitterWrites, loadSubmitCount } from "./submit-counts.ts";
+import { buildWaitingDossierWrites, listWaitingSubmitAttempts } from "./waiting-submit-attempts.ts";
 
 const pageSize = 50;
 /** These are read whole, with their texts. */
@@ -184,14 +184,14 @@ export const dynamoNominations = (table: WorkTable): NominationStore => ({
   ...createNomineeSearchMethods(table),
   ...createCouncilRequestMethods(table),
   listConcernChanges: (seasonId) => listConcernChanges(table, seasonId),
-  listWaitingSubmissions: () => listWaitingSubmissions(table),
+  listWaitingSubmitAttempts: () => listWaitingSubmitAttempts(table),
   findDossier: (id, version) => table.get(DossierVersion, keys.dossier(id, version)),
 
   ...createPublicationMethods(table),
 
   listByOwner: createListByOwner(table),
   listAllByOwner: (ownerId, from = "") => table.queryTracked(Nomination, createdSince(ownerId, from)),
-  getSubmissionCount: (ownerId) => loadSubmissionCount(table, ownerId),
+  getSubmitCount: (ownerId) => loadSubmitCount(table, ownerId),
   listLatestByOwner: (ownerId, limit, cursor) =>
     table.queryLagging(ListedNomination, {
       index: "byPlace",

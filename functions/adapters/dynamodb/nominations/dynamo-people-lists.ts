@@ -5,7 +5,7 @@ import { DossierFile } from "#schemas/files/dossier.ts";
 import { ListedPerson, PeopleList } from "#schemas/nominations/people-list.ts";
 import { padTo6, type ItemKey } from "../keys.ts";
 import type { WorkTable } from "../work-table.ts";
-import { buildWaitingWrite } from "./waiting-submissions.ts";
+import { buildWaitingWrite } from "./waiting-submit-attempts.ts";
 
 const listKeys = {
   /** A list of people to nominate together, with one item per spreadsheet row. */

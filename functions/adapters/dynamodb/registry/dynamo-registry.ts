@@ -11,7 +11,7 @@ import { indexPartitions } from "../index-partitions.ts";
 import { forceClaims } from "../indexes/claims.ts";
 import { type ItemKey, keys } from "../keys.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
-import { buildSubmissionCountCheck } from "../nominations/submission-counts.ts";
+import { buildSubmitCountCheck } from "../nominations/submit-counts.ts";
 import { indexEditedUnits } from "../search/unit-lookups.ts";
 import { createUnitSearch } from "../search/unit-search.ts";
 import { buildProposalWrites } from "../seats/dynamo-seat-changes.ts";
@@ -144,7 +144,7 @@ export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
         ...buildOutboxWrites(mails, clock.now()),
       ]),
     savePhone: (id, phone) => table.write([{ at: keys.person(id), set: { phone }, when: "present" }]),
-    saveEdit: async (rows, { mails = [], answeredRequest, proposal, precondition, seenSubmissions, ...context }) => {
+    saveEdit: async (rows, { mails = [], answeredRequest, proposal, precondition, seenSubmitCount, ...context }) => {
       await writeWithSeatLog(
         table,
         async () => {
@@ -170,7 +170,7 @@ export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
             writes: [
               ...buildJoinRequestWrites(answeredRequest),
               ...buildEditedRowWrites(editedRows),
-              ...(seenSubmissions ? [buildSubmissionCountCheck(seenSubmissions)] : []),
+              ...(seenSubmitCount ? [buildSubmitCountCheck(seenSubmitCount)] : []),
               ...buildProposalWrites(proposal),
               ...buildOutboxWrites(mails, at),
             ],

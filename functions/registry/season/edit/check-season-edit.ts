@@ -37,7 +37,7 @@ export async function checkDroppedAwards(deps: CheckDeps, edit: SeasonEdit): Pro
   const isDropped = (award: string) => offersAward(before, award) && !offersAward(after, award);
   if (!before.awards.some(isDropped)) return undefined;
   // Read first, because a submission replaces its waiting row with a reported one.
-  const waiting = (await nominations.listWaitingSubmissions()).filter(
+  const waiting = (await nominations.listWaitingSubmitAttempts()).filter(
     ({ seasonId, press }) => seasonId === before.id && isWaiting(press),
   );
   const [reported, listed] = await Promise.all([nominations.listReported(before.id), listPaperEntries(deps, before)]);

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { admitLate } from "#functions/campaigns/late/admit-late.ts";
 import { lateAdmissionMessages } from "#functions/campaigns/late/late.messages.ts";
 import { buildPledgeInvitations } from "#functions/campaigns/pledge-invitations.ts";
-import { loadSubmissionBlockers } from "#functions/nominations/eligibility/submission-blockers.ts";
+import { loadSubmitObstacles } from "#functions/nominations/eligibility/submit-obstacles.ts";
 import { startNomination } from "#functions/nominations/start/start-nomination.ts";
 import { serveSeasonEdit } from "#functions/registry/season/edit/serve-season-edit.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
@@ -47,7 +47,7 @@ describe("a season whose campaign has a registration", () => {
     expect(first.links.filter(({ href }) => href.includes("nam-2022&award=FLAG"))).toEqual([]);
     expect((await nominateForFlag(2)).alerts.join()).toContain("chưa ký giao ước thi đua năm 2022");
     const draft = await deps.nominations.find(anId("n", 1));
-    expect((await loadSubmissionBlockers(deps, draft!)).obstacles).toMatchObject([{ kind: "not-pledged" }]);
+    expect((await loadSubmitObstacles(deps, draft!)).obstacles).toMatchObject([{ kind: "not-pledged" }]);
     const draftPage = await showPage(draft!.id);
     expect(draftPage.text).toContain("chỉ nộp được khi đơn vị đã ký giao ước");
     expect(draftPage.links.map(({ href }) => href)).toContain(registrationPath);
@@ -56,7 +56,7 @@ describe("a season whose campaign has a registration", () => {
     expect((await nominateForFlag(4, { season: "dot-xuat" })).status).toBe(303);
     await register("hoa", "htx-po-ko", registrationForm);
     expect((await nominateForFlag(2)).status).toBe(303);
-    expect((await loadSubmissionBlockers(deps, draft!)).obstacles).toEqual([]);
+    expect((await loadSubmitObstacles(deps, draft!)).obstacles).toEqual([]);
     expect((await showPage(draft!.id)).text).not.toContain("chỉ nộp được khi");
   });
 
@@ -74,7 +74,7 @@ describe("a season whose campaign has a registration", () => {
     }
     expect((await nominateForFlag(1)).status).toBe(303);
     const draft = await deps.nominations.find(anId("n", 1));
-    expect((await loadSubmissionBlockers(deps, draft!)).obstacles).toEqual([]);
+    expect((await loadSubmitObstacles(deps, draft!)).obstacles).toEqual([]);
   });
 
   it("accepts nominations from a unit that the desk admits late, and shows the reason", async () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { buildSubmission } from "#functions/nominations/submit/submission.rules.ts";
+import { buildSubmitUpdate } from "#functions/nominations/submit/submit-update.rules.ts";
 import { officerRoutes } from "#test/support/officer-routes.ts";
 
 const merit = "Tạo việc làm cho 120 lao động";
@@ -28,7 +28,7 @@ describe("the merit line of a nomination", () => {
   it("is covered by the dossier's hash only if there is one", async () => {
     const nomination = await (await officerRoutes()).read();
     const hashedText = (overrides: { merit?: string }) =>
-      buildSubmission(
+      buildSubmitUpdate(
         {
           nomination: { ...nomination, ...overrides },
           files: [],

@@ -6,7 +6,7 @@ import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
 import { recordAnswerAndResume } from "#functions/nominations/stages/answer-stage.ts";
 import { awaitRevision } from "#functions/nominations/stages/await-revision.ts";
 import { openStage } from "#functions/nominations/stages/open-stage.ts";
-import { buildSubmission } from "#functions/nominations/submit/submission.rules.ts";
+import { buildSubmitUpdate } from "#functions/nominations/submit/submit-update.rules.ts";
 import type { AcceptedFile } from "#schemas/files/dossier.ts";
 import type { Nomination, ReturnReason } from "#schemas/nominations/nomination.ts";
 import { anAcceptedFile } from "#test/support/a-nomination.ts";
@@ -32,7 +32,7 @@ async function returnAndResubmit(
   await recordAnswerAndResume(deps, { nominationId, visit, actor, ...answer });
   await awaitRevision(deps, { nominationId, current: 0, visit: visit + 1, taskToken: "revise" });
   const before = await deps.nomination(number);
-  const update = buildSubmission(
+  const update = buildSubmitUpdate(
     {
       nomination: { ...before, achievements: "Doanh thu tăng 20 %.", ...edits },
       files: [...(await deps.nominations.listFiles(nominationId)), ...added],

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { loadSubmissionBlockers } from "#functions/nominations/eligibility/submission-blockers.ts";
+import { loadSubmitObstacles } from "#functions/nominations/eligibility/submit-obstacles.ts";
 import { scoreSelf } from "#functions/nominations/scores/score-self.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { aDraft } from "#test/support/a-nomination.ts";
@@ -34,7 +34,7 @@ async function score(first: number, second: number) {
 }
 
 async function lacksScores() {
-  const { gaps } = await loadSubmissionBlockers(deps, (await deps.nominations.find(id))!);
+  const { gaps } = await loadSubmitObstacles(deps, (await deps.nominations.find(id))!);
   return gaps.some((gap) => gap.kind === "slot" && gap.slot === "score-sheet");
 }
 

@@ -4,7 +4,7 @@ import {
   findCompetences,
   findSharedCompetenceObstacle,
 } from "#functions/nominations/eligibility/competence.rules.ts";
-import { loadSubmissionBlockers } from "#functions/nominations/eligibility/submission-blockers.ts";
+import { loadSubmitObstacles } from "#functions/nominations/eligibility/submit-obstacles.ts";
 import { startNomination } from "#functions/nominations/start/start-nomination.ts";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
 import { nationalAwardCodes } from "#schemas/catalogue/awards.ts";
@@ -137,7 +137,7 @@ describe("a cooperative's officer", () => {
     const { deps } = await fixture();
     const nominee = { kind: "individual", name: "Bình", organisationId: "htx-po-ko" } as const;
     const draft = aDraft({ award: "WORKER_ADV", nominee });
-    expect((await loadSubmissionBlockers(deps, draft)).obstacles).toEqual([]);
+    expect((await loadSubmitObstacles(deps, draft)).obstacles).toEqual([]);
   });
 
   it("can start the titles that a season opens to cooperatives, and no others", async () => {

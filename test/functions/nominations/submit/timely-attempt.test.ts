@@ -126,7 +126,7 @@ describe("a dossier whose scan outlasts the closing day", () => {
     await endScan();
     await sweepDeadlines(deps);
     expect([(await read()).state, listMails("submitted").length]).toEqual(["in-stage", 1]);
-    expect(await deps.nominations.listWaitingSubmissions()).toEqual([]);
+    expect(await deps.nominations.listWaitingSubmitAttempts()).toEqual([]);
   });
 
   it("is shown as waiting, not as late, on every page", async () => {
@@ -322,7 +322,7 @@ describe("a list whose submission outlasts the closing day", () => {
     }
     await endScan();
     await sweep();
-    expect([await listStates(), await deps.nominations.listWaitingSubmissions()]).toEqual([
+    expect([await listStates(), await deps.nominations.listWaitingSubmitAttempts()]).toEqual([
       ["in-stage", "in-stage"],
       [],
     ]);
@@ -375,7 +375,7 @@ describe("a list whose submission outlasts the closing day", () => {
     await endScan();
     setTime("2023-01-03T09:00");
     await sweep();
-    expect([await listStates(), await deps.nominations.listWaitingSubmissions()]).toEqual([[state, state], []]);
+    expect([await listStates(), await deps.nominations.listWaitingSubmitAttempts()]).toEqual([[state, state], []]);
   });
 
   it("takes a further press after one that release 0.7.0 recorded", async () => {

@@ -3,7 +3,7 @@ import { enterCode } from "#functions/auth/sign-in/enter-code.ts";
 import { requestSignInCode } from "#functions/auth/sign-in/request-sign-in-code.ts";
 import { verifyEmailMessages } from "#functions/auth/verify-email.messages.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
-import { loadSubmissionBlockers } from "#functions/nominations/eligibility/submission-blockers.ts";
+import { loadSubmitObstacles } from "#functions/nominations/eligibility/submit-obstacles.ts";
 import { createDraftNomination } from "#functions/nominations/start/create-draft.ts";
 import type { Reply } from "#functions/platform/reply.ts";
 import { admitMessages } from "#functions/registry/join/admit.messages.ts";
@@ -121,7 +121,7 @@ const startDraft = async (unitId: string, person: string) => {
   expect(begun.outcome).toBe("begun");
 };
 const obstacleKinds = async () =>
-  (await loadSubmissionBlockers(deps, await deps.nomination(7))).obstacles.map(({ kind }) => kind);
+  (await loadSubmitObstacles(deps, await deps.nomination(7))).obstacles.map(({ kind }) => kind);
 
 describe("a cooperative that is not listed", () => {
   it("applies with a verified address, can draft immediately, and can submit once confirmed by link", async () => {

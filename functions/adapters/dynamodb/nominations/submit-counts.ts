@@ -4,7 +4,7 @@
  */
 
 import * as z from "zod";
-import type { SubmissionCount } from "#functions/ports/nominations/nominations.ts";
+import type { SubmitCount } from "#functions/ports/nominations/nominations.ts";
 import { PositiveInt } from "#schemas/primitives.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { keys } from "../keys.ts";
@@ -15,15 +15,15 @@ const CountRow = z.object({ version: PositiveInt });
 
 export const buildSubmitterWrites = ({ id, until }: Organisation): TableWrite[] => [
   { check: keys.organisation(id), when: { until } },
-  { at: keys.submissionCount(id), set: { ownerId: id }, add: { version: 1 } },
+  { at: keys.submitCount(id), set: { ownerId: id }, add: { version: 1 } },
 ];
 
-export async function loadSubmissionCount(table: WorkTable, ownerId: string): Promise<SubmissionCount> {
-  const row = await table.get(CountRow, keys.submissionCount(ownerId));
+export async function loadSubmitCount(table: WorkTable, ownerId: string): Promise<SubmitCount> {
+  const row = await table.get(CountRow, keys.submitCount(ownerId));
   return { ownerId, count: row?.version ?? 0 };
 }
 
-export const buildSubmissionCountCheck = ({ ownerId, count }: SubmissionCount): TableWrite => ({
-  check: keys.submissionCount(ownerId),
+export const buildSubmitCountCheck = ({ ownerId, count }: SubmitCount): TableWrite => ({
+  check: keys.submitCount(ownerId),
   when: count === 0 ? "absent" : { version: count },
 });

@@ -1,5 +1,5 @@
 import type { Nomination } from "#schemas/nominations/nomination.ts";
-import { isWaiting, type SubmitAttempt, WaitingSubmission } from "#schemas/nominations/submit-attempt.ts";
+import { isWaiting, type SubmitAttempt, WaitingSubmitAttempt } from "#schemas/nominations/submit-attempt.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
@@ -7,16 +7,16 @@ import type { WorkTable } from "../work-table.ts";
 /** Few presses wait at a time, so one partition holds them all and is read without an index. */
 const partition = "WAITING-SUBMISSIONS";
 
-const Row = WaitingSubmission.partial({ press: true });
+const Row = WaitingSubmitAttempt.partial({ press: true });
 
-export async function listWaitingSubmissions(table: WorkTable): Promise<WaitingSubmission[]> {
+export async function listWaitingSubmitAttempts(table: WorkTable): Promise<WaitingSubmitAttempt[]> {
   const rows = await table.queryAll(Row, { partition });
   return rows.flatMap(({ press, ...row }) => (press ? [{ ...row, press }] : []));
 }
 
 /** A row without a press expires, because the functions that submit and close may not delete. */
 export const buildWaitingWrite = (
-  { id, seasonId, award }: Omit<WaitingSubmission, "press">,
+  { id, seasonId, award }: Omit<WaitingSubmitAttempt, "press">,
   press: SubmitAttempt | undefined,
   now: Instant,
 ): TableWrite => ({

@@ -20,7 +20,7 @@ import { loadPastAwards } from "./past-awards.ts";
  * Loads the gaps and obstacles that block a dossier's submission. A returned dossier may be
  * resubmitted after its season has closed.
  */
-export const loadSubmissionBlockers = async (
+export const loadSubmitObstacles = async (
   { nominations, registry, clock, hasher }: Pick<Deps, "clock" | "hasher" | "nominations" | "registry">,
   nomination: Nomination,
   preloaded?: readonly NominationSummary[],

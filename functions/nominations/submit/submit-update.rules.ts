@@ -8,7 +8,7 @@ import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { currentFiles } from "../documents/file-order.rules.ts";
 import type { NominationUpdate } from "../dossier/editing.rules.ts";
 
-type SubmissionInput = {
+type SubmitUpdateInput = {
   readonly nomination: Nomination;
   readonly files: readonly DossierFile[];
   readonly route: readonly PlannedStage[];
@@ -30,8 +30,8 @@ type SubmissionInput = {
  * back to the one that returned it. Holder and due date are set immediately, so that there is
  * always a holder; the workflow confirms them when it opens the stage.
  */
-export const buildSubmission = (
-  { nomination, files, route, stage, next, written, actor, at }: SubmissionInput,
+export const buildSubmitUpdate = (
+  { nomination, files, route, stage, next, written, actor, at }: SubmitUpdateInput,
   sha256: (text: string) => string,
 ): NominationUpdate & { readonly dossier: DossierVersion } => {
   const includedFiles = currentFiles(files);
