@@ -16,7 +16,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { ExecutionRef } from "#functions/ports/workflows.ts";
 import { followUpAwardRefusal } from "#functions/registry/second-approval/ask-for-award-refusal.ts";
 import { followUpLapse, listLapsedProposals } from "#functions/registry/second-approval/lapse-proposal.ts";
-import { sendDigestToHolders, sendDigestsForHeldMails } from "#functions/work/digest/send-digest.ts";
+import { sendDailyDigestToHolders, sendDailyDigestsForHeldMails } from "#functions/work/digest/send-daily-digest.ts";
 import { loadDossiers } from "#functions/work/records/load-dossiers.ts";
 import { type Findings, saveEscalations } from "#functions/work/reminders/follow-up.ts";
 import { followUpDossier, workSources } from "#functions/work/reminders/sources.ts";
@@ -118,9 +118,9 @@ export async function sweepDeadlines(
       [seatKey(deskSeat), { party: deskSeat }],
     ]);
     const parties = [...news].map(([id, entry]) => ({ id, ...entry }));
-    return attemptEach("Notify seat", parties, ({ party, times }) => sendDigestToHolders(deps, party, times));
+    return attemptEach("Notify seat", parties, ({ party, times }) => sendDailyDigestToHolders(deps, party, times));
   });
-  const readers = await runStep("Notify readers", ({ isOutOfTime }) => sendDigestsForHeldMails(deps, isOutOfTime));
+  const readers = await runStep("Notify readers", ({ isOutOfTime }) => sendDailyDigestsForHeldMails(deps, isOutOfTime));
   const sessions = await runStep("Reconcile sessions", (steps) => reconcileSessions(deps, steps));
   const decisions = await runStep("Reconcile decisions", (steps) => reconcileDecisions(deps, steps));
   const count = (outcome: ReconcileOutcome) => scan.outcomes.filter((entry) => entry === outcome).length;

@@ -13,7 +13,7 @@ export type Mailer = {
    */
   readonly send: (...mails: readonly Mail[]) => Promise<void>;
   /** Sends a digest email, then marks the held emails that it includes as delivered with it. */
-  readonly sendDigest: (held: readonly MailRecord[], mail: Mail) => Promise<void>;
+  readonly sendDailyDigest: (held: readonly MailRecord[], mail: Mail) => Promise<void>;
   /** Takes emails that were held for a digest out of the queue, unsent. */
   readonly dropHeld: (held: readonly MailRecord[]) => Promise<void>;
   /**
@@ -74,9 +74,9 @@ export type MailRecordStore = {
   readonly findOldestUnsentTime: () => Lagging<Instant | undefined>;
   readonly resolveBounces: () => Promise<void>;
   /** Lists the oldest emails held for a person's daily digest, with their content. */
-  readonly listHeldForDigest: (personId: string) => Lagging<MailRecord[]>;
+  readonly listHeldForDailyDigest: (personId: string) => Lagging<MailRecord[]>;
   /** Lists the ids of the people who have emails held for a daily digest. */
-  readonly listDigestRecipients: () => Lagging<string[]>;
+  readonly listDailyDigestRecipients: () => Lagging<string[]>;
   /** Loads the records with the given ids, omitting those that do not exist. */
   readonly findMany: (mailIds: readonly string[]) => Promise<MailRecord[]>;
   /** Marks an email as bounced. Returns undefined for an unknown id. */

@@ -127,10 +127,10 @@ export const workLabels = defineMessages<Readonly<Record<WorkKind, Labels>>>({
 });
 
 /** `group` is the group's name, `count` is worded, and `due` is a deadline with its dash, or empty. */
-type DigestLine = (row: Readonly<Record<"count" | "due" | "group", string>>) => string;
+type DailyDigestLine = (row: Readonly<Record<"count" | "due" | "group", string>>) => string;
 
 /** The digest's line for a row, where it differs from the row's heading. */
-export const digestLines: Readonly<Partial<Record<WorkKind, DigestLine>>> = {
+export const dailyDigestLines: Readonly<Partial<Record<WorkKind, DailyDigestLine>>> = {
   clusterSession: ({ group, due }) => `Mở phiên bỏ phiếu: ${group}${due}`,
   blocSession: ({ group, due }) => `Tổ chức bình xét: ${group}${due}`,
   blocMeeting: ({ group, due }) => `Xác nhận kết quả họp: ${group}${due}`,

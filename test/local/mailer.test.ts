@@ -143,7 +143,7 @@ describe("the mailer", () => {
     await later.retryPending(keepUnchanged);
     await later.sendSecret(titled("moved-receipt"), "secret");
     await later.sendSecret({ ...titled("moved-code"), kind: "sign-in-code" }, "secret");
-    await later.sendDigest([], titled("moved-digest"));
+    await later.sendDailyDigest([], titled("moved-digest"));
     expect((await deliveredSubjects(to.email)).toSorted()).toEqual(["moved-code", "record-corrected-1-old"]);
     expect((await deliveredSubjects(person.email)).toSorted()).toEqual([
       "moved-digest",
@@ -198,8 +198,8 @@ describe("the mailer", () => {
       writtenStates.push(items.map((item) => "put" in item && item.put["state"]));
       return table.write(items);
     };
-    await mailerAt(() => "2022-10-10T01:00:00.000Z", "original", { write }).sendDigest(
-      await dynamoMailRecords(table).listHeldForDigest("bao"),
+    await mailerAt(() => "2022-10-10T01:00:00.000Z", "original", { write }).sendDailyDigest(
+      await dynamoMailRecords(table).listHeldForDailyDigest("bao"),
       { ...aMail("daily-bao-20221010", to), kind: "daily" },
     );
     expect(writtenStates).toEqual([["pending"], ["sent", "joined"]]);
@@ -209,12 +209,12 @@ describe("the mailer", () => {
     const to = { email: "cuc@kon-tum.example", personId: "cuc" };
     await mailer.send({ ...aMail("news-for-cuc", to), mayWait: true });
     const records = dynamoMailRecords(dynamoWorkTable(stores.tableName));
-    const held = await records.listHeldForDigest("cuc");
+    const held = await records.listHeldForDailyDigest("cuc");
     const digest = { ...aMail("daily-cuc-20221010", to), kind: "daily" as const };
-    await duringOutage(() => mailerAt(() => "2022-10-10T01:00:00.000Z").sendDigest(held, digest));
+    await duringOutage(() => mailerAt(() => "2022-10-10T01:00:00.000Z").sendDailyDigest(held, digest));
     expect(await mailerAt(() => "2022-10-10T01:15:00.000Z").retryPending(keepUnchanged)).toBe(1);
     expect(await deliveredSubjects(to.email)).toHaveLength(1);
-    expect(await records.listHeldForDigest("cuc")).toEqual([]);
+    expect(await records.listHeldForDailyDigest("cuc")).toEqual([]);
   });
 
   it("includes more held emails in one digest than a transaction holds", async () => {
@@ -226,19 +226,19 @@ describe("the mailer", () => {
       })),
     );
     const records = dynamoMailRecords(dynamoWorkTable(stores.tableName));
-    await mailer.sendDigest(await records.listHeldForDigest("sen"), {
+    await mailer.sendDailyDigest(await records.listHeldForDailyDigest("sen"), {
       ...aMail("daily-sen-20221010", to),
       kind: "daily",
     });
-    expect(await records.listHeldForDigest("sen")).toEqual([]);
+    expect(await records.listHeldForDailyDigest("sen")).toEqual([]);
   });
 
   it("drops held emails without sending them", async () => {
     const to = { email: "dao@kon-tum.example", personId: "dao" };
     await mailer.send({ ...aMail("news-for-dao", to), mayWait: true });
     const records = dynamoMailRecords(dynamoWorkTable(stores.tableName));
-    await mailer.dropHeld(await records.listHeldForDigest("dao"));
-    expect(await records.listHeldForDigest("dao")).toEqual([]);
+    await mailer.dropHeld(await records.listHeldForDailyDigest("dao"));
+    expect(await records.listHeldForDailyDigest("dao")).toEqual([]);
     expect(await recordOf("news-for-dao")).toMatchObject({ state: "dropped" });
     expect(await deliveredSubjects(to.email)).toEqual([]);
   });
@@ -251,20 +251,20 @@ describe("the mailer", () => {
     }));
     await mailer.send(...results);
     const records = dynamoMailRecords(dynamoWorkTable(stores.tableName));
-    const held = await records.listHeldForDigest("an");
-    expect([held.length, (await records.listHeldForDigest("a")).length]).toEqual([2, 0]);
+    const held = await records.listHeldForDailyDigest("an");
+    expect([held.length, (await records.listHeldForDailyDigest("a")).length]).toEqual([2, 0]);
     expect((await records.listUndelivered("2022-10-12T01:00:00.000Z")).has("an")).toBe(false);
     expect(await deliveredSubjects(to.email)).toEqual([]);
     const daily = (day: number) => ({
       ...aMail(`daily-an-202210${day}`, to),
       kind: "daily" as const,
     });
-    await duringOutage(() => mailerAt(() => "2022-10-10T01:00:00.000Z").sendDigest(held, daily(10)));
-    expect(await records.listHeldForDigest("an")).toHaveLength(2);
-    expect(await records.listDigestRecipients()).toEqual(["an"]);
-    for (let time = 1; time <= 2; time += 1) await mailer.sendDigest(held, daily(11));
+    await duringOutage(() => mailerAt(() => "2022-10-10T01:00:00.000Z").sendDailyDigest(held, daily(10)));
+    expect(await records.listHeldForDailyDigest("an")).toHaveLength(2);
+    expect(await records.listDailyDigestRecipients()).toEqual(["an"]);
+    for (let time = 1; time <= 2; time += 1) await mailer.sendDailyDigest(held, daily(11));
     expect(await deliveredSubjects(to.email)).toEqual(["Cần ý kiến"]);
-    expect([await records.listHeldForDigest("an"), await records.listDigestRecipients()]).toEqual([[], []]);
+    expect([await records.listHeldForDailyDigest("an"), await records.listDailyDigestRecipients()]).toEqual([[], []]);
     expect(await recordOf("result-told-one")).toMatchObject({ state: "joined" });
     const dropped = () => Promise.resolve(undefined);
     expect(await mailerAt(() => "2022-10-11T01:00:00.000Z").retryPending(dropped)).toBe(1);

@@ -42,7 +42,7 @@ export const fakeOutbox = (
         sentAt.set(mail.id, clock.now());
       }
     },
-    sendDigest: (_held, mail) => mailer.send(mail),
+    sendDailyDigest: (_held, mail) => mailer.send(mail),
     dropHeld: () => Promise.resolve(),
     sendQueued: async (...outgoing) => {
       await mailer.send(...outgoing);
@@ -95,8 +95,8 @@ export const fakeOutbox = (
     findOldestUnsentTime: () => Promise.resolve(undefined),
     resolveBounces: () => Promise.resolve(),
     // This fake never holds emails back.
-    listHeldForDigest: () => Promise.resolve([]),
-    listDigestRecipients: () => Promise.resolve([]),
+    listHeldForDailyDigest: () => Promise.resolve([]),
+    listDailyDigestRecipients: () => Promise.resolve([]),
     findMany: (ids) => {
       const records = [
         ...mails.map(recordOf),

@@ -147,7 +147,7 @@ export const sesMailer = (
       await mapInBatches(mails, queueAndDeliver, 5);
     },
 
-    sendDigest: async (held, digest) => {
+    sendDailyDigest: async (held, digest) => {
       const mail = { ...digest, heldIds: held.map(({ id }) => id) };
       const at = clock.now();
       try {

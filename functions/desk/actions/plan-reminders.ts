@@ -3,7 +3,7 @@ import { loadRecusedHolders } from "#functions/nominations/stages/recusals.ts";
 import type { PendingStage } from "#functions/nominations/stages/waiting.rules.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { manualReminderId } from "#functions/work/digest/digest.mails.ts";
+import { manualReminderId } from "#functions/work/digest/daily-digest.mails.ts";
 import { findStageWork, type Work } from "#functions/work/kinds.rules.ts";
 import { loadAsked } from "#functions/work/load-asked.ts";
 import { loadDossiers } from "#functions/work/records/load-dossiers.ts";

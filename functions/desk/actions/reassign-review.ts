@@ -3,7 +3,7 @@ import { applyReassignment } from "#functions/nominations/stages/reassignment.ru
 import { loadRecusalCheck, loadRecusedHolders } from "#functions/nominations/stages/recusals.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { sendDigestToHolders, type DailyDigestDeps } from "#functions/work/digest/send-digest.ts";
+import { sendDailyDigestToHolders, type DailyDigestDeps } from "#functions/work/digest/send-daily-digest.ts";
 import type { StageName } from "#schemas/catalogue/stages.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
@@ -38,7 +38,7 @@ export async function reassignReview(
     events: [next.event],
     stage: { ...next.stage, recused },
   });
-  await sendDigestToHolders(deps, to.seat);
+  await sendDailyDigestToHolders(deps, to.seat);
 }
 
 /**

@@ -2,7 +2,7 @@ import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { manualReminderMail } from "#functions/work/digest/digest.mails.ts";
+import { manualReminderMail } from "#functions/work/digest/daily-digest.mails.ts";
 import { wasRemindedToday } from "#functions/work/stalls/help.rules.ts";
 import { recordStallOfStage } from "#functions/work/stalls/record-stalls.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";

@@ -2,7 +2,7 @@ import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { step } from "#functions/platform/step.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { sendDigestToHolders } from "#functions/work/digest/send-digest.ts";
+import { sendDailyDigestToHolders } from "#functions/work/digest/send-daily-digest.ts";
 import { stallDependencies, recordStallOfStage } from "#functions/work/stalls/record-stalls.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { getStageRule, type StageName } from "#schemas/catalogue/stages.ts";
@@ -47,7 +47,7 @@ export async function openStage(
   const isDraftedBySystem = stage.kind === "signature" && hasCouncilVote(nomination.route);
   await Promise.all([
     deps.mailer.send(...mails.flat()),
-    isDraftedBySystem ? undefined : sendDigestToHolders(deps, stage.kind === "signature" ? desk : stage.holder),
+    isDraftedBySystem ? undefined : sendDailyDigestToHolders(deps, stage.kind === "signature" ? desk : stage.holder),
   ]);
   await recordStallOfStage(deps, nomination, stage);
   return { parked: true };

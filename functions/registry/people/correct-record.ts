@@ -2,7 +2,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { SeatChangeContext } from "#functions/ports/registry/seat-log.ts";
 import { refreshVoterChangesAtSeats } from "#functions/votes/seats/changed-voters/refresh-voter-changes.ts";
 import { inviteAtNewAddress } from "#functions/votes/seats/invite-at-new-address.ts";
-import type { DailyDigestDeps } from "#functions/work/digest/send-digest.ts";
+import type { DailyDigestDeps } from "#functions/work/digest/send-daily-digest.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import { affiliationsOfCorrection, withAffiliations } from "#schemas/rules/registry/affiliations.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";

@@ -5,7 +5,7 @@ import { loadRecusedHolders } from "#functions/nominations/stages/recusals.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { sendDigestNow, type DailyDigestDeps } from "#functions/work/digest/send-digest.ts";
+import { sendDailyDigestNow, type DailyDigestDeps } from "#functions/work/digest/send-daily-digest.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
@@ -41,7 +41,7 @@ export async function forwardPendingWork(
 ): Promise<ForwardedWork> {
   const waiting = await loadHeldNominations(deps, seat);
   await refreshRecusals(deps, waiting);
-  await sendDigestNow(deps, newHolder, occasion);
+  await sendDailyDigestNow(deps, newHolder, occasion);
   const unsigned = await loadUnsignedDecisions(deps, seat);
   await mapInBatches(unsigned.slice(0, maxMailsPerRequest), async (decision) => {
     if (await shouldRequestSignature(decision.id))

@@ -1,5 +1,5 @@
 import type { Deps } from "#functions/ports/deps.ts";
-import type { DailyDigestDeps } from "#functions/work/digest/send-digest.ts";
+import type { DailyDigestDeps } from "#functions/work/digest/send-daily-digest.ts";
 import type { Id } from "#schemas/primitives.ts";
 import type { Person, RoleName } from "#schemas/registry/registry.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";

@@ -4,7 +4,7 @@ import { type Mail, type MailKind, NoticeOutcome } from "#schemas/messaging/mail
 import { NominationEnding } from "#schemas/nominations/nomination.ts";
 import { routes } from "#schemas/routes/routes.ts";
 
-export type DigestDetail = {
+export type DailyDigestDetail = {
   /** Which held emails are quoted in full. `single`: the only one of its kind. */
   readonly quotes: "all" | "single" | "none";
   readonly hasWholeSummaries: boolean;
@@ -12,7 +12,7 @@ export type DigestDetail = {
 };
 
 /** A digest takes the first of these with which it is short enough. */
-export const digestDetails: readonly DigestDetail[] = [
+export const dailyDigestDetails: readonly DailyDigestDetail[] = [
   { quotes: "all", hasWholeSummaries: true, maxNames: 10 },
   { quotes: "single", hasWholeSummaries: true, maxNames: 10 },
   { quotes: "none", hasWholeSummaries: true, maxNames: 10 },
@@ -40,7 +40,7 @@ export const formatResultTotals = (held: readonly Mail[]): string =>
     .join(", ");
 
 /** Joins several awards into one email, and shortens the other emails as far as `detail` asks. */
-export function summariseNotices(held: readonly Mail[], detail: DigestDetail, publicUrl: string): readonly Mail[] {
+export function summariseNotices(held: readonly Mail[], detail: DailyDigestDetail, publicUrl: string): readonly Mail[] {
   const first = held.find(({ grant }) => grant);
   const grants = held.flatMap(({ grant }) => grant ?? []);
   if (!first || grants.length === 1) return summariseByKind(held, detail, publicUrl);
@@ -69,7 +69,7 @@ export function summariseNotices(held: readonly Mail[], detail: DigestDetail, pu
 }
 
 /** Replaces the held emails of each kind by one, with a count, the first names and a link. */
-function summariseByKind(held: readonly Mail[], detail: DigestDetail, publicUrl: string): readonly Mail[] {
+function summariseByKind(held: readonly Mail[], detail: DailyDigestDetail, publicUrl: string): readonly Mail[] {
   if (detail.quotes === "all") return held;
   return [...Map.groupBy(held, ({ kind }) => kind).values()].flatMap((mails) => {
     const [first] = mails;
@@ -101,7 +101,7 @@ export const findButtonUrl = ({ text }: Mail, publicUrl: string): string | undef
 function buildButtons(
   kind: MailKind,
   mails: readonly Mail[],
-  { maxNames }: DigestDetail,
+  { maxNames }: DailyDigestDetail,
   publicUrl: string,
 ): MailBlock[] {
   const urls = mails.map((mail) => findButtonUrl(mail, publicUrl));

@@ -11,7 +11,7 @@ import { copyLink, maxOpenedLinksPerHour } from "#schemas/auth/link.ts";
 import { Id } from "#schemas/primitives.ts";
 import { linkRoutes } from "#schemas/routes/link-routes.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { buildReviewerLink } from "../digest/digest.mails.ts";
+import { buildReviewerLink } from "../digest/daily-digest.mails.ts";
 import { workDependencies } from "../records/work-deps.ts";
 import { type TaskRow, toTask } from "../task.rules.ts";
 import { findLinkedRow, loadOwnLinks } from "./own-links.ts";

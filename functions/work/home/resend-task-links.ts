@@ -4,8 +4,8 @@ import type { DepsFrom } from "#functions/platform/inject.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
-import { dailyDigestId } from "../digest/digest.mails.ts";
-import { sendDigestNow } from "../digest/send-digest.ts";
+import { dailyDigestId } from "../digest/daily-digest.mails.ts";
+import { sendDailyDigestNow } from "../digest/send-daily-digest.ts";
 import { workDependencies } from "../records/work-deps.ts";
 import { rowTitle } from "../row-text.rules.ts";
 import type { TaskRow } from "../task.rules.ts";
@@ -39,7 +39,7 @@ export const resendLinks = async (deps: ResendDeps, viewer: Viewer, form: URLSea
   const now = deps.clock.now();
   const minute = now.slice(0, 16).replaceAll(/\D/gu, "");
   if (task.kind === "review") {
-    await sendDigestNow(deps, person, minute);
+    await sendDailyDigestNow(deps, person, minute);
     return checkDelivery(deps, [`${dailyDigestId(person.id, toLocalDate(now))}-${minute}`]);
   }
   const mails = await buildMails(deps, viewer, task, minute);

@@ -10,7 +10,7 @@ import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
 import { deskSeat, seatKey, administratorSeat } from "#schemas/work/obligation.ts";
 import type { DossierRecord } from "#schemas/work/work-records.ts";
-import { manualReminderId } from "../digest/digest.mails.ts";
+import { manualReminderId } from "../digest/daily-digest.mails.ts";
 import { findStageWork } from "../kinds.rules.ts";
 import { type DossierDeps, type KnownRecords, loadDossiers } from "../records/load-dossiers.ts";
 import { findConflictingAwardees } from "../records/signer-conflicts.ts";

@@ -64,7 +64,7 @@ export const dynamoMailRecords = (table: WorkTable): MailRecordStore => ({
     const records = await table.getMany(MailRecord, resolvedKeys.flat());
     await mapInBatches(records, (record) => table.write([{ put: buildMailItem({ ...record, madeGood: true }) }]));
   },
-  listHeldForDigest: (personId) =>
+  listHeldForDailyDigest: (personId) =>
     table.queryAllLagging(
       MailRecord,
       {
@@ -75,7 +75,7 @@ export const dynamoMailRecords = (table: WorkTable): MailRecordStore => ({
       },
       maxHeldMails,
     ),
-  listDigestRecipients: async () => {
+  listDailyDigestRecipients: async () => {
     const heldQuery = {
       index: "byDue",
       partition: indexPartitions.dueOf("NEWS"),

@@ -16,7 +16,7 @@ import { InvalidInput } from "#functions/platform/pure/errors.ts";
 import type { PageContext } from "#functions/platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { sendDigestToHolders } from "#functions/work/digest/send-digest.ts";
+import { sendDailyDigestToHolders } from "#functions/work/digest/send-daily-digest.ts";
 import { getStageRule } from "#schemas/catalogue/stages.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
@@ -83,7 +83,7 @@ export async function freezeNomination(
   }
   if (keepsFreeze(action)) return seeOther(routes.deskNominationRefuse(nomination.id));
   if (act === "lift") await alignSignatureDeadline(deps, nomination.decisionId);
-  if (act === "lift" && result.stage?.kind === "review") await sendDigestToHolders(deps, result.stage.holder);
+  if (act === "lift" && result.stage?.kind === "review") await sendDailyDigestToHolders(deps, result.stage.holder);
   return seeOther(noticeUrl(nomination, act));
 }
 

@@ -2,7 +2,7 @@ import { findUnreachedRecipients } from "#functions/platform/mails/unreached.rul
 import type { Deps } from "#functions/ports/deps.ts";
 import type { UndeliveredMails } from "#functions/ports/mail.ts";
 import { listUnreachedNames } from "#functions/votes/turnout/unreached.rules.ts";
-import { manualReminderId } from "#functions/work/digest/digest.mails.ts";
+import { manualReminderId } from "#functions/work/digest/daily-digest.mails.ts";
 import { type HeldCount, returnedHolder } from "#functions/work/stalls/held-counts.rules.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Language } from "#schemas/primitives.ts";

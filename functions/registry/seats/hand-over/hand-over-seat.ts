@@ -2,7 +2,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { Precondition } from "#functions/ports/registry/seat-log.ts";
 import { refreshVoterChangesAtSeats } from "#functions/votes/seats/changed-voters/refresh-voter-changes.ts";
 import { handOverSeatInSessions } from "#functions/votes/seats/hand-over-seats.ts";
-import type { DailyDigestDeps } from "#functions/work/digest/send-digest.ts";
+import type { DailyDigestDeps } from "#functions/work/digest/send-daily-digest.ts";
 import type { SigningCapacity } from "#schemas/catalogue/documents/signing-capacities.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Actor } from "#schemas/nominations/event.ts";

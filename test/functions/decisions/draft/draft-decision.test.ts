@@ -38,7 +38,7 @@ describe("drafting a decision at the desk", () => {
   it("prepares no digest for the desk about a name that a council chose", async () => {
     const route = (["decision", "council-vote"] as const).map((name) => ({ name, secondsToAnswer: 1 }));
     const { id } = await deps.nominate({ route });
-    using listHeld = vi.spyOn(deps.mailRecords, "listHeldForDigest");
+    using listHeld = vi.spyOn(deps.mailRecords, "listHeldForDailyDigest");
     await openStage(deps, { nominationId: id, current: 0, visit: 1, taskToken: "open" });
     expect(listHeld).not.toHaveBeenCalled();
   });

@@ -2,7 +2,7 @@ import { afterEach, expect, it } from "vitest";
 import { remindHolder } from "#functions/desk/actions/remind-holder.ts";
 import { nominationFormId } from "#functions/nominations/stages/desk-actions.rules.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
-import { sendDigestToHolders } from "#functions/work/digest/send-digest.ts";
+import { sendDailyDigestToHolders } from "#functions/work/digest/send-daily-digest.ts";
 import { voteFixture } from "#test/functions/votes/vote-fixture.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
@@ -35,7 +35,7 @@ it("counts reminders by hand and automatic ones together, and tells the desk whe
   const outcomes = [];
   for (let day = 11; day <= 21; day += 1) {
     setDay(day);
-    await sendDigestToHolders(deps, { role: "reviewer", organisationId: "lm-kon-tum" });
+    await sendDailyDigestToHolders(deps, { role: "reviewer", organisationId: "lm-kon-tum" });
     if ([11, 17, 19].includes(day)) outcomes.push(await pressRemind(day));
   }
   expect(outcomes).toEqual(["reminded", "reminded", "enough"]);

@@ -4,7 +4,7 @@ import { openReviewedFile } from "#functions/nominations/review/files/open-revie
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
 import { recordAnswerAndResume } from "#functions/nominations/stages/answer-stage.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
-import { sendDigestNow } from "#functions/work/digest/send-digest.ts";
+import { sendDailyDigestNow } from "#functions/work/digest/send-daily-digest.ts";
 import { showPendingReviews } from "#functions/work/home/show-waiting.ts";
 import { aReviewRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
@@ -31,7 +31,7 @@ const sendTwoNewerLinks = async () => {
   const lan = (await deps.registry.findPerson("lan"))!;
   for (const hour of ["04", "05"]) {
     deps.setNow(`2022-10-10T${hour}:00:00.000Z`);
-    await sendDigestNow(deps, lan, `again-${hour}-${number}`);
+    await sendDailyDigestNow(deps, lan, `again-${hour}-${number}`);
   }
 };
 const change = async (overrides: object) => {

@@ -4,7 +4,7 @@ import { redirectReviewedFile } from "#functions/nominations/review/files/redire
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
 import { buildReviewPath } from "#functions/nominations/stages/waiting.rules.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
-import { sendDigestNow } from "#functions/work/digest/send-digest.ts";
+import { sendDailyDigestNow } from "#functions/work/digest/send-daily-digest.ts";
 import { showPendingReviews } from "#functions/work/home/show-waiting.ts";
 import { linkTokenPlaceholder } from "#schemas/messaging/mail.ts";
 import { aReviewRequest, linkRequestBuilder } from "#test/support/a-request.ts";
@@ -99,7 +99,7 @@ describe("an answer posted to the link of a reviewer's list", () => {
   });
 
   it("is refused when the email named several, whose files are still found", async () => {
-    await sendDigestNow(deps, (await deps.registry.findPerson("lan"))!, "again");
+    await sendDailyDigestNow(deps, (await deps.registry.findPerson("lan"))!, "again");
     const token = newestToken();
     const reply = await answerLinkedReview(deps, request(token, approve));
     expect(reply.status).toBe(409);

@@ -4,7 +4,7 @@ import { parse } from "node-html-parser";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { reviewTable } from "#functions/nominations/review/list/review-list.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
-import { sendDigestNow } from "#functions/work/digest/send-digest.ts";
+import { sendDailyDigestNow } from "#functions/work/digest/send-daily-digest.ts";
 import { openTask } from "#functions/work/home/open-task.ts";
 import { showPendingReviews } from "#functions/work/home/show-waiting.ts";
 import type { NewEvent } from "#schemas/nominations/event.ts";
@@ -122,7 +122,7 @@ it("shows a dossier that arrives behind a long list on the first page, and pages
   const queue = parse(String((await showPendingReviews(deps, aReviewRequest(tokenOf("desk")))).body));
   expect(queue.querySelector(".queue tbody strong")?.textContent).toBe("63");
   expect(queue.textContent).toContain("HTX Số 63");
-  await sendDigestNow(deps, signedInAs("desk").person, "again");
+  await sendDailyDigestNow(deps, signedInAs("desk").person, "again");
   expect(deps.mails.findLast(({ to }) => to.personId === "desk")?.text).toMatch(/Có 63 hồ sơ.*chỉ nêu\smột\sphần/su);
   const first = await open();
   expect(first.text).toMatch(/Kon Tum: 63 hồ sơ chờ ý kiến.*HTX Số 63/su);

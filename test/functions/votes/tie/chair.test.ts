@@ -113,7 +113,7 @@ describe("a tie after two rounds", () => {
     for (const day of [13, 16, 19]) await run.advanceTo(`2022-10-${day}T01:00:00.000Z`);
     const recipients = chairRequests().map(({ to }) => to.personId);
     expect(recipients).toEqual(["council-1", "council-1", "council-1", "chu-tich"]);
-    const held = await deps.mailRecords.listHeldForDigest("hoa");
+    const held = await deps.mailRecords.listHeldForDailyDigest("hoa");
     const told = [...held, ...deps.mails].filter(({ subject }) => subject.startsWith("Hồ sơ chậm"));
     expect(told).toHaveLength(1);
     await chairPage(deps.chairToken(), choiceFields([1, 2, 3, 4], "Thay chủ tọa"));

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { dynamoMailRecords } from "#functions/adapters/dynamodb/messaging/dynamo-mail-records.ts";
 import { buildOutboxWrites } from "#functions/adapters/dynamodb/messaging/mail-outbox.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
-import { sendDigestsForHeldMails } from "#functions/work/digest/send-digest.ts";
+import { sendDailyDigestsForHeldMails } from "#functions/work/digest/send-daily-digest.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import type { Mail, MailRecord } from "#schemas/messaging/mail.ts";
 import { anId } from "#test/support/a-session.ts";
@@ -26,11 +26,11 @@ const hold = (deps: Fixture, news: readonly Mail[]) =>
   dynamoWorkTable(localConfig.tables.work).write(buildOutboxWrites(news, deps.clock.now()));
 
 /** Returns the ids of the held emails that were dropped. */
-async function sendDigests(deps: Fixture): Promise<string[]> {
+async function sendDailyDigests(deps: Fixture): Promise<string[]> {
   const dropped: MailRecord[] = [];
   const dropHeld = (held: readonly MailRecord[]) => Promise.resolve(void dropped.push(...held));
   const mailRecords = dynamoMailRecords(dynamoWorkTable(localConfig.tables.work));
-  await sendDigestsForHeldMails({ ...deps, mailer: { ...deps.mailer, dropHeld }, mailRecords }, () => false);
+  await sendDailyDigestsForHeldMails({ ...deps, mailer: { ...deps.mailer, dropHeld }, mailRecords }, () => false);
   return dropped.map(({ id }) => id).sort();
 }
 
@@ -41,7 +41,7 @@ it("sends no held news to somebody whose last seat has ended meanwhile", async (
   await hold(deps, ["lan", "hoa", "deputy-without-account"].map(newsFor));
   await play(deps, { act: "leave", personId: "lan" }, 1);
 
-  expect(await sendDigests(deps)).toEqual(["news-for-lan"]);
+  expect(await sendDailyDigests(deps)).toEqual(["news-for-lan"]);
   expect(deps.mails.map(({ to }) => to.personId).sort()).toEqual(["deputy-without-account", "hoa"]);
 });
 
@@ -72,7 +72,7 @@ it("leaves out the held news whose page none of a person's present seats can ope
     })),
   );
 
-  expect(await sendDigests(deps)).toEqual([
+  expect(await sendDailyDigests(deps)).toEqual([
     "former-awardees",
     "former-dossier",
     "former-entry",

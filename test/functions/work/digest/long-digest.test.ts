@@ -3,7 +3,7 @@ import { buildPendingMailRecord } from "#functions/adapters/dynamodb/messaging/m
 import { renderMailBody, withMailLayout } from "#functions/platform/mails/mail-body.ts";
 import { buildBallotInvitationMail } from "#functions/votes/ballot/ballot-invitation.mails.ts";
 import { buildVoterResultMail } from "#functions/votes/results/results.mails.ts";
-import { buildDailyDigestMail } from "#functions/work/digest/digest.mails.ts";
+import { buildDailyDigestMail } from "#functions/work/digest/daily-digest.mails.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import { aCandidate, aSession, aVoter } from "#test/support/a-session.ts";
 

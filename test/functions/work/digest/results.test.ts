@@ -7,7 +7,7 @@ import { nominationEndedMail } from "#functions/nominations/stages/stages.mails.
 import { withMailLayout } from "#functions/platform/mails/mail-body.ts";
 import { buildBallotInvitationMail } from "#functions/votes/ballot/ballot-invitation.mails.ts";
 import { buildBallotReceiptMail } from "#functions/votes/ballot/ballot.mails.ts";
-import { buildDailyDigestMail } from "#functions/work/digest/digest.mails.ts";
+import { buildDailyDigestMail } from "#functions/work/digest/daily-digest.mails.ts";
 import { Decision } from "#schemas/decision.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { NominationEnding } from "#schemas/nominations/nomination.ts";

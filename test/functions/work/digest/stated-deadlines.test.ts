@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { sendDigestNow, sendDigestToHolders } from "#functions/work/digest/send-digest.ts";
+import { sendDailyDigestNow, sendDailyDigestToHolders } from "#functions/work/digest/send-daily-digest.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
 import { runWorkSource } from "#test/support/work-sources.ts";
 import { homeFixture } from "../home/home-fixture.ts";
@@ -11,7 +11,7 @@ beforeEach(async () => {
 afterEach(() => deps.close());
 
 const digestSubject = async (personId: string) => {
-  await sendDigestNow(deps, signedInAs(personId).person);
+  await sendDailyDigestNow(deps, signedInAs(personId).person);
   return deps.mails.at(-1)?.subject;
 };
 
@@ -30,7 +30,7 @@ it("a reminder about one dossier does not repeat the deadline of another", async
   await deps.waitAt(2, "province-review", { due: "2022-11-02T16:59:59.999Z" });
   for (const day of ["10-25", "11-01"]) {
     deps.setNow(`2022-${day}T03:00:00.000Z`);
-    await sendDigestToHolders(deps, { role: "reviewer", organisationId: "lm-kon-tum" });
+    await sendDailyDigestToHolders(deps, { role: "reviewer", organisationId: "lm-kon-tum" });
   }
   expect(deps.mails.at(-1)?.subject).toContain("hạn 02/11/2022: HTX Số 2");
 });
@@ -39,7 +39,7 @@ it("the notices about an unanswered objection state only its deadline", async ()
   await deps.objectTo(await deps.waitAt(1, "appraisal", { objected: deps.clock.now() }));
   deps.setNow("2022-10-20T03:00:00.000Z");
   await runWorkSource(deps, "Remind of objections");
-  await sendDigestNow(deps, signedInAs("admin").person);
+  await sendDailyDigestNow(deps, signedInAs("admin").person);
   const { subject, text } = deps.mails.at(-1)!;
   expect(subject).toContain("quá hạn 13/10/2022");
   expect(text).not.toContain("20/10/2022");

@@ -3,7 +3,7 @@
 import { gzipSync } from "node:zlib";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
-import { sendDigestNow } from "#functions/work/digest/send-digest.ts";
+import { sendDailyDigestNow } from "#functions/work/digest/send-daily-digest.ts";
 import { showHome } from "#functions/work/home/show-home.ts";
 import { showPendingReviews } from "#functions/work/home/show-waiting.ts";
 import { createStallRecorder } from "#functions/work/stalls/scan-stalls.ts";
@@ -97,7 +97,7 @@ it("the desk's home page and queue stay within the budget when long queues hide 
       due: "2023-01-20T16:59:59.999Z",
     });
   await measure("desk");
-  await sendDigestNow(deps, signedInAs("desk").person, "again");
+  await sendDailyDigestNow(deps, signedInAs("desk").person, "again");
   const request = aReviewRequest(deps.mailedTokens("review", "desk").at(-1)!);
   const { requests } = await meter.measure(() => withRequestCache(() => showPendingReviews(deps, request)));
   // A link needs no session lookup.

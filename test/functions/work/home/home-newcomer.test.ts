@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { sendDigestNow } from "#functions/work/digest/send-digest.ts";
+import { sendDailyDigestNow } from "#functions/work/digest/send-daily-digest.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
 import { runWorkSource } from "#test/support/work-sources.ts";
@@ -38,7 +38,7 @@ it("the province's late reminders call the deadline missed", async () => {
   deps.setNow("2022-10-18T03:00:00.000Z");
   await runWorkSource(deps, "Remind of join requests");
   await runWorkSource(deps, "Remind of earlier awards");
-  await sendDigestNow(deps, signedInAs("lan").person);
+  await sendDailyDigestNow(deps, signedInAs("lan").person);
   const texts = deps.mails.map(({ subject, text }) => `${subject} ${text}`.replaceAll(/\s+/gu, " "));
   expect(texts.join()).toContain("Cần xác nhận, quá hạn 17/10/2022: HTX Mới 1");
   expect(texts.join()).toContain("trước đây, quá hạn 17/10/2022: HTX Pô Kô");

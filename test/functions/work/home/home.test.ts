@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { requestSignInCode } from "#functions/auth/sign-in/request-sign-in-code.ts";
 import { buildSubmitAttemptEvent } from "#functions/nominations/submit/timely-attempt.rules.ts";
 import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.ts";
-import { sendDigestNow } from "#functions/work/digest/send-digest.ts";
+import { sendDailyDigestNow } from "#functions/work/digest/send-daily-digest.ts";
 import { resendOwnLinks } from "#functions/work/home/resend-links.ts";
 import { createStallRecorder } from "#functions/work/stalls/scan-stalls.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
@@ -330,7 +330,7 @@ describe("the home page", () => {
   it("has as many rows as the daily digest counts", async () => {
     await deps.waitAt(1, "province-review");
     await deps.applyToJoin(1);
-    await sendDigestNow(deps, signedInAs("lan").person);
+    await sendDailyDigestNow(deps, signedInAs("lan").person);
     expect((await deps.home("lan")).headings[0]).toBe("2 việc chờ ông/bà");
     expect(deps.mails.at(-1)?.text).toContain("2 việc chờ ông/bà");
   });

@@ -6,7 +6,7 @@ import { ListMembers } from "#functions/nominations/list/list-members.page.tsx";
 import { listNominations } from "#functions/nominations/list/list-nominations.ts";
 import { loadOwnNominations } from "#functions/nominations/list/own-nominations.ts";
 import { forwardPendingWork } from "#functions/registry/people/forward-pending-work.ts";
-import { sendDigestNow } from "#functions/work/digest/send-digest.ts";
+import { sendDailyDigestNow } from "#functions/work/digest/send-daily-digest.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { deskSeat } from "#schemas/work/obligation.ts";
 import { aDraft } from "#test/support/a-nomination.ts";
@@ -33,7 +33,7 @@ const later = "2022-10-28T16:59:59.999Z";
 it("counts every review on the home page and the board, without a sweep", async () => {
   await storeMany(75, "province-review");
   expect(await deps.rows("lan")).toContain("Thẩm định: 75 hồ sơ");
-  await sendDigestNow(deps, signedInAs("lan").person);
+  await sendDailyDigestNow(deps, signedInAs("lan").person);
   expect(deps.mails.at(-1)?.text).toMatch(/Có 75 hồ sơ.*và những hồ sơ khác/su);
   expect(await readBoard()).toMatch(/75\s*Tỉnh thẩm định.*Đúng hạn: 1 nơi, 75 hồ sơ/su);
   expect(await readBoard("holder=reviewer@lm-kon-tum")).toContain("75 hồ sơ đang xét, dưới đây là 50");

@@ -14,15 +14,15 @@ import { rowMessages } from "../kinds.messages.ts";
 import type { Work } from "../kinds.rules.ts";
 import { dueOf, findResponsibleSeat, type ListedWork } from "../task.rules.ts";
 import {
-  digestSubject,
+  formatDailyDigestSubject,
   nominationLabel,
   countDossiers,
   countOthers,
   describeRow,
-  type Digest,
+  type DailyDigest,
   summarise,
-} from "./digest.rules.ts";
-import { digestDetails, summariseNotices, formatResultTotals, sortNotices } from "./held-notices.mails.ts";
+} from "./daily-digest.rules.ts";
+import { dailyDigestDetails, summariseNotices, formatResultTotals, sortNotices } from "./held-notices.mails.ts";
 
 /**
  * Builds the id of a person's daily digest email. One id per person and day makes sending
@@ -44,13 +44,13 @@ type Addressed = {
  */
 export const buildDailyDigestMail = (
   facts: Addressed,
-  digest: Digest | undefined,
+  digest: DailyDigest | undefined,
   held: readonly MailRecord[],
 ): Mail | undefined => {
   const notices = sortNotices(held.flatMap(({ waiting }) => waiting ?? []));
   const totals = formatResultTotals(notices);
   let mail: Mail | undefined;
-  for (const detail of digestDetails) {
+  for (const detail of dailyDigestDetails) {
     const work = digest ? [buildPendingWorkMail(facts, digest, detail.maxNames)] : [];
     const parts = [...work, ...summariseNotices(notices, detail, facts.publicUrl)];
     mail = joinMails(facts, parts, digest || notices.length > 1 ? totals : "");
@@ -89,7 +89,7 @@ const joinMails = ({ id, to }: Addressed, mails: readonly Mail[], totals: string
  * Builds the summary of a person's pending work: what is late, due and new, with one link to all of
  * it.
  */
-const buildPendingWorkMail = ({ id, to, publicUrl, now }: Addressed, digest: Digest, maxRows: number): Mail => {
+const buildPendingWorkMail = ({ id, to, publicUrl, now }: Addressed, digest: DailyDigest, maxRows: number): Mail => {
   const { rowCount, reviews, returned, dossiers, rows } = digest;
   const link = buildReviewerLink(to, reviews, now);
   const thatAre = (urgency: Urgency) => dossiers.filter((task) => urgencyForDueDate(dueOf(task), now) === urgency);
@@ -97,7 +97,7 @@ const buildPendingWorkMail = ({ id, to, publicUrl, now }: Addressed, digest: Dig
     id,
     kind: "daily",
     to: { personId: to.id, name: to.name, email: to.email },
-    subject: digestSubject(digest, now).slice(0, 200),
+    subject: formatDailyDigestSubject(digest, now).slice(0, 200),
     ...renderMailBody([
       paragraph(`Kính gửi ông/bà ${to.name},`),
       paragraph(`Trang “Việc của tôi” có ${rowMessages.vi.count(rowCount)}.`),
@@ -162,7 +162,7 @@ export const manualReminderMail = ({ id, to, publicUrl, now }: Addressed, waitin
   };
 };
 
-const listContacts = ({ contacts = [] }: Digest["rows"][number]): string[] =>
+const listContacts = ({ contacts = [] }: DailyDigest["rows"][number]): string[] =>
   contacts.map(({ name, phone, email }) => `${name}: ${phone ?? email}`);
 
 const listButton = (publicUrl: string): MailBlock => ({

@@ -8,8 +8,8 @@ import type { Party } from "#schemas/work/obligation.ts";
 import { listHolderIds } from "../list-holder-ids.ts";
 import { loadTasks } from "../records/load-tasks.ts";
 import type { WorkDeps } from "../records/work-deps.ts";
-import { dailyDigestId, buildDailyDigestMail } from "./digest.mails.ts";
-import { isUntold, type LastDigest, listRecentNews, selectDigest } from "./digest.rules.ts";
+import { dailyDigestId, buildDailyDigestMail } from "./daily-digest.mails.ts";
+import { isUntold, type LastDailyDigest, listRecentNews, selectDailyDigest } from "./daily-digest.rules.ts";
 import { selectOutdatedNews } from "./outdated-news.ts";
 
 export type DailyDigestDeps = WorkDeps & Pick<Deps, "mailer" | "mailRecords" | "publicUrl">;
@@ -23,7 +23,7 @@ const lookBackDays = 14;
  * Idempotent: work that arrives later that day is behind the same link. `newsTimes` are those of the
  * party's news, if known; they save loading the tasks of someone who has had a digest since.
  */
-export async function sendDigestToHolders(
+export async function sendDailyDigestToHolders(
   deps: DailyDigestDeps,
   party: Party,
   newsTimes?: readonly Instant[],
@@ -35,7 +35,7 @@ export async function sendDigestToHolders(
     "role" in party
       ? (await deps.registry.listSeatHolders(party, toLocalDate(now))).map(({ person }) => person)
       : await deps.registry.findPeople([party.personId]);
-  return sendDigestsOnce(deps, people, { newsTimes });
+  return sendDailyDigestsOnce(deps, people, { newsTimes });
 }
 
 async function isSeatNotified({ clock, mailRecords, registry }: DailyDigestDeps, seat: Seat): Promise<boolean> {
@@ -48,25 +48,25 @@ async function isSeatNotified({ clock, mailRecords, registry }: DailyDigestDeps,
  * Sends the daily digest to everyone who has informational emails held back for it, and returns the
  * number sent.
  */
-export async function sendDigestsForHeldMails(deps: DailyDigestDeps, isOutOfTime: () => boolean): Promise<number> {
+export async function sendDailyDigestsForHeldMails(deps: DailyDigestDeps, isOutOfTime: () => boolean): Promise<number> {
   const { clock, mailRecords, registry } = deps;
   if (!isWorkingHour(clock.now())) return 0;
-  const recipientIds = await mailRecords.listDigestRecipients();
+  const recipientIds = await mailRecords.listDailyDigestRecipients();
   const people = await registry.findPeople(recipientIds);
   const registeredIds = new Set(people.map(({ id }) => id));
   // A deputy may not be in the registry, so take the recipient from the held email.
   const others = await mapInBatches(
     recipientIds.filter((id) => !registeredIds.has(id)),
     async (id) => {
-      const to = (await mailRecords.listHeldForDigest(id)).at(0)?.waiting?.to;
+      const to = (await mailRecords.listHeldForDailyDigest(id)).at(0)?.waiting?.to;
       return to ? [{ id, name: to.name, email: to.email }] : [];
     },
   );
-  return sendDigestsOnce(deps, [...people, ...others.flat()], { isOutOfTime });
+  return sendDailyDigestsOnce(deps, [...people, ...others.flat()], { isOutOfTime });
 }
 
 /** Sends the daily digest to those who have not received it today. */
-async function sendDigestsOnce(
+async function sendDailyDigestsOnce(
   deps: DailyDigestDeps,
   people: readonly Person[],
   {
@@ -82,9 +82,9 @@ async function sendDigestsOnce(
     people.filter(({ id }) => !notifiedIds.has(id)),
     async (person) => {
       if (isOutOfTime?.()) return false;
-      const last = await findLastDigest(deps, person.id, clock.now());
+      const last = await findLastDailyDigest(deps, person.id, clock.now());
       const hasNews = newsTimes?.some((time) => isUntold(time, last)) ?? true;
-      return hasNews && sendDigest(deps, person, last);
+      return hasNews && sendDailyDigest(deps, person, last);
     },
   );
   return results.filter(Boolean).length;
@@ -95,35 +95,40 @@ async function sendDigestsOnce(
  * as that day's digest, so a new holder gets no duplicate; with one it is a separate email, as for
  * a new address.
  */
-export function sendDigestNow(deps: DailyDigestDeps, to: Person, occasion?: string): Promise<boolean> {
-  return sendDigest(deps, to, { at: "" }, occasion);
+export function sendDailyDigestNow(deps: DailyDigestDeps, to: Person, occasion?: string): Promise<boolean> {
+  return sendDailyDigest(deps, to, { at: "" }, occasion);
 }
 
-const sendDigest = async (deps: DailyDigestDeps, to: Person, last: LastDigest, occasion?: string): Promise<boolean> => {
+const sendDailyDigest = async (
+  deps: DailyDigestDeps,
+  to: Person,
+  last: LastDailyDigest,
+  occasion?: string,
+): Promise<boolean> => {
   const { clock, mailer, mailRecords, publicUrl, registry } = deps;
   const now = clock.now();
   const seats = await registry.listSeatsByPerson(to.id, toLocalDate(now));
   const [{ rows }, allHeld] = await Promise.all([
     loadTasks(deps, { person: to, seats }),
-    mailRecords.listHeldForDigest(to.id),
+    mailRecords.listHeldForDailyDigest(to.id),
   ]);
   const outdated = await selectOutdatedNews(deps, { person: to, seats }, allHeld);
   if (outdated.length > 0) await mailer.dropHeld(outdated);
   const held = allHeld.filter((one) => !outdated.includes(one));
   const id = dailyDigestId(to.id, toLocalDate(now)) + (occasion === undefined ? "" : `-${occasion}`);
-  const mail = buildDailyDigestMail({ id, to, publicUrl, now }, selectDigest(rows, last, now), held);
-  if (mail) await mailer.sendDigest(held, { ...mail, recentNews: listRecentNews(rows, now) });
+  const mail = buildDailyDigestMail({ id, to, publicUrl, now }, selectDailyDigest(rows, last, now), held);
+  if (mail) await mailer.sendDailyDigest(held, { ...mail, recentNews: listRecentNews(rows, now) });
   return mail !== undefined;
 };
 
 /**
  * Returns a person's last digest before today, or the start of the look-back period.
  */
-const findLastDigest = async (
+const findLastDailyDigest = async (
   { mailRecords }: Pick<Deps, "mailRecords">,
   personId: string,
   now: Instant,
-): Promise<LastDigest> => {
+): Promise<LastDailyDigest> => {
   const days = Array.from({ length: lookBackDays }, (_, index) => toLocalDate(addSeconds(now, -(index + 1) * 86_400)));
   const records = await mailRecords.findMany(days.map((day) => dailyDigestId(personId, day)));
   const [newest] = records.toSorted((a, b) => (a.at > b.at ? -1 : 1));

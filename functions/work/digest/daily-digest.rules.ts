@@ -4,13 +4,13 @@ import { deadlinePhrase } from "#functions/platform/mails/deadline-phrase.rules.
 import type { MailRecord } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { addSeconds, formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
-import { digestLines, type WorkKind } from "../kinds.messages.ts";
+import { dailyDigestLines, type WorkKind } from "../kinds.messages.ts";
 import type { Work } from "../kinds.rules.ts";
 import { formatRowCount, rowTitle } from "../row-text.rules.ts";
 import { dueOf, findNewsTime, type ListedWork, type Task, type TaskRow } from "../task.rules.ts";
 
 /** What a daily digest says. */
-export type Digest = {
+export type DailyDigest = {
   /** The number of rows on the person's home page. */
   readonly rowCount: number;
   /** All that wait, earliest due date first. */
@@ -22,7 +22,7 @@ export type Digest = {
   readonly rows: readonly TaskRow[];
 };
 
-export type LastDigest = Pick<MailRecord, "at" | "recentNews">;
+export type LastDailyDigest = Pick<MailRecord, "at" | "recentNews">;
 
 /** A digest reads lagging lists, so it may miss the news of this long before it. */
 const maxLagSeconds = 60;
@@ -34,11 +34,15 @@ export function listRecentNews(rows: readonly TaskRow[], now: Instant): Instant[
 }
 
 /** Whether news of this time came after a digest, or so shortly before that the digest missed it. */
-export const isUntold = (time: Instant, { at, recentNews }: LastDigest): boolean =>
+export const isUntold = (time: Instant, { at, recentNews }: LastDailyDigest): boolean =>
   recentNews ? time > addSeconds(at, -maxLagSeconds) && !recentNews.includes(time) : time > at;
 
 /** Selects what has become news since the last digest. Undefined if nothing has. */
-export function selectDigest(allRows: readonly TaskRow[], last: LastDigest, now: Instant): Digest | undefined {
+export function selectDailyDigest(
+  allRows: readonly TaskRow[],
+  last: LastDailyDigest,
+  now: Instant,
+): DailyDigest | undefined {
   const isNews = (task: Task) => isUntold(findNewsTime(task, now) ?? "", last);
   const tasksOf = (kind: WorkKind) => allRows.find((row) => row.kind === kind)?.tasks ?? [];
   const [reviews, returned] = [tasksOf("review"), tasksOf("revision")];
@@ -61,12 +65,12 @@ export function describeRow(row: TaskRow, now: Instant): string {
   const { kind, group, deadline } = row;
   const due = deadline ? ` – ${deadlinePhrase(deadline.due, now)}` : "";
   const count = formatRowCount(row, "vi");
-  const line = digestLines[kind]?.({ count, due, group: group?.name ?? "" });
+  const line = dailyDigestLines[kind]?.({ count, due, group: group?.name ?? "" });
   return line ?? `${rowTitle(row, "vi")}${due}`;
 }
 
 /** If a digest reports one dossier, its subject names that one and no other's deadline. */
-export function digestSubject({ reviews, returned, dossiers, rows }: Digest, now: Instant): string {
+export function formatDailyDigestSubject({ reviews, returned, dossiers, rows }: DailyDigest, now: Instant): string {
   const [first, ...others] = urgencies.flatMap((urgency) =>
     dossiers.filter((task) => urgencyForDueDate(dueOf(task), now) === urgency),
   );
