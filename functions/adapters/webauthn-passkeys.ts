@@ -6,7 +6,8 @@ import { Passkey } from "#schemas/auth/passkey.ts";
 import { Slug } from "#schemas/primitives.ts";
 import { sha256Hex, keys } from "./dynamodb/keys.ts";
 import type { WorkTable } from "./dynamodb/work-table.ts";
-import type { LockedMarks, RecordSigning } from "./s3/s3-locked-marks.ts";
+import type { RecordSigning } from "./kms/kms-record-signing.ts";
+import type { LockedMarks } from "./s3/s3-locked-marks.ts";
 
 /** Imported on demand: the library is large and few sign-ins need it. */
 const loadWebAuthn = () => import("@simplewebauthn/server");
@@ -40,7 +41,7 @@ export const webauthnPasskeys = (
   table: WorkTable,
   clock: Clock,
   publicUrl: string,
-  { stamp, check, removals }: RecordSigning & { readonly removals: LockedMarks },
+  { sign, check, removals }: RecordSigning & { readonly removals: LockedMarks },
 ): PasskeyStore => {
   const { origin, hostname } = new URL(publicUrl);
   const site = { expectedOrigin: origin, expectedRPID: hostname, requireUserVerification: false };
@@ -97,7 +98,7 @@ export const webauthnPasskeys = (
       const put = {
         ...keys.passkey(personId, id),
         ...passkey,
-        stamp: await stamp(signedFields(passkey)),
+        stamp: await sign(signedFields(passkey)),
       };
       await table.write([{ put }]);
       return true;

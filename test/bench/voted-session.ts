@@ -42,8 +42,8 @@ export const createVotedSession = async (parts: VotingDeps, { number, voters, no
       round: 1,
       id: ballotEncryptor.deriveBallotId(id, 1, ballot.receipt),
     };
-    const stamped = await signBallot({ ...sealed, envelope });
-    const { outcome } = await ballotBoxes.cast(stamped, personId, clock.now());
+    const signed = await signBallot({ ...sealed, envelope });
+    const { outcome } = await ballotBoxes.cast(signed, personId, clock.now());
     casts.push(performance.now() - begun);
     if (outcome !== "cast") throw new Error(`a ballot was not taken: ${outcome}`);
   };

@@ -89,7 +89,7 @@ const mailerAt = (now: () => string, installation = "original", table: Partial<W
     {
       clock: { now },
       random: systemRandom,
-      stamp: signLink,
+      sign: signLink,
       ownAlliance: dynamoOwnAlliance(dynamoWorkTable(stores.tableName)),
       operation: operationOf(installation),
     },
@@ -340,7 +340,7 @@ describe("the mailer", () => {
     const deps = {
       clock: { now: () => "2022-10-10T01:00:00.000Z" },
       random: systemRandom,
-      stamp: signLink,
+      sign: signLink,
       ownAlliance: dynamoOwnAlliance(dynamoWorkTable(stores.tableName)),
       operation: operationOf("original"),
     };
@@ -533,7 +533,7 @@ describe("an emailed link", () => {
     const issuer = {
       clock: { now: () => "2022-10-09T01:00:00.000Z" },
       random: systemRandom,
-      stamp: signLink,
+      sign: signLink,
       ownAlliance: dynamoOwnAlliance(dynamoWorkTable(stores.tableName)),
     };
     await Promise.all(Array.from({ length: 100 }, () => storeLink(table, issuer, kept.link!)));
@@ -578,7 +578,7 @@ describe("an emailed link", () => {
     const deps = {
       clock: clockThen,
       random: systemRandom,
-      stamp: signLink,
+      sign: signLink,
       ownAlliance: dynamoOwnAlliance(dynamoWorkTable(stores.tableName)),
       operation: operationOf("original"),
     };

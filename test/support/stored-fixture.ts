@@ -79,7 +79,7 @@ export const storedFixture = async (registry: RegistryFile = sampleRegistry, int
   let now = "2022-10-10T03:00:00.000Z";
   const clock = { now: () => now };
   const table = dynamoWorkTable(localConfig.tables.work);
-  const linkDeps = { clock, random: systemRandom, stamp: kmsRecordSigner(localConfig.keys.access) };
+  const linkDeps = { clock, random: systemRandom, sign: kmsRecordSigner(localConfig.keys.access) };
   const prepareMail = async (mail: Mail) => {
     const linked = await issueMailLink(table, linkDeps, mail);
     if (!linked) throw new Error("a newer link has arrived");
@@ -99,7 +99,7 @@ export const storedFixture = async (registry: RegistryFile = sampleRegistry, int
     archive,
     numbers: lockedNumberRegister(texts),
     receipts: lockedReceipts(texts, {
-      stamp: kmsRecordSigner(localConfig.keys.checkpoints),
+      sign: kmsRecordSigner(localConfig.keys.checkpoints),
       check: kmsRecordVerifierLoader(localConfig.keys.checkpoints),
     }),
     issued: lockedIssuedIndex(texts),
@@ -167,7 +167,7 @@ export const realStores = (clock: Clock) => {
   const table = dynamoWorkTable(localConfig.tables.work);
   const ballots = openBallotTable(localConfig.tables.ballots);
   const access = {
-    stamp: kmsRecordSigner(localConfig.keys.access),
+    sign: kmsRecordSigner(localConfig.keys.access),
     check: kmsRecordVerifierLoader(localConfig.keys.access),
   };
   return {
@@ -196,7 +196,7 @@ export const realStores = (clock: Clock) => {
       removals: marksInMemory(),
     }),
     links: dynamoLinks(table, kmsRecordVerifierLoader(localConfig.keys.access)),
-    issueLink: (link: NewLink) => storeLink(table, { clock, random: systemRandom, stamp: access.stamp }, link),
+    issueLink: (link: NewLink) => storeLink(table, { clock, random: systemRandom, sign: access.sign }, link),
     sessions: dynamoSessions(table),
     decisions: dynamoDecisions(table, clock),
     mailRecords: dynamoMailRecords(table),

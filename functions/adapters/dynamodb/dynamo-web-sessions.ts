@@ -5,7 +5,7 @@ import type { Clock, Random } from "#functions/ports/system.ts";
 import { AttemptCounter, OneTimeCredential, WebSession, webSessionSeconds } from "#schemas/auth/web-session.ts";
 import { Digest, Instant } from "#schemas/primitives.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
-import type { RecordVerifier, RecordSigner } from "../kms/kms-record-signing.ts";
+import type { RecordSigning } from "../kms/kms-record-signing.ts";
 import { buildAddressKeys } from "./indexes/address-keys.ts";
 import { sha256Hex, keys } from "./keys.ts";
 import type { TableWrite } from "./table-writes.ts";
@@ -23,12 +23,6 @@ const minRoomToIncrement = 20;
 
 const toEpochSeconds = (instant: string) => Math.ceil(Date.parse(instant) / 1000);
 
-/** Signs sign-in records and verifies them, to detect rows that this application did not write. */
-type RecordSigning = {
-  readonly stamp: RecordSigner;
-  readonly check: () => Promise<RecordVerifier>;
-};
-
 /**
  * Creates the DynamoDB web session store, keyed by cookie hash. DynamoDB's TTL deletes late, so
  * expiry is checked on every read.
@@ -37,7 +31,7 @@ export const dynamoWebSessions = (
   table: WorkTable,
   clock: Clock,
   random: Random,
-  { stamp, check }: RecordSigning,
+  { sign, check }: RecordSigning,
 ): WebSessionStore => {
   const unlessExpired = <Row extends { readonly expires: string }>(row: Row | undefined) =>
     row && row.expires > clock.now() ? row : undefined;
@@ -49,7 +43,7 @@ export const dynamoWebSessions = (
   ): Promise<TableWrite> => {
     const key = usedCodeKey(browser);
     const used = { codeHash, signIn, expires: addSeconds(clock.now(), repeatSeconds) };
-    const signature = await stamp({ ...used, usedBy: key.PK });
+    const signature = await sign({ ...used, usedBy: key.PK });
     return { put: { ...key, ttl: toEpochSeconds(used.expires), ...used, stamp: signature } };
   };
 
@@ -77,7 +71,7 @@ export const dynamoWebSessions = (
             ...buildAddressKeys(email),
             ttl: toEpochSeconds(expires),
             ...session,
-            stamp: await stamp(session),
+            stamp: await sign(session),
           },
           when: "absent",
         },
@@ -96,7 +90,7 @@ export const dynamoWebSessions = (
     savePendingSignIn: async (secret, signIn) => {
       const hash = sha256Hex(secret);
       const put = { ...keys.pendingSignIn(hash), ttl: toEpochSeconds(signIn.expires), ...signIn };
-      await table.write([{ put: { ...put, stamp: await stamp({ ...signIn, hash }) } }]);
+      await table.write([{ put: { ...put, stamp: await sign({ ...signIn, hash }) } }]);
     },
     // Of two concurrent requests, one deletes the row. The other retries, and finds the used code.
     consumePendingSignIn: (secret, browser) =>

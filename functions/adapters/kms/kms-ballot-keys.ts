@@ -38,13 +38,15 @@ export const kmsBallotKeys = (KeyId: string, loadVerifier: () => Promise<RecordV
   /** The private key of a round, and whether its box requires signed ballots (data format 2 and later). */
   const loadPrivateKey = async (key: RoundKey, sessionId: Id) => {
     const context = buildEncryptionContext(sessionId, key.round);
-    const stamped = await decryptPrivateKey(key, { ...context, ...signedBallotsContext }).catch((error: unknown) => {
-      if (error instanceof Error && error.name === "InvalidCiphertextException") return undefined;
-      throw error;
-    });
+    const signedRoundKey = await decryptPrivateKey(key, { ...context, ...signedBallotsContext }).catch(
+      (error: unknown) => {
+        if (error instanceof Error && error.name === "InvalidCiphertextException") return undefined;
+        throw error;
+      },
+    );
     return {
-      privateKey: stamped ?? (await decryptPrivateKey(key, context)),
-      stamped: stamped !== undefined,
+      privateKey: signedRoundKey ?? (await decryptPrivateKey(key, context)),
+      isSigned: signedRoundKey !== undefined,
     };
   };
 
@@ -72,8 +74,8 @@ export const kmsBallotKeys = (KeyId: string, loadVerifier: () => Promise<RecordV
     },
 
     decryptBallots: async (sealed, key, sessionId) => {
-      const { privateKey, stamped } = await loadPrivateKey(key, sessionId);
-      const verifySignature = stamped ? await loadVerifier() : undefined;
+      const { privateKey, isSigned } = await loadPrivateKey(key, sessionId);
+      const verifySignature = isSigned ? await loadVerifier() : undefined;
       // A copied ballot is either signed for another box or a duplicate within this one.
       const validBallots = sealed.filter(
         (ballot, index) =>
@@ -86,7 +88,7 @@ export const kmsBallotKeys = (KeyId: string, loadVerifier: () => Promise<RecordV
       return {
         ballots: validBallots.map(({ envelope }) => Ballot.parse(decryptEnvelope(envelope, privateKey))),
         refused: sealed.length - validBallots.length,
-        stamped,
+        isSigned,
       };
     },
 

@@ -30,6 +30,12 @@ export const kmsRecordSigner = (KeyId: string): RecordSigner => {
 /** Returns whether a signature is valid for an object. */
 export type RecordVerifier = (record: object, signature: string) => boolean;
 
+/** A signer and verifier for stored records, to detect ones that this application did not write. */
+export type RecordSigning = {
+  readonly sign: RecordSigner;
+  readonly check: () => Promise<RecordVerifier>;
+};
+
 /**
  * Creates a loader for the verifier of a KMS signing key. The public key is fetched once and
  * cached; signatures are verified locally.

@@ -8,8 +8,7 @@ export const links = provide("links", () => dynamoLinks(workTable(), () => acces
 
 export const issueLink = provide(
   "issueLink",
-  () => (link) =>
-    storeLink(workTable(), { clock: systemClock, random: systemRandom, stamp: accessSigning.stamp }, link),
+  () => (link) => storeLink(workTable(), { clock: systemClock, random: systemRandom, sign: accessSigning.sign }, link),
 );
 
 export const webSessions = provide("webSessions", () =>

@@ -50,7 +50,7 @@ export const signBallot = provide("signBallot", () => kmsBallotSigner(readSettin
 /** Provides the write-once log of who voted. */
 export const participationLog = provide("participationLog", () =>
   s3ParticipationLog(readSetting("DECISION_BUCKET"), {
-    stamp: kmsRecordSigner(readSetting("STAMP_KEY_ID")),
+    sign: kmsRecordSigner(readSetting("STAMP_KEY_ID")),
     check: kmsRecordVerifierLoader(readSetting("STAMP_KEY_ID")),
   }),
 );

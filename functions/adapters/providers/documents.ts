@@ -19,7 +19,7 @@ export const issued = provide("issued", () => lockedIssuedIndex(lockedTexts()));
 
 export const receipts = provide("receipts", () =>
   lockedReceipts(lockedTexts(), {
-    stamp: kmsRecordSigner(readSetting("CHECKPOINT_KEY_ID")),
+    sign: kmsRecordSigner(readSetting("CHECKPOINT_KEY_ID")),
     check: kmsRecordVerifierLoader(readSetting("CHECKPOINT_KEY_ID")),
   }),
 );

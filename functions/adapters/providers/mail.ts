@@ -19,7 +19,7 @@ export const mailer = provide("mailer", () =>
     {
       clock: systemClock,
       random: systemRandom,
-      stamp: accessSigning.stamp,
+      sign: accessSigning.sign,
       operation: operation.get(),
       ownAlliance: ownAlliance.get(),
     },

@@ -1,8 +1,7 @@
 import { once } from "#functions/platform/request-cache.ts";
 import { readSetting } from "#functions/platform/setting.ts";
 import { dynamoWorkTable } from "../dynamodb/work-table.ts";
-import { kmsRecordVerifierLoader, kmsRecordSigner } from "../kms/kms-record-signing.ts";
-import type { RecordSigning } from "../s3/s3-locked-marks.ts";
+import { kmsRecordVerifierLoader, kmsRecordSigner, type RecordSigning } from "../kms/kms-record-signing.ts";
 
 export const workTable = once(() => dynamoWorkTable(readSetting("TABLE_NAME")));
 
@@ -11,6 +10,6 @@ export const accessVerifier = once(() => kmsRecordVerifierLoader(readSetting("AC
 const accessSigner = once(() => kmsRecordSigner(readSetting("ACCESS_KEY_ID")));
 
 export const accessSigning: RecordSigning = {
-  stamp: (record) => accessSigner()(record),
+  sign: (record) => accessSigner()(record),
   check: () => accessVerifier()(),
 };

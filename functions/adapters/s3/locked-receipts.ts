@@ -1,7 +1,7 @@
 import type { ReceiptStore } from "#functions/ports/decisions.ts";
 import { FileReceipt } from "#schemas/audit/signing-keys.ts";
 import { CopyReplacement } from "#schemas/documents/copy-replacement.ts";
-import type { RecordSigning } from "./s3-locked-marks.ts";
+import type { RecordSigning } from "../kms/kms-record-signing.ts";
 import type { LockedTexts } from "./s3-locked-texts.ts";
 
 const keyPattern = /\/([\w-]+)\.json$/u;
@@ -13,13 +13,13 @@ type Kind = "receipt" | "replacement";
  * Each entry is stored under its signature. Many functions may write below `issued/`, and could
  * otherwise take an entry's key first.
  */
-export function lockedReceipts(texts: LockedTexts, { stamp, check }: RecordSigning): ReceiptStore {
+export function lockedReceipts(texts: LockedTexts, { sign, check }: RecordSigning): ReceiptStore {
   const folderOf = (kind: Kind, id: string) => `issued/${kind}s/${id}/`;
   const markerKey = "issued/receipts/complete.json";
 
   const addSigned = async (kind: Kind, id: string, entry: object) => {
     const text = JSON.stringify(entry);
-    const signature = Buffer.from(await stamp({ [kind]: text }), "base64").toString("base64url");
+    const signature = Buffer.from(await sign({ [kind]: text }), "base64").toString("base64url");
     await texts.putIfAbsent(`${folderOf(kind, id)}${signature}.json`, text);
   };
 

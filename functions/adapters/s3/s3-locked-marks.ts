@@ -5,15 +5,9 @@ import type { Instant } from "#schemas/primitives.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { callAws, mapAwsError } from "../aws-errors.ts";
 import { sha256Hex } from "../dynamodb/keys.ts";
-import type { RecordVerifier, RecordSigner } from "../kms/kms-record-signing.ts";
+import type { RecordSigning } from "../kms/kms-record-signing.ts";
 import { createS3Client } from "./s3-client.ts";
 import { listFirstVersions, objectLockSeconds } from "./s3-versions.ts";
-
-/** A signer and verifier for stored records, to detect ones that this application did not write. */
-export type RecordSigning = {
-  readonly stamp: RecordSigner;
-  readonly check: () => Promise<RecordVerifier>;
-};
 
 /** The S3 prefix for a set of marks, and the fields (`of`) that are signed with each. */
 type MarkScope = { readonly folder: string; readonly of: object };
@@ -31,12 +25,12 @@ const StoredMark = z.object({ personId: z.string(), stamp: z.string() });
  * Creates the S3 store of permanent marks about people. Each is signed, written once and protected
  * by Object Lock.
  */
-export const s3LockedMarks = (Bucket: string, { stamp, check }: RecordSigning): LockedMarks => {
+export const s3LockedMarks = (Bucket: string, { sign, check }: RecordSigning): LockedMarks => {
   const client = createS3Client();
 
   return {
     add: async ({ folder, of }, personId, at) => {
-      const mark = { personId, stamp: await stamp({ ...of, personId }) };
+      const mark = { personId, stamp: await sign({ ...of, personId }) };
       try {
         await client.send(
           new PutObjectCommand({

@@ -1,6 +1,7 @@
 import type { ParticipationLog } from "#functions/ports/votes/ballots.ts";
 import type { Id } from "#schemas/primitives.ts";
-import { s3LockedMarks, type RecordSigning } from "./s3-locked-marks.ts";
+import type { RecordSigning } from "../kms/kms-record-signing.ts";
+import { s3LockedMarks } from "./s3-locked-marks.ts";
 
 /**
  * Creates the write-once S3 log of who voted. Each record is signed with the ballot signing key.

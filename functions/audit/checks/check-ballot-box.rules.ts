@@ -24,7 +24,7 @@ export type BoxContents = {
   /** Number of encrypted ballots without a valid signature. */
   readonly refused: number;
   /** Whether the box requires signed ballots. A box of data format 1 does not. */
-  readonly stamped: boolean;
+  readonly isSigned: boolean;
 };
 
 /**
@@ -37,7 +37,7 @@ export const checkBallotBox = (
   contents: BoxContents,
   sha256: (text: string) => string,
 ): VerificationCheck => ({
-  checked: `Ballot box of round ${result.round}: ${contents.markers.length} voter markers, ${contents.sealed} sealed ballots and ${session.electorate.length} members compared; ${contents.stamped ? "the signature of every ballot checked" : "the ballots are unsigned (data format 1), so it cannot be proved that none was replaced before the count"}.`,
+  checked: `Ballot box of round ${result.round}: ${contents.markers.length} voter markers, ${contents.sealed} sealed ballots and ${session.electorate.length} members compared; ${contents.isSigned ? "the signature of every ballot checked" : "the ballots are unsigned (data format 1), so it cannot be proved that none was replaced before the count"}.`,
   differences: [
     ...(contents.refused > 0
       ? [`${contents.refused} ballots were not cast through this system: they lack its signature`]

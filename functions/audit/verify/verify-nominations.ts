@@ -197,7 +197,7 @@ const loadBoxContents = async (
   const inPlace = await mapInBatches(markers, (personId) => ballotBoxes.hasVoted(session.id, round, personId));
   const sealed = await ballotBoxes.listBallots(session.id, round);
   const roundBallots = sealed.filter((item) => item.sessionId === session.id && item.round === round);
-  const { ballots, refused, stamped } = await decryptBallots(deps, session, roundBallots, key);
+  const { ballots, refused, isSigned } = await decryptBallots(deps, session, roundBallots, key);
   const ids = new Set(sealed.map(({ id }) => id));
   const ballotIdFor = (receipt: string) => deps.ballotEncryptor.deriveBallotId(session.id, round, receipt);
   return {
@@ -205,7 +205,7 @@ const loadBoxContents = async (
     markers,
     ballots,
     refused,
-    stamped,
+    isSigned,
     sealed: sealed.length,
     inPlace: inPlace.filter(Boolean).length,
     misplaced: ballots.filter(({ receipt }) => !ids.has(ballotIdFor(receipt))).length,
@@ -230,6 +230,6 @@ const decryptBallots = async (
   return {
     ballots: decrypted.flatMap(({ ballots }) => ballots),
     refused: decrypted.reduce((sum, { refused }) => sum + refused, 0),
-    stamped: decrypted.some(({ stamped }) => stamped),
+    isSigned: decrypted.some(({ isSigned }) => isSigned),
   };
 };

@@ -170,7 +170,7 @@ export type DecryptedBallots = {
    */
   readonly refused: number;
   /** Whether the box requires signed ballots. A box of data format 1 does not. */
-  readonly stamped: boolean;
+  readonly isSigned: boolean;
 };
 
 /**

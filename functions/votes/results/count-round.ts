@@ -35,8 +35,8 @@ export async function countRound(
   const sealed = await ballotBoxes.listBallots(session.id, round);
   const tookPart = await ballotBoxes.listMarkers(session.id, round);
   const markers = tookPart.map(({ personId }) => personId);
-  const { ballots, refused, stamped } = await ballotKeys.decryptBallots(sealed, key, session.id);
-  const damage = stamped ? detectBoxTampering({ box, markers, ballots }, refused) : undefined;
+  const { ballots, refused, isSigned } = await ballotKeys.decryptBallots(sealed, key, session.id);
+  const damage = isSigned ? detectBoxTampering({ box, markers, ballots }, refused) : undefined;
   const problem = damage ? undefined : findBallotBoxProblem(session, round, { box, markers, ballots });
   if (problem !== undefined) throw new IllegalMove(problem);
 

@@ -126,7 +126,7 @@ export const startDecidedSeason = async () => {
   const deps = stubDeps({
     numbers: lockedNumberRegister(lockedTexts),
     receipts: lockedReceipts(lockedTexts, {
-      stamp: kmsRecordSigner(localConfig.keys.checkpoints),
+      sign: kmsRecordSigner(localConfig.keys.checkpoints),
       check: kmsRecordVerifierLoader(localConfig.keys.checkpoints),
     }),
     issued: lockedIssuedIndex(lockedTexts),
@@ -135,7 +135,7 @@ export const startDecidedSeason = async () => {
     drawDecision,
     sign: kmsDecisionSigner(localConfig.keys.decisions),
     participationLog: s3ParticipationLog(localConfig.buckets.decisions, {
-      stamp: kmsRecordSigner(localConfig.keys.stamps),
+      sign: kmsRecordSigner(localConfig.keys.stamps),
       check: kmsRecordVerifierLoader(localConfig.keys.stamps),
     }),
     files: s3DossierFiles(localConfig.buckets.dossiers, systemRandom),

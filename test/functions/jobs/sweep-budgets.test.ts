@@ -49,7 +49,7 @@ it("sends reminders and restarts workflows although 10,000 emails are queued", a
   const { clock, operation, ownAlliance, random } = deps;
   const outbox = sesMailer(
     table,
-    { clock, operation, ownAlliance, random, stamp: kmsRecordSigner(localConfig.keys.access) },
+    { clock, operation, ownAlliance, random, sign: kmsRecordSigner(localConfig.keys.access) },
     {
       from: "Suy Tôn <suy-ton@vca.example>",
       helpLine: "024",

@@ -76,7 +76,7 @@ function thisRelease(source: MigrationSource = {}, key: string = localConfig.key
     table: table(),
     scanner: tableScanner(stores.tableName),
     clock: { now: () => "2022-10-10T03:00:00.000Z" },
-    access: { stamp: kmsRecordSigner(key), check: kmsRecordVerifierLoader(key) },
+    access: { sign: kmsRecordSigner(key), check: kmsRecordVerifierLoader(key) },
   });
   const handler = deploymentStep<undefined>((event) => migrateData({ dataFormat }, MigrateDataInput.parse(event)), {
     plan: planDeployment,

@@ -53,7 +53,7 @@ export const announceInOrder = async (cast: readonly Ballot[], markers: readonly
           Promise.resolve({
             ballots: sealed.map(({ envelope }) => cast[Number(envelope)]!),
             refused: 0,
-            stamped: true,
+            isSigned: true,
           }),
       },
       ballotEncryptor: { deriveEntryCode },

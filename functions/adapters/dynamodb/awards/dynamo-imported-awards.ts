@@ -4,7 +4,7 @@ import type { ImportedAwardStore } from "#functions/ports/registry/registry.ts";
 import { PastAward } from "#schemas/registry/registry.ts";
 import { mergeLoadedAward } from "#schemas/rules/registry/merge-loaded.rules.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
-import type { RecordSigning } from "../../s3/s3-locked-marks.ts";
+import type { RecordSigning } from "../../kms/kms-record-signing.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { type ItemKey, keys } from "../keys.ts";
 import { buildAwardKey } from "../registry/registry-writes.ts";
@@ -46,7 +46,7 @@ export const dynamoImportedAwards = (table: WorkTable, loadVerifier: RecordSigni
  */
 export const signLoadedAwards = async (
   table: WorkTable,
-  { stamp, check }: RecordSigning,
+  { sign, check }: RecordSigning,
   awards: readonly PastAward[],
 ): Promise<(PastAward & Pick<AwardRow, "signature">)[]> => {
   const rows = await table.getMany(AwardRow, awards.map(buildAwardKey));
@@ -59,7 +59,7 @@ export const signLoadedAwards = async (
     const award = mergeLoadedAward(loaded, before);
     if (award.decidedHere) return award;
     const isUnchanged = row && before && canonicalJson(award) === canonicalJson(before);
-    const signature = isUnchanged ? row.signature : await stamp(signedAwardFields(award));
+    const signature = isUnchanged ? row.signature : await sign(signedAwardFields(award));
     return { ...award, signature };
   });
 };

@@ -41,7 +41,7 @@ export const insertMailSecret = (mail: Mail, secret: string): Mail => ({
  */
 type PreparedMail = { readonly mail: Mail; readonly revocations: TableWrite[] };
 
-export type LinkIssuerDeps = Pick<Deps, "clock" | "random"> & { readonly stamp: RecordSigner };
+export type LinkIssuerDeps = Pick<Deps, "clock" | "random"> & { readonly sign: RecordSigner };
 
 /**
  * Creates the link for an email that is about to be sent. The returned writes revoke the person's
@@ -85,7 +85,7 @@ export const issueMailLink = async (
 /** Stores a signed link and returns its token, which is stored nowhere. */
 export async function storeLink(
   table: WorkTable,
-  { clock, random, stamp }: LinkIssuerDeps,
+  { clock, random, sign }: LinkIssuerDeps,
   link: NewLink,
   mailId?: string,
 ): Promise<string> {
@@ -109,7 +109,7 @@ export async function storeLink(
         ...buildRecipientKeys(newLink),
         ...buildAddressKeys(link.email),
         ...newLink,
-        stamp: await stamp(signedFields(newLink)),
+        stamp: await sign(signedFields(newLink)),
       },
       when: "absent",
     },

@@ -18,7 +18,7 @@ import { PastAward } from "#schemas/registry/registry.ts";
 import { buildPastAward } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { canonicalJson, chainEntries } from "#schemas/values/audit-chain.ts";
 import { SessionSummary } from "#schemas/votes/session.ts";
-import type { RecordSigning } from "../../s3/s3-locked-marks.ts";
+import type { RecordSigning } from "../../kms/kms-record-signing.ts";
 import { buildChangeFeedKeys } from "../dynamo-changes.ts";
 import { sha256Hex, keys } from "../keys.ts";
 import { signedFields } from "../messaging/dynamo-links.ts";
@@ -52,7 +52,7 @@ export const signLegacyLinks = async (context: MigrationContext): Promise<void> 
   for await (const links of scanner.pages(Link, { PK: "LINK#", SK: "LINK" })) {
     const unsigned = links.filter((link) => link.stamp === undefined || !isValid(signedFields(link), link.stamp));
     await mapInBatches(unsigned, async (link) => {
-      const stamp = await access.stamp(signedFields(link));
+      const stamp = await access.sign(signedFields(link));
       await table.write([{ at: keys.link(link.hash), set: { stamp }, when: "present" }]);
     });
   }

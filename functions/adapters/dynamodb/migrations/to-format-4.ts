@@ -33,7 +33,7 @@ export const signImportedAwards = async (context: MigrationContext): Promise<voi
       (row) => !row.decidedHere && (row.signature === undefined || !isValid(signedAwardFields(row), row.signature)),
     );
     await mapInBatches(unsigned, async ({ PK, SK, ...award }) => {
-      const signature = await access.stamp(signedAwardFields(award));
+      const signature = await access.sign(signedAwardFields(award));
       await table.write([{ at: { PK, SK }, set: { signature }, when: "present" }]);
     });
   }

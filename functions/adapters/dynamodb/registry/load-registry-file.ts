@@ -18,7 +18,7 @@ import {
 import { isDecidingRole } from "#schemas/rules/registry/seat-log.rules.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
-import type { RecordSigning } from "../../s3/s3-locked-marks.ts";
+import type { RecordSigning } from "../../kms/kms-record-signing.ts";
 import { signLoadedAwards } from "../awards/dynamo-imported-awards.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { forceClaims } from "../indexes/claims.ts";

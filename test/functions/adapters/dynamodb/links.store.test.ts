@@ -19,7 +19,7 @@ const table = () => dynamoWorkTable(localConfig.tables.work);
 const issue = (subjectId: string, personId: string) =>
   storeLink(
     table(),
-    { ...deps, stamp: kmsRecordSigner(localConfig.keys.access) },
+    { ...deps, sign: kmsRecordSigner(localConfig.keys.access) },
     {
       purpose: "ballot",
       subjectId,

@@ -71,8 +71,8 @@ describe("a signed copy of a drawn document", () => {
   });
 
   it("is broken if its time stamp is for other data", async () => {
-    const stamped = addDocumentTimeStamp(await signAsProvince(drawn), "sha512", { imprint: new Uint8Array(64) });
-    expect(await outcomeOf(stamped)).toBe("broken");
+    const timestamped = addDocumentTimeStamp(await signAsProvince(drawn), "sha512", { imprint: new Uint8Array(64) });
+    expect(await outcomeOf(timestamped)).toBe("broken");
   });
 
   it("is unsupported, not broken, if it names a signature algorithm that is not checked", async () => {
