@@ -37,12 +37,12 @@ export const createVotedSession = async (parts: VotingDeps, { number, voters, no
     const begun = performance.now();
     const ballot = { sessionId: id, round: 1, receipt: random.receipt(), answers };
     const envelope = ballotEncryptor.encrypt(ballot, key.publicKey, nominees);
-    const sealed = {
+    const encrypted = {
       sessionId: id,
       round: 1,
       id: ballotEncryptor.deriveBallotId(id, 1, ballot.receipt),
     };
-    const signed = await signBallot({ ...sealed, envelope });
+    const signed = await signBallot({ ...encrypted, envelope });
     const { outcome } = await ballotBoxes.cast(signed, personId, clock.now());
     casts.push(performance.now() - begun);
     if (outcome !== "cast") throw new Error(`a ballot was not taken: ${outcome}`);

@@ -156,15 +156,15 @@ describe("before the session closes", () => {
 
   it("the table holds voter markers and encrypted ballots, with nothing linking them", async () => {
     const people = (await markers()).map(({ personId }) => String(personId));
-    const sealed = await ballots();
-    const names = new Set(sealed.flatMap((item) => Object.keys(item)));
+    const encrypted = await ballots();
+    const names = new Set(encrypted.flatMap((item) => Object.keys(item)));
     expect([...names].sort()).toEqual(["PK", "SK", "envelope", "id", "round", "sessionId", "stamp"]);
     const fields = new Set((await markers()).flatMap((item) => Object.keys(item)));
     expect([...fields].sort()).toEqual(["PK", "SK", "personId", "round", "sessionId"]);
-    const text = JSON.stringify(sealed);
+    const text = JSON.stringify(encrypted);
     for (const person of people) expect(text).not.toContain(person);
     expect(text).not.toMatch(/agree|abstain|20\d\d-\d\d-\d\d/);
-    const sizes = new Set(sealed.map(({ envelope }) => JSON.stringify(envelope).length));
+    const sizes = new Set(encrypted.map(({ envelope }) => JSON.stringify(envelope).length));
     expect(sizes.size).toBe(1);
     for (const receipt of receipts.values()) expect(text).not.toContain(receipt);
   });

@@ -73,21 +73,21 @@ export const kmsBallotKeys = (KeyId: string, loadVerifier: () => Promise<RecordV
       };
     },
 
-    decryptBallots: async (sealed, key, sessionId) => {
+    decryptBallots: async (encrypted, key, sessionId) => {
       const { privateKey, isSigned } = await loadPrivateKey(key, sessionId);
       const verifySignature = isSigned ? await loadVerifier() : undefined;
       // A copied ballot is either signed for another box or a duplicate within this one.
-      const validBallots = sealed.filter(
+      const validBallots = encrypted.filter(
         (ballot, index) =>
           !verifySignature ||
           (hasValidBallotSignature(verifySignature, ballot) &&
             ballot.sessionId === sessionId &&
             ballot.round === key.round &&
-            sealed.findIndex(({ id }) => id === ballot.id) === index),
+            encrypted.findIndex(({ id }) => id === ballot.id) === index),
       );
       return {
         ballots: validBallots.map(({ envelope }) => Ballot.parse(decryptEnvelope(envelope, privateKey))),
-        refused: sealed.length - validBallots.length,
+        refused: encrypted.length - validBallots.length,
         isSigned,
       };
     },

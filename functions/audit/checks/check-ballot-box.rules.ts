@@ -16,7 +16,7 @@ export type BoxContents = {
    */
   readonly markers: readonly string[];
   readonly inPlace: number;
-  readonly sealed: number;
+  readonly encrypted: number;
   /** Number of ballots stored under an id that does not match their receipt. */
   readonly misplaced: number;
   /** The ballots that could be decrypted with the round's key. */
@@ -37,7 +37,7 @@ export const checkBallotBox = (
   contents: BoxContents,
   sha256: (text: string) => string,
 ): VerificationCheck => ({
-  checked: `Ballot box of round ${result.round}: ${contents.markers.length} voter markers, ${contents.sealed} sealed ballots and ${session.electorate.length} members compared; ${contents.isSigned ? "the signature of every ballot checked" : "the ballots are unsigned (data format 1), so it cannot be proved that none was replaced before the count"}.`,
+  checked: `Ballot box of round ${result.round}: ${contents.markers.length} voter markers, ${contents.encrypted} sealed ballots and ${session.electorate.length} members compared; ${contents.isSigned ? "the signature of every ballot checked" : "the ballots are unsigned (data format 1), so it cannot be proved that none was replaced before the count"}.`,
   differences: [
     ...(contents.refused > 0
       ? [`${contents.refused} ballots were not cast through this system: they lack its signature`]
@@ -49,14 +49,14 @@ export const checkBallotBox = (
 });
 
 const diffBoxCounts = (session: Session, result: SessionResult, contents: BoxContents): string[] => {
-  const { box, markers, sealed, ballots } = contents;
-  const undecryptable = sealed - ballots.length - contents.refused;
+  const { box, markers, encrypted, ballots } = contents;
+  const undecryptable = encrypted - ballots.length - contents.refused;
   return [
     ...listDifferences([
       { what: "state of the box", recorded: box.state, found: "closed" },
       { what: "voter markers", recorded: box.cast, found: markers.length },
-      { what: "sealed ballots", recorded: box.cast, found: sealed },
-      { what: "ballots counted", recorded: result.present, found: sealed },
+      { what: "sealed ballots", recorded: box.cast, found: encrypted },
+      { what: "ballots counted", recorded: result.present, found: encrypted },
       {
         what: "members who may vote",
         recorded: box.members,
@@ -74,7 +74,7 @@ const diffBoxCounts = (session: Session, result: SessionResult, contents: BoxCon
 const diffVoters = (
   session: Session,
   { round, voters, list, successions = [] }: SessionResult,
-  { markers, inPlace, sealed, misplaced, ballots }: BoxContents,
+  { markers, inPlace, encrypted, misplaced, ballots }: BoxContents,
   sha256: (text: string) => string,
 ): string[] => {
   const votersById = new Map(roundVoters(session, round).map((voter) => [voter.personId, voter]));
@@ -100,7 +100,7 @@ const diffVoters = (
       ? [`${markers.length - inPlace} voter markers are stored under another person's key`]
       : []),
     // Compare only a complete box. Missing ballots are reported by the other checks.
-    ...(markers.length === sealed && sealed === ballots.length && !hasSameItems(eligibleNominees, answered)
+    ...(markers.length === encrypted && encrypted === ballots.length && !hasSameItems(eligibleNominees, answered)
       ? ["the nominees on the ballots differ from those the marked voters may vote on"]
       : []),
     ...(voters !== undefined && voters !== votersDigest(markers, sha256)
@@ -118,7 +118,7 @@ const diffVoters = (
 
 /** Runs the validation that the count itself applies to a ballot box. */
 const diffCountValidation = (session: Session, round: number, contents: BoxContents): string[] => {
-  if (contents.ballots.length < contents.sealed) return [];
+  if (contents.ballots.length < contents.encrypted) return [];
   const problem = findBallotBoxProblem(session, round, contents);
   return problem === undefined ? [] : [`the count would reject this box: ${problem}`];
 };

@@ -24,7 +24,7 @@ export type CheckpointedHeads = {
 export const replayCheckpoints = (
   stored: readonly LoadedCheckpoint[],
   sha256: (text: string) => string,
-): { readonly check: VerificationCheck; readonly sealed: CheckpointedHeads } => {
+): { readonly check: VerificationCheck; readonly checkpointed: CheckpointedHeads } => {
   const signed = stored.flatMap(({ checkpoint }) => checkpoint ?? []);
   const last = signed.at(-1);
   const byNumber = new Map(signed.map((entry) => [entry.number, entry]));
@@ -50,7 +50,7 @@ export const replayCheckpoints = (
         }),
       ],
     },
-    sealed: {
+    checkpointed: {
       heads: signed.flatMap(({ heads, number, at }) => heads.map((head) => ({ ...head, by: { number, at } }))),
       first: signed[0]?.at,
       last: last?.at,
@@ -76,10 +76,13 @@ const checkpointMarginMs = 3_600_000;
 /**
  * Compares the current state of each hash chain with every head that a checkpoint recorded for it.
  */
-export const checkChainHeads = (chains: readonly CurrentChain[], sealed: CheckpointedHeads): VerificationCheck => {
+export const checkChainHeads = (
+  chains: readonly CurrentChain[],
+  checkpointed: CheckpointedHeads,
+): VerificationCheck => {
   const withHeads = chains.map((chain) => ({
     chain,
-    heads: sealed.heads.filter(({ kind, id }) => kind === chain.kind && id === chain.id),
+    heads: checkpointed.heads.filter(({ kind, id }) => kind === chain.kind && id === chain.id),
   }));
   const uncovered = withHeads.filter(({ heads }) => heads.length === 0).length;
   const caveat =
@@ -90,7 +93,7 @@ export const checkChainHeads = (chains: readonly CurrentChain[], sealed: Checkpo
     checked: `Chain heads: ${withHeads.length - uncovered} chains compared with the checkpoints that recorded them${caveat}.`,
     differences: withHeads.flatMap(({ chain, heads }) => [
       ...diffCheckpointedHeads(chain, heads),
-      ...diffUncheckpointedEntries(chain, heads, sealed),
+      ...diffUncheckpointedEntries(chain, heads, checkpointed),
     ]),
   };
 };

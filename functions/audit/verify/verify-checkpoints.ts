@@ -33,11 +33,11 @@ export async function verifyCheckpoints(
 ): Promise<readonly VerificationCheck[]> {
   const result = await tryRead("a checkpoint", () => deps.checkpoints.listAll());
   if (result.outcome === "corrupt") return [{ checked: "Checkpoints.", differences: [result.why] }];
-  const { check, sealed } = replayCheckpoints(result.found, deps.hasher);
+  const { check, checkpointed } = replayCheckpoints(result.found, deps.hasher);
   const seats = await tryRead("the log of roles", () => deps.seatChanges.listEvents());
   const chains = [
     ...buildChains(audited),
-    ...buildOpeningChains(audited, sealed, deps.hasher),
+    ...buildOpeningChains(audited, checkpointed, deps.hasher),
     ...buildFinishedRecordChains(audited, deps.hasher),
     ...(seats.outcome === "read" && seats.found.length > 0
       ? [{ kind: "seats", id: "seats", called: "log of roles", parts: seats.found } as const]
@@ -46,8 +46,8 @@ export async function verifyCheckpoints(
   const { sessions = [] } = audited;
   return [
     check,
-    checkChainHeads(chains, sealed),
-    ...(sessions.length > 0 ? [checkNoBallotsRemoved(sessions, sealed)] : []),
+    checkChainHeads(chains, checkpointed),
+    ...(sessions.length > 0 ? [checkNoBallotsRemoved(sessions, checkpointed)] : []),
   ];
 }
 
@@ -136,8 +136,8 @@ export async function verifyMissingRecord(
   deps: CheckpointDeps,
   idOrName: string,
 ): Promise<readonly VerificationCheck[] | undefined> {
-  const { check, sealed } = replayCheckpoints(await deps.checkpoints.listAll(), deps.hasher);
-  const last = sealed.heads.findLast(({ id, name }) => id === idOrName || name === idOrName);
+  const { check, checkpointed } = replayCheckpoints(await deps.checkpoints.listAll(), deps.hasher);
+  const last = checkpointed.heads.findLast(({ id, name }) => id === idOrName || name === idOrName);
   return (
     last && [
       check,

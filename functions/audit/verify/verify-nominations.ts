@@ -195,10 +195,10 @@ const loadBoxContents = async (
   const tookPart = await ballotBoxes.listMarkers(session.id, round);
   const markers = tookPart.map(({ personId }) => personId);
   const inPlace = await mapInBatches(markers, (personId) => ballotBoxes.hasVoted(session.id, round, personId));
-  const sealed = await ballotBoxes.listBallots(session.id, round);
-  const roundBallots = sealed.filter((item) => item.sessionId === session.id && item.round === round);
+  const encrypted = await ballotBoxes.listBallots(session.id, round);
+  const roundBallots = encrypted.filter((item) => item.sessionId === session.id && item.round === round);
   const { ballots, refused, isSigned } = await decryptBallots(deps, session, roundBallots, key);
-  const ids = new Set(sealed.map(({ id }) => id));
+  const ids = new Set(encrypted.map(({ id }) => id));
   const ballotIdFor = (receipt: string) => deps.ballotEncryptor.deriveBallotId(session.id, round, receipt);
   return {
     box,
@@ -206,7 +206,7 @@ const loadBoxContents = async (
     ballots,
     refused,
     isSigned,
-    sealed: sealed.length,
+    encrypted: encrypted.length,
     inPlace: inPlace.filter(Boolean).length,
     misplaced: ballots.filter(({ receipt }) => !ids.has(ballotIdFor(receipt))).length,
   };
@@ -218,12 +218,12 @@ const loadBoxContents = async (
 const decryptBallots = async (
   { ballotKeys }: Pick<Deps, "ballotKeys">,
   { id }: Session,
-  sealed: readonly EncryptedBallot[],
+  encrypted: readonly EncryptedBallot[],
   key: RoundKey,
 ): Promise<DecryptedBallots> => {
-  const all = await tryRead("the ballots", () => ballotKeys.decryptBallots(sealed, key, id));
+  const all = await tryRead("the ballots", () => ballotKeys.decryptBallots(encrypted, key, id));
   if (all.outcome === "read") return all.found;
-  const each = await mapInBatches(sealed, (item) =>
+  const each = await mapInBatches(encrypted, (item) =>
     tryRead("a ballot", () => ballotKeys.decryptBallots([item], key, id)),
   );
   const decrypted = each.flatMap((item) => (item.outcome === "read" ? item.found : []));

@@ -190,7 +190,7 @@ export type TranscriptionEncryptor = {
 export type BallotKeys = {
   readonly generate: (sessionId: Id, round: number) => Promise<RoundKey>;
   readonly decryptBallots: (
-    sealed: readonly EncryptedBallot[],
+    encrypted: readonly EncryptedBallot[],
     key: RoundKey,
     sessionId: Id,
   ) => Promise<DecryptedBallots>;

@@ -32,10 +32,10 @@ export async function countRound(
   // Read after closing the box, when mandates and seat successions can no longer change.
   const { mandates, successions } = await deps.seating.listAll(storedSession.id, round);
   const session = withCountedElectorate(storedSession, { mandates, successions });
-  const sealed = await ballotBoxes.listBallots(session.id, round);
+  const encrypted = await ballotBoxes.listBallots(session.id, round);
   const tookPart = await ballotBoxes.listMarkers(session.id, round);
   const markers = tookPart.map(({ personId }) => personId);
-  const { ballots, refused, isSigned } = await ballotKeys.decryptBallots(sealed, key, session.id);
+  const { ballots, refused, isSigned } = await ballotKeys.decryptBallots(encrypted, key, session.id);
   const damage = isSigned ? detectBoxTampering({ box, markers, ballots }, refused) : undefined;
   const problem = damage ? undefined : findBallotBoxProblem(session, round, { box, markers, ballots });
   if (problem !== undefined) throw new IllegalMove(problem);

@@ -48,7 +48,7 @@ const answerAll = (choice: "agree" | "disagree") =>
 const recordChanged = expect.stringMatching(/, full record: changed since /) as string;
 const unsignedBallot = "1 ballots were not cast through this system: they lack its signature";
 
-const firstSealedBallot = async () => (await season.deps.ballotBoxes.listBallots(sessionId, 1))[0]!;
+const firstEncryptedBallot = async () => (await season.deps.ballotBoxes.listBallots(sessionId, 1))[0]!;
 const envelope = async (ballot: Ballot, round = 1) => {
   const session = (await season.deps.sessions.find(sessionId))!;
   const key = session.keys.find((entry) => entry.round === round)!;
@@ -57,7 +57,7 @@ const envelope = async (ballot: Ballot, round = 1) => {
 
 describe("ballot tampering", () => {
   it("detects a removed ballot", async () => {
-    const { id } = await firstSealedBallot();
+    const { id } = await firstEncryptedBallot();
     await season.tamper("ballots", box.ballot(id), () => undefined);
     expect(await season.findDifferences()).toEqual(
       expect.arrayContaining([
@@ -68,7 +68,7 @@ describe("ballot tampering", () => {
   });
 
   it("detects a ballot removed together with its marker and count", async () => {
-    const { id } = await firstSealedBallot();
+    const { id } = await firstEncryptedBallot();
     await season.tamper("ballots", box.ballot(id), () => undefined);
     await season.tamper("ballots", box.marker("voter-2"), () => undefined);
     await season.tamper("ballots", box.box, (item) => ({ ...item, cast: 4 }));
@@ -99,7 +99,7 @@ describe("ballot tampering", () => {
   });
 
   it("detects a replaced ballot", async () => {
-    const { id } = await firstSealedBallot();
+    const { id } = await firstEncryptedBallot();
     const forged = await envelope(ballotOf(answerAll("disagree")));
     await season.tamper("ballots", box.ballot(id), (item) => ({
       ...item,
@@ -111,7 +111,7 @@ describe("ballot tampering", () => {
   });
 
   it("detects a ballot moved to another id, where its voter cannot find it", async () => {
-    const { id, envelope: content } = await firstSealedBallot();
+    const { id, envelope: content } = await firstEncryptedBallot();
     await season.tamper("ballots", box.ballot(id), () => undefined);
     const moved = { sessionId, round: 1, id: "elsewhere", envelope: content };
     await season.tamper("ballots", box.ballot("elsewhere"), () => moved);
@@ -119,7 +119,7 @@ describe("ballot tampering", () => {
   });
 
   it("detects a flipped bit and recounts the other ballots", async () => {
-    const { id } = await firstSealedBallot();
+    const { id } = await firstEncryptedBallot();
     await season.tamper("ballots", box.ballot(id), (item) => {
       const bytes = Buffer.from(String(item["envelope"]), "base64");
       bytes[400] = (bytes[400] ?? 0) ^ 1;

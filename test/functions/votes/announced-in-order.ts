@@ -49,9 +49,9 @@ export const announceInOrder = async (cast: readonly Ballot[], markers: readonly
       },
       seating: { listAll: () => Promise.resolve({ mandates: [], successions: [] }) },
       ballotKeys: {
-        decryptBallots: (sealed) =>
+        decryptBallots: (encrypted) =>
           Promise.resolve({
-            ballots: sealed.map(({ envelope }) => cast[Number(envelope)]!),
+            ballots: encrypted.map(({ envelope }) => cast[Number(envelope)]!),
             refused: 0,
             isSigned: true,
           }),

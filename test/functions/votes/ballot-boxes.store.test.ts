@@ -25,7 +25,11 @@ const openBox = async (members = 30) => {
   const sessionId = anId("s", ++sessionCount);
   await boxes.open({ sessionId, round: 1, state: "open", closesAt, members, cast: 0 });
   const cast = (personId: string, at = now) =>
-    boxes.cast({ sessionId, round: 1, id: randomUUID(), envelope: `sealed by ${personId}`, stamp: "" }, personId, at);
+    boxes.cast(
+      { sessionId, round: 1, id: randomUUID(), envelope: `encrypted by ${personId}`, stamp: "" },
+      personId,
+      at,
+    );
   return { sessionId, cast };
 };
 
@@ -83,7 +87,7 @@ describe("a ballot box", () => {
 
   it("treats a retried ballot as cast and counts it once", async () => {
     const { sessionId } = await openBox();
-    const ballot = { sessionId, round: 1, id: "the same", envelope: "sealed", stamp: "" };
+    const ballot = { sessionId, round: 1, id: "the same", envelope: "encrypted", stamp: "" };
     const attempt = () => boxes.cast(ballot, "lan", now);
     expect(await attempt()).toEqual({ outcome: "cast", cast: 1, members: 30 });
     await boxes.close(sessionId, 1, now);

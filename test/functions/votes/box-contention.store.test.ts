@@ -46,7 +46,7 @@ const castAll = async (sessionId: string, voters: readonly string[]) => {
   await boxes.open({ sessionId, round: 1, state: "open", closesAt, members: 30, cast: 0 });
   return Promise.all(
     voters.map((voter) =>
-      boxes.cast({ sessionId, round: 1, id: `of ${voter}`, envelope: "sealed", stamp: "" }, voter, now),
+      boxes.cast({ sessionId, round: 1, id: `of ${voter}`, envelope: "encrypted", stamp: "" }, voter, now),
     ),
   );
 };

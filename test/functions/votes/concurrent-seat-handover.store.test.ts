@@ -26,7 +26,7 @@ beforeAll(async () => {
 afterAll(() => stores.close());
 
 const cast = (personId: string) =>
-  boxes.cast({ ...roundKey, id: systemRandom.token(), envelope: "sealed", stamp: "" }, personId, now);
+  boxes.cast({ ...roundKey, id: systemRandom.token(), envelope: "encrypted", stamp: "" }, personId, now);
 const person = (id: string) => ({ name: id, email: `${id}@vca.example`, recusedFrom: [] });
 const seatingVersion = async () => (await boxes.find(sessionId, 1))?.seating ?? 0;
 

@@ -41,7 +41,12 @@ const openBox = async () => {
     sessionId,
     mandate,
     cast: (personId: string, how?: ProxyCast) =>
-      boxes.cast({ sessionId, round: 1, id: systemRandom.token(), envelope: "sealed", stamp: "" }, personId, now, how),
+      boxes.cast(
+        { sessionId, round: 1, id: systemRandom.token(), envelope: "encrypted", stamp: "" },
+        personId,
+        now,
+        how,
+      ),
     /** Names a deputy as the application does, retrying on an optimistic lock conflict. */
     name: async (memberId: string, deputyId: string) => {
       for (;;) {

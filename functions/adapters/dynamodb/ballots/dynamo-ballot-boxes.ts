@@ -54,12 +54,12 @@ export const dynamoBallotBoxes = (ballotTable: BallotTable, workTable: string): 
     const keys = boxKeys(ballot.sessionId, ballot.round);
     const { sessionId, round, id, envelope, stamp } = ballot;
     const marker: VoterMarker = { sessionId, round, personId, ...(castFor && { how: castFor }) };
-    const sealed: EncryptedBallot = { sessionId, round, id, envelope, stamp };
+    const encrypted: EncryptedBallot = { sessionId, round, id, envelope, stamp };
     const ifAbsent = { TableName, ConditionExpression: "attribute_not_exists(PK)" };
     await client.transact({
       TransactItems: [
         { Put: { ...ifAbsent, Item: { ...keys.marker(personId), ...marker } } },
-        { Put: { ...ifAbsent, Item: { ...keys.ballot(id), ...sealed } } },
+        { Put: { ...ifAbsent, Item: { ...keys.ballot(id), ...encrypted } } },
         {
           Update: {
             TableName,

@@ -20,7 +20,7 @@ describe("checkBallotBox", () => {
     ["its member count differs", box({ members: 7 }), "members who may vote: the record says 7, but it is 6"],
     [
       "a ballot is missing",
-      { sealed: 4, ballots: ballots.slice(1) },
+      { encrypted: 4, ballots: ballots.slice(1) },
       "ballots counted: the record says 5, but it is 4",
     ],
     [

@@ -31,10 +31,10 @@ const replay = (...checkpoints: Checkpoint[]) =>
     checkpoints.map((checkpoint) => ({ number: checkpoint.number, checkpoint })),
     sha256Hex,
   );
-const { check, sealed } = replay(first, second);
+const { check, checkpointed } = replay(first, second);
 
 it("finds nothing in records that are as the checkpoints saw them", () => {
-  const checks = [check, checkChainHeads([chain], sealed), checkNoBallotsRemoved([session], sealed)];
+  const checks = [check, checkChainHeads([chain], checkpointed), checkNoBallotsRemoved([session], checkpointed)];
   expect(checks.flatMap(({ differences }) => differences)).toEqual([]);
 });
 
@@ -44,14 +44,14 @@ it("detects a checkpoint that was exchanged for another signed one", () => {
 });
 
 it("detects a chain that has lost its last entry", () => {
-  expect(checkChainHeads([{ ...chain, parts: parts.slice(0, 1) }], sealed).differences).toEqual([
+  expect(checkChainHeads([{ ...chain, parts: parts.slice(0, 1) }], checkpointed).differences).toEqual([
     expect.stringContaining("recorded 2 entries, but only 1 remain"),
   ]);
 });
 
 it("detects a count of fewer ballots than a checkpoint saw", () => {
   const results = session.results.map((result) => ({ ...result, present: 4 }));
-  expect(checkNoBallotsRemoved([{ ...session, results }], sealed).differences).toEqual([
+  expect(checkNoBallotsRemoved([{ ...session, results }], checkpointed).differences).toEqual([
     expect.stringContaining("recorded 5 ballots, but 4 were counted"),
   ]);
 });

@@ -195,7 +195,7 @@ describe("a submitted version", () => {
 
   it("keeps its hash when it was hashed without a page order", () => {
     const file = anAcceptedFile(id, "minutes");
-    const sealed = {
+    const submitted = {
       nominationId: id,
       number: 1,
       nomineeName: "HTX Pô Kô",
@@ -203,7 +203,7 @@ describe("a submitted version", () => {
       earlierAwards: "",
       files: [{ id: file.id, slot: file.slot, sha256: file.sha256 }],
     };
-    expect(hashDossier({ ...sealed, fileIds: [file.id] }, sha256Hex)).toBe(sha256Hex(canonicalJson(sealed)));
+    expect(hashDossier({ ...submitted, fileIds: [file.id] }, sha256Hex)).toBe(sha256Hex(canonicalJson(submitted)));
   });
 });
 
