@@ -15,7 +15,7 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { PersonRole } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
-import { changeDraft, listFilesIfAny, refuseSealed } from "../dossier/change-draft.ts";
+import { changeDraft, listFilesIfAny, refuseEdit } from "../dossier/change-draft.ts";
 import { allowsOnlyTypoInName, editableFields, isEditable } from "../dossier/editing.rules.ts";
 import { loadNominationForAuthor } from "../dossier/find-nomination.ts";
 import { meritErrors } from "../dossier/view/merit.page.tsx";
@@ -69,7 +69,7 @@ type DescribeDeps = DepsFrom<typeof dependencies>;
 export async function describeNomination(deps: DescribeDeps, request: SignedInRequest<{ id: string }>): Promise<Reply> {
   const { nomination, seat } = await loadNominationForAuthor(deps, request.viewer, request.params.id);
   const spec = await loadPartSpec(deps, request, nomination);
-  if (!isEditable(nomination)) return refuseSealed(request, nomination.id, editPartForm(spec, nomination));
+  if (!isEditable(nomination)) return refuseEdit(request, nomination.id, editPartForm(spec, nomination));
   return request.method === "POST"
     ? savePart(deps, request, { nomination, seat, spec })
     : showForm(deps, request, { nomination, spec });
@@ -139,7 +139,7 @@ const savePart = async (
     const documents = confirmedDocuments(await listFilesIfAny(deps, current));
     return removeConfirmedDocuments(change, documents, by);
   });
-  if (changed.outcome === "sealed") return refuseSealed(request, nomination.id, editPartForm(spec, nomination));
+  if (changed.outcome === "not-editable") return refuseEdit(request, nomination.id, editPartForm(spec, nomination));
   const state = { nomination: changed.nomination, spec };
   const conflict = changed.outcome === "unchanged" && findConflict(changed.nomination);
   if (conflict) return showForm(deps, request, { ...state, input: conflict.merged, changes: conflict.changes });

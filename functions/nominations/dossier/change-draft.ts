@@ -16,11 +16,10 @@ import { nominationMessages } from "./nomination.messages.ts";
 
 type Change = NominationUpdate & { readonly files?: readonly DossierFile[] };
 
-/** The result of editing a dossier. `sealed` means that it is no longer editable. */
 type DraftChangeResult =
   | { readonly outcome: "changed"; readonly nomination: Nomination }
   | { readonly outcome: "unchanged"; readonly nomination: Nomination }
-  | { readonly outcome: "sealed"; readonly nomination: Nomination };
+  | { readonly outcome: "not-editable"; readonly nomination: Nomination };
 
 /**
  * Applies a change to a draft or returned dossier. Uploads arrive concurrently with the officer's
@@ -34,7 +33,7 @@ export function changeDraft(
   return retryOnConflict(async () => {
     const nomination = await nominations.find(id);
     if (!nomination) throw new NotFound(`Nomination ${id} was not found`);
-    if (!isEditable(nomination)) return { outcome: "sealed", nomination };
+    if (!isEditable(nomination)) return { outcome: "not-editable", nomination };
     const change = await buildChange(nomination);
     if (!change) return { outcome: "unchanged", nomination };
     const saved = await nominations.save({ before: nomination, ...change });
@@ -46,7 +45,7 @@ export function changeDraft(
  * Answers a request to edit a dossier that is no longer editable. A POST gets its text back, unless
  * the dossier already has it.
  */
-export const refuseSealed = async (
+export const refuseEdit = async (
   { method, form: input, pageContext }: Pick<PageRequest, "form" | "method" | "pageContext">,
   id: Id,
   stored: FormState,

@@ -8,7 +8,7 @@ import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
-import { changeDraft, refuseSealed } from "../dossier/change-draft.ts";
+import { changeDraft, refuseEdit } from "../dossier/change-draft.ts";
 import { type NominationUpdate, isEditable } from "../dossier/editing.rules.ts";
 import { loadNominationForAuthor } from "../dossier/find-nomination.ts";
 import { confirmedDocuments, findConfirmingHead, removeConfirmedDocuments } from "../letters/report-documents.rules.ts";
@@ -41,7 +41,7 @@ export async function scoreSelf(
   const { language } = pageContext;
   const definition = selfScoreForm(language, scale ?? { criteria: [] });
   const storedTexts = toSelfScoreTexts(nomination.scoreSheet);
-  const refuse = () => refuseSealed(request, nomination.id, definition.edit(storedTexts));
+  const refuse = () => refuseEdit(request, nomination.id, definition.edit(storedTexts));
   if (!isEditable(nomination)) return refuse();
   if (!scale) throw new NotFound(`Nomination ${nomination.id} has no scoring scale`);
   const withHash = (shown: typeof scale) => ({
@@ -89,7 +89,7 @@ export async function scoreSelf(
       change && removeConfirmedDocuments(change, confirmedDocuments(await deps.nominations.listFiles(current.id)), by)
     );
   });
-  if (changed.outcome === "sealed") return refuse();
+  if (changed.outcome === "not-editable") return refuse();
   const posted = parseAgainst(changed.nomination);
   if (changed.outcome === "unchanged" && posted.changes)
     return htmlReply(pageContext, ScoreSelfPage, { ...pageProps, form: posted }, posted.status);

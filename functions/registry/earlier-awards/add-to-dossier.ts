@@ -55,5 +55,5 @@ export async function addToDossier(
     const documents = confirmedDocuments(await listFilesIfAny(deps, current));
     return removeConfirmedDocuments(change, documents, by);
   });
-  return outcome !== "sealed";
+  return outcome !== "not-editable";
 }

@@ -61,7 +61,7 @@ export async function handleFactConfirmation(
     writer: writer.name,
     files: currentFiles(files),
   };
-  if (!isEditable(nomination)) return htmlReply(pageContext, ConfirmFactsPage, { ...pageProps, notice: "sealed" });
+  if (!isEditable(nomination)) return htmlReply(pageContext, ConfirmFactsPage, { ...pageProps, notice: "notEditable" });
   const notice = method === "GET" ? chooseNotice(facts, query.has("said")) : undefined;
   return serveForm(request, {
     form: definition,
@@ -92,8 +92,8 @@ export async function handleFactConfirmation(
           ],
         };
       });
-      if (changed.outcome === "sealed")
-        return htmlReply(pageContext, ConfirmFactsPage, { ...pageProps, notice: "sealed" });
+      if (changed.outcome === "not-editable")
+        return htmlReply(pageContext, ConfirmFactsPage, { ...pageProps, notice: "notEditable" });
       await notifyWriter(deps, changed.nomination, person);
       const stale = answers.some(({ name, seen }) => facts.find((fact) => fact.name === name)?.digest !== seen);
       return stale

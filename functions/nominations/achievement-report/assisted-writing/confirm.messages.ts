@@ -24,8 +24,8 @@ export const confirmMessages = defineMessages({
     told: (writer: string) => `${writer} đã được báo chỗ chưa đúng, và sẽ hỏi lại khi sửa xong.`,
     partTitle: "Đã ghi trả lời của ông/bà",
     part: "Còn mục chưa chọn ở dưới.",
-    sealedTitle: "Hồ sơ đã được nộp",
-    sealed: "Ông/bà không cần làm gì thêm.",
+    notEditableTitle: "Hồ sơ đã được nộp",
+    notEditable: "Ông/bà không cần làm gì thêm.",
     errors: {
       choose: "Chọn “Đúng” hoặc “Chưa đúng” ở ít nhất một mục",
       wrong: "Ghi vài chữ sai ở đâu, tối đa 300 ký tự",
@@ -54,8 +54,8 @@ export const confirmMessages = defineMessages({
     told: (writer: string) => `${writer} has been told what is wrong, and will ask you again once it is corrected.`,
     partTitle: "Your answer was recorded",
     part: "Some parts below still need your answer.",
-    sealedTitle: "The nomination was submitted",
-    sealed: "There is nothing more for you to do.",
+    notEditableTitle: "The nomination was submitted",
+    notEditable: "There is nothing more for you to do.",
     errors: {
       choose: "Choose “Right” or “Not right” for at least one part",
       wrong: "Say in a few words what is wrong, at most 300 characters",

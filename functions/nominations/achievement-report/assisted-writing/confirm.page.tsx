@@ -26,7 +26,7 @@ type Props = {
   readonly filesUrl: string;
   readonly form: FormState;
   /** The notice to show at the top. */
-  readonly notice?: "all" | "told" | "part" | "changed" | "sealed" | undefined;
+  readonly notice?: "all" | "told" | "part" | "changed" | "notEditable" | undefined;
 };
 
 /**
@@ -37,7 +37,7 @@ export const ConfirmFactsPage = (props: Props) => {
   const { language } = usePageContext();
   const { nomination, unit, writer, facts, form, notice } = props;
   const messages = confirmMessages[language];
-  const canAnswer = notice !== "sealed" && facts.some(({ state }) => state !== "confirmed");
+  const canAnswer = notice !== "notEditable" && facts.some(({ state }) => state !== "confirmed");
   return (
     <Layout title={messages.title}>
       <FormProblems form={form} />
@@ -52,7 +52,7 @@ export const ConfirmFactsPage = (props: Props) => {
           <section aria-labelledby={`about-${fact.name}`}>
             <h2 id={`about-${fact.name}`}>{writingMessages[language].facts[fact.name]}</h2>
             <FactValue {...props} name={fact.name} />
-            {notice !== "sealed" && <FactChoice {...props} fact={fact} />}
+            {notice !== "notEditable" && <FactChoice {...props} fact={fact} />}
           </section>
         ))}
         {canAnswer && <Button>{messages.send}</Button>}
@@ -75,12 +75,12 @@ const StatusNotice = ({ notice, writer }: Props) => {
         </Notice>
       );
     case "part":
-    case "sealed":
+    case "notEditable":
     case "changed":
       return (
         <Notice kind={notice === "changed" ? "warning" : "info"} title={messages[`${notice}Title`]}>
           <p>{messages[notice]}</p>
-          {notice === "sealed" && <TypedTexts form={postedForm} />}
+          {notice === "notEditable" && <TypedTexts form={postedForm} />}
         </Notice>
       );
   }

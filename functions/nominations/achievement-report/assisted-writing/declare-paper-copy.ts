@@ -36,5 +36,5 @@ export async function declarePaperCopy(
       events: [{ kind: "facts-confirmed", at, actor: actorFromSeat(seat), facts: recorded }],
     };
   });
-  return seeOther(`${routes.nomination(id)}?said=${outcome === "sealed" ? outcome : said}`);
+  return seeOther(`${routes.nomination(id)}?said=${outcome === "not-editable" ? "sealed" : said}`);
 }

@@ -20,7 +20,7 @@ type Props = {
   readonly toConfirm: readonly GeneratedSlot[];
   /** Hash of the displayed text. */
   readonly seen: string;
-  readonly status: "done" | "open" | "sealed" | "unfinished";
+  readonly status: "done" | "open" | "not-editable" | "unfinished";
   readonly changed: boolean;
   readonly merit: string | undefined;
   /** The rows of the report's table: label, last year, this year, change. */
@@ -59,9 +59,9 @@ export const ConfirmReportPage = (props: Props) => {
           <p>{messages.done(preparedBy)}</p>
         </Notice>
       )}
-      {status === "sealed" && (
-        <Notice kind="info" title={messages.sealedTitle}>
-          <p>{messages.sealed}</p>
+      {status === "not-editable" && (
+        <Notice kind="info" title={messages.notEditableTitle}>
+          <p>{messages.notEditable}</p>
         </Notice>
       )}
       {status === "unfinished" && (

@@ -116,7 +116,7 @@ const showReport = async (
     deps.nominations.listFiles(nomination.id),
   ]);
   const status = !isEditable(nomination)
-    ? "sealed"
+    ? "not-editable"
     : emptyGeneratedSlots(dossierFiles).length === 0
       ? "done"
       : findMissingReportFields(facts, dossierFiles).length > 0

@@ -119,7 +119,7 @@ const requestHeadConfirmation = async (
           },
     ),
   );
-  if (changed.outcome === "sealed") return;
+  if (changed.outcome === "not-editable") return;
   if (previousHead && previousHead.email !== changed.nomination.head?.email) {
     await deps.links.revoke(id, "superseded", { purpose: "report" });
   }

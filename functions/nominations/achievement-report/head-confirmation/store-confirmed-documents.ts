@@ -21,10 +21,10 @@ export type StoreDocumentsDeps = Pick<
 >;
 
 /**
- * `kept`: the documents are stored. `changed`: the text differs from what the head read. `sealed`:
+ * `kept`: the documents are stored. `changed`: the text differs from what the head read. `not-editable`:
  * the dossier is no longer editable.
  */
-type StoreOutcome = "changed" | "kept" | "sealed";
+type StoreOutcome = "changed" | "kept" | "not-editable";
 
 /**
  * Generates the confirmed report and letter as PDFs and stores them in whichever of their slots are
@@ -64,7 +64,7 @@ export async function storeConfirmedDocuments(
       ],
     };
   });
-  if (result.outcome === "sealed") return { outcome: "sealed", nomination: result.nomination };
+  if (result.outcome === "not-editable") return { outcome: "not-editable", nomination: result.nomination };
   const isUnchanged = hashReportContent(result.nomination, hasher) === seen;
   return { outcome: isUnchanged ? "kept" : "changed", nomination: result.nomination };
 }
