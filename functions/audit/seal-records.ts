@@ -1,6 +1,6 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { archiveDependencies } from "#functions/decisions/archive/archived-decisions.ts";
-import { addOlderReceipts } from "#functions/decisions/keys/receipts.ts";
+import { addOlderFileReceipts } from "#functions/decisions/keys/file-receipts.ts";
 import { signReplacements } from "#functions/decisions/replace/replacement-steps.ts";
 import { writeAuditCheckpoint } from "#functions/platform/audit-checkpoint.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
@@ -47,6 +47,6 @@ export const handler = step({
     await signReplacements(deps);
     await indexOlderDecisions(deps);
     await recoverSignedPlaces(deps);
-    await addOlderReceipts(deps);
+    await addOlderFileReceipts(deps);
   }),
 });

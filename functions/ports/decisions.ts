@@ -160,7 +160,7 @@ export type IssuedIndex = {
 };
 
 /** Write-once receipts of archived files and replacements of signed copies, signed with the checkpoint key. */
-export type ReceiptStore = {
+export type FileReceiptStore = {
   readonly add: (receipt: FileReceipt) => Promise<void>;
   /** Ignores a receipt whose signature is not valid. */
   readonly find: (sha256: string) => Promise<FileReceipt | undefined>;

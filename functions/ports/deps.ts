@@ -18,7 +18,7 @@ import type {
   SealCheck,
   SignatureReader,
   SigningKeyFingerprintLoader,
-  ReceiptStore,
+  FileReceiptStore,
   SignedCopyArchive,
   SignedCopyInspector,
 } from "./decisions.ts";
@@ -128,7 +128,7 @@ export type Deps = {
   readonly readSignature: SignatureReader;
   readonly readTable: SpreadsheetReader;
   readonly readWordText: WordTextReader;
-  readonly receipts: ReceiptStore;
+  readonly receipts: FileReceiptStore;
   readonly registry: Registry;
   readonly importRegistryFile: RegistryImporter;
   readonly registrySheets: RegistrySheetStore;

@@ -2,7 +2,7 @@ import * as z from "zod";
 import { Id, Instant, Slug, NonNegativeInt, PositiveInt, NonEmptyString } from "../primitives.ts";
 import { BallotAnswer } from "../votes/ballot-answer.ts";
 import { SignedBallot } from "./ballot-box.ts";
-import { Receipt } from "./ballot.ts";
+import { BallotReceipt } from "./ballot.ts";
 import { PinnedScan } from "./opinion.ts";
 
 /**
@@ -11,7 +11,7 @@ import { PinnedScan } from "./opinion.ts";
  */
 export const OpinionTranscription = z.object({
   answers: z.array(BallotAnswer).min(1),
-  receipt: Receipt.optional(),
+  receipt: BallotReceipt.optional(),
 });
 export type OpinionTranscription = z.infer<typeof OpinionTranscription>;
 

@@ -44,7 +44,7 @@ import { kmsBallotKeys } from "#functions/adapters/kms/kms-ballot-keys.ts";
 import { kmsRecordVerifierLoader, kmsRecordSigner } from "#functions/adapters/kms/kms-record-signing.ts";
 import { kmsKeyProbe } from "#functions/adapters/kms/probe-keys.ts";
 import { kmsBallotSigner } from "#functions/adapters/kms/sign-ballots.ts";
-import { lockedReceipts } from "#functions/adapters/s3/locked-receipts.ts";
+import { lockedFileReceipts } from "#functions/adapters/s3/locked-file-receipts.ts";
 import { lockedIssuedIndex, lockedNumberRegister } from "#functions/adapters/s3/locked-registers.ts";
 import type { LockedMarks } from "#functions/adapters/s3/s3-locked-marks.ts";
 import { sendWebhook } from "#functions/adapters/send-webhook.ts";
@@ -98,7 +98,7 @@ export const storedFixture = async (registry: RegistryFile = sampleRegistry, int
     ...parts,
     archive,
     numbers: lockedNumberRegister(texts),
-    receipts: lockedReceipts(texts, {
+    receipts: lockedFileReceipts(texts, {
       sign: kmsRecordSigner(localConfig.keys.checkpoints),
       check: kmsRecordVerifierLoader(localConfig.keys.checkpoints),
     }),

@@ -4,7 +4,7 @@ import { readSetting } from "#functions/platform/setting.ts";
 import { describeDocumentData } from "#schemas/rules/decisions/produced-document.rules.ts";
 import { indexRendered } from "../index-rendered.ts";
 import { kmsRecordSigner, kmsRecordVerifierLoader } from "../kms/kms-record-signing.ts";
-import { lockedReceipts } from "../s3/locked-receipts.ts";
+import { lockedFileReceipts } from "../s3/locked-file-receipts.ts";
 import { lockedIssuedIndex, lockedNumberRegister } from "../s3/locked-registers.ts";
 import { s3LockedTexts } from "../s3/s3-locked-texts.ts";
 import { systemClock } from "../system.ts";
@@ -18,7 +18,7 @@ export const numbers = provide("numbers", () => lockedNumberRegister(lockedTexts
 export const issued = provide("issued", () => lockedIssuedIndex(lockedTexts()));
 
 export const receipts = provide("receipts", () =>
-  lockedReceipts(lockedTexts(), {
+  lockedFileReceipts(lockedTexts(), {
     sign: kmsRecordSigner(readSetting("CHECKPOINT_KEY_ID")),
     check: kmsRecordVerifierLoader(readSetting("CHECKPOINT_KEY_ID")),
   }),

@@ -26,7 +26,7 @@ import {
 import { decisionArchiveFolder } from "../archive/signed-file.ts";
 import { composeDecision } from "../document/compose-decision.ts";
 import { findCurrentUpload } from "../external/signing.rules.ts";
-import { writeReceipt } from "../keys/receipts.ts";
+import { writeFileReceipt } from "../keys/file-receipts.ts";
 import { digestAuditChains, loadFrozenAwardees, recordDecisionEvent } from "../record/listed-nominations.ts";
 import { signerActor } from "../sign/signer.rules.ts";
 import { indexDecision } from "./index-decision.ts";
@@ -74,7 +74,7 @@ export async function issueDecision(
     const until = addSeconds(deps.clock.now(), retentionSeconds);
     const { bytes, paper } =
       (await findArchivedFile(deps, signed)) ?? (await createFile(deps, signed, approval, until));
-    await writeReceipt(deps, bytes);
+    await writeFileReceipt(deps, bytes);
     const file = await archiveFile(deps, numbered, { bytes, until });
     await indexDecision(deps, numberInYear, (numbered.signedCopy ?? file).sha256, numbered);
     await deps.decisions.save({ ...numbered, state: "issued", file, signedMode: paper.mode });

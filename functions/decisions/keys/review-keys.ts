@@ -4,7 +4,7 @@ import { step } from "#functions/platform/step.ts";
 import { ReviewKeysInput, ReviewKeysOutput } from "#schemas/audit/signing-keys.ts";
 import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { archiveDependencies, isOwnFile } from "../archive/archived-decisions.ts";
-import { acceptKey, readArchive } from "./receipts.ts";
+import { acceptKey, readArchive } from "./file-receipts.ts";
 
 const dependencies = [...archiveDependencies, providers.checkpoints, providers.decisions];
 

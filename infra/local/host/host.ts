@@ -22,7 +22,7 @@ import { openPublicServer } from "./gateway/public-server.ts";
 import type { Host, HostExtension, HostOptions } from "./host-types.ts";
 import { ensureMachines } from "./machines.ts";
 import { writeFolderMarker } from "./migrations/folder-marker.ts";
-import { addReceipts, migrateTable, prepareFolder, printMigration } from "./migrations/migrate-folder.ts";
+import { addFileReceipts, migrateTable, prepareFolder, printMigration } from "./migrations/migrate-folder.ts";
 import { readTableFormat } from "./migrations/table-marker.ts";
 import { openClockWithDowntimeLog } from "./monitoring/downtime-log.ts";
 import { createHostMonitor } from "./monitoring/host-monitor.ts";
@@ -155,7 +155,7 @@ export const startHost = async (options: HostOptions): Promise<Host> => {
   if (tableFormat !== currentDataFormat && "MigrateData" in functions)
     printMigration(folder.path, await migrateTable(folder.path, folderState, call));
   // Before the seal files are replaced, so that the receipts name the roots that were in use.
-  if ("ReviewKeys" in functions) await addReceipts(folderState, call);
+  if ("ReviewKeys" in functions) await addFileReceipts(folderState, call);
   if (seal) await uploadSealFiles(seal, endpoints.s3, access, externalS3);
   writeFolderMarker(folder.path, { format: currentDataFormat, completed: [] });
   const watch =

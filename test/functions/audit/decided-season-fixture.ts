@@ -7,7 +7,7 @@ import { sha256Hex, type ItemKey } from "#functions/adapters/dynamodb/keys.ts";
 import type { dynamoNominations } from "#functions/adapters/dynamodb/nominations/dynamo-nominations.ts";
 import { kmsRecordVerifierLoader, kmsRecordSigner } from "#functions/adapters/kms/kms-record-signing.ts";
 import { drawDecision } from "#functions/adapters/pdf/draw-decision.ts";
-import { lockedReceipts } from "#functions/adapters/s3/locked-receipts.ts";
+import { lockedFileReceipts } from "#functions/adapters/s3/locked-file-receipts.ts";
 import { lockedIssuedIndex, lockedNumberRegister } from "#functions/adapters/s3/locked-registers.ts";
 import { s3Checkpoints } from "#functions/adapters/s3/s3-checkpoints.ts";
 import { s3DecisionArchive } from "#functions/adapters/s3/s3-decision-archive.ts";
@@ -125,7 +125,7 @@ export const startDecidedSeason = async () => {
   });
   const deps = stubDeps({
     numbers: lockedNumberRegister(lockedTexts),
-    receipts: lockedReceipts(lockedTexts, {
+    receipts: lockedFileReceipts(lockedTexts, {
       sign: kmsRecordSigner(localConfig.keys.checkpoints),
       check: kmsRecordVerifierLoader(localConfig.keys.checkpoints),
     }),

@@ -1,4 +1,4 @@
-import { Receipt } from "#schemas/ballots/ballot.ts";
+import { BallotReceipt } from "#schemas/ballots/ballot.ts";
 import { voteRules } from "#schemas/catalogue/votes/vote-rules.ts";
 import { Id } from "#schemas/primitives.ts";
 import { remainingCandidates, roundVoters } from "#schemas/rules/votes/rounds.rules.ts";
@@ -83,7 +83,7 @@ const findPublishedVotes = ({ candidates }: SessionResult, codeFor: (nominationI
  * if it is malformed.
  */
 export const parseReceipt = (input: string): string | undefined =>
-  Receipt.safeParse(
+  BallotReceipt.safeParse(
     input
       .normalize("NFKC")
       .replace(/[\s\p{Pd}\p{Cf}_.·]/gu, "")

@@ -67,7 +67,7 @@ export const migrateTable = async (
 };
 
 /** Format 7 added receipts. They are written at once, because the next start may have another key. */
-export async function addReceipts(
+export async function addFileReceipts(
   { format }: FolderState,
   invoke: (name: string, payload: unknown) => Promise<unknown>,
 ): Promise<void> {

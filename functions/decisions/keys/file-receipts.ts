@@ -3,10 +3,10 @@ import type { Deps } from "#functions/ports/deps.ts";
 import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { type ArchiveDeps, readFileOfAnyKey, type SignedFile } from "../archive/archived-decisions.ts";
 
-type ReceiptDeps = ArchiveDeps & Pick<Deps, "decisions">;
+type FileReceiptDeps = ArchiveDeps & Pick<Deps, "decisions">;
 
 /** Idempotent. */
-export async function writeReceipt({ readSignature, receipts }: ArchiveDeps, bytes: Uint8Array): Promise<void> {
+export async function writeFileReceipt({ readSignature, receipts }: ArchiveDeps, bytes: Uint8Array): Promise<void> {
   const { digest: sha256, roots } = await readSignature(bytes);
   if (!(await receipts.find(sha256))) await receipts.add({ sha256, roots });
 }
@@ -23,19 +23,19 @@ export async function* readArchive(deps: ArchiveDeps): AsyncGenerator<SignedFile
 }
 
 /** Gives a receipt to each archived file of a key, or of the `current` one, and counts them. */
-export async function acceptKey(deps: ReceiptDeps, fingerprint: string): Promise<number> {
+export async function acceptKey(deps: FileReceiptDeps, fingerprint: string): Promise<number> {
   let count = 0;
   for await (const file of readArchive(deps)) {
     const key = fingerprint === "current" ? await deps.signingKey() : fingerprint;
     if (file.signer.publicKey !== key) continue;
-    await writeReceipt(deps, file.bytes);
+    await writeFileReceipt(deps, file.bytes);
     await copySignedMode(deps, file);
     count += 1;
   }
   return count;
 }
 
-const copySignedMode = ({ decisions }: ReceiptDeps, { paper, sha256 }: SignedFile) =>
+const copySignedMode = ({ decisions }: FileReceiptDeps, { paper, sha256 }: SignedFile) =>
   retryOnConflict(async () => {
     const decision = await decisions.findByNumber(paper.number, yearOf(paper.date));
     if (decision?.file?.sha256 === sha256 && decision.signedMode === undefined)
@@ -43,7 +43,7 @@ const copySignedMode = ({ decisions }: ReceiptDeps, { paper, sha256 }: SignedFil
   });
 
 /** Gives receipts to the current key's files from before data format 7, once. */
-export async function addOlderReceipts(deps: ReceiptDeps): Promise<void> {
+export async function addOlderFileReceipts(deps: FileReceiptDeps): Promise<void> {
   if (await deps.receipts.isComplete()) return;
   await acceptKey(deps, "current");
   await deps.receipts.markComplete();

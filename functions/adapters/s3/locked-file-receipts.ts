@@ -1,4 +1,4 @@
-import type { ReceiptStore } from "#functions/ports/decisions.ts";
+import type { FileReceiptStore } from "#functions/ports/decisions.ts";
 import { FileReceipt } from "#schemas/audit/signing-keys.ts";
 import { CopyReplacement } from "#schemas/documents/copy-replacement.ts";
 import type { RecordSigning } from "../kms/kms-record-signing.ts";
@@ -13,7 +13,7 @@ type Kind = "receipt" | "replacement";
  * Each entry is stored under its signature. Many functions may write below `issued/`, and could
  * otherwise take an entry's key first.
  */
-export function lockedReceipts(texts: LockedTexts, { sign, check }: RecordSigning): ReceiptStore {
+export function lockedFileReceipts(texts: LockedTexts, { sign, check }: RecordSigning): FileReceiptStore {
   const folderOf = (kind: Kind, id: string) => `issued/${kind}s/${id}/`;
   const markerKey = "issued/receipts/complete.json";
 
