@@ -21,7 +21,7 @@ import { seasonMessages } from "#functions/registry/season/season.messages.ts";
 import { standInMessages } from "#functions/registry/seats/stand-in/stand-in.messages.ts";
 import { approvalMessages } from "#functions/registry/second-approval/agree.messages.ts";
 import { setupMessages } from "#functions/registry/setup/setup.messages.ts";
-import { subjectMessages } from "#functions/registry/show/subjects.messages.ts";
+import { sectionMessages } from "#functions/registry/show/sections.messages.ts";
 import { resultsMessages } from "#functions/reports/results/results.messages.ts";
 import { signedMinutesMessages } from "#functions/votes/minutes/signed-minutes.messages.ts";
 import { sessionActionMessages } from "#functions/votes/session/manage/session-actions.messages.ts";
@@ -37,14 +37,14 @@ export type HelpLink = readonly [label: string, href: string, audience?: Audienc
 /** The pages that the desk's guide links to, under the names that lead to them in the product. */
 export function namePages(language: Language) {
   const { nav } = uiMessages[language];
-  const { titles, links } = subjectMessages[language];
+  const { titles, links } = sectionMessages[language];
   const { desk, administrators, dossierAuthors, reportReaders, reviewers } = audiences;
   return {
     home: [nav.home, routes.home()],
     registry: [nav.registry, routes.registry(), desk],
-    roles: [titles.roles, routes.registrySubject("roles"), desk],
-    clusters: [titles.clusters, routes.registrySubject("clusters"), desk],
-    regulations: [titles.regulations, routes.registrySubject("regulations"), desk],
+    roles: [titles.roles, routes.registrySection("roles"), desk],
+    clusters: [titles.clusters, routes.registrySection("clusters"), desk],
+    regulations: [titles.regulations, routes.registrySection("regulations"), desk],
     law: [lawMessages[language].title, routes.registryLaw(), desk],
     earlierAwards: [earlierAwardMessages[language].title, routes.earlierAwards(), dossierAuthors],
     seasons: [nav.seasons, routes.deskSeason(), reportReaders],

@@ -9,15 +9,15 @@ import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { downloadReply, htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
 import { workDependencies } from "#functions/work/records/work-deps.ts";
 import { Email } from "#schemas/primitives.ts";
-import { SubjectKey } from "#schemas/registry/subject-key.ts";
+import { DataSubjectKey } from "#schemas/registry/data-subject-key.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { matchesSearch } from "#schemas/values/normalise-text.ts";
+import { type DataSubject } from "./data-subject.rules.ts";
 import { buildExport, formatExport } from "./export.rules.ts";
-import { findMatches, findObstacle, loadSubject } from "./load-subject.ts";
+import { findMatches, findObstacle, loadDataSubject } from "./load-data-subject.ts";
 import { erasureForm, searchForm } from "./request-forms.rules.ts";
 import { requestMessages } from "./request.messages.ts";
-import { SearchPage, SubjectPage } from "./request.page.tsx";
-import { type Subject } from "./subject.rules.ts";
+import { SearchPage, DataSubjectPage } from "./request.page.tsx";
 
 const dependencies = [
   ...workDependencies,
@@ -36,12 +36,12 @@ export async function answerDataRequest(deps: RequestDeps, request: AuthorisedRe
   const { form, language } = request;
   const step = form.get("step");
   if (step === null) return search(deps, request);
-  const { data: key } = SubjectKey.safeParse(Object.fromEntries(form));
+  const { data: key } = DataSubjectKey.safeParse(Object.fromEntries(form));
   if (!key) throw new InvalidInput("The form names no person, address or nominee");
-  const subject = await loadSubject(deps, key);
+  const subject = await loadDataSubject(deps, key);
   switch (step) {
     case "show":
-      return showSubject(deps, request, subject);
+      return showDataSubject(deps, request, subject);
     case "text":
       return download(formatExport(buildExport(subject, language), language), "text/plain", "txt");
     case "json":
@@ -66,9 +66,9 @@ function search(deps: RequestDeps, request: AuthorisedRequest): Promise<Reply> {
       if (who.includes("@")) {
         const { data: email } = Email.safeParse(who.toLowerCase());
         if (email === undefined) return { errors: { who: errors.email } };
-        const subject = await loadSubject(deps, { email });
+        const subject = await loadDataSubject(deps, { email });
         if (!subject.person && subject.objections.length === 0) return { errors: { who: errors.unknownEmail } };
-        return showSubject(deps, request, subject);
+        return showDataSubject(deps, request, subject);
       }
       if (unit === undefined) return { errors: { unit: errors.unit } };
       const byEnd = await deps.registry.searchAllUnits(unit, "end");
@@ -87,13 +87,13 @@ function search(deps: RequestDeps, request: AuthorisedRequest): Promise<Reply> {
   });
 }
 
-async function showSubject(deps: RequestDeps, request: AuthorisedRequest, subject: Subject) {
+async function showDataSubject(deps: RequestDeps, request: AuthorisedRequest, subject: DataSubject) {
   const form = erasureForm(request.language).blank();
   const obstacle = await findObstacle(deps, subject);
-  return htmlReply(request.pageContext, SubjectPage, { subject, obstacle, form });
+  return htmlReply(request.pageContext, DataSubjectPage, { subject, obstacle, form });
 }
 
-async function erase(deps: RequestDeps, request: AuthorisedRequest, subject: Subject) {
+async function erase(deps: RequestDeps, request: AuthorisedRequest, subject: DataSubject) {
   const { key, email, person } = subject;
   const done = seeOther(`${routes.registryPersonalData()}?erased=1`);
   const obstacle = await findObstacle(deps, subject);
@@ -101,7 +101,7 @@ async function erase(deps: RequestDeps, request: AuthorisedRequest, subject: Sub
   if (obstacle === "erased" || (obstacle === "nothing" && "email" in key)) return done;
   const form = erasureForm(request.language).parse(request.form);
   if (obstacle !== undefined || email === undefined || !form.values)
-    return htmlReply(request.pageContext, SubjectPage, { subject, obstacle, form }, obstacle ? 409 : 422);
+    return htmlReply(request.pageContext, DataSubjectPage, { subject, obstacle, form }, obstacle ? 409 : 422);
   await deps.passkeys.remove(subject.passkeys);
   await deps.personalData.erase({
     email,
@@ -109,7 +109,7 @@ async function erase(deps: RequestDeps, request: AuthorisedRequest, subject: Sub
     unitIds: subject.organisations.map(({ id }) => id),
     actor: actorFromSeat(request.seat),
     precondition: async () => {
-      const latest = await findObstacle(deps, await loadSubject(deps, key));
+      const latest = await findObstacle(deps, await loadDataSubject(deps, key));
       if (latest === "seat" || latest === "work")
         throw new IllegalMove("The person got a seat or work during the erasure");
     },

@@ -5,8 +5,8 @@ import { shortAwardName } from "#schemas/catalogue/awards.ts";
 import { Instant, type Language, LocalDate } from "#schemas/primitives.ts";
 import { formatDateTime, formatShortDate } from "#schemas/values/dates.ts";
 import { isErasedAddress } from "#schemas/values/erased.ts";
+import { listJoinRequests, type DataSubject } from "./data-subject.rules.ts";
 import { exportMessages } from "./export.messages.ts";
-import { listJoinRequests, type Subject } from "./subject.rules.ts";
 
 type Labels = (typeof exportMessages)[Language];
 type Entry = Readonly<Partial<Record<keyof Labels["fields"], string | undefined>>>;
@@ -16,7 +16,7 @@ type Export = Readonly<Record<keyof Labels["sections"], readonly Entry[]>>;
  * Copies named fields only, so a field that a record gains later is not exported by accident.
  * Links and email records are left out, because they would show who voted.
  */
-export function buildExport(subject: Subject, language: Language): Export {
+export function buildExport(subject: DataSubject, language: Language): Export {
   const { name, email = "", person, terms, passkeys, corrections, objections, awards } = subject;
   const nameOf = (id: string) => subject.organisations.find((unit) => unit.id === id)?.name ?? id;
   const isErased = isErasedAddress(email);

@@ -1,7 +1,7 @@
 import { field } from "#functions/platform/forms/field.rules.ts";
 import { defineForm } from "#functions/platform/forms/form.rules.ts";
 import type { Language } from "#schemas/primitives.ts";
-import type { SubjectKey } from "#schemas/registry/subject-key.ts";
+import type { DataSubjectKey } from "#schemas/registry/data-subject-key.ts";
 import { requestMessages } from "./request.messages.ts";
 
 export const searchForm = (language: Language) => {
@@ -19,4 +19,4 @@ export const erasureForm = (language: Language) => {
   });
 };
 
-export type Match = { readonly key: SubjectKey; readonly name: string; readonly unit: string };
+export type Match = { readonly key: DataSubjectKey; readonly name: string; readonly unit: string };

@@ -7,15 +7,15 @@ import { SummaryList } from "#functions/platform/components/summary-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { Form, FormFields, FormProblems } from "#functions/platform/forms/form.page.tsx";
 import type { FormState } from "#functions/platform/forms/form.rules.ts";
-import type { SubjectKey } from "#schemas/registry/subject-key.ts";
+import type { DataSubjectKey } from "#schemas/registry/data-subject-key.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import type { Obstacle, DataSubject } from "./data-subject.rules.ts";
 import { exportMessages } from "./export.messages.ts";
 import { buildExport, labelExport } from "./export.rules.ts";
 import { noticeMessages } from "./notice.messages.ts";
 import { ListSection } from "./notice.page.tsx";
 import type { Match } from "./request-forms.rules.ts";
 import { requestMessages } from "./request.messages.ts";
-import type { Obstacle, Subject } from "./subject.rules.ts";
 
 type SearchProps = {
   readonly form: FormState;
@@ -51,13 +51,13 @@ export const SearchPage = ({ form, matches = [], isErased = false }: SearchProps
   );
 };
 
-type SubjectProps = {
-  readonly subject: Subject;
+type DataSubjectProps = {
+  readonly subject: DataSubject;
   readonly obstacle: Obstacle | undefined;
   readonly form: FormState;
 };
 
-export const SubjectPage = ({ subject, obstacle, form }: SubjectProps) => {
+export const DataSubjectPage = ({ subject, obstacle, form }: DataSubjectProps) => {
   const { language } = usePageContext();
   const messages = requestMessages[language];
   const path = routes.registryPersonalData();
@@ -98,7 +98,7 @@ export const SubjectPage = ({ subject, obstacle, form }: SubjectProps) => {
 };
 
 type StepButtonsProps = {
-  readonly subjectKey: SubjectKey;
+  readonly subjectKey: DataSubjectKey;
   readonly labels: Readonly<Record<string, string>>;
 };
 

@@ -125,7 +125,7 @@ export const routes = {
   registryUpload: defineRoute("/registry/sheet"),
   registrySheet: defineRoute("/registry/sheet.xlsx"),
   registryUploadPreview: defineRoute("/registry/sheet/{sheet}"),
-  registrySubject: defineRoute("/registry/{subject}"),
+  registrySection: defineRoute("/registry/{subject}"),
   reportLink: defineRoute("/report/{link}"),
   fairnessReport: defineRoute("/reports/fairness"),
   fairnessSheet: defineRoute("/reports/fairness/sheet.xlsx"),

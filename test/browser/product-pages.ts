@@ -288,7 +288,7 @@ export const productPages = (stage: BrowserSeason): readonly ProductPage[] => {
     { name: "registry", path: "/registry", as: desk },
     { name: "registry-year", path: "/registry?year=2023&said=cluster", as: desk },
     { name: "registry-search", path: "/registry?q=kon+tum", as: administrator },
-    ...registrySubjects.map((subject) => ({
+    ...registrySections.map((subject) => ({
       name: `registry-${subject}`,
       path: `/registry/${subject}`,
       as: administrator,
@@ -449,7 +449,7 @@ export const productPages = (stage: BrowserSeason): readonly ProductPage[] => {
   ];
 };
 
-const registrySubjects = ["roles", "seasons", "clusters", "campaigns", "regulations", "mergers", "proposals", "power"];
+const registrySections = ["roles", "seasons", "clusters", "campaigns", "regulations", "mergers", "proposals", "power"];
 
 const earlierAwardsPath = "/units/htx-van-tai-dien-hong/earlier-awards";
 

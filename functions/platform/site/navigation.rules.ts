@@ -10,7 +10,7 @@ const sections = {
   sessions: [routes.sessions()],
   seasons: [
     routes.deskSeason(),
-    routes.registrySubject("seasons"),
+    routes.registrySection("seasons"),
     routes.sessions(),
     routes.decisions(),
     routes.campaigns(),

@@ -33,7 +33,7 @@ export const ClusterPage = ({ context, existing, form }: Props) => {
         form={form}
         action={pagePathname(pageContext)}
         submitLabel={messages.act}
-        back={{ href: `${routes.registrySubject("clusters")}?year=${context.year}`, label: messages.back }}
+        back={{ href: `${routes.registrySection("clusters")}?year=${context.year}`, label: messages.back }}
       >
         <CheckboxGroup
           inline

@@ -31,7 +31,7 @@ export const MergePage = ({ form, unmergeable, planned }: Props) => {
         draftChoices
         action={pagePathname(pageContext)}
         submitLabel={messages.previewButton}
-        back={{ href: routes.registrySubject("mergers"), label: messages.back }}
+        back={{ href: routes.registrySection("mergers"), label: messages.back }}
       >
         <FormField form={form} name="members" omit={unmergeable} />
         <FormField form={form} name="lead" omit={unmergeable} />

@@ -135,7 +135,7 @@ export const buildClustersTask = (state: Staffing & Pick<SetupState, "year">): S
   return {
     name: "clusters",
     done: clusters.length > 0 && outside.length === 0 && !leader,
-    href: leader ? appointUrl(leader.id, ...leader.roles) : `${routes.registrySubject("clusters")}?year=${year}`,
+    href: leader ? appointUrl(leader.id, ...leader.roles) : `${routes.registrySection("clusters")}?year=${year}`,
     coverage: { year, inClusters: alliances.length - others.length, all: alliances.length },
     lacking: leaders.map(({ name }) => name),
     outside: outside.map(({ name }) => name),

@@ -7,15 +7,15 @@ import { routes } from "#schemas/routes/routes.ts";
 import { matchesSearch } from "#schemas/values/normalise-text.ts";
 import { registryMessages } from "../registry.messages.ts";
 import { RoleFilterForm, type RolesProps, RolesTable, WiderSearchLink } from "../seats/list/registry-roles.page.tsx";
-import { SubjectLayout } from "./subject-layout.page.tsx";
-import { subjectMessages } from "./subjects.messages.ts";
+import { SectionLayout } from "./section-layout.page.tsx";
+import { sectionMessages } from "./sections.messages.ts";
 
 type FormProps = { readonly search: string };
 
 /** Renders the one search for people, units and roles. */
 export const RegistrySearchForm = ({ search }: FormProps) => {
   const { language } = usePageContext();
-  const { label, hint, submit } = subjectMessages[language].search;
+  const { label, hint, submit } = sectionMessages[language].search;
   return (
     <form class="find" method="get" action={routes.registry()} role="search">
       <TextField name="q" label={label} hint={hint} type="search" value={search} maxlength={80} />
@@ -39,22 +39,22 @@ type Props = RolesProps & { readonly unitSearch: UnitSearch | undefined };
 export const RegistrySearchPage = (props: Props) => {
   const { language } = usePageContext();
   const { filter, unitSearch } = props;
-  const messages = subjectMessages[language];
+  const messages = sectionMessages[language];
   return (
-    <SubjectLayout title={messages.search.title}>
+    <SectionLayout title={messages.search.title}>
       {unitSearch ? <RegistrySearchForm search={filter.search} /> : <RoleFilterForm {...props} />}
       <section aria-labelledby="roles">
         <h2 id="roles">{messages.titles.roles}</h2>
         <RolesTable {...props} />
       </section>
       {unitSearch ? <FoundUnits search={filter.search} {...unitSearch} /> : <WiderSearchLink filter={filter} />}
-    </SubjectLayout>
+    </SectionLayout>
   );
 };
 
 const FoundUnits = ({ search, units, hasMore, isByEnd, alliances }: FormProps & UnitSearch) => {
   const { language } = usePageContext();
-  const messages = subjectMessages[language].search;
+  const messages = sectionMessages[language].search;
   const { kinds } = registryMessages[language];
   const listUrl = (name: string, value: string) =>
     `${routes.registryOrganisations()}?${name}=${encodeURIComponent(value)}`;

@@ -10,12 +10,12 @@ import { SetupChecklist } from "../setup/setup-list.page.tsx";
 import type { SetupTask } from "../setup/setup.rules.ts";
 import { RegistrySearchForm } from "./registry-search.page.tsx";
 import type { ClustersView, HandOverSummary, PendingProposal, registryNotices } from "./registry-view.rules.ts";
+import { describeSections, type RegistryFacts } from "./section-states.rules.ts";
+import { sectionMessages } from "./sections.messages.ts";
 import { authorityMessages } from "./sections/authority.messages.ts";
 import { ProposalsTable } from "./sections/registry-authority.page.tsx";
 import { SeasonsTable } from "./sections/registry-calendar.page.tsx";
 import { RegistryClusters } from "./sections/registry-clusters.page.tsx";
-import { describeSubjects, type RegistryFacts } from "./subject-states.rules.ts";
-import { subjectMessages } from "./subjects.messages.ts";
 
 type Props = {
   readonly facts: RegistryFacts;
@@ -35,7 +35,7 @@ export const RegistryPage = (props: Props) => {
   const { language, viewer } = usePageContext();
   const { facts, selectedYear, proposed } = props;
   const { title } = registryMessages[language];
-  const { seasonsOf } = subjectMessages[language];
+  const { seasonsOf } = sectionMessages[language];
   // A subject's anchor is on its line, unless the page also shows the subject in full.
   const shownInFull = [...(selectedYear ? ["seasons", "clusters"] : []), ...(proposed ? ["proposals"] : [])];
   return (
@@ -49,7 +49,7 @@ export const RegistryPage = (props: Props) => {
       />
       <RegistrySearchForm search="" />
       <div class="settings">
-        {describeSubjects(facts, language, findViewerSeat(viewer, ["administrator"]) !== undefined).map((group) => (
+        {describeSections(facts, language, findViewerSeat(viewer, ["administrator"]) !== undefined).map((group) => (
           <section class="card">
             <h2>{group.title}</h2>
             <LinkList

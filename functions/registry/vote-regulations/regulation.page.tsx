@@ -43,7 +43,7 @@ export const RegulationPage = ({ hasClusters, otherProposers, form }: Props) => 
         draftChoices
         action={pagePathname(pageContext)}
         submitLabel={messages.simulateButton}
-        back={{ href: routes.registrySubject("regulations"), label: messages.back }}
+        back={{ href: routes.registrySection("regulations"), label: messages.back }}
       >
         <FormFields form={form} names={["number", "issuer", "date", "subject", "from", "note", "bodies"]} />
         {hasClusters && <FormField form={form} name="clusters" />}

@@ -60,7 +60,7 @@ export const WithdrawRegulationPage = (props: Props) => {
           action={pagePathname(pageContext)}
           submitLabel={messages.act}
           kind="danger"
-          back={{ href: routes.registrySubject("regulations"), label: regulationText.back }}
+          back={{ href: routes.registrySection("regulations"), label: regulationText.back }}
         >
           <h2>{messages.title}</h2>
           <p>{messages.then}</p>

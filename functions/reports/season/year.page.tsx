@@ -17,7 +17,7 @@ import { titleStage } from "#functions/registry/season/progress/season-steps.rul
 import { StepList } from "#functions/registry/season/progress/step-list.page.tsx";
 import type { Step } from "#functions/registry/season/progress/step.rules.ts";
 import { seasonPath } from "#functions/registry/season/season-path.rules.ts";
-import { subjectMessages } from "#functions/registry/show/subjects.messages.ts";
+import { sectionMessages } from "#functions/registry/show/sections.messages.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { sumCounts } from "#schemas/rules/open-counts.rules.ts";
@@ -66,7 +66,7 @@ export const YearPage = (props: Props) => {
             href={keepListFilter(routes.newSeason(), pageContext)}
             kind={seasonCount === 0 ? "primary" : "secondary"}
           >
-            {subjectMessages[language].links.newSeason}
+            {sectionMessages[language].links.newSeason}
           </ButtonLink>
         )}
       </div>
@@ -156,7 +156,7 @@ const FurtherLinks = ({ otherYears }: Props) => {
         <>
           <a href={routes.decisions()}>{nav.decisions}</a>
           <a href={routes.campaigns()}>{nav.campaigns}</a>
-          <a href={routes.registrySubject("seasons")}>{messages.all}</a>
+          <a href={routes.registrySection("seasons")}>{messages.all}</a>
         </>
       )}
       {otherYears.map((year) => (

@@ -17,7 +17,7 @@ import { appointPerson } from "#functions/registry/seats/appoint/appoint-person.
 import { handOverRole } from "#functions/registry/seats/hand-over/hand-over-role.ts";
 import { showSeatLog } from "#functions/registry/seats/log/show-seat-log.ts";
 import { showRegistry } from "#functions/registry/show/show-registry.ts";
-import { showSubject } from "#functions/registry/show/show-subject.ts";
+import { showSection } from "#functions/registry/show/show-section.ts";
 import { enterRegulation } from "#functions/registry/vote-regulations/enter-regulation.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { aPageRequest, aSignedInRequest } from "#test/support/a-request.ts";
@@ -105,7 +105,7 @@ const pageLoaders = (
   lists: ReturnType<typeof registrySheetDriver>,
 ): Readonly<Record<string, () => Promise<unknown>>> => ({
   registry: () => showRegistry(deps, aSignedInRequest(signedInAs("desk"))),
-  "registry, role holders": () => showSubject(deps, adminRequest({ params: { subject: "roles" } })),
+  "registry, role holders": () => showSection(deps, adminRequest({ params: { subject: "roles" } })),
   "registry, an officer": () => pages.registry("q=Y+0007+L%E1%BB%A5a"),
   "registry, officers of one name": () => pages.registry("q=lua"),
   list: () => pages.list(),

@@ -17,7 +17,7 @@ import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
 import { publishDecision } from "#functions/decisions/issue/publish-decision.ts";
 import { closeNomination } from "#functions/nominations/stages/close-nomination.ts";
 import { buildExport } from "#functions/personal-data/export.rules.ts";
-import { loadSubject } from "#functions/personal-data/load-subject.ts";
+import { loadDataSubject } from "#functions/personal-data/load-data-subject.ts";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
 import { downloadRegister } from "#functions/tracking/award-register/download-register.ts";
 import { showRegister } from "#functions/tracking/award-register/show-register.ts";
@@ -265,7 +265,7 @@ it("finds an old commendation without a dossier by the whole name, only within t
 
 it("exports a corrected dossier with the data of the person under her new name", async () => {
   await correctAn();
-  const subject = await loadSubject(deps, { organisation: "htx-po-ko", nominee: "Lê Văn Ân", namesake: "" });
+  const subject = await loadDataSubject(deps, { organisation: "htx-po-ko", nominee: "Lê Văn Ân", namesake: "" });
   expect(buildExport(subject, "vi").nominations).toMatchObject([{ correctedName: "Lê Văn Ân" }]);
 });
 

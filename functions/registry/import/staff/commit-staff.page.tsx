@@ -62,7 +62,7 @@ export const CommitStaffPage = ({ sheet, lines, form, isStale = false, remaining
       {isDone && counts.proposed > 0 && (
         <Notice kind="done" title={messages.proposalsSent}>
           <p>
-            <a href={routes.registrySubject("proposals")}>{messages.seeProposals}</a>
+            <a href={routes.registrySection("proposals")}>{messages.seeProposals}</a>
           </p>
         </Notice>
       )}

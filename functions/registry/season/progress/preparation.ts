@@ -87,7 +87,7 @@ async function loadClustersStep({ clock, registry }: PreparationDeps, reader: Re
     name: "clusters",
     isDone: done,
     isOthers: ownHref === undefined && lacking.length > 0 && outside.length === 0,
-    href: ownHref ?? `${routes.registrySubject("clusters")}?year=${year}`,
+    href: ownHref ?? `${routes.registrySection("clusters")}?year=${year}`,
     hint: clusters.length > 0 ? (gap ?? covered) : covered,
   });
 }

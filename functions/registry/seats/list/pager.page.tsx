@@ -1,6 +1,6 @@
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
-import { subjectMessages } from "../../show/subjects.messages.ts";
+import { sectionMessages } from "../../show/sections.messages.ts";
 import type { ListPage } from "./paging.rules.ts";
 
 type Props = {
@@ -13,7 +13,7 @@ type Props = {
 export const Pager = ({ page: { number, count }, parameters = {} }: Props) => {
   const pageContext = usePageContext();
   if (count === 1) return null;
-  const messages = subjectMessages[pageContext.language].pager;
+  const messages = sectionMessages[pageContext.language].pager;
   const filter = Object.entries(parameters).filter(([, value]) => value !== "");
   const urlOf = (page: number) =>
     `${pagePathname(pageContext)}?${new URLSearchParams([...filter, ["page", String(page)]]).toString()}`;

@@ -8,7 +8,7 @@ import { RoleName } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import { registryMessages } from "../../registry.messages.ts";
-import { subjectMessages } from "../../show/subjects.messages.ts";
+import { sectionMessages } from "../../show/sections.messages.ts";
 import { Pager } from "./pager.page.tsx";
 import type { ListPage } from "./paging.rules.ts";
 import { type ListedRole, type RoleFilter, toFilterParameters } from "./role-filter.rules.ts";
@@ -26,7 +26,7 @@ export const RoleFilterForm = ({ filter }: RolesProps) => {
   const messages = registryText.roles;
   return (
     <FilterRow
-      action={routes.registrySubject("roles")}
+      action={routes.registrySection("roles")}
       label={messages.filter}
       filtered={filter.search !== "" || filter.role !== ""}
     >
@@ -99,7 +99,7 @@ export const WiderSearchLink = ({ filter }: Pick<RolesProps, "filter">) => {
   const query = new URLSearchParams(toFilterParameters({ ...filter, where: "anywhere" }));
   return (
     <p>
-      <a href={`${routes.registrySubject("roles")}?${query.toString()}`}>{subjectMessages[language].search.anywhere}</a>
+      <a href={`${routes.registrySection("roles")}?${query.toString()}`}>{sectionMessages[language].search.anywhere}</a>
     </p>
   );
 };

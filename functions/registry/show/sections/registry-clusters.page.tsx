@@ -5,7 +5,7 @@ import { compareAlliances } from "#schemas/values/name-order.ts";
 import { registryMessages } from "../../registry.messages.ts";
 import { scaleMessages } from "../../season/scale/scale.messages.ts";
 import type { ClustersView } from "../registry-view.rules.ts";
-import { subjectMessages } from "../subjects.messages.ts";
+import { sectionMessages } from "../sections.messages.ts";
 
 type Props = { readonly view: ClustersView };
 
@@ -40,7 +40,7 @@ export const RegistryClusters = ({ view: { year, years, clusters, missingCluster
           deputy: nameOf(deputy),
           members: (
             <details>
-              <summary>{subjectMessages[language].allianceCount(members.length)}</summary>
+              <summary>{sectionMessages[language].allianceCount(members.length)}</summary>
               <ul>
                 {alliances
                   .filter(({ id }) => members.includes(id))
@@ -74,7 +74,7 @@ export const RegistryClusters = ({ view: { year, years, clusters, missingCluster
           {messages.otherYears}{" "}
           {otherYears.map((other) => (
             <>
-              <a href={`${routes.registrySubject("clusters")}?year=${other}`}>{other}</a>{" "}
+              <a href={`${routes.registrySection("clusters")}?year=${other}`}>{other}</a>{" "}
             </>
           ))}
         </p>

@@ -62,7 +62,7 @@ export function voteOpeningWork(dossier: DossierRecord, now: Instant): Obligatio
   if (stageName === "council-vote")
     return [{ ...opening, kind: "councilSession", ...at(`${path}council`, season.name) }];
   if (lacksCluster(nomination) || clusterId === undefined) {
-    const clusters = at(`${routes.registrySubject("clusters")}?year=${season.year}`, String(season.year));
+    const clusters = at(`${routes.registrySection("clusters")}?year=${season.year}`, String(season.year));
     return [{ ...opening, kind: "cluster", ...clusters, stalledSince: since }];
   }
   const { cluster } = vote;

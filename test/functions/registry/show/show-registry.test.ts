@@ -1,7 +1,7 @@
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { showRegistry } from "#functions/registry/show/show-registry.ts";
-import { showSubject } from "#functions/registry/show/show-subject.ts";
+import { showSection } from "#functions/registry/show/show-section.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { sampleRegistry, signedInAs } from "#test/support/sample-registry.ts";
@@ -13,7 +13,7 @@ afterEach(() => deps.close());
 const open = async (url: string, viewer = "admin") => {
   const { pathname: path, searchParams: query } = new URL(url, "http://x");
   const [, , subject] = path.split("/");
-  const show = subject === undefined ? showRegistry : showSubject;
+  const show = subject === undefined ? showRegistry : showSection;
   const params = subject === undefined ? {} : { subject };
   const reply = await show(deps, aSignedInRequest(signedInAs(viewer), { path, query, params }));
   return parse(String(reply.body));

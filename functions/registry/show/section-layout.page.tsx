@@ -11,7 +11,7 @@ type Props = {
 };
 
 /** Renders a page below the registry's start page, with the link back to it. */
-export const SubjectLayout = ({ title, children }: Props) => {
+export const SectionLayout = ({ title, children }: Props) => {
   const { language, path } = usePageContext();
   const year = readYear(new URLSearchParams(path.split("?")[1]));
   return (

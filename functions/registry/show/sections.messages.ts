@@ -2,7 +2,7 @@ import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 
 const plural = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? "" : "s"}`;
 
-export const subjectMessages = defineMessages({
+export const sectionMessages = defineMessages({
   vi: {
     groups: { often: "Thường dùng", yearly: "Mỗi năm một lần", rarely: "Ít khi cần" },
     titles: {

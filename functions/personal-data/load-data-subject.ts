@@ -4,14 +4,14 @@ import type { Deps } from "#functions/ports/deps.ts";
 import { loadProposalState } from "#functions/registry/second-approval/proposal-state.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import type { WorkDeps } from "#functions/work/records/work-deps.ts";
+import type { DataSubjectKey } from "#schemas/registry/data-subject-key.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
-import type { SubjectKey } from "#schemas/registry/subject-key.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { matchesSearch } from "#schemas/values/normalise-text.ts";
+import { findStoredObstacle, type Obstacle, type DataSubject } from "./data-subject.rules.ts";
 import type { Match } from "./request-forms.rules.ts";
-import { findStoredObstacle, type Obstacle, type Subject } from "./subject.rules.ts";
 
-type SubjectDeps = Pick<Deps, "earlierAwards" | "passkeys" | "personalData" | "seatChanges"> & WorkDeps;
+type DataSubjectDeps = Pick<Deps, "earlierAwards" | "passkeys" | "personalData" | "seatChanges"> & WorkDeps;
 
 const noRecords = {
   terms: [],
@@ -29,7 +29,7 @@ const noRecords = {
 
 /** Lists the people of a unit with this name: seat holders, representative, heads, nominees and awardees. */
 export async function findMatches(
-  { earlierAwards, registry, nominations }: SubjectDeps,
+  { earlierAwards, registry, nominations }: DataSubjectDeps,
   unit: Organisation,
   name: string,
 ): Promise<Match[]> {
@@ -63,7 +63,7 @@ export async function findMatches(
     .map((match) => ({ ...match, unit: unit.name }));
 }
 
-export async function loadSubject(deps: SubjectDeps, key: SubjectKey): Promise<Subject> {
+export async function loadDataSubject(deps: DataSubjectDeps, key: DataSubjectKey): Promise<DataSubject> {
   const { registry, personalData } = deps;
   if ("organisation" in key) return loadNominee(deps, key);
   const person = await ("person" in key ? registry.findPerson(key.person) : registry.findPersonByEmail(key.email));
@@ -97,9 +97,9 @@ export async function loadSubject(deps: SubjectDeps, key: SubjectKey): Promise<S
 }
 
 async function loadNominee(
-  { earlierAwards, registry, nominations }: SubjectDeps,
-  key: Extract<SubjectKey, { organisation: string }>,
-): Promise<Subject> {
+  { earlierAwards, registry, nominations }: DataSubjectDeps,
+  key: Extract<DataSubjectKey, { organisation: string }>,
+): Promise<DataSubject> {
   const [unit, owned, awards, entries] = await Promise.all([
     registry.findOrganisation(key.organisation),
     nominations.listAllByOwner(key.organisation),
@@ -133,7 +133,7 @@ async function loadNominee(
 }
 
 /** Work that needs no seat comes by an emailed link, as for a unit's head or a deputy. */
-export async function findObstacle(deps: SubjectDeps, subject: Subject): Promise<Obstacle | undefined> {
+export async function findObstacle(deps: DataSubjectDeps, subject: DataSubject): Promise<Obstacle | undefined> {
   const now = deps.clock.now();
   const stored = findStoredObstacle(subject, toLocalDate(now));
   if (stored) return stored;

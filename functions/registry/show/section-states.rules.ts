@@ -10,8 +10,8 @@ import { daysOffMessages } from "../days-off/days-off.messages.ts";
 import { lawMessages } from "../law/law.messages.ts";
 import { registryMessages } from "../registry.messages.ts";
 import { countVacantSeats, findVacancies, type Staffing } from "../setup/vacancies.rules.ts";
+import { sectionMessages } from "./sections.messages.ts";
 import { authorityMessages } from "./sections/authority.messages.ts";
-import { subjectMessages } from "./subjects.messages.ts";
 
 /** The records from which the start page derives each subject's state. */
 export type RegistryFacts = Staffing & {
@@ -25,7 +25,7 @@ export type RegistryFacts = Staffing & {
 };
 
 /** A line of the start page. `id` is its anchor, which other pages and old emails link. */
-type SubjectLine = {
+type SectionLine = {
   readonly id?: string;
   readonly href: string;
   readonly title: string;
@@ -34,24 +34,24 @@ type SubjectLine = {
   readonly isDue?: boolean;
 };
 
-type SubjectGroup = { readonly title: string; readonly lines: readonly SubjectLine[] };
+type SectionGroup = { readonly title: string; readonly lines: readonly SectionLine[] };
 
-/** Groups the subjects by how often they are needed. Proposals are listed only while some are pending. */
-export const describeSubjects = (
+/** Groups the sections by how often they are needed. Proposals are listed only while some are pending. */
+export const describeSections = (
   facts: RegistryFacts,
   language: Language,
   isAdministrator: boolean,
-): SubjectGroup[] => {
+): SectionGroup[] => {
   const { day, year, seats, clusters, campaigns, regulations, alliances, proposalCount } = facts;
-  const { groups, titles, states, links } = subjectMessages[language];
+  const { groups, titles, states, links } = sectionMessages[language];
   const registryText = registryMessages[language];
-  const line = (id: string, title: string, state: string, query = ""): SubjectLine => ({
+  const line = (id: string, title: string, state: string, query = ""): SectionLine => ({
     id,
-    href: `${routes.registrySubject(id)}${query}`,
+    href: `${routes.registrySection(id)}${query}`,
     title,
     state,
   });
-  const only = (isShown: boolean, ...lines: SubjectLine[]) => (isShown ? lines : []);
+  const only = (isShown: boolean, ...lines: SectionLine[]) => (isShown ? lines : []);
   const countInForce = (records: readonly Parameters<typeof isInForce>[0][]) =>
     records.filter((record) => isInForce(record, day)).length;
   const members = new Set(clusters.flatMap((cluster) => cluster.members));
@@ -102,7 +102,7 @@ export const describeSubjects = (
       { href: routes.registryProvince(), title: links.province },
       { href: routes.registryHooks(), title: links.hooks },
     ),
-    { id: "power", href: routes.registrySubject("power"), title: links.power },
+    { id: "power", href: routes.registrySection("power"), title: links.power },
   ];
   return [
     { title: groups.often, lines: often },
@@ -112,7 +112,7 @@ export const describeSubjects = (
 };
 
 const describeSeasons = ({ day, seasons }: RegistryFacts, language: Language): string => {
-  const { states } = subjectMessages[language];
+  const { states } = sectionMessages[language];
   const open = seasons.filter(({ opens, closes }) => opens <= day && day <= closes);
   const [firstClosing] = open.map(({ closes }) => closes).toSorted();
   if (firstClosing !== undefined) return states.openSeasons(open.length, formatShortDate(firstClosing));

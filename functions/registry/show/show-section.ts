@@ -22,16 +22,16 @@ import {
   RegulationsPage,
   RolesPage,
   SeasonsPage,
-} from "./subjects.page.tsx";
+} from "./sections.page.tsx";
 
 const dependencies = [providers.clock, providers.registry, providers.seatChanges];
 
-type ShowSubject = (deps: DepsFrom<typeof dependencies>, request: SignedInRequest, day: LocalDate) => Promise<Reply>;
+type ShowSection = (deps: DepsFrom<typeof dependencies>, request: SignedInRequest, day: LocalDate) => Promise<Reply>;
 
 const newestFirst = <Item extends { readonly from: string }>(items: readonly Item[]): Item[] =>
   items.toSorted((a, b) => b.from.localeCompare(a.from));
 
-const subjects: Readonly<Record<string, ShowSubject>> = {
+const sections: Readonly<Record<string, ShowSection>> = {
   roles: async ({ registry }, { pageContext, query }, day) => {
     const filter = readRoleFilter(query);
     const [{ roles, hasMoreRoles, alliances }, seats, clusters] = await Promise.all([
@@ -95,19 +95,19 @@ const subjects: Readonly<Record<string, ShowSubject>> = {
   power: (_deps, { pageContext }) => htmlReply(pageContext, AuthorityPage, {}),
 };
 
-/** Shows the desk one subject of the registry. The subjects share a route to save stack resources. */
-export async function showSubject(
+/** Shows the desk one section of the registry. The sections share a route to save stack resources. */
+export async function showSection(
   deps: DepsFrom<typeof dependencies>,
   request: SignedInRequest<{ subject: string }>,
 ): Promise<Reply> {
   const name = request.params.subject;
-  const show = Object.hasOwn(subjects, name) ? subjects[name] : undefined;
-  if (!show) throw new NotFound("The registry has no such subject");
+  const show = Object.hasOwn(sections, name) ? sections[name] : undefined;
+  if (!show) throw new NotFound("The registry has no such section");
   return show(deps, request, toLocalDate(deps.clock.now()));
 }
 
 export const handler = page({
-  name: "show-subject",
+  name: "show-section",
   for: audiences.desk,
-  run: inject(dependencies, showSubject),
+  run: inject(dependencies, showSection),
 });

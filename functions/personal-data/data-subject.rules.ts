@@ -3,15 +3,15 @@ import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Objection } from "#schemas/nominations/objection.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
+import type { DataSubjectKey } from "#schemas/registry/data-subject-key.ts";
 import type { Organisation, PastAward, Person, PersonRole } from "#schemas/registry/registry.ts";
 import type { SeatEvent } from "#schemas/registry/seat-change.ts";
-import type { SubjectKey } from "#schemas/registry/subject-key.ts";
 import { isListedOrganisation } from "#schemas/rules/registry/join-status.rules.ts";
 import { isErasedAddress } from "#schemas/values/erased.ts";
 
 /** The stored records about one person. Some also hold other people's data. */
-export type Subject = {
-  readonly key: SubjectKey;
+export type DataSubject = {
+  readonly key: DataSubjectKey;
   readonly name: string;
   readonly email?: string | undefined;
   readonly person?: Person | undefined;
@@ -35,18 +35,18 @@ export type Subject = {
 /** Why contact data cannot be erased now. */
 export type Obstacle = "erased" | "nothing" | "seat" | "work";
 
-export const listJoinRequests = ({ organisations, person }: Subject): Organisation[] =>
+export const listJoinRequests = ({ organisations, person }: DataSubject): Organisation[] =>
   organisations.filter(({ joining }) => joining && joining.personId === person?.id);
 
 /** An applicant stays the officer of a refused or duplicate request, but that seat has no work. */
-const holdsSeat = ({ terms, organisations }: Pick<Subject, "organisations" | "terms">, today: LocalDate): boolean =>
+const holdsSeat = ({ terms, organisations }: Pick<DataSubject, "organisations" | "terms">, today: LocalDate): boolean =>
   terms.some(({ organisationId, from, until }) => {
     const unit = organisations.find(({ id }) => id === organisationId);
     if (unit?.joining?.answer?.settled && !isListedOrganisation(unit)) return false;
     return until === undefined || (until >= today && until >= from);
   });
 
-export function findStoredObstacle(subject: Subject, today: LocalDate): Obstacle | undefined {
+export function findStoredObstacle(subject: DataSubject, today: LocalDate): Obstacle | undefined {
   const { email, person, objections } = subject;
   if (email === undefined || (!person && objections.length === 0)) return "nothing";
   if (isErasedAddress(email)) return "erased";

@@ -19,14 +19,14 @@ import { appointUrl, countVacantSeats, type Vacancy } from "../setup/vacancies.r
 import { ValidityCell } from "../validity-cell.page.tsx";
 import { regulationMessages } from "../vote-regulations/regulate.messages.ts";
 import type { ClustersView, PendingProposal } from "./registry-view.rules.ts";
+import { SectionLayout } from "./section-layout.page.tsx";
+import { sectionMessages } from "./sections.messages.ts";
 import { authorityMessages } from "./sections/authority.messages.ts";
 import { AuthoritySummary, ProposalsTable } from "./sections/registry-authority.page.tsx";
 import { CampaignsTable, SeasonsTable } from "./sections/registry-calendar.page.tsx";
 import { RegistryClusters } from "./sections/registry-clusters.page.tsx";
 import { RegulationsTable } from "./sections/registry-regulations.page.tsx";
 import { RulesInForce } from "./sections/rules-in-force.page.tsx";
-import { SubjectLayout } from "./subject-layout.page.tsx";
-import { subjectMessages } from "./subjects.messages.ts";
 
 type ListProps<Item> = { readonly day: LocalDate; readonly page: ListPage<Item> };
 
@@ -37,10 +37,10 @@ const isAdministrator = ({ viewer }: PageContext): boolean =>
 export const RolesPage = (props: RolesProps & { readonly vacancies: readonly Vacancy[] }) => {
   const pageContext = usePageContext();
   const { vacancies } = props;
-  const messages = subjectMessages[pageContext.language];
+  const messages = sectionMessages[pageContext.language];
   const { roleNames, kinds } = registryMessages[pageContext.language];
   return (
-    <SubjectLayout title={messages.titles.roles}>
+    <SectionLayout title={messages.titles.roles}>
       {vacancies.length > 0 && (
         <details>
           <summary>{messages.vacancies(countVacantSeats(vacancies))}</summary>
@@ -57,42 +57,42 @@ export const RolesPage = (props: RolesProps & { readonly vacancies: readonly Vac
       <RoleFilterForm {...props} />
       <RolesTable {...props} />
       <WiderSearchLink filter={props.filter} />
-    </SubjectLayout>
+    </SectionLayout>
   );
 };
 
 export const SeasonsPage = ({ page, campaigns }: ListProps<Season> & { readonly campaigns: readonly Campaign[] }) => {
   const { language } = usePageContext();
   return (
-    <SubjectLayout title={registryMessages[language].seasons.title}>
+    <SectionLayout title={registryMessages[language].seasons.title}>
       <p>
-        <ButtonLink href={routes.newSeason()}>{subjectMessages[language].links.newSeason}</ButtonLink>
+        <ButtonLink href={routes.newSeason()}>{sectionMessages[language].links.newSeason}</ButtonLink>
       </p>
       <SeasonsTable seasons={page.items} campaigns={campaigns} />
       <Pager page={page} />
-    </SubjectLayout>
+    </SectionLayout>
   );
 };
 
 export const ClustersPage = ({ view }: { readonly view: ClustersView }) => {
   const { language } = usePageContext();
   return (
-    <SubjectLayout title={subjectMessages[language].titles.clusters}>
+    <SectionLayout title={sectionMessages[language].titles.clusters}>
       <RegistryClusters view={view} />
-    </SubjectLayout>
+    </SectionLayout>
   );
 };
 
 export const CampaignsPage = ({ day, page }: ListProps<Campaign>) => {
   const { language } = usePageContext();
   return (
-    <SubjectLayout title={registryMessages[language].campaigns.title}>
+    <SectionLayout title={registryMessages[language].campaigns.title}>
       <CampaignsTable day={day} campaigns={page.items} />
       <Pager page={page} />
       <div class="acts">
-        <a href={routes.campaigns()}>{subjectMessages[language].links.pledges}</a>
+        <a href={routes.campaigns()}>{sectionMessages[language].links.pledges}</a>
       </div>
-    </SubjectLayout>
+    </SectionLayout>
   );
 };
 
@@ -104,7 +104,7 @@ export const RegulationsPage = ({
 }: ListProps<VoteRegulation> & { readonly regulations: readonly VoteRegulation[] }) => {
   const { language } = usePageContext();
   return (
-    <SubjectLayout title={subjectMessages[language].titles.regulations}>
+    <SectionLayout title={sectionMessages[language].titles.regulations}>
       <div class="acts">
         <ButtonLink href={routes.newRegulation()}>{regulationMessages[language].title}</ButtonLink>
         <a href={routes.registryLaw()}>{lawMessages[language].title}</a>
@@ -117,7 +117,7 @@ export const RegulationsPage = ({
         </>
       )}
       <RulesInForce day={day} regulations={regulations} />
-    </SubjectLayout>
+    </SectionLayout>
   );
 };
 
@@ -129,10 +129,10 @@ export const MergersPage = ({
 }: ListProps<Organisation> & { readonly alliances: readonly Organisation[] }) => {
   const pageContext = usePageContext();
   const { language } = pageContext;
-  const { titles, mergers: messages } = subjectMessages[language];
+  const { titles, mergers: messages } = sectionMessages[language];
   const canMerge = isAdministrator(pageContext);
   return (
-    <SubjectLayout title={titles.mergers}>
+    <SectionLayout title={titles.mergers}>
       {canMerge && (
         <p>
           <ButtonLink href={routes.newMerger()}>{mergeMessages[language].title}</ButtonLink>
@@ -162,25 +162,25 @@ export const MergersPage = ({
         empty={messages.none}
       />
       <Pager page={page} />
-    </SubjectLayout>
+    </SectionLayout>
   );
 };
 
 export const ProposalsPage = ({ page }: ListProps<PendingProposal>) => {
   const { language } = usePageContext();
   return (
-    <SubjectLayout title={authorityMessages[language].proposals}>
+    <SectionLayout title={authorityMessages[language].proposals}>
       <ProposalsTable proposals={page.items} />
       <Pager page={page} />
-    </SubjectLayout>
+    </SectionLayout>
   );
 };
 
 export const AuthorityPage = () => {
   const { language } = usePageContext();
   return (
-    <SubjectLayout title={authorityMessages[language].title}>
+    <SectionLayout title={authorityMessages[language].title}>
       <AuthoritySummary />
-    </SubjectLayout>
+    </SectionLayout>
   );
 };
