@@ -94,13 +94,13 @@ export type SignatureReader = (
   readonly certificate: {
     readonly name: string;
     readonly sample: boolean;
-    readonly faults: readonly string[];
+    readonly problems: readonly string[];
   } | null;
   /** The time stamp from a time-stamping authority, if there is one. */
   readonly stamp: {
     readonly at: Instant;
     readonly authority: string;
-    readonly faults: readonly string[];
+    readonly problems: readonly string[];
   } | null;
 }>;
 

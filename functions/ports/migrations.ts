@@ -7,7 +7,7 @@ export type MigrationOptions = Readonly<Pick<MigrateDataInput, "firstUpgrade" | 
 export type MigrationProgress = {
   readonly position: ScanPosition | undefined;
   readonly save: (position: ScanPosition) => Promise<void>;
-  /** Tells the operator of a fault in the data that does not stop the migration. */
+  /** Tells the operator of a problem in the data that does not stop the migration. */
   readonly warn: (text: string) => void;
 };
 

@@ -72,7 +72,7 @@ export const Filing = z.object({
   by: Account,
   /** With `chairman`, the council's chair is asked too. */
   askedRole: z.enum(["desk", "administrator", "chairman"]),
-  /** The first fault of the file. Data format 7 stored it instead of `checked`. */
+  /** The first problem of the file. Data format 7 stored it instead of `checked`. */
   outcome: z.string().optional(),
   /** Only findings about the file. Those about the law, the seat and other decisions are recomputed until confirmation. */
   checked: CheckedCopy.optional(),

@@ -58,7 +58,7 @@ export const TableNote = z.object({
 });
 export type TableNote = z.infer<typeof TableNote>;
 
-/** Why a file holds no readable table. `row` is where the fault begins. */
+/** Why a file holds no readable table. `row` is where the problem begins. */
 export type UnreadableFile =
   | { readonly outcome: "damaged" | "interrupted" | "not-a-table" | "ods" | "old" | "password" | "too-large" }
   | { readonly outcome: "encoding" | "quote"; readonly row: number };

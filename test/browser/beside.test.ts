@@ -3,7 +3,7 @@
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, it } from "vitest";
 import { launchBrowser } from "./browser.ts";
-import { findFramedFaults, findPageFaults } from "./find-page-faults.ts";
+import { findFramedProblems, findPageProblems } from "./find-page-problems.ts";
 import { openBrowserPage } from "./open-browser-page.ts";
 import { watchPage } from "./watch-page.ts";
 
@@ -75,7 +75,7 @@ it.each([
   await fold.locator("summary").click();
   await fold.frameLocator("iframe").locator("main .as-typed").waitFor();
   await Promise.all(page.frames().map((frame) => frame.waitForLoadState()));
-  expect(await findFramedFaults(page)).toEqual([]);
+  expect(await findFramedProblems(page)).toEqual([]);
 });
 
 it.each([
@@ -98,7 +98,7 @@ it.each([
   await page.reload();
   await page.getByRole("button", { name: "Bỏ phần ghi dở" }).waitFor();
   expect(await columns()).toEqual(before);
-  expect(await findPageFaults(page)).toEqual([]);
+  expect(await findPageProblems(page)).toEqual([]);
 });
 
 it("unfolds a nominee's dossier inside the ballot on a phone, and opens its papers at full width", async () => {

@@ -9,7 +9,7 @@ import { castByMail, openSession } from "#infra/scenarios/demo/steps/vote.ts";
 import { startSeasonHost } from "#test/journeys/season-host.ts";
 import { aSealPicture } from "#test/support/a-picture.ts";
 import { launchBrowser } from "./browser.ts";
-import { findPageFaults, preloadPageChecks } from "./find-page-faults.ts";
+import { findPageProblems, preloadPageChecks } from "./find-page-problems.ts";
 import { openBrowserPage } from "./open-browser-page.ts";
 import { browserProvince, seedBrowserProvince } from "./seed-browser-province.ts";
 import { signInAs } from "./sign-in-as.ts";
@@ -62,7 +62,7 @@ it("brings the minutes that a bloc's leader signed after its ballot into the bun
   };
   await upload("hong.png", Buffer.from("not a picture"), ".field-error");
   await upload("da-ky.png", Buffer.from(aSealPicture(200)), "a[href*='?file=']");
-  expect(await findPageFaults(page, new Set())).toEqual([]);
+  expect(await findPageProblems(page, new Set())).toEqual([]);
 
   const sent = await reviewer.open(proposal);
   expect(sent.text).not.toContain(warning);

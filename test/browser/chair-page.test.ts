@@ -9,7 +9,7 @@ import { agreeTo, voteFixture } from "#test/functions/votes/vote-fixture.ts";
 import { aBallotRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { launchBrowser } from "./browser.ts";
-import { findPageFaults } from "./find-page-faults.ts";
+import { findPageProblems } from "./find-page-problems.ts";
 
 const provinces = ["kon-tum", "gia-lai", "dak-lak", "dak-nong", "lam-dong"];
 const stylesheet = readFileSync(new URL("../../functions/platform/assets/style.css", import.meta.url));
@@ -46,7 +46,7 @@ beforeAll(async () => {
 afterAll(() => browser.close());
 
 it.each(["asked", "mistaken", "decided"])(
-  "the chair's page (%s) has no accessibility or layout faults",
+  "the chair's page (%s) has no accessibility or layout problems",
   async (state) => {
     const page = await browser.newPage();
     await page.route("**/*", (route) =>
@@ -58,7 +58,7 @@ it.each(["asked", "mistaken", "decided"])(
     );
     await page.goto("http://localhost/chair");
     expect(await page.locator("h1").count()).toBe(1);
-    expect(await findPageFaults(page)).toEqual([]);
+    expect(await findPageProblems(page)).toEqual([]);
     await page.close();
   },
 );

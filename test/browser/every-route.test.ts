@@ -14,7 +14,7 @@ import { accepted, cases } from "#test/rehearsal/cases.ts";
 import type { Visit } from "#test/rehearsal/explore.ts";
 import { signAsProvince } from "#test/support/a-submission.ts";
 import { launchBrowser } from "./browser.ts";
-import { findPageFaults, preloadPageChecks } from "./find-page-faults.ts";
+import { findPageProblems, preloadPageChecks } from "./find-page-problems.ts";
 import { openBrowserPage } from "./open-browser-page.ts";
 import { productPages } from "./product-pages.ts";
 import { startSeasonCopy } from "./season-copy.ts";
@@ -55,7 +55,7 @@ async function checkPage({ path, as }: Visit): Promise<void> {
   await page.context().clearCookies();
   if (as !== undefined) await signInAs(page.context(), host.url, as);
   expect.soft((await page.goto(path))?.status(), path).toBe(200);
-  expect.soft(await findPageFaults(page, checkedMarkup), path).toEqual([]);
+  expect.soft(await findPageProblems(page, checkedMarkup), path).toEqual([]);
   checkedRoutes.add(routeAt(page.url()));
 }
 
@@ -87,7 +87,7 @@ async function seedOwnOpinion(): Promise<Visit> {
   return { path: `${await waitForEmailedLink(host.url, member.email, "ballot", session.title)}/opinion` };
 }
 
-it("opens every HTML route in a browser, and finds no accessibility or layout fault", async () => {
+it("opens every HTML route in a browser, and finds no accessibility or layout problem", async () => {
   const listed = productPages(stage).filter(({ act }) => !act);
   // `inspectPages` checks these.
   for (const visit of listed) checkedRoutes.add(routeAt((await openPage(host.url, visit)).url));

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, inject, it } from "vitest";
 import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
 import { launchBrowser } from "./browser.ts";
 import { officerOf } from "./cooperatives.ts";
-import { findPageFaults } from "./find-page-faults.ts";
+import { findPageProblems } from "./find-page-problems.ts";
 import { openBrowserPage } from "./open-browser-page.ts";
 import { watchPage } from "./watch-page.ts";
 
@@ -41,7 +41,7 @@ it("renders markup and formulas in form input as plain text on every page", asyn
     expect(await page.locator("main").textContent()).toContain(formula);
     expect(await page.locator("main script, main img").count()).toBe(0);
     expect(await page.evaluate("window.taken")).toBeUndefined();
-    expect(await findPageFaults(page)).toEqual([]);
+    expect(await findPageProblems(page)).toEqual([]);
   }
   expect(consoleErrors).toEqual([]);
 });
@@ -57,7 +57,7 @@ it("rejects a name of 1,000 characters and keeps it in the field", async () => {
   await page.locator("main form button").click();
   expect(await page.locator("#errors a").first().getAttribute("href")).toBe("#teamName");
   expect(await page.locator("#teamName").inputValue()).toBe(name);
-  expect(await findPageFaults(page)).toEqual([]);
+  expect(await findPageProblems(page)).toEqual([]);
 });
 
 it("keeps the desk's layout intact with a long, hostile filter value", async () => {
@@ -65,5 +65,5 @@ it("keeps the desk's layout intact with a long, hostile filter value", async () 
   const { page } = visit;
   await page.goto(`/desk?province=${encodeURIComponent(markup + rightToLeftText + "W".repeat(900))}`);
   expect(await page.locator("main script, main img").count()).toBe(0);
-  expect(await findPageFaults(page)).toEqual([]);
+  expect(await findPageProblems(page)).toEqual([]);
 });

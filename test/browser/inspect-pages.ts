@@ -2,7 +2,7 @@ import type { Browser, CDPSession, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, inject, it } from "vitest";
 import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
 import { launchBrowser } from "./browser.ts";
-import { findPageFaults, preloadPageChecks } from "./find-page-faults.ts";
+import { findPageProblems, preloadPageChecks } from "./find-page-problems.ts";
 import { openBrowserPage, phoneViewport } from "./open-browser-page.ts";
 import { productPages, type ProductPage } from "./product-pages.ts";
 import { signInAs } from "./sign-in-as.ts";
@@ -54,7 +54,7 @@ export const inspectPages = (group: PageGroup) => {
   afterAll(() => browser.close());
 
   describe(`every ${group} page, narrow and wide, in light and dark mode`, () => {
-    it.each(pages)("$name has no accessibility, layout or console faults", async (productPage) => {
+    it.each(pages)("$name has no accessibility, layout or console problems", async (productPage) => {
       await devTools.send("Storage.clearDataForOrigin", {
         origin: stage.url,
         storageTypes: "local_storage",
@@ -66,7 +66,7 @@ export const inspectPages = (group: PageGroup) => {
       const { consoleErrors, requestedUrls } = watched;
       await page.goto(productPage.path);
       await productPage.act?.(page);
-      expect(await findPageFaults(page, checkedMarkup)).toEqual([]);
+      expect(await findPageProblems(page, checkedMarkup)).toEqual([]);
       expect(consoleErrors).toEqual([]);
       const origins = new Set(requestedUrls.map((url) => new URL(url).origin));
       const own = [stage.url, stage.store];

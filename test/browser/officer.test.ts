@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, inject, it } from "vitest";
 import { readSampleDossier } from "#infra/scenarios/demo/sample-documents.ts";
 import { launchBrowser } from "./browser.ts";
 import { officerOf } from "./cooperatives.ts";
-import { findPageFaults } from "./find-page-faults.ts";
+import { findPageProblems } from "./find-page-problems.ts";
 import { imitateOldBrowser } from "./old-browser.ts";
 import { openBrowserPage } from "./open-browser-page.ts";
 import { watchPage } from "./watch-page.ts";
@@ -45,7 +45,7 @@ it("takes an officer with the papers at hand from the home page to the submissio
     await (await picker).setFiles({ name, mimeType, buffer: Buffer.from(bytes) });
     await waitForCheck(page, slot);
   }
-  expect(await findPageFaults(page)).toEqual([]);
+  expect(await findPageProblems(page)).toEqual([]);
   await click(page.locator("#merit"));
   await page.keyboard.type("Liên kết 45 hộ trồng cà phê");
   await click(page.getByRole("button", { name: "Lưu và xem lại hồ sơ" }));

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, inject, it } from "vitest";
 import { makePng } from "#test/functions/adapters/inspection/make-images.ts";
 import { launchBrowser } from "./browser.ts";
 import { officerOf } from "./cooperatives.ts";
-import { findLayoutFaults, findPageFaults } from "./find-page-faults.ts";
+import { findLayoutProblems, findPageProblems } from "./find-page-problems.ts";
 import { mainPages } from "./inspect-pages.ts";
 import { imitateOldBrowser } from "./old-browser.ts";
 import { openBrowserPage } from "./open-browser-page.ts";
@@ -28,7 +28,7 @@ describe("without the newer CSS and functions", () => {
     using watched = watchPage(page);
     await page.goto(productPage.path);
     await productPage.act?.(page);
-    expect(await findLayoutFaults(page)).toEqual([]);
+    expect(await findLayoutProblems(page)).toEqual([]);
     expect(watched.consoleErrors).toEqual([]);
   });
 
@@ -39,7 +39,7 @@ describe("without the newer CSS and functions", () => {
     await page.goto(`/nominations/${stage.nominations.closed}`);
     const frame = 'getComputedStyle(document.querySelector(".certificate > div"))';
     expect(await page.evaluate(`[${frame}.borderTopStyle, ${frame}.outlineStyle]`)).toEqual(["double", "solid"]);
-    expect(await findLayoutFaults(page)).toEqual([]);
+    expect(await findLayoutProblems(page)).toEqual([]);
   });
 });
 
@@ -118,7 +118,7 @@ describe("a passkey inside an app", () => {
     await page.getByRole("button", { name: "Chép đường dẫn" }).click();
     expect(await page.locator("p[data-failed]").textContent()).toMatch(/^(?!.*bấm lại).*Chrome hoặc Safari/u);
     expect(await page.evaluate("navigator.clipboard.readText()")).toBe(page.url());
-    expect(await findPageFaults(page)).toEqual([]);
+    expect(await findPageProblems(page)).toEqual([]);
   });
 
   it("is not suspected when somebody cancels in Safari", async () => {

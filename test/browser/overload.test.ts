@@ -7,7 +7,7 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { startGatedHost } from "#test/local/host/gated-host.ts";
 import { createTempFolder } from "#test/local/host/test-host.ts";
 import { launchBrowser } from "./browser.ts";
-import { findPageFaults } from "./find-page-faults.ts";
+import { findPageProblems } from "./find-page-problems.ts";
 import { openBrowserPage } from "./open-browser-page.ts";
 
 let host: Awaited<ReturnType<typeof startGatedHost>>;
@@ -66,5 +66,5 @@ it("shows an accessible page", async () => {
   const free = await host.occupy();
   await press(opened.page, "Text");
   await free();
-  expect(await findPageFaults(opened.page)).toEqual([]);
+  expect(await findPageProblems(opened.page)).toEqual([]);
 });

@@ -1,5 +1,5 @@
-/* Evaluated inside the page under test; see find-page-faults.ts. */
-globalThis.headFaults = () => {
+/* Evaluated inside the page under test; see find-page-problems.ts. */
+globalThis.headProblems = () => {
   const { documentElement, title } = document;
   const headings = document.querySelectorAll("h1").length;
   return [
@@ -10,15 +10,15 @@ globalThis.headFaults = () => {
 };
 
 /** Reports horizontal overflow, and touch targets less than 44 pixels high. */
-globalThis.layoutFaults = () => {
+globalThis.layoutProblems = () => {
   const minTargetHeightPx = 43;
   const root = document.documentElement;
-  const faults = [];
+  const problems = [];
   if (root.scrollWidth > root.clientWidth) {
     const overflowing = [...document.querySelectorAll("body *")]
       .filter((element) => element.getBoundingClientRect().right > root.clientWidth + 1)
       .map((element) => `${element.tagName.toLowerCase()}.${element.className}`);
-    faults.push(`wider than the window: ${overflowing.slice(0, 3).join(", ")}`);
+    problems.push(`wider than the window: ${overflowing.slice(0, 3).join(", ")}`);
   }
   /** Inline links in running text are exempt from the target size. */
   const isInText = (element) =>
@@ -38,7 +38,7 @@ globalThis.layoutFaults = () => {
   );
   if (outsideMain.length > 0) {
     const names = outsideMain.map((element) => `${element.tagName.toLowerCase()}.${element.getAttribute("class")}`);
-    faults.push(`reaches past the edge of the text: ${[...new Set(names)].slice(0, 3).join(", ")}`);
+    problems.push(`reaches past the edge of the text: ${[...new Set(names)].slice(0, 3).join(", ")}`);
   }
   const targets = document.querySelectorAll("a[href], button, summary, select, textarea, input:not([type=hidden])");
   for (const target of targets) {
@@ -61,25 +61,25 @@ globalThis.layoutFaults = () => {
     while (bottom - middle < 44 && hits(bottom + 1)) bottom += 1;
     if (bottom - top < minTargetHeightPx) {
       const label = (target.textContent || target.id).trim().slice(0, 40);
-      faults.push(`${target.tagName.toLowerCase()} “${label}” is ${bottom - top} px high`);
+      problems.push(`${target.tagName.toLowerCase()} “${label}” is ${bottom - top} px high`);
     }
   }
   scrollTo(0, 0);
-  return faults;
+  return problems;
 };
 
 /** Reports text in a column so narrow that it has only a few letters on each line. */
-globalThis.squeezedTextFaults = () => {
-  const faults = [];
+globalThis.squeezedTextProblems = () => {
+  const problems = [];
   const texts = document.createTreeWalker(document.querySelector("main"), NodeFilter.SHOW_TEXT);
   const range = document.createRange();
   for (let text = texts.nextNode(); text; text = texts.nextNode()) {
     if (!text.parentElement.checkVisibility() || text.parentElement.closest(".hidden, thead, svg")) continue;
     range.selectNodeContents(text);
     const [lines, content] = [range.getClientRects().length, text.data.trim()];
-    if (lines > 2 && content.length / lines < 3) faults.push(`“${content.slice(0, 40)}” takes ${lines} lines`);
+    if (lines > 2 && content.length / lines < 3) problems.push(`“${content.slice(0, 40)}” takes ${lines} lines`);
   }
-  return faults;
+  return problems;
 };
 
 /** Names each kind of element by what the stylesheet can select it by, and by its ancestors. */
@@ -94,9 +94,9 @@ globalThis.markupKinds = () => {
 };
 
 /** Runs axe with its own `options`, such as `runOnly`. */
-globalThis.axeFaults = async (options) => {
+globalThis.axeProblems = async (options) => {
   const { violations } = await globalThis.axe.run({
-    // A frame may still be loading, which would make the result vary. See `findFramedFaults`.
+    // A frame may still be loading, which would make the result vary. See `findFramedProblems`.
     iframes: false,
     // Otherwise axe also describes every element that passes.
     resultTypes: ["violations"],

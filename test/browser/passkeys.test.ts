@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, inject, it } from "vitest";
 import { signedInBrowser } from "#infra/scenarios/demo/browser.ts";
 import { waitForEmailedLink } from "#infra/scenarios/demo/mailbox.ts";
 import { launchBrowser } from "./browser.ts";
-import { findPageFaults } from "./find-page-faults.ts";
+import { findPageProblems } from "./find-page-problems.ts";
 import { imitateOldBrowser } from "./old-browser.ts";
 import { openBrowserPage } from "./open-browser-page.ts";
 
@@ -77,10 +77,10 @@ it("registers two passkeys, then approves a seat change and signs in with one", 
   await attachAuthenticator(devtools, "usb");
   await addPasskey(page, "Khóa USB");
   await waitUntilListed(page, "Khóa USB");
-  expect(await findPageFaults(page)).toEqual([]);
+  expect(await findPageProblems(page)).toEqual([]);
 
   await page.goto(await proposeSeatChange());
-  expect(await findPageFaults(page)).toEqual([]);
+  expect(await findPageProblems(page)).toEqual([]);
   await page.check("input[value=agreed]");
   await page.click("form.confirm button");
   await page.getByRole("heading", { name: "Đã đồng ý: vai trò đã chuyển" }).waitFor();
@@ -88,7 +88,7 @@ it("registers two passkeys, then approves a seat change and signs in with one", 
   await page.context().clearCookies();
   await page.goto("/passkeys");
   await page.getByRole("link", { name: "Đăng nhập bằng khóa truy cập" }).click();
-  expect(await findPageFaults(page)).toEqual([]);
+  expect(await findPageProblems(page)).toEqual([]);
   await page.click("main button");
   await waitUntilListed(page, "Khóa USB");
 });

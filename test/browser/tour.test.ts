@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { createTour } from "#infra/scenarios/tour/tour.ts";
 import { type SeasonHost, startSeasonHost } from "#test/journeys/season-host.ts";
 import { launchBrowser } from "./browser.ts";
-import { findPageFaults } from "./find-page-faults.ts";
+import { findPageProblems } from "./find-page-problems.ts";
 import { openBrowserPage } from "./open-browser-page.ts";
 
 let host: SeasonHost;
@@ -94,12 +94,12 @@ it.each(Object.entries(clicks))(
     await downloadLink.click();
     const bytes = await readFile(await (await download).path());
     expect(bytes.subarray(0, 5).toString()).toBe("%PDF-");
-    expect(await findPageFaults(page)).toEqual([]);
+    expect(await findPageProblems(page)).toEqual([]);
 
     await page.getByRole("link", { name: /Watch the state machine|Xem máy trạng thái/ }).click();
     await page.locator(".graph").waitFor();
     expect(await page.locator(".waits li").count()).toBe(5);
-    expect(await findPageFaults(page)).toEqual([]);
+    expect(await findPageProblems(page)).toEqual([]);
 
     await page.goto(path.replace("/decision.pdf", ""));
     await page.setInputFiles("#file", {
@@ -128,7 +128,7 @@ it("is finished by six presses without script, after two returns and after leavi
 
   await using stranger = await openBrowserPage(browser, host.url, { locale: "en-US" });
   await stranger.page.goto("/_local/tour");
-  expect(await findPageFaults(stranger.page)).toEqual([]);
+  expect(await findPageProblems(stranger.page)).toEqual([]);
   await press(stranger.page, "Open my dossier");
   await stranger.page.goto(reviewUrl);
   expect(await stranger.page.locator("[name=answer]:checked").count()).toBe(0);
@@ -170,7 +170,7 @@ it("finishes the first step for a visitor whose own upload was refused", async (
   const { page } = visit;
   await page.goto("/_local/tour");
   await press(page, "Open my dossier");
-  expect(await findPageFaults(page)).toEqual([]);
+  expect(await findPageProblems(page)).toEqual([]);
   const buffer = Buffer.from("%PDF-1.7 cut short");
   await page.setInputFiles("#minutes [type=file]", { name: "mine.pdf", mimeType: "application/pdf", buffer });
   await page.locator("#minutes .notice.problem").waitFor();
@@ -183,7 +183,7 @@ it("leads back to the tour from its stalled example", async () => {
   const { page } = visit;
   await page.goto("/_local/tour");
   await press(page, "Trace a stalled dossier");
-  expect(await findPageFaults(page)).toEqual([]);
+  expect(await findPageProblems(page)).toEqual([]);
   await page.getByRole("link", { name: "Back to the tour" }).click();
   expect(await currentStep(page)).toBe("Step 1 of 6");
 });
@@ -195,7 +195,7 @@ it.each(["", "/mail", "/sign-in", "/executions"])(
     const { page } = visit;
     await page.goto(`/_local${path}`);
     expect(await page.locator("h1").textContent()).toMatch(/^[ -~]+$/);
-    if (path === "/executions") expect(await findPageFaults(page)).toEqual([]);
+    if (path === "/executions") expect(await findPageProblems(page)).toEqual([]);
     await press(page, "Tiếng Việt");
     expect(await page.locator("h1").textContent()).not.toMatch(/^[ -~]+$/);
   },

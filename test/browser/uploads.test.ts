@@ -6,7 +6,7 @@ import { readSampleDossier } from "#infra/scenarios/demo/sample-documents.ts";
 import { makePng } from "#test/functions/adapters/inspection/make-images.ts";
 import { launchBrowser } from "./browser.ts";
 import { officerOf } from "./cooperatives.ts";
-import { findPageFaults } from "./find-page-faults.ts";
+import { findPageProblems } from "./find-page-problems.ts";
 import { openBrowserPage } from "./open-browser-page.ts";
 import { watchPage } from "./watch-page.ts";
 
@@ -41,7 +41,7 @@ it("uploads a file when it is chosen, shows progress, then the page with the acc
   await page.locator("progress").waitFor();
   expect(await page.locator("[role=status]").textContent()).toContain("Đang tải lên");
   expect(await page.locator("#evidence-file").isDisabled()).toBe(true);
-  expect(await findPageFaults(page)).toEqual([]);
+  expect(await findPageProblems(page)).toEqual([]);
   held.resolve(undefined);
   await page.locator("#minutes .file").waitFor();
   expect(await page.locator("#minutes .file").textContent()).toContain("Biên bản “họp” số 1 – bản đẹp.pdf");
@@ -105,7 +105,7 @@ it("reports a lost connection and allows a retry", async () => {
   });
   await page.getByText("Chưa tải lên được").waitFor();
   expect(await page.locator("form:has(#evidence-file) button.button").isVisible()).toBe(true);
-  expect(await findPageFaults(page)).toEqual([]);
+  expect(await findPageProblems(page)).toEqual([]);
   const asked = page.waitForEvent("dialog");
   // `click` would wait for a navigation that the dialog cancels.
   const leaving = page.locator('a[href$="/withdraw"]').dispatchEvent("click");

@@ -86,11 +86,11 @@ describe("a host with an organisation's own seal", () => {
       [own, middle].map(({ der }) => Buffer.from(der).toString("base64")),
     );
     expect(await createSignatureReader(files)(signed)).toMatchObject({
-      certificate: { name: own.name, sample: false, faults: [] },
-      stamp: { authority: "Dịch vụ cấp dấu thời gian (thử)", faults: [] },
+      certificate: { name: own.name, sample: false, problems: [] },
+      stamp: { authority: "Dịch vụ cấp dấu thời gian (thử)", problems: [] },
     });
     const stranger = () => files().then((all) => ({ ...all, certificate: all.timeRoots }));
-    expect((await createSignatureReader(stranger)(signed)).certificate?.faults).toHaveLength(1);
+    expect((await createSignatureReader(stranger)(signed)).certificate?.problems).toHaveLength(1);
   });
 });
 

@@ -40,7 +40,7 @@ export const checkSignedCopy: SignedCopyChecker = async ({ signed, drawn, at }) 
   return { outcome: "verified", certificates: certificates.map(readClaims) };
 };
 
-/** Reports everything about a signed copy, where `checkSignedCopy` stops at the first fault. */
+/** Reports everything about a signed copy, where `checkSignedCopy` stops at the first problem. */
 export const inspectSignedCopy: SignedCopyInspector = async ({ signed, drawn, isBlank }) => {
   const ranges = findByteRanges(signed);
   const results = ranges.slice(0, maxSignatures).map((range) => verifyRange(signed, range));

@@ -22,16 +22,16 @@ export const createSignatureReader =
     // one, use the time that the signer claims.
     const at = stamp?.valid === true ? stamp.at : new Date(claimed ?? NaN);
     const [leaf] = certificates;
-    const faults = signerRoots && validateCertificateChain(certificates, { roots: signerRoots, at });
+    const problems = signerRoots && validateCertificateChain(certificates, { roots: signerRoots, at });
     const timestamp = stamp ? describeTimeStamp(stamp, timeRoots) : null;
     return {
       ...result,
       reason,
-      certificate: leaf ? describeCertificate(leaf, faults) : null,
+      certificate: leaf ? describeCertificate(leaf, problems) : null,
       stamp: timestamp,
       roots: {
-        ...(faults?.length === 0 && { signer: trusted.signer }),
-        ...(timestamp?.faults.length === 0 && { timestamp: trusted.timestamp }),
+        ...(problems?.length === 0 && { signer: trusted.signer }),
+        ...(timestamp?.problems.length === 0 && { timestamp: trusted.timestamp }),
       },
     };
   };
@@ -44,10 +44,10 @@ function listRoots(files: SealFiles | undefined): TrustedRoots {
   return files ? { signer: rootsIn(files.certificate), timestamp: rootsIn(files.timeRoots) } : {};
 }
 
-const describeCertificate = (leaf: X509Certificate, faults: readonly string[] = []) => ({
+const describeCertificate = (leaf: X509Certificate, problems: readonly string[] = []) => ({
   name: getCommonName(leaf),
   sample: isSampleCertificate(leaf),
-  faults: isSampleCertificate(leaf) ? [] : faults,
+  problems: isSampleCertificate(leaf) ? [] : problems,
 });
 
 const describeTimeStamp = (
@@ -56,7 +56,7 @@ const describeTimeStamp = (
 ) => ({
   at: at.toISOString(),
   authority,
-  faults: [
+  problems: [
     ...(valid ? [] : ["the time stamp does not match the signature"]),
     ...(roots ? validateCertificateChain(certificates, { roots, at }) : []),
   ],

@@ -17,12 +17,12 @@ export type InspectedPdf = {
   readonly certificate: {
     readonly name: string;
     readonly sample: boolean;
-    readonly faults: readonly string[];
+    readonly problems: readonly string[];
   } | null;
   readonly stamp: {
     readonly at: string;
     readonly authority: string;
-    readonly faults: readonly string[];
+    readonly problems: readonly string[];
   } | null;
 };
 
@@ -57,7 +57,7 @@ export const checkArchivedPdf = (
   },
   {
     checked: `Certificate of the signature: ${signedCopy ? "the system's own, on the record copy" : describeCertificate(pdf)}; ${describeTimestamp(pdf)}.`,
-    differences: [...(pdf.certificate?.faults ?? []), ...(pdf.stamp?.faults ?? [])],
+    differences: [...(pdf.certificate?.problems ?? []), ...(pdf.stamp?.problems ?? [])],
   },
 ];
 

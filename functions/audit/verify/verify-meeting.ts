@@ -1,7 +1,7 @@
 import { currentFiles } from "#functions/nominations/documents/file-order.rules.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { blocMeetingMessages } from "#functions/votes/bloc-meeting/bloc-meeting.messages.ts";
-import { findConferenceFaults } from "#functions/votes/bloc-meeting/conference.rules.ts";
+import { findConferenceProblems } from "#functions/votes/bloc-meeting/conference.rules.ts";
 import { hashMeeting } from "#functions/votes/bloc-meeting/meeting-hash.rules.ts";
 import type { VerificationCheck } from "#schemas/audit/verification.ts";
 import type { Id } from "#schemas/primitives.ts";
@@ -32,8 +32,8 @@ export async function verifyMeeting(
     differences: [
       ...(confirmed && !authorIds.includes(confirmed.personId) ? [] : ["no second person confirmed it"]),
       ...(minutes.length === 0 ? ["its minutes are missing"] : await diffStoredFiles(deps, minutes)),
-      ...findConferenceFaults(meeting).map(({ kind, count, entry }) =>
-        blocMeetingMessages.en.faults[kind](count, entry?.name ?? ""),
+      ...findConferenceProblems(meeting).map(({ kind, count, entry }) =>
+        blocMeetingMessages.en.problems[kind](count, entry?.name ?? ""),
       ),
       ...records.flatMap((record) => diffResult(meeting, hash, record)),
     ],

@@ -132,13 +132,13 @@ async function serveEntryForm(deps: FilingDeps, request: FilingRequest, decision
           errors: { number: number === undefined && errors.noNumber, date: date === undefined && errors.noDate },
         };
       const earliest = earliestDate(decision);
-      const faults = entry && {
+      const problems = entry && {
         number: (await isNumberUsed(deps, id, entry)) && errors.usedNumber,
         date:
           (entry.date < earliest && errors.tooEarly(formatShortDate(earliest))) ||
           (entry.date > toLocalDate(deps.clock.now()) && errors.future),
       };
-      if (faults && Object.values(faults).some(Boolean)) return { errors: faults };
+      if (problems && Object.values(problems).some(Boolean)) return { errors: problems };
       const obstacle = isSending ? undefined : await findCopyObstacle(deps, decision, entry);
       if (obstacle) return { errors: { date: obstacles[obstacle] } };
       if (isSending && uploadStatus.pending.length > 0) return show(posted, 409);

@@ -43,8 +43,9 @@ async function assertSystemCanSign({ clock, decisions, mode, sealCheck }: Number
     await decisions.save(startSigningStep(decision, { files: [] }, clock.now()));
     throw new IllegalMove(`Decision ${decision.id} now waits for the office to sign it`);
   }
-  const faults = (await sealCheck?.(clock.now())) ?? [];
-  if (faults.length > 0) throw new IllegalMove(`Decision ${decision.id} waits for a usable seal: ${faults.join("; ")}`);
+  const problems = (await sealCheck?.(clock.now())) ?? [];
+  if (problems.length > 0)
+    throw new IllegalMove(`Decision ${decision.id} waits for a usable seal: ${problems.join("; ")}`);
 }
 
 /** Returns the decision as it was signed, if the archive has its file with the same content. */

@@ -119,9 +119,9 @@ async function sendForConfirmation(
   if (progress.awaitsSigning) return "not-public-yet";
   if (upload.type !== "pdf") return "not-pdf";
   const sender = { at: deps.clock.now(), by: Account.parse(person) };
-  const { refusal: fault, ...results } = await checkUpload(deps, decision, decision, upload, sender.at);
+  const { refusal: problem, ...results } = await checkUpload(deps, decision, decision, upload, sender.at);
   const { current } = await loadFiledCopies(deps, decision);
-  const refusal = fault ?? findReplacementRefusal(current, { ...results.checked, sha256: upload.sha256 });
+  const refusal = problem ?? findReplacementRefusal(current, { ...results.checked, sha256: upload.sha256 });
   if (refusal) return refusal;
   const { askedRole, people } = await findConfirmers(deps, decision, sender);
   if (people.length === 0) return "nobody";

@@ -10,8 +10,8 @@ import { identifyListed, type KnownPerson } from "./list-namesakes.rules.ts";
 import type { ListColumn, ListRow } from "./list-sheet.rules.ts";
 
 type Problem = keyof (typeof commendationMessages)["vi"]["problems"];
-type Fault = readonly [column: ListColumn, problem: Problem];
-export type ListFault = {
+type ColumnProblem = readonly [column: ListColumn, problem: Problem];
+export type ListProblem = {
   readonly cell: string;
   readonly found: string;
   readonly problem: Problem;
@@ -44,37 +44,37 @@ export function listEmployerIds(rows: readonly ListRow[], findUnits: UnitFinder)
 /** Turns rows into nominees. A row that names a unit is a collective, and any other a person. */
 export function checkListRows(rows: readonly ListRow[], findUnits: UnitFinder, known: readonly KnownPerson[] = []) {
   const listed: Listed[] = [];
-  const faults: ListFault[] = [];
+  const problems: ListProblem[] = [];
   const read = rows.map((row) => ({ row, nominee: readNominee(row, findUnits) }));
   const nominees = read.flatMap(({ nominee }) => ("kind" in nominee ? [nominee] : []));
   const identities = identifyListed(nominees, known).values();
   for (const { row, nominee } of read) {
     const merit = normaliseMerit(row.merit);
-    const found: Fault[] = [
+    const found: ColumnProblem[] = [
       ...("kind" in nominee ? [] : [nominee]),
       ...(isMeritTooLong(merit) ? [["merit", "long-merit"] as const] : []),
       ...(["name", "position", "merit"] as const)
         .filter((column) => !isPrintable(row[column]))
         .map((column) => [column, "unprintable"] as const),
     ];
-    faults.push(...found.map(([column, problem]) => ({ cell: row.at(column), found: row[column], problem })));
+    problems.push(...found.map(([column, problem]) => ({ cell: row.at(column), found: row[column], problem })));
     const identity = "kind" in nominee ? identities.next().value : undefined;
     if (identity?.outcome === "identified") {
       const award = "COMMENDATION";
       listed.push({ award, nominee: identity.nominee, ...(merit !== "" && { merit }) });
     } else if (identity) {
       const { outcome: problem, ...choices } = identity;
-      faults.push({ cell: row.at("name"), found: row.name, problem, ...choices });
+      problems.push({ cell: row.at("name"), found: row.name, problem, ...choices });
     }
   }
-  return { listed, faults };
+  return { listed, problems };
 }
 
 const collectiveName = /^(?:htx|quy t|qtd|lien hiep|lien minh|to hop tac|tap the|cong ty)/u;
 /** No letter at all, or a row number before the name. */
 const notAName = /^\P{L}*$|^\d/u;
 
-function readNominee({ name, unit, position }: ListRow, findUnits: UnitFinder): Nominee | Fault {
+function readNominee({ name, unit, position }: ListRow, findUnits: UnitFinder): Nominee | ColumnProblem {
   const nameColumn = name === "" && unit !== "" && position === "" ? "unit" : "name";
   const [named, namedToo] = findUnits(nameColumn === "unit" ? unit : name);
   if (namedToo) return [nameColumn, "ambiguous-unit"];

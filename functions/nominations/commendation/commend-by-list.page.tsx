@@ -16,7 +16,7 @@ import type { TableRefusal } from "#functions/platform/pure/tables/rows-by-heade
 import type { TableNote } from "#schemas/documents/table.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { getSubmissionMessages } from "../province-submission/submission.messages.ts";
-import type { ListFault } from "./check-list.rules.ts";
+import type { ListProblem } from "./check-list.rules.ts";
 import { commendationMessages } from "./commendation.messages.ts";
 
 export type CommendByListProps = {
@@ -26,14 +26,14 @@ export type CommendByListProps = {
   readonly form: FormState;
   readonly lines: string;
   readonly linesError?: string | undefined;
-  readonly faults?: readonly ListFault[];
+  readonly problems?: readonly ListProblem[];
   readonly refusal?: TableRefusal;
   readonly notes?: readonly TableNote[];
 };
 
 export const CommendByListPage = (props: CommendByListProps) => {
   const pageContext = usePageContext();
-  const { season, form, linesError, faults = [], notes = [] } = props;
+  const { season, form, linesError, problems = [], notes = [] } = props;
   const { language } = pageContext;
   const messages = commendationMessages[language];
   const { prepare, issue } = getSubmissionMessages(language, "decision");
@@ -46,9 +46,9 @@ export const CommendByListPage = (props: CommendByListProps) => {
   ];
   const invalidCells = [
     ...refusal.cells,
-    ...faults.map(({ choices = [], ...fault }) => {
+    ...problems.map(({ choices = [], ...cell }) => {
       const answers = choices.map((choice) => `(${choice})`).join(", ");
-      return { ...fault, right: `${messages.problems[fault.problem]} ${answers}`.trim() };
+      return { ...cell, right: `${messages.problems[cell.problem]} ${answers}`.trim() };
     }),
   ];
   return (

@@ -84,8 +84,8 @@ export async function commendByList(deps: ListDeps, request: SenderRequest): Pro
   // A browser forgets the chosen file, so its rows come back as lines.
   const lines = table.outcome === "read" ? formatListLines(rows) : typed;
   const known = await loadKnownPeople(deps, season, listEmployerIds(rows, findUnits), existing);
-  const { listed, faults } = checkListRows(rows, findUnits, known);
-  if (faults.length > 0) return show({ lines, faults, linesError: messages.wrongLines });
+  const { listed, problems } = checkListRows(rows, findUnits, known);
+  if (problems.length > 0) return show({ lines, problems, linesError: messages.wrongLines });
   if (!form.values) return show({ lines });
   // A skipped row or column could hold someone's name or merit.
   if (notes.length > 0) return show({ lines }, 200);

@@ -1,4 +1,4 @@
-import type { FaultyCell } from "#functions/platform/pure/tables/faulty-cells.ts";
+import type { ProblemCell } from "#functions/platform/pure/tables/problem-cells.ts";
 import type { SheetDataRow, TableReading } from "#functions/platform/pure/tables/rows-by-header.ts";
 import { type AwardCode, type GrantedAwardCode, grantedAs } from "#schemas/catalogue/awards.ts";
 import { normaliseForSearch } from "#schemas/values/normalise-text.ts";
@@ -72,9 +72,9 @@ export function refuseContradictions<Column extends string>(
   const stated = table.rows.map(listStatedAwards);
   // A column such as "Ghi chú" or "Danh hiệu" is about this proposal only if some row has its award there.
   const isSortedByAward = stated.flat().some(({ text, isProposed }) => !isProposed && mayMean(text, award));
-  const cells = table.rows.flatMap((row, index): FaultyCell[] => {
-    const refuse = (fault: FaultyCell["fault"], cause: string) => [
-      { cell: row.at(nameColumn), found: `${row.text(nameColumn)} (${cause})`, fault },
+  const cells = table.rows.flatMap((row, index): ProblemCell[] => {
+    const refuse = (problem: ProblemCell["problem"], cause: string) => [
+      { cell: row.at(nameColumn), found: `${row.text(nameColumn)} (${cause})`, problem },
     ];
     const collective = onlyPeople ? findCollectiveMark(row) : undefined;
     if (collective !== undefined) return refuse("collective", collective);

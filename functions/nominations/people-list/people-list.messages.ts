@@ -198,7 +198,7 @@ export const formatPersonProblem = (problem: PersonProblem, language: Language):
     return formatDetailError(problem, language);
   if (problem.kind === "merit-too-long") return meritMessages[language].tooLong(maxMeritChars, problem.length);
   if (problem.kind === "not-a-name") return messages.notAName;
-  if (problem.kind === "collective") return spreadsheetMessages[language].faults.collective;
+  if (problem.kind === "collective") return spreadsheetMessages[language].problems.collective;
   if (problem.kind === "position-missing") return startMessages[language].positionMissing;
   if (problem.kind === "achievements-missing") return messages.achievementsMissing;
   if (problem.kind === "nominated-already") return messages.nominated;

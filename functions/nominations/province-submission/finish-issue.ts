@@ -12,7 +12,7 @@ import { listRepeatedProposals } from "../eligibility/duplicates.rules.ts";
 import { completeDispatch } from "../stages/complete-dispatch.ts";
 import { type AnswerDeps, applyAnswer, buildAnswer, startWriteBudget } from "./answers/apply-answer.ts";
 import { buildSubmissionReference, uploadsOfPart } from "./province-submission.rules.ts";
-import type { IssueFault } from "./submission-forms.rules.ts";
+import type { IssueProblem } from "./submission-forms.rules.ts";
 
 export type FinishDeps = AnswerDeps & Pick<Deps, "executions">;
 
@@ -23,7 +23,10 @@ const listNominationIds = ({ entries }: ProvinceSubmission) =>
  * A nomination for a national award that ended after the drawing stays on the signed list, and
  * prevents nothing. Any other paper would get an award for it, so all its dossiers must still wait.
  */
-export async function findConflict(deps: FinishDeps, submission: ProvinceSubmission): Promise<IssueFault | undefined> {
+export async function findConflict(
+  deps: FinishDeps,
+  submission: ProvinceSubmission,
+): Promise<IssueProblem | undefined> {
   if (await deps.submissions.isNumberTaken(submission)) return "number-taken";
   // A double click may already have put this submission on them.
   const listed = (await deps.nominations.findMany(listNominationIds(submission))).filter(

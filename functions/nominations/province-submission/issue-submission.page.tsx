@@ -19,7 +19,7 @@ import type { UploadStatus } from "../documents/files.rules.ts";
 import { SignatureFacts } from "../dossier/view/dossier-parts.page.tsx";
 import { answerMessages } from "./answers/answers.messages.ts";
 import { type SubmissionPart, uploadsOfPart } from "./province-submission.rules.ts";
-import type { IssueFault, issueForm } from "./submission-forms.rules.ts";
+import type { IssueProblem, issueForm } from "./submission-forms.rules.ts";
 import { getSubmissionMessages } from "./submission.messages.ts";
 import {
   CertificatesLink,
@@ -38,7 +38,7 @@ type DrawnProps = SubmissionProps &
     /** Set if the upload is a verified, digitally signed copy. */
     readonly certificates: readonly CertificateClaims[] | undefined;
     readonly form: StateOf<typeof issueForm>;
-    readonly fault?: IssueFault | undefined;
+    readonly problem?: IssueProblem | undefined;
     readonly discardConsent?: "missing";
     readonly through: "mailed-link" | "session";
     readonly concerns: readonly NomineeConcerns[];
@@ -49,13 +49,13 @@ type DrawnProps = SubmissionProps &
 /** Renders a drawn submission: download it, upload the signed copy and the minutes, send it. */
 export const DrawnSubmissionPage = (props: DrawnProps) => {
   const pageContext = usePageContext();
-  const { submission, certificates, fault, uploadForms, discardConsent = "asked" } = props;
-  const { issue: messages, faults } = getSubmissionMessages(pageContext.language, submission.kind);
-  const isAboutList = fault === "number-taken" || fault === "outdated";
-  const form = withErrors(props.form, { how: isAboutList && faults[fault] });
+  const { submission, certificates, problem, uploadForms, discardConsent = "asked" } = props;
+  const { issue: messages, problems } = getSubmissionMessages(pageContext.language, submission.kind);
+  const isAboutList = problem === "number-taken" || problem === "outdated";
+  const form = withErrors(props.form, { how: isAboutList && problems[problem] });
   const errors = {
     signed: [
-      ...(fault && !isAboutList ? [{ field: "signed-file", message: faults[fault] }] : []),
+      ...(problem && !isAboutList ? [{ field: "signed-file", message: problems[problem] }] : []),
       ...refusalErrors(props, "signed"),
     ],
     minutes: refusalErrors(props, "minutes"),

@@ -22,7 +22,7 @@ import { findConflict, type FinishDeps, finishIssue } from "./finish-issue.ts";
 import { DrawnSubmissionPage } from "./issue-submission.page.tsx";
 import { pinUploads, type SubmissionPart, submissionSlots, uploadsOfPart } from "./province-submission.rules.ts";
 import { loadOwnSubmission, type SenderRequest } from "./sender.ts";
-import { type IssueFault, issueForm, preventsIssue } from "./submission-forms.rules.ts";
+import { type IssueProblem, issueForm, preventsIssue } from "./submission-forms.rules.ts";
 
 type IssueDeps = FinishDeps & Pick<Deps, "checkSignedCopy" | "files" | "sessions" | "uploadInbox">;
 
@@ -68,16 +68,17 @@ export function issueSubmission(deps: IssueDeps, request: SenderRequest): Promis
       return showDrawn(deps, request, { ...shown, form: blank, discardConsent: "missing" }, 422);
     }
     // Before the reviewer says how it was signed, only what is wrong either way is an error.
-    const isWrong = method === "GET" && check.fault && check.fault !== "missing" && preventsIssue(check.fault, "scan");
+    const isWrong =
+      method === "GET" && check.problem && check.problem !== "missing" && preventsIssue(check.problem, "scan");
     return serveForm(request, {
       form: issueForm(pageContext.language, submission.kind),
       show: (state, status) =>
-        showDrawn(deps, request, { ...shown, form: state, fault: isWrong ? check.fault : undefined }, status),
+        showDrawn(deps, request, { ...shown, form: state, problem: isWrong ? check.problem : undefined }, status),
       save: async ({ how }, posted) => {
         if (uploadStatus.pending.length > 0) return showDrawn(deps, request, { ...shown, form: posted }, 409);
-        const fault =
-          check.fault && preventsIssue(check.fault, how) ? check.fault : await findConflict(deps, submission);
-        if (fault) return showDrawn(deps, request, { ...shown, form: posted, fault }, 422);
+        const problem =
+          check.problem && preventsIssue(check.problem, how) ? check.problem : await findConflict(deps, submission);
+        if (problem) return showDrawn(deps, request, { ...shown, form: posted, problem }, 422);
         const issue = {
           at: deps.clock.now(),
           by: actorFromSeat(seat),
@@ -117,13 +118,13 @@ const checkUploads = async (
   deps: IssueDeps,
   { drawn, id }: ProvinceSubmission,
   files: readonly DossierFile[],
-): Promise<{ readonly fault?: IssueFault; readonly certificates?: CertificateClaims[] }> => {
+): Promise<{ readonly problem?: IssueProblem; readonly certificates?: CertificateClaims[] }> => {
   const uploads = uploadsOfPart(files, "signed");
   const [upload] = uploads;
-  if (!upload) return { fault: "missing" };
-  if (uploads.some(({ type }) => type === "docx")) return { fault: "not-a-scan" };
-  if (uploads.some(({ sha256 }) => sha256 === drawn.sha256)) return { fault: "original" };
-  if (uploads.length > 1 || upload.type !== "pdf") return { fault: "not-one-pdf" };
+  if (!upload) return { problem: "missing" };
+  if (uploads.some(({ type }) => type === "docx")) return { problem: "not-a-scan" };
+  if (uploads.some(({ sha256 }) => sha256 === drawn.sha256)) return { problem: "original" };
+  if (uploads.length > 1 || upload.type !== "pdf") return { problem: "not-one-pdf" };
   const [copy, original] = await Promise.all(
     [upload, drawn].map(({ key, versionId }) => deps.files.download(key, versionId)),
   );
@@ -131,7 +132,7 @@ const checkUploads = async (
     throw new Altered(`A file of submission ${id} cannot be read`);
   const at = deps.clock.now();
   const result = await deps.checkSignedCopy({ signed: copy.bytes, drawn: original.bytes, at });
-  return result.outcome === "verified" ? { certificates: result.certificates } : { fault: result.outcome };
+  return result.outcome === "verified" ? { certificates: result.certificates } : { problem: result.outcome };
 };
 
 type DrawnView = {
@@ -140,7 +141,7 @@ type DrawnView = {
   readonly certificates: readonly CertificateClaims[] | undefined;
   readonly uploadStatus: UploadStatus;
   readonly form: StateOf<typeof issueForm>;
-  readonly fault?: IssueFault | undefined;
+  readonly problem?: IssueProblem | undefined;
   readonly discardConsent?: "missing";
 };
 
@@ -162,14 +163,14 @@ const showDrawn = async (
   view: DrawnView,
   status: number,
 ): Promise<Reply> => {
-  const { submission, files, fault, certificates } = view;
+  const { submission, files, problem, certificates } = view;
   const signForm = (part: SubmissionPart, replaces?: string) => {
     const slot = submissionSlots[part];
     const returnTo = `${deps.publicUrl}${pagePathname(pageContext)}?${uploadReturnQuery(slot, files)}`;
     return deps.files.createUploadForm(submission.id, slot, returnTo, replaces);
   };
   // The pages of a scan add up. A refused or digitally signed file gives way to the next upload.
-  const isComplete = certificates !== undefined || (fault !== undefined && fault !== "not-one-pdf");
+  const isComplete = certificates !== undefined || (problem !== undefined && problem !== "not-one-pdf");
   const [signed, minutes, unsignedBallots, concerns] = await Promise.all([
     signForm("signed", isComplete ? "all" : undefined),
     signForm("minutes"),

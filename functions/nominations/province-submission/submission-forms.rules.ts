@@ -126,11 +126,11 @@ export const issueForm = (language: Language, kind?: Paper["kind"]) => {
 };
 
 /** Why a submission cannot be issued. */
-export type IssueFault = keyof SubmissionMessages["faults"];
+export type IssueProblem = keyof SubmissionMessages["problems"];
 
 /** What an upload may be without being wrong for a scan. A clerk may certify a scan digitally. */
-const scanOutcomes: ReadonlySet<IssueFault> = new Set(["unsigned", "not-one-pdf", "other-document"]);
+const scanOutcomes: ReadonlySet<IssueProblem> = new Set(["unsigned", "not-one-pdf", "other-document"]);
 
 /** Whether the result of checking the uploads prevents issuing them as `how`. */
-export const preventsIssue = (fault: IssueFault, how: "digital" | "scan"): boolean =>
-  how === "digital" || !scanOutcomes.has(fault);
+export const preventsIssue = (problem: IssueProblem, how: "digital" | "scan"): boolean =>
+  how === "digital" || !scanOutcomes.has(problem);

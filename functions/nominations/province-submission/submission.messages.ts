@@ -97,7 +97,7 @@ const submissionMessages = defineMessages({
       replaced: "Bản này không gửi được nữa. Xin xem danh sách tờ trình.",
       back: "Về danh sách tờ trình",
     },
-    faults: {
+    problems: {
       missing: "Chưa có bản đã ký. Xin tải lên trước khi gửi",
       "not-a-scan": "Tệp Word không phải bản đã ký. Xin bỏ tệp này, rồi tải lên PDF hoặc ảnh",
       "not-one-pdf": "Bản ký số phải là đúng một tệp PDF. Nếu đây là ảnh chụp, xin chọn “Ký tay”",
@@ -210,7 +210,7 @@ const submissionMessages = defineMessages({
       replaced: "It can no longer be sent. See the list of submissions.",
       back: "Back to the submissions",
     },
-    faults: {
+    problems: {
       missing: "Upload the signed document before sending",
       "not-a-scan": "A Word file is not a signed document. Remove it, and upload a PDF or photos",
       "not-one-pdf": "A digitally signed document is exactly one PDF. For photos, choose “By hand”",

@@ -26,7 +26,7 @@ export const spreadsheetMessages = defineMessages({
       `Cột ${at} (“${title}”) đang bị ẩn. Cho hiện cột này, lưu lại, rồi gửi lại`,
     twice: (title: string, at: string) =>
       `Có nhiều cột cùng là “${title}”: các ô ${at}. Giữ một cột, xóa hoặc đổi tên cột còn lại`,
-    faults: {
+    problems: {
       collective: "Hàng này là tập thể, mà danh sách chỉ nhận cá nhân. Xóa hàng, rồi lập đề nghị riêng cho tập thể",
       "other-award": "Hàng này thuộc hình thức khen thưởng khác với hình thức đã chọn. Chuyển sang một danh sách riêng",
       ditto: "Ghi lại đầy đủ nội dung thay cho “như trên”, vì mỗi hàng được dùng riêng",
@@ -88,7 +88,7 @@ export const spreadsheetMessages = defineMessages({
       `The header (row ${row}) lacks ${titles}. Add the column or correct its heading, as in the template`,
     hiddenColumn: (title, at) => `Column ${at} (“${title}”) is hidden. Unhide it, save the file and upload it again`,
     twice: (title, at) => `Several columns are “${title}”: cells ${at}. Keep one, and remove or rename the others`,
-    faults: {
+    problems: {
       collective: "This row is a collective, and the list takes only people. Remove it and nominate it separately",
       "other-award": "This row is for another award than the one chosen. Move it to a list of its own",
       ditto: "Write the text out instead of “ditto”, because each row is used on its own",

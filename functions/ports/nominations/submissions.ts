@@ -51,7 +51,7 @@ export type SubmissionStore = {
 };
 
 /** Why a PDF does not count as a digitally signed copy of a drawn document. */
-type SignedCopyFault =
+type SignedCopyProblem =
   /** The drawn pages without any signature. */
   | "original"
   /** Other pages without a digital signature, such as a scan. */
@@ -73,5 +73,5 @@ export type SignedCopyChecker = (request: {
   /** The time at which the certificates must be valid. */
   readonly at: Instant;
 }) => Promise<
-  { readonly outcome: "verified"; readonly certificates: CertificateClaims[] } | { readonly outcome: SignedCopyFault }
+  { readonly outcome: "verified"; readonly certificates: CertificateClaims[] } | { readonly outcome: SignedCopyProblem }
 >;

@@ -37,7 +37,7 @@ export async function exportDossier(
   const intact = versions.filter(
     (version) => hashDossier({ ...version, files: filesOfVersion(version, files) }, deps.hasher) === version.hash,
   );
-  const fault = `${folder}: a submitted version is missing or does not match its hash`;
+  const problem = `${folder}: a submitted version is missing or does not match its hash`;
   const first = toLocalDate(versions[0]?.submittedAt ?? nomination.createdAt);
   const row = {
     id,
@@ -56,7 +56,7 @@ export async function exportDossier(
   };
   const path = `${folder}/ho-so.html`;
   return [
-    ...(intact.length < dossierVersion ? [{ kind: "fault", text: fault } as const] : []),
+    ...(intact.length < dossierVersion ? [{ kind: "fault", text: problem } as const] : []),
     buildGeneratedFile(path, renderDossierPage(record, seasonPagePath(season))),
     buildGeneratedFile(`${folder}/ho-so.json`, `${JSON.stringify(record, null, 2)}\n`),
     ...buildPaperEntries(id, papers),

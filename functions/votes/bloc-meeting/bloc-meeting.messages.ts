@@ -15,7 +15,7 @@ export const blocMeetingMessages = defineMessages({
     absent: "Vắng mặt",
     votesFor: (name: string) => `Số phiếu đồng ý cho ${name}`,
     withVotes: (result: string, agree: number) => `${result}, ${agree} phiếu đồng ý`,
-    faults: {
+    problems: {
       quorum: (count: number) => `Cần ít nhất ${count} Liên minh dự họp`,
       tooManyVotes: (count: number, name: string) =>
         `${name} có nhiều nhất ${count} phiếu: không tính Liên minh vắng mặt và Liên minh của tỉnh đó`,
@@ -99,7 +99,7 @@ export const blocMeetingMessages = defineMessages({
     absent: "Absent",
     votesFor: (name) => `Votes for ${name}`,
     withVotes: (result, agree) => `${result}, ${agree} in favour`,
-    faults: {
+    problems: {
       quorum: (count) => `At least ${count} alliances must be present`,
       tooManyVotes: (count, name) =>
         `${name} can have at most ${count} votes: absent alliances and its own do not count`,

@@ -7,7 +7,7 @@ import type { Standing } from "../results/ranking.rules.ts";
 import { resolveVoteRule } from "../session/applicable-rule.rules.ts";
 import { type PlaceHolders, remainingFlagPlaces } from "../session/places.rules.ts";
 import { blocMeetingMessages } from "./bloc-meeting.messages.ts";
-import { type CountedPlaces, findConferenceFaults, findDeparture } from "./conference.rules.ts";
+import { type CountedPlaces, findConferenceProblems, findDeparture } from "./conference.rules.ts";
 
 type Entry = BlocMeeting["entries"][number];
 
@@ -63,13 +63,13 @@ export function checkConference(
   language: Language,
 ): Record<string, string> {
   const messages = blocMeetingMessages[language];
-  const faults = findConferenceFaults(result);
-  const counted = faults.length === 0 && !result.departure && findDeparture(result, standings, freePlaces);
+  const problems = findConferenceProblems(result);
+  const counted = problems.length === 0 && !result.departure && findDeparture(result, standings, freePlaces);
   if (counted) return { departure: `${describeCount(counted, result.entries, language)} ${messages.explainDeparture}` };
   return Object.fromEntries(
-    faults.map(({ kind, count, entry }) => [
+    problems.map(({ kind, count, entry }) => [
       entry ? votesFieldName(entry) : "attendees",
-      messages.faults[kind](count, entry?.name ?? ""),
+      messages.problems[kind](count, entry?.name ?? ""),
     ]),
   );
 }

@@ -6,7 +6,7 @@ import { countVotes, requiredQuorum } from "../results/thresholds.rules.ts";
 
 type Entry = BlocMeeting["entries"][number];
 
-export type ConferenceFault =
+export type ConferenceProblem =
   | { readonly kind: "quorum"; readonly count: number; readonly entry?: undefined }
   | {
       readonly kind: "tooManyVotes" | "tooFewVotes" | "outvoted" | "alliance" | "cooperative";
@@ -71,16 +71,16 @@ export function findDeparture(
   return pools.some(({ differs }) => differs) ? pools.flatMap(({ counted }) => counted) : undefined;
 }
 
-export function findConferenceFaults({
+export function findConferenceProblems({
   conference,
   entries,
-}: Pick<BlocMeeting, "conference" | "entries">): ConferenceFault[] {
+}: Pick<BlocMeeting, "conference" | "entries">): ConferenceProblem[] {
   if (!conference) return [];
   const { rule, alliances, placesByKind } = conference;
   const quorum = requiredQuorum(rule, alliances.length);
   if (alliances.filter(({ isPresent }) => isPresent).length < quorum) return [{ kind: "quorum", count: quorum }];
   const remaining = entries.filter(({ withdrawn }) => !withdrawn);
-  return remaining.flatMap((entry): ConferenceFault[] => {
+  return remaining.flatMap((entry): ConferenceProblem[] => {
     const { agree, needed, mayVote } = countEntry(conference, entry);
     const { rank, placeKind = "cooperative" } = entry;
     if (agree > mayVote) return [{ kind: "tooManyVotes", count: mayVote, entry }];

@@ -17,7 +17,7 @@ import { Topic } from "aws-cdk-lib/aws-sns";
 import { EmailSubscription } from "aws-cdk-lib/aws-sns-subscriptions";
 import { Construct } from "constructs";
 import { monitors, type Monitor } from "#infra/monitors.ts";
-import { planTroublePattern, scanResultPattern } from "./malware-scan.ts";
+import { planProblemPattern, scanResultPattern } from "./malware-scan.ts";
 import { resolveMonitor, type MetricSources } from "./monitor-metrics.ts";
 
 /** The resources to monitor and the address that receives alarms. */
@@ -75,7 +75,7 @@ export class Alarms extends Construct {
     const text = `Suy Ton: the malware scan has the status ${status}, so uploads may stay pending. See ScanStopped in the runbook, infra/aws/constructs/README.md.`;
     new Rule(this, "ScanStopped", {
       description: "Suy Ton: the malware scan may not be working",
-      eventPattern: planTroublePattern(bucketName),
+      eventPattern: planProblemPattern(bucketName),
       targets: [new SnsTopic(this.topic, { message: RuleTargetInput.fromText(text) })],
     });
   }

@@ -15,7 +15,7 @@ import { prepareBundle } from "./functions/bundler.ts";
 import { createTaskCaller, invokeOrThrow } from "./functions/call-task.ts";
 import { createFunctionRunner, type FunctionRunner } from "./functions/function-runner.ts";
 import { createGateway } from "./gateway/gateway.ts";
-import { findWorstTrouble } from "./gateway/health-troubles.ts";
+import { findWorstProblem } from "./gateway/health-problems.ts";
 import { warnOfOtherHostName } from "./gateway/host-name-warning.ts";
 import { createHostPathHandler, signInPath } from "./gateway/host-paths.ts";
 import { openPublicServer } from "./gateway/public-server.ts";
@@ -204,11 +204,11 @@ export const startHost = async (options: HostOptions): Promise<Host> => {
     handleHostPath: serverMode ? undefined : handleHostPath,
     aroundRoute: (request, body, invokeRoute) => extension?.aroundRoute(request, body, invokeRoute) ?? invokeRoute(),
     limits: options.gatewayLimits,
-    findTrouble: () =>
-      findWorstTrouble({
+    findProblem: () =>
+      findWorstProblem({
         "sending-held": watch?.isHeld(),
         "certificate-expired": watch?.isCertificateExpired(),
-        ...serverMode?.listTroubles(monitor.figures()),
+        ...serverMode?.listProblems(monitor.figures()),
       }),
   });
   const parts = { access, clock, endpoints, folder, gateway, invoke, monitor, watch };

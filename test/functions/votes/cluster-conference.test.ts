@@ -336,7 +336,7 @@ it("reports each way in which a confirmed conference can be altered", async () =
     ["in the chain: the record says voted, but it is not-chosen", withWinner({ rank: undefined })],
     ["votes: the record says 4, but it is 3", withWinner({ agree: 3 })],
     ["rank: the record says nothing, but it is 1", { conference: undefined }],
-    [blocMeetingMessages.en.faults.quorum(4), { conference: { ...conference!, alliances: absent } }],
+    [blocMeetingMessages.en.problems.quorum(4), { conference: { ...conference!, alliances: absent } }],
     ["the meeting is corrupt or unreadable", { date: "never" }],
   ] as [string, object, typeof removed?][]) {
     await deps.sessions.saveMeeting({ ...meeting, ...change }, { files: changedFiles });

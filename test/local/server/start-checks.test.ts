@@ -112,7 +112,7 @@ it("starts an established server whose password was changed, and says so", async
   markServerFolder(folder);
   using mode = await prepare(inbox.url("hunter2"), folder);
   expect(printed).toHaveBeenLastCalledWith(expect.stringContaining("user name or password (535)"));
-  expect(mode.listTroubles([])).toMatchObject({ "mail-failing": true });
+  expect(mode.listProblems([])).toMatchObject({ "mail-failing": true });
 });
 
 it.each([

@@ -35,17 +35,17 @@ const maxExamples = 3;
 export const HolderRows = (props: HolderListProps) => {
   const { language } = usePageContext();
   const messages = deskMessages[language].holders;
-  const troubled = props.rows.filter(needsAttention);
+  const needingAttention = props.rows.filter(needsAttention);
   const onTime = props.rows.filter((row) => !needsAttention(row));
-  const late = troubled.filter((row) => row.late > 0);
-  const folded = troubled.slice(maxUnfoldedRows);
+  const late = needingAttention.filter((row) => row.late > 0);
+  const folded = needingAttention.slice(maxUnfoldedRows);
   const countLate = (rows: readonly HolderRow[]) => sum(rows.map((row) => row.late));
   return (
     <section aria-labelledby="stalled">
       <h2 id="stalled">
-        {late.length > 0 ? messages.late(countLate(late), late.length) : messages.stalled(troubled.length)}
+        {late.length > 0 ? messages.late(countLate(late), late.length) : messages.stalled(needingAttention.length)}
       </h2>
-      <HolderList {...props} rows={troubled.slice(0, maxUnfoldedRows)} isFirst />
+      <HolderList {...props} rows={needingAttention.slice(0, maxUnfoldedRows)} isFirst />
       {folded.length > 0 && (
         <Fold title={messages.others(folded.length, countLate(folded))}>
           <HolderList {...props} rows={folded} />
@@ -54,7 +54,7 @@ export const HolderRows = (props: HolderListProps) => {
       {onTime.length > 0 && (
         <Fold
           title={messages.onTime(onTime.length, sumCounts(onTime.flatMap(({ shown }) => shown)))}
-          open={isFiltered(props.filter) || troubled.length === 0}
+          open={isFiltered(props.filter) || needingAttention.length === 0}
         >
           <HolderList {...props} rows={onTime} />
         </Fold>

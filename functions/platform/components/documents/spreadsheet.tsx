@@ -78,10 +78,10 @@ export const describeTableRefusal = (
       errors: [{ field: "file", message: formatTableRefusal(refusal, language, limits) }],
       cells: [],
     };
-  const { faults } = spreadsheetMessages[language];
+  const { problems } = spreadsheetMessages[language];
   return {
     errors: [],
-    cells: refusal.cells.map((cell) => ({ ...cell, right: faults[cell.fault] })),
+    cells: refusal.cells.map((cell) => ({ ...cell, right: problems[cell.problem] })),
   };
 };
 

@@ -21,7 +21,7 @@ export const isFilled = (cell: TableCell | undefined): boolean => typeof cell ==
  * part of the full name beside it. `other-order`: its row heads a second table with other columns.
  * `shifted`: its row has more cells than the header. `collective`, `other-award`: its row contradicts the form.
  */
-export type CellFault =
+export type CellProblem =
   | "collective"
   | "other-award"
   | "ditto"
@@ -44,7 +44,7 @@ export const hasLostAccents = (text: string): boolean => /\p{L}\?+\p{L}|\p{L}\? 
 const dittoMark = /^[-–( ]*(?:n[./]?t|như trên|nhu tren|["“”〃]|'')[-–). ]*$/iu;
 
 /** Finds what makes a cell unusable, if anything. */
-export const findCellFault = (cell: TableCell | undefined): CellFault | undefined => {
+export const findCellProblem = (cell: TableCell | undefined): CellProblem | undefined => {
   if (typeof cell === "object" && cell.kind === "uncalculated") return "uncalculated";
   if (typeof cell !== "string") return undefined;
   if (errorValue.test(cell.trim())) return "error";

@@ -1,9 +1,9 @@
 import type { TableCell } from "#schemas/documents/table.ts";
 import { normaliseForMatch } from "#schemas/values/normalise-text.ts";
 import { cellText, columnName, isFilled } from "./cells.ts";
-import type { FaultyCell } from "./faulty-cells.ts";
 import { createMatcher, type Header, type HeaderSpec } from "./find-header.ts";
 import type { ResolvedRow } from "./merged-rows.ts";
+import type { ProblemCell } from "./problem-cells.ts";
 
 /** A table's kind, header and hidden columns. */
 export type Layout<Column extends string> = {
@@ -25,14 +25,14 @@ const holdsNameParts = (texts: readonly string[], records: number): boolean =>
 /**
  * Returns the sheet columns of a record's name. A CSV file loses the merge of "Họ và tên" over
  * several columns, which leaves the given names without a heading. A column that mostly repeats a
- * word of the name is there for sorting, and a row where it does not is a fault.
+ * word of the name is there for sorting, and a row where it does not is a problem.
  */
 export const findNameParts = <Column extends string>(
   records: readonly ResolvedRow[],
   { spec, header, isHidden }: Layout<Column>,
-): { readonly parts: readonly number[]; readonly faults: readonly FaultyCell[] } => {
+): { readonly parts: readonly number[]; readonly problems: readonly ProblemCell[] } => {
   const parts = [...(header.indexes.get(spec.key) ?? [])];
-  if (!spec.headings[spec.key].last) return { parts, faults: [] };
+  if (!spec.headings[spec.key].last) return { parts, problems: [] };
   const [first = 0] = parts;
   const filledAt = (index: number) => records.filter(({ cells }) => cellText(cells[index]) !== "");
   const continuesName = (index: number): boolean =>
@@ -47,19 +47,19 @@ export const findNameParts = <Column extends string>(
   if (parts.length === 1)
     for (let index = first + 1; parts.length < maxParts && continuesName(index); index += 1) parts.push(index);
   const [, second] = parts;
-  if (second === undefined || parts.length > 2) return { parts, faults: [] };
+  if (second === undefined || parts.length > 2) return { parts, problems: [] };
   const filled = filledAt(second);
   // "Lê Thị Thanh" and "Thanh" may be one name, unless the headings or other rows say otherwise.
   const roleAt = (index: number) => createMatcher(spec)(header.labels[index] ?? "")?.role;
-  if (roleAt(first) === "first" || (filled.length === 1 && roleAt(second) !== "last")) return { parts, faults: [] };
+  if (roleAt(first) === "first" || (filled.length === 1 && roleAt(second) !== "last")) return { parts, problems: [] };
   const others = filled.filter(({ cells }) => !containsWords(cells[first], cells[second]));
-  if (others.length > 0 && others.length >= filled.length / 2) return { parts, faults: [] };
-  const faults = others.map(({ number, cells }): FaultyCell => ({
+  if (others.length > 0 && others.length >= filled.length / 2) return { parts, problems: [] };
+  const problems = others.map(({ number, cells }): ProblemCell => ({
     cell: `${columnName(second)}${number}`,
     found: cellText(cells[second]),
-    fault: "other-name",
+    problem: "other-name",
   }));
-  return { parts: [first], faults };
+  return { parts: [first], problems };
 };
 
 /** Looks after the first word only: in "Hà Thị" and "Hà", the family name is not the given name. */

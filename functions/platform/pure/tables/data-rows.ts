@@ -73,7 +73,7 @@ export const mayHeadGroup = (row: RowShape): boolean =>
 
 /**
  * Tells records from column numbers, repeated headers, group headings, totals, notes and signatures.
- * A row that is none of these is a record even if it is incomplete, so that its faults are reported.
+ * A row that is none of these is a record even if it is incomplete, so that its problems are reported.
  */
 export const findRecords = (rows: readonly RowShape[]): boolean[] => {
   let inSignatures = false;

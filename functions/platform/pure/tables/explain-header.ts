@@ -1,5 +1,5 @@
 import type { Table } from "#schemas/documents/table.ts";
-import { cellText, columnName, findCellFault, hasLostAccents } from "./cells.ts";
+import { cellText, columnName, findCellProblem, hasLostAccents } from "./cells.ts";
 import type { Header, HeaderSpec } from "./find-header.ts";
 
 type HeaderRefusal =
@@ -30,7 +30,7 @@ export const explainHeader = <Column extends string>(
     };
   const garbled = table.rows
     .slice(0, 10)
-    .find(({ cells }) => cells.some((cell) => findCellFault(cell) === "garbled" || hasLostAccents(cellText(cell))));
+    .find(({ cells }) => cells.some((cell) => findCellProblem(cell) === "garbled" || hasLostAccents(cellText(cell))));
   if (garbled) return { outcome: "encoding", row: garbled.number };
   return {
     outcome: "no-heads",

@@ -1,5 +1,5 @@
 import type { Table, TableRow } from "#schemas/documents/table.ts";
-import { cellText, findCellFault } from "./cells.ts";
+import { cellText, findCellProblem } from "./cells.ts";
 
 /** A visible row with its merged cells resolved. */
 export type ResolvedRow = TableRow & {
@@ -55,6 +55,6 @@ const appendLines = (record: ResolvedRow, row: TableRow): ResolvedRow => ({
   ...record,
   cells: Array.from({ length: Math.max(record.cells.length, row.cells.length) }, (_, index) => {
     const cells = [record.cells[index], row.cells[index]].filter((cell) => cell !== undefined);
-    return cells.length > 1 ? (cells.find(findCellFault) ?? cells.map(cellText).join("\n")) : cells[0];
+    return cells.length > 1 ? (cells.find(findCellProblem) ?? cells.map(cellText).join("\n")) : cells[0];
   }),
 });

@@ -1,18 +1,18 @@
 import type { Table, TableRow } from "#schemas/documents/table.ts";
 import { cellText, columnName } from "./cells.ts";
 import type { Layout } from "./columns.ts";
-import type { FaultyCell } from "./faulty-cells.ts";
 import { createMatcher, findHeader } from "./find-header.ts";
+import type { ProblemCell } from "./problem-cells.ts";
 
 /**
  * Finds the rows below the header that are a header again, in any spelling. One whose columns are in
- * another order is a fault, because the rows under it would be misread.
+ * another order is a problem, because the rows under it would be misread.
  */
 export const findRepeatedHeaders = <Column extends string>(
   table: Table,
   body: readonly TableRow[],
   { spec, header }: Layout<Column>,
-): { readonly numbers: ReadonlySet<number>; readonly faults: FaultyCell[] } => {
+): { readonly numbers: ReadonlySet<number>; readonly problems: ProblemCell[] } => {
   const match = createMatcher(spec);
   // Matching is slow, and the detail columns of a long list hold few distinct texts.
   const known = new Map<string, boolean>();
@@ -22,7 +22,7 @@ export const findRepeatedHeaders = <Column extends string>(
   };
   const details = spec.details.flatMap((column) => header.indexes.get(column) ?? []);
   const numbers = new Set<number>();
-  const faults: FaultyCell[] = [];
+  const problems: ProblemCell[] = [];
   for (const row of body) {
     if (!details.some((index) => isHeading(cellText(row.cells[index])))) continue;
     const repeated = findHeader({ ...table, rows: [row], merges: [] }, spec);
@@ -30,11 +30,11 @@ export const findRepeatedHeaders = <Column extends string>(
     numbers.add(row.number);
     for (const [column, [index = 0]] of repeated.indexes)
       if (index !== header.indexes.get(column)?.[0])
-        faults.push({
+        problems.push({
           cell: `${columnName(index)}${row.number}`,
           found: cellText(row.cells[index]),
-          fault: "other-order",
+          problem: "other-order",
         });
   }
-  return { numbers, faults };
+  return { numbers, problems };
 };

@@ -5,10 +5,10 @@ import { findNameParts, findUnreadColumns, type Layout } from "./columns.ts";
 import { findRecords, mayHeadGroup, type RowShape } from "./data-rows.ts";
 import { findPlaceholders, findSplitRows } from "./doubtful-cells.ts";
 import { explainHeader } from "./explain-header.ts";
-import { type FaultyCell, findFaultyCells, findShiftedRows } from "./faulty-cells.ts";
 import { findHeader, type Header, type HeaderSpec, isHiddenColumn } from "./find-header.ts";
 import { enterGroup, type Group, readGroup } from "./groups.ts";
 import { type ResolvedRow, resolveMergedRows } from "./merged-rows.ts";
+import { type ProblemCell, findProblemCells, findShiftedRows } from "./problem-cells.ts";
 import { findRepeatedHeaders } from "./repeated-headers.ts";
 import { buildNote } from "./table-notes.ts";
 
@@ -45,7 +45,7 @@ export type TableRefusal =
   | UnreadableFile
   | ReturnType<typeof explainHeader>
   | { readonly outcome: "empty" | "none" | "too-many" }
-  | { readonly outcome: "cells"; readonly cells: readonly FaultyCell[] };
+  | { readonly outcome: "cells"; readonly cells: readonly ProblemCell[] };
 
 /** The records of an upload or its refusal, with what was skipped or converted. */
 export type TableReading<Column extends string> = { readonly notes: readonly TableNote[] } & (
@@ -125,10 +125,10 @@ export const readRowsByHeader = <Column extends string>(
     ...buildNote("legacy-font", converted),
   ];
   const cells = [
-    ...repeated.faults,
-    ...name.faults,
+    ...repeated.problems,
+    ...name.problems,
     ...(table.delimited ? findShiftedRows(records, header) : []),
-    ...findFaultyCells(records, indexes, spec.key),
+    ...findProblemCells(records, indexes, spec.key),
   ];
   if (cells.length > 0) return { outcome: "cells", cells, notes };
   return rows.length === 0 ? { outcome: "empty", notes } : { outcome: "read", rows, notes };

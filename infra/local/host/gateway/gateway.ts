@@ -10,7 +10,7 @@ import type { LogFile } from "../monitoring/log-file.ts";
 import { type AdmissionLimits, createAdmission } from "./admission.ts";
 import { type BufferLimits, createBufferBudget, largeBodyBytes } from "./buffer-budget.ts";
 import { busyReply, overloadedHealthReply } from "./busy-reply.ts";
-import { type HealthTrouble, healthTroubles } from "./health-troubles.ts";
+import { type HealthProblem, healthProblems } from "./health-problems.ts";
 import { buildHttpEvent } from "./http-event.ts";
 import { parseHttpResult } from "./http-result.ts";
 import { maxBodyBytes, maxFileFormBytes, readReservedBody } from "./limited-body.ts";
@@ -31,7 +31,7 @@ type GatewayDeps = {
   readonly clock: VirtualClock;
   readonly log: LogFile;
   readonly limits?: GatewayLimits | undefined;
-  readonly findTrouble?: () => HealthTrouble | undefined;
+  readonly findProblem?: () => HealthProblem | undefined;
   /** Handles the host's own paths. Returns `undefined` for any other. A server has none. */
   readonly handleHostPath: ((request: IncomingMessage, path: string) => Promise<Reply | undefined>) | undefined;
 };
@@ -108,8 +108,8 @@ export const createGateway = (deps: GatewayDeps) => {
     logged.route = `${routedMethod} ${match.routeKey.split(" ")[1] ?? ""}`;
     if (logged.route === "GET /healthz") {
       if (clock.now() < overloadedUntil) return overloadedHealthReply();
-      const status = deps.findTrouble?.();
-      if (status) return jsonReply(200, { status, detail: healthTroubles[status] });
+      const status = deps.findProblem?.();
+      if (status) return jsonReply(200, { status, detail: healthProblems[status] });
     }
     return replyToRoute(exchange, match, routedMethod);
   };

@@ -10,7 +10,7 @@ import { openSealFolder } from "../data-folder/seal-folder.ts";
 import { assertFolderFitsServer, isServerFolder } from "../data-folder/server-folder.ts";
 import { invokeOrThrow } from "../functions/call-task.ts";
 import type { Invoke } from "../functions/invocation.ts";
-import type { TroubleStates } from "../gateway/health-troubles.ts";
+import type { HealthProblemStates } from "../gateway/health-problems.ts";
 import { openPublicServer } from "../gateway/public-server.ts";
 import type { Figure } from "../monitoring/figures.ts";
 import type { HostMonitor } from "../monitoring/host-monitor.ts";
@@ -45,7 +45,7 @@ export type ServerMode = Disposable & {
   readonly disk: DiskWatch;
   readonly isClockTrusted: () => boolean;
   /** For `/healthz`. */
-  readonly listTroubles: (figures: readonly Figure[]) => TroubleStates;
+  readonly listProblems: (figures: readonly Figure[]) => HealthProblemStates;
   readonly mailRelay: (options: RelayOptions) => (port: number) => Promise<Emulator>;
   /** Starts the operator's port and the alarms, and returns the listener for the public port. */
   readonly attach: (host: HostParts, cleanup: AsyncDisposableStack) => Promise<RequestListener>;
@@ -96,7 +96,7 @@ export async function prepareServerMode(
     requestTimeoutMs: 600_000,
     disk,
     isClockTrusted: clockGuard.isTrusted,
-    listTroubles: (figures) => ({
+    listProblems: (figures) => ({
       "disk-full": disk.state() === "full",
       "mail-failing":
         smtp.isFailing() || figures.some(({ name, state }) => name === "OldestUnsentMailAge" && state === "ALARM"),

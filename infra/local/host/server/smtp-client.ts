@@ -110,7 +110,7 @@ function classifySmtpError(error: unknown): SmtpFailure {
 const badAddressCodes = new Set(["5.1.1", "5.1.2", "5.1.3", "5.1.4", "5.1.6", "5.1.10"]);
 /** RFC 3463: a disabled or full mailbox. After `DATA`, that can be the sender's own. */
 const badMailboxCodes = new Set(["5.2.1", "5.2.2"]);
-const senderTrouble =
+const senderProblem =
   /\b(?:sender|sending|relay|quota|limit|exceed|rate\b|too many|polic|spam|block|blacklist|auth|suspend)/iu;
 
 /** A server may delay its refusal of the sender until `RCPT TO`, so the command alone proves nothing. */
@@ -120,5 +120,5 @@ function refusesRecipient(command: string, response: string, enhancedCode: strin
     return badAddressCodes.has(enhancedCode) || (isAtRecipient && badMailboxCodes.has(enhancedCode));
   // RFC 5321's codes for a bad mailbox also serve for policy, so only the words tell them apart.
   const words = response.split(/\s+/u).filter((word) => !word.includes("@"));
-  return isAtRecipient && /^55[0136]/u.test(response) && !senderTrouble.test(words.join(" "));
+  return isAtRecipient && /^55[0136]/u.test(response) && !senderProblem.test(words.join(" "));
 }

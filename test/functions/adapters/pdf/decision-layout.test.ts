@@ -6,7 +6,7 @@ import { drawDecision } from "#functions/adapters/pdf/draw-decision.ts";
 import type { DecisionDocument } from "#schemas/documents/document.ts";
 import { corruptDecision, corruptions } from "./corrupt-decision.ts";
 import { findSignaturePage, layoutRules } from "./decree-layout.ts";
-import { findTypographyFaults, appendixRules, firstPageRules, lastPageRules } from "./decree-typography.ts";
+import { findTypographyProblems, appendixRules, firstPageRules, lastPageRules } from "./decree-typography.ts";
 import { findLine, bodyLines } from "./page-measurements.ts";
 import { renderPages, wholePage, type RenderedPage } from "./render-pages.ts";
 import { flagDecision, medalDecision } from "./sample-decisions.ts";
@@ -35,11 +35,11 @@ describe.each(Object.entries(decisions))("%s: conforms to Decree 30/2020", (_, d
   });
 
   it.each(firstPageRules(decision.authority))("$clause: $what is set in $cut at $sizes points", (component) => {
-    expect(findTypographyFaults(pages[0]!, component)).toEqual([]);
+    expect(findTypographyProblems(pages[0]!, component)).toEqual([]);
   });
 
   it.each(signatureRules(decision))("$clause: $what is set in $cut at $sizes points", (component) => {
-    expect(findTypographyFaults(findSignaturePage(pages), component)).toEqual([]);
+    expect(findTypographyProblems(findSignaturePage(pages), component)).toEqual([]);
   });
 
   it.each(layoutRules)("$clause: $what is within its range", ({ measure, min, max }) => {
@@ -81,7 +81,7 @@ describe("the appendix of a decision conforms to Decree 30/2020", () => {
   });
 
   it.each(appendixRules)("$clause: $what is set in $cut at $sizes points", (component) => {
-    expect(findTypographyFaults(pages[0]!, component)).toEqual([]);
+    expect(findTypographyProblems(pages[0]!, component)).toEqual([]);
   });
 
   it("III.1: has a centred heading, its own page numbers and a repeated table header", () => {
@@ -149,7 +149,7 @@ const allCheckNames = (decision: DecisionDocument) => [
 ];
 
 const failedChecks = (pages: readonly RenderedPage[], decision: DecisionDocument): string[] => {
-  const faults = (
+  const problems = (
     [
       [pages[0]!, firstPageRules(decision.authority)],
       [pages[0]!, signatureRules(decision)],
@@ -157,16 +157,16 @@ const failedChecks = (pages: readonly RenderedPage[], decision: DecisionDocument
     ] as const
   ).flatMap(([page, components]) =>
     components.flatMap((check) =>
-      measureOrEmpty(() => findTypographyFaults(page, check)).flatMap((fault) => [
-        ...(fault.endsWith(" pt") ? [`size of ${check.what}`] : []),
-        ...(fault.includes("Tinos") ? [`cut of ${check.what}`] : []),
+      measureOrEmpty(() => findTypographyProblems(page, check)).flatMap((problem) => [
+        ...(problem.endsWith(" pt") ? [`size of ${check.what}`] : []),
+        ...(problem.includes("Tinos") ? [`cut of ${check.what}`] : []),
       ]),
     ),
   );
   const misplaced = layoutRules.filter(({ measure, min, max }) =>
     measureOrEmpty(() => measure(pages)).some((value) => !isWithin(value, min, max)),
   );
-  return [...faults, ...misplaced.map(({ what }) => what)];
+  return [...problems, ...misplaced.map(({ what }) => what)];
 };
 
 /** Ignores a measurement that throws: a missing component does not prove that its check works. */

@@ -64,15 +64,15 @@ export const appendixRules: readonly TypographyRule[] = [
 ];
 
 /** Returns the ways in which a component on a rendered page violates its typography rule. */
-export const findTypographyFaults = (page: RenderedPage, component: TypographyRule): string[] => {
+export const findTypographyProblems = (page: RenderedPage, component: TypographyRule): string[] => {
   const { starts, sizes, cut, letters: letterCount } = component;
   const line = findLine(page, starts);
   const letters = lettersOn(page, line).slice(0, letterCount);
-  const faults = letters.flatMap(({ text, size, font }) => [
+  const problems = letters.flatMap(({ text, size, font }) => [
     ...(size < sizes[0] || size > sizes[1] ? [`${text}: ${size} pt`] : []),
     ...(font.endsWith(`Tinos-${cut}`) ? [] : [`${text}: ${font}`]),
   ]);
-  if (letters.length === 0) faults.push("no letters");
+  if (letters.length === 0) problems.push("no letters");
   const hasLowercase = line.text.toLocaleUpperCase("vi") !== line.text;
-  return component.capitals && hasLowercase ? [...faults, "small letters"] : faults;
+  return component.capitals && hasLowercase ? [...problems, "small letters"] : problems;
 };

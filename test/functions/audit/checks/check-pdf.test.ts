@@ -21,11 +21,11 @@ it.each<[string, Partial<InspectedPdf>, string[]]>([
   ["nothing", {}, []],
   ["another size", { size: 101 }, ["bytes of the PDF: the record says 100, but it is 101"]],
   [
-    "a fault of the certificate",
-    { certificate: { name: "Liên minh", sample: false, faults: ["expired"] } },
+    "a problem of the certificate",
+    { certificate: { name: "Liên minh", sample: false, problems: ["expired"] } },
     ["expired"],
   ],
-  ["a fault of the timestamp", { stamp: { at, authority: "TSA", faults: ["untrusted"] } }, ["untrusted"]],
+  ["a problem of the timestamp", { stamp: { at, authority: "TSA", problems: ["untrusted"] } }, ["untrusted"]],
 ])("reports %s in an archived PDF", (_what, change, findings) => {
   const checks = checkArchivedPdf(decision, { ...pdf, ...change }, "the system's key");
   expect(checks.flatMap(({ differences }) => differences)).toEqual(findings);

@@ -36,7 +36,7 @@ it.each([
   ["2\tLê An\tHTX Hương Sen\tGiám đốc\tTốt; đều", { nominee: an, merit: "Tốt; đều" }],
 ])("reads the line %j, also after writing it again", (line, expected) => {
   const listed = [{ award: "COMMENDATION", ...expected }];
-  expect(check(line)).toEqual({ listed, faults: [] });
+  expect(check(line)).toEqual({ listed, problems: [] });
   expect(check(formatListLines(parse(line))).listed).toEqual(listed);
 });
 
@@ -49,8 +49,8 @@ it.each([
   [`HTX Hương Sen; ${"a".repeat(201)}`, "long-merit"],
   ["HTX Hương Sen; Dẫn đầu 🏆", "unprintable"],
   ["Lê Bình; HTX Hương Sen; Kế toán", "repeated"],
-])("names the line and the fault of %j", (line, problem) => {
-  expect(check(`Lê Bình; HTX Hương Sen; Kế toán\n\n${line}`).faults).toMatchObject([{ cell: "3", problem }]);
+])("names the line and the problem of %j", (line, problem) => {
+  expect(check(`Lê Bình; HTX Hương Sen; Kế toán\n\n${line}`).problems).toMatchObject([{ cell: "3", problem }]);
 });
 
 it("tells two people of one name apart by their position", () => {

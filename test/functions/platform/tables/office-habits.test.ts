@@ -16,7 +16,7 @@ const xlsx = (rows: unknown[][]) => writeSheets({ A: aSheet(rows) });
 
 const read = async (rows: unknown[][]) => {
   const table = await uploadTable(xlsx(rows), peopleTable);
-  if (table.outcome === "cells") return table.cells.map(({ cell, fault }) => `${cell} ${fault}`);
+  if (table.outcome === "cells") return table.cells.map(({ cell, problem }) => `${cell} ${problem}`);
   return table.outcome === "read" ? table.rows.map(({ text }) => peopleTable.needed.map(text)) : table;
 };
 

@@ -113,7 +113,7 @@ describe("the rows", () => {
     expect(await read(file)).toEqual({ rows: people, notes: { "other-rows": skipped } });
   });
 
-  it("keep an incomplete person, so that the fault is reported", async () => {
+  it("keep an incomplete person, so that the problem is reported", async () => {
     const { rows } = (await read(xlsx([heads, ["Tống Công"], tuyen, ["A Dơi"], ["Tô Lan"]]))) as {
       rows: string[][];
     };
@@ -147,9 +147,9 @@ describe("the rows", () => {
     const edited = editPart(file, "xl/worksheets/sheet1.xml", /<c r="AA3".*?<\/c>/u, '<c r="AA3"><f>A1</f><v/></c>');
     expect(await read(edited)).toMatchObject({
       cells: [
-        { cell: "AA2", found: "#N/A", fault: "error" },
-        { cell: "AC2", fault: "error" },
-        { cell: "AA3", fault: "uncalculated" },
+        { cell: "AA2", found: "#N/A", problem: "error" },
+        { cell: "AC2", problem: "error" },
+        { cell: "AA3", problem: "uncalculated" },
       ],
     });
   });
@@ -234,11 +234,11 @@ describe("a CSV file", () => {
   it("is refused where a separator, a quote or the encoding changed a cell", async () => {
     const start = `${csv([heads, tuyen])}\n\n`;
     expect(await read(`${start}Lê Hà,Kế toán, HTX A,Tốt`)).toMatchObject({
-      cells: [{ cell: "D4", fault: "shifted" }],
+      cells: [{ cell: "D4", problem: "shifted" }],
     });
     expect(await read(`${start}"Lê Hà,a,b\nx,y,z`)).toMatchObject({ outcome: "quote", row: 4 });
     expect(await read(`${start}Nguy?n Hà,a,b`)).toMatchObject({
-      cells: [{ cell: "A4", fault: "garbled" }],
+      cells: [{ cell: "A4", problem: "garbled" }],
     });
     expect(await read("H? và tên,Ch?c v?,Thành tích")).toMatchObject({
       outcome: "encoding",

@@ -2,7 +2,7 @@
  * What `/healthz` says instead of `ok`, worst first. It stays 200: pages open, so a proxy must keep
  * serving them.
  */
-export const healthTroubles = {
+export const healthProblems = {
   "disk-full": "The disk is full. Forms and uploads are refused until space is freed.",
   "sending-held": "This is a restored or copied data folder. It sends no email until go-live is run.",
   "mail-failing": "The mail server does not take emails. They stay queued.",
@@ -11,14 +11,14 @@ export const healthTroubles = {
   "backup-stale": "The last backup failed, or none has ended in 36 running hours.",
 } as const;
 
-export type HealthTrouble = keyof typeof healthTroubles;
+export type HealthProblem = keyof typeof healthProblems;
 
-/** Whether each trouble is present. */
-export type TroubleStates = Readonly<Partial<Record<HealthTrouble, boolean | undefined>>>;
+/** Whether each problem is present. */
+export type HealthProblemStates = Readonly<Partial<Record<HealthProblem, boolean | undefined>>>;
 
-const isTrouble = (name: string): name is HealthTrouble => name in healthTroubles;
+const isHealthProblem = (name: string): name is HealthProblem => name in healthProblems;
 
-export const findWorstTrouble = (states: TroubleStates): HealthTrouble | undefined =>
-  Object.keys(healthTroubles)
-    .filter(isTrouble)
+export const findWorstProblem = (states: HealthProblemStates): HealthProblem | undefined =>
+  Object.keys(healthProblems)
+    .filter(isHealthProblem)
     .find((name) => states[name]);

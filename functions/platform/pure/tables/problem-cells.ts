@@ -1,27 +1,27 @@
-import { type CellFault, cellText, columnName, findCellFault, hasLostAccents, isFilled } from "./cells.ts";
+import { type CellProblem, cellText, columnName, findCellProblem, hasLostAccents, isFilled } from "./cells.ts";
 import type { Header } from "./find-header.ts";
 import type { ResolvedRow } from "./merged-rows.ts";
 
 /** A cell without a usable value. */
-export type FaultyCell = {
+export type ProblemCell = {
   readonly cell: string;
   readonly found: string;
-  readonly fault: CellFault;
+  readonly problem: CellProblem;
 };
 
 /** Finds the cells without a usable value in the columns that are read. */
-export const findFaultyCells = <Column extends string>(
+export const findProblemCells = <Column extends string>(
   records: readonly ResolvedRow[],
   indexes: Header<Column>["indexes"],
   key: Column,
-): FaultyCell[] => {
+): ProblemCell[] => {
   const read = [...indexes.values()].flat().toSorted((one, other) => one - other);
   return records.flatMap(({ number, cells }) =>
-    read.flatMap((index): FaultyCell[] => {
+    read.flatMap((index): ProblemCell[] => {
       const found = cellText(cells[index]);
       const isGarbledName = indexes.get(key)?.includes(index) === true && hasLostAccents(found);
-      const fault = isGarbledName ? "garbled" : findCellFault(cells[index]);
-      return fault ? [{ cell: `${columnName(index)}${number}`, found, fault }] : [];
+      const problem = isGarbledName ? "garbled" : findCellProblem(cells[index]);
+      return problem ? [{ cell: `${columnName(index)}${number}`, found, problem }] : [];
     }),
   );
 };
@@ -30,7 +30,7 @@ export const findFaultyCells = <Column extends string>(
 export const findShiftedRows = <Column extends string>(
   records: readonly ResolvedRow[],
   header: Header<Column>,
-): FaultyCell[] => {
+): ProblemCell[] => {
   const width = Math.max(...header.rows.map(({ cells }) => cells.length));
   const allLonger = records.every(({ cells }) => cells.length > width);
   return records
@@ -38,6 +38,6 @@ export const findShiftedRows = <Column extends string>(
     .map(({ number, cells }) => ({
       cell: `${columnName(width)}${number}`,
       found: cells.map(cellText).join(" | "),
-      fault: "shifted",
+      problem: "shifted",
     }));
 };

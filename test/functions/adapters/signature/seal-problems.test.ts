@@ -23,7 +23,7 @@ const at = new Date("2024-05-01T00:00:00Z");
 
 const spki = ({ publicKey }: Pick<TestCertificate, "publicKey">) => publicKey.export({ type: "spki", format: "der" });
 
-const findFaults = (change: Partial<SealFiles> = {}, options: { at?: Date; key?: TestCertificate } = {}) =>
+const findProblems = (change: Partial<SealFiles> = {}, options: { at?: Date; key?: TestCertificate } = {}) =>
   validateSealFiles(
     { ...validFiles, ...change },
     { publicKey: spki(options.key ?? own), at: options.at ?? at, hasTimeAuthority: true },
@@ -31,7 +31,7 @@ const findFaults = (change: Partial<SealFiles> = {}, options: { at?: Date; key?:
 
 describe("a valid seal configuration", () => {
   it("passes the key, chain, key usage, image and time checks", () => {
-    expect(findFaults()).toEqual([]);
+    expect(findProblems()).toEqual([]);
   });
 
   it("may omit the signature image, and the timestamp roots when no authority is configured", () => {
@@ -40,7 +40,7 @@ describe("a valid seal configuration", () => {
   });
 
   it("may list its issuer certificates in any order", () => {
-    expect(findFaults({ certificate: pem(own, root, middle) })).toEqual([]);
+    expect(findProblems({ certificate: pem(own, root, middle) })).toEqual([]);
   });
 });
 
@@ -50,47 +50,47 @@ describe("an invalid seal configuration", () => {
     pem(aCertificate({ name: "A", by: middle, key, ...overrides }), middle, root);
   const otherKeyPair = { ...own, ...key };
   it.each<[string, () => string[], string]>([
-    ["has no certificate", () => findFaults({ certificate: undefined }), "certificate.pem is missing"],
-    ["has an empty certificate file", () => findFaults({ certificate: Buffer.from("") }), "contains no certificate"],
+    ["has no certificate", () => findProblems({ certificate: undefined }), "certificate.pem is missing"],
+    ["has an empty certificate file", () => findProblems({ certificate: Buffer.from("") }), "contains no certificate"],
     [
       "has a damaged certificate",
-      () => findFaults({ certificate: Buffer.from(certificatesToPem(own.der.subarray(0, 90))) }),
+      () => findProblems({ certificate: Buffer.from(certificatesToPem(own.der.subarray(0, 90))) }),
       "cannot be read",
     ],
-    ["is for another key", () => findFaults({}, { key: otherKeyPair }), "does not match the signing key"],
-    ["lacks the root", () => findFaults({ certificate: pem(own, middle) }), "does not include a root"],
-    ["lacks the intermediate certificate", () => findFaults({ certificate: pem(own, root) }), "is not trusted"],
-    ["is self-signed", () => findFaults({ certificate: chainWith({ by: undefined }) }), "is not trusted"],
-    ["has expired", () => findFaults({}, { at: new Date("2041-01-01T00:00:00Z") }), "expired at 2040-01-01"],
-    ["is not valid yet", () => findFaults({}, { at: new Date("2019-01-01T00:00:00Z") }), "only from"],
+    ["is for another key", () => findProblems({}, { key: otherKeyPair }), "does not match the signing key"],
+    ["lacks the root", () => findProblems({ certificate: pem(own, middle) }), "does not include a root"],
+    ["lacks the intermediate certificate", () => findProblems({ certificate: pem(own, root) }), "is not trusted"],
+    ["is self-signed", () => findProblems({ certificate: chainWith({ by: undefined }) }), "is not trusted"],
+    ["has expired", () => findProblems({}, { at: new Date("2041-01-01T00:00:00Z") }), "expired at 2040-01-01"],
+    ["is not valid yet", () => findProblems({}, { at: new Date("2019-01-01T00:00:00Z") }), "only from"],
     [
       "has the wrong key usage",
-      () => findFaults({ certificate: chainWith({ use: 0x20 }) }, { key: otherKeyPair }),
+      () => findProblems({ certificate: chainWith({ use: 0x20 }) }, { key: otherKeyPair }),
       "not for signing (key usage)",
     ],
-    ["has no seal", () => findFaults({ seal: undefined }), "seal.png is missing"],
-    ["has an SVG seal", () => findFaults({ seal: Buffer.from("<svg/>") }), "is not a PNG"],
-    ["is not round", () => findFaults({ seal: aPicture(426, 300, transparent) }), "36 × 36 mm"],
-    ["has a low-resolution seal", () => findFaults({ seal: aSealPicture(100) }), "between 284 and 1700"],
+    ["has no seal", () => findProblems({ seal: undefined }), "seal.png is missing"],
+    ["has an SVG seal", () => findProblems({ seal: Buffer.from("<svg/>") }), "is not a PNG"],
+    ["is not round", () => findProblems({ seal: aPicture(426, 300, transparent) }), "36 × 36 mm"],
+    ["has a low-resolution seal", () => findProblems({ seal: aSealPicture(100) }), "between 284 and 1700"],
     [
       "has a white background",
-      () => findFaults({ seal: aPicture(426, 426, () => [255, 255, 255, 255]) }),
+      () => findProblems({ seal: aPicture(426, 426, () => [255, 255, 255, 255]) }),
       "no transparent background",
     ],
     [
       "has a signature image with the wrong aspect ratio",
-      () => findFaults({ signature: aPicture(400, 400, transparent) }),
+      () => findProblems({ signature: aPicture(400, 400, transparent) }),
       "48 × 19 mm",
     ],
     [
       "trusts a non-root timestamp certificate",
-      () => findFaults({ timeRoots: pem(timestampCertificates().own) }),
+      () => findProblems({ timeRoots: pem(timestampCertificates().own) }),
       "that is not a root",
     ],
   ])("that %s is reported in one line", (_what, run, line) => {
     const lines = run();
     expect(
-      lines.filter((fault) => fault.includes(line)),
+      lines.filter((problem) => problem.includes(line)),
       lines.join("\n"),
     ).toHaveLength(1);
   });

@@ -18,28 +18,28 @@ export async function preloadPageChecks(page: Page): Promise<void> {
 }
 
 /**
- * Returns the accessibility, layout and `<head>` faults of an open page.
+ * Returns the accessibility, layout and `<head>` problems of an open page.
  *
  * Every page gets the layout check at three widths, and all of axe on a phone. What changes in dark
  * mode and in a wide window follows from the stylesheet and the kinds of elements. Those two runs
- * of axe are therefore left out if every kind is in `checkedMarkup`, to which a faultless page adds
+ * of axe are therefore left out if every kind is in `checkedMarkup`, to which a page without problems adds
  * its own.
  */
-export async function findPageFaults(page: Page, checkedMarkup = new Set<string>()): Promise<readonly string[]> {
-  const isLoaded = await page.evaluate<boolean>("'axeFaults' in globalThis");
+export async function findPageProblems(page: Page, checkedMarkup = new Set<string>()): Promise<readonly string[]> {
+  const isLoaded = await page.evaluate<boolean>("'axeProblems' in globalThis");
   // The content security policy does not apply to scripts evaluated through the debugger.
   if (!isLoaded) await page.evaluate(axe + checksScript);
   const call = async (expression: string) => Strings.parse(await page.evaluate(expression));
-  const faults = await call("headFaults()");
+  const problems = await call("headProblems()");
   const checkLayout = async (width: number) => {
     await page.setViewportSize({ width, height: 800 });
-    faults.push(...(await call("layoutFaults()")).map((fault) => `${width} px: ${fault}`));
+    problems.push(...(await call("layoutProblems()")).map((problem) => `${width} px: ${problem}`));
   };
   const runAxe = async (colorScheme: "light" | "dark") => {
     await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
-    const found = await call(colorScheme === "dark" ? "axeFaults({ runOnly: ['color-contrast'] })" : "axeFaults()");
+    const found = await call(colorScheme === "dark" ? "axeProblems({ runOnly: ['color-contrast'] })" : "axeProblems()");
     const width = page.viewportSize()?.width ?? 0;
-    faults.push(...found.map((fault) => `${width} px, ${colorScheme}: ${fault}`));
+    problems.push(...found.map((problem) => `${width} px, ${colorScheme}: ${problem}`));
   };
   const markup = await call("markupKinds()");
   const hasNewMarkup = markup.some((kind) => !checkedMarkup.has(kind));
@@ -52,28 +52,28 @@ export async function findPageFaults(page: Page, checkedMarkup = new Set<string>
   await checkLayout(1280);
   if (hasNewMarkup) await runAxe("light");
 
-  if (faults.length === 0) for (const kind of markup) checkedMarkup.add(kind);
-  return faults;
+  if (problems.length === 0) for (const kind of markup) checkedMarkup.add(kind);
+  return problems;
 }
 
-/** Returns only the faults of the layout, on a phone and in a wide window. */
-export async function findLayoutFaults(page: Page): Promise<readonly string[]> {
+/** Returns only the problems of the layout, on a phone and in a wide window. */
+export async function findLayoutProblems(page: Page): Promise<readonly string[]> {
   await page.evaluate(checksScript);
-  const faults: string[] = [];
+  const problems: string[] = [];
   for (const width of [1280, 360]) {
     await page.setViewportSize({ width, height: 800 });
-    const found = Strings.parse(await page.evaluate("[...layoutFaults(), ...squeezedTextFaults()]"));
-    faults.push(...found.map((fault) => `${width} px: ${fault}`));
+    const found = Strings.parse(await page.evaluate("[...layoutProblems(), ...squeezedTextProblems()]"));
+    problems.push(...found.map((problem) => `${width} px: ${problem}`));
   }
-  return faults;
+  return problems;
 }
 
 /**
  * Runs axe on a page together with the documents in its frames, which the caller has waited for.
  * A screen reader presents them as one page, so their landmarks must differ too.
  */
-export async function findFramedFaults(page: Page): Promise<readonly string[]> {
+export async function findFramedProblems(page: Page): Promise<readonly string[]> {
   for (const frame of page.frames()) await frame.evaluate(axe + checksScript);
   // With a ping, axe would skip a frame that takes over half a second to answer.
-  return Strings.parse(await page.evaluate("axeFaults({ iframes: true, pingWaitTime: 0 })"));
+  return Strings.parse(await page.evaluate("axeProblems({ iframes: true, pingWaitTime: 0 })"));
 }
