@@ -28,7 +28,7 @@ export const withLogContext = <Result>(context: LogContext, run: () => Result): 
 /**
  * Writes one JSON log entry. `error` is reduced to what `describeError` considers safe.
  *
- * @example log("warn", "Hook did not respond", { recordId: hook.id }, error);
+ * @example log("warn", "Webhook did not respond", { recordId: webhook.id }, error);
  */
 export const log = (
   level: "info" | "warn" | "error",

@@ -67,7 +67,7 @@ export type Deps = {
   readonly ballotBoxes: BallotBoxStore;
   readonly ballotKeys: BallotKeys;
   readonly ballotEncryptor: BallotEncryptor;
-  readonly callHook: WebhookSender;
+  readonly callWebhook: WebhookSender;
   readonly participationLog: ParticipationLog;
   /** When the first certificate of the configured chain expires. Undefined if none is in use. */
   readonly certificateExpiry: () => Promise<Instant | undefined>;
@@ -90,7 +90,7 @@ export type Deps = {
   readonly executions: WorkflowClient;
   readonly files: DossierFileStore;
   readonly uploadInbox: UploadInbox;
-  readonly hooks: WebhookStore;
+  readonly webhooks: WebhookStore;
   readonly importedAwards: ImportedAwardStore;
   readonly inspector: FileInspector;
   readonly inspectSignedCopy: SignedCopyInspector;

@@ -14,11 +14,11 @@ export type ChangeFeed = {
 export type WebhookStore = {
   readonly listActive: () => Promise<Webhook[]>;
   /** Saves a webhook with an optimistic lock on its version. Throws `StaleWrite` on a conflict. */
-  readonly save: (hook: Webhook) => Promise<void>;
+  readonly save: (webhook: Webhook) => Promise<void>;
 };
 
 /** Sends one signed webhook request. Returns the reason for a failure, or undefined on success. */
 export type WebhookSender = (
-  hook: Pick<Webhook, "secret" | "url">,
+  webhook: Pick<Webhook, "secret" | "url">,
   call: { readonly id: string; readonly at: Instant; readonly body: string },
 ) => Promise<string | undefined>;

@@ -97,7 +97,7 @@ export const routes = {
   registryClusterScale: defineRoute("/registry/clusters/{year}/{cluster}/scale"),
   registryClusterScaleSheet: defineRoute("/registry/clusters/{year}/{cluster}/scale.xlsx"),
   registryDaysOff: defineRoute("/registry/days-off"),
-  registryHooks: defineRoute("/registry/hooks"),
+  registryWebhooks: defineRoute("/registry/hooks"),
   registryLaw: defineRoute("/registry/law"),
   registryLawRow: defineRoute("/registry/law/{kind}/{row}"),
   registryLog: defineRoute("/registry/log"),

@@ -24,9 +24,9 @@ import { dynamoOperation } from "#functions/adapters/dynamodb/dynamo-operation.t
 import { dynamoSessions } from "#functions/adapters/dynamodb/dynamo-sessions.ts";
 import { dynamoWebSessions } from "#functions/adapters/dynamodb/dynamo-web-sessions.ts";
 import { sha256Hex } from "#functions/adapters/dynamodb/keys.ts";
-import { dynamoWebhooks } from "#functions/adapters/dynamodb/messaging/dynamo-hooks.ts";
 import { dynamoLinks, issueMailLink, storeLink } from "#functions/adapters/dynamodb/messaging/dynamo-links.ts";
 import { dynamoMailRecords } from "#functions/adapters/dynamodb/messaging/dynamo-mail-records.ts";
+import { dynamoWebhooks } from "#functions/adapters/dynamodb/messaging/dynamo-webhooks.ts";
 import { dynamoNominations } from "#functions/adapters/dynamodb/nominations/dynamo-nominations.ts";
 import { dynamoPendingHeads } from "#functions/adapters/dynamodb/nominations/dynamo-pending-heads.ts";
 import { dynamoPeopleLists } from "#functions/adapters/dynamodb/nominations/dynamo-people-lists.ts";
@@ -174,9 +174,9 @@ export const realStores = (clock: Clock) => {
     clock,
     random: systemRandom,
     hasher: sha256Hex,
-    callHook: sendWebhook,
+    callWebhook: sendWebhook,
     changes: dynamoChangeFeed(table),
-    hooks: dynamoWebhooks(table),
+    webhooks: dynamoWebhooks(table),
     pendingHeads: dynamoPendingHeads(table),
     nominations: dynamoNominations(table),
     peopleLists: dynamoPeopleLists(table, clock),

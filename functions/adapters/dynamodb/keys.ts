@@ -185,7 +185,7 @@ export const keys = {
   ownAlliance: (): ItemKey => ({ PK: "OWN-ALLIANCE", SK: "OWN-ALLIANCE" }),
   mail: (id: string): ItemKey => ({ PK: `MAIL#${id}`, SK: "MAIL" }),
   /** One partition for all, since there are few. */
-  hook: (id: string): ItemKey => ({ PK: "HOOKS", SK: id }),
+  webhook: (id: string): ItemKey => ({ PK: "HOOKS", SK: id }),
   webSession: (hash: string): ItemKey => ({ PK: `COOKIE#${hash}`, SK: "SESSION" }),
   pendingSignIn: oneTimeCredentialKey,
   rateLimit: (hash: string): ItemKey => ({ PK: `COOKIE#${hash}`, SK: "TRIES" }),

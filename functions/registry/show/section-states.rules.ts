@@ -100,7 +100,7 @@ export const describeSections = (
       isAdministrator,
       { href: routes.registryPersonalData(), title: links.personalData },
       { href: routes.registryProvince(), title: links.province },
-      { href: routes.registryHooks(), title: links.hooks },
+      { href: routes.registryWebhooks(), title: links.webhooks },
     ),
     { id: "power", href: routes.registrySection("power"), title: links.power },
   ];

@@ -3,7 +3,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { dynamoOperation } from "#functions/adapters/dynamodb/dynamo-operation.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
-import { deliverWebhooks } from "#functions/api/hooks/call-hooks.ts";
+import { deliverWebhooks } from "#functions/api/webhooks/call-hooks.ts";
 import { showDesk } from "#functions/desk/board/show-desk.ts";
 import { watchOperation } from "#functions/jobs/watch-operation.ts";
 import { printMinutes } from "#functions/votes/minutes/print-minutes.ts";
@@ -182,8 +182,8 @@ it("holds a table that another stack owns until it is declared live", async () =
   expect(await watchOperation(deps, {})).toMatchObject({ sending: "held" });
   expect(await deskPage()).toContain("bản sao khôi phục");
   // Reading the webhook's changes would throw.
-  const hooks = { listActive: () => Promise.resolve([{ told: "" }]) };
-  const withoutChanges = stubDeps({ operation: deps.operation, clock: deps.clock, hooks });
+  const webhooks = { listActive: () => Promise.resolve([{ told: "" }]) };
+  const withoutChanges = stubDeps({ operation: deps.operation, clock: deps.clock, webhooks });
   expect(await deliverWebhooks(withoutChanges)).toEqual({ taken: 0, failing: 0 });
   expect(await watchOperation(deps, { sending: "live" })).toMatchObject({ sending: "live" });
   expect(await deskPage()).not.toContain("bản sao khôi phục");

@@ -7,7 +7,7 @@ import type { Webhook, ChangeFeedEntry } from "#schemas/messaging/webhook.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { CallHooksInput, CallHooksOutput } from "#schemas/runtime/steps.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
-import { buildHookPayload } from "./hooks.rules.ts";
+import { buildWebhookPayload } from "./webhooks.rules.ts";
 
 /**
  * Changes are ordered by when their write began, so recent ones are held back until the slowest
@@ -19,10 +19,10 @@ const settleDelaySeconds = 300;
 const runBudgetSeconds = 90;
 
 const dependencies = [
-  providers.callHook,
+  providers.callWebhook,
   providers.changes,
   providers.clock,
-  providers.hooks,
+  providers.webhooks,
   providers.nominations,
   providers.operation,
 ];
@@ -35,20 +35,20 @@ type DeliveryDeps = DepsFrom<typeof dependencies>;
  * cursor fails after a delivery, the change is sent again with the same id.
  */
 export async function deliverWebhooks(deps: DeliveryDeps): Promise<CallHooksOutput> {
-  const hooks = await deps.hooks.listActive();
+  const webhooks = await deps.webhooks.listActive();
   // A restored copy keeps its cursors, and delivers once it is declared live.
-  if (hooks.length === 0 || (await deps.operation.load()).isHeld) return { taken: 0, failing: 0 };
+  if (webhooks.length === 0 || (await deps.operation.load()).isHeld) return { taken: 0, failing: 0 };
   const deadline = addSeconds(deps.clock.now(), runBudgetSeconds);
-  const results = await mapInBatches(hooks, (hook) => deliverPending(deps, hook, deadline));
+  const results = await mapInBatches(webhooks, (webhook) => deliverPending(deps, webhook, deadline));
   return {
     taken: results.reduce((sum, { taken }) => sum + taken, 0),
     failing: results.filter(({ failed }) => failed).length,
   };
 }
 
-const deliverPending = async (deps: DeliveryDeps, hook: Webhook, deadline: Instant) => {
+const deliverPending = async (deps: DeliveryDeps, webhook: Webhook, deadline: Instant) => {
   const until = addSeconds(deps.clock.now(), -settleDelaySeconds);
-  let [current, taken] = [hook, 0];
+  let [current, taken] = [webhook, 0];
   for (;;) {
     const batch = await deps.changes.listAfter(current.told, until);
     if (batch.length === 0) return { taken, failed: false };
@@ -73,7 +73,7 @@ const deliverPending = async (deps: DeliveryDeps, hook: Webhook, deadline: Insta
 /**
  * Delivers changes until one fails. Returns the delivered changes and the failure reason, if any.
  */
-const deliverBatch = async (deps: DeliveryDeps, hook: Webhook, batch: readonly ChangeFeedEntry[]) => {
+const deliverBatch = async (deps: DeliveryDeps, webhook: Webhook, batch: readonly ChangeFeedEntry[]) => {
   const ids = [...new Set(batch.map(({ nominationId }) => nominationId))];
   const nominations = await deps.nominations.findMany(ids);
   const delivered: ChangeFeedEntry[] = [];
@@ -81,10 +81,10 @@ const deliverBatch = async (deps: DeliveryDeps, hook: Webhook, batch: readonly C
     const nomination = nominations.find(({ id }) => id === change.nominationId);
     const failureReason =
       nomination &&
-      (await deps.callHook(hook, {
+      (await deps.callWebhook(webhook, {
         id: `${change.nominationId}-${change.number}`,
         at: deps.clock.now(),
-        body: JSON.stringify(buildHookPayload(change, nomination)),
+        body: JSON.stringify(buildWebhookPayload(change, nomination)),
       }));
     if (failureReason !== undefined) return { delivered, why: failureReason };
     delivered.push(change);
@@ -96,9 +96,9 @@ const deliverBatch = async (deps: DeliveryDeps, hook: Webhook, batch: readonly C
  * Saves the webhook's cursor. Returns false on a write conflict, for example when an administrator
  * has just removed the webhook.
  */
-const saveProgress = async ({ hooks }: DeliveryDeps, hook: Webhook): Promise<boolean> => {
+const saveProgress = async ({ webhooks }: DeliveryDeps, webhook: Webhook): Promise<boolean> => {
   try {
-    await hooks.save(hook);
+    await webhooks.save(webhook);
     return true;
   } catch (error) {
     if (error instanceof StaleWrite) return false;

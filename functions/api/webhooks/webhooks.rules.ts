@@ -3,14 +3,14 @@ import type { WebhookPayload, ChangeFeedEntry } from "#schemas/messaging/webhook
 import { NationalEnding, type Nomination } from "#schemas/nominations/nomination.ts";
 
 /** Maximum number of registered webhooks. */
-export const maxHooks = 20;
+export const maxWebhooks = 20;
 
 /**
  * Returns the normalised webhook URL, or undefined if it is not allowed. It must use HTTPS and a
  * domain name, with no credentials or fragment. `localhost` is allowed only when this system itself
  * runs on localhost.
  */
-export const parseHookUrl = (input: string, publicUrl: string): string | undefined => {
+export const parseWebhookUrl = (input: string, publicUrl: string): string | undefined => {
   if (input.length > 500 || !URL.canParse(input)) return undefined;
   const { protocol, hostname, username, password, hash, href } = new URL(input);
   if (username !== "" || password !== "" || hash !== "") return undefined;
@@ -23,7 +23,7 @@ export const parseHookUrl = (input: string, publicUrl: string): string | undefin
  * Builds the webhook payload for a nomination change. It holds ids for fetching the details, and no
  * personal names.
  */
-export const buildHookPayload = (
+export const buildWebhookPayload = (
   { kind, at, facts }: ChangeFeedEntry,
   { id, award, seasonId, ownerId }: Nomination,
 ): WebhookPayload => {

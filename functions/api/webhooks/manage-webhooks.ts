@@ -10,41 +10,41 @@ import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Webhook } from "#schemas/messaging/webhook.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
-import { hooksMessages } from "./hooks.messages.ts";
-import { HooksPage, type HookNotice, hookForm } from "./hooks.page.tsx";
-import { maxHooks, parseHookUrl } from "./hooks.rules.ts";
+import { webhookMessages } from "./webhooks.messages.ts";
+import { WebhooksPage, type WebhookNotice, webhookForm } from "./webhooks.page.tsx";
+import { maxWebhooks, parseWebhookUrl } from "./webhooks.rules.ts";
 
 const dependencies = [
-  providers.callHook,
+  providers.callWebhook,
   providers.changes,
   providers.clock,
   providers.hasher,
-  providers.hooks,
+  providers.webhooks,
   providers.publicUrl,
   providers.random,
 ];
 
-type ManageHooksDeps = DepsFrom<typeof dependencies>;
+type ManageWebhooksDeps = DepsFrom<typeof dependencies>;
 
 /** Handles the administrator's page for listing, adding, testing and removing webhooks. */
-export async function manageHooks(deps: ManageHooksDeps, request: SignedInRequest): Promise<Reply> {
+export async function manageWebhooks(deps: ManageWebhooksDeps, request: SignedInRequest): Promise<Reply> {
   const { pageContext, viewer, method, form, query } = request;
-  const hooks = await deps.hooks.listActive();
-  const noticeUrl = (notice: string) => `${routes.registryHooks()}?said=${notice}`;
+  const webhooks = await deps.webhooks.listActive();
+  const noticeUrl = (notice: string) => `${routes.registryWebhooks()}?said=${notice}`;
   if (method === "POST" && form.has("hook")) {
-    const chosen = hooks.find(({ id }) => id === form.get("hook"));
-    return seeOther(noticeUrl(chosen ? await removeOrTestHook(deps, chosen, form) : "ended"));
+    const chosen = webhooks.find(({ id }) => id === form.get("hook"));
+    return seeOther(noticeUrl(chosen ? await removeOrTestWebhook(deps, chosen, form) : "ended"));
   }
   const notice = method === "GET" ? parseNotice(query.get("said")) : undefined;
   const failureReason = query.get("why") ?? "";
   return serveForm(request, {
-    form: hookForm(pageContext.language),
-    render: (state) => HooksPage({ hooks, notice, failureReason, form: state }),
+    form: webhookForm(pageContext.language),
+    render: (state) => WebhooksPage({ webhooks, notice, failureReason, form: state }),
     save: async (values) => {
-      const url = parseHookUrl(values.url, deps.publicUrl);
-      const outcome = url === undefined ? "address" : await addHook(deps, viewer, url);
+      const url = parseWebhookUrl(values.url, deps.publicUrl);
+      const outcome = url === undefined ? "address" : await addWebhook(deps, viewer, url);
       if (outcome === "added" || outcome === "known") return noticeUrl(outcome);
-      return { errors: { url: hooksMessages[pageContext.language].problems[outcome] } };
+      return { errors: { url: webhookMessages[pageContext.language].problems[outcome] } };
     },
   });
 }
@@ -53,17 +53,17 @@ export async function manageHooks(deps: ManageHooksDeps, request: SignedInReques
  * Adds a webhook unless its URL is registered. Simultaneous requests derive the same id, so only one
  * is stored. A later attempt takes another id, because a removed webhook keeps its own.
  */
-const addHook = (
-  { changes, clock, hasher, hooks, random }: ManageHooksDeps,
+const addWebhook = (
+  { changes, clock, hasher, webhooks, random }: ManageWebhooksDeps,
   { person }: Viewer,
   url: string,
 ): Promise<"added" | "known" | "many"> =>
   retryOnConflict(async (attempt) => {
-    const existing = await hooks.listActive();
-    if (existing.some((hook) => hook.url === url)) return "known";
-    if (existing.length >= maxHooks) return "many";
+    const existing = await webhooks.listActive();
+    if (existing.some((webhook) => webhook.url === url)) return "known";
+    if (existing.length >= maxWebhooks) return "many";
     const since = clock.now();
-    await hooks.save({
+    await webhooks.save({
       id: `h-${hasher(`${url} ${toLocalDate(since)} ${attempt}`).slice(0, 16)}`,
       url,
       secret: toWebhookSecret(random.token()),
@@ -85,10 +85,14 @@ const toWebhookSecret = (token: string) => `whsec_${token.replaceAll("-", "+").r
  * Removes or tests a webhook. Returns the value of the redirect's `said` parameter, followed by
  * `&why=` after a failed test.
  */
-const removeOrTestHook = async (deps: ManageHooksDeps, hook: Webhook, form: URLSearchParams): Promise<string> => {
+const removeOrTestWebhook = async (
+  deps: ManageWebhooksDeps,
+  webhook: Webhook,
+  form: URLSearchParams,
+): Promise<string> => {
   if (form.get("act") === "end") {
     try {
-      await deps.hooks.save({ ...hook, ended: true });
+      await deps.webhooks.save({ ...webhook, ended: true });
       return "ended";
     } catch (error) {
       if (error instanceof StaleWrite) return "changed";
@@ -97,15 +101,15 @@ const removeOrTestHook = async (deps: ManageHooksDeps, hook: Webhook, form: URLS
   }
   const at = deps.clock.now();
   const body = JSON.stringify({ type: "test", timestamp: at, data: {} });
-  const failureReason = await deps.callHook(hook, { id: deps.random.id("h"), at, body });
+  const failureReason = await deps.callWebhook(webhook, { id: deps.random.id("h"), at, body });
   return failureReason === undefined ? "taken" : `not-taken&why=${encodeURIComponent(failureReason)}`;
 };
 
-const parseNotice = (value: string | null): HookNotice | undefined =>
+const parseNotice = (value: string | null): WebhookNotice | undefined =>
   (["added", "changed", "ended", "known", "not-taken", "taken"] as const).find((notice) => notice === value);
 
 export const handler = page({
-  name: "manage-hooks",
+  name: "manage-webhooks",
   for: audiences.administrators,
-  run: inject(dependencies, manageHooks),
+  run: inject(dependencies, manageWebhooks),
 });

@@ -4,9 +4,9 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { deliverWebhooks } from "#functions/api/hooks/call-hooks.ts";
-import { parseHookUrl } from "#functions/api/hooks/hooks.rules.ts";
-import { manageHooks } from "#functions/api/hooks/manage-hooks.ts";
+import { deliverWebhooks } from "#functions/api/webhooks/call-hooks.ts";
+import { manageWebhooks } from "#functions/api/webhooks/manage-webhooks.ts";
+import { parseWebhookUrl } from "#functions/api/webhooks/webhooks.rules.ts";
 import { WebhookPayload } from "#schemas/messaging/webhook.ts";
 import { aDraft } from "#test/support/a-nomination.ts";
 import { aViewer, aSignedInRequest } from "#test/support/a-request.ts";
@@ -66,7 +66,7 @@ beforeEach(async () => {
 afterAll(() => deps.close());
 
 const post = async (fields: Record<string, string>) =>
-  manageHooks(deps, aSignedInRequest(administrator, { method: "POST", form: new URLSearchParams(fields) }));
+  manageWebhooks(deps, aSignedInRequest(administrator, { method: "POST", form: new URLSearchParams(fields) }));
 
 /** Saves a nomination with events of the given kinds at time `at`. */
 const saveEvents = async (id: string, at: string, kinds: readonly ("closed" | "file-accepted" | "submitted")[]) => {
@@ -101,7 +101,7 @@ describe("webhooks", () => {
       ["n-00000000000000bb-2", "nomination.submitted", undefined],
       ["n-00000000000000cc-1", "nomination.closed", "rejected"],
     ]);
-    const [{ secret } = { secret: "" }] = await deps.hooks.listActive();
+    const [{ secret } = { secret: "" }] = await deps.webhooks.listActive();
     const key = Buffer.from(secret.replace("whsec_", ""), "base64");
     expect(key).toHaveLength(32);
     for (const { signature, signed } of receiver.received) {
@@ -120,13 +120,13 @@ describe("webhooks", () => {
     expect(await deliverWebhooks(deps)).toEqual({ taken: 0, failing: 1 });
     deps.setNow("2022-10-12T03:10:00.000Z");
     expect(await deliverWebhooks(deps)).toEqual({ taken: 0, failing: 1 });
-    expect(await deps.hooks.listActive()).toMatchObject([
+    expect(await deps.webhooks.listActive()).toMatchObject([
       { failing: { since: "2022-10-10T03:10:00.000Z", why: `HTTP ${status}` } },
     ]);
     receiver.respondWith(204);
     expect(await deliverWebhooks(deps)).toEqual({ taken: 2, failing: 0 });
     expect(receiver.received.map(({ id }) => id)).toEqual(["n-00000000000000aa-1", "n-00000000000000bb-1"]);
-    expect((await deps.hooks.listActive())[0]?.failing).toBeUndefined();
+    expect((await deps.webhooks.listActive())[0]?.failing).toBeUndefined();
   });
 
   it("do not block each other, and receive nothing after removal", async () => {
@@ -137,14 +137,14 @@ describe("webhooks", () => {
     await saveEvents("n-00000000000000aa", "2022-10-10T03:01:00.000Z", ["submitted"]);
     deps.setNow("2022-10-10T03:10:00.000Z");
     expect(await deliverWebhooks(deps)).toEqual({ taken: 1, failing: 1 });
-    for (const { id } of await deps.hooks.listActive()) await post({ hook: id, act: "end" });
-    expect(await deps.hooks.listActive()).toEqual([]);
+    for (const { id } of await deps.webhooks.listActive()) await post({ hook: id, act: "end" });
+    expect(await deps.webhooks.listActive()).toEqual([]);
     expect(await deliverWebhooks(deps)).toEqual({ taken: 0, failing: 0 });
   });
 
   it("are removed with a button that first warns what will be lost", async () => {
     await post({ url: receiver.url });
-    const page = parse(String((await manageHooks(deps, aSignedInRequest(aViewer("administrator")))).body));
+    const page = parse(String((await manageWebhooks(deps, aSignedInRequest(aViewer("administrator")))).body));
     const end = page.querySelector('button[value="end"]')?.closest("details");
     expect(end?.querySelector("p")?.textContent).toContain("khóa mới");
   });
@@ -153,18 +153,18 @@ describe("webhooks", () => {
     const add = () => post({ url: receiver.url });
     const replies = [...(await Promise.all([add(), add()])), await add()];
     expect(replies.map(({ status }) => status)).toEqual([303, 303, 303]);
-    const [first, ...others] = await deps.hooks.listActive();
+    const [first, ...others] = await deps.webhooks.listActive();
     expect(others).toEqual([]);
     await post({ hook: first!.id, act: "end" });
     await add();
-    const secrets = (await deps.hooks.listActive()).map(({ secret }) => secret);
+    const secrets = (await deps.webhooks.listActive()).map(({ secret }) => secret);
     expect(secrets).toHaveLength(1);
     expect(secrets).not.toContain(first!.secret);
   });
 
   it("can be sent a test call, and report its failure", async () => {
     await post({ url: receiver.url });
-    const [{ id } = { id: "" }] = await deps.hooks.listActive();
+    const [{ id } = { id: "" }] = await deps.webhooks.listActive();
     expect((await post({ hook: id, act: "test" })).headers).toEqual({
       location: "/registry/hooks?said=taken",
     });
@@ -184,7 +184,7 @@ describe("webhooks", () => {
     ["<b>", "không kết nối được"],
   ])("explain a delivery failure to the administrator: %s", async (why, expectedText) => {
     const query = new URLSearchParams(`said=not-taken&why=${why}`);
-    const page = String((await manageHooks(deps, aSignedInRequest(aViewer("administrator"), { query }))).body);
+    const page = String((await manageWebhooks(deps, aSignedInRequest(aViewer("administrator"), { query }))).body);
     expect(page).toContain(expectedText);
     expect(page).not.toContain("<b>");
   });
@@ -208,6 +208,6 @@ describe("webhook URL validation", () => {
     ["ftp://example.vn/", false],
     ["thidua.example.vn", false],
   ])("%s is accepted: %s", (url, accepted) => {
-    expect(parseHookUrl(url, "https://suyton.example") !== undefined).toBe(accepted);
+    expect(parseWebhookUrl(url, "https://suyton.example") !== undefined).toBe(accepted);
   });
 });

@@ -6,14 +6,14 @@ import type { WorkTable } from "../work-table.ts";
 /** Creates the DynamoDB webhook store. Ended webhooks stay in the table but are not listed. */
 export const dynamoWebhooks = (table: WorkTable): WebhookStore => ({
   listActive: async () => {
-    const hooks = await table.queryAll(Webhook, { partition: keys.hook("").PK });
-    return hooks.filter(({ ended }) => !ended);
+    const webhooks = await table.queryAll(Webhook, { partition: keys.webhook("").PK });
+    return webhooks.filter(({ ended }) => !ended);
   },
-  save: (hook) =>
+  save: (webhook) =>
     table.write([
       {
-        put: { ...keys.hook(hook.id), ...hook, version: hook.version + 1 },
-        when: hook.version === 0 ? "absent" : { version: hook.version },
+        put: { ...keys.webhook(webhook.id), ...webhook, version: webhook.version + 1 },
+        when: webhook.version === 0 ? "absent" : { version: webhook.version },
       },
     ]),
 });

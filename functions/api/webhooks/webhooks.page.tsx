@@ -11,31 +11,31 @@ import type { Webhook } from "#schemas/messaging/webhook.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatDateTime, toLocalDate, formatShortDate } from "#schemas/values/dates.ts";
-import { hooksMessages } from "./hooks.messages.ts";
+import { webhookMessages } from "./webhooks.messages.ts";
 
-/** The form that adds a webhook. The handler checks the URL with `parseHookUrl`. */
-export const hookForm = (language: Language) => {
-  const { url: label, urlHint: hint, problems } = hooksMessages[language];
+/** The form that adds a webhook. The handler checks the URL with `parseWebhookUrl`. */
+export const webhookForm = (language: Language) => {
+  const { url: label, urlHint: hint, problems } = webhookMessages[language];
   return defineForm(language, {
     url: field.note({ label, hint, error: problems.address, maxChars: 500 }),
   });
 };
 
 /** Key of the notice shown after an action on the webhooks page. */
-export type HookNotice = keyof (typeof hooksMessages)["vi"]["said"];
+export type WebhookNotice = keyof (typeof webhookMessages)["vi"]["said"];
 
 type Props = {
-  readonly hooks: readonly Webhook[];
-  readonly notice?: HookNotice | undefined;
+  readonly webhooks: readonly Webhook[];
+  readonly notice?: WebhookNotice | undefined;
   /** Why the test delivery failed. */
   readonly failureReason?: string;
-  readonly form: StateOf<typeof hookForm>;
+  readonly form: StateOf<typeof webhookForm>;
 };
 
 /** Renders the registered webhooks with their delivery status, and a form to add one. */
-export const HooksPage = ({ hooks, notice, failureReason = "", form }: Props) => {
+export const WebhooksPage = ({ webhooks, notice, failureReason = "", form }: Props) => {
   const { language } = usePageContext();
-  const messages = hooksMessages[language];
+  const messages = webhookMessages[language];
   return (
     <Layout title={messages.title}>
       <FormProblems form={form} />
@@ -52,12 +52,16 @@ export const HooksPage = ({ hooks, notice, failureReason = "", form }: Props) =>
       <PageHead title={messages.title} lead={messages.lead} />
       <section aria-labelledby="known">
         <h2 id="known">{messages.known}</h2>
-        {hooks.length === 0 ? <p class="empty">{messages.none}</p> : hooks.map((hook) => <HookDetails hook={hook} />)}
+        {webhooks.length === 0 ? (
+          <p class="empty">{messages.none}</p>
+        ) : (
+          webhooks.map((webhook) => <WebhookDetails webhook={webhook} />)
+        )}
       </section>
       <section aria-labelledby="new">
         <h2 id="new">{messages.newTitle}</h2>
         <ConfirmStep
-          action={routes.registryHooks()}
+          action={routes.registryWebhooks()}
           submitLabel={messages.add}
           back={{ href: routes.registry(), label: messages.back }}
         >
@@ -68,56 +72,56 @@ export const HooksPage = ({ hooks, notice, failureReason = "", form }: Props) =>
   );
 };
 
-const HookDetails = ({ hook }: { readonly hook: Webhook }) => {
+const WebhookDetails = ({ webhook }: { readonly webhook: Webhook }) => {
   const { language } = usePageContext();
-  const messages = hooksMessages[language];
+  const messages = webhookMessages[language];
   return (
-    <section aria-labelledby={hook.id}>
-      <h3 id={hook.id}>{hook.url}</h3>
-      <p>{formatDeliveryStatus(hook, language)}</p>
-      <p class="hint">{messages.added(hook.by.name, formatShortDate(toLocalDate(hook.since)))}</p>
+    <section aria-labelledby={webhook.id}>
+      <h3 id={webhook.id}>{webhook.url}</h3>
+      <p>{formatDeliveryStatus(webhook, language)}</p>
+      <p class="hint">{messages.added(webhook.by.name, formatShortDate(toLocalDate(webhook.since)))}</p>
       <details>
         <summary>{messages.secret}</summary>
         <p>{messages.secretHint}</p>
         <p>
-          <code>{hook.secret}</code>
+          <code>{webhook.secret}</code>
         </p>
       </details>
-      <HookActionForm hook={hook} kind="secondary" act="test" />
+      <WebhookActionForm webhook={webhook} kind="secondary" act="test" />
       <details>
         <summary>
           {messages.ending}
-          <span class="hidden"> – {hook.url}</span>
+          <span class="hidden"> – {webhook.url}</span>
         </summary>
         <p>{messages.endHint}</p>
-        <HookActionForm hook={hook} kind="danger" act="end" />
+        <WebhookActionForm webhook={webhook} kind="danger" act="end" />
       </details>
     </section>
   );
 };
 
-type HookActionFormProps = {
-  readonly hook: Webhook;
+type WebhookActionFormProps = {
+  readonly webhook: Webhook;
   readonly kind: "danger" | "secondary";
   readonly act: "end" | "test";
 };
 
-const HookActionForm = ({ hook, kind, act }: HookActionFormProps) => {
+const WebhookActionForm = ({ webhook, kind, act }: WebhookActionFormProps) => {
   const { language } = usePageContext();
   return (
-    <form method="post" action={routes.registryHooks()} class="acts">
+    <form method="post" action={routes.registryWebhooks()} class="acts">
       <CsrfField />
-      <input type="hidden" name="hook" value={hook.id} />
+      <input type="hidden" name="hook" value={webhook.id} />
       <Button kind={kind} name="act" value={act}>
-        {hooksMessages[language][act]}
-        <span class="hidden"> – {hook.url}</span>
+        {webhookMessages[language][act]}
+        <span class="hidden"> – {webhook.url}</span>
       </Button>
     </form>
   );
 };
 
 const formatDeliveryStatus = ({ failing, toldAt }: Webhook, language: Language): string => {
-  const messages = hooksMessages[language];
+  const messages = webhookMessages[language];
   if (failing) {
     return messages.failing(formatDateTime(failing.since, language), formatFailureReason(failing.why, language));
   }
@@ -126,7 +130,7 @@ const formatDeliveryStatus = ({ failing, toldAt }: Webhook, language: Language):
 
 /** Translates a network error code or HTTP status into a message for the administrator. */
 const formatFailureReason = (why: string, language: Language): string => {
-  const messages = hooksMessages[language].why;
+  const messages = webhookMessages[language].why;
   const [, status] = /^HTTP (\d{3})$/.exec(why) ?? [];
   if (status !== undefined) return messages.refused(status);
   if (/^(ENOTFOUND|EAI_AGAIN)$/.test(why)) return messages.unknownName;

@@ -1,5 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
-import { maxHooks } from "./hooks.rules.ts";
+import { maxWebhooks } from "./webhooks.rules.ts";
 
 /** Messages that explain why a webhook delivery failed. */
 type FailureMessages = {
@@ -10,7 +10,7 @@ type FailureMessages = {
   readonly refused: (status: string) => string;
 };
 
-export const hooksMessages = defineMessages({
+export const webhookMessages = defineMessages({
   vi: {
     title: "Báo cho phần mềm khác",
     lead: "Khi một hồ sơ được nộp, chuyển bước, bị trả lại, có quyết định hoặc kết thúc, hệ thống gọi các địa chỉ dưới đây. Tin báo có mã hồ sơ, danh hiệu, đơn vị và bước; không có tên người, không có phiếu bầu.",
@@ -43,7 +43,7 @@ export const hooksMessages = defineMessages({
     } satisfies FailureMessages,
     problems: {
       address: "Ghi địa chỉ đầy đủ, bắt đầu bằng https:// và có tên miền; không dùng địa chỉ số, không kèm mật khẩu",
-      many: `Đã có ${maxHooks} địa chỉ; hãy bỏ một địa chỉ không dùng nữa trước`,
+      many: `Đã có ${maxWebhooks} địa chỉ; hãy bỏ một địa chỉ không dùng nữa trước`,
     },
     said: {
       known: "Địa chỉ này đã có trong danh sách",
@@ -87,7 +87,7 @@ export const hooksMessages = defineMessages({
     },
     problems: {
       address: "Enter a full address that starts with https:// and has a domain name, with no IP address or password",
-      many: `The limit of ${maxHooks} addresses has been reached. Remove an unused one first`,
+      many: `The limit of ${maxWebhooks} addresses has been reached. Remove an unused one first`,
     },
     said: {
       known: "This address is already on the list",
