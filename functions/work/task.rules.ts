@@ -43,7 +43,7 @@ export const isLate = (work: Work, now: Instant): boolean =>
   work.deadline !== undefined && work.deadline.due < now && !work.isOptional && !isPaused(work);
 
 /** Whether work is late although no dossier stalls for it. */
-export const isLateApart = (work: Work, now: Instant): boolean =>
+export const isLateWithoutStall = (work: Work, now: Instant): boolean =>
   !work.isStage && work.stalledSince === undefined && isLate(work, now);
 
 /** Lists work as it is put to those responsible, then to each seat that has taken it over. */
@@ -146,6 +146,6 @@ export const dueOf = ({ deadline, since }: Work): Instant => deadline?.due ?? si
 /** Groups the late work that stalls no dossier into rows, regardless of who is responsible. */
 export const listLateWork = (work: readonly ListedWork[], now: Instant): TaskRow[] =>
   groupTasks(
-    work.filter((one) => isLateApart(one, now)).flatMap((one) => listRequests(one, now).slice(0, 1)),
+    work.filter((one) => isLateWithoutStall(one, now)).flatMap((one) => listRequests(one, now).slice(0, 1)),
     now,
   );

@@ -10,7 +10,7 @@ import type { Resubmission } from "../dossier/view/resubmission.rules.ts";
 import type { StageResult } from "../dossier/view/stage-results.rules.ts";
 import type { OfficeConsultation } from "../questions/offices.rules.ts";
 import type { Question } from "../questions/questions.rules.ts";
-import type { ApartReason } from "./list/review-queue.rules.ts";
+import type { SeparateReason } from "./list/review-queue.rules.ts";
 
 export type ReviewContent = {
   readonly nomination: Nomination;
@@ -36,7 +36,7 @@ export type ReviewContent = {
 };
 
 export type TableReview = Pick<ReviewContent, "concerns" | "nomination" | "stage"> & {
-  readonly apart: ApartReason | undefined;
+  readonly separateReason: SeparateReason | undefined;
 };
 
 /** One page of the reviews of an alliance or a people list. */

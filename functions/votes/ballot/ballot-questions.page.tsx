@@ -16,7 +16,7 @@ import type { Candidate } from "#schemas/votes/session.ts";
 import { orderByAward } from "./award-groups.rules.ts";
 import { type BallotPaper, concernsOf, votableCandidates, whyNotVotable } from "./ballot.rules.ts";
 import { groupMessages } from "./groups/groups.messages.ts";
-import { isGrouped, setApartField } from "./groups/groups.rules.ts";
+import { isGrouped, separateNomineesField } from "./groups/groups.rules.ts";
 
 type Props = {
   readonly paper: BallotPaper;
@@ -90,20 +90,20 @@ export const BallotProgress = ({ paper }: Pick<Props, "paper">) => (
   </p>
 );
 
-export const SetApartField = ({ paper: { setApart } }: Pick<Props, "paper">) =>
-  setApart ? <input type="hidden" name={setApartField} value={[...setApart].join(" ")} /> : null;
+export const SeparateNomineesField = ({ paper: { separateIds } }: Pick<Props, "paper">) =>
+  separateIds ? <input type="hidden" name={separateNomineesField} value={[...separateIds].join(" ")} /> : null;
 
 const GroupedQuestions = (props: Props) => {
   const { paper } = props;
   const messages = groupMessages[usePageContext().language];
   const groups = [...(paper.groups ?? [])];
-  const apart = listUngrouped(paper);
+  const separate = listUngrouped(paper);
   const others = paper.candidates.filter(({ nominationId }) => whyNotVotable(paper, nominationId));
   return (
     <>
-      <SetApartField paper={paper} />
-      {apart.length > 0 && <h2 class="award">{messages.apart(apart.length)}</h2>}
-      {apart.map((candidate) => (
+      <SeparateNomineesField paper={paper} />
+      {separate.length > 0 && <h2 class="award">{messages.separate(separate.length)}</h2>}
+      {separate.map((candidate) => (
         <NomineeCard {...props} candidate={candidate} />
       ))}
       {groups.length > 0 && <h2 class="award">{messages.grouped(groups.flatMap(([, all]) => all).length)}</h2>}

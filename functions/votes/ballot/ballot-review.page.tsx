@@ -7,7 +7,7 @@ import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import type { BallotAnswer } from "#schemas/votes/ballot-answer.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 import { AnswerSummary } from "./answer-summary.page.tsx";
-import { SetApartField } from "./ballot-questions.page.tsx";
+import { SeparateNomineesField } from "./ballot-questions.page.tsx";
 import { ballotMessages } from "./ballot.messages.ts";
 import { type BallotPaper, explainNoVote } from "./ballot.rules.ts";
 import { HiddenAnswers } from "./hidden-answers.page.tsx";
@@ -39,7 +39,7 @@ export const BallotReviewPage = ({ session, paper, form, answers }: Props) => {
       />
       <form method="post" action={pagePathname(pageContext)} data-ballot-review="">
         <CsrfField />
-        <SetApartField paper={paper} />
+        <SeparateNomineesField paper={paper} />
         {groups.map(([name, value]) => (
           <input type="hidden" name={name} value={value} />
         ))}

@@ -27,7 +27,7 @@ export type BallotPaper = {
   /** On a long council ballot: the nominees that one answer covers, by award. */
   readonly groups?: ReadonlyMap<AwardCode, readonly Candidate[]>;
   /** The nominees that are kept out of those groups. */
-  readonly setApart?: ReadonlySet<string>;
+  readonly separateIds?: ReadonlySet<string>;
 };
 
 export const buildBallotPaper = (session: Session, voter: Voter, round: number): BallotPaper => {

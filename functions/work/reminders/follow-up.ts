@@ -18,7 +18,7 @@ import {
   type ListedWork,
   listRequests,
   findResponsibleSeat,
-  isLateApart,
+  isLateWithoutStall,
 } from "../task.rules.ts";
 import { ownMails } from "./own-mails.ts";
 import { passOnIfSilent } from "./pass-on.ts";
@@ -99,7 +99,7 @@ function noteWork(
       news.set(key, entry);
     }
   }
-  const isListed = isLateApart(work, now) && !(work.nomination && isProvincial(work.nomination));
+  const isListed = isLateWithoutStall(work, now) && !(work.nomination && isProvincial(work.nomination));
   const role = work.escalatedTo ?? findResponsibleSeat(work)?.role;
   // The desk's stages are in its own queues.
   const to = role === "administrator" || (role === "desk" && !work.isStage && !work.isOptional) ? role : undefined;

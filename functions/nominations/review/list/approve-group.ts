@@ -14,7 +14,7 @@ import { isRepeatedAnswer, recordReview } from "../record-review.ts";
 import { bindLinkToNomination } from "../resolve-review-link.ts";
 import { takesScore } from "../review.rules.ts";
 import { reviewsPerPage, selectInReview, type TableScope } from "./load-review-table.ts";
-import { findApartReason, type GroupResult } from "./review-queue.rules.ts";
+import { findSeparateReason, type GroupResult } from "./review-queue.rules.ts";
 
 type ApproveDeps = Pick<Deps, "clock" | "executions" | "nominations" | "registry">;
 
@@ -65,8 +65,8 @@ export async function loadSelection(
     }
     const nomination = held.find((one) => one.id === id && one.visit === visit && one.dossierHash === dossierHash);
     const review = nomination && stage?.kind === "review" && !stage.answer && { nomination, stage };
-    const apart = nomination && findApartReason(nomination, concerns.get(id) ?? []);
-    if (review && (isGroupAnswer ? !apart : apart !== "concern")) chosen.push(review);
+    const separateReason = nomination && findSeparateReason(nomination, concerns.get(id) ?? []);
+    if (review && (isGroupAnswer ? !separateReason : separateReason !== "concern")) chosen.push(review);
     else refused.push(id);
   }
   return { chosen, answered, refused };

@@ -10,7 +10,7 @@ import { sharedDocumentSlots, submittedListId } from "../../people-list/people-l
 import { loadReviewingSeats } from "../../stages/pending-work.ts";
 import type { ListReviewContent } from "../review-content.rules.ts";
 import { isHeldBy, loadListForReviewer } from "./load-list-for-reviewer.ts";
-import { buildQueueRows, findApartReason, parseTablePath } from "./review-queue.rules.ts";
+import { buildQueueRows, findSeparateReason, parseTablePath } from "./review-queue.rules.ts";
 
 type TableDeps = Pick<Deps, "clock" | "hasher" | "nominations" | "peopleLists" | "registry">;
 
@@ -109,7 +109,7 @@ export async function loadReviewTable(
     now: deps.clock.now(),
     reviews: pending.map((review) => {
       const concerns = concernsById.get(review.nomination.id) ?? [];
-      return { ...review, concerns, apart: findApartReason(review.nomination, concerns) };
+      return { ...review, concerns, separateReason: findSeparateReason(review.nomination, concerns) };
     }),
     total: pending.length + (isWhole ? 0 : Math.max(0, scope.total - held.length)),
     recusedCount: unanswered.length - pending.length,

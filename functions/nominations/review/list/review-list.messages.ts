@@ -6,7 +6,7 @@ export const reviewListMessages = defineMessages({
       count === 0 ? `${name}: không còn hồ sơ chờ ý kiến` : `${name}: ${count} hồ sơ chờ ý kiến`,
     part: (count: number) => `Trang này có ${count} hồ sơ.`,
     recused: (count: number) => `${count} hồ sơ khác do người khác thẩm định, vì ông/bà có liên quan.`,
-    apart: (count: number) => `${count} hồ sơ cần xét riêng`,
+    separate: (count: number) => `${count} hồ sơ cần xét riêng`,
     reasons: {
       paper: "Nhập từ hồ sơ giấy, cần đối chiếu",
       resubmitted: "Nộp lại sau bổ sung",
@@ -55,7 +55,7 @@ export const reviewListMessages = defineMessages({
     title: (name, count) => `${name}: ${count === 0 ? "nothing" : count} waiting for your answer`,
     part: (count) => `This page has ${count}.`,
     recused: (count) => `Someone else must review ${count} more, because you have a conflict of interest.`,
-    apart: (count) => `${count} to review separately`,
+    separate: (count) => `${count} to review separately`,
     reasons: {
       paper: "Entered from paper, to be compared",
       resubmitted: "Resubmitted",

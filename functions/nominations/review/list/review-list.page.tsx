@@ -60,7 +60,7 @@ export const ReviewListPage = (props: Props) => {
       {reviews.length + recusedCount === 0 && total > 0 && <p>{pendingReviewMessages[language].soonNext}</p>}
       {recusedCount > 0 && <p>{messages.recused(recusedCount)}</p>}
       <SharedConcerns nominees={reviews} />
-      <SetApart {...props} content={content} />
+      <SeparateReviews {...props} content={content} />
       <Submissions {...props} />
       <ApprovalForm {...props} content={content} />
       {reviews.length > 0 && <p class="facts">{concernMessages[language].checked}</p>}
@@ -123,12 +123,12 @@ const Submissions = ({ content }: Props) => {
   );
 };
 
-const SetApart = ({ content }: Props) => {
+const SeparateReviews = ({ content }: Props) => {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = reviewListMessages[language];
-  const items = sortGravestFirst(content.reviews).flatMap(({ nomination, apart, concerns }): Task[] => {
-    if (!apart) return [];
+  const items = sortGravestFirst(content.reviews).flatMap(({ nomination, separateReason, concerns }): Task[] => {
+    if (!separateReason) return [];
     const { nominee, award, ownerId } = nomination;
     const unit = nominee.kind === "individual" && content.unitNames.get(ownerId);
     const about = [shortAwardName(award)[language], unit].filter(Boolean).join(" · ");
@@ -140,8 +140,11 @@ const SetApart = ({ content }: Props) => {
         state: "waiting",
         badge: (
           <>
-            {apart !== "concern" && (
-              <StateTag shape={apart === "resubmitted" ? "back" : "half"} text={messages.reasons[apart]} />
+            {separateReason !== "concern" && (
+              <StateTag
+                shape={separateReason === "resubmitted" ? "back" : "half"}
+                text={messages.reasons[separateReason]}
+              />
             )}{" "}
             <ConcernTags concerns={concerns} />
           </>
@@ -151,7 +154,7 @@ const SetApart = ({ content }: Props) => {
   });
   return items.length === 0 ? null : (
     <>
-      <h2>{messages.apart(items.length)}</h2>
+      <h2>{messages.separate(items.length)}</h2>
       <TaskList items={items} />
     </>
   );
@@ -161,7 +164,7 @@ const ApprovalForm = ({ content, cursor, form }: Props) => {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = reviewListMessages[language];
-  const together = content.reviews.filter(({ apart }) => !apart);
+  const together = content.reviews.filter(({ separateReason }) => !separateReason);
   const nominations = together.map(({ nomination }) => nomination);
   const named = together.map(({ nomination: { id, nominee }, concerns }): NomineeConcerns => ({
     name: labelNominee(nominee),

@@ -46,7 +46,7 @@ export async function reviewTable(deps: DepsFrom<typeof dependencies>, request: 
     );
   const loadPage = async () => {
     const content = await loadReviewTable(deps, link, scope, cursor);
-    const form = defineFor(content.reviews.filter(({ apart }) => !apart)).blank();
+    const form = defineFor(content.reviews.filter(({ separateReason }) => !separateReason)).blank();
     return { content, cursor, query, form };
   };
   if (method === "GET") return htmlReplyWithFrames(pageContext, ReviewListPage, await loadPage());

@@ -49,9 +49,12 @@ export function buildQueueRows(reviews: readonly OpenCount[]): QueueRow[] {
 }
 
 /** Why a dossier needs an answer of its own. */
-export type ApartReason = "concern" | "paper" | "resubmitted" | "scored" | "ranked";
+export type SeparateReason = "concern" | "paper" | "resubmitted" | "scored" | "ranked";
 
-export function findApartReason(nomination: ListedNomination, concerns: readonly Concern[]): ApartReason | undefined {
+export function findSeparateReason(
+  nomination: ListedNomination,
+  concerns: readonly Concern[],
+): SeparateReason | undefined {
   if (concerns.some(needsOwnAnswer)) return "concern";
   if (isPaperDossier(nomination)) return "paper";
   if (nomination.dossierVersion > 1) return "resubmitted";
@@ -74,7 +77,7 @@ export type GroupResult = {
 export function chooseFirstPath(first: ListedNomination, waiting: readonly ListedNomination[]): string {
   const table = findTablePath(first);
   const together = waiting.filter(
-    (one) => findTablePath(one) === table && !findApartReason(one, listConcerns(one, { now: one.updatedAt })),
+    (one) => findTablePath(one) === table && !findSeparateReason(one, listConcerns(one, { now: one.updatedAt })),
   );
   return table !== undefined && together.length > 1 ? table : (submittedListId(first) ?? buildReviewPath(first));
 }

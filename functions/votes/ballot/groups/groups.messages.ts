@@ -4,7 +4,7 @@ export const groupMessages = defineMessages({
   vi: {
     how: "Ý kiến chung được ghi cho từng đối tượng trong danh sách, trừ đối tượng có ý kiến riêng. Chưa bấm “Bỏ phiếu” ở trang sau thì chưa có gì được ghi.",
     grouped: (count: number) => `${count} đối tượng xét theo danh sách`,
-    apart: (count: number) => `${count} đối tượng cần xét riêng`,
+    separate: (count: number) => `${count} đối tượng cần xét riêng`,
     readFirst: (count: number, total: number) => `${count} trong ${total} đối tượng cần đọc kỹ`,
     noVote: "Không bỏ phiếu",
     provinces: (count: number) => `${count} tỉnh, thành phố`,
@@ -22,7 +22,7 @@ export const groupMessages = defineMessages({
   en: {
     how: "A list’s answer is recorded for each of its nominees, except those with an answer of their own. Nothing is recorded until you press “Cast the ballot” on the next page.",
     grouped: (count) => `Nominees considered by list: ${count}`,
-    apart: (count) => `Nominees considered separately: ${count}`,
+    separate: (count) => `Nominees considered separately: ${count}`,
     readFirst: (count, total) => `${count} of ${total} nominees to read first`,
     noVote: "No vote",
     provinces: (count) => `Provinces: ${count}`,

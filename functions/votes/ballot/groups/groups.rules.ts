@@ -10,23 +10,23 @@ export const groupChoices = ["agree", "disagree", "abstain"] as const;
 /** The value with which a voter undoes a nominee's own answer. */
 export const followsGroup = "group";
 /** Names the nominees that a form showed apart. Drafts ignore a field whose name ends in `Seen`. */
-export const setApartField = "apartSeen";
+export const separateNomineesField = "apartSeen";
 
 export const takesGroupAnswers = ({ inCouncil, places, candidates }: BallotPaper): boolean =>
   inCouncil === true && places === undefined && candidates.length > sessionRules.maxUngroupedNominees;
 
-/** `shownApartIds` are those that the voter's form had set apart, which keep their own answers. */
-export function withGroups(paper: BallotPaper, shownApartIds: readonly string[]): BallotPaper {
+/** `shownSeparateIds` are those that the voter's form had set apart, which keep their own answers. */
+export function withGroups(paper: BallotPaper, shownSeparateIds: readonly string[]): BallotPaper {
   const votable = votableCandidates(paper);
-  const setApart = new Set(
+  const separateIds = new Set(
     votable
-      .filter((one) => concernsOf(paper, one).some(needsOwnAnswer) || shownApartIds.includes(one.nominationId))
+      .filter((one) => concernsOf(paper, one).some(needsOwnAnswer) || shownSeparateIds.includes(one.nominationId))
       .map(({ nominationId }) => nominationId),
   );
   const grouped = votable.filter(
-    ({ nominationId, award }) => !setApart.has(nominationId) && !getAward(award).forbidsGroupAnswer,
+    ({ nominationId, award }) => !separateIds.has(nominationId) && !getAward(award).forbidsGroupAnswer,
   );
-  return { ...paper, setApart, groups: Map.groupBy(grouped, ({ award }) => award) };
+  return { ...paper, separateIds, groups: Map.groupBy(grouped, ({ award }) => award) };
 }
 
 export const isGrouped = ({ groups }: BallotPaper, candidate: Candidate): boolean =>

@@ -3,7 +3,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { Session, Voter } from "#schemas/votes/session.ts";
 import { type BallotPaper, buildBallotPaper } from "../ballot.rules.ts";
 import { listCandidateConcerns } from "./candidate-concerns.rules.ts";
-import { setApartField, takesGroupAnswers, withGroups } from "./groups.rules.ts";
+import { separateNomineesField, takesGroupAnswers, withGroups } from "./groups.rules.ts";
 
 /** Builds a voter's ballot for the current round, with today's concerns, and with its groups if it is long. */
 export async function loadBallotPaper(
@@ -21,5 +21,5 @@ export async function loadBallotPaper(
   ]);
   const concerns = listCandidateConcerns(listed.candidates, { changes, histories, requests, now: deps.clock.now() });
   const paper = { ...listed, concerns };
-  return takesGroupAnswers(paper) ? withGroups(paper, posted?.get(setApartField)?.split(" ") ?? []) : paper;
+  return takesGroupAnswers(paper) ? withGroups(paper, posted?.get(separateNomineesField)?.split(" ") ?? []) : paper;
 }

@@ -159,7 +159,7 @@ export const reviewAll = async (
   const approvePage = async (path: string): Promise<void> => {
     const page = await reviewer.open(path);
     if (page.forms.some(isReviewForm)) return approveOne(page);
-    for (const apart of listHrefs(page, "ul.tasks a")) await approveOne(await reviewer.open(apart));
+    for (const separate of listHrefs(page, "ul.tasks a")) await approveOne(await reviewer.open(separate));
     const form = page.forms.find(({ fields }) => fields.has("seen"));
     if (form) {
       const { status, text } = await reviewer.send(page, (one) => one === form, { consent: "yes" });

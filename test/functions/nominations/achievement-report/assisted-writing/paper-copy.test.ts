@@ -4,7 +4,7 @@ import { askToConfirm } from "#functions/nominations/achievement-report/assisted
 import { describeNomination } from "#functions/nominations/achievement-report/describe-nomination.ts";
 import { writtenByRows } from "#functions/nominations/achievement-report/writing.messages.ts";
 import { listConfirmableFacts } from "#functions/nominations/achievement-report/writing.rules.ts";
-import { findApartReason } from "#functions/nominations/review/list/review-queue.rules.ts";
+import { findSeparateReason } from "#functions/nominations/review/list/review-queue.rules.ts";
 import { openStage } from "#functions/nominations/stages/open-stage.ts";
 import { startNomination } from "#functions/nominations/start/start-nomination.ts";
 import { submitNomination } from "#functions/nominations/submit/submit-nomination.ts";
@@ -123,7 +123,7 @@ describe("a submitted paper dossier", () => {
     await deps.importRegistryFile(secondReviewerFile);
     await submitFromPaper();
     expect((await deps.stage(1)).recused).toEqual(["lan"]);
-    expect(findApartReason(await deps.nomination(1), [])).toBe("paper");
+    expect(findSeparateReason(await deps.nomination(1), [])).toBe("paper");
   });
 
   it("leads the administrator to appoint a second reviewer if its writer is the only one", async () => {
