@@ -1,7 +1,7 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { loadUnitContexts } from "#functions/nominations/concerns/load-unit-contexts.ts";
-import { mayBeOutdated } from "#functions/nominations/concerns/noted.rules.ts";
 import { refreshConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";
+import { mayBeOutdated } from "#functions/nominations/concerns/stored-concerns.rules.ts";
 import {
   reconcileNomination,
   type ReconcileOutcome,

@@ -2,7 +2,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
 import { formatLocality, type Localities } from "#schemas/values/province-name.ts";
-import type { UnitContext } from "./noted.rules.ts";
+import type { UnitContext } from "./stored-concerns.rules.ts";
 
 type Subject = Pick<Nomination, "nominee">;
 

@@ -18,7 +18,7 @@ import { loadAwardsByUnit } from "../eligibility/past-awards.ts";
 import { findRivals } from "../eligibility/rivals.ts";
 import { listLegalWarnings } from "./legal-warnings.rules.ts";
 import { loadUnitContexts } from "./load-unit-contexts.ts";
-import { listAwardConcerns, listDoubtConcerns, listEventConcerns, listRivalConcerns } from "./noted.rules.ts";
+import { listAwardConcerns, listDoubtConcerns, listEventConcerns, listRivalConcerns } from "./stored-concerns.rules.ts";
 
 export type RefreshDeps = Pick<Deps, "clock" | "nominations" | "registry">;
 

@@ -9,7 +9,7 @@ import type { Actor, NewEvent } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Id } from "#schemas/primitives.ts";
 import type { Person, PersonRole } from "#schemas/registry/registry.ts";
-import { noteEvents } from "../concerns/noted.rules.ts";
+import { addEventConcerns } from "../concerns/stored-concerns.rules.ts";
 import { countRequests } from "./council-requests.rules.ts";
 import { questionAnsweredMail } from "./questions.mails.ts";
 import { type Question, extractQuestions, type QuestionAddressee } from "./questions.rules.ts";
@@ -99,7 +99,7 @@ export async function recordQuestionOrAnswer(
     await nominations.save({
       before: nomination,
       after: {
-        ...noteEvents(nomination, [...events, event]),
+        ...addEventConcerns(nomination, [...events, event]),
         updatedAt: at,
         ...(facts?.["verdict"] === "against" && { against: (nomination.against ?? 0) + 1 }),
       },

@@ -1,4 +1,4 @@
-import { noteEvents } from "#functions/nominations/concerns/noted.rules.ts";
+import { addEventConcerns } from "#functions/nominations/concerns/stored-concerns.rules.ts";
 import { resumeAfterHold } from "#functions/nominations/eligibility/freeze.rules.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
@@ -51,7 +51,7 @@ export async function saveObjectionAnswer(
         ...(finding !== "vague" && { objection: text }),
       },
     }));
-    const noted = noteEvents(before, [...(await nominations.listEvents(id)), ...events]);
+    const noted = addEventConcerns(before, [...(await nominations.listEvents(id)), ...events]);
     const { objected: _objected, ...withoutObjection } = noted;
     const mails = answered.map((entry) => objectionAnswerMail(before, entry, { finding, answer, from, publicUrl }));
     await nominations.save({

@@ -14,7 +14,7 @@ import { toLocalDate } from "#schemas/values/dates.ts";
 import { simulateRegulation } from "../vote-regulations/simulate-regulation.ts";
 import { type ProposalAnswerDeps, applyProposal, followUpOnProposal, recordProposalAnswer } from "./apply-proposal.ts";
 import { findAwardRefusalApprovers } from "./ask-for-award-refusal.ts";
-import { tellCouncilOfResult } from "./lapse-proposal.ts";
+import { notifyCouncilOfResult } from "./lapse-proposal.ts";
 import { proposalForm } from "./proposal-form.rules.ts";
 import { mailsByKind } from "./proposal-kinds.mails.ts";
 import { changeKind } from "./proposal-kinds.rules.ts";
@@ -52,7 +52,7 @@ export async function answerProposal(deps: ProposalAnswerDeps, request: LinkRequ
   if (state !== "waiting") {
     if (method === "GET") return htmlReply(pageContext, ProposalPage, { proposal, ...facts, state });
     // A repeated POST completes any follow-up that failed after the answer was stored.
-    await tellCouncilOfResult(deps, proposal);
+    await notifyCouncilOfResult(deps, proposal);
     await followUpOnProposal(deps, proposal, from);
     return seeOther(pageContext.path);
   }
@@ -112,7 +112,7 @@ export async function answerProposal(deps: ProposalAnswerDeps, request: LinkRequ
     if (!(error instanceof StaleWrite || error instanceof IllegalMove)) throw error;
     return seeOther(pageContext.path);
   }
-  await tellCouncilOfResult(deps, { ...proposal, answer });
+  await notifyCouncilOfResult(deps, { ...proposal, answer });
   await followUpOnProposal(deps, { ...proposal, answer }, from);
   if (verdict === "refused") {
     const proposer = await registry.findPerson(proposal.by.personId);

@@ -63,7 +63,7 @@ async function renewProposal(deps: LapseDeps, lapsed: Proposal, proposer: Person
 }
 
 /** Tells the council how a proposal ended for which it was asked. Idempotent. */
-export async function tellCouncilOfResult(
+export async function notifyCouncilOfResult(
   { clock, mailer, registry }: Pick<Deps, "clock" | "mailer" | "registry">,
   proposal: Proposal,
 ): Promise<void> {

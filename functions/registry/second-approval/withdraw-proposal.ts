@@ -8,7 +8,7 @@ import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { findWithdrawalSeat } from "./find-withdrawal-seat.ts";
-import { tellCouncilOfResult } from "./lapse-proposal.ts";
+import { notifyCouncilOfResult } from "./lapse-proposal.ts";
 import { loadProposalState } from "./proposal-state.ts";
 import { ProposalPage } from "./proposal.page.tsx";
 import { proposalLogFacts } from "./propose-change.ts";
@@ -54,7 +54,7 @@ export function withdrawProposal(
       await seatChanges.save(withdrawn, { kind: "proposal-withdrawn", at, actor: actorFromSeat(seat), facts });
     }
     if (proposal.refuses) await settleAwardRefusal(deps, proposal.refuses.nominationId);
-    await tellCouncilOfResult(deps, withdrawn);
+    await notifyCouncilOfResult(deps, withdrawn);
     return seeOther(routes.registryProposal(proposal.id));
   });
 }

@@ -23,7 +23,7 @@ import type { PageRequest } from "#functions/platform/page.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { tellCouncilOfAnswer } from "#functions/votes/ballot/requests/tell-council.ts";
+import { notifyCouncilOfAnswer } from "#functions/votes/ballot/requests/notify-council.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { AnswerQuestionsPage, type AnswerPageProps, type Attachments } from "./answer.page.tsx";
 
@@ -82,7 +82,7 @@ export async function handleUnitAnswer(
   if (answered.length === 0) return show({ tooLate: true }, 409);
   // Also when the answer arrives again, because the first attempt may have ended before its emails.
   const [councilRequest] = toCouncilRequests(answered);
-  if (councilRequest) await tellCouncilOfAnswer(deps, id, councilRequest);
+  if (councilRequest) await notifyCouncilOfAnswer(deps, id, councilRequest);
   return seeOther(`${pagePathname(pageContext)}?said=answered`);
 }
 

@@ -34,7 +34,7 @@ export function listRecentNews(rows: readonly TaskRow[], now: Instant): Instant[
 }
 
 /** Whether news of this time came after a digest, or so shortly before that the digest missed it. */
-export const isUntold = (time: Instant, { at, recentNews }: LastDailyDigest): boolean =>
+export const isNews = (time: Instant, { at, recentNews }: LastDailyDigest): boolean =>
   recentNews ? time > addSeconds(at, -maxLagSeconds) && !recentNews.includes(time) : time > at;
 
 /** Selects what has become news since the last digest. Undefined if nothing has. */
@@ -43,16 +43,16 @@ export function selectDailyDigest(
   last: LastDailyDigest,
   now: Instant,
 ): DailyDigest | undefined {
-  const isNews = (task: Task) => isUntold(findNewsTime(task, now) ?? "", last);
+  const hasNews = (task: Task) => isNews(findNewsTime(task, now) ?? "", last);
   const tasksOf = (kind: WorkKind) => allRows.find((row) => row.kind === kind)?.tasks ?? [];
   const [reviews, returned] = [tasksOf("review"), tasksOf("revision")];
-  const dossiers = [...reviews, ...returned].filter(isNews);
+  const dossiers = [...reviews, ...returned].filter(hasNews);
   const rows = allRows
     .filter(({ kind }) => kind !== "review" && kind !== "revision")
     .flatMap((row) => {
-      if (!row.group) return row.tasks.some(isNews) ? [row] : [];
+      if (!row.group) return row.tasks.some(hasNews) ? [row] : [];
       const oldest = row.tasks.reduce((a, b) => (b.since < a.since ? b : a));
-      return isNews(oldest) ? [{ ...row, deadline: oldest.deadline }] : [];
+      return hasNews(oldest) ? [{ ...row, deadline: oldest.deadline }] : [];
     });
   if (dossiers.length + rows.length === 0) return undefined;
   return { rowCount: allRows.length, reviews, returned, dossiers, rows };

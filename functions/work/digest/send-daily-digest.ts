@@ -9,7 +9,7 @@ import { listHolderIds } from "../list-holder-ids.ts";
 import { loadTasks } from "../records/load-tasks.ts";
 import type { WorkDeps } from "../records/work-deps.ts";
 import { dailyDigestId, buildDailyDigestMail } from "./daily-digest.mails.ts";
-import { isUntold, type LastDailyDigest, listRecentNews, selectDailyDigest } from "./daily-digest.rules.ts";
+import { isNews, type LastDailyDigest, listRecentNews, selectDailyDigest } from "./daily-digest.rules.ts";
 import { selectOutdatedNews } from "./outdated-news.ts";
 
 export type DailyDigestDeps = WorkDeps & Pick<Deps, "mailer" | "mailRecords" | "publicUrl">;
@@ -83,7 +83,7 @@ async function sendDailyDigestsOnce(
     async (person) => {
       if (isOutOfTime?.()) return false;
       const last = await findLastDailyDigest(deps, person.id, clock.now());
-      const hasNews = newsTimes?.some((time) => isUntold(time, last)) ?? true;
+      const hasNews = newsTimes?.some((time) => isNews(time, last)) ?? true;
       return hasNews && sendDailyDigest(deps, person, last);
     },
   );

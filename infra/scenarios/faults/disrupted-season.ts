@@ -21,7 +21,7 @@ const planned = z.array(PlannedDisruption).parse(JSON.parse(planJson));
 const killed = planned.find(({ id }) => String(id) === killedId);
 const disrupted = await startDisruptedHost(dataDir);
 
-const tellParent = (message: SeasonMessage) => process.stdout.write(`${JSON.stringify(message)}\n`);
+const notifyParent = (message: SeasonMessage) => process.stdout.write(`${JSON.stringify(message)}\n`);
 
 const listDisruptions = (timing: DisruptionKind["timing"], at?: string) =>
   planned.filter(
@@ -34,9 +34,9 @@ const listDisruptions = (timing: DisruptionKind["timing"], at?: string) =>
 const play = async ({ id, kind, seconds }: PlannedDisruption, playScene = () => Promise.resolve()) => {
   try {
     const namedBy = await getKind(kind).play({ disrupted, seconds, playScene });
-    tellParent({ event: "played", id, namedBy: [...namedBy] });
+    notifyParent({ event: "played", id, namedBy: [...namedBy] });
   } catch (error) {
-    tellParent({ event: "played", id, namedBy: [], problem: describeError(error) });
+    notifyParent({ event: "played", id, namedBy: [], problem: describeError(error) });
   }
 };
 
@@ -72,7 +72,7 @@ const actDuringFaults = async (act: () => Promise<void>, faults: readonly Planne
       if (await endsWithin(10)) break;
     }
     if (getKind(fault.kind) === hostKilled) {
-      tellParent({ event: "kill", id: fault.id });
+      notifyParent({ event: "kill", id: fault.id });
       await Promise.withResolvers().promise;
     }
     await play(fault);
@@ -105,4 +105,4 @@ await disrupted.host.clock.advance(24 * 3_600_000);
 await disrupted.host.settled();
 for (const disruption of listDisruptions("last")) await play(disruption);
 await disrupted.close();
-tellParent({ event: "finished" });
+notifyParent({ event: "finished" });

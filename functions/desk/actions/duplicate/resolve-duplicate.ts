@@ -1,5 +1,5 @@
-import { noteEvents } from "#functions/nominations/concerns/noted.rules.ts";
 import { withCurrentNotes, followDuplicate } from "#functions/nominations/concerns/refresh-concerns.ts";
+import { addEventConcerns } from "#functions/nominations/concerns/stored-concerns.rules.ts";
 import { loadReadableNomination } from "#functions/nominations/dossier/find-nomination.ts";
 import { loadUnitAwards } from "#functions/nominations/eligibility/past-awards.ts";
 import { findRivals, type Rivals } from "#functions/nominations/eligibility/rivals.ts";
@@ -68,7 +68,7 @@ async function serveDuplicateForm(deps: ResolveDeps, request: AuthorisedRequest<
       const after = { ...nomination, distinctFrom: [...distinctFrom, shown], updatedAt: at };
       const event = { kind: "told-apart", at, actor: actorFromSeat(seat), facts: { rival: shown, reason } } as const;
       const [current = after] = await withCurrentNotes(deps, [after]);
-      const checked = noteEvents(current, [...history, event]);
+      const checked = addEventConcerns(current, [...history, event]);
       await deps.nominations.save({
         before: nomination,
         ...(await followDuplicate(deps, nomination, checked)),

@@ -1,4 +1,4 @@
-import { listAwardConcerns } from "#functions/nominations/concerns/noted.rules.ts";
+import { listAwardConcerns } from "#functions/nominations/concerns/stored-concerns.rules.ts";
 import type { Concern, ConcernChange } from "#schemas/nominations/concern.ts";
 import type { RequestCount } from "#schemas/nominations/council-request.ts";
 import type { Id, Instant } from "#schemas/primitives.ts";

@@ -1,6 +1,6 @@
 import { gzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
-import { listAwardConcerns } from "#functions/nominations/concerns/noted.rules.ts";
+import { listAwardConcerns } from "#functions/nominations/concerns/stored-concerns.rules.ts";
 import { ballotForm } from "#functions/votes/ballot/ballot-form.rules.ts";
 import { BallotPage } from "#functions/votes/ballot/ballot.page.tsx";
 import { type BallotPaper, buildBallotPaper } from "#functions/votes/ballot/ballot.rules.ts";

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { SessionResponse, showSession as tellSession } from "#functions/api/show-session.ts";
+import { SessionResponse, showSession as showSessionJson } from "#functions/api/show-session.ts";
 import { Forbidden, NotFound } from "#functions/platform/pure/errors.ts";
 import { printMinutes } from "#functions/votes/minutes/print-minutes.ts";
 import { openSessionRoute } from "#functions/votes/session/open/open-session.ts";
@@ -46,7 +46,7 @@ const printMinutesAs = async (personId: string) =>
 const fetchSessionAs = async (personId: string) => {
   const { viewer } = await requestAs(personId, "/");
   const input = { params: { id: anId("s", 1) }, viewer: () => Promise.resolve(viewer) };
-  const result = await tellSession(deps).serve(input);
+  const result = await showSessionJson(deps).serve(input);
   if (result.outcome !== "answered") throw new Error(result.outcome);
   return SessionResponse.parse(result.answer);
 };

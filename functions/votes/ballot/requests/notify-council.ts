@@ -11,7 +11,7 @@ import { requestAnsweredMail } from "./requests.mails.ts";
  * Emails a unit's answer to every member, while they can still vote. Idempotent. A council can have
  * more members than a transaction has items, so the emails are not saved with the answer.
  */
-export async function tellCouncilOfAnswer(
+export async function notifyCouncilOfAnswer(
   deps: Pick<Deps, "clock" | "mailer" | "publicUrl" | "registry" | "sessions">,
   nominationId: Id,
   request: CouncilRequest,

@@ -51,8 +51,8 @@ function quoteAnswers(events: readonly NewEvent[]): string {
     : text;
 }
 
-/** Notes what a nomination's whole history says, so that it is saved with the event that changes it. */
-export function noteEvents(nomination: Nomination, events: readonly NewEvent[]): Nomination {
+/** Derives concerns from the whole history, so that they are saved with the event that changes them. */
+export function addEventConcerns(nomination: Nomination, events: readonly NewEvent[]): Nomination {
   const { noted = [{ kind: "unchecked" }] } = nomination;
   const others = noted.filter(({ kind }) => !eventConcernKinds.includes(kind));
   return { ...nomination, noted: sortConcerns([...others, ...listEventConcerns(events)]) };
@@ -107,14 +107,14 @@ function describeRival(rival: Rival) {
 }
 
 /** A session stores the concerns of up to 500 nominees in one transaction. */
-const maxNotedDoubts = 10;
+const maxStoredDoubts = 10;
 
 export function listDoubtConcerns(doubts: readonly Doubt[]): Concern[] {
   const citations = doubts.filter((one): one is DoubtfulCitation => "cited" in one);
   const figures = doubts.filter((one) => "written" in one);
   const concerns: (Concern | false)[] = [
-    figures.length > 0 && { kind: "figure", doubts: figures.slice(0, maxNotedDoubts), count: figures.length },
-    citations.length > 0 && { kind: "citation", doubts: citations.slice(0, maxNotedDoubts), count: citations.length },
+    figures.length > 0 && { kind: "figure", doubts: figures.slice(0, maxStoredDoubts), count: figures.length },
+    citations.length > 0 && { kind: "citation", doubts: citations.slice(0, maxStoredDoubts), count: citations.length },
   ];
   return concerns.filter((one) => one !== false);
 }
