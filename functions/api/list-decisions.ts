@@ -10,7 +10,7 @@ import { LocalDate, Slug } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatDecisionNumber, yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { defineOperation, UnknownCursor } from "./operation.ts";
-import { readOn } from "./read-on.ts";
+import { readNonEmptyPage } from "./read-non-empty-page.ts";
 
 /** A decision can hold hundreds of awardees. */
 const pageSize = 10;
@@ -31,7 +31,7 @@ export const listDecisions = (deps: Pick<Deps, "decisions" | "registry">) =>
       if (!findDeskSeat(viewer)) throw new Forbidden("Only the desk may list decisions");
       await assertNationalSeason(deps, season);
       if (after && !deps.decisions.isSeasonCursor(season, after)) throw new UnknownCursor();
-      return readOn(after, async (cursor) => {
+      return readNonEmptyPage(after, async (cursor) => {
         const page = await deps.decisions.listPageBySeason(season, pageSize, cursor);
         return { ...page, items: page.items.flatMap(toListItem) };
       });

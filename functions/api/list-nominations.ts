@@ -15,7 +15,7 @@ import { Id, Slug } from "#schemas/primitives.ts";
 import { assertNationalSeason } from "./list-decisions.ts";
 import { toNominationListItem, NominationsResponse } from "./nomination-response.ts";
 import { defineOperation, UnknownCursor } from "./operation.ts";
-import { readOn } from "./read-on.ts";
+import { readNonEmptyPage } from "./read-non-empty-page.ts";
 
 type ListName = NominationsResponse["list"];
 type Row = Pick<DeskRow, "nomination"> & Partial<Pick<DeskRow, "holder" | "unreached">>;
@@ -63,7 +63,7 @@ export const listNominations = (deps: WaitDeps) =>
       if (list === "all") await assertNationalSeason(deps, filter.season);
       if (list === "all" && after && !(await isInSeason(deps, after, filter.season))) throw new UnknownCursor();
       const [{ items, next }, seasons] = await Promise.all([
-        readOn(after, async (cursor) => {
+        readNonEmptyPage(after, async (cursor) => {
           const page = await loadPage(deps, viewer, list, filter, cursor);
           // The board's filter also finds duplicates, which the API does not disclose.
           const listed = page.items.filter(

@@ -5,7 +5,7 @@ import { findRegulationConflict } from "#schemas/rules/votes/regulation-conflict
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { leavesNoAdministrator } from "../seats/last-administrator.rules.ts";
 import { haveProposalDetailsChanged, isProposalLogEntry } from "./proposal-binding.rules.ts";
-import { hasSubjectGone } from "./proposal-work.rules.ts";
+import { isProposalObsolete } from "./proposal-work.rules.ts";
 import type { ProposalState } from "./second-approval.rules.ts";
 
 type ProposalStateDeps = ProposalFactDeps & Pick<Deps, "seatChanges">;
@@ -54,7 +54,7 @@ const isOvertaken = async (deps: ProposalStateDeps, proposal: Proposal): Promise
   const { regulates } = proposal;
   return regulates
     ? findRegulationConflict(regulates, await deps.registry.listRegulations()) !== undefined
-    : hasSubjectGone(await loadProposalFacts(deps, proposal), toLocalDate(deps.clock.now()));
+    : isProposalObsolete(await loadProposalFacts(deps, proposal), toLocalDate(deps.clock.now()));
 };
 
 const isChanged = async ({ registry, seatChanges }: ProposalStateDeps, proposal: Proposal): Promise<boolean> => {

@@ -9,7 +9,7 @@ export function proposalWork(
   { link, proposal: facts }: WorkRecords["link"],
   now: Instant,
 ): Obligation<"refusal" | "seat">[] {
-  if (!facts || facts.proposal.answer || hasSubjectGone(facts, toLocalDate(now))) return [];
+  if (!facts || facts.proposal.answer || isProposalObsolete(facts, toLocalDate(now))) return [];
   const { id, by, reason, expires, duringVote, refuses } = facts.proposal;
   const isUrgent = duringVote !== undefined && duringVote.closesAt > now;
   const due = isUrgent && duringVote.closesAt < expires ? duringVote.closesAt : expires;
@@ -20,7 +20,7 @@ export function proposalWork(
 }
 
 /** Whether the outgoing holder has left, the alliances have merged or the dossier has ended since a change was proposed. */
-export function hasSubjectGone(
+export function isProposalObsolete(
   { proposal: { id, corrects, from, merges, refuses, seat }, seats, alliances, nomination }: ProposalFacts,
   today: LocalDate,
 ): boolean {

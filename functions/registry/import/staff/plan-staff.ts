@@ -76,7 +76,7 @@ export async function planStaff(deps: PlanStaffDeps, list: StaffList, sender: Pe
 const givesSeat = (proposal: Proposal): boolean => traitsOf(proposal).givesSeat && !proposal.standsIn;
 
 /** Loads the refused proposals of a seat for one of these addresses, oldest first. Only the log lists them. */
-export async function loadRefusals(
+export async function loadDeclinedProposals(
   { seatChanges }: Pick<Deps, "seatChanges">,
   emails: readonly string[],
 ): Promise<Proposal[]> {

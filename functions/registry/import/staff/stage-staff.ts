@@ -5,7 +5,7 @@ import type { CellError, TableNote } from "#schemas/documents/table.ts";
 import type { Language } from "#schemas/primitives.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
-import { listAllAlliances, loadRefusals, planStaff, type PlanStaffDeps } from "./plan-staff.ts";
+import { listAllAlliances, loadDeclinedProposals, planStaff, type PlanStaffDeps } from "./plan-staff.ts";
 import { readStaffRows } from "./read-staff.rules.ts";
 import { listPossibleSurnames, listStaffNotices } from "./staff-notices.rules.ts";
 import { buildStaffWorkbook, type StaffColumn } from "./staff-table.rules.ts";
@@ -39,7 +39,7 @@ export async function stageStaff(
   };
   const id = deps.random.id("l");
   const staff = { list, counts, stepHashes: plan.stepHashes, surnames: listPossibleSurnames(appointments) };
-  const refusals = await loadRefusals(
+  const refusals = await loadDeclinedProposals(
     deps,
     appointments.flatMap(({ email, proposedRoles }) => (proposedRoles.length > 0 ? [email] : [])),
   );

@@ -4,7 +4,7 @@ import type { Page } from "#functions/ports/paging.ts";
 const maxReads = 4;
 
 /** Reads pages of a filtered list until one has items, the list ends, or the request has read enough. */
-export async function readOn<Item>(
+export async function readNonEmptyPage<Item>(
   after: string | undefined,
   readPage: (cursor: string | undefined) => Promise<Page<Item>>,
   reads = maxReads,
@@ -12,5 +12,5 @@ export async function readOn<Item>(
   const page = await readPage(after);
   return page.items.length > 0 || page.next === undefined || reads === 1
     ? page
-    : readOn(page.next, readPage, reads - 1);
+    : readNonEmptyPage(page.next, readPage, reads - 1);
 }
