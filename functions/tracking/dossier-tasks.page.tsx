@@ -17,7 +17,7 @@ import { reportStatusHint } from "#functions/nominations/letters/report.messages
 import { getScaleMessages } from "#functions/nominations/scores/scores.messages.ts";
 import { Fold } from "#functions/platform/components/fold.tsx";
 import { ButtonLink } from "#functions/platform/components/forms/button.tsx";
-import { TaskList, type Task } from "#functions/platform/components/task-list.tsx";
+import { TaskList, type TaskListItem } from "#functions/platform/components/task-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { isGeneratedSlot, slots } from "#schemas/catalogue/documents/slots.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
@@ -62,7 +62,7 @@ const planTasks = (view: NominationView) => {
   const hasRequiredText = checklist.texts.every(({ state }) => state !== "missing");
   const openCount = unanswered && hasRequiredText ? gaps + 1 : gaps;
   const next = nextTaskUrl(checklist, nomination, unanswered);
-  const submitTask: Task = {
+  const submitTask: TaskListItem = {
     title: messages.answer,
     ...(gaps === 0 && { href: routes.nominationSubmit(id) }),
     hint: gaps === 0 ? messages.completeNext : messages.gaps(openCount),
@@ -117,14 +117,14 @@ const taskStates = {
   refused: "fix",
   fix: "fix",
   optional: "waiting",
-} as const satisfies Record<ChecklistEntryState, Task["state"]>;
+} as const satisfies Record<ChecklistEntryState, TaskListItem["state"]>;
 
 const textTask = (
   { texts, textReasons }: Checklist,
   nomination: Nomination,
   unanswered: MissingAnswer | undefined,
   language: Language,
-): Task => {
+): TaskListItem => {
   const messages = dossierMessages[language];
   const missing = unanswered !== undefined || texts.some(({ state }) => state === "missing");
   const state: ChecklistEntryState = textReasons.length > 0 ? "fix" : missing ? "missing" : "done";
@@ -142,7 +142,7 @@ const textTask = (
   };
 };
 
-const slotTasks = ({ slots: entries }: Checklist, language: Language, nomination: Nomination): Task[] =>
+const slotTasks = ({ slots: entries }: Checklist, language: Language, nomination: Nomination): TaskListItem[] =>
   entries.map((entry) => ({
     title: slots[entry.slot][language],
     href: slotEditPath(nomination, entry),

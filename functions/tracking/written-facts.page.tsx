@@ -8,7 +8,7 @@ import type { ConfirmableFact } from "#functions/nominations/achievement-report/
 import { nominationMessages } from "#functions/nominations/dossier/nomination.messages.ts";
 import { Button, ButtonLink } from "#functions/platform/components/forms/button.tsx";
 import { CsrfField } from "#functions/platform/components/forms/field.tsx";
-import { type Task, TaskList } from "#functions/platform/components/task-list.tsx";
+import { type TaskListItem, TaskList } from "#functions/platform/components/task-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { isPaperDossier } from "#schemas/nominations/assisted-writing.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -16,7 +16,7 @@ import type { NominationView } from "./status.rules.ts";
 
 const states = { open: "waiting", confirmed: "done", wrong: "fix" } as const satisfies Record<
   ConfirmableFact["state"],
-  Task["state"]
+  TaskListItem["state"]
 >;
 
 /**

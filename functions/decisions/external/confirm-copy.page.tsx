@@ -1,5 +1,5 @@
 import { submissionFactMessages } from "#functions/nominations/dossier/submission-facts.messages.ts";
-import { Viewer } from "#functions/platform/components/documents/viewer.tsx";
+import { DocumentViewer } from "#functions/platform/components/documents/document-viewer.tsx";
 import { ButtonLink, ChoiceButton } from "#functions/platform/components/forms/button.tsx";
 import { UnsavedInput } from "#functions/platform/components/forms/unsaved-input.tsx";
 import { PageHead, Layout } from "#functions/platform/components/layout.tsx";
@@ -74,7 +74,7 @@ export function ConfirmCopyPage({ decision, filing, checked, upload, paper, list
               {messages.open}
             </a>
           </p>
-          <Viewer href={href} title={signedCopy} isPdf />
+          <DocumentViewer href={href} title={signedCopy} isPdf />
         </section>
         <section aria-labelledby="approved-text">
           <h2 id="approved-text">{messages.approvedText}</h2>

@@ -3,7 +3,7 @@ import { ButtonLink } from "#functions/platform/components/forms/button.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { PageLinks } from "#functions/platform/components/page-links.tsx";
-import { TaskList, type Task } from "#functions/platform/components/task-list.tsx";
+import { TaskList, type TaskListItem } from "#functions/platform/components/task-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { formatDeadline } from "#functions/platform/messages/deadline.messages.ts";
 import { shortAwardName } from "#schemas/catalogue/awards.ts";
@@ -160,7 +160,7 @@ type Rows = Props & {
 
 const Rows = (props: Rows) => <TaskList items={props.nominations.map((nomination) => toTask(nomination, props))} />;
 
-const toTask = (nomination: Nomination, { seasons, organisations, votes, now, byList }: Rows): Task => {
+const toTask = (nomination: Nomination, { seasons, organisations, votes, now, byList }: Rows): TaskListItem => {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = listMessages[language];

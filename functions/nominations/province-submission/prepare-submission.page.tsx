@@ -2,7 +2,7 @@ import { Button } from "#functions/platform/components/forms/button.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { PageLinks } from "#functions/platform/components/page-links.tsx";
-import { type Task, TaskList } from "#functions/platform/components/task-list.tsx";
+import { type TaskListItem, TaskList } from "#functions/platform/components/task-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { Form, FormFields, FormProblems } from "#functions/platform/forms/form.page.tsx";
 import type { StateOf } from "#functions/platform/forms/form.rules.ts";
@@ -53,7 +53,7 @@ export const SubmissionsPage = ({ groups, submissions, listSeasons, preparing, n
   const messages = getSubmissionMessages(language);
   const { title } = messages;
   const isCut = next !== undefined || /[?&]after=/u.test(pageContext.path);
-  const toTask = (submission: ProvinceSubmission): Task => {
+  const toTask = (submission: ProvinceSubmission): TaskListItem => {
     const { id, kind, addressee, entries, state } = submission;
     const { dossiers, states } = getSubmissionMessages(language, kind);
     const isAwaited = awaitsAnswer(submission);
@@ -72,7 +72,7 @@ export const SubmissionsPage = ({ groups, submissions, listSeasons, preparing, n
   };
   const others = groups
     .filter((group) => group !== preparing?.group && hasUndrawn(group))
-    .map((group): Task => ({
+    .map((group): TaskListItem => ({
       title: withRecipient(
         getSubmissionMessages(language, group.kind).prepare.title(group.season.name),
         group,
@@ -83,7 +83,7 @@ export const SubmissionsPage = ({ groups, submissions, listSeasons, preparing, n
       state: "missing",
       stateLabel: messages.states.waiting,
     }));
-  const section = (heading: string, items: readonly Task[]) =>
+  const section = (heading: string, items: readonly TaskListItem[]) =>
     items.length > 0 && (
       <>
         <h2>{heading}</h2>

@@ -1,4 +1,4 @@
-import { Beside } from "#functions/platform/components/documents/viewer.tsx";
+import { Beside } from "#functions/platform/components/documents/document-viewer.tsx";
 import { Fold } from "#functions/platform/components/fold.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";

@@ -1,4 +1,4 @@
-import { Beside } from "#functions/platform/components/documents/viewer.tsx";
+import { Beside } from "#functions/platform/components/documents/document-viewer.tsx";
 import { Button } from "#functions/platform/components/forms/button.tsx";
 import { TooLateNotice } from "#functions/platform/components/forms/kept-input.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";

@@ -17,7 +17,7 @@ type Props = {
   readonly title: string;
   /** `reading` is 40 rem, for forms and text. `board` is 70 rem, for tables. */
   readonly width?: "reading" | "board";
-  /** Loads a further script; only pages with a `data-upload`, `data-compare` or `data-passkey` form, or a `Viewer`, need one. */
+  /** Loads a further script; only pages with a `data-upload`, `data-compare` or `data-passkey` form, or a `DocumentViewer`, need one. */
   readonly script?: Script | readonly Script[];
   /** Reloads or redirects after a delay, for a page that waits for a result. */
   readonly refresh?: { readonly seconds: number; readonly to: string } | undefined;

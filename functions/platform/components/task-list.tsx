@@ -4,7 +4,7 @@ import { type IconName, StateTag } from "./state-tag.tsx";
 import { usePageContext } from "./use-page-context.ts";
 
 /** An item of a `TaskList`. A task without `href` cannot be started yet. */
-export type Task = {
+export type TaskListItem = {
   readonly title: string;
   readonly href?: string | undefined;
   readonly hint?: Child;
@@ -15,7 +15,7 @@ export type Task = {
   readonly stateLabel?: string | undefined;
 };
 
-const icons: Readonly<Record<Task["state"], IconName>> = {
+const icons: Readonly<Record<TaskListItem["state"], IconName>> = {
   done: "tick",
   missing: "ring",
   fix: "back",
@@ -23,7 +23,7 @@ const icons: Readonly<Record<Task["state"], IconName>> = {
 };
 
 type Props = {
-  readonly items: readonly Task[];
+  readonly items: readonly TaskListItem[];
   /** The prefix of the badges' ids. Each list of a page needs its own. */
   readonly id?: string;
   readonly class?: string;

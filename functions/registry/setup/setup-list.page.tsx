@@ -1,5 +1,5 @@
 import { UnconfirmedTextsNotice } from "#functions/decisions/document/unconfirmed-texts.page.tsx";
-import { type Task, TaskList } from "#functions/platform/components/task-list.tsx";
+import { type TaskListItem, TaskList } from "#functions/platform/components/task-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { LegalRowOf } from "#schemas/law/legal-register.ts";
@@ -51,7 +51,7 @@ export const SetupChecklist = ({ tasks, seats, unconfirmedTexts }: Props) => {
   );
 };
 
-const toListItem = (task: SetupTask, language: Language): Task => {
+const toListItem = (task: SetupTask, language: Language): TaskListItem => {
   const { name, href, coverage, opens, lacking = [], outside = [], missing = 0 } = task;
   const messages = setupMessages[language];
   const { title, hint } = messages.tasks[name];

@@ -9,7 +9,7 @@ import { awardTitle } from "#functions/nominations/eligibility/past-awards.rules
 import { RequestsSection } from "#functions/nominations/questions/council-requests.page.tsx";
 import type { CouncilRequest } from "#functions/nominations/questions/council-requests.rules.ts";
 import type { OfficeConsultation } from "#functions/nominations/questions/offices.rules.ts";
-import { FramedLayout } from "#functions/platform/components/documents/viewer.tsx";
+import { FramedLayout } from "#functions/platform/components/documents/document-viewer.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";

@@ -1,8 +1,8 @@
 import { filesMessages } from "#functions/nominations/documents/files.messages.ts";
 import { describeFileRefusal } from "#functions/nominations/documents/refusals.messages.ts";
 import { assetPaths } from "#functions/platform/assets/paths.ts";
+import { DocumentViewer } from "#functions/platform/components/documents/document-viewer.tsx";
 import { FileList, FileRow } from "#functions/platform/components/documents/file-list.tsx";
-import { Viewer } from "#functions/platform/components/documents/viewer.tsx";
 import {
   UploadExpiryNote,
   UploadForm,
@@ -48,7 +48,7 @@ export const OpinionScanSection = ({ href, scan, upload, addPage, received }: Pr
               pages={page.pages ?? undefined}
               newTab
             >
-              <Viewer
+              <DocumentViewer
                 href={scanPageUrl(href, index)}
                 title={`${index + 1}. ${page.name}`}
                 isPdf={page.type === "pdf"}

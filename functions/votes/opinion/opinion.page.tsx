@@ -1,6 +1,6 @@
 import type { UploadStatus } from "#functions/nominations/documents/files.rules.ts";
 import { PendingUploads } from "#functions/nominations/documents/pending/pending-uploads.page.tsx";
-import { Beside } from "#functions/platform/components/documents/viewer.tsx";
+import { Beside } from "#functions/platform/components/documents/document-viewer.tsx";
 import { maxUnfoldedItems } from "#functions/platform/components/folded-list.tsx";
 import { Button } from "#functions/platform/components/forms/button.tsx";
 import { ErrorSummary, type FieldError } from "#functions/platform/components/forms/field.tsx";

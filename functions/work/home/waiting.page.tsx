@@ -16,7 +16,7 @@ import {
   type PendingRow,
 } from "#functions/nominations/stages/waiting.rules.ts";
 import { CsrfField } from "#functions/platform/components/forms/field.tsx";
-import { TaskList, type Task } from "#functions/platform/components/task-list.tsx";
+import { TaskList, type TaskListItem } from "#functions/platform/components/task-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
@@ -74,14 +74,14 @@ export const PendingReviewsPage = (props: Props) => {
   );
 };
 
-const taskStates: Readonly<Record<Urgency, Task["state"]>> = {
+const taskStates: Readonly<Record<Urgency, TaskListItem["state"]>> = {
   late: "fix",
   due: "missing",
   frozen: "waiting",
   open: "missing",
 };
 
-const toTask = (row: PendingRow, { view: { now }, more }: Props): Task => {
+const toTask = (row: PendingRow, { view: { now }, more }: Props): TaskListItem => {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = pendingReviewMessages[language];

@@ -57,7 +57,7 @@ export const createRegistryImporter = (table: WorkTable, clock: Clock, access: R
       pastAwards: await signLoadedAwards(table, access, loaded.pastAwards),
     };
     await assertAddressesFree(table, file.people);
-    const isOutdated = (await table.get(Layout, keys.registryLayout()))?.layout !== registryLayoutVersion;
+    const isOutdated = (await table.get(RegistryLayoutRow, keys.registryLayout()))?.layout !== registryLayoutVersion;
     const migrationWrites = isOutdated ? await buildMigrationWrites(table) : [];
     const years = isOutdated ? reportedYears(clock) : [];
     const writes = [
@@ -138,7 +138,7 @@ const reportedYears = (clock: Clock): number[] => {
   return Array.from({ length: last - first + 1 }, (_, index) => first + index);
 };
 
-const Layout = z.object({ layout: z.int() });
+const RegistryLayoutRow = z.object({ layout: z.int() });
 
 /**
  * Builds the writes that migrate stored rows to the current registry layout. Empty if they are up

@@ -1,8 +1,8 @@
 import type { Child } from "hono/jsx";
 import { PledgeSummary } from "#functions/campaigns/pledge-summary.page.tsx";
 import { pledgeMessages } from "#functions/campaigns/pledge.messages.ts";
+import { DocumentViewer } from "#functions/platform/components/documents/document-viewer.tsx";
 import { FileList, FileRow } from "#functions/platform/components/documents/file-list.tsx";
-import { Viewer } from "#functions/platform/components/documents/viewer.tsx";
 import { Fold } from "#functions/platform/components/fold.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { uiMessages } from "#functions/platform/messages/ui.messages.ts";
@@ -172,7 +172,7 @@ export const DocumentFolds = ({ files, at }: Pick<Props, "at" | "files">) => {
                   newTab
                 >
                   {file.type !== "heic" && (
-                    <Viewer
+                    <DocumentViewer
                       href={`${at}/${file.id}`}
                       title={`${title} ${index + 1}: ${file.name}`}
                       isPdf={file.type === "pdf"}
@@ -216,7 +216,7 @@ export const SubmissionFold = ({ nomination, at }: SubmissionProps) => {
             </a>
           </p>
           {/* The reference to the submission has no file types. */}
-          <Viewer href={href} title={title} isPdf />
+          <DocumentViewer href={href} title={title} isPdf />
         </>
       );
     });

@@ -3,7 +3,7 @@ import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { PageLinks } from "#functions/platform/components/page-links.tsx";
 import { StateTag } from "#functions/platform/components/state-tag.tsx";
-import { type Task, TaskList } from "#functions/platform/components/task-list.tsx";
+import { type TaskListItem, TaskList } from "#functions/platform/components/task-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { Form, FormFields, FormProblems } from "#functions/platform/forms/form.page.tsx";
 import type { StateOf } from "#functions/platform/forms/form.rules.ts";
@@ -127,31 +127,33 @@ const SeparateReviews = ({ content }: Props) => {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = reviewListMessages[language];
-  const items = sortGravestFirst(content.reviews).flatMap(({ nomination, separateReason, concerns }): Task[] => {
-    if (!separateReason) return [];
-    const { nominee, award, ownerId } = nomination;
-    const unit = nominee.kind === "individual" && content.unitNames.get(ownerId);
-    const about = [shortAwardName(award)[language], unit].filter(Boolean).join(" · ");
-    return [
-      {
-        title: labelNominee(nominee),
-        href: `${pendingReviewsUrl(pageContext)}/${buildReviewPath(nomination)}`,
-        hint: describeNominee(about, concerns, language),
-        state: "waiting",
-        badge: (
-          <>
-            {separateReason !== "concern" && (
-              <StateTag
-                shape={separateReason === "resubmitted" ? "back" : "half"}
-                text={messages.reasons[separateReason]}
-              />
-            )}{" "}
-            <ConcernTags concerns={concerns} />
-          </>
-        ),
-      },
-    ];
-  });
+  const items = sortGravestFirst(content.reviews).flatMap(
+    ({ nomination, separateReason, concerns }): TaskListItem[] => {
+      if (!separateReason) return [];
+      const { nominee, award, ownerId } = nomination;
+      const unit = nominee.kind === "individual" && content.unitNames.get(ownerId);
+      const about = [shortAwardName(award)[language], unit].filter(Boolean).join(" · ");
+      return [
+        {
+          title: labelNominee(nominee),
+          href: `${pendingReviewsUrl(pageContext)}/${buildReviewPath(nomination)}`,
+          hint: describeNominee(about, concerns, language),
+          state: "waiting",
+          badge: (
+            <>
+              {separateReason !== "concern" && (
+                <StateTag
+                  shape={separateReason === "resubmitted" ? "back" : "half"}
+                  text={messages.reasons[separateReason]}
+                />
+              )}{" "}
+              <ConcernTags concerns={concerns} />
+            </>
+          ),
+        },
+      ];
+    },
+  );
   return items.length === 0 ? null : (
     <>
       <h2>{messages.separate(items.length)}</h2>

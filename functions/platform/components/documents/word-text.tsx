@@ -1,7 +1,7 @@
 import type { WordBlock, WordText } from "#schemas/documents/word-text.ts";
 import { viewerMessages } from "../../messages/viewer.messages.ts";
 import { usePageContext } from "../use-page-context.ts";
-import { FramedLayout } from "./viewer.tsx";
+import { FramedLayout } from "./document-viewer.tsx";
 
 type Props = {
   readonly name: string;

@@ -6,7 +6,7 @@ import type { ResolvedRow } from "./merged-rows.ts";
 import type { ProblemCell } from "./problem-cells.ts";
 
 /** A table's kind, header and hidden columns. */
-export type Layout<Column extends string> = {
+export type TableLayout<Column extends string> = {
   readonly spec: HeaderSpec<Column> & {
     readonly key: Column;
     readonly details: readonly Column[];
@@ -29,7 +29,7 @@ const holdsNameParts = (texts: readonly string[], records: number): boolean =>
  */
 export const findNameParts = <Column extends string>(
   records: readonly ResolvedRow[],
-  { spec, header, isHidden }: Layout<Column>,
+  { spec, header, isHidden }: TableLayout<Column>,
 ): { readonly parts: readonly number[]; readonly problems: readonly ProblemCell[] } => {
   const parts = [...(header.indexes.get(spec.key) ?? [])];
   if (!spec.headings[spec.key].last) return { parts, problems: [] };

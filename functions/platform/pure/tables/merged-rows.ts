@@ -7,7 +7,7 @@ export type ResolvedRow = TableRow & {
   readonly isBanner: boolean;
 };
 
-type Layout = {
+type MergeLayout = {
   /** The number of the header's last row. */
   readonly headerEnd: number;
   /** The sheet columns of each known column. */
@@ -20,7 +20,10 @@ type Layout = {
  * Returns the visible rows below the header. A cell merged downwards applies to each of its rows. If
  * it is the record's name, those rows are one record, and their other cells become lines of it.
  */
-export const resolveMergedRows = ({ rows, merges }: Table, { headerEnd, columns, keyIndex }: Layout): ResolvedRow[] => {
+export const resolveMergedRows = (
+  { rows, merges }: Table,
+  { headerEnd, columns, keyIndex }: MergeLayout,
+): ResolvedRow[] => {
   const mergesByTop = Map.groupBy(merges, ({ top }) => top);
   const known = new Set(columns.flat());
   const open = new Map<number, { readonly source: TableRow; readonly bottom: number }>();

@@ -1,6 +1,6 @@
 import type { Table, TableRow } from "#schemas/documents/table.ts";
 import { cellText, columnName } from "./cells.ts";
-import type { Layout } from "./columns.ts";
+import type { TableLayout } from "./columns.ts";
 import { createMatcher, findHeader } from "./find-header.ts";
 import type { ProblemCell } from "./problem-cells.ts";
 
@@ -11,7 +11,7 @@ import type { ProblemCell } from "./problem-cells.ts";
 export const findRepeatedHeaders = <Column extends string>(
   table: Table,
   body: readonly TableRow[],
-  { spec, header }: Layout<Column>,
+  { spec, header }: TableLayout<Column>,
 ): { readonly numbers: ReadonlySet<number>; readonly problems: ProblemCell[] } => {
   const match = createMatcher(spec);
   // Matching is slow, and the detail columns of a long list hold few distinct texts.

@@ -1,7 +1,7 @@
 import type { Table, TableCell, TableNote, UnreadableFile } from "#schemas/documents/table.ts";
 import { convertLegacyFont, detectLegacyFont } from "#schemas/values/legacy-fonts.ts";
 import { cellText, columnName, isFilled } from "./cells.ts";
-import { findNameParts, findUnreadColumns, type Layout } from "./columns.ts";
+import { findNameParts, findUnreadColumns, type TableLayout } from "./columns.ts";
 import { findRecords, mayHeadGroup, type RowShape } from "./data-rows.ts";
 import { findPlaceholders, findSplitRows } from "./doubtful-cells.ts";
 import { explainHeader } from "./explain-header.ts";
@@ -148,7 +148,7 @@ const memoiseByIndex = (compute: (index: number) => boolean) => {
 
 const describeRow = <Column extends string>(
   { cells, isBanner }: ResolvedRow,
-  { spec, header, isHidden }: Layout<Column>,
+  { spec, header, isHidden }: TableLayout<Column>,
   isHeader: boolean,
 ): RowShape => {
   const hasValue = (column: Column): boolean =>

@@ -42,7 +42,7 @@ export async function loadSeasonPreparation(deps: PreparationDeps, reader: Reade
   return [clusters, isTooLate ? undefined : pledges, law].filter((step) => step !== undefined);
 }
 
-type Task = {
+type PreparationTask = {
   readonly name: "blocs" | "clusters" | "law" | "pledges";
   readonly isDone: boolean;
   readonly href: string;
@@ -51,7 +51,7 @@ type Task = {
   readonly hint?: string | undefined;
 };
 
-function toStep({ language, viewer }: Reader, { name, isDone, href, hint, isOthers }: Task): Step {
+function toStep({ language, viewer }: Reader, { name, isDone, href, hint, isOthers }: PreparationTask): Step {
   const { title, button } = progressMessages[language].preparation[name];
   if (name !== "blocs" && !findDeskSeat(viewer)) return { title, hint, state: isDone ? "done" : "undone" };
   if (isDone || isOthers) return { title, hint, href, state: isDone ? "done" : "undone" };

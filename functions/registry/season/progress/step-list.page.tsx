@@ -1,13 +1,13 @@
 import { Marks } from "#functions/platform/components/marks.tsx";
 import { type IconName, StateTag } from "#functions/platform/components/state-tag.tsx";
-import { type Task, TaskList } from "#functions/platform/components/task-list.tsx";
+import { type TaskListItem, TaskList } from "#functions/platform/components/task-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { countMarks, findMarkUnit, scaleRuns } from "#functions/platform/pure/marks.ts";
 import { progressMessages } from "./progress.messages.ts";
 import type { StepState } from "./progress.rules.ts";
 import type { Step } from "./step.rules.ts";
 
-const looks: Readonly<Record<StepState, readonly [Task["state"], IconName]>> = {
+const looks: Readonly<Record<StepState, readonly [TaskListItem["state"], IconName]>> = {
   done: ["done", "tick"],
   yours: ["missing", "dot"],
   late: ["fix", "alert"],
@@ -24,7 +24,7 @@ type Props = { readonly id: string; readonly steps: readonly Step[]; readonly is
 
 export const StepList = ({ id, steps, isAcross = false }: Props) => {
   const { states } = progressMessages[usePageContext().language];
-  const toTask = ({ title, href, state, figure, hint, runs = [] }: Step): Task => ({
+  const toTask = ({ title, href, state, figure, hint, runs = [] }: Step): TaskListItem => ({
     title,
     href,
     state: state ? looks[state][0] : "missing",

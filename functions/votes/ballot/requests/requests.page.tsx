@@ -1,7 +1,7 @@
 import { requestMessages } from "#functions/nominations/questions/council-requests.messages.ts";
 import { RequestList } from "#functions/nominations/questions/council-requests.page.tsx";
 import type { CouncilRequest } from "#functions/nominations/questions/council-requests.rules.ts";
-import { FramedLayout } from "#functions/platform/components/documents/viewer.tsx";
+import { FramedLayout } from "#functions/platform/components/documents/document-viewer.tsx";
 import { Fold } from "#functions/platform/components/fold.tsx";
 import { NameFolds } from "#functions/platform/components/folded-list.tsx";
 import { Button, ButtonLink } from "#functions/platform/components/forms/button.tsx";

@@ -25,7 +25,7 @@ export const Beside = ({ documents, title, isScoring = false, children }: Beside
   </div>
 );
 
-type ViewerProps = {
+type DocumentViewerProps = {
   /** The URL of a route that is `frameable`. */
   readonly href: string;
   readonly title: string;
@@ -37,7 +37,7 @@ type ViewerProps = {
  * A frame for one document. It starts empty, because without script browsers ignore
  * `loading="lazy"`. The link loads it, and so does viewer.js once it is visible.
  */
-export const Viewer = ({ href, title, isPdf }: ViewerProps) => {
+export const DocumentViewer = ({ href, title, isPdf }: DocumentViewerProps) => {
   const { language } = usePageContext();
   const src = `${href}${href.includes("?") ? "&" : "?"}framed${isPdf ? "#navpanes=0&view=FitH" : ""}`;
   const name = href.split("/").slice(-3).join("-");
