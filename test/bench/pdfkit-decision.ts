@@ -1,5 +1,5 @@
 import PDFKit from "pdfkit";
-import { formatOfficialDate, withEndPunctuation, formatNumberLine } from "#functions/adapters/pdf/decree-parts.ts";
+import { formatDocumentDate, withEndPunctuation, formatNumberLine } from "#functions/adapters/pdf/decree-parts.ts";
 import type { DecisionDocument } from "#schemas/documents/document.ts";
 import { nationalHeading } from "#schemas/documents/national-heading.ts";
 import { pdfkitFace as face } from "./pdfkit-face.ts";
@@ -40,7 +40,7 @@ const drawHead = (document: PDFKit.PDFDocument, paper: DecisionDocument) => {
   const two = column(margins.left + left, right);
   two(nationalHeading.name, face.bold, 13);
   two(nationalHeading.motto, face.bold, 14);
-  two(`${paper.place}, ${formatOfficialDate(paper.date)}`, face.italic, 14);
+  two(`${paper.place}, ${formatDocumentDate(paper.date)}`, face.italic, 14);
   document.x = margins.left;
 };
 

@@ -1,7 +1,8 @@
 import type { DecisionDocument, SignatureBlock } from "#schemas/documents/document.ts";
 import { nationalHeading } from "#schemas/documents/national-heading.ts";
-import type { DecisionNumber } from "#schemas/primitives.ts";
+import type { DecisionNumber, LocalDate } from "#schemas/primitives.ts";
 import { padDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
+import { formatOfficialDate } from "#schemas/values/dates.ts";
 import { type HorizontalSpan, fullWidth, fontSizes } from "./drawing/measures.ts";
 import type { StructureTag } from "./file/tag.ts";
 import { sideBySide, keepWithNext, type LayoutBlock } from "./layout/layout-block.ts";
@@ -33,7 +34,7 @@ export const layoutLetterhead = (head: LetterheadData): LayoutBlock[] => {
   const dateLine =
     head.place === undefined
       ? []
-      : line(`${head.place}, ${formatOfficialDate(head.date)}`, "italic", fontSizes.motto, right);
+      : line(`${head.place}, ${formatDocumentDate(head.date)}`, "italic", fontSizes.motto, right);
 
   return keepWithNext([
     sideBySide(
@@ -108,16 +109,9 @@ export const formatNumberLine = (number: DecisionNumber | null, code: string): s
 export const formatDocumentNumber = (number: DecisionNumber | null): string =>
   number === null ? "\u00a0".repeat(8) : padDecisionNumber(number);
 
-/**
- * Formats an official Vietnamese date, such as `ngày 08 tháng 5 năm 2019`. Days are zero-padded; of
- * the months, only January and February are.
- */
-export const formatOfficialDate = (date: string | null): string => {
-  if (date === null) return "ngày ….. tháng ….. năm 20…..";
-  const [year = "", month = "", day = ""] = date.split("-");
-  const months = Number(month) <= 2 ? month : String(Number(month));
-  return `ngày ${day} tháng ${months} năm ${year}`;
-};
+/** A draft has no date yet, and gets blanks to fill in. */
+export const formatDocumentDate = (date: LocalDate | null): string =>
+  date === null ? "ngày ….. tháng ….. năm 20….." : formatOfficialDate(date);
 
 /** Replaces a line's trailing punctuation with the given mark. */
 export const withEndPunctuation = (text: string, mark: ";" | "." | "./."): string =>

@@ -1,6 +1,7 @@
 import type { CertificateHolder, PrintedCertificates } from "#schemas/documents/certificate-document.ts";
 import { nationalHeading } from "#schemas/documents/national-heading.ts";
-import { formatOfficialDate, formatDocumentNumber, layoutSignatureColumn } from "./decree-parts.ts";
+import { formatOfficialDate } from "#schemas/values/dates.ts";
+import { formatDocumentNumber, layoutSignatureColumn } from "./decree-parts.ts";
 import { certificateColours, drawCertificateBorder, certificateTextInset } from "./drawing/certificate-border.ts";
 import { type HorizontalSpan, mm, a4Portrait, type PageSize } from "./drawing/measures.ts";
 import type { Pen } from "./drawing/pen.ts";

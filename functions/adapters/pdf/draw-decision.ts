@@ -2,7 +2,7 @@ import { signingCapacities } from "#schemas/catalogue/documents/signing-capaciti
 import type { Appendix, Article, DecisionDocument, PrintedAwardee } from "#schemas/documents/document.ts";
 import { type BodyStyle, tighterStyles, usualStyle } from "./decision-styles.ts";
 import {
-  formatOfficialDate,
+  formatDocumentDate,
   withEndPunctuation,
   layoutLetterhead,
   formatDocumentNumber,
@@ -183,7 +183,7 @@ export const formatAppendixReference = (
   { number, code, date }: Head,
   { decidedBy }: Pick<Appendix, "decidedBy">,
 ): string =>
-  `Kèm theo Quyết định số ${formatDocumentNumber(number)}/${code} ${formatOfficialDate(date)} của ${decidedBy}`;
+  `Kèm theo Quyết định số ${formatDocumentNumber(number)}/${code} ${formatDocumentDate(date)} của ${decidedBy}`;
 
 /** Lays out the appendix: its heading, the reference to the decision, and the awardee table. */
 const layoutAppendix = (content: Head, appendix: Appendix): LayoutBlock[] => {

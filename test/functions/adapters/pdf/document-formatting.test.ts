@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { formatOfficialDate, withEndPunctuation, formatNumberLine } from "#functions/adapters/pdf/decree-parts.ts";
+import { formatDocumentDate, withEndPunctuation, formatNumberLine } from "#functions/adapters/pdf/decree-parts.ts";
 
 describe("number, date and punctuation formatting in documents", () => {
   it.each([
@@ -20,7 +20,7 @@ describe("number, date and punctuation formatting in documents", () => {
     ["2022-10-16", "ngày 16 tháng 10 năm 2022"],
     [null, "ngày ….. tháng ….. năm 20….."],
   ])("prints date %s as «%s»", (date, written) => {
-    expect(formatOfficialDate(date)).toBe(written);
+    expect(formatDocumentDate(date)).toBe(written);
   });
 
   it.each([
