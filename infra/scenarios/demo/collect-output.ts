@@ -105,7 +105,7 @@ export const collectDemoOutput = async (baseUrl: string, query: OutputQuery): Pr
     timeline: {
       decision: published,
       nominations,
-      mails: mails.map(({ at: position, to, subject }) => ({ at: position, to, subject })).toReversed(),
+      mails: mails.map(({ at, to, subject }) => ({ at, to, subject })).toReversed(),
     },
   };
 };

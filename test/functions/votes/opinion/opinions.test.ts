@@ -36,11 +36,11 @@ describe("the scan of a written opinion", () => {
     expect(page).toContain(`incoming/${session}/an-kon-tum/f-`);
     const refused = ["refused", "refused"];
     expect(await opinions.uploadScan("an-kon-tum", "y-kien.docx", { type: "docx" })).toEqual(refused);
-    const observed = await opinions.entryPage(leader, "an-kon-tum", undefined, {
+    const afterRefusal = await opinions.entryPage(leader, "an-kon-tum", undefined, {
       query: "had=0&look=1",
     });
-    expect(observed.body).toContain("không phải bản quét tờ ý kiến đã ký");
-    expect(observed.body).not.toContain("choice-");
+    expect(afterRefusal.body).toContain("không phải bản quét tờ ý kiến đã ký");
+    expect(afterRefusal.body).not.toContain("choice-");
   });
 
   it("is polled by the page while it is being inspected", async () => {
@@ -85,10 +85,10 @@ describe("a written opinion after its first reading", () => {
     const sent = [1, 2, 3].map(() => opinions.submitReading(leader, "an-kon-tum", agreeTo(2)));
     expect((await Promise.all(sent)).map(({ status }) => status)).toEqual([303, 303, 303]);
     expect(await deps.ballotBoxes.find(session, 1)).toMatchObject({ cast: 0 });
-    const [observed, ...extraMails] = mailsTo("an-kon-tum", "opinion-entered");
+    const [mail, ...extraMails] = mailsTo("an-kon-tum", "opinion-entered");
     expect(extraMails).toEqual([]);
-    expect(observed?.text.replaceAll(/\s+/g, " ")).toContain("An lam-dong đã nhập một tờ ý kiến");
-    expect(observed?.text).toContain(`/ballot/${deps.ballotToken("an-kon-tum")}`);
+    expect(mail?.text.replaceAll(/\s+/g, " ")).toContain("An lam-dong đã nhập một tờ ý kiến");
+    expect(mail?.text).toContain(`/ballot/${deps.ballotToken("an-kon-tum")}`);
     expect(mailsTo("desk", "opinion-to-compare")).toHaveLength(1);
   });
 
@@ -157,8 +157,8 @@ describe("two readings", () => {
       expect.stringContaining("Người kia đọc ý kiến về HTX gia-lai khác"),
     ]);
     expect(reply.body).toMatch(/value="disagree" checked/);
-    const observed = mailsTo(leader, "opinion-to-compare").at(-1);
-    expect(observed?.text.replaceAll(/\s+/g, " ")).toContain("khác nhau ở: HTX gia-lai");
+    const mail = mailsTo(leader, "opinion-to-compare").at(-1);
+    expect(mail?.text.replaceAll(/\s+/g, " ")).toContain("khác nhau ở: HTX gia-lai");
     const page = String((await opinions.entryPage(leader, "an-kon-tum")).body);
     expect(page).toContain("Hai người đọc khác nhau ở: HTX gia-lai");
     expect(page).toMatch(/value="agree" checked/);
@@ -188,7 +188,7 @@ describe("a session's organiser", () => {
   it("sees identical pages for a member who has voted and one who has not", async () => {
     await deps.cast("an-dak-lak", agreeTo(1, 2));
     const turnout = await deps.ballotBoxes.find(session, 1);
-    const observed = async (member: string) => {
+    const collectReplies = async (member: string) => {
       await opinions.uploadScan(member, "giấy.pdf");
       const replies = [
         await opinions.entryPage(leader, member),
@@ -206,7 +206,7 @@ describe("a session's organiser", () => {
         anonymise(body, member),
       ]);
     };
-    const [voted, notVoted] = [await observed("an-dak-lak"), await observed("an-dak-nong")];
+    const [voted, notVoted] = [await collectReplies("an-dak-lak"), await collectReplies("an-dak-nong")];
     expect(voted.map(([status]) => status)).toEqual([200, 303, 200, 200, 422, 303, 409, 200]);
     expect(voted).toEqual(notVoted);
     expect(await deps.ballotBoxes.find(session, 1)).toEqual(turnout);
@@ -214,8 +214,8 @@ describe("a session's organiser", () => {
     const [voterMails, other] = ["an-dak-lak", "an-dak-nong"].map((to) => mailsTo(to, "opinion-entered"));
     // A member who has voted need not vote again over a forged opinion, but is still asked to
     // report it.
-    for (const observed of [voterMails, other])
-      expect(observed?.at(-1)?.text.replaceAll(/\s+/gu, " ")).toContain("không gửi tờ ý kiến nào, xin");
+    for (const mails of [voterMails, other])
+      expect(mails?.at(-1)?.text.replaceAll(/\s+/gu, " ")).toContain("không gửi tờ ý kiến nào, xin");
     expect(voterMails?.some(({ text }) => text.includes("ý kiến này vào hòm"))).toBe(false);
     expect(voterMails?.map(({ subject }) => subject)).toEqual(other?.map(({ subject }) => subject));
     expect(voterMails?.map(({ text }) => text.includes("/ballot/"))).toEqual([false, false]);
