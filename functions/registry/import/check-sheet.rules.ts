@@ -1,9 +1,9 @@
 import { stripGroupNumber } from "#functions/platform/pure/tables/groups.ts";
 import type { ImportLine, RegistryImportCounts } from "#schemas/registry/registry-sheet.ts";
 import type { Organisation, Person } from "#schemas/registry/registry.ts";
-import { isRegistrationNumber, matchUnits } from "#schemas/rules/registry/duplicate-unit.rules.ts";
 import { unitFacts } from "#schemas/rules/registry/replaced-facts.rules.ts";
 import { isPrintable } from "#schemas/values/printable.ts";
+import { isRegistrationNumber, matchUnits } from "../organisations/duplicate-unit.rules.ts";
 import { isEditableOrganisation } from "../organisations/organisation.rules.ts";
 import { type IdentityQuestion, identifyUnit, type RowIdentity } from "./identify-unit.rules.ts";
 import { mergeRow } from "./merge-row.rules.ts";

@@ -1,5 +1,5 @@
-import type { UnitIdentity } from "#schemas/rules/registry/duplicate-unit.rules.ts";
 import { normaliseForSearch, normaliseUnitForMatch } from "#schemas/values/normalise-text.ts";
+import type { UnitIdentity } from "../organisations/duplicate-unit.rules.ts";
 
 type NamedRow = UnitIdentity & { readonly isRegistered: boolean };
 

@@ -10,9 +10,9 @@ import { keepListFilter } from "#functions/platform/pure/list-filter.ts";
 import type { JoinRecord } from "#schemas/registry/joining.ts";
 import type { Organisation, Person } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import type { UnitMatch } from "#schemas/rules/registry/duplicate-unit.rules.ts";
 import { formatDateTime, toLocalDate, formatLongDate } from "#schemas/values/dates.ts";
 import { describeUnit } from "../organisations/describe-unit.messages.ts";
+import type { UnitMatch } from "../organisations/duplicate-unit.rules.ts";
 import { admitMessages } from "./admit.messages.ts";
 import type { confirmJoinForm } from "./admit.rules.ts";
 

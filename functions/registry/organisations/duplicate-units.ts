@@ -1,11 +1,7 @@
 import type { Deps } from "#functions/ports/deps.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
-import {
-  type DuplicateUnit,
-  rankDuplicateUnits,
-  type UnitIdentity,
-} from "#schemas/rules/registry/duplicate-unit.rules.ts";
+import { type DuplicateUnit, rankDuplicateUnits, type UnitIdentity } from "./duplicate-unit.rules.ts";
 
 /** Lists the active units of its province that a unit may duplicate, the strongest match first. */
 export async function listDuplicateUnits(

@@ -18,11 +18,11 @@ import { type CampaignYear } from "#schemas/registry/pledge.ts";
 import type { Organisation, PersonRole, SeatHolder } from "#schemas/registry/registry.ts";
 import { awardsPath } from "#schemas/routes/awards-path.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import type { DuplicateUnit } from "#schemas/rules/registry/duplicate-unit.rules.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import { registryMessages } from "../registry.messages.ts";
 import { assignableRoles } from "../seats/appoint/appoint.rules.ts";
 import { describeUnit } from "./describe-unit.messages.ts";
+import type { DuplicateUnit } from "./duplicate-unit.rules.ts";
 import { isEditableOrganisation } from "./organisation.rules.ts";
 import { organisationMessages } from "./organisations.messages.ts";
 

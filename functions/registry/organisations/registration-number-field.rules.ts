@@ -1,6 +1,6 @@
 import type { FieldDefinition, FieldTexts } from "#functions/platform/forms/field-types.rules.ts";
 import { field } from "#functions/platform/forms/field.rules.ts";
-import { isRegistrationNumber } from "#schemas/rules/registry/duplicate-unit.rules.ts";
+import { isRegistrationNumber } from "./duplicate-unit.rules.ts";
 
 export const registrationNumberField = (texts: FieldTexts): FieldDefinition<string> =>
   field.line({

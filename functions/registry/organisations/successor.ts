@@ -1,8 +1,8 @@
 import type { Deps } from "#functions/ports/deps.ts";
 import { type LocalDate, Slug } from "#schemas/primitives.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
-import { isRegistrationNumber } from "#schemas/rules/registry/duplicate-unit.rules.ts";
 import { isInForce } from "#schemas/values/dates.ts";
+import { isRegistrationNumber } from "./duplicate-unit.rules.ts";
 import { listDuplicateUnits } from "./duplicate-units.ts";
 import { isEditableOrganisation } from "./organisation.rules.ts";
 

@@ -2,8 +2,8 @@ import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { compareAlliances } from "#schemas/values/name-order.ts";
+import { scaleMessages } from "../../clusters/scale/scale.messages.ts";
 import { registryMessages } from "../../registry.messages.ts";
-import { scaleMessages } from "../../season/scale/scale.messages.ts";
 import type { ClustersView } from "../registry-view.rules.ts";
 import { sectionMessages } from "../sections.messages.ts";
 

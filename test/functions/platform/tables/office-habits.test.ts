@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { peopleTable } from "#functions/nominations/people-list/people-sheet.rules.ts";
+import { parseScaleSheet, scaleTable } from "#functions/registry/clusters/scale/scale-sheet.rules.ts";
 import { cooperativesTable } from "#functions/registry/import/cooperatives-table.rules.ts";
 import { readSheetRows } from "#functions/registry/import/read-sheet.rules.ts";
 import { buildSheetContext } from "#functions/registry/import/sheet-lookups.rules.ts";
+import { isRegistrationNumber } from "#functions/registry/organisations/duplicate-unit.rules.ts";
 import { registryMessages } from "#functions/registry/registry.messages.ts";
-import { parseScaleSheet, scaleTable } from "#functions/registry/season/scale/scale-sheet.rules.ts";
 import shipped from "#schemas/data/registry.json" with { type: "json" };
-import { isRegistrationNumber } from "#schemas/rules/registry/duplicate-unit.rules.ts";
 import { aSheet, uploadTable, writeSheets } from "./upload-table.ts";
 
 const heads = ["Họ và tên", "Chức vụ, đơn vị công tác", "Tóm tắt thành tích"];

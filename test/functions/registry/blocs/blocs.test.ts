@@ -9,7 +9,7 @@ import { copyBlocs } from "#functions/registry/blocs/copy-blocs.ts";
 import { editBloc } from "#functions/registry/blocs/edit-bloc.ts";
 import { showBlocs } from "#functions/registry/blocs/show-blocs.ts";
 import { editCluster } from "#functions/registry/clusters/edit-cluster.ts";
-import { editScale } from "#functions/registry/season/scale/edit-scale.ts";
+import { editScale } from "#functions/registry/clusters/scale/edit-scale.ts";
 import { findStageWork } from "#functions/work/kinds.rules.ts";
 import { loadDossiers } from "#functions/work/records/load-dossiers.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";

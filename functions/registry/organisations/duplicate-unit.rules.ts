@@ -1,5 +1,5 @@
-import type { Organisation } from "../../registry/registry.ts";
-import { mayBeSameSpelling, normaliseRegistrationNumber, normaliseUnitName } from "../../values/normalise-text.ts";
+import type { Organisation } from "#schemas/registry/registry.ts";
+import { mayBeSameSpelling, normaliseRegistrationNumber, normaliseUnitName } from "#schemas/values/normalise-text.ts";
 
 export type UnitIdentity = Pick<Organisation, "name" | "registrationNumber">;
 
