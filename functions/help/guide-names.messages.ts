@@ -6,6 +6,7 @@ import { signingMessages } from "#functions/decisions/external/signing.messages.
 import { decisionDetailMessages } from "#functions/decisions/record/decision.messages.ts";
 import { replacementMessages } from "#functions/decisions/replace/replacement.messages.ts";
 import { remindLateMessages } from "#functions/desk/actions/remind-late/remind-late.messages.ts";
+import { earlierAwardMessages } from "#functions/earlier-awards/earlier-awards.messages.ts";
 import { freezeMessages } from "#functions/nominations/eligibility/freeze.messages.ts";
 import { warningMessages } from "#functions/nominations/eligibility/warnings.messages.ts";
 import { reviewListMessages } from "#functions/nominations/review/list/review-list.messages.ts";
@@ -14,15 +15,14 @@ import { pendingReviewMessages } from "#functions/nominations/stages/waiting.mes
 import { uiMessages } from "#functions/platform/messages/ui.messages.ts";
 import { type Audience, audiences } from "#functions/platform/pure/audiences.ts";
 import { daysOffMessages } from "#functions/registry/days-off/days-off.messages.ts";
-import { earlierAwardMessages } from "#functions/registry/earlier-awards/earlier-awards.messages.ts";
 import { lawMessages } from "#functions/registry/law/law.messages.ts";
 import { registryMessages } from "#functions/registry/registry.messages.ts";
-import { seasonMessages } from "#functions/registry/season/season.messages.ts";
 import { standInMessages } from "#functions/registry/seats/stand-in/stand-in.messages.ts";
 import { approvalMessages } from "#functions/registry/second-approval/agree.messages.ts";
 import { setupMessages } from "#functions/registry/setup/setup.messages.ts";
 import { sectionMessages } from "#functions/registry/show/sections.messages.ts";
 import { resultsMessages } from "#functions/reports/results/results.messages.ts";
+import { seasonMessages } from "#functions/seasons/season.messages.ts";
 import { signedMinutesMessages } from "#functions/votes/minutes/signed-minutes.messages.ts";
 import { sessionActionMessages } from "#functions/votes/session/manage/session-actions.messages.ts";
 import { openingMessages } from "#functions/votes/session/open/opening.messages.ts";

@@ -1,4 +1,5 @@
 import { registerMessages } from "#functions/campaigns/register/register.messages.ts";
+import { earlierAwardMessages } from "#functions/earlier-awards/earlier-awards.messages.ts";
 import { nominationMessages } from "#functions/nominations/dossier/nomination.messages.ts";
 import { answerMessages } from "#functions/nominations/province-submission/answers/answers.messages.ts";
 import { getSubmissionMessages } from "#functions/nominations/province-submission/submission.messages.ts";
@@ -6,11 +7,10 @@ import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 import { uiMessages } from "#functions/platform/messages/ui.messages.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { blocMessages } from "#functions/registry/blocs/blocs.messages.ts";
-import { earlierAwardMessages } from "#functions/registry/earlier-awards/earlier-awards.messages.ts";
 import { sheetMessages } from "#functions/registry/import/sheet.messages.ts";
 import { organisationMessages } from "#functions/registry/organisations/organisations.messages.ts";
-import { provinceSeasonMessages } from "#functions/registry/season/province-season.messages.ts";
 import { chooseProvinceMessages } from "#functions/registry/setup/choose-province.messages.ts";
+import { provinceSeasonMessages } from "#functions/seasons/province-season.messages.ts";
 import { traceMessages } from "#functions/tracking/trace/trace.messages.ts";
 import { stages } from "#schemas/catalogue/stages.ts";
 import type { Language } from "#schemas/primitives.ts";

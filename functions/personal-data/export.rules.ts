@@ -1,4 +1,4 @@
-import { earlierAwardMessages } from "#functions/registry/earlier-awards/earlier-awards.messages.ts";
+import { earlierAwardMessages } from "#functions/earlier-awards/earlier-awards.messages.ts";
 import { registryMessages } from "#functions/registry/registry.messages.ts";
 import { AwardCodeSchema } from "#schemas/catalogue-codes.ts";
 import { shortAwardName } from "#schemas/catalogue/awards.ts";

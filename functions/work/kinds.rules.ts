@@ -3,6 +3,7 @@ import { draftingWork } from "#functions/decisions/draft/drafting-work.rules.ts"
 import { certificateWork } from "#functions/decisions/keys/certificate-work.rules.ts";
 import { replacementWork } from "#functions/decisions/replace/replacement.rules.ts";
 import { awaitedSignatureWork, signatureWork } from "#functions/decisions/sign/signature-work.rules.ts";
+import { earlierAwardWork } from "#functions/earlier-awards/earlier-award-work.rules.ts";
 import { factsWork } from "#functions/nominations/achievement-report/assisted-writing/facts-work.rules.ts";
 import { confirmationWork } from "#functions/nominations/achievement-report/head-confirmation/confirmation-work.rules.ts";
 import { duplicateWork, freezeWork, lateAwardRefusalWork } from "#functions/nominations/concerns/block-work.rules.ts";
@@ -17,7 +18,6 @@ import { scoreCheckWork } from "#functions/nominations/scores/score-check-work.r
 import { openSeasonWork } from "#functions/nominations/start/season-work.rules.ts";
 import { draftWork, revisionWork } from "#functions/nominations/submit/submit-work.rules.ts";
 import { objectionWork } from "#functions/objections/answer/objection-work.rules.ts";
-import { earlierAwardWork } from "#functions/registry/earlier-awards/earlier-award-work.rules.ts";
 import { joinWork } from "#functions/registry/join/join-work.rules.ts";
 import { vacancyWork } from "#functions/registry/seats/appoint/vacancy-work.rules.ts";
 import { proposalWork } from "#functions/registry/second-approval/proposal-work.rules.ts";

@@ -15,7 +15,19 @@ const rulesAndMessages = "\\.(rules|messages)\\.ts$";
 const pure = [...sharedPure, rulesAndMessages];
 
 /** A subject may import those before it. Inside a subject, any folder may import any other. */
-const subjects = ["auth", "campaigns", "nominations", "votes", "decisions", "registry", "objections", "work", "desk"];
+const subjects = [
+  "auth",
+  "campaigns",
+  "nominations",
+  "votes",
+  "decisions",
+  "registry",
+  "seasons",
+  "earlier-awards",
+  "objections",
+  "work",
+  "desk",
+];
 /**
  * The model of waiting work and its views that pages and workflow steps call. They import only the
  * pure files of subjects, so any subject may import them.

@@ -17,10 +17,10 @@ import { listNominations } from "#functions/nominations/list/list-nominations.ts
 import { startNomination } from "#functions/nominations/start/start-nomination.ts";
 import { showNominees } from "#functions/objections/nominees/show-nominees.ts";
 import type { Reply } from "#functions/platform/reply.ts";
-import { openSeason } from "#functions/registry/season/open-season.ts";
 import { showFairnessReport } from "#functions/reports/fairness/show-report.ts";
 import { showResults } from "#functions/reports/results/show-results.ts";
 import { showSeason } from "#functions/reports/season/show-season.ts";
+import { openSeason } from "#functions/seasons/open-season.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
 import { castBallot } from "#functions/votes/ballot/cast-ballot.ts";
 import { showCandidateDossier } from "#functions/votes/ballot/show-candidate-dossier.ts";

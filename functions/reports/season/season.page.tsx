@@ -7,11 +7,11 @@ import { usePageContext } from "#functions/platform/components/use-page-context.
 import { findMarkUnit } from "#functions/platform/pure/marks.ts";
 import { findDeskSeat } from "#functions/platform/pure/permissions.ts";
 import { registryMessages } from "#functions/registry/registry.messages.ts";
-import { progressMessages } from "#functions/registry/season/progress/progress.messages.ts";
-import { RecordsCard, SeasonLayout, type SeasonView } from "#functions/registry/season/progress/season-view.page.tsx";
-import { seasonPath } from "#functions/registry/season/season-path.rules.ts";
+import { progressMessages } from "#functions/seasons/progress/progress.messages.ts";
+import { RecordsCard, SeasonLayout, type SeasonView } from "#functions/seasons/progress/season-view.page.tsx";
 import type { ListedDecision } from "#schemas/decision.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { seasonPath } from "#schemas/routes/season-path.ts";
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import { ProvinceGrid, ProvinceTable } from "./picture.page.tsx";

@@ -1,4 +1,4 @@
-import { isSeasonFinished } from "#functions/registry/season/progress/progress.rules.ts";
+import { isSeasonFinished } from "#functions/seasons/progress/progress.rules.ts";
 import type { HeldCount } from "#functions/work/stalls/held-counts.rules.ts";
 import { isNationalAward } from "#schemas/catalogue/awards.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";

@@ -1,6 +1,6 @@
 import { buildPledgeInvitation } from "#functions/campaigns/pledge-invitations.ts";
 import { buildSignatureRequestMails } from "#functions/decisions/sign/ask-signer.ts";
-import { findEntrySeat } from "#functions/registry/earlier-awards/earlier-award.rules.ts";
+import { findEntrySeat } from "#functions/earlier-awards/earlier-award.rules.ts";
 import { buildJoinApprovalMails } from "#functions/registry/join/join-approval.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { WorkRecords, WorkRecordType } from "#schemas/work/work-records.ts";

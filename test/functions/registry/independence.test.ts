@@ -3,11 +3,11 @@ import { affiliateAccounts } from "#functions/adapters/dynamodb/migrations/affil
 import { tableScanner } from "#functions/adapters/dynamodb/migrations/scan-table.ts";
 import { buildPersonWrites } from "#functions/adapters/dynamodb/registry/registry-writes.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
+import { answerEntry } from "#functions/earlier-awards/answer-entry.ts";
+import { enterAward } from "#functions/earlier-awards/enter-award.ts";
 import { transferAlliances } from "#functions/jobs/mergers/transfer-merged.ts";
 import { addToEarlierAward } from "#functions/nominations/documents/earlier-award-scan.ts";
 import { Forbidden } from "#functions/platform/pure/errors.ts";
-import { answerEntry } from "#functions/registry/earlier-awards/answer-entry.ts";
-import { enterAward } from "#functions/registry/earlier-awards/enter-award.ts";
 import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.ts";
 import { findConflictingAwardees } from "#functions/work/records/signer-conflicts.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";

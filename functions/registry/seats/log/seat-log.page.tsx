@@ -10,7 +10,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import { seatsInLog } from "#schemas/rules/registry/seat-log.rules.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import { registryMessages } from "../../registry.messages.ts";
-import { describeSeasonChanges } from "../../season/edit/season-log.rules.ts";
+import { describeSeasonChanges } from "./season-changes.rules.ts";
 import { seatLogMessages } from "./seat-log.messages.ts";
 
 type Props = {

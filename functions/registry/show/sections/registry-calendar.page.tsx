@@ -3,9 +3,9 @@ import { usePageContext } from "#functions/platform/components/use-page-context.
 import type { LocalDate } from "#schemas/primitives.ts";
 import type { Campaign, Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { seasonPath } from "#schemas/routes/season-path.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import { registryMessages } from "../../registry.messages.ts";
-import { seasonPath } from "../../season/season-path.rules.ts";
 import { ValidityCell } from "../../validity-cell.page.tsx";
 
 type SeasonsProps = {

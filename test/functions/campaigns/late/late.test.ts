@@ -4,7 +4,7 @@ import { lateAdmissionMessages } from "#functions/campaigns/late/late.messages.t
 import { buildPledgeInvitations } from "#functions/campaigns/pledge-invitations.ts";
 import { loadSubmitObstacles } from "#functions/nominations/eligibility/submit-obstacles.ts";
 import { startNomination } from "#functions/nominations/start/start-nomination.ts";
-import { serveSeasonEdit } from "#functions/registry/season/edit/serve-season-edit.ts";
+import { serveSeasonEdit } from "#functions/seasons/edit/serve-season-edit.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";

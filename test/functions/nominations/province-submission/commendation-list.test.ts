@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { checkListRows, createUnitFinder } from "#functions/nominations/commendation/check-list.rules.ts";
 import { formatListLines, parseListLines } from "#functions/nominations/commendation/list-sheet.rules.ts";
 import { buildCommendationDocuments } from "#functions/nominations/province-submission/draw/commendation-document.rules.ts";
-import { serveSeasonEdit } from "#functions/registry/season/edit/serve-season-edit.ts";
+import { serveSeasonEdit } from "#functions/seasons/edit/serve-season-edit.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { Organisation } from "#schemas/registry/registry.ts";
 import { describeDocumentData } from "#schemas/rules/decisions/produced-document.rules.ts";

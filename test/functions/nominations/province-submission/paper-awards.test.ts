@@ -3,8 +3,8 @@ import { describeNomination } from "#functions/nominations/achievement-report/de
 import { loadScoringScale } from "#functions/nominations/scores/scoring-scale.ts";
 import { startNomination } from "#functions/nominations/start/start-nomination.ts";
 import { submitNomination } from "#functions/nominations/submit/submit-nomination.ts";
-import { serveSeasonEdit } from "#functions/registry/season/edit/serve-season-edit.ts";
-import { openProvinceSeason } from "#functions/registry/season/open-province-season.ts";
+import { serveSeasonEdit } from "#functions/seasons/edit/serve-season-edit.ts";
+import { openProvinceSeason } from "#functions/seasons/open-province-season.ts";
 import { type AwardCode, getAward } from "#schemas/catalogue/awards.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";

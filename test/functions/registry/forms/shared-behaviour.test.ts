@@ -8,9 +8,9 @@ import { joinForm, toJoinRequest } from "#functions/registry/join/join.rules.ts"
 import { mergeAlliances } from "#functions/registry/merge/merge-alliances.ts";
 import { editOrganisation } from "#functions/registry/organisations/edit-organisation.ts";
 import { correctPerson } from "#functions/registry/people/correct-person.ts";
-import { serveSeasonEdit } from "#functions/registry/season/edit/serve-season-edit.ts";
-import { openSeason } from "#functions/registry/season/open-season.ts";
 import { enterRegulation } from "#functions/registry/vote-regulations/enter-regulation.ts";
+import { serveSeasonEdit } from "#functions/seasons/edit/serve-season-edit.ts";
+import { openSeason } from "#functions/seasons/open-season.ts";
 import { setUpCampaign } from "#test/functions/campaigns/campaign-fixture.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { parsePage } from "#test/support/page-reader.ts";

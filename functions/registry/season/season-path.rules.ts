@@ -1,6 +1,0 @@
-import type { Season } from "#schemas/registry/registry.ts";
-import { routes } from "#schemas/routes/routes.ts";
-
-/** The page that shows a season's steps. */
-export const seasonPath = ({ id, allianceId }: Pick<Season, "allianceId" | "id">): string =>
-  `${allianceId === undefined ? routes.deskSeason() : routes.provinceSeasons()}?season=${id}`;

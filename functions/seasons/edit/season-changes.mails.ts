@@ -1,0 +1,12 @@
+import { buildRoleMail, paragraph } from "#functions/registry/people/role-email.mails.ts";
+import type { Mail } from "#schemas/messaging/mail.ts";
+import type { Person, Season } from "#schemas/registry/registry.ts";
+import { formatLongDate, formatShortDate } from "#schemas/values/dates.ts";
+
+export const newLastDayMail = (id: string, { name, closes }: Season, to: Person, url: string): Mail =>
+  buildRoleMail("season-changed", id, to, `Hạn nộp hồ sơ mới ${formatShortDate(closes)}: ${name}`, [
+    paragraph(
+      `Đợt xét “${name}” nay nhận hồ sơ đến hết ${formatLongDate(closes, "vi")}. Hồ sơ đang soạn nộp được đến ngày đó; hồ sơ đã nộp giữ nguyên.`,
+    ),
+    { kind: "button", label: "Xem việc của ông/bà", url },
+  ]);

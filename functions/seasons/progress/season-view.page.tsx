@@ -1,0 +1,142 @@
+import type { Child } from "hono/jsx";
+import { ActionList } from "#functions/platform/components/action-list.tsx";
+import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
+import { LinkList } from "#functions/platform/components/link-list.tsx";
+import { MarkDefinitions } from "#functions/platform/components/marks.tsx";
+import { PageLinks } from "#functions/platform/components/page-links.tsx";
+import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import { registryMessages } from "#functions/registry/registry.messages.ts";
+import { labelSessionState } from "#functions/votes/session/view/sessions.page.tsx";
+import { isAwardCode, shortAwardName } from "#schemas/catalogue/awards.ts";
+import type { OpenCount } from "#schemas/nominations/stage.ts";
+import type { Instant } from "#schemas/primitives.ts";
+import type { Season } from "#schemas/registry/registry.ts";
+import { routes } from "#schemas/routes/routes.ts";
+import { sumCounts } from "#schemas/rules/open-counts.rules.ts";
+import { sessionDisplayState } from "#schemas/rules/votes/rounds.rules.ts";
+import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
+import type { SessionSummary } from "#schemas/votes/session.ts";
+import { progressMessages } from "./progress.messages.ts";
+import type { SeasonSteps } from "./season-steps.rules.ts";
+import { StepList } from "./step-list.page.tsx";
+
+export type SeasonView = SeasonSteps & {
+  readonly season: Season;
+  readonly now: Instant;
+  readonly counts: readonly OpenCount[];
+  readonly campaignName: string | undefined;
+  readonly votes: readonly { readonly session: SessionSummary; readonly mayOpen: boolean }[];
+  readonly nextVotes: string | undefined;
+};
+
+type Link = { readonly href: string; readonly text: string };
+
+type Props = {
+  readonly view: SeasonView;
+  /** The list that the season belongs to. */
+  readonly parent: Link;
+  readonly edits: readonly Link[];
+  readonly notice?: Child;
+  /** A card between the votes and the season's details. */
+  readonly aside?: Child;
+  readonly children?: Child;
+};
+
+/** Renders the next action and the steps of a season, beside its votes and details. */
+export const SeasonLayout = ({ view, parent, edits, notice, aside, children }: Props) => {
+  const { language } = usePageContext();
+  const { season, next, groups, counts, now } = view;
+  const { lead, heads } = progressMessages[language];
+  const today = toLocalDate(now);
+  const intake = today < season.opens ? lead.before : today <= season.closes ? lead.during : lead.after;
+  return (
+    <Layout title={season.name} width="board">
+      <MarkDefinitions />
+      {notice}
+      <PageHead
+        title={season.name}
+        caption={[<a href={parent.href}>{parent.text}</a>, ` · ${registryMessages[language].seasonKinds[season.kind]}`]}
+        lead={`${intake} ${lead.open(sumCounts(counts))}`}
+      />
+      <div class="dossier season">
+        <div>
+          <div class="card">
+            <div class={next.kind === "late" ? "status lead-head is-stalled" : "status lead-head"}>
+              <div>
+                <p class="over">{heads[next.kind]}</p>
+                <h2>{next.title}</h2>
+              </div>
+              {next.button && <ActionList actions={[next.button]} isPrimary={next.kind !== "waiting"} />}
+            </div>
+            {groups.map(({ title, steps }, index) => (
+              <>
+                <h2>{`${index + 1}. ${title}`}</h2>
+                <StepList id={`step-${index}`} steps={steps} />
+              </>
+            ))}
+          </div>
+        </div>
+        <div>
+          <Votes {...view} />
+          {aside}
+          <About {...view} edits={edits} />
+        </div>
+      </div>
+      {children}
+    </Layout>
+  );
+};
+
+const Votes = ({ votes, nextVotes, now }: SeasonView) => {
+  const { language } = usePageContext();
+  const items = votes.map(({ session, mayOpen }) => ({
+    href: mayOpen ? routes.session(session.id) : undefined,
+    title: session.bodyName,
+    hint: `${labelSessionState(session, sessionDisplayState(session, now), language)} · ${formatShortDate(toLocalDate(session.closesAt))}`,
+  }));
+  return <RecordsCard {...progressMessages[language].sessions} items={items} next={nextVotes} parameter="votes" />;
+};
+
+type RecordsProps = Parameters<typeof LinkList>[0] & {
+  readonly title: string;
+  readonly none: string;
+  readonly next: string | undefined;
+  readonly parameter: string;
+};
+
+export const RecordsCard = ({ title, none, items, next, parameter }: RecordsProps) => (
+  <section class="card" id={parameter}>
+    <h2>{title}</h2>
+    {items.length > 0 ? <LinkList items={items} /> : <p class="hint">{none}</p>}
+    <PageLinks next={next} parameter={parameter} label={title} />
+  </section>
+);
+
+const About = ({ season, campaignName, edits }: SeasonView & Pick<Props, "edits">) => {
+  const { language } = usePageContext();
+  const { about } = progressMessages[language];
+  const awards = season.awards.filter(isAwardCode).map((award) => shortAwardName(award)[language]);
+  const facts = [
+    [about.awards, awards.join("; ")],
+    ...(campaignName === undefined ? [] : [[about.campaign, campaignName]]),
+  ];
+  return (
+    <section class="card">
+      <h2>{about.title}</h2>
+      {facts.map(([label, value]) => (
+        <p>
+          <span class="facts">{label}</span>
+          <br />
+          {value}
+        </p>
+      ))}
+      {edits.length > 0 && (
+        <div class="acts links">
+          {edits.map(({ href, text }) => (
+            <a href={href}>{text}</a>
+          ))}
+        </div>
+      )}
+    </section>
+  );
+};

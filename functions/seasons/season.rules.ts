@@ -1,0 +1,234 @@
+import { defaultCampaignName } from "#functions/campaigns/choose-campaign.messages.ts";
+import { resolveCampaign, campaignFields, checkNewCampaign } from "#functions/campaigns/choose-campaign.rules.ts";
+import { field } from "#functions/platform/forms/field.rules.ts";
+import { type FieldInput, defineForm, type ValuesOf } from "#functions/platform/forms/form.rules.ts";
+import { registryMessages } from "#functions/registry/registry.messages.ts";
+import { nationalAwardCodes, getAward, type AwardCode } from "#schemas/catalogue/awards.ts";
+import type { LocalDate, Language } from "#schemas/primitives.ts";
+import type { CampaignYear } from "#schemas/registry/pledge.ts";
+import { type Campaign, type Season, SeasonKind } from "#schemas/registry/registry.ts";
+import { listSeasonAwards } from "#schemas/rules/provincial.rules.ts";
+import { isInForce } from "#schemas/values/dates.ts";
+import { slugify } from "#schemas/values/normalise-text.ts";
+import { provinceSeasonMessages } from "./province-season.messages.ts";
+import { firstSeasonName, seasonMessages } from "./season.messages.ts";
+
+const firstSeasonDays = 90;
+
+/**
+ * Returns the default form for the very first season: it is open for 90 days, and its campaign ends
+ * on the same day.
+ */
+export const firstSeasonForm = (today: LocalDate): FieldInput => {
+  const year = today.slice(0, 4);
+  const closes = new Date(Date.parse(today) + firstSeasonDays * 86_400_000).toISOString().slice(0, 10);
+  return {
+    kind: "annual",
+    name: firstSeasonName(year),
+    year,
+    opens: today,
+    closes,
+    campaign: "new",
+    campaignName: defaultCampaignName(year),
+    campaignFrom: `${year}-01-01`,
+    campaignUntil: closes,
+    flags: "3",
+    published: "10",
+    pledge: "required",
+    awards: nationalAwardCodes,
+  };
+};
+
+/**
+ * Returns the season form prefilled from an earlier season, shifted by one year. If its campaign
+ * ends too early, a new one is suggested.
+ */
+export const nextSeasonForm = (previous: Season, campaigns: readonly Campaign[]): FieldInput => {
+  const year = previous.year + 1;
+  const closes = yearLater(previous.closes);
+  const campaign = campaigns.find(({ id }) => id === previous.campaignId);
+  const endedCampaign = campaign && !isInForce(campaign, closes) ? campaign : undefined;
+  const withNextYear = (name: string) => name.replaceAll(String(previous.year), String(year));
+  return {
+    kind: previous.kind,
+    name: withNextYear(previous.name),
+    year: String(year),
+    opens: yearLater(previous.opens),
+    closes,
+    campaign: endedCampaign ? "new" : previous.campaignId,
+    ...(endedCampaign && {
+      // A name without a year would duplicate that of the ended campaign.
+      campaignName: withNextYear(endedCampaign.name) === endedCampaign.name ? "" : withNextYear(endedCampaign.name),
+      campaignFrom: yearLater(endedCampaign.from),
+      campaignUntil: closes,
+    }),
+    flags: String(previous.flagsPerCluster),
+    awards: previous.awards,
+    published: String(previous.daysPublished ?? ""),
+    pledge: pledgeSetting(previous),
+  };
+};
+
+/** The year after a leap year has no 29 February. */
+const yearLater = (day: LocalDate): LocalDate =>
+  `${Number(day.slice(0, 4)) + 1}${day.slice(4).replace("-02-29", "-02-28")}`;
+
+/** The fields that national and provincial seasons share. */
+export const seasonFields = (language: Language) => {
+  const messages = seasonMessages[language];
+  const { errors } = messages;
+  return {
+    kind: field.choice({
+      label: messages.kind,
+      error: errors.kind,
+      options: SeasonKind.options.map((value) => ({
+        value,
+        label: registryMessages[language].seasonKinds[value],
+      })),
+    }),
+    name: field.line({
+      label: messages.name,
+      hint: messages.nameHint,
+      error: errors.name,
+      maxChars: 200,
+    }),
+    year: field.year({ label: messages.year }),
+    opens: field.date({ label: messages.opens, error: errors.opens }),
+    closes: field.date({ label: messages.closes, error: errors.closes }),
+  };
+};
+
+/** Without `ofProvince` it offers the awards of a national season. */
+export const awardsField = (language: Language, ofProvince?: readonly AwardCode[]) => {
+  const messages = seasonMessages[language];
+  return field.checkboxes({
+    label: messages.awards,
+    hint: ofProvince ? undefined : messages.stateAwardsHint,
+    error: messages.errors.awards,
+    options: (ofProvince ?? listSeasonAwards(undefined)).map((value) => ({
+      value,
+      label: getAward(value).name[language],
+    })),
+  });
+};
+
+export const flagsField = (language: Language, allianceId: string | undefined) => {
+  const { flags, flagsHint } = provinceSeasonMessages[language];
+  const texts =
+    allianceId === undefined ? { label: seasonMessages[language].flags } : { label: flags, hint: flagsHint };
+  return field.number({ ...texts, error: seasonMessages[language].errors.flags, min: 1, max: 50 });
+};
+
+export const meritsField = (language: Language) => {
+  const { merits: label, meritsHint: hint, errors } = provinceSeasonMessages[language];
+  return field.optional(field.number({ label, hint, error: errors.merits, min: 0, max: 50 }));
+};
+
+/** The number of working days for which nominees are published. Empty means not at all. */
+export const publicationDaysField = (language: Language) => {
+  const messages = seasonMessages[language];
+  return field.optional(
+    field.number({
+      label: messages.published,
+      hint: messages.publishedHint,
+      error: messages.errors.published,
+      min: 1,
+      max: 30,
+    }),
+  );
+};
+
+export const pledgeSetting = ({ requiresPledge }: Pick<Season, "requiresPledge">) =>
+  requiresPledge === false ? "optional" : "required";
+
+/** Earlier releases did not post this field. */
+export const pledgeField = (language: Language) => {
+  const { label, hint, ...labels } = seasonMessages[language].pledge;
+  const options = (["required", "optional"] as const).map((value) => ({ value, label: labels[value] }));
+  return field.ifAbsent("required", field.choice({ label, hint, options }));
+};
+
+/** Returns the season's campaign if it is not among the `known`, or must be extended to cover the season. */
+export function listCampaignsToSave(
+  { opens, closes }: Season,
+  campaign: Campaign,
+  known: readonly Campaign[],
+): Campaign[] {
+  const covering = {
+    ...campaign,
+    ...(opens < campaign.from && { from: opens }),
+    ...(closes > (campaign.until ?? closes) && { until: closes }),
+  };
+  const isSame = ({ id, from, until }: Campaign) =>
+    id === covering.id && from === covering.from && until === covering.until;
+  return known.some(isSame) ? [] : [covering];
+}
+
+type SeasonBasics = {
+  readonly [Key in "closes" | "name" | "opens" | "year"]?: Season[Key] | undefined;
+};
+
+export const checkSeason = (language: Language, { name = "", year, opens, closes }: SeasonBasics) => {
+  const { errors } = seasonMessages[language];
+  return {
+    name: slugify(name) === "" && errors.name,
+    opens: year !== undefined && opens !== undefined && opens < `${year}-01-01` && errors.early,
+    closes: opens !== undefined && closes !== undefined && closes < opens && errors.order,
+  };
+};
+
+/** The form that opens a season: its name, dates, campaign and awards. */
+export const seasonForm = (language: Language, campaigns: readonly Campaign[], years: readonly CampaignYear[]) => {
+  const { errors } = seasonMessages[language];
+  return defineForm(
+    language,
+    {
+      ...seasonFields(language),
+      ...campaignFields(language, campaigns),
+      awards: awardsField(language),
+      flags: flagsField(language, undefined),
+      published: publicationDaysField(language),
+      pledge: pledgeField(language),
+    },
+    (values) => {
+      const { opens, closes } = values;
+      // The campaign that has the year's registration is extended instead, because no other would do.
+      const isRegistered = years.some(({ campaignId, year }) => campaignId === values.campaign && year === values.year);
+      const campaign = isRegistered ? undefined : resolveCampaign(values, campaigns);
+      return {
+        ...checkNewCampaign(language, values, campaigns),
+        ...checkSeason(language, values),
+        campaign:
+          campaign && [opens, closes].some((day) => day !== undefined && !isInForce(campaign, day)) && errors.expired,
+      };
+    },
+  );
+};
+
+/** Builds the season that a valid form describes. Its awards are in the order of `posted`. */
+export const toSeason = (
+  { name, kind, year, opens, closes, awards, flags, published, pledge }: ValuesOf<typeof seasonForm>,
+  campaign: Campaign,
+  posted: readonly string[],
+  id: string,
+): Season => ({
+  id,
+  name,
+  kind,
+  year,
+  campaignId: campaign.id,
+  opens,
+  closes,
+  awards: awards.toSorted((a, b) => posted.indexOf(a) - posted.indexOf(b)),
+  flagsPerCluster: flags,
+  ...(published !== undefined && { daysPublished: published }),
+  ...(pledge === "optional" && { requiresPledge: false }),
+});
+
+export const seasonLogFacts = ({ id, name, allianceId, opens, closes }: Season): Record<string, string> => ({
+  name,
+  season: id,
+  ...(allianceId !== undefined && { ownedBy: allianceId }),
+  opens,
+  closes,
+});

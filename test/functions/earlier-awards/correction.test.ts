@@ -1,0 +1,247 @@
+// @module-tag full
+
+import { afterEach, beforeEach, expect, it } from "vitest";
+import { dynamoAwardRegister } from "#functions/adapters/dynamodb/awards/dynamo-award-register.ts";
+import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
+import { writeDocument } from "#functions/adapters/office/write-document.ts";
+import { checkEarlierAwards } from "#functions/audit/checks/check-entries.rules.ts";
+import { verifyCorrections } from "#functions/audit/verify/verify-corrections.ts";
+import { answerEntry } from "#functions/earlier-awards/answer-entry.ts";
+import { enterAward } from "#functions/earlier-awards/enter-award.ts";
+import { showEntry } from "#functions/earlier-awards/show-entry.ts";
+import { markVoidedGrant } from "#functions/earlier-awards/void-grant.ts";
+import { loadRegistryAwardLines } from "#functions/nominations/achievement-report/prefill-answers.ts";
+import { downloadProvinceReport } from "#functions/reports/province/download-province-report.ts";
+import { showRegister } from "#functions/tracking/award-register/show-register.ts";
+import { searchDossiers } from "#functions/tracking/search/search-dossiers.ts";
+import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { localConfig } from "#infra/local/host/local-config.ts";
+import type { AwardCode } from "#schemas/catalogue/awards.ts";
+import {
+  type SubmissionFixture,
+  submissionFixture,
+} from "#test/functions/nominations/province-submission/submission-fixture.ts";
+import { exportStored, readLines } from "#test/functions/reports/export/export-stored.ts";
+import { listParagraphs } from "#test/functions/reports/results/results-fixture.ts";
+import { readTable } from "#test/journeys/export/exported-files.ts";
+import { aProvincialSeason } from "#test/support/a-provincial-season.ts";
+import { aSignedInRequest } from "#test/support/a-request.ts";
+import { anId } from "#test/support/a-session.ts";
+import { parsePage } from "#test/support/page-reader.ts";
+import { withoutWrites } from "#test/support/refusals.ts";
+import { signedInAs } from "#test/support/sample-registry.ts";
+
+type Fields = Record<string, string>;
+
+let deps: SubmissionFixture;
+beforeEach(async () => {
+  const awardRegister = dynamoAwardRegister(dynamoWorkTable(localConfig.tables.work));
+  deps = Object.assign(await submissionFixture(), { awardRegister, makeDocument: writeDocument });
+});
+afterEach(() => deps.close());
+
+const nominationId = anId("n", 1);
+const reason = "Đánh máy nhầm so với văn bản";
+
+function aRequest(who: string, query: string, params: Fields = {}, fields?: Fields) {
+  const viewer = signedInAs(who);
+  const posted = fields && { method: "POST" as const, form: new URLSearchParams(fields) };
+  return {
+    ...aSignedInRequest(viewer, { query: new URLSearchParams(query), params, ...posted }),
+    seat: viewer.seats[0]!,
+  };
+}
+
+const openForm = (who: string, paperId: string, fields?: Fields, line = "0") =>
+  enterAward(deps, aRequest(who, `submission=${paperId}&line=${line}`, { unit: "htx-po-ko" }, fields));
+const act = (who: string, id: string, action: string) =>
+  answerEntry(deps, aRequest(who, "", { id }, { action, reason }));
+const readEntry = async (who: string, id: string) => parsePage(await showEntry(deps, aRequest(who, "", { id })));
+
+async function draftCorrection(paperId: string, name: string, award: AwardCode): Promise<string> {
+  const { status, headers } = await openForm("lan", paperId, { name, award, reason });
+  expect(status).toBe(303);
+  return headers!["location"]!.split("/").at(-1)!;
+}
+
+async function correct(paperId: string, name: string, award: AwardCode, answer = "confirm"): Promise<string> {
+  const id = await draftCorrection(paperId, name, award);
+  await act("lan", id, "send");
+  expect((await act("desk", id, answer)).status).toBe(303);
+  return id;
+}
+
+const listEntryIds = async (paperId: string) =>
+  (await deps.submissions.listAnswers(paperId))[0]!.outcomes.flatMap(({ granted }) => granted?.earlierAwardId ?? []);
+
+/** Signs a list whose first name should be "Lê Ân". Its entries wait. */
+async function commendTwo(): Promise<string> {
+  const lines = ["Lê Ánh", "Lê Bảy"].map((name) => `${name}; HTX Pô Kô; Kế toán`).join("\n");
+  const fields = { number: "1", date: "10/10/2022", signer: "Trần Bình", signsAs: "own", lines };
+  const { headers } = await deps.request("lan", `?commend=${aProvincialSeason().id}`, { fields });
+  const id = headers!["location"]!.split("/").at(-1)!;
+  await deps.uploadScan(id, "submission-letter");
+  await deps.request("lan", id, { fields: { how: "scan" } });
+  return id;
+}
+
+/** Records the grantor's answer to a dossier of "Lê Ánh". */
+async function answerProposal(outcome: "granted" | "refused", award: AwardCode = "MERIT_PROVINCE"): Promise<string> {
+  const nominee = { kind: "individual", name: "Lê Ánh", organisationId: "htx-po-ko" } as const;
+  const nomination = await deps.saveAtDispatch({ id: nominationId, nominee, award });
+  const id = await deps.drawProposal("lan", nomination, { number: "1", addressee: "Chủ tịch tỉnh" });
+  await deps.request("lan", id, { fields: { how: "scan" } });
+  await deps.uploadScan(id, "evidence");
+  await deps.request("lan", id, {
+    fields: { number: "6/QĐ", date: "10/10/2022", issuer: "Tỉnh", [outcome]: nominationId },
+  });
+  const before = (await deps.nominations.find(nominationId))!;
+  await deps.nominations.save({ before, after: { ...before, state: "closed", ending: "proposed" }, events: [] });
+  return id;
+}
+
+const readRegister = async () => parsePage(await showRegister(deps, aRequest("lan", "year=2022"))).text;
+const readReport = async () => listParagraphs(await downloadProvinceReport(deps, aRequest("lan", "year=2022")));
+const readDossier = async () => parsePage(await showDossier(deps, aRequest("hoa", "", { id: nominationId })));
+const search = async (name: string) => parsePage(await searchDossiers(deps, aRequest("lan", `q=${name}`)));
+
+async function listDifferences(): Promise<string[]> {
+  const nominations = await deps.nominations.findMany([nominationId]);
+  const records = nominations.map((nomination) => ({ nomination, events: [] }) as never);
+  const confirmed = await deps.earlierAwards.listByState("confirmed");
+  const logged = checkEarlierAwards(confirmed, await deps.seatChanges.listEvents(), deps.hasher);
+  return [...logged, await verifyCorrections(deps, records)].flatMap(({ differences }) => differences);
+}
+
+it("makes the register, dossier, search, report and export agree, after a refused correction and another", async () => {
+  const paperId = await answerProposal("granted");
+  await act("desk", (await listEntryIds(paperId))[0]!, "confirm");
+  await correct(paperId, "Lê Sai", "MERIT_PROVINCE", "refuse");
+  expect(await readRegister()).toContain("Lê Ánh");
+  expect((await deps.nominations.find(nominationId))?.voidedGrantId).toBeUndefined();
+  await correct(paperId, "Lê Thị Yến", "MERIT_PROVINCE");
+
+  const files = await exportStored(deps, { year: 2022 });
+  for (const text of [await readRegister(), (await readReport()).join("|")]) {
+    expect(text.match(/Lê Thị Yến|Lê Ánh|Lê Sai/gu)).toEqual(["Lê Thị Yến"]);
+  }
+  expect((await readDossier()).headings[0]).toContain("Lê Thị Yến");
+  expect((await search("Lê Thị Yến")).links).toContainEqual(
+    expect.objectContaining({ href: `/nominations/${nominationId}` }),
+  );
+  for (const table of ["ho-so", "khen-thuong"])
+    expect(readTable(files, table).map((row) => row["Đối tượng"])).toEqual(["Lê Thị Yến"]);
+  const line = readLines(files, "danh-sach.html").find(({ text }) => text.startsWith("Lê Thị Yến"));
+  expect(line?.links).toHaveLength(1);
+  expect(await listDifferences()).toEqual([]);
+});
+
+it("grants a name that was ticked as refused, and tells the unit", async () => {
+  const paperId = await answerProposal("refused");
+  const readOutcome = async () => readTable(await exportStored(deps), "ho-so")[0]?.["Kết quả"];
+  expect(await readOutcome()).toBe("Không được khen thưởng trong đợt này");
+  await correct(paperId, "Lê Ánh", "MERIT_PROVINCE");
+  expect(await readOutcome()).toMatch(/^Được tặng Bằng khen/u);
+  expect((await readDossier()).text).toContain("Xin chúc mừng");
+  expect(await readReport()).toContainEqual(expect.stringMatching(/đã trình 01 cá nhân; 01 cá nhân được tặng\.$/u));
+  const mail = deps.mails.findLast(({ to }) => to.personId === "hoa");
+  expect(mail?.text).toMatch(/được đính chính[^]*Được tặng Bằng khen/u);
+  expect(await listDifferences()).toEqual([]);
+});
+
+it("keeps a corrected giấy khen in the report, and the rest of its list waiting", async () => {
+  const paperId = await commendTwo();
+  const [, second] = await listEntryIds(paperId);
+  await correct(paperId, "Lê Ân", "COMMENDATION");
+  expect((await deps.earlierAwards.listByState("waiting")).map(({ id }) => id)).toEqual([second]);
+  expect((await readReport()).filter((text) => text.startsWith("Lê "))).toEqual(["Lê Ân", "Lê Bảy"]);
+  const paper = parsePage(await deps.request("lan", paperId));
+  expect(paper.text).toMatch(/Lê Ân: Giấy khen[^]*danh sách ghi: Lê Ánh[^]*vẫn ghi như cũ/u);
+  expect(paper.text).not.toContain("không được xác nhận");
+  const names = readTable(await exportStored(deps), "khen-thuong").map((row) => row["Đối tượng"]);
+  expect(names).toEqual(["Lê Bảy", "Lê Ân"]);
+});
+
+it("changes nothing before the second person has seen both versions", async () => {
+  const paperId = await answerProposal("granted");
+  const id = await draftCorrection(paperId, "Lê Ánh", "MERIT_PM");
+  await act("lan", id, "send");
+  expect((await deps.earlierAwards.listByState("waiting")).map((entry) => entry.id)).toContain(id);
+  await expect(act("lan", id, "confirm")).rejects.toMatchObject({ name: "Forbidden" });
+  expect((await readEntry("desk", id)).text).toMatch(
+    /Lê Ánh: Bằng khen của Chủ tịch[^]*Lê Ánh: Bằng khen của Thủ tướng/u,
+  );
+  const nomination = (await deps.nominations.find(nominationId))!;
+  expect(nomination.correction).toBeUndefined();
+  expect((await loadRegistryAwardLines(deps, nomination)).entered).toEqual([]);
+  expect(await readRegister()).not.toContain("Thủ tướng");
+});
+
+it("restores a voided grant, and voids it again only for the correction's own withdrawal", async () => {
+  const paperId = await answerProposal("granted");
+  const [oldId = ""] = await listEntryIds(paperId);
+  await act("desk", oldId, "refuse");
+  const refused = (await deps.earlierAwards.find(oldId))!;
+  const id = await correct(paperId, "Lê Ánh", "MERIT_PROVINCE");
+  await markVoidedGrant(deps, refused);
+  expect((await deps.nominations.find(nominationId))?.voidedGrantId).toBeUndefined();
+  await act("desk", id, "withdraw");
+  expect((await deps.nominations.find(nominationId))?.voidedGrantId).toBe(id);
+  expect(await listDifferences()).toEqual([]);
+});
+
+it("enters a medal on paper under its national code, and reports it once after two corrections", async () => {
+  const paperId = await answerProposal("refused", "MEDAL_COOP_PAPER");
+  await correct(paperId, "Lê Ánh", "MEDAL_COOP_PAPER");
+  await correct(paperId, "Lê Ân", "MEDAL_COOP_PAPER");
+  const held = (await deps.registry.listPastAwards("htx-po-ko")).filter(({ entry }) => entry);
+  expect(held).toMatchObject([{ nominee: "Lê Ân", award: "MEDAL_COOP" }]);
+  expect((await readReport()).filter((text) => text.startsWith("- Kỷ niệm chương"))).toHaveLength(1);
+  expect(await listDifferences()).toEqual([]);
+});
+
+it("keeps one open correction for a line, also if two arrive at once", async () => {
+  const paperId = await commendTwo();
+  const post = (name: string) => openForm("lan", paperId, { name, award: "COMMENDATION", reason });
+  const replies = await Promise.all([post("Lê Ân"), post("Lê Anh Thư")]);
+  expect(replies.map(({ status }) => status).toSorted((a, b) => a - b)).toEqual([303, 409]);
+  const open = (await deps.earlierAwards.listByOrganisation("htx-po-ko")).filter(({ corrects }) => corrects);
+  expect(open).toHaveLength(1);
+  for (const reply of [await post(open[0]!.nominee), await openForm("lan", paperId)])
+    expect(reply.headers?.["location"]).toBe(`/earlier-awards/${open[0]!.id}`);
+});
+
+it.each([
+  ["nothing", { name: "Lê Ánh", award: "COMMENDATION", reason }],
+  ["the name to that of another line", { name: "Lê Bảy", award: "COMMENDATION", reason }],
+  ["the award to one that the paper cannot grant", { name: "Lê Ân", award: "MERIT_PM", reason }],
+  ["the name without a reason", { name: "Lê Ân", award: "COMMENDATION", reason: "" }],
+])("refuses a correction that changes %s", async (_, fields) => {
+  const paperId = await commendTwo();
+  expect((await withoutWrites(deps, () => openForm("lan", paperId, fields))).status).toBe(422);
+});
+
+it("offers the form from the paper and the entry, to those who may record the paper's answer", async () => {
+  const paperId = await commendTwo();
+  const [, second = ""] = await listEntryIds(paperId);
+  const href = `/units/htx-po-ko/earlier-awards?submission=${paperId}&line=1`;
+  const offers = ({ links }: ReturnType<typeof parsePage>) => links.some((link) => link.href === href);
+  const pages = [
+    parsePage(await deps.request("lan", paperId)),
+    await readEntry("lan", second),
+    await readEntry("hoa", second),
+  ];
+  expect(pages.map(offers)).toEqual([true, true, false]);
+  for (const who of ["hoa", "binh", "desk"])
+    await expect(openForm(who, paperId)).rejects.toMatchObject({ name: "NotFound" });
+  for (const line of ["2", "-1", "", "x"])
+    await expect(openForm("lan", paperId, undefined, line)).rejects.toMatchObject({ name: "NotFound" });
+});
+
+it("lets the unit neither send, withdraw nor alter a correction", async () => {
+  const id = await draftCorrection(await commendTwo(), "Lê Ân", "COMMENDATION");
+  const remove = (await deps.earlierAwards.find(id))!.files[0]!.id;
+  for (const fields of [{ action: "send" }, { action: "withdraw" }, { remove }])
+    expect((await withoutWrites(deps, () => answerEntry(deps, aRequest("hoa", "", { id }, fields)))).status).toBe(409);
+  expect((await readEntry("hoa", id)).forms).toEqual([]);
+});

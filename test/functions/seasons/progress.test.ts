@@ -1,0 +1,252 @@
+import { type HTMLElement, parse } from "node-html-parser";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { startAmendment } from "#functions/decisions/amend/start-amendment.ts";
+import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
+import { publishDecision } from "#functions/decisions/issue/publish-decision.ts";
+import { closeNomination } from "#functions/nominations/stages/close-nomination.ts";
+import { showSeason } from "#functions/reports/season/show-season.ts";
+import { openProvinceSeason } from "#functions/seasons/open-province-season.ts";
+import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
+import type { Nomination } from "#schemas/nominations/nomination.ts";
+import { RegistryFile } from "#schemas/registry/registry-file.ts";
+import { anApproval, decisionFixture } from "#test/functions/decisions/decision-fixture.ts";
+import { aNominationAtDispatch, aProvincialSeason } from "#test/support/a-provincial-season.ts";
+import { aSignedInRequest, aViewer } from "#test/support/a-request.ts";
+import { anId, aSession } from "#test/support/a-session.ts";
+import { signedInAs } from "#test/support/sample-registry.ts";
+
+let deps: Awaited<ReturnType<typeof decisionFixture>>;
+
+beforeEach(async () => {
+  deps = await decisionFixture();
+});
+afterEach(() => deps.close());
+
+const afterIntake = "2023-01-05T03:00:00.000Z";
+
+async function open(path: string, viewer = signedInAs("desk")): Promise<HTMLElement> {
+  const { pathname, searchParams: query } = new URL(path, "http://x");
+  const show = pathname === "/desk/season" ? showSeason : openProvinceSeason;
+  return parse(String((await show(deps, aSignedInRequest(viewer, { path, query }))).body));
+}
+
+/** Returns each step's state by its title. */
+const readSteps = (page: HTMLElement) =>
+  Object.fromEntries(
+    page
+      .querySelectorAll(".steps li")
+      .map((step) => [step.querySelector(".task-title")!.text, step.querySelector(".tag")?.text]),
+  );
+
+const readNext = (page: HTMLElement) => [
+  page.querySelector(".status h2")?.text,
+  page.querySelector(".status a")?.getAttribute("href") ?? page.querySelector(".status form")?.getAttribute("action"),
+];
+
+const listLinks = (page: HTMLElement) => page.querySelectorAll("main a").map((link) => link.getAttribute("href") ?? "");
+
+const waitingAt = (name: "appraisal" | "province-review", due: string, overrides: Partial<Nomination> = {}) =>
+  deps.nominate({
+    route: [{ name, secondsToAnswer: 1000 }],
+    holder:
+      name === "appraisal"
+        ? { role: "desk", organisationId: nationalAllianceId }
+        : { role: "reviewer", organisationId: "lm-lam-dong" },
+    due: `${due}T16:59:59.999Z`,
+    ...overrides,
+  });
+
+async function award(nomination: Nomination): Promise<string> {
+  const decision = await deps.draft([nomination]);
+  await deps.decisions.save({ ...decision, state: "approved", approval: anApproval(deps.clock.now()) });
+  await issueDecision(deps, { decisionId: decision.id });
+  await publishDecision(deps, { decisionId: decision.id });
+  await closeNomination(deps, { nominationId: nomination.id, outcome: { outcome: "advanced" } });
+  return decision.id;
+}
+
+describe("a national season", () => {
+  const adHoc = "/desk/season?season=dot-xuat";
+  const annual = "/desk/season?season=nam-2022";
+  const [province, desk, signing] = [
+    "Liên minh HTX tỉnh thẩm định",
+    "Ban Tổ chức cán bộ thẩm định",
+    "Chủ tịch ký quyết định",
+  ];
+
+  it("lists only the stages and the preparation that its awards need", async () => {
+    deps.setNow("2022-09-30T03:00:00.000Z");
+    const [law, last] = ["Đối chiếu căn cứ và tiền thưởng", "In bằng, báo cáo, nộp lưu"];
+    expect(Object.keys(readSteps(await open(adHoc)))).toEqual([law, "Nhận hồ sơ", province, desk, signing, last]);
+    expect(readSteps(await open(annual))).toMatchObject({
+      "Lập cụm thi đua": "Đã xong",
+      "Mở đăng ký thi đua": "Cần làm",
+      "Cụm thi đua bình xét, suy tôn": "Chưa tới lượt",
+    });
+  });
+
+  it("stops asking for the year's registration once the form offers the next year's", async () => {
+    deps.setNow("2022-10-01T03:00:00.000Z");
+    for (const path of [annual, "/desk/season?year=2022"]) {
+      const steps = readSteps(await open(path));
+      expect(steps).toHaveProperty("Lập cụm thi đua");
+      expect(steps).not.toHaveProperty("Mở đăng ký thi đua");
+    }
+  });
+
+  it("marks no stage done during intake, although dossiers have passed it", async () => {
+    await waitingAt("appraisal", "2022-12-01");
+    expect(readSteps(await open(adHoc))).toMatchObject({ [province]: "Không có hồ sơ chờ", [desk]: "Cần làm" });
+  });
+
+  it("marks a stage done after intake, once nothing waits at or before it", async () => {
+    await waitingAt("appraisal", "2023-02-01");
+    deps.setNow(afterIntake);
+    expect(readSteps(await open(adHoc))).toMatchObject({
+      [province]: "Đã xong",
+      [desk]: "Cần làm",
+      [signing]: "Chờ bước trước",
+    });
+  });
+
+  it("marks no stage done while its only open dossier is returned", async () => {
+    await award(await deps.nominate());
+    await waitingAt("appraisal", "2023-02-01", {
+      state: "returned",
+      holder: { role: "officer", organisationId: "htx-quy-anh" },
+    });
+    deps.setNow(afterIntake);
+    const steps = readSteps(await open(adHoc));
+    expect(Object.keys(steps).filter((title) => steps[title] === "Đã xong")).toEqual(["Nhận hồ sơ"]);
+    expect(steps["Đơn vị bổ sung hồ sơ"]).toBe("Đang diễn ra");
+  });
+
+  it("marks nothing done if it had no dossier", async () => {
+    deps.setNow(afterIntake);
+    const page = await open(adHoc);
+    expect(Object.values(readSteps(page))).not.toContain("Đã xong");
+    expect(readNext(page)).toEqual(["Không có hồ sơ nào được nộp", undefined]);
+  });
+
+  it("shows its result once finished, and reopens the signing for an amendment", async () => {
+    const nomination = await deps.nominate();
+    const original = await award(nomination);
+    deps.setNow(afterIntake);
+    const finished = await open(adHoc);
+    expect(readNext(finished)).toEqual(["1 hồ sơ được khen thưởng", "/awards?year=2022"]);
+    expect(Object.values(readSteps(finished))).toEqual(["Đã xong", "Đã xong", "Đã xong", "Đã xong", undefined]);
+    const reasons = { reason: "Kê khai gian dối.", basis: "Điều 96", askedBy: "Thanh tra" };
+    await startAmendment(deps, {
+      id: anId("d", 99),
+      original,
+      act: "revoke",
+      changes: [],
+      nominationIds: [nomination.id],
+      ...reasons,
+    });
+    expect(readSteps(await open(adHoc))[signing]).toBe("Đang diễn ra");
+    expect(readNext(await open(adHoc, signedInAs("chu-tich")))[1]).toBe("/sign");
+  });
+
+  it("names overdue work first, then the viewer's earliest stage, then the preparation", async () => {
+    expect(readNext(await open(adHoc))).toEqual(["Đối chiếu căn cứ và tiền thưởng", "/registry/law"]);
+    await deps.nominate();
+    await waitingAt("appraisal", "2022-12-01");
+    expect(readNext(await open(adHoc))).toEqual([`${desk}: 1 hồ sơ, hạn gần nhất 01/12/2022`, "/open"]);
+    await waitingAt("province-review", "2022-11-09");
+    await waitingAt("province-review", "2022-11-09", {
+      seasonId: "nam-2022",
+      allianceId: "lm-kon-tum",
+      holder: { role: "reviewer", organisationId: "lm-kon-tum" },
+    });
+    const page = await open(adHoc);
+    expect(readNext(page)).toEqual(["Đôn đốc 1 hồ sơ quá hạn", "/desk/remind"]);
+    expect(page.querySelector(".status a")?.text).toBe("Nhắc 2 nơi quá hạn, ở mọi đợt xét");
+  });
+
+  it("offers to open the council's vote only once the publication has ended", async () => {
+    const route = [{ name: "council-vote", secondsToAnswer: 1000 } as const];
+    const published = { from: deps.clock.now(), until: "2022-11-17T16:59:59.999Z" };
+    await waitingAt("appraisal", "2022-12-01", { seasonId: "nam-2022", route, published });
+    const during = await open(annual);
+    expect(during.text).toContain("đang công khai đến hết 17/11/2022");
+    expect(listLinks(during)).not.toContain("/sessions/new?season=nam-2022&body=council");
+    deps.setNow("2022-11-18T03:00:00.000Z");
+    expect(readNext(await open(annual))[1]).toBe("/sessions/new?season=nam-2022&body=council");
+  });
+
+  it("reaches each of 14 votes by its links", async () => {
+    for (let number = 1; number <= 14; number += 1) await deps.sessions.save(aSession({}, { id: anId("s", number) }));
+    const first = await open(annual);
+    const second = await open(first.querySelector("#votes a[rel=next]")?.getAttribute("href") ?? "");
+    const votes = [first, second].flatMap(listLinks).filter((href) => href.startsWith("/sessions/s-"));
+    expect([votes.length, new Set(votes).size]).toEqual([14, 14]);
+  });
+
+  it("links the chairman and the council's chair only to pages that they may open", async () => {
+    await award(await deps.nominate());
+    await deps.draft([await deps.nominate()]);
+    await waitingAt("province-review", "2022-11-09");
+    await deps.sessions.save(aSession({}, { seasonId: "dot-xuat" }));
+    const common = ["/desk/season", "/reports/results", "/sessions", "/verify/1/2022"];
+    const listPaths = async (viewer: ReturnType<typeof aViewer>) => {
+      const links = [await open(adHoc, viewer), await open(annual, viewer), await open("/desk/season", viewer)].flatMap(
+        listLinks,
+      );
+      return new Set(links.map((href) => href.split("?")[0]));
+    };
+    expect(await listPaths(signedInAs("chu-tich"))).toEqual(new Set([...common, "/sign", `/sessions/${anId("s", 1)}`]));
+    expect(await listPaths(aViewer("council-chair"))).toEqual(new Set(common));
+  });
+});
+
+describe("a province's season", () => {
+  const path = "/province/seasons?season=lm-kon-tum-2022";
+  const lan = signedInAs("lan");
+  const save = (after: Nomination) => deps.nominations.save({ after, events: [] });
+  const addSeason = () => deps.importRegistryFile(RegistryFile.parse({ seasons: [aProvincialSeason()] }));
+
+  it("names the reviewer's work and lists its dossiers, but never the national office", async () => {
+    await addSeason();
+    await save(aNominationAtDispatch({ due: "2022-12-01T16:59:59.999Z" }));
+    const page = await open(path, lan);
+    expect(readNext(page)).toEqual([
+      "Trình cấp có thẩm quyền khen thưởng: 1 hồ sơ, hạn gần nhất 01/12/2022",
+      "/submissions",
+    ]);
+    expect(page.querySelector("tbody tr")?.text).toMatch(/Pô Kô.*Trình cấp có thẩm quyền/u);
+    expect(page.querySelector("main")?.text).not.toMatch(/Ban Tổ chức|Hội đồng|Chủ tịch ký/u);
+  });
+
+  it("does not call the answer recorded once a submission is sent", async () => {
+    await addSeason();
+    const { holder: _holder, due: _due, ...sent } = aNominationAtDispatch({ state: "closed", ending: "proposed" });
+    await save(sent);
+    deps.setNow(afterIntake);
+    const page = await open(path, lan);
+    expect(Object.entries(readSteps(page))).toEqual(
+      expect.arrayContaining([
+        ["Trình cấp có thẩm quyền khen thưởng", "Đã xong"],
+        ["Ghi kết quả của cấp khen thưởng", undefined],
+      ]),
+    );
+    expect(page.querySelector("tbody tr")?.text).toContain("Đã trình, chờ kết quả");
+  });
+
+  it.each([
+    ["another province's reviewer", path, "binh"],
+    ["a national season", "/province/seasons?season=nam-2022", "lan"],
+    ["an empty id", "/province/seasons?season=", "lan"],
+  ])("is not found for %s", async (_, address, viewer) => {
+    await addSeason();
+    await expect(open(address, signedInAs(viewer))).rejects.toMatchObject({ name: "NotFound" });
+  });
+
+  it("is not needed to reach pledges, blocs and submissions", async () => {
+    expect(listLinks(await open("/province/seasons", lan))).toEqual([
+      "/blocs?alliance=lm-kon-tum",
+      "/campaigns",
+      "/submissions",
+    ]);
+  });
+});
