@@ -4,11 +4,12 @@ import { reportHandledError } from "#functions/platform/report-failure.ts";
 import type { CheckpointStore } from "#functions/ports/audit.ts";
 import type { StoredFileRef } from "#functions/ports/decisions.ts";
 import { type LoadedCheckpoint, SignedCheckpoint } from "#schemas/audit/checkpoint.ts";
+import { retentionSeconds } from "#schemas/catalogue/retention.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { callAws, mapAwsError } from "../aws-errors.ts";
 import type { RecordVerifier } from "../kms/kms-record-signing.ts";
 import { createS3Client } from "./s3-client.ts";
-import { listFirstVersions, objectLockSeconds } from "./s3-versions.ts";
+import { listFirstVersions } from "./s3-versions.ts";
 
 type Signing = {
   readonly sign: (record: object) => Promise<string>;
@@ -58,7 +59,7 @@ export const s3Checkpoints = (Bucket: string, { sign, check }: Signing): Checkpo
             ContentType: "application/json",
             IfNoneMatch: "*",
             ObjectLockMode: "GOVERNANCE",
-            ObjectLockRetainUntilDate: new Date(addSeconds(checkpoint.at, objectLockSeconds)),
+            ObjectLockRetainUntilDate: new Date(addSeconds(checkpoint.at, retentionSeconds)),
           }),
         );
         return true;

@@ -1,13 +1,14 @@
 import { GetObjectCommand, PutObjectCommand } from "@aws-sdk/client-s3";
 import * as z from "zod";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
+import { retentionSeconds } from "#schemas/catalogue/retention.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { callAws, mapAwsError } from "../aws-errors.ts";
 import { sha256Hex } from "../dynamodb/keys.ts";
 import type { RecordSigning } from "../kms/kms-record-signing.ts";
 import { createS3Client } from "./s3-client.ts";
-import { listFirstVersions, objectLockSeconds } from "./s3-versions.ts";
+import { listFirstVersions } from "./s3-versions.ts";
 
 /** The S3 prefix for a set of marks, and the fields (`of`) that are signed with each. */
 type MarkScope = { readonly folder: string; readonly of: object };
@@ -40,7 +41,7 @@ export const s3LockedMarks = (Bucket: string, { sign, check }: RecordSigning): L
             ContentType: "application/json",
             IfNoneMatch: "*",
             ObjectLockMode: "GOVERNANCE",
-            ObjectLockRetainUntilDate: new Date(addSeconds(at, objectLockSeconds)),
+            ObjectLockRetainUntilDate: new Date(addSeconds(at, retentionSeconds)),
           }),
         );
       } catch (error) {

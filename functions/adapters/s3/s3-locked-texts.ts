@@ -1,10 +1,11 @@
 import { GetObjectCommand, PutObjectCommand } from "@aws-sdk/client-s3";
 import type { StoredFileRef } from "#functions/ports/decisions.ts";
 import type { Clock } from "#functions/ports/system.ts";
+import { retentionSeconds } from "#schemas/catalogue/retention.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { callAws, mapAwsError } from "../aws-errors.ts";
 import { createS3Client } from "./s3-client.ts";
-import { listFirstVersions, objectLockSeconds } from "./s3-versions.ts";
+import { listFirstVersions } from "./s3-versions.ts";
 
 /** Small write-once objects. Readers see the first version of a key, whatever happens later. */
 export type LockedTexts = {
@@ -33,7 +34,7 @@ export const s3LockedTexts = (Bucket: string, clock: Clock): LockedTexts => {
             ContentType: "application/json",
             IfNoneMatch: "*",
             ObjectLockMode: "GOVERNANCE",
-            ObjectLockRetainUntilDate: new Date(addSeconds(clock.now(), objectLockSeconds)),
+            ObjectLockRetainUntilDate: new Date(addSeconds(clock.now(), retentionSeconds)),
           }),
         );
       } catch (error) {

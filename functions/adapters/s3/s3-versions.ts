@@ -2,9 +2,6 @@ import { ListObjectVersionsCommand, type ListObjectVersionsCommandOutput, type S
 import type { StoredFileRef } from "#functions/ports/decisions.ts";
 import { callAws } from "../aws-errors.ts";
 
-/** The Object Lock retention period for write-once files: 70 years. */
-export const objectLockSeconds = 70 * 366 * 86_400;
-
 type ListOptions = {
   readonly Bucket: string;
   readonly Prefix: string;

@@ -9,9 +9,6 @@ import type { NumberInYear } from "#schemas/documents/produced-document.ts";
 import type { DecisionNumber } from "#schemas/primitives.ts";
 import { yearOf, compareDecisionNumbers, readDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 
-/** Commendation decisions are retained permanently, but the archive's object lock needs an end date. */
-export const retentionSeconds = 70 * 366 * 86_400;
-
 /** Dependencies for reading an archived file and verifying its signature. */
 export const archiveDependencies = [
   providers.archive,

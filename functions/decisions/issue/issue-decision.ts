@@ -6,6 +6,7 @@ import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import { step } from "#functions/platform/step.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { retentionSeconds } from "#schemas/catalogue/retention.ts";
 import type { DecisionApproval, Decision, IssuedFile } from "#schemas/decision.ts";
 import type { DecisionNumber, Id, Instant, LocalDate } from "#schemas/primitives.ts";
 import { formatDecisionNumber, yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
@@ -17,12 +18,7 @@ import {
   IssueDecisionOutput,
 } from "#schemas/runtime/steps.ts";
 import { addSeconds, toLocalDate } from "#schemas/values/dates.ts";
-import {
-  archiveDependencies,
-  type ArchiveDeps,
-  readSignedFile,
-  retentionSeconds,
-} from "../archive/archived-decisions.ts";
+import { archiveDependencies, type ArchiveDeps, readSignedFile } from "../archive/archived-decisions.ts";
 import { decisionArchiveFolder } from "../archive/signed-file.ts";
 import { composeDecision } from "../document/compose-decision.ts";
 import { findCurrentUpload } from "../external/signing.rules.ts";
