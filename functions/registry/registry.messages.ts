@@ -13,7 +13,6 @@ type RegistryMessages = {
     Record<(typeof decisionSigningCapacities)[number], { readonly label: string; readonly hint: string }>
   >;
   readonly roles: {
-    readonly title: string;
     readonly filter: string;
     readonly search: string;
     readonly searchHint: string;
@@ -155,7 +154,6 @@ export const registryMessages = defineMessages<RegistryMessages>({
       acting: { label: "Quyền Chủ tịch", hint: "Quyết định ghi: Q. CHỦ TỊCH." },
     },
     roles: {
-      title: "Vai trò",
       filter: "Tìm vai trò",
       search: "Tên đơn vị, tên người hoặc thư điện tử",
       searchHint:
@@ -329,7 +327,6 @@ export const registryMessages = defineMessages<RegistryMessages>({
       acting: { label: "Acting chairman", hint: "Decisions say: Q. CHỦ TỊCH." },
     },
     roles: {
-      title: "Roles",
       filter: "Find a role",
       search: "Name of an organisation or person, or email address",
       searchHint:

@@ -9,9 +9,6 @@ import { formatShortDate } from "#schemas/values/dates.ts";
 /** What other pages say about a province's submission. */
 export const submissionFactMessages = defineMessages({
   vi: {
-    title: "Tờ trình của Liên minh HTX tỉnh",
-    invitation:
-      "Thẩm định xong, xin lập một tờ trình chung cho các hồ sơ đã đồng ý. Hệ thống soạn sẵn tờ trình và danh sách.",
     open: "Lập và gửi tờ trình",
     of: (issuer: string) => `Tờ trình của ${issuer}`,
     name: (number: string, date: string) => `Tờ trình số ${number} ngày ${date}`,
@@ -39,9 +36,6 @@ export const submissionFactMessages = defineMessages({
     throughLink: "Việc gửi được ghi nhận qua liên kết.",
   },
   en: {
-    title: "The province’s submission",
-    invitation:
-      "When you have finished, issue one submission for the dossiers that you approved. The document and its list are drawn for you.",
     open: "Prepare and send the submission",
     of: (issuer) => `Submission of ${issuer}`,
     name: (number, date) => `Submission ${number} of ${date}`,

@@ -60,7 +60,6 @@ export type RecordedReview = {
   readonly nomination: Nomination;
   readonly stage: StageRecord;
   readonly answer: Exclude<StageOutcome, { readonly outcome: "withdrawn" | "lapsed" }>;
-  readonly seasonName: string;
   /** Who answered. `name` is undefined for the system; `isReader` is true for the link's owner. */
   readonly by: { readonly name: string | undefined; readonly isReader: boolean };
   /** The dossier has a newer version, so a newer email applies. */

@@ -138,15 +138,11 @@ const showRecordedAnswer = async (
   if (!answer || answer.outcome === "withdrawn" || answer.outcome === "lapsed") {
     throw new IllegalMove(`Stage ${stage.visit} of nomination ${nomination.id} has no recorded review answer`);
   }
-  const [person, season] = await Promise.all([
-    by?.kind === "person" ? registry.findPerson(by.personId) : undefined,
-    registry.findSeason(nomination.seasonId),
-  ]);
+  const person = by?.kind === "person" ? await registry.findPerson(by.personId) : undefined;
   const recorded = {
     nomination,
     stage,
     answer,
-    seasonName: season?.name ?? nomination.seasonId,
     by: {
       name: by?.kind === "body" ? by.name : person?.name,
       isReader: by?.kind === "person" && by.personId === link.personId,

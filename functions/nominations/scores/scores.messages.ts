@@ -27,7 +27,6 @@ export const scoreMessages = defineMessages({
     total: "Cộng",
     unchecked: (due: string) => `Chưa có kết quả kiểm tra chéo của đơn vị được mời; hạn ${due}. Hồ sơ không phải chờ.`,
     nobodyChecks: "Không có đơn vị nào được mời kiểm tra chéo.",
-    inAll: (self: number | string) => `Tự chấm ${self} điểm. Xem từng tiêu chí`,
     reason: "Lý do (đơn vị sẽ đọc)",
     reasonHint: (points: number) => `Chênh từ ${points} điểm trở lên thì ghi lý do`,
     check: {
@@ -75,7 +74,6 @@ export const scoreMessages = defineMessages({
     unchecked: (due) =>
       `The member that was asked has not checked the points (deadline: ${due}). The nomination does not wait for it.`,
     nobodyChecks: "No other member was asked to check the points.",
-    inAll: (self) => `By the unit: ${self} points. See each criterion`,
     reason: "Reason (the unit will read it)",
     reasonHint: (points) => `Give a reason if the difference is ${points} points or more`,
     check: {

@@ -4,7 +4,6 @@ import { seatRules } from "#schemas/catalogue/seat-rules.ts";
 export const mergeMessages = defineMessages({
   vi: {
     title: "Sáp nhập liên minh",
-    hint: "Hai hay nhiều liên minh tỉnh thành một, từ một ngày: hợp tác xã, hồ sơ, vai trò và cụm đi theo.",
     lead: "Từ ngày đã định, liên minh mới thay các liên minh cũ. Hợp tác xã, hồ sơ đang xét, vai trò và tư cách thành viên cụm chuyển sang đó; khen thưởng cũ giữ tên cũ. Ông/bà xem trước mọi thay đổi ở bước sau.",
     members: "Các liên minh sáp nhập",
     leader: "Ai bỏ phiếu trong cụm cho liên minh mới",
@@ -85,7 +84,6 @@ export const mergeMessages = defineMessages({
   },
   en: {
     title: "Merge alliances",
-    hint: "Merge two or more provincial alliances from a given day: their cooperatives, nominations, roles and clusters move to the new alliance.",
     lead: "From that day, the new alliance replaces the old ones. It takes over their cooperatives, nominations in progress, roles and cluster memberships; earlier awards keep the old name. You can preview everything before it changes.",
     members: "Alliances to merge",
     leader: "Who votes in the cluster for the new alliance",

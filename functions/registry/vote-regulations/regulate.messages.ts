@@ -4,7 +4,6 @@ import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 export const regulationMessages = defineMessages({
   vi: {
     title: "Ghi quy định mới về bỏ phiếu",
-    hint: "Đổi tỷ lệ đồng ý, số người phải bỏ phiếu hoặc cách xử lý khi bằng phiếu, từ một ngày. Thử trên các phiên đã qua trước khi gửi đề nghị.",
     lead: "Ghi văn bản và những nội dung thay đổi. Bước sau cho thấy kết quả nào của các phiên đã qua sẽ khác; lúc đó vẫn chưa có gì thay đổi.",
     number: "Số, ký hiệu văn bản",
     numberHint: "Ví dụ: 45/QĐ-LMHTXVN. Biên bản và quyết định trích dẫn đúng như ông/bà ghi.",
@@ -143,7 +142,6 @@ export const regulationMessages = defineMessages({
   },
   en: {
     title: "Enter a new voting rule",
-    hint: "Change the share that must agree, the quorum, or how ties are decided, from a given date. Try it on past sessions before you propose it.",
     lead: "Enter the regulation and what it changes. The next step shows which results of past sessions would differ; it does not change anything.",
     number: "Regulation number",
     numberHint: "For example: 45/QĐ-LMHTXVN. Minutes and decisions cite it exactly as you type it.",

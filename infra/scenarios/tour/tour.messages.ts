@@ -100,7 +100,6 @@ const vi = {
   executions: ["Xem máy trạng thái", "Hồ sơ đã đi đường nào, và chờ ở đâu"],
   explore: ["Tự khám phá", "Đăng nhập với vai bất kỳ ai"],
   mailbox: ["Hộp thư", "Mọi thư đã gửi"],
-  otherLanguage: "English",
   footer: "Bản trình diễn: người, con dấu và chữ ký đều là mẫu, không có giá trị pháp lý.",
 };
 
@@ -207,7 +206,6 @@ const en: typeof vi = {
   executions: ["Watch the state machine", "The path a dossier took, and where it waited"],
   explore: ["Explore freely", "Sign in as anyone"],
   mailbox: ["Mailbox", "Every email sent"],
-  otherLanguage: "Tiếng Việt",
   footer: "Demonstration: people, seal and signature are samples without legal effect.",
 };
 

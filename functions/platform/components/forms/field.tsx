@@ -162,19 +162,17 @@ export const SelectField = ({ options, value, ...field }: SelectFieldProps) => (
 type CheckboxFieldProps = FieldProps & {
   readonly value?: string;
   readonly checked?: boolean;
-  /** The posted name, where several forms of a page share it and `name` is only the id. */
-  readonly postedAs?: string;
 };
 
 /** A single checkbox. Posts `value` (default `yes`) when ticked, and nothing otherwise. */
-export const CheckboxField = ({ value = "yes", checked = false, postedAs, ...field }: CheckboxFieldProps) => (
+export const CheckboxField = ({ value = "yes", checked = false, ...field }: CheckboxFieldProps) => (
   <div class={fieldErrorMessage(field) === undefined ? "field" : "field wrong"}>
     <FieldMessage {...field} />
     <div class="choice">
       <input
         type="checkbox"
         id={field.name}
-        name={postedAs ?? field.name}
+        name={field.name}
         value={value}
         checked={checked}
         {...fieldAriaAttributes(field)}

@@ -36,10 +36,9 @@ export const openingMessages = defineMessages({
         "Cần khi bỏ chọn đề nghị nào. Đơn vị đề nghị nhận lý do này qua thư; trang phiên và biên bản cũng ghi.",
       empty: "Không có hồ sơ nào đang chờ đơn vị này bình xét trong đợt này.",
       electorate: "Thành phần bỏ phiếu",
-      electorateColumns: { name: "Họ và tên", unit: "Đơn vị", recused: "Không bỏ phiếu cho" },
+      electorateColumns: { name: "Họ và tên", recused: "Không bỏ phiếu cho" },
       quorum: (quorum: number, members: number) =>
         `${members} thành viên; cần ít nhất ${quorum} người bỏ phiếu thì phiên mới có kết quả.`,
-      places: (places: number) => `Còn ${places} Cờ thi đua cụm được đề nghị trong đợt này.`,
       folds: {
         kept: "Lý do để đề nghị lại phiên sau",
         later: "Hẹn giờ bắt đầu bỏ phiếu",
@@ -174,10 +173,9 @@ export const openingMessages = defineMessages({
         "Required if you untick any. It is emailed to the nominating unit, and shown on the session page and in the minutes.",
       empty: "No nominations from this season are waiting for this body.",
       electorate: "Electorate",
-      electorateColumns: { name: "Name", unit: "Organisation", recused: "Does not vote on" },
+      electorateColumns: { name: "Name", recused: "Does not vote on" },
       quorum: (quorum: number, members: number) =>
         `${members} members; at least ${quorum} must vote for the session to be valid.`,
-      places: (places: number) => `The cluster has ${places} flags left this season.`,
       folds: {
         kept: "Why nominations are left for later",
         later: "Start the vote later",
