@@ -1,3 +1,4 @@
+import { BulletList } from "#functions/platform/components/bullet-list.tsx";
 import { Fold } from "#functions/platform/components/fold.tsx";
 import { ButtonLink } from "#functions/platform/components/forms/button.tsx";
 import { toTelUrl } from "#functions/platform/components/help-line.tsx";
@@ -105,13 +106,7 @@ const LongGuide = <Part extends string>({ guide }: { readonly guide: Guide<Part>
 
 const renderEntries = (entries: GuideEntries, isYear: boolean) =>
   Object.entries(entries).map(([heading, lines], index) => {
-    const list = (
-      <ul>
-        {lines.map((line) => (
-          <li>{renderText(line)}</li>
-        ))}
-      </ul>
-    );
+    const list = <BulletList items={lines.map((line) => renderText(line))} />;
     return isYear ? [<h3>{`${index + 1}. ${heading}`}</h3>, list] : <Fold title={heading}>{list}</Fold>;
   });
 

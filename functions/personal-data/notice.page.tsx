@@ -1,3 +1,4 @@
+import { BulletList } from "#functions/platform/components/bullet-list.tsx";
 import { HelpLine } from "#functions/platform/components/help-line.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
@@ -31,10 +32,6 @@ type SectionProps = { readonly title: string; readonly items: readonly string[] 
 export const ListSection = ({ title, items }: SectionProps) => (
   <>
     <h2>{title}</h2>
-    <ul>
-      {items.map((item) => (
-        <li>{item}</li>
-      ))}
-    </ul>
+    <BulletList items={items} />
   </>
 );

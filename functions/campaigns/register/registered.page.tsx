@@ -1,3 +1,4 @@
+import { BulletList } from "#functions/platform/components/bullet-list.tsx";
 import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { ButtonLink } from "#functions/platform/components/forms/button.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
@@ -176,8 +177,8 @@ const UnitsTable = ({ year, alliance, pledges, next }: UnitsTableProps) => {
         ]}
         rows={pledges.map((pledge) => ({
           unit: pledge.name,
-          titles: <Lines lines={pledgedTitleNames(pledge, language)} />,
-          targets: <Lines lines={pledge.targets.map((target) => formatTarget(target, language))} />,
+          titles: <BulletList items={pledgedTitleNames(pledge, language)} />,
+          targets: <BulletList items={pledge.targets.map((target) => formatTarget(target, language))} />,
           signed: <SignatureCell pledge={pledge} />,
         }))}
         empty={messages.empty}
@@ -191,14 +192,6 @@ const UnitsTable = ({ year, alliance, pledges, next }: UnitsTableProps) => {
     </section>
   );
 };
-
-const Lines = ({ lines }: { readonly lines: readonly string[] }) => (
-  <ul>
-    {lines.map((line) => (
-      <li>{line}</li>
-    ))}
-  </ul>
-);
 
 const SignatureCell = ({ pledge: { signed, late, enteredBy } }: { readonly pledge: Pledge }) => {
   const { language } = usePageContext();

@@ -1,3 +1,4 @@
+import { BulletList } from "#functions/platform/components/bullet-list.tsx";
 import { Button, ButtonLink } from "#functions/platform/components/forms/button.tsx";
 import {
   fieldAriaAttributes,
@@ -95,11 +96,7 @@ export const UnknownDecisionPage = ({ number, year, isUsed }: UnknownDecisionPag
       <PageHead title={title} lead={isUsed ? messages.notHeldLead : messages.notFoundLead(year)} />
       <OwnPapersNotice />
       <h2>{messages.checkTitle}</h2>
-      <ul>
-        {messages.checks.map((check) => (
-          <li>{check}</li>
-        ))}
-      </ul>
+      <BulletList items={messages.checks} />
       <p>
         {messages.doubt} <HelpLine line={helpLine} />
       </p>

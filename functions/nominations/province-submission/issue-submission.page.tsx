@@ -1,3 +1,4 @@
+import { BulletList } from "#functions/platform/components/bullet-list.tsx";
 import { Fold } from "#functions/platform/components/fold.tsx";
 import { Button, ButtonLink } from "#functions/platform/components/forms/button.tsx";
 import { ConsentField, consentErrors } from "#functions/platform/components/forms/consent.tsx";
@@ -137,11 +138,7 @@ const RepeatedNames = ({ submission }: SubmissionProps) => {
   );
   return lines.length === 0 ? null : (
     <Notice kind="warning" title={repeated.title}>
-      <ul>
-        {lines.map((line) => (
-          <li>{line}</li>
-        ))}
-      </ul>
+      <BulletList items={lines} />
       <p>{repeated.next}</p>
     </Notice>
   );
@@ -162,11 +159,7 @@ const LegalWarnings = ({ submission, files }: SubmissionProps) => {
   ].filter((warning) => warning !== false);
   return warnings.length === 0 ? null : (
     <Notice kind="warning" title={messages.warningsTitle}>
-      <ul>
-        {warnings.map((warning) => (
-          <li>{warning}</li>
-        ))}
-      </ul>
+      <BulletList items={warnings} />
       <p>{messages.warningsLead}</p>
     </Notice>
   );

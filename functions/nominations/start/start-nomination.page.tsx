@@ -1,4 +1,5 @@
 import type { MissingPledgeObstacle } from "#functions/campaigns/pledge.rules.ts";
+import { BulletList } from "#functions/platform/components/bullet-list.tsx";
 import { EarlierAwardsLink } from "#functions/platform/components/earlier-awards-link.tsx";
 import { Button } from "#functions/platform/components/forms/button.tsx";
 import { RadioGroup } from "#functions/platform/components/forms/choices.tsx";
@@ -146,11 +147,7 @@ export const StartNominationPage = (props: Props) => {
         ) : (
           <>
             <p>{messages.papersHint}</p>
-            <ul>
-              {slotsToUpload.map((slot) => (
-                <li>{slots[slot][language]}</li>
-              ))}
-            </ul>
+            <BulletList items={slotsToUpload.map((slot) => slots[slot][language])} />
             <p>
               {messages.drawn} {isScored && messages.scored(nameScaleOwner(language, award))}
             </p>

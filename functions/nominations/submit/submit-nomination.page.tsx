@@ -1,3 +1,4 @@
+import { BulletList } from "#functions/platform/components/bullet-list.tsx";
 import { EarlierAwardsLink } from "#functions/platform/components/earlier-awards-link.tsx";
 import { ConfirmStep } from "#functions/platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
@@ -150,11 +151,7 @@ const UnaddressedReasons = ({ list }: { readonly list: Checklist }) => {
   ];
   return unaddressed.length === 0 ? null : (
     <Notice kind="warning" title={messages.unaddressedTitle}>
-      <ul>
-        {unaddressed.map((line) => (
-          <li>{line}</li>
-        ))}
-      </ul>
+      <BulletList items={unaddressed} />
       <p>{messages.unaddressedNext}</p>
     </Notice>
   );

@@ -1,3 +1,4 @@
+import { BulletList } from "#functions/platform/components/bullet-list.tsx";
 import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { ConfirmStep } from "#functions/platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
@@ -109,11 +110,9 @@ const VotingSections = ({ effects: { clusters, sessions } }: Props) => {
       {sessions.length > 0 && (
         <section aria-labelledby="sessions">
           <h2 id="sessions">{messages.sessions}</h2>
-          <ul>
-            {sessions.map(({ title, closesAt }) => (
-              <li>{messages.session(title, formatDateTime(closesAt, language))}</li>
-            ))}
-          </ul>
+          <BulletList
+            items={sessions.map(({ title, closesAt }) => messages.session(title, formatDateTime(closesAt, language)))}
+          />
           <p>{messages.sessionsStay}</p>
         </section>
       )}

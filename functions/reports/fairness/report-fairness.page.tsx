@@ -1,3 +1,4 @@
+import { BulletList } from "#functions/platform/components/bullet-list.tsx";
 import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { ButtonLink } from "#functions/platform/components/forms/button.tsx";
 import { SelectField } from "#functions/platform/components/forms/field.tsx";
@@ -179,11 +180,7 @@ const SharesSection = ({ report }: SharesSectionProps) => {
             }))}
           />
           <p>{messages.mark(cooperativeShare.percent)}</p>
-          <ul>
-            {findings.map((finding) => (
-              <li>{finding}</li>
-            ))}
-          </ul>
+          <BulletList items={findings} />
         </>
       )}
       <p class="hint">

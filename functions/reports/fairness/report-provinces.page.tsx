@@ -1,3 +1,4 @@
+import { BulletList } from "#functions/platform/components/bullet-list.tsx";
 import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { fairnessRules } from "#schemas/catalogue/reports/fairness-rules.ts";
@@ -156,11 +157,7 @@ const ClusterGrid = ({ cluster, years }: GridProps) => {
   return (
     <>
       <h3>{name}</h3>
-      <ul>
-        {rotationFindings(cluster, language).map((finding) => (
-          <li>{finding}</li>
-        ))}
-      </ul>
+      <BulletList items={rotationFindings(cluster, language)} />
       {cluster.awards > 0 && (
         <div class="scroll" role="region" aria-label={messages.scroll(name)} tabindex={0}>
           <table class="grid">

@@ -1,3 +1,4 @@
+import { BulletList } from "#functions/platform/components/bullet-list.tsx";
 import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
@@ -45,11 +46,7 @@ const SessionRanks = ({ comparison }: SessionRanksProps) => {
       <p class="facts">
         {messages.over(bodyName, formatShortDate(toLocalDate(closedAt)))}. {getAward(award).name[language]}
       </p>
-      <ul>
-        {comparisonFindings(comparison, language).map((finding) => (
-          <li>{finding}</li>
-        ))}
-      </ul>
+      <BulletList items={comparisonFindings(comparison, language)} />
       <DataTable
         caption={title}
         captionHidden

@@ -1,3 +1,4 @@
+import { BulletList } from "#functions/platform/components/bullet-list.tsx";
 import { Fold } from "#functions/platform/components/fold.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { PageLinks } from "#functions/platform/components/page-links.tsx";
@@ -50,11 +51,7 @@ export const OperationNotices = (props: OperationWarnings) => {
       <SilentVoteNotices votes={silentVotes.filter(({ allianceId }) => allianceId === undefined)} />
       {failures.size > 0 && (
         <Notice kind="warning" title={messages.failed}>
-          <ul>
-            {failurePage.items.map((line) => (
-              <li>{line}</li>
-            ))}
-          </ul>
+          <BulletList items={failurePage.items} />
           <PageLinks next={failurePage.next} parameter="failures" label={messages.failed} />
         </Notice>
       )}

@@ -1,3 +1,4 @@
+import { BulletList } from "#functions/platform/components/bullet-list.tsx";
 import { FileList, FileRow } from "#functions/platform/components/documents/file-list.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
@@ -42,11 +43,7 @@ export const DoubtNotice = ({ doubts }: { readonly doubts: readonly Doubt[] }) =
   const { language } = usePageContext();
   return doubts.length === 0 ? null : (
     <Notice kind="warning" title={describeMessages[language].doubtsTitle}>
-      <ul>
-        {doubts.map((doubt) => (
-          <li>{formatDoubt(doubt, language)}</li>
-        ))}
-      </ul>
+      <BulletList items={doubts.map((doubt) => formatDoubt(doubt, language))} />
       <p>{describeMessages[language].doubtsNext}</p>
     </Notice>
   );

@@ -1,6 +1,7 @@
 import type { Child } from "hono/jsx";
 import { PledgeSummary } from "#functions/campaigns/pledge-summary.page.tsx";
 import { pledgeMessages } from "#functions/campaigns/pledge.messages.ts";
+import { BulletList } from "#functions/platform/components/bullet-list.tsx";
 import { DocumentViewer } from "#functions/platform/components/documents/document-viewer.tsx";
 import { FileList, FileRow } from "#functions/platform/components/documents/file-list.tsx";
 import { Fold } from "#functions/platform/components/fold.tsx";
@@ -138,13 +139,7 @@ const ReportPart = ({ text }: { readonly text: string }) => {
       {body.split(listPattern).map((piece, index) => {
         const lines = piece.trim();
         if (index % 2 === 0) return lines === "" ? null : <p>{lines}</p>;
-        return (
-          <ul>
-            {lines.split("\n").map((line) => (
-              <li>{line.slice(2)}</li>
-            ))}
-          </ul>
-        );
+        return <BulletList items={lines.split("\n").map((line) => line.slice(2))} />;
       })}
     </>
   );

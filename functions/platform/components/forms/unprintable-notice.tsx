@@ -1,6 +1,7 @@
 import type { Child } from "hono/jsx";
 import { nameCharacters, type UnprintableText } from "#schemas/values/printable.ts";
 import { unprintableMessages } from "../../messages/unprintable.messages.ts";
+import { BulletList } from "../bullet-list.tsx";
 import { Notice } from "../notice.tsx";
 import { usePageContext } from "../use-page-context.ts";
 
@@ -19,11 +20,11 @@ export const UnprintableNotice = ({ texts, children }: Props) => {
   const messages = unprintableMessages[language];
   return texts.length === 0 ? null : (
     <Notice kind="problem" title={messages.title}>
-      <ul>
-        {texts.slice(0, maxTexts).map((found) => (
-          <li>{messages.inText(nameCharacters(found.characters), excerpt(found))}</li>
-        ))}
-      </ul>
+      <BulletList
+        items={texts
+          .slice(0, maxTexts)
+          .map((found) => messages.inText(nameCharacters(found.characters), excerpt(found)))}
+      />
       <p>{children}</p>
     </Notice>
   );

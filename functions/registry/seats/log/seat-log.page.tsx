@@ -1,3 +1,4 @@
+import { BulletList } from "#functions/platform/components/bullet-list.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { PageLinks } from "#functions/platform/components/page-links.tsx";
 import { Timeline } from "#functions/platform/components/timeline.tsx";
@@ -95,11 +96,11 @@ const EventDetail = ({ event, names }: DetailProps) => {
       <>
         {event.kind === "loaded" && <p>{messages.loaded(facts["roles"] ?? "", facts["people"] ?? "")}</p>}
         {seats.length > 0 && <p>{messages.deciding}</p>}
-        <ul>
-          {seats.map(({ role, personId, email }) => (
-            <li>{messages.held(formatRoleNames(role, language), `${nameOf(personId)}, ${email}`)}</li>
-          ))}
-        </ul>
+        <BulletList
+          items={seats.map(({ role, personId, email }) =>
+            messages.held(formatRoleNames(role, language), `${nameOf(personId)}, ${email}`),
+          )}
+        />
       </>
     );
   }

@@ -1,3 +1,4 @@
+import { BulletList } from "#functions/platform/components/bullet-list.tsx";
 import { ConfirmStep } from "#functions/platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
@@ -32,11 +33,7 @@ export const StandInPage = (props: Props) => {
       {current.length > 0 && (
         <section aria-labelledby="current">
           <h2 id="current">{messages.current}</h2>
-          <ul>
-            {current.map((line) => (
-              <li>{line}</li>
-            ))}
-          </ul>
+          <BulletList items={current} />
         </section>
       )}
       {props.hasSeats && (

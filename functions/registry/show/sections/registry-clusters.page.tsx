@@ -1,3 +1,4 @@
+import { BulletList } from "#functions/platform/components/bullet-list.tsx";
 import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -41,14 +42,12 @@ export const RegistryClusters = ({ view: { year, years, clusters, missingCluster
           members: (
             <details>
               <summary>{sectionMessages[language].allianceCount(members.length)}</summary>
-              <ul>
-                {alliances
+              <BulletList
+                items={alliances
                   .filter(({ id }) => members.includes(id))
                   .toSorted(compareAlliances)
-                  .map((member) => (
-                    <li>{member.name}</li>
-                  ))}
-              </ul>
+                  .map((member) => member.name)}
+              />
             </details>
           ),
         }))}

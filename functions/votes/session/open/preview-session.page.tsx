@@ -1,6 +1,7 @@
 import { ListedConcerns } from "#functions/nominations/concerns/roster.page.tsx";
 import { awardTitle } from "#functions/nominations/eligibility/past-awards.rules.ts";
 import { UnconfirmedPrizeNotice } from "#functions/nominations/prize/unconfirmed-prize.page.tsx";
+import { BulletList } from "#functions/platform/components/bullet-list.tsx";
 import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { FoldedList } from "#functions/platform/components/folded-list.tsx";
 import { ConfirmStep } from "#functions/platform/components/forms/confirm-step.tsx";
@@ -207,15 +208,13 @@ const CountingRules = ({ session }: CountingRulesProps) => {
       {awards.map((award) => (
         <>
           <h3>{awardTitle(award, language)}</h3>
-          <ul>
-            {describeVoteRule(
+          <BulletList
+            items={describeVoteRule(
               sessionRule(session, award, day),
               { hasPlaces: hasLimitedPlaces({ award }), isBloc: session.allianceId !== undefined },
               language,
-            ).map((line) => (
-              <li>{line}</li>
-            ))}
-          </ul>
+            )}
+          />
         </>
       ))}
       {session.flagPlaces !== undefined && (

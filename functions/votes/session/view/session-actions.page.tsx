@@ -1,3 +1,4 @@
+import { BulletList } from "#functions/platform/components/bullet-list.tsx";
 import { Fold } from "#functions/platform/components/fold.tsx";
 import { LinkList } from "#functions/platform/components/link-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
@@ -39,11 +40,11 @@ export const SessionAbsence = ({ session, mandates, mayRead }: SessionAbsencePro
       {mandates.length > 0 && (
         <>
           <h2>{messages.deputies}</h2>
-          <ul>
-            {mandates.map(({ memberId, name, position }) => (
-              <li>{messages.standsIn(name, position, memberName(memberId))}</li>
-            ))}
-          </ul>
+          <BulletList
+            items={mandates.map(({ memberId, name, position }) =>
+              messages.standsIn(name, position, memberName(memberId)),
+            )}
+          />
         </>
       )}
       {mayRead && (

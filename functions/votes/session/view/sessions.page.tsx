@@ -1,3 +1,4 @@
+import { BulletList } from "#functions/platform/components/bullet-list.tsx";
 import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { Button, ButtonLink } from "#functions/platform/components/forms/button.tsx";
 import { CsrfField } from "#functions/platform/components/forms/field.tsx";
@@ -124,11 +125,9 @@ export const SessionsPage = (props: Props) => {
       {!pageContext.ownAlliance && (
         <details>
           <summary>{messages.power.title}</summary>
-          <ul>
-            {(["vote", "run", "written", "cancel", "seats"] as const).map((topic) => (
-              <li>{messages.power[topic]}</li>
-            ))}
-          </ul>
+          <BulletList
+            items={(["vote", "run", "written", "cancel", "seats"] as const).map((topic) => messages.power[topic])}
+          />
         </details>
       )}
     </Layout>
