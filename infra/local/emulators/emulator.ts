@@ -98,3 +98,12 @@ export class ServiceError extends Error {
     this.status = status;
   }
 }
+
+/** `errorName` is the service's error for a body that is not JSON. */
+export const parseJsonBody = (body: Buffer, errorName = "SerializationException"): unknown => {
+  try {
+    return JSON.parse(body.toString());
+  } catch {
+    throw new ServiceError(errorName, "The body is not JSON.");
+  }
+};

@@ -110,6 +110,8 @@ const createPage = (url: string, status: number, html: string): BrowserPage => {
 
 export const hasPendingUploads = ({ html }: BrowserPage): boolean => html.includes("data-pending");
 
+export const postsTo = (path: string) => (form: Form) => new URL(form.action).pathname === path;
+
 const maxRedirects = 8;
 
 let sentForms = 0;

@@ -1,5 +1,5 @@
 import { getAward } from "#schemas/catalogue/awards.ts";
-import { pollUntil, signedInBrowser } from "./browser.ts";
+import { pollUntil, postsTo, signedInBrowser } from "./browser.ts";
 import { waitForPublishedDecision, type DemoOutput } from "./collect-output.ts";
 import { demoReviewerFor, demoUsers } from "./demo-users.ts";
 import { readDemoNominees } from "./nominees.ts";
@@ -52,8 +52,6 @@ export async function playMeritList({ baseUrl, scene }: ScenarioContext): Promis
     },
   ];
 }
-
-const postsTo = (path: string) => (form: { readonly action: string }) => new URL(form.action).pathname === path;
 
 async function sendList(baseUrl: string, address: string): Promise<void> {
   const officer = await signedInBrowser(baseUrl, address);

@@ -5,6 +5,7 @@ import {
   createBrowser,
   type Form,
   pollUntil,
+  postsTo,
   rememberBrowser,
   signedInBrowser,
   type SimulatedBrowser,
@@ -16,8 +17,6 @@ export const pollIntervalMs = 500;
 
 /** More than one step sends to one person. */
 const recentMails = 5;
-
-const postsTo = (path: string) => (form: Form) => new URL(form.action).pathname === path;
 
 /** Waits until `pick` finds something in one of an address's latest emails. */
 export function waitForMail(

@@ -3,7 +3,14 @@ import type { IncomingMessage } from "node:http";
 import { join } from "node:path";
 import type { Access, Caller } from "../../access.ts";
 import { describeError } from "../../errors.ts";
-import { readRequestBody, type Emulator, startLoopbackServer, ServiceError, identifyCaller } from "../emulator.ts";
+import {
+  parseJsonBody,
+  readRequestBody,
+  type Emulator,
+  startLoopbackServer,
+  ServiceError,
+  identifyCaller,
+} from "../emulator.ts";
 import { type SendDynamodbRequest, createAuthorizer, toDynamodbError } from "./authorizer.ts";
 import { findDatabaseBinary, superviseDatabase } from "./database.ts";
 import { claimDatabaseFolder } from "./folder-owner.ts";
@@ -113,12 +120,4 @@ export const startDynamodb = async ({
 const parseOperation = ({ headers }: IncomingMessage) => {
   const target = headers["x-amz-target"];
   return typeof target === "string" ? target.slice(target.indexOf(".") + 1) : "";
-};
-
-const parseJsonBody = (body: Buffer): unknown => {
-  try {
-    return JSON.parse(body.toString());
-  } catch {
-    throw new ServiceError("SerializationException", "The body is not JSON.");
-  }
 };

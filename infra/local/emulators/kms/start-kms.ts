@@ -3,7 +3,14 @@ import type { IncomingMessage } from "node:http";
 import * as z from "zod";
 import type { Grants } from "#functions/manifest.ts";
 import type { Access, Caller } from "../../access.ts";
-import { readRequestBody, type Emulator, startLoopbackServer, ServiceError, identifyCaller } from "../emulator.ts";
+import {
+  parseJsonBody,
+  readRequestBody,
+  type Emulator,
+  startLoopbackServer,
+  ServiceError,
+  identifyCaller,
+} from "../emulator.ts";
 import { kmsInputSchemas, type KmsOperation } from "./inputs.ts";
 import { type Key, openKeyRing, type KeyRing } from "./key-ring.ts";
 import { createKmsOperations } from "./operations.ts";
@@ -53,14 +60,6 @@ const parseOperation = ({ headers }: IncomingMessage): KmsOperation => {
   const [service, name = ""] = String(headers["x-amz-target"]).split(".");
   if (service === "TrentService" && isOperation(name)) return name;
   throw new ServiceError("UnsupportedOperationException", `The embedded KMS does not know ${name}.`);
-};
-
-const parseJsonBody = (body: Buffer): unknown => {
-  try {
-    return JSON.parse(body.toString());
-  } catch {
-    throw new ServiceError("SerializationException", "The body is not JSON.");
-  }
 };
 
 /** Decrypt may omit KeyId; the ciphertext then identifies the key. */

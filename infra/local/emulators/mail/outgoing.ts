@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto";
 import PostalMime, { type Address, addressParser, type Email } from "postal-mime";
 import * as z from "zod";
 import { encodeMailHeader } from "#schemas/messaging/mail-header.ts";
-import { ServiceError } from "../emulator.ts";
+import { parseJsonBody, ServiceError } from "../emulator.ts";
 
 /** A validated email, ready to be stored. */
 export type OutgoingMail = {
@@ -141,15 +141,7 @@ type SendRequest = z.infer<typeof SendEmail>;
 type SimpleContent = z.infer<typeof Simple>;
 
 const parseSendRequest = (body: Buffer): SendRequest => {
-  const { success, data, error } = SendEmail.safeParse(parseJsonBody(body));
+  const { success, data, error } = SendEmail.safeParse(parseJsonBody(body, "BadRequestException"));
   if (success) return data;
   throw new ServiceError("BadRequestException", z.prettifyError(error));
-};
-
-const parseJsonBody = (body: Buffer): unknown => {
-  try {
-    return JSON.parse(body.toString());
-  } catch {
-    throw new ServiceError("BadRequestException", "The body is not JSON.");
-  }
 };

@@ -1,6 +1,7 @@
 import type { DatabaseSync } from "node:sqlite";
+import { inTransaction } from "../in-transaction.ts";
 import { dueAt, earlierOf, type Execution, type ExecutionPosition } from "./execution.ts";
-import { type ExecutionStore, type HistoryStore, inTransaction } from "./stores.ts";
+import type { ExecutionStore, HistoryStore } from "./stores.ts";
 import { type ExecutionEnding, historyEvents, type Transition } from "./transition.ts";
 
 type Stores = {

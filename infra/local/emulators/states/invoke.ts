@@ -33,13 +33,13 @@ export const createEndpointInvoker =
       });
       return await readResult(response);
     } catch (thrown) {
-      return serviceError("Lambda.SdkClientException", String(thrown));
+      return failedTask("Lambda.SdkClientException", String(thrown));
     }
   };
 
 const readResult = async (response: Response): Promise<TaskResult> => {
   const text = await response.text();
-  if (!response.ok) return serviceError(errorNameFor(response.status), text);
+  if (!response.ok) return failedTask(errorNameFor(response.status), text);
   const payload = text === "" ? null : parseJsonOrText(text);
   if (!response.headers.has("x-amz-function-error")) return { payload };
   const error = FunctionError.safeParse(payload);
@@ -52,7 +52,7 @@ const errorNameFor = (status: number) => {
   return status >= 500 ? "Lambda.ServiceException" : "Lambda.AWSLambdaException";
 };
 
-const serviceError = (errorType: string, errorMessage: string): TaskResult => ({
+export const failedTask = (errorType: string, errorMessage: string): TaskResult => ({
   payload: null,
   error: { errorType, errorMessage },
 });

@@ -49,19 +49,6 @@ export const openStatesDatabase = (file: string, syncsCommits = false): Database
   return database;
 };
 
-/** Runs `write` in a SQLite transaction and rolls back if it throws. */
-export const inTransaction = <T>(database: DatabaseSync, write: () => T): T => {
-  database.exec("BEGIN IMMEDIATE");
-  try {
-    const result = write();
-    database.exec("COMMIT");
-    return result;
-  } catch (error) {
-    database.exec("ROLLBACK");
-    throw error;
-  }
-};
-
 const MachineRow = z.object({
   arn: z.string(),
   name: z.string(),

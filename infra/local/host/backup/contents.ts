@@ -5,6 +5,7 @@ import { pipeline } from "node:stream/promises";
 import * as z from "zod";
 import { currentDataFormat } from "#schemas/runtime/data-format.ts";
 import { StartFailure } from "../../errors.ts";
+import { tryParseJson } from "../../try-parse-json.ts";
 import { portablePath } from "../data-folder/folder-paths.ts";
 import { readTextFile, writeFileAtomically } from "../data-folder/state-files.ts";
 import { readFolderMarker } from "../migrations/folder-marker.ts";
@@ -87,13 +88,13 @@ export const verifyBackup = async (folder: string): Promise<BackupManifest> => {
   if (text === undefined) throw new StartFailure(`${folder} is not a backup, or is an incomplete one`);
   // The marker, if there is one, also names the version that wrote the data.
   readFolderMarker(folder);
-  const header = z.object({ format: z.int() }).safeParse(parseJson(text));
+  const header = z.object({ format: z.int() }).safeParse(tryParseJson(text));
   if (header.data && header.data.format > currentDataFormat) {
     throw new StartFailure(
       `${folder} was made by a newer version of this program: install a release that reads data format ${header.data.format}, then restore`,
     );
   }
-  const manifest = BackupManifest.safeParse(parseJson(text));
+  const manifest = BackupManifest.safeParse(tryParseJson(text));
   if (!manifest.success) throw new StartFailure(`${folder} is broken: its contents.json cannot be read`);
   const existingFiles = new Set(listFilesRecursively(folder));
   for (const file of manifest.data.files) {
@@ -109,15 +110,7 @@ export const verifyBackup = async (folder: string): Promise<BackupManifest> => {
 
 /** Lists the files of a folder that its `contents.json` does not name. Without one, that is every file. */
 export const listForeignFiles = (folder: string): string[] => {
-  const { data } = BackupManifest.safeParse(parseJson(readTextFile(manifestPath(folder)) ?? ""));
+  const { data } = BackupManifest.safeParse(tryParseJson(readTextFile(manifestPath(folder)) ?? ""));
   const listed = new Set(data && [manifestName, ...data.files.map(({ path }) => path)]);
   return listFilesRecursively(folder).filter((path) => !listed.has(path));
-};
-
-const parseJson = (text: string): unknown => {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 };

@@ -1,5 +1,10 @@
 import { ServiceError } from "../../aws-call.ts";
-import { type InvokeTask, parseFunctionName, createEndpointInvoker } from "../../emulators/states/invoke.ts";
+import {
+  failedTask,
+  type InvokeTask,
+  parseFunctionName,
+  createEndpointInvoker,
+} from "../../emulators/states/invoke.ts";
 import { fromJson } from "../../emulators/states/language/payload.ts";
 import type { Invoke } from "./invocation.ts";
 
@@ -23,17 +28,12 @@ export const createTaskCaller = (
       case "failed":
         return { payload: invocation.error, error: invocation.error };
       case "throttled":
-        return failure("Lambda.TooManyRequestsException", "Rate Exceeded.");
+        return failedTask("Lambda.TooManyRequestsException", "Rate Exceeded.");
       case "unknown":
-        return failure("Lambda.ResourceNotFoundException", `Function not found: ${nameOrArn}`);
+        return failedTask("Lambda.ResourceNotFoundException", `Function not found: ${nameOrArn}`);
     }
   };
 };
-
-const failure = (errorType: string, errorMessage: string) => ({
-  payload: null,
-  error: { errorType, errorMessage },
-});
 
 /**
  * Wraps `invoke` so that it takes and returns plain values and throws `ServiceError` on failure.

@@ -2,6 +2,7 @@ import { join } from "node:path";
 import { productVersion } from "#infra/product-version.ts";
 import { currentDataFormat, FormatMarker, newerFormatMessage } from "#schemas/runtime/data-format.ts";
 import { StartFailure } from "../../errors.ts";
+import { tryParseJson } from "../../try-parse-json.ts";
 import { readTextFile, writeFileAtomically } from "../data-folder/state-files.ts";
 
 const markerPath = (folder: string) => join(folder, "format.json");
@@ -20,13 +21,7 @@ export const readFolderMarker = (folder: string): FormatMarker | undefined => {
   return marker;
 };
 
-const parseMarker = (text: string): FormatMarker | undefined => {
-  try {
-    return FormatMarker.parse(JSON.parse(text));
-  } catch {
-    return undefined;
-  }
-};
+const parseMarker = (text: string): FormatMarker | undefined => FormatMarker.safeParse(tryParseJson(text)).data;
 
 export const writeFolderMarker = (
   folder: string,

@@ -1,4 +1,4 @@
-import { type Form, signedInBrowser, pollUntil, createBrowser } from "../browser.ts";
+import { postsTo, signedInBrowser, pollUntil, createBrowser } from "../browser.ts";
 import { fetchEmailsTo } from "../mailbox.ts";
 import { refusalError } from "../refusals.ts";
 
@@ -9,8 +9,6 @@ type ObjectionInput = {
   readonly what: string;
   readonly evidence?: string;
 };
-
-const postsTo = (path: string) => (form: Form) => new URL(form.action).pathname === path;
 
 /**
  * Files a public objection to a published nominee and confirms it with the emailed code.

@@ -2,9 +2,10 @@ import { randomBytes } from "node:crypto";
 import { closeSync, existsSync, fsyncSync, openSync, renameSync, rmSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import type { DatabaseSync } from "node:sqlite";
+import { inTransaction } from "../../in-transaction.ts";
 import type { Bucket } from "./buckets.ts";
 import { type SizeLimit, type StoreFolders, type StagedUpload, stageFile } from "./object-files.ts";
-import { type ObjectProperties, type StoredVersion, transaction, VersionRecord } from "./version-index.ts";
+import { type ObjectProperties, type StoredVersion, VersionRecord } from "./version-index.ts";
 
 /**
  * The destination of a new version. `guard` receives the current version and may throw to reject
@@ -75,7 +76,7 @@ export const createObjectStore = ({
   const latest = (bucket: string, key: string) => VersionRecord.optional().parse(byKey.get(bucket, key));
 
   const add = ({ bucket, key, properties, guard }: Target, bytes: Bytes, placeFile: () => void) => {
-    const stored = transaction(database, () => {
+    const stored = inTransaction(database, () => {
       const current = latest(bucket.name, key);
       guard(current?.kind === "object" ? current : undefined);
       placeFile();

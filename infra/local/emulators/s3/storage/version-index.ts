@@ -37,19 +37,6 @@ export const openVersionIndex = (path: string): DatabaseSync => {
   return database;
 };
 
-/** Runs `run` in a SQLite write transaction and rolls back if it throws. */
-export const transaction = <Result>(database: DatabaseSync, run: () => Result): Result => {
-  database.exec("BEGIN IMMEDIATE");
-  try {
-    const result = run();
-    database.exec("COMMIT");
-    return result;
-  } catch (error) {
-    database.exec("ROLLBACK");
-    throw error;
-  }
-};
-
 const stringMap = z.record(z.string(), z.string());
 
 /** The headers, metadata and lock settings stored with an object version. */

@@ -2,17 +2,12 @@ import { randomUUID } from "node:crypto";
 import type { DatabaseSync } from "node:sqlite";
 import * as z from "zod";
 import type { VirtualClock } from "../../../host/clock.ts";
+import { inTransaction } from "../../in-transaction.ts";
 import type { Engine } from "../engine.ts";
 import { exceedsPayloadLimit } from "../language/payload.ts";
 import { positionAtEntry } from "../leave-state.ts";
 import type { CompiledMachine } from "../machine.ts";
-import {
-  type ExecutionStore,
-  type HistoryStore,
-  type StoredMachine,
-  type MachineStore,
-  inTransaction,
-} from "../stores.ts";
+import type { ExecutionStore, HistoryStore, StoredMachine, MachineStore } from "../stores.ts";
 import { historyEvents } from "../transition.ts";
 import { requireMachine } from "./machine-operations.ts";
 import { ApiError, checkName, executionArnOf, defineOperation, toEpochSeconds } from "./operation.ts";

@@ -2,6 +2,7 @@ import type { IncomingMessage } from "node:http";
 import { setTimeout as sleep } from "node:timers/promises";
 import * as z from "zod";
 import type { StatesService } from "../../../emulators/states/api/states-service.ts";
+import { tryParseJson } from "../../../try-parse-json.ts";
 import type { VirtualClock } from "../../clock.ts";
 import { readLimitedBody } from "../limited-body.ts";
 import { jsonReply, seeOther, type Reply } from "../reply.ts";
@@ -32,7 +33,7 @@ export const createClockHandler =
     const text = (await readLimitedBody(request))?.toString() ?? "";
     // Detect JSON by content, because curl sends a form content type by default.
     const isForm = !text.trimStart().startsWith("{");
-    const move = ClockMove.safeParse(isForm ? Object.fromEntries(new URLSearchParams(text)) : parseJson(text));
+    const move = ClockMove.safeParse(isForm ? Object.fromEntries(new URLSearchParams(text)) : tryParseJson(text));
     if (!move.success) return badRequest('say {"advance":"P3D"} or {"to":"2026-10-12T08:00:00Z"}');
     const milliseconds =
       "advance" in move.data ? parseDurationMs(move.data.advance) : Date.parse(move.data.to) - clock.now();
@@ -48,14 +49,6 @@ export const createClockHandler =
   };
 
 const badRequest = (detail: string) => jsonReply(400, { title: "The clock was not moved", status: 400, detail });
-
-const parseJson = (text: string): unknown => {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
-};
 
 const durationPattern = /^P(?=\d|T\d)(?:(\d+)W)?(?:(\d+)D)?(?:T(?=\d)(?:(\d+)H)?(?:(\d+)M)?(?:(\d+(?:\.\d+)?)S)?)?$/;
 const unitMs = [604_800_000, 86_400_000, 3_600_000, 60_000, 1000];

@@ -5,6 +5,7 @@ import { oneTimeCredentialKey, type OneTimeCredential } from "#schemas/auth/web-
 import type { Access } from "../../../access.ts";
 import { createAwsCaller } from "../../../aws-call.ts";
 import { plainPageHeaders } from "../../../emulators/plain-page.ts";
+import { tryParseJson } from "../../../try-parse-json.ts";
 import type { VirtualClock } from "../../clock.ts";
 import { localConfig } from "../../local-config.ts";
 import type { Endpoints } from "../../settings.ts";
@@ -36,7 +37,7 @@ export const createSignInHandler =
     const text = (await readLimitedBody(request))?.toString() ?? "";
     // Detect a form by content, because curl sends a form content type by default.
     const isForm = /^\s*email=/.test(text);
-    const fields = isForm ? Object.fromEntries(new URLSearchParams(text)) : parseJson(text);
+    const fields = isForm ? Object.fromEntries(new URLSearchParams(text)) : tryParseJson(text);
     const input = SignInInput.safeParse(fields);
     const reject = (status: number, detail: string) =>
       isForm
@@ -93,11 +94,3 @@ export const signInPageReply = (
   headers: plainPageHeaders,
   body: renderPeoplePage({ locale: readLocale(request), people, unknownEmail }),
 });
-
-const parseJson = (text: string): unknown => {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
-};
