@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { toRelatedDecision } from "#functions/decisions/verify/published-facts.rules.ts";
 import { findDossierGaps } from "#functions/nominations/dossier/checklist.rules.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
@@ -8,11 +9,8 @@ import { loadNominationStatus } from "#functions/tracking/load-status.ts";
 import type { NominationStatus } from "#functions/tracking/status.rules.ts";
 import type { NominationTimelineEntry } from "#functions/tracking/timeline/timeline.rules.ts";
 import { isNationalAward } from "#schemas/catalogue/awards.ts";
-import type { AmendmentSummary } from "#schemas/decision.ts";
 import type { NominationEvent } from "#schemas/nominations/event.ts";
 import { Id, Language } from "#schemas/primitives.ts";
-import { routes } from "#schemas/routes/routes.ts";
-import { formatDecisionNumber, yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { NominationResponse, toNominationListItem } from "./nomination-response.ts";
 import { defineOperation } from "./operation.ts";
 
@@ -94,10 +92,3 @@ const listMissingItems = (viewer: Viewer, { nomination, checklist }: NominationS
     papers: gaps.flatMap((gap) => (gap.kind === "slot" ? [gap.slot] : [])),
   };
 };
-
-const toRelatedDecision = ({ act, number, date }: AmendmentSummary) => ({
-  act,
-  date,
-  number: formatDecisionNumber(number),
-  path: routes.verifyDecision(number, yearOf(date)),
-});

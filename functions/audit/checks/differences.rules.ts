@@ -1,14 +1,8 @@
+import type { FactComparison } from "#functions/decisions/archive/signed-record.rules.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 
-/** A stored value and the value recomputed by the audit. `what` is its label in the report. */
-type Comparison = {
-  readonly what: string;
-  readonly recorded: unknown;
-  readonly found: unknown;
-};
-
 /** Returns an audit report line for each comparison whose recorded and recomputed values differ. */
-export const listDifferences = (comparisons: readonly Comparison[]): string[] =>
+export const listDifferences = (comparisons: readonly FactComparison[]): string[] =>
   comparisons
     .filter(({ recorded, found }) => canonicalJson(recorded) !== canonicalJson(found))
     .map(

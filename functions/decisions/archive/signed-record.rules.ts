@@ -52,7 +52,7 @@ export type SignedDocument = IssuedDocument & {
 };
 
 /** One fact as stored in the database (`recorded`) and as read from the signed file (`found`). */
-type FactComparison = {
+export type FactComparison = {
   readonly what: string;
   readonly recorded: unknown;
   readonly found: unknown;

@@ -2,6 +2,7 @@ import { formatAwardeeCount, formatAwardeeKinds } from "#functions/nominations/l
 import type { Amendment, Decision, AwardeeLineChange } from "#schemas/decision.ts";
 import type { Article, DecisionDocument, PrintedAwardee } from "#schemas/documents/document.ts";
 import type { SeasonKind } from "#schemas/registry/registry.ts";
+import { lowerFirst } from "#schemas/values/letter-case.ts";
 import { formatBriefCitation, formatFullCitation, decisionSubject } from "./decision-names.rules.ts";
 
 type AmendmentText = Pick<DecisionDocument, "subject" | "bases" | "articles" | "appendix">;
@@ -127,6 +128,5 @@ const buildEffectParagraphs = (decision: Decision, amends: Amendment): string[] 
   return [reasonClause, recoveryClause, whole ? effectiveClause : unchangedClause];
 };
 
-const lowerFirst = (text: string): string => text.charAt(0).toLocaleLowerCase("vi") + text.slice(1);
 const trimEndPunctuation = (text: string): string => text.replace(/[\s.;,]+$/u, "");
 const stripBasisPrefix = (text: string): string => trimEndPunctuation(text).replace(/^căn cứ\s+/iu, "");

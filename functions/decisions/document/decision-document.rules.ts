@@ -8,6 +8,7 @@ import type { LocalDate } from "#schemas/primitives.ts";
 import type { Organisation, SeasonKind } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { decisionCode, yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
+import { upperFirst } from "#schemas/values/letter-case.ts";
 import { buildSignedRecord } from "../archive/signed-record.rules.ts";
 import { signatureBlock, type Signer } from "../sign/signer.rules.ts";
 import { buildAmendmentText } from "./amending-paper.rules.ts";
@@ -99,8 +100,6 @@ const buildGrantingDocument = (facts: DecisionFacts): DecisionDocument => {
     }),
   };
 };
-
-const upperFirst = (text: string): string => text.charAt(0).toLocaleUpperCase("vi") + text.slice(1);
 
 /** If any awardee has a merit line, the others get the standard citation as theirs. */
 const fillMissingMerits = (rows: PrintedAwardee[], standard: string): PrintedAwardee[] =>

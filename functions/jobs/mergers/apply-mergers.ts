@@ -1,5 +1,5 @@
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
-import type { Deps } from "#functions/ports/deps.ts";
+import { loadOpenClusterSessions } from "#functions/registry/merge/merge-effects.ts";
 import { clusterAfterMergers, type SuccessorMap } from "#functions/registry/merge/mergers.rules.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
@@ -31,7 +31,7 @@ export async function applyAllianceMergers(
 
   const pending = alliances.filter(({ id, followed }) => successors.has(id) && followed !== true);
   if (pending.length > 0) {
-    const openVotes = await loadOpenClusterVotes(deps);
+    const openVotes = await loadOpenClusterSessions(deps);
     const clustersDone = await attempt("Apply mergers to clusters", () =>
       updateClusters(deps, successors, pending, openVotes),
     );
@@ -56,12 +56,6 @@ export async function applyAllianceMergers(
       return (await attempt("Apply merger to nomination", apply, nomination.id)) ?? nomination;
     });
 }
-
-const loadOpenClusterVotes = async ({ sessions }: Pick<Deps, "sessions">): Promise<Session[]> => {
-  const heads = (await sessions.listUnfinished("national")).filter(({ body }) => body === "cluster");
-  const found = await mapInBatches(heads, ({ id }) => sessions.find(id));
-  return found.filter((session) => session !== undefined);
-};
 
 /**
  * Replaces merged alliances with their successors in recent clusters. Returns false if a running

@@ -3,6 +3,7 @@ import type { Concern, ConcernKind, LegalWarning } from "#schemas/nominations/co
 import type { Language } from "#schemas/primitives.ts";
 import { getGravity } from "#schemas/rules/concerns.rules.ts";
 import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
+import { upperFirst } from "#schemas/values/letter-case.ts";
 import { formatDoubt } from "../achievement-report/describe.messages.ts";
 import { objectionMessages } from "../dossier/objections.messages.ts";
 import { formatAwardHistory, formatRevocations } from "../eligibility/past-awards.rules.ts";
@@ -133,12 +134,10 @@ export const concernMessages = defineMessages({
   },
 });
 
-const capitalise = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
-
 export function formatConcernMark(concern: Concern, language: Language): string {
   const { kinds, findings } = concernMessages[language];
   const gravity = getGravity(concern);
-  return capitalise(gravity === "upheld" || gravity === "dismissed" ? findings[gravity] : kinds[concern.kind]);
+  return upperFirst(gravity === "upheld" || gravity === "dismissed" ? findings[gravity] : kinds[concern.kind]);
 }
 
 /** Returns the sentences that follow a concern's mark. Some marks say everything. */
@@ -180,13 +179,13 @@ export function formatConcernDetails(concern: Concern, language: Language): stri
     case "unchecked":
       return [messages.unchecked];
     case "legal-condition":
-      return concern.warnings.map((warning) => `${capitalise(messages.warnings[warning])}.`);
+      return concern.warnings.map((warning) => `${upperFirst(messages.warnings[warning])}.`);
     case "corrected-name":
       return [messages.corrected(concern.before, concern.name)];
     case "new-name":
       return [messages.renamed(concern.before, concern.name)];
     case "abolished-address":
-      return [`${capitalise(concern.places.join(", "))}.`];
+      return [`${upperFirst(concern.places.join(", "))}.`];
     case "signer-conflict":
     case "unprintable":
     case "question":

@@ -73,7 +73,7 @@ export async function previewMergeEffects(
   };
 }
 
-const loadOpenClusterSessions = async ({ sessions }: Pick<Deps, "sessions">): Promise<Session[]> => {
+export const loadOpenClusterSessions = async ({ sessions }: Pick<Deps, "sessions">): Promise<Session[]> => {
   const heads = (await sessions.listUnfinished("national")).filter(({ body }) => body === "cluster");
   const found = await mapInBatches(heads, ({ id }) => sessions.find(id));
   return found.filter((session) => session !== undefined);

@@ -3,24 +3,11 @@ import type { SeatChangeContext } from "#functions/ports/registry/seat-log.ts";
 import { refreshVoterChangesAtSeats } from "#functions/votes/seats/changed-voters/refresh-voter-changes.ts";
 import { inviteAtNewAddress } from "#functions/votes/seats/invite-at-new-address.ts";
 import type { DailyDigestDeps } from "#functions/work/digest/send-daily-digest.ts";
-import type { Person } from "#schemas/registry/registry.ts";
 import { affiliationsOfCorrection, withAffiliations } from "#schemas/rules/registry/affiliations.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { forwardPendingWork } from "./forward-pending-work.ts";
-import { recordCorrectedMails } from "./people.mails.ts";
+import { type PersonCorrection, recordCorrectedMails } from "./people.mails.ts";
 import { resendMovedLinks } from "./resend-moved-links.ts";
-
-/**
- * A change to a person's name or email address, from `was` to `now`. `occasion` is its idempotency
- * key.
- */
-export type PersonCorrection = {
-  readonly was: Pick<Person, "email" | "name">;
-  readonly now: Person;
-  readonly by: string;
-  readonly reason: string;
-  readonly occasion: string;
-};
 
 /**
  * Stores a correction of a person's record and queues the notification emails to the old and the

@@ -77,9 +77,10 @@ export const rolesAssignedMail = ({
 };
 
 /**
- * A person's record before and after a correction. `occasion` is the correction's idempotency key.
+ * A change to a person's name or email address, from `was` to `now`. `occasion` is its idempotency
+ * key.
  */
-type RecordCorrectedInput = {
+export type PersonCorrection = {
   readonly was: Pick<Person, "email" | "name">;
   readonly now: Person;
   readonly by: string;
@@ -91,7 +92,7 @@ type RecordCorrectedInput = {
  * Builds the emails that report a corrected record: one to the old address, and one to the new
  * address if it changed.
  */
-export const recordCorrectedMails = ({ was, now, by, reason, occasion }: RecordCorrectedInput): Mail[] => {
+export const recordCorrectedMails = ({ was, now, by, reason, occasion }: PersonCorrection): Mail[] => {
   const emailChanged = was.email !== now.email;
   const { corrected } = messages;
   const blocks: MailBlock[] = [

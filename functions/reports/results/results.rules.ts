@@ -11,6 +11,7 @@ import {
   SeasonKind,
 } from "#schemas/registry/registry.ts";
 import type { GrantSum, StageSum } from "#schemas/report-sums.ts";
+import { cooperativeKinds } from "#schemas/rules/award-history.rules.ts";
 import { compareNames } from "#schemas/values/name-order.ts";
 import { sum } from "#schemas/values/sum.ts";
 import { resolveAllianceLineages } from "../fairness/provinces.rules.ts";
@@ -150,8 +151,6 @@ const groupStateAwards = ({ seasons, stateAwards }: ResultsData): GrantedSeason[
     }));
     return awards.length === 0 ? [] : { name, kind, awards };
   });
-
-const cooperativeKinds: readonly OrganisationKind[] = ["cooperative", "cooperative-union", "credit-fund"];
 
 const sumGrants = (sums: readonly GrantSum[]): GrantCounts => ({
   collectives: sum(sums.map(({ collective }) => collective)),

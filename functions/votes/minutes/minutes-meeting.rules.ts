@@ -1,4 +1,5 @@
 import type { MinutesMember } from "#schemas/documents/minutes-document.ts";
+import { lowerFirst } from "#schemas/values/letter-case.ts";
 import { isVietnameseSyllable } from "#schemas/values/syllables.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { meetingMessages } from "../session/meeting.messages.ts";
@@ -76,5 +77,3 @@ export const describeAttendance = (session: Session, members: readonly MinutesMe
     messages.turnout(ballots.join("; ")),
   ];
 };
-
-const lowerFirst = (text: string): string => text.slice(0, 1).toLocaleLowerCase("vi") + text.slice(1);

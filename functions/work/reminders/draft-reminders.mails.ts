@@ -10,6 +10,7 @@ import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
+import { withSharedId } from "./pass-on.mails.ts";
 
 /** How far a draft is. `head`: the unit's head has yet to confirm its report. */
 export type DraftProgress = "complete" | "head" | "incomplete";
@@ -21,12 +22,6 @@ const progressTexts: Readonly<Record<DraftProgress, string>> = {
 };
 
 const formatDay = (due: Instant): string => formatShortDate(toLocalDate(due));
-
-const withId = (mail: Mail, id: string): Mail => ({
-  ...mail,
-  id: `${id}-${mail.to.personId}`.slice(0, 120),
-  mayWait: true,
-});
 
 /** `id` is the email's id without its recipient. */
 type DraftNotice = { readonly id: string; readonly due: Instant };
@@ -40,7 +35,7 @@ export function draftReminderMail(
   const isList = typeof progress === "object";
   const text = isList ? `Danh sách dưới đây còn ${progress.drafts} hồ sơ chưa được nộp.` : progressTexts[progress];
   const label = isList ? "Mở danh sách" : progress === "complete" ? "Mở hồ sơ để nộp" : "Mở hồ sơ";
-  return withId(
+  return withSharedId(
     buildNominationMail(context, "draft-reminder", id, `Nhắc: cần nộp hồ sơ, hạn ${formatDay(due)}: ${name}`, [
       paragraph(`${text} Đợt xét nhận hồ sơ đến hết ngày ${formatDay(due)}.`),
       facts,
@@ -53,7 +48,7 @@ export function draftReminderMail(
 /** Builds the email that tells an officer that a nearly finished draft, or some of a list's, missed the season. */
 export function draftMissedMail(context: NominationMailContext, { id, due }: DraftNotice): Mail {
   const { name, facts, url } = nameDraftOrList(context, context.nomination.listId);
-  return withId(
+  return withSharedId(
     buildNominationMail(context, "escalated", id, `Hồ sơ đã lỡ hạn nộp ${formatDay(due)}: ${name}`, [
       paragraph(
         `Đợt xét đã hết hạn nhận hồ sơ. Hồ sơ chưa nộp vẫn được lưu. ${isProvincial(context.nomination) ? "Liên minh HTX tỉnh" : "Ban Tổ chức cán bộ"} đã được báo; nếu đợt xét được gia hạn, ông/bà nộp được ngay.`,
@@ -67,7 +62,7 @@ export function draftMissedMail(context: NominationMailContext, { id, due }: Dra
 
 /** Builds the email that tells a season's organiser that nearly finished drafts have missed it. */
 export const seasonMissedMail = (context: NominationMailContext, { id, due }: DraftNotice): Mail => ({
-  ...withId(
+  ...withSharedId(
     buildNominationMail(context, "escalated", id, `Có hồ sơ lỡ hạn nộp ${formatDay(due)}: ${context.season.name}`, [
       paragraph(
         "Có hồ sơ đã đủ, hoặc đang chờ người đứng đầu xác nhận, mà chưa được nộp khi đợt xét hết hạn. Nếu muốn nhận các hồ sơ ấy, xin gia hạn đợt xét.",

@@ -44,7 +44,7 @@ export type PassOnNotice = {
 const factsBlock = (context: NominationMailContext) =>
   nominationFactsBlock(isBlocked(context.nomination) ? withoutDueDate(context) : context);
 
-const withSharedId = (mail: Mail, id: string): Mail => ({
+export const withSharedId = (mail: Mail, id: string): Mail => ({
   ...mail,
   id: `${id}-${mail.to.personId}`.slice(0, 120),
   mayWait: true,

@@ -1,6 +1,7 @@
 import { provincialDecisionCode } from "#schemas/catalogue/documents/letter-templates.ts";
 import type { PrintedCertificates } from "#schemas/documents/certificate-document.ts";
 import type { Article, DecisionDocument } from "#schemas/documents/document.ts";
+import { upperFirst } from "#schemas/values/letter-case.ts";
 import { normaliseMerit } from "../../achievement-report/merit.rules.ts";
 import { stateLegalBases } from "../../letters/bases.rules.ts";
 import {
@@ -11,13 +12,7 @@ import {
 } from "../../letters/certificate.rules.ts";
 import { formatAwardeeCount, formatAwardeeKinds, formatMerits } from "../../letters/grant.rules.ts";
 import { formatSubmissionNumber } from "../province-submission.rules.ts";
-import {
-  buildLetterhead,
-  buildRow,
-  formatIssuerName,
-  type SubmissionFacts,
-  upperFirst,
-} from "./submission-document.rules.ts";
+import { buildLetterhead, buildRow, formatIssuerName, type SubmissionFacts } from "./submission-document.rules.ts";
 
 /** Longer lists of awardees go into an appendix. */
 const maxInlineAwardees = 6;

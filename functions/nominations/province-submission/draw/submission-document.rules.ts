@@ -11,6 +11,7 @@ import { nameNominee, nameWorkplace, replaceFormerNames } from "#schemas/rules/r
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import type { SubmissionCitation } from "#schemas/submissions/submission-reference.ts";
 import { formatOfficialDate, formatShortDate } from "#schemas/values/dates.ts";
+import { upperFirst } from "#schemas/values/letter-case.ts";
 import { compareNominees, compareUnitNames } from "#schemas/values/name-order.ts";
 import { completeAddress, formatLocality } from "#schemas/values/province-name.ts";
 import { normaliseMerit } from "../../achievement-report/merit.rules.ts";
@@ -172,8 +173,6 @@ function withRanking(merit: string, { ranking }: Listed): string {
     minutedRank === undefined ? minutes : `${minutes} xếp thứ ${minutedRank}; đơn vị xếp trên đã rút hồ sơ`;
   return `${merit}. Xếp thứ ${rank} trong ${bloc} (${source})`;
 }
-
-export const upperFirst = (text: string): string => text.charAt(0).toLocaleUpperCase("vi") + text.slice(1);
 
 /** A nominee without a merit line gets the award's standard citation, as in the decision. */
 export const buildRow = ({ nominee, award, merit }: Listed, { organisations, alliance, season }: SubmissionFacts) => {

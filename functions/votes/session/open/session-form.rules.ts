@@ -2,6 +2,7 @@ import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
 import { hasVisibleText, type Instant, Line, LocalDate } from "#schemas/primitives.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { addSeconds, toLocalDate } from "#schemas/values/dates.ts";
+import { lowerFirst } from "#schemas/values/letter-case.ts";
 import { nextWorkingTime } from "#schemas/values/working-days.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import type { MeetingError, MeetingFormInput } from "../meeting-form.rules.ts";
@@ -145,8 +146,6 @@ export const suggestSessionTitle = ({ season: { name, year }, body }: TitleInput
   if (/^(tặng|khen thưởng|đề nghị)/iu.test(subject)) return `${lead[body]} ${lowerFirst(subject)}`;
   return /^năm \d+$/iu.test(subject) ? `${lead[body]} ${general(year)}` : `${lead[body]}: ${subject}`;
 };
-
-const lowerFirst = (text: string): string => text.slice(0, 1).toLocaleLowerCase("vi") + text.slice(1);
 
 /** Parses a date and a time of day in Vietnam time (UTC+7). Returns undefined if either is invalid. */
 export const parseVietnamDateTime = (day: string, text: string): Instant | undefined => {
