@@ -1,4 +1,4 @@
-import { type MailBlock, renderMailBody } from "#functions/platform/mails/mail-body.ts";
+import { paragraph, renderMailBody } from "#functions/platform/mails/mail-body.ts";
 import { type Link, copyLink } from "#schemas/auth/link.ts";
 import { linkTokenPlaceholder, type Mail } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
@@ -16,8 +16,6 @@ type ResentLink = {
   /** How many of the requested links get no email. */
   readonly unsentCount?: number;
 };
-
-const paragraph = (text: string): MailBlock => ({ kind: "paragraph", text });
 
 /**
  * Builds the email with a new link that has the rights of an earlier one. It is listed with no

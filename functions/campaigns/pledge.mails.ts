@@ -1,4 +1,4 @@
-import { type MailBlock, renderMailBody } from "#functions/platform/mails/mail-body.ts";
+import { paragraph, renderMailBody } from "#functions/platform/mails/mail-body.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { CampaignYear } from "#schemas/registry/pledge.ts";
 import type { Person } from "#schemas/registry/registry.ts";
@@ -32,8 +32,6 @@ const messages = {
     button: "Đăng ký và ký giao ước",
   },
 };
-
-const paragraph = (text: string): MailBlock => ({ kind: "paragraph", text });
 
 /**
  * One round of pledge invitations. `name` makes its email ids unique; `again` marks a reminder,

@@ -1,4 +1,5 @@
 import { deadlinePhrase } from "#functions/platform/mails/deadline-phrase.rules.ts";
+import { paragraph } from "#functions/platform/mails/mail-body.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -8,7 +9,6 @@ import {
   buildDecisionMail,
   decisionMailLabel,
   decisionFactsBlock,
-  paragraph,
 } from "../record/decision.mails.ts";
 
 const messages = {

@@ -1,11 +1,12 @@
 import { formatAwardeeCount } from "#functions/nominations/letters/grant.rules.ts";
+import { paragraph } from "#functions/platform/mails/mail-body.ts";
 import { abridgeList, abridgeNames } from "#functions/platform/messages/long-list.messages.ts";
 import type { Awardee } from "#schemas/decision.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import { awardsPath } from "#schemas/routes/awards-path.ts";
 import { printedName } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
-import { buildDecisionMail, decisionMailLabel, type DecisionMailFacts, paragraph } from "../record/decision.mails.ts";
+import { buildDecisionMail, decisionMailLabel, type DecisionMailFacts } from "../record/decision.mails.ts";
 
 type NoticeFacts = DecisionMailFacts & {
   /** The decision's cited number. */

@@ -1,6 +1,6 @@
 import { formatAwardeeCount } from "#functions/nominations/letters/grant.rules.ts";
 import { deadlinePhrase } from "#functions/platform/mails/deadline-phrase.rules.ts";
-import { type MailBlock, renderMailBody } from "#functions/platform/mails/mail-body.ts";
+import { type MailBlock, paragraph, renderMailBody } from "#functions/platform/mails/mail-body.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { DocumentMode } from "#schemas/documents/document.ts";
 import type { Mail, MailKind } from "#schemas/messaging/mail.ts";
@@ -185,8 +185,6 @@ export function draftSentBackMail(
 }
 
 export const decisionMailLabel = (decision: Decision): string => decisionLabel(decision, "vi");
-
-export const paragraph = (text: string): MailBlock => ({ kind: "paragraph", text });
 
 /** Builds the email block that identifies a decision, followed by any extra rows. */
 export const decisionFactsBlock = (

@@ -1,11 +1,12 @@
 import { deadlinePhrase } from "#functions/platform/mails/deadline-phrase.rules.ts";
+import { paragraph } from "#functions/platform/mails/mail-body.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatShortCitation } from "#schemas/rules/decisions/decision-citation.rules.ts";
 import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { signingStepDue } from "../external/signing.rules.ts";
-import { type DecisionMailFacts, buildDecisionMail, decisionFactsBlock, paragraph } from "../record/decision.mails.ts";
+import { type DecisionMailFacts, buildDecisionMail, decisionFactsBlock } from "../record/decision.mails.ts";
 import type { FiledDecision } from "./replacement.rules.ts";
 
 const messages = {

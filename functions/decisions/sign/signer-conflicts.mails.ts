@@ -1,3 +1,4 @@
+import { paragraph } from "#functions/platform/mails/mail-body.ts";
 import { abridgeNames } from "#functions/platform/messages/long-list.messages.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -6,7 +7,6 @@ import {
   type DecisionMailFacts,
   decisionFactsBlock,
   buildDecisionMail,
-  paragraph,
 } from "../record/decision.mails.ts";
 
 /** Emails are in Vietnamese, because most recipients have not chosen a language. */

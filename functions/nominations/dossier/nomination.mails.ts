@@ -1,4 +1,4 @@
-import { renderMailBody, type MailBlock } from "#functions/platform/mails/mail-body.ts";
+import { paragraph, renderMailBody, type MailBlock } from "#functions/platform/mails/mail-body.ts";
 import { abridgeReasons } from "#functions/platform/mails/mail-length.rules.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import { slots } from "#schemas/catalogue/documents/slots.ts";
@@ -68,8 +68,6 @@ export const withoutDueDate = (context: NominationMailContext): NominationMailCo
   const { due: _due, ...nomination } = context.nomination;
   return { ...context, nomination };
 };
-
-export const paragraph = (text: string): MailBlock => ({ kind: "paragraph", text });
 
 export const nominationPageButton = ({ nomination, publicUrl }: NominationMailContext, label: string): MailBlock => ({
   kind: "button",

@@ -1,3 +1,4 @@
+import { paragraph } from "#functions/platform/mails/mail-body.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -7,7 +8,6 @@ import {
   formatDueDate,
   nominationFactsBlock,
   type NominationMailContext,
-  paragraph,
 } from "../dossier/nomination.mails.ts";
 
 export const unfrozenSubject = ({ nomination }: NominationMailContext): string =>

@@ -1,4 +1,4 @@
-import type { MailBlock } from "#functions/platform/mails/mail-body.ts";
+import { type MailBlock, paragraph } from "#functions/platform/mails/mail-body.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Id } from "#schemas/primitives.ts";
@@ -9,7 +9,6 @@ import {
   formatDueDate,
   nameDraftOrList,
   type NominationMailContext,
-  paragraph,
 } from "../dossier/nomination.mails.ts";
 
 const maxNames = 30;

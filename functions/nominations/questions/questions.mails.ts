@@ -1,3 +1,4 @@
+import { paragraph } from "#functions/platform/mails/mail-body.ts";
 import { abridgeText } from "#functions/platform/mails/mail-length.rules.ts";
 import { linkTokenPlaceholder, type Mail } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
@@ -10,7 +11,6 @@ import {
   buildNominationMail,
   type NominationMailContext,
   nominationPageButton,
-  paragraph,
   withoutDueDate,
 } from "../dossier/nomination.mails.ts";
 import type { QuestionAddressee } from "./questions.rules.ts";

@@ -1,4 +1,4 @@
-import type { MailBlock } from "#functions/platform/mails/mail-body.ts";
+import { type MailBlock, paragraph } from "#functions/platform/mails/mail-body.ts";
 import { abridgeText } from "#functions/platform/mails/mail-length.rules.ts";
 import type { Mail, NoticeOutcome } from "#schemas/messaging/mail.ts";
 import type { NominationEnding } from "#schemas/nominations/nomination.ts";
@@ -13,7 +13,6 @@ import {
   buildNominationMail,
   type NominationMailContext,
   nominationPageButton,
-  paragraph,
 } from "../dossier/nomination.mails.ts";
 import { formatProposalOutcome } from "../dossier/submission-facts.messages.ts";
 

@@ -1,13 +1,9 @@
+import { paragraph } from "#functions/platform/mails/mail-body.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { SubmitAttempt } from "#schemas/nominations/submit-attempt.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
-import {
-  buildNominationMail,
-  nameDraftOrList,
-  type NominationMailContext,
-  paragraph,
-} from "../dossier/nomination.mails.ts";
+import { buildNominationMail, nameDraftOrList, type NominationMailContext } from "../dossier/nomination.mails.ts";
 import type { StopCause } from "./timely-attempt.rules.ts";
 
 const causes: Readonly<Record<StopCause, string>> = {

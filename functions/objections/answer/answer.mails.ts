@@ -1,6 +1,6 @@
-import { awardName, paragraph } from "#functions/nominations/dossier/nomination.mails.ts";
+import { awardName } from "#functions/nominations/dossier/nomination.mails.ts";
 import { objectionMessages } from "#functions/nominations/dossier/objections.messages.ts";
-import { renderMailBody } from "#functions/platform/mails/mail-body.ts";
+import { paragraph, renderMailBody } from "#functions/platform/mails/mail-body.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { type Objection, objectionAnswerMailId, type ObjectionFinding } from "#schemas/nominations/objection.ts";

@@ -16,6 +16,8 @@ export type MailBlock =
       readonly followsCode?: true;
     };
 
+export const paragraph = (text: string): MailBlock => ({ kind: "paragraph", text });
+
 /** An email body as plain text and as HTML. `withMailLayout` adds the header and footer. */
 type MailBody = { readonly text: string; readonly html: string };
 

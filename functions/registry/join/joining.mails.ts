@@ -1,5 +1,5 @@
 import { deadlinePhrase } from "#functions/platform/mails/deadline-phrase.rules.ts";
-import { type MailBlock, renderMailBody } from "#functions/platform/mails/mail-body.ts";
+import { type MailBlock, paragraph, renderMailBody } from "#functions/platform/mails/mail-body.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { JoinRecord } from "#schemas/registry/joining.ts";
@@ -42,8 +42,6 @@ const messages = {
     wrong: "Nếu ông/bà không biết người này, xin gọi ngay số điện thoại ở cuối thư.",
   },
 };
-
-const paragraph = (text: string): MailBlock => ({ kind: "paragraph", text });
 
 const buildMail = (
   to: Person,

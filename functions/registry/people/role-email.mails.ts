@@ -1,4 +1,4 @@
-import { type MailBlock, renderMailBody } from "#functions/platform/mails/mail-body.ts";
+import { type MailBlock, paragraph, renderMailBody } from "#functions/platform/mails/mail-body.ts";
 import type { Mail, MailKind } from "#schemas/messaging/mail.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 
@@ -101,5 +101,3 @@ export const buildRoleMail = (kind: MailKind, id: string, to: Person, subject: s
   ...renderMailBody([paragraph(messages.hello(to.name)), ...blocks]),
   about: [],
 });
-
-export const paragraph = (text: string): MailBlock => ({ kind: "paragraph", text });

@@ -1,3 +1,4 @@
+import { paragraph } from "#functions/platform/mails/mail-body.ts";
 import { abridgeText } from "#functions/platform/mails/mail-length.rules.ts";
 import { shortAwardName } from "#schemas/catalogue/awards.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
@@ -10,7 +11,6 @@ import {
   ballotInvitationMailId,
   votingNoteBlocks,
   deadlineRow,
-  paragraph,
   recusalBlocks,
   sessionFactsBlock,
   buildSessionMail,

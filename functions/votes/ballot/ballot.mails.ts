@@ -1,8 +1,9 @@
+import { paragraph } from "#functions/platform/mails/mail-body.ts";
 import type { Mandate } from "#schemas/ballots/ballot-box.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import type { Session, Voter } from "#schemas/votes/session.ts";
-import { paragraph, sessionFactsBlock, buildSessionMail, deputyRecipient } from "../session/session.mails.ts";
+import { sessionFactsBlock, buildSessionMail, deputyRecipient } from "../session/session.mails.ts";
 
 const messages = {
   subject: (title: string) => `Đã nhận phiếu của ông/bà: ${title}`,

@@ -1,11 +1,11 @@
-import type { MailBlock } from "#functions/platform/mails/mail-body.ts";
+import { type MailBlock, paragraph } from "#functions/platform/mails/mail-body.ts";
 import { abridgeList } from "#functions/platform/messages/long-list.messages.ts";
 import type { Mail, MailKind } from "#schemas/messaging/mail.ts";
 import type { Cluster, Person } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import type { BlocMeeting } from "#schemas/votes/bloc-meeting.ts";
-import { buildSessionMail, paragraph } from "../session/session.mails.ts";
+import { buildSessionMail } from "../session/session.mails.ts";
 import { blocMeetingMessages } from "./bloc-meeting.messages.ts";
 import { describeEntry } from "./bloc-meeting.rules.ts";
 

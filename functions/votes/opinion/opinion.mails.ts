@@ -1,3 +1,4 @@
+import { paragraph } from "#functions/platform/mails/mail-body.ts";
 import { abridgeNames } from "#functions/platform/messages/long-list.messages.ts";
 import type { WrittenOpinion } from "#schemas/ballots/written-opinion.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
@@ -6,7 +7,6 @@ import type { Session, Voter } from "#schemas/votes/session.ts";
 import {
   deadlineRow,
   nameSessionContact,
-  paragraph,
   sessionFactsBlock,
   buildSessionMail,
   type SessionMailRecipient,

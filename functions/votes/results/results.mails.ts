@@ -1,4 +1,4 @@
-import type { MailBlock } from "#functions/platform/mails/mail-body.ts";
+import { type MailBlock, paragraph } from "#functions/platform/mails/mail-body.ts";
 import { abridgeList } from "#functions/platform/messages/long-list.messages.ts";
 import { shortAwardName } from "#schemas/catalogue/awards.ts";
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
@@ -6,7 +6,7 @@ import type { Mail } from "#schemas/messaging/mail.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { addSeconds, toLocalDate, formatLongDate } from "#schemas/values/dates.ts";
 import type { Session } from "#schemas/votes/session.ts";
-import { paragraph, sessionFactsBlock, buildSessionMail, type SessionMailRecipient } from "../session/session.mails.ts";
+import { sessionFactsBlock, buildSessionMail, type SessionMailRecipient } from "../session/session.mails.ts";
 import { voteMessages } from "../session/votes.messages.ts";
 import { finalResults, findFailedQuorum, describeResult, resultAward } from "./results.rules.ts";
 

@@ -3,8 +3,8 @@ import {
   nominationFactsBlock,
   type NominationMailContext,
   nominationPageButton,
-  paragraph,
 } from "#functions/nominations/dossier/nomination.mails.ts";
+import { paragraph } from "#functions/platform/mails/mail-body.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 
 /** Builds the email that tells a nominator that a session ended without a result. */

@@ -1,3 +1,4 @@
+import { paragraph } from "#functions/platform/mails/mail-body.ts";
 import { abridgeNames } from "#functions/platform/messages/long-list.messages.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import { freePlacesInRound } from "#schemas/rules/votes/rounds.rules.ts";
@@ -5,7 +6,6 @@ import type { Session } from "#schemas/votes/session.ts";
 import {
   buildSessionMail,
   deadlineRow,
-  paragraph,
   sessionFactsBlock,
   type SessionMailRecipient,
 } from "../session/session.mails.ts";

@@ -1,3 +1,4 @@
+import { paragraph } from "#functions/platform/mails/mail-body.ts";
 import type { Mandate } from "#schemas/ballots/ballot-box.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import { toLocalDate, formatShortDate } from "#schemas/values/dates.ts";
@@ -8,7 +9,6 @@ import {
   deputyRecipient,
   nameSessionContact,
   toMailId,
-  paragraph,
   recusalBlocks,
   sessionFactsBlock,
   buildSessionMail,

@@ -1,4 +1,4 @@
-import { renderMailBody, type MailBlock } from "#functions/platform/mails/mail-body.ts";
+import { paragraph, renderMailBody, type MailBlock } from "#functions/platform/mails/mail-body.ts";
 import { abridgeNames } from "#functions/platform/messages/long-list.messages.ts";
 import type { Mandate } from "#schemas/ballots/ballot-box.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
@@ -71,8 +71,6 @@ export const buildSessionMail = (
  * they also serve to check whether an email was sent.
  */
 export const toMailId = (id: string): string => id.slice(0, 120);
-
-export const paragraph = (text: string): MailBlock => ({ kind: "paragraph", text });
 
 /** Builds the email block that names the session and its body, followed by any extra rows. */
 export const sessionFactsBlock = (

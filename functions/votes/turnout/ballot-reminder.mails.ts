@@ -1,3 +1,4 @@
+import { paragraph } from "#functions/platform/mails/mail-body.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate, formatShortDate } from "#schemas/values/dates.ts";
@@ -5,7 +6,6 @@ import type { Session } from "#schemas/votes/session.ts";
 import {
   destinationBlocks,
   deadlineRow,
-  paragraph,
   paragraphForRelation,
   sessionFactsBlock,
   buildSessionMail,

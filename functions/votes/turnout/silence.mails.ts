@@ -1,7 +1,8 @@
+import { paragraph } from "#functions/platform/mails/mail-body.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import type { Session } from "#schemas/votes/session.ts";
-import { buildSessionMail, deadlineRow, paragraph, sessionFactsBlock } from "../session/session.mails.ts";
+import { buildSessionMail, deadlineRow, sessionFactsBlock } from "../session/session.mails.ts";
 import { silenceMessages } from "./silence.messages.ts";
 import type { Silence } from "./silence.rules.ts";
 

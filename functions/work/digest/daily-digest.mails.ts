@@ -1,7 +1,6 @@
-import { paragraph } from "#functions/nominations/dossier/nomination.mails.ts";
 import { submittedListId } from "#functions/nominations/people-list/people-list.rules.ts";
 import { buildReviewPath, type Urgency, urgencyForDueDate } from "#functions/nominations/stages/waiting.rules.ts";
-import { type MailBlock, renderMailBody, combineMailBodies } from "#functions/platform/mails/mail-body.ts";
+import { type MailBlock, paragraph, renderMailBody, combineMailBodies } from "#functions/platform/mails/mail-body.ts";
 import { isShortEnough } from "#functions/platform/mails/mail-length.rules.ts";
 import { abridgeList } from "#functions/platform/messages/long-list.messages.ts";
 import type { NewLink } from "#schemas/auth/link.ts";

@@ -3,8 +3,8 @@ import {
   nominationFactsBlock,
   type NominationMailContext,
   nameDraftOrList,
-  paragraph,
 } from "#functions/nominations/dossier/nomination.mails.ts";
+import { paragraph } from "#functions/platform/mails/mail-body.ts";
 import { linkTokenPlaceholder, type Mail } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";

@@ -1,6 +1,5 @@
-import { paragraph } from "#functions/nominations/dossier/nomination.mails.ts";
 import { deadlinePhrase } from "#functions/platform/mails/deadline-phrase.rules.ts";
-import { renderMailBody } from "#functions/platform/mails/mail-body.ts";
+import { paragraph, renderMailBody } from "#functions/platform/mails/mail-body.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";

@@ -4,10 +4,9 @@ import {
   nominationFactsBlock,
   type NominationMailContext,
   nominationPageButton,
-  paragraph,
   withoutDueDate,
 } from "#functions/nominations/dossier/nomination.mails.ts";
-import { renderMailBody } from "#functions/platform/mails/mail-body.ts";
+import { paragraph, renderMailBody } from "#functions/platform/mails/mail-body.ts";
 import type { WaitParty } from "#schemas/catalogue/reminder-policy.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";

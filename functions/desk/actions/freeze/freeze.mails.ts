@@ -3,12 +3,11 @@ import {
   formatDueDate,
   nominationFactsBlock,
   buildNominationMail,
-  paragraph,
   withoutDueDate,
   type NominationMailContext,
 } from "#functions/nominations/dossier/nomination.mails.ts";
 import { unfrozenSubject } from "#functions/nominations/eligibility/unfrozen.mails.ts";
-import type { MailBlock } from "#functions/platform/mails/mail-body.ts";
+import { type MailBlock, paragraph } from "#functions/platform/mails/mail-body.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";

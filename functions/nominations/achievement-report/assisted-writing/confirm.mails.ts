@@ -1,3 +1,4 @@
+import { paragraph } from "#functions/platform/mails/mail-body.ts";
 import { abridgeReasons } from "#functions/platform/mails/mail-length.rules.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import {
@@ -6,7 +7,6 @@ import {
   buildNominationMail,
   type NominationMailContext,
   nominationPageButton,
-  paragraph,
 } from "../../dossier/nomination.mails.ts";
 
 /**

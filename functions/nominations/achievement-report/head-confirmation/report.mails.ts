@@ -1,3 +1,4 @@
+import { paragraph } from "#functions/platform/mails/mail-body.ts";
 import { linkTokenPlaceholder, type Mail } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -8,7 +9,6 @@ import {
   buildNominationMail,
   type NominationMailContext,
   nominationPageButton,
-  paragraph,
 } from "../../dossier/nomination.mails.ts";
 
 type HeadRequest = {

@@ -1,3 +1,4 @@
+import { paragraph } from "#functions/platform/mails/mail-body.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
 import type { SubmissionAnswer } from "#schemas/submissions/submission-answer.ts";
@@ -7,7 +8,6 @@ import {
   nominationFactsBlock,
   type NominationMailContext,
   nominationPageButton,
-  paragraph,
   withoutDueDate,
 } from "../../dossier/nomination.mails.ts";
 import {

@@ -1,4 +1,4 @@
-import type { MailBlock } from "#functions/platform/mails/mail-body.ts";
+import { type MailBlock, paragraph } from "#functions/platform/mails/mail-body.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import type { Person, Seat } from "#schemas/registry/registry.ts";
@@ -34,8 +34,6 @@ const messages = {
     ifUnexpected: "Nếu ông/bà không biết việc này hoặc không đồng ý, xin gọi ngay số điện thoại ở cuối thư.",
   },
 };
-
-const paragraph = (text: string): MailBlock => ({ kind: "paragraph", text });
 
 /**
  * Builds the email that asks a second approver to approve ending a decision-making or voting seat

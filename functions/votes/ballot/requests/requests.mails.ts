@@ -6,6 +6,7 @@ import {
   withoutDueDate,
 } from "#functions/nominations/dossier/nomination.mails.ts";
 import { anonymousMember, type CouncilRequest } from "#functions/nominations/questions/council-requests.rules.ts";
+import { paragraph } from "#functions/platform/mails/mail-body.ts";
 import { abridgeText } from "#functions/platform/mails/mail-length.rules.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
@@ -14,7 +15,6 @@ import type { Candidate, Session } from "#schemas/votes/session.ts";
 import {
   buildSessionMail,
   deadlineRow,
-  paragraph,
   sessionFactsBlock,
   type SessionMailRecipient,
 } from "../../session/session.mails.ts";

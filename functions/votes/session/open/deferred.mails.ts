@@ -4,9 +4,9 @@ import {
   nominationPageButton,
   type NominationMailContext,
 } from "#functions/nominations/dossier/nomination.mails.ts";
+import { paragraph } from "#functions/platform/mails/mail-body.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Session } from "#schemas/votes/session.ts";
-import { paragraph } from "../session.mails.ts";
 
 const messages = {
   subject: (name: string) => `Để lại phiên bỏ phiếu sau: ${name}`,

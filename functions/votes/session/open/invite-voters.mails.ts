@@ -1,3 +1,4 @@
+import { paragraph } from "#functions/platform/mails/mail-body.ts";
 import { abridgeList } from "#functions/platform/messages/long-list.messages.ts";
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
@@ -9,7 +10,6 @@ import {
   destinationBlocks,
   deadlineRow,
   toMailId,
-  paragraph,
   paragraphForRelation,
   sessionFactsBlock,
   buildSessionMail,
