@@ -6,8 +6,7 @@ import { usePageContext } from "#functions/platform/components/use-page-context.
 import { issuedMessages } from "#functions/platform/messages/issued.messages.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
-import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
+import { formatDecisionNumber, yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { printedNominee } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import type { NominationView } from "./status.rules.ts";

@@ -1,5 +1,4 @@
-import type { Decision } from "#schemas/decision.ts";
-import { type AmendmentSummary, type Amendment, type Awardee } from "#schemas/decision.ts";
+import type { Amendment, AmendmentSummary, Awardee, Decision } from "#schemas/decision.ts";
 import { type NumberedDecision } from "#schemas/rules/decisions/issued-award.rules.ts";
 
 /** The legal status of an issued decision after any amendments and revocations. */

@@ -4,8 +4,7 @@ import { getStageRule } from "#schemas/catalogue/stages.ts";
 import type { ListedNomination, Nomination } from "#schemas/nominations/nomination.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { awaitsDispatch, isProvincial } from "#schemas/rules/provincial.rules.ts";
-import { awaitsVote } from "#schemas/rules/registry/cluster.rules.ts";
-import { lacksCluster } from "#schemas/rules/registry/cluster.rules.ts";
+import { awaitsVote, lacksCluster } from "#schemas/rules/registry/cluster.rules.ts";
 import { isProtectedByVote } from "./chosen.rules.ts";
 import type { SessionScope } from "./waiting.rules.ts";
 

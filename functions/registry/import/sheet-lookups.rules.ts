@@ -1,6 +1,5 @@
 import type { UnitWithOfficers } from "#schemas/registry/registry-sheet.ts";
-import type { Person } from "#schemas/registry/registry.ts";
-import { type Organisation } from "#schemas/registry/registry.ts";
+import type { Organisation, Person } from "#schemas/registry/registry.ts";
 import { listFormerNames } from "#schemas/rules/registry/replaced-facts.rules.ts";
 import {
   normaliseProvince,

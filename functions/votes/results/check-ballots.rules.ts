@@ -7,8 +7,7 @@ import {
   roundVoters,
 } from "#schemas/rules/votes/rounds.rules.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
-import type { Session } from "#schemas/votes/session.ts";
-import type { SessionResult } from "#schemas/votes/session.ts";
+import type { Session, SessionResult } from "#schemas/votes/session.ts";
 
 /** A closed ballot box with its voter markers and decrypted ballots. */
 export type OpenedBallotBox = {

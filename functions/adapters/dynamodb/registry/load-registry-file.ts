@@ -29,8 +29,7 @@ import { indexEditedUnits } from "../search/unit-lookups.ts";
 import { buildImportEvent, loadSeatEvents, loadSeatLogHead, writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
-import { emptyRegistryFile, keepFormerFacts, registryBatchSize } from "./edited-rows.ts";
-import { keepPhonesAndAffiliations } from "./edited-rows.ts";
+import { emptyRegistryFile, keepFormerFacts, keepPhonesAndAffiliations, registryBatchSize } from "./edited-rows.ts";
 import { buildUnitNameWrites, buildReindexWrite } from "./organisation-writes.ts";
 import { rebuildAwardSums, rebuildGrantSums, rebuildNominationSums } from "./rebuild-sums.ts";
 import {

@@ -17,8 +17,7 @@ import { shortAwardName } from "#schemas/catalogue/awards.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Person, PersonRole } from "#schemas/registry/registry.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
-import { proposedAward } from "#schemas/rules/registry/cluster.rules.ts";
-import { awaitsVote, competesIn } from "#schemas/rules/registry/cluster.rules.ts";
+import { awaitsVote, competesIn, proposedAward } from "#schemas/rules/registry/cluster.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import type { AwardRefusalObstacle } from "./refuse.messages.ts";
 
