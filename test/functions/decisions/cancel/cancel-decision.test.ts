@@ -1,5 +1,5 @@
 import { parse } from "node-html-parser";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { cancelDecision } from "#functions/decisions/cancel/cancel-decision.ts";
 import { loadNominationsAwaitingDraft } from "#functions/decisions/draft/awaiting-draft.ts";
 import { claimNomination } from "#functions/decisions/draft/claim-nomination.ts";
@@ -28,10 +28,10 @@ const approval = anApproval(at);
 
 describe("cancelling a decision", () => {
   let deps: Awaited<ReturnType<typeof decisionFixture>>;
-  beforeAll(async () => {
+  beforeEach(async () => {
     deps = await decisionFixture();
   });
-  afterAll(() => deps.close());
+  afterEach(() => deps.close());
 
   const createWaitingDecision = async () => {
     const nomination = await deps.nominate();
@@ -200,10 +200,10 @@ describe("cancelling a decision", () => {
 
 describe("the decision recovery sweep", () => {
   let deps: Awaited<ReturnType<typeof decisionFixture>>;
-  beforeAll(async () => {
+  beforeEach(async () => {
     deps = await decisionFixture();
   });
-  afterAll(() => deps.close());
+  afterEach(() => deps.close());
 
   const setUpSweep = (getRunStatus: (run: number) => "running" | "ended" | "absent") => {
     const started: { id: string; run: number }[] = [];

@@ -1,6 +1,6 @@
 // @module-tag full
 
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { decisionArchiveFolder } from "#functions/decisions/archive/signed-file.ts";
 import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
 import { digestAuditChains } from "#functions/decisions/record/listed-nominations.ts";
@@ -9,13 +9,13 @@ import { decisionFixture } from "../decision-fixture.ts";
 
 describe("issuing a decision", () => {
   let deps: Awaited<ReturnType<typeof decisionFixture>>;
-  beforeAll(async () => {
+  beforeEach(async () => {
     deps = await decisionFixture();
   });
   beforeEach(() => {
     deps.setNow("2022-11-10T03:00:00.000Z");
   });
-  afterAll(() => deps.close());
+  afterEach(() => deps.close());
 
   it("numbers concurrently issued decisions without gaps or duplicates", async () => {
     const drafts = [];

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterEach, beforeEach, expect, it } from "vitest";
 import { resolveLink } from "#functions/auth/resolve-link.ts";
 import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
 import { showPendingSignatures } from "#functions/decisions/sign/to-sign.ts";
@@ -12,14 +12,14 @@ let deps: Awaited<ReturnType<typeof decisionFixture>>;
 let chairman: Viewer;
 let decision: Decision;
 
-beforeAll(async () => {
+beforeEach(async () => {
   deps = await decisionFixture();
   decision = await deps.draft([await deps.nominate()]);
   await requestSignature(deps, { decisionId: decision.id, taskToken: "token" });
   const person = (await deps.registry.findPerson("chu-tich"))!;
   chairman = { person, seats: await deps.registry.listSeatsByPerson(person.id, "2022-11-10") };
 });
-afterAll(() => deps.close());
+afterEach(() => deps.close());
 
 const showPage = async (query = "", viewer = chairman) =>
   parsePage(await showPendingSignatures(deps, aSignedInRequest(viewer, { query: new URLSearchParams(query) })));

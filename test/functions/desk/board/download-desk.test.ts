@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { readSpreadsheet } from "#functions/adapters/spreadsheets/read-table.ts";
 import { writeWorkbook } from "#functions/adapters/spreadsheets/write-workbook.ts";
 import { downloadDesk } from "#functions/desk/board/download-desk.ts";
@@ -8,7 +8,7 @@ import { aViewer, aSignedInRequest } from "#test/support/a-request.ts";
 
 describe("the desk’s list as a spreadsheet", () => {
   let deps: Awaited<ReturnType<typeof decisionFixture>>;
-  beforeAll(async () => {
+  beforeEach(async () => {
     deps = await decisionFixture();
     for (const name of ["HTX Đăk La", "HTX Quý Anh", "HTX Diên Hồng"]) {
       await deps.nominate({
@@ -16,7 +16,7 @@ describe("the desk’s list as a spreadsheet", () => {
       });
     }
   });
-  afterAll(() => deps.close());
+  afterEach(() => deps.close());
 
   const viewer = async () => ({
     ...aViewer(),

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, it, vi } from "vitest";
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { checkListRows, createUnitFinder } from "#functions/nominations/commendation/check-list.rules.ts";
 import { formatListLines, parseListLines } from "#functions/nominations/commendation/list-sheet.rules.ts";
 import { buildCommendationDocuments } from "#functions/nominations/province-submission/draw/commendation-document.rules.ts";
@@ -102,10 +102,10 @@ it("writes a place within a sentence as the registry has it", () => {
 });
 
 let deps: SubmissionFixture;
-beforeAll(async () => {
+beforeEach(async () => {
   deps = await submissionFixture();
 });
-afterAll(() => deps.close());
+afterEach(() => deps.close());
 
 const upload = (csv: string, date = "10/10/2022") =>
   deps.request("lan", `?commend=${aProvincialSeason().id}`, {

@@ -1,7 +1,7 @@
 // @module-tag full
 
 import { unzipSync } from "fflate";
-import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { refreshConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";
 import { discardUpload } from "#functions/nominations/documents/pending/pending-uploads.ts";
 import { answerMessages } from "#functions/nominations/province-submission/answers/answers.messages.ts";
@@ -23,10 +23,10 @@ import { sampleCriteria } from "../scores/scale-fixture.ts";
 import { type SubmissionFixture, submissionFixture } from "./submission-fixture.ts";
 
 let deps: SubmissionFixture;
-beforeAll(async () => {
+beforeEach(async () => {
   deps = await submissionFixture();
 });
-afterAll(() => deps.close());
+afterEach(() => deps.close());
 
 const addressee = "Chủ tịch Ủy ban nhân dân tỉnh Kon Tum";
 const send = (person: string, id: string) => deps.request(person, id, { fields: { how: "scan" } });

@@ -1,5 +1,5 @@
 import { parse } from "node-html-parser";
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { openReviewedFile } from "#functions/nominations/review/files/open-reviewed-file.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
 import { recordAnswerAndResume } from "#functions/nominations/stages/answer-stage.ts";
@@ -39,10 +39,10 @@ const change = async (overrides: object) => {
   await deps.nominations.save({ before, after: { ...before, ...overrides }, events: [] });
 };
 
-beforeAll(async () => {
+beforeEach(async () => {
   deps = await deskFixture();
 });
-afterAll(() => deps.close());
+afterEach(() => deps.close());
 beforeEach(async () => {
   number += 1;
   deps.setNow("2022-10-10T03:00:00.000Z");

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterEach, beforeEach, expect, it } from "vitest";
 import { refreshQueuedMail } from "#functions/jobs/email/refresh-queued-mail.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
 import { checkScores } from "#functions/nominations/scores/check-scores.ts";
@@ -14,10 +14,10 @@ import { stubDeps } from "#test/support/stub-deps.ts";
 import { sampleCriteria } from "./scale-fixture.ts";
 
 let deps: Awaited<ReturnType<typeof deskFixture>>;
-beforeAll(async () => {
+beforeEach(async () => {
   deps = await deskFixture();
 });
-afterAll(() => deps.close());
+afterEach(() => deps.close());
 
 const selfAssessment = { reached: "72", evidence: "Đăng ký kinh doanh" };
 const scoredNomination: Partial<Nomination> = {

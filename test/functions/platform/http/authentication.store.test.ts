@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { importRegistryFile, webSessions } from "#functions/adapters/providers.ts";
 import { loadViewer } from "#functions/platform/http/authentication.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
@@ -11,14 +11,14 @@ const register = (person: typeof lan, role: object) =>
   importRegistryFile.get()(RegistryFile.parse({ people: [person], roles: [{ ...seat, ...role }] }));
 
 let stores: Awaited<ReturnType<typeof startEmbeddedStores>>;
-beforeAll(async () => {
+beforeEach(async () => {
   stores = await startEmbeddedStores();
   process.env["TABLE_NAME"] = stores.tableName;
   process.env["ACCESS_KEY_ID"] = localConfig.keys.access;
   vi.useFakeTimers({ now: Date.parse("2022-10-10T01:00:00Z"), toFake: ["Date"] });
   await register(lan, { from: "2021-01-01", until: "2022-10-12" });
 });
-afterAll(async () => {
+afterEach(async () => {
   vi.useRealTimers();
   await stores.close();
 });

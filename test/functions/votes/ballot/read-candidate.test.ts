@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { hashDossier } from "#functions/nominations/submit/submit-update.rules.ts";
 import { Altered, NotFound } from "#functions/platform/pure/errors.ts";
 import { showCandidateDossier } from "#functions/votes/ballot/show-candidate-dossier.ts";
@@ -28,7 +28,7 @@ const aFile = (number: number, name: string): AcceptedFile => ({
   removed: number === 1,
 });
 
-beforeAll(async () => {
+beforeEach(async () => {
   deps = await voteFixture();
   const before = await deps.nominate(1, "kon-tum");
   const files = [aFile(1, "bao-cao.pdf"), aFile(2, "ban-moi.pdf")];
@@ -71,7 +71,7 @@ beforeAll(async () => {
   await deps.open(1);
   await deps.steps.invite({ sessionId: anId("s", 1), round: 1, taskToken: "one" });
 });
-afterAll(() => deps.close());
+afterEach(() => deps.close());
 
 const read = (params: Record<string, string>) =>
   showCandidateDossier(

@@ -1,7 +1,7 @@
 // @module-tag full
 
 import { gzipSync } from "node:zlib";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterEach, beforeEach, expect, it } from "vitest";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
 import { sendDailyDigestNow } from "#functions/work/digest/send-daily-digest.ts";
 import { showHome } from "#functions/work/home/show-home.ts";
@@ -21,7 +21,7 @@ const meter = inProcessReadMeter();
 let deps: Awaited<ReturnType<typeof homeFixture>>;
 
 /** Gives every role work of each kind that costs it a request. */
-beforeAll(async () => {
+beforeEach(async () => {
   deps = await homeFixture(meter.through);
   await deps.nominate(1, "kon-tum");
   await deps.startVote(1, "cluster");
@@ -53,7 +53,7 @@ beforeAll(async () => {
     email: "ke@vca.example",
   });
 });
-afterAll(() => deps.close());
+afterEach(() => deps.close());
 
 const people = ["hoa", "lan", "an-lam-dong", "an-gia-lai", "council-1", "desk", "chu-tich", "admin"];
 

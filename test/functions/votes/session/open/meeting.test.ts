@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
+import { afterEach, beforeEach, expect, it, onTestFinished } from "vitest";
 import { buildBallotInvitationMail } from "#functions/votes/ballot/ballot-invitation.mails.ts";
 import { resolveVoteRule } from "#functions/votes/session/applicable-rule.rules.ts";
 import { openSessionRoute } from "#functions/votes/session/open/open-session.ts";
@@ -14,12 +14,12 @@ import { voteFixture } from "../../vote-fixture.ts";
 
 let deps: Awaited<ReturnType<typeof voteFixture>>;
 
-beforeAll(async () => {
+beforeEach(async () => {
   deps = await voteFixture();
   const route = [{ name: "council-vote" as const, secondsToAnswer: 1000 }];
   await deps.nominate(1, "kon-tum", { award: "MERIT_BCH", route });
 });
-afterAll(() => deps.close());
+afterEach(() => deps.close());
 
 const post = async (step: string, fields: Record<string, string>) =>
   parsePage(
