@@ -141,7 +141,7 @@ const measurePages = async (): Promise<Readonly<Record<string, ReadMetrics>>> =>
 
 const budget = { ...pageReadBudget, items: 350 };
 
-describe("the registry's pages with many cooperatives", () => {
+describe("the registry's pages with many cooperatives, in order", { shuffle: false }, () => {
   it("make as few database requests for thousands of units as for ten", async () => {
     await deps.importRegistryFile(buildCooperatives(0, 10));
     const few = await measurePages();

@@ -27,7 +27,7 @@ const stranger: Viewer = {
 };
 const desk = aViewer("desk");
 
-describe("printing certificates", () => {
+describe("printing certificates, in order", { shuffle: false }, () => {
   let deps: Awaited<ReturnType<typeof decisionFixture>>;
   let decision: Decision;
   beforeAll(async () => {

@@ -1,5 +1,5 @@
 import { parse } from "node-html-parser";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { keys } from "#functions/adapters/dynamodb/keys.ts";
 import { indexUnsubmitted } from "#functions/adapters/dynamodb/migrations/index-unsubmitted.ts";
 import { dynamoSubmissions } from "#functions/adapters/dynamodb/nominations/dynamo-submissions.ts";
@@ -33,53 +33,55 @@ beforeAll(async () => {
 });
 afterAll(() => deps.close());
 
-it("lists a nomination only while it awaits its province's submission", async () => {
-  expect(await listUnsubmitted()).toEqual([]);
-  await change({ current: 1 });
-  expect(await listUnsubmitted()).toMatchObject([{ id: nomination.id }]);
-  await change({ state: "returned" });
-  expect(await listUnsubmitted()).toEqual([]);
-  await change({ state: "in-stage", merit: "Dẫn đầu phong trào" });
-  expect(await listUnsubmitted()).toMatchObject([{ merit: "Dẫn đầu phong trào" }]);
-});
+describe("nominations that await a submission, in order", { shuffle: false }, () => {
+  it("lists a nomination only while it awaits its province's submission", async () => {
+    expect(await listUnsubmitted()).toEqual([]);
+    await change({ current: 1 });
+    expect(await listUnsubmitted()).toMatchObject([{ id: nomination.id }]);
+    await change({ state: "returned" });
+    expect(await listUnsubmitted()).toEqual([]);
+    await change({ state: "in-stage", merit: "Dẫn đầu phong trào" });
+    expect(await listUnsubmitted()).toMatchObject([{ merit: "Dẫn đầu phong trào" }]);
+  });
 
-it("lists a nomination of an earlier format after the migration", async () => {
-  const key = keys.nominated(nomination.seasonId, nomination.id);
-  await table().write([{ put: { ...key, ...ReportedNomination.parse(nomination) } }]);
-  expect(await listUnsubmitted()).toEqual([]);
-  await indexUnsubmitted({ table: table(), scanner: scanFromStart() });
-  expect(await listUnsubmitted()).toMatchObject([{ id: nomination.id }]);
-});
+  it("lists a nomination of an earlier format after the migration", async () => {
+    const key = keys.nominated(nomination.seasonId, nomination.id);
+    await table().write([{ put: { ...key, ...ReportedNomination.parse(nomination) } }]);
+    expect(await listUnsubmitted()).toEqual([]);
+    await indexUnsubmitted({ table: table(), scanner: scanFromStart() });
+    expect(await listUnsubmitted()).toMatchObject([{ id: nomination.id }]);
+  });
 
-it("offers more dossiers than one submission holds, says so, and leads to the rest", async () => {
-  cloneRecords(deps.databaseFile, maxSubmissionEntries);
-  const open = async (path: string) => {
-    const request = aPageRequest({ query: new URLSearchParams(path.split("?")[1]) });
-    const { body } = await prepareSubmission(
-      { ...deps, submissions: dynamoSubmissions(table()) },
-      {
-        ...request,
-        pageContext: { ...request.pageContext, path },
-        seats: [{ role: "reviewer", organisationId: nomination.allianceId, personId: "lan" }],
-        through: "session",
-        backUrl: "/",
-      },
-    );
-    const page = parse(String(body));
-    return {
-      count: page.querySelectorAll("input[name=listed]").length,
-      ticked: page.querySelectorAll("input[name=listed][checked]").length,
-      folded: page.querySelectorAll("details input[name=listed]").length,
-      text: page.textContent,
-      next: page.querySelector("a[rel=next]")?.getAttribute("href"),
+  it("offers more dossiers than one submission holds, says so, and leads to the rest", async () => {
+    cloneRecords(deps.databaseFile, maxSubmissionEntries);
+    const open = async (path: string) => {
+      const request = aPageRequest({ query: new URLSearchParams(path.split("?")[1]) });
+      const { body } = await prepareSubmission(
+        { ...deps, submissions: dynamoSubmissions(table()) },
+        {
+          ...request,
+          pageContext: { ...request.pageContext, path },
+          seats: [{ role: "reviewer", organisationId: nomination.allianceId, personId: "lan" }],
+          through: "session",
+          backUrl: "/",
+        },
+      );
+      const page = parse(String(body));
+      return {
+        count: page.querySelectorAll("input[name=listed]").length,
+        ticked: page.querySelectorAll("input[name=listed][checked]").length,
+        folded: page.querySelectorAll("details input[name=listed]").length,
+        text: page.textContent,
+        next: page.querySelector("a[rel=next]")?.getAttribute("href"),
+      };
     };
-  };
-  const whole = await open("/submissions");
-  expect(whole).toMatchObject({ count: 401, ticked: 400, folded: 400, next: undefined });
-  expect(whole.text).toMatch(/401 hồ sơ đang chờ trình.*lập văn bản bổ sung/u);
+    const whole = await open("/submissions");
+    expect(whole).toMatchObject({ count: 401, ticked: 400, folded: 400, next: undefined });
+    expect(whole.text).toMatch(/401 hồ sơ đang chờ trình.*lập văn bản bổ sung/u);
 
-  cloneRecords(deps.databaseFile, 459);
-  const first = await open("/submissions");
-  expect(first.text).toContain("Ít nhất 450 hồ sơ");
-  expect(await open(first.next!)).toMatchObject({ count: 10, next: undefined });
+    cloneRecords(deps.databaseFile, 459);
+    const first = await open("/submissions");
+    expect(first.text).toContain("Ít nhất 450 hồ sơ");
+    expect(await open(first.next!)).toMatchObject({ count: 10, next: undefined });
+  });
 });

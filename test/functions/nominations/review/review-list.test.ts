@@ -49,7 +49,7 @@ beforeAll(async () => {
 });
 afterAll(() => deps.close());
 
-describe("a people list, answered with the fields of earlier releases", () => {
+describe("a people list, answered with the fields of earlier releases, in order", { shuffle: false }, () => {
   it("is announced by one daily digest, and approves the nominees who stay ticked", async () => {
     expect(dailyMails()).toHaveLength(1);
     const [token = ""] = deps.mailedTokens("review");

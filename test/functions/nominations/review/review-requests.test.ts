@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, it, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { listFilesIfAny } from "#functions/nominations/dossier/change-draft.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
 import { closeNomination } from "#functions/nominations/stages/close-nomination.ts";
@@ -43,67 +43,69 @@ beforeAll(async () => {
 });
 afterAll(() => deps.close());
 
-it("a review writes nothing when it is opened, and its answer in one transaction", async () => {
-  await deps.nominate(2);
-  const token = deps.tokens("lan").at(-1)!;
-  const measureReview = (fields?: Parameters<typeof aReviewRequest>[1]) =>
-    countOperations(() => reviewDossier(deps, aReviewRequest(token, fields)));
-  const read = await measureReview();
-  expect([read.answer.status, read.writes]).toEqual([200, []]);
+describe("one review's table requests, in order", { shuffle: false }, () => {
+  it("a review writes nothing when it is opened, and its answer in one transaction", async () => {
+    await deps.nominate(2);
+    const token = deps.tokens("lan").at(-1)!;
+    const measureReview = (fields?: Parameters<typeof aReviewRequest>[1]) =>
+      countOperations(() => reviewDossier(deps, aReviewRequest(token, fields)));
+    const read = await measureReview();
+    expect([read.answer.status, read.writes]).toEqual([200, []]);
 
-  const answered = await measureReview({ answer: "approve" });
-  expect(answered.writes).toEqual(["TransactWriteItems"]);
-  expect(answered.answer.headers?.["location"]).toMatch(new RegExp(`/${anId("n", 2)}/.*left=1$`));
-});
-
-it("opening a stage is one transaction if the holder was already notified today", async () => {
-  await deps.nominate(5);
-  const measureOpenStage = (number: number) =>
-    countOperations(() =>
-      openStage(deps, {
-        nominationId: anId("n", number),
-        current: 1,
-        visit: 2,
-        taskToken: `second of ${number}`,
-      }),
-    );
-  await measureOpenStage(1);
-  const opened = await measureOpenStage(5);
-  expect(opened.writes).toEqual(["TransactWriteItems"]);
-});
-
-it("closing a nomination writes it and its email in one transaction", async () => {
-  const outcome = { outcome: "advanced" } as const;
-  const ended = await countOperations(() => closeNomination(deps, { nominationId: anId("n", 5), outcome }));
-  expect(ended.writes).toEqual(["TransactWriteItems"]);
-  expect(deps.mails.filter(({ about }) => about.includes(anId("n", 5)))).toHaveLength(1);
-});
-
-it("a draft's files are read only once it has some", async () => {
-  const at = deps.clock.now();
-  const record = (kind: EventKind) => [{ kind, at, actor: { kind: "system" }, facts: {} } as const];
-  const { nominations } = deps;
-  const after = aDraft({ id: anId("n", 6), eventCount: 0 });
-  const written = await nominations.save({
-    after,
-    events: [...record("drafted"), ...record("described")],
+    const answered = await measureReview({ answer: "approve" });
+    expect(answered.writes).toEqual(["TransactWriteItems"]);
+    expect(answered.answer.headers?.["location"]).toMatch(new RegExp(`/${anId("n", 2)}/.*left=1$`));
   });
-  expect((await countOperations(() => listFilesIfAny(deps, written))).reads).toBe(0);
 
-  const files = [anAcceptedFile(written.id, "submission-letter")];
-  const events = record("file-accepted");
-  const withFile = await nominations.save({ before: written, after: written, events, files });
-  expect(await listFilesIfAny(deps, withFile)).toEqual(files);
-});
+  it("opening a stage is one transaction if the holder was already notified today", async () => {
+    await deps.nominate(5);
+    const measureOpenStage = (number: number) =>
+      countOperations(() =>
+        openStage(deps, {
+          nominationId: anId("n", number),
+          current: 1,
+          visit: 2,
+          taskToken: `second of ${number}`,
+        }),
+      );
+    await measureOpenStage(1);
+    const opened = await measureOpenStage(5);
+    expect(opened.writes).toEqual(["TransactWriteItems"]);
+  });
 
-it("the sweep reads no history that cannot show a stall, although its nomination has changed", async () => {
-  const before = await deps.nominate(7);
-  const after = { ...before, updatedAt: addSeconds(before.updatedAt, 1) };
-  deps.setNow(after.updatedAt);
-  const nomination = await deps.nominations.save({ before, after, events: [] });
-  const listEvents = vi.fn(deps.nominations.listEvents);
-  const nominations = { ...deps.nominations, listEvents };
-  const recordStalls = await createStallRecorder({ ...deps, nominations }, []);
-  await recordStalls([{ nomination, stage: await deps.stage(7), adrift: false }]);
-  expect(listEvents).not.toHaveBeenCalled();
+  it("closing a nomination writes it and its email in one transaction", async () => {
+    const outcome = { outcome: "advanced" } as const;
+    const ended = await countOperations(() => closeNomination(deps, { nominationId: anId("n", 5), outcome }));
+    expect(ended.writes).toEqual(["TransactWriteItems"]);
+    expect(deps.mails.filter(({ about }) => about.includes(anId("n", 5)))).toHaveLength(1);
+  });
+
+  it("a draft's files are read only once it has some", async () => {
+    const at = deps.clock.now();
+    const record = (kind: EventKind) => [{ kind, at, actor: { kind: "system" }, facts: {} } as const];
+    const { nominations } = deps;
+    const after = aDraft({ id: anId("n", 6), eventCount: 0 });
+    const written = await nominations.save({
+      after,
+      events: [...record("drafted"), ...record("described")],
+    });
+    expect((await countOperations(() => listFilesIfAny(deps, written))).reads).toBe(0);
+
+    const files = [anAcceptedFile(written.id, "submission-letter")];
+    const events = record("file-accepted");
+    const withFile = await nominations.save({ before: written, after: written, events, files });
+    expect(await listFilesIfAny(deps, withFile)).toEqual(files);
+  });
+
+  it("the sweep reads no history that cannot show a stall, although its nomination has changed", async () => {
+    const before = await deps.nominate(7);
+    const after = { ...before, updatedAt: addSeconds(before.updatedAt, 1) };
+    deps.setNow(after.updatedAt);
+    const nomination = await deps.nominations.save({ before, after, events: [] });
+    const listEvents = vi.fn(deps.nominations.listEvents);
+    const nominations = { ...deps.nominations, listEvents };
+    const recordStalls = await createStallRecorder({ ...deps, nominations }, []);
+    await recordStalls([{ nomination, stage: await deps.stage(7), adrift: false }]);
+    expect(listEvents).not.toHaveBeenCalled();
+  });
 });

@@ -13,7 +13,7 @@ beforeAll(async () => {
 });
 afterAll(() => deps.close());
 
-describe("a cluster's vote on flags, end to end", () => {
+describe("a cluster's vote on flags, end to end, in order", { shuffle: false }, () => {
   it("opens with the waiting nominations and their recusals, idempotently", async () => {
     await deps.nominate(1, "kon-tum");
     await deps.nominate(2, "lam-dong");

@@ -18,7 +18,7 @@ const withNominees = (...numbers: number[]) => ({
 });
 const unfinishedIds = async () => (await deps.sessions.listUnfinished()).map(({ id }) => id);
 
-describe("sessions opened concurrently", () => {
+describe("sessions opened concurrently, in order", { shuffle: false }, () => {
   it("collapse into one session for the same nominees, which every caller receives", async () => {
     await nominateAll(1, 2);
     const opened = await Promise.all([1, 1, 2, 3].map((number) => deps.open(number, withNominees(1, 2))));
