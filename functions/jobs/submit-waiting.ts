@@ -19,7 +19,7 @@ import type { Id } from "#schemas/primitives.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import type { SweepSteps } from "./sweep-steps.ts";
 
-/** Carries out the presses of "Submit" whose scans have ended, and finishes the lists that were begun. */
+/** Carries out the submit attempts whose scans have ended, and finishes the lists that were begun. */
 export async function submitWaiting(
   sweepDeps: Omit<PeopleListDeps, "uploadInbox">,
   { attempt, attemptEach, isOutOfTime }: SweepSteps,

@@ -127,7 +127,7 @@ export const Nomination = z.object({
   report: AchievementReportInput.optional(),
   /** The people list that created it. Retained after submission only if it was submitted with that list. */
   listId: Id.optional(),
-  /** Set from a press of "Submit" during a scan until the submission. */
+  /** Set from a submit attempt during a scan until the dossier is submitted. */
   press: SubmitAttempt.optional(),
   /** The head of the unit, as named by its officer. */
   head: UnitHead.optional(),

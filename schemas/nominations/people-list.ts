@@ -36,7 +36,7 @@ export const PeopleList = z.object({
   done: NonNegativeInt,
   /** Set while a submission waits for a scan, and until every row is submitted or discarded. */
   press: SubmitAttempt.optional(),
-  /** The `textDigest` of each row at that press, by row number. */
+  /** The `textDigest` of each row at that attempt, by row number. */
   rowDigests: z.record(z.string(), z.string()).optional(),
   /** Written only by release 0.7.0: when "Submit" was last pressed on the season's closing day. */
   pressedAt: Instant.optional(),

@@ -15,12 +15,12 @@ export const SubmitAttempt = z.object({
   uploadIds: z.array(Id),
   /** Somebody has since removed a file or an upload. */
   hasRemoval: z.literal(true).optional(),
-  /** When it was cancelled or failed. For a day, a further press of the same content still has its time. */
+  /** When it was cancelled or failed. For a day, a further attempt of the same content still has its time. */
   stoppedAt: Instant.optional(),
 });
 export type SubmitAttempt = z.infer<typeof SubmitAttempt>;
 
-/** A dossier or a list whose press the sweep has to follow. */
+/** A dossier or a list whose attempt the sweep has to follow. */
 export const WaitingSubmitAttempt = z.object({ id: Id, seasonId: Slug, award: AwardCodeSchema, press: SubmitAttempt });
 export type WaitingSubmitAttempt = z.infer<typeof WaitingSubmitAttempt>;
 

@@ -27,7 +27,7 @@ export const loadSubmitObstacles = async (
 ): Promise<{
   readonly gaps: readonly DossierGap[];
   readonly obstacles: readonly NominationObstacle[];
-  /** Set if the season's deadline is compared with this earlier press of "Submit". */
+  /** Set if the season's deadline is compared with this earlier submit attempt. */
   readonly pressedAt?: Instant | undefined;
 }> => {
   const [files, scale] = await Promise.all([

@@ -33,7 +33,7 @@ export const sharedDocumentSlots = ({ award, at }: PeopleList, files: readonly D
 export const hasSentDocuments = (papers: readonly SlotEntry[], pending: readonly UnrecordedUpload[]): boolean =>
   countMissingDocuments(papers.filter((paper) => !pending.some(({ slot }) => slot === paper.slot))) === 0;
 
-/** Judges a list's press by its shared files. Each row's text is judged when the row is submitted. */
+/** Judges a list's attempt by its shared files. Each row's text is judged when the row is submitted. */
 export const judgeListSubmitAttempt = (
   { press, pressedAt: legacyAt }: PeopleList,
   files: readonly DossierFile[],

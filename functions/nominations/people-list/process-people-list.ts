@@ -181,7 +181,7 @@ const submitDrafts = async (
   await mapInBatches(people, async (person) => (await submitOne(person)) === "changed-meanwhile" && submitOne(person));
 };
 
-/** From the closing day on, each draft gets the list's timely press. One that is refused then has its day of grace. */
+/** From the closing day on, each draft gets the list's timely attempt, and a day of grace if it is refused. */
 function buildRowSubmitAttempt(
   { list, files, seat, purpose }: ListJob,
   textDigest: string | undefined,

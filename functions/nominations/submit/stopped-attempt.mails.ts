@@ -21,7 +21,7 @@ type Stop = {
   readonly listId?: string;
 };
 
-/** Builds the email that says why a press of "Submit" was not carried out. */
+/** Builds the email that says why a submit attempt was not carried out. */
 export function stoppedAttemptMail(context: NominationMailContext, { press, cause, graceEndsAt, listId }: Stop): Mail {
   const { id, name, noun, facts, url } = nameDraftOrList(context, listId);
   const grace =

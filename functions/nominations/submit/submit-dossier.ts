@@ -57,7 +57,7 @@ export type SubmitDossierDeps = Pick<
   Deps,
   "clock" | "hasher" | "executions" | "links" | "mailer" | "nominations" | "publicUrl" | "registry"
 > & {
-  /** Undefined in the sweep, which may not list uploads. A press has recorded those that it waits for. */
+  /** Undefined in the sweep, which may not list uploads. An attempt has recorded those that it waits for. */
   readonly uploadInbox: Deps["uploadInbox"] | undefined;
 };
 
@@ -66,7 +66,7 @@ type SubmitResult =
   | { readonly outcome: "already"; readonly nomination: Nomination }
   | { readonly outcome: "closed"; readonly nomination: Nomination }
   | { readonly outcome: "changed-meanwhile" }
-  /** The press is recorded, and the sweep submits the dossier once its uploads are checked. */
+  /** The attempt is recorded, and the sweep submits the dossier once its uploads are checked. */
   | { readonly outcome: "waiting" }
   /** A gap or an obstacle stops it too, so nothing is recorded. */
   | { readonly outcome: "uploads-pending" }

@@ -14,7 +14,7 @@ import { findGraceEnd } from "./timely-attempt.rules.ts";
 /** How long a draft that missed its season stays listed, since the desk may extend the season. */
 export const missedDraftDays = 60;
 
-/** Nothing is asked of the authors, and nothing is late, while the system has yet to carry out their press. */
+/** Nothing is asked of the authors, and nothing is late, while the system has yet to carry out their attempt. */
 const pendingSubmissionWork = (nomination: ListedNomination): Obligation<"pendingSubmission"> => ({
   ...aboutNomination(nomination),
   ...askAuthors(nomination),

@@ -1,7 +1,7 @@
 /*
- * A malware scan can take minutes, and nothing is submitted while it runs. A press of "Submit" during
+ * A malware scan can take minutes, and nothing is submitted while it runs. A submit attempt during
  * a scan is an order that the sweep carries out. Release 0.7.0 recorded only an event, which counts
- * for a further press within a day.
+ * for a further attempt within a day.
  */
 
 import type { DossierFile } from "#schemas/files/dossier.ts";
@@ -61,7 +61,7 @@ export const buildSubmitAttempt = (
   uploadIds: pending.map(({ id }) => id),
 });
 
-/** A late press that repeats a timely one takes its time, and covers no file that was sent since. */
+/** A late attempt that repeats a timely one takes its time, and covers no file that was sent since. */
 export const backdateSubmitAttempt = (
   press: SubmitAttempt,
   at: Instant,
@@ -72,7 +72,7 @@ export const backdateSubmitAttempt = (
   fileIds: earlier?.fileIds ?? [],
 });
 
-/** `pressedAt` is earlier than `at` if the press was on the dossier's list, or repeats an earlier one. */
+/** `pressedAt` is earlier than `at` if the attempt was on the dossier's list, or repeats an earlier one. */
 export const buildSubmitAttemptEvent = (
   pressedAt: Instant,
   by: { readonly actor: Actor; readonly at: Instant },
@@ -82,7 +82,7 @@ export const buildSubmitAttemptEvent = (
   facts: { pressedAt },
 });
 
-/** Marks a waiting press if the removed id is part of what it would submit. */
+/** Marks a waiting attempt if the removed id is part of what it would submit. */
 export const noteRemoval = (press: SubmitAttempt | undefined, id: string | null): SubmitAttempt | undefined =>
   press && isWaiting(press) && !press.hasRemoval && [...press.fileIds, ...press.uploadIds].includes(id ?? "")
     ? { ...press, hasRemoval: true }
@@ -98,17 +98,17 @@ export type StopCause = "changed" | "expired" | "obstacle" | "refused";
 
 export type SubmitAttemptStatus = {
   readonly pressedAt: Instant;
-  /** Its day of grace has not ended, and the text and files are those of the press. */
+  /** Its day of grace has not ended, and the text and files are those of the attempt. */
   readonly counts: boolean;
-  /** What the sweep would do now. Undefined if it no longer follows the press. */
+  /** What the sweep would do now. Undefined if it no longer follows the attempt. */
   readonly next: StopCause | "submit" | "wait" | undefined;
-  /** A further press has the time of this one at least until then. */
+  /** A further attempt has the time of this one at least until then. */
   readonly graceEndsAt: Instant;
 };
 
 export type SubmitAttemptNotice = {
   readonly status: SubmitAttemptStatus | undefined;
-  /** Only the press can then keep the dossier or list on time. */
+  /** Only the attempt can then keep the dossier or list on time. */
   readonly isSeasonClosed: boolean;
   /** The page with the submit button, which also takes the cancellation. */
   readonly submitUrl: string;

@@ -95,7 +95,7 @@ export type NominationStore = {
   readonly listRequestCounts: (sessionId: Id) => Promise<RequestCount[]>;
   /** Lists the season's nominations whose concerns changed while they waited for a vote, each as it last did. */
   readonly listConcernChanges: (seasonId: string) => Promise<ConcernChange[]>;
-  /** Lists the dossiers whose press of "Submit" waits, and the people lists that have a press. */
+  /** Lists the dossiers whose submit attempt waits, and the people lists that have an attempt. */
   readonly listWaitingSubmitAttempts: () => Promise<WaitingSubmitAttempt[]>;
   /** Lists a nomination's objections, oldest first. */
   readonly listObjections: (id: Id) => Promise<Objection[]>;

@@ -1,7 +1,7 @@
 import type { Deps } from "#functions/ports/deps.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 
-/** Gives each draft the press of its list, for display. The result must not be saved. */
+/** Gives each draft the attempt of its list, for display. The result must not be saved. */
 export async function withListSubmitAttempts<Item extends ListedNomination>(
   { nominations }: Pick<Deps, "nominations">,
   items: readonly Item[],

@@ -4,7 +4,7 @@ import type { Instant } from "#schemas/primitives.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
 
-/** Few presses wait at a time, so one partition holds them all and is read without an index. */
+/** Few attempts wait at a time, so one partition holds them all and is read without an index. */
 const partition = "WAITING-SUBMISSIONS";
 
 const Row = WaitingSubmitAttempt.partial({ press: true });
@@ -14,7 +14,7 @@ export async function listWaitingSubmitAttempts(table: WorkTable): Promise<Waiti
   return rows.flatMap(({ press, ...row }) => (press ? [{ ...row, press }] : []));
 }
 
-/** A row without a press expires, because the functions that submit and close may not delete. */
+/** A row without an attempt expires, because the functions that submit and close may not delete. */
 export const buildWaitingWrite = (
   { id, seasonId, award }: Omit<WaitingSubmitAttempt, "press">,
   press: SubmitAttempt | undefined,
