@@ -62,7 +62,7 @@ Variables:
     synopsis: "<record>",
     summary: "Check a stored record against its hashes and signatures",
     details: `<record> is a decision number such as 01/2022; the id of a nomination, a session or a
-decision; "seal"; or "seats".
+decision; "seal"; "seats"; or "decisions", which compares the archive with the tables.
 Exits with 0 if everything fits, 1 if something differs, 2 if nothing could be verified.
 
 Variables:
