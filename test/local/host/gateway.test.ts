@@ -133,6 +133,13 @@ describe("the response to the client", () => {
     expect(problem.headers.get("content-type")).toBe("application/problem+json");
     expect(await problem.json()).toMatchObject({ status: 404 });
   });
+
+  it.each([
+    ["/nowhere", "This page was not found."],
+    ["/echo/%ZZ", "This address is not valid."],
+  ])("explains the error of %s in English too", async (path, text) => {
+    expect(await (await get(path)).text()).toContain(`<p lang="en" class="muted">${text}`);
+  });
 });
 
 describe("bad requests", () => {
