@@ -121,6 +121,7 @@ it("denies an unknown access key and an unsigned request", async () => {
 
   await expect(start("nomination")(stranger)).rejects.toMatchObject({
     name: "AccessDeniedException",
+    message: "An unknown access key is not authorized to perform: states:StartExecution",
     $metadata: { httpStatusCode: 400 },
   });
   const unsigned = await fetch(states.url, {

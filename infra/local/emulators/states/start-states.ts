@@ -121,10 +121,10 @@ const assertAuthorized = (
   const keyId = /Credential=([^/,\s]+)\//u.exec(authorization ?? "")?.[1];
   const caller = keyId === undefined ? undefined : access.findCaller(keyId);
   if (keyId !== undefined && !caller && isOpenToUnknownCallers(unknownCallers, operation, request)) return;
-  if (!caller) throw new ApiError("AccessDeniedException", "the request is not signed with a known access key");
-  if (caller.grants === "everything") return;
-  if (isGranted(caller.grants.machines ?? [], operation, request)) return;
-  throw new ApiError("AccessDeniedException", `User: ${caller.name} is not authorized to perform: states:${operation}`);
+  if (keyId === undefined) throw new ApiError("AccessDeniedException", "the request is not signed");
+  if (caller && (caller.grants === "everything" || isGranted(caller.grants.machines ?? [], operation, request))) return;
+  const who = caller ? `User: ${caller.name}` : "An unknown access key";
+  throw new ApiError("AccessDeniedException", `${who} is not authorized to perform: states:${operation}`);
 };
 
 const isGranted = (granted: MachineGrants, operation: string, request: unknown): boolean => {
