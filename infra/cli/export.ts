@@ -46,20 +46,22 @@ async function connectToDataFolder(destination: string, cleanup: AsyncDisposable
 
 async function runExport(folder: string, { year, alliance, stack }: z.infer<typeof Options>): Promise<0 | 1> {
   await using cleanup = new AsyncDisposableStack();
-  const { dossiers, decisions, votes, submissions, earlierAwards, files, bytes, isEmpty, faults } = await writeExport({
-    folder,
-    scope: { year, allianceId: alliance },
-    day: toLocalDate(new Date().toISOString()),
-    invoke: await (stack === undefined ? connectToDataFolder(folder, cleanup) : connectToStack(stack)),
-    onProgress: console.error,
-  });
+  const { dossiers, decisions, votes, submissions, earlierAwards, files, bytes, isEmpty, problems } = await writeExport(
+    {
+      folder,
+      scope: { year, allianceId: alliance },
+      day: toLocalDate(new Date().toISOString()),
+      invoke: await (stack === undefined ? connectToDataFolder(folder, cleanup) : connectToStack(stack)),
+      onProgress: console.error,
+    },
+  );
   const records = `${dossiers} dossiers, ${decisions} decisions, ${votes} votes and ${submissions} submissions`;
   console.log(`Exported ${records}: ${files} files, ${(bytes / 1e6).toFixed(1)} MB.`);
   if (earlierAwards > 0) console.log(`It also lists ${earlierAwards} declared or imported awards.`);
   if (isEmpty) console.log("The export is empty: the system holds no such records. Check the year and the alliance.");
   else console.log(`Open ${join(folder, "data", "index.html")}. The folder holds personal data.`);
-  for (const fault of faults) console.error(`suy-ton: ${fault}`);
-  return faults.length === 0 ? 0 : 1;
+  for (const problem of problems) console.error(`suy-ton: ${problem}`);
+  return problems.length === 0 ? 0 : 1;
 }
 
 const [folder = "", ...words] = readArguments("export");

@@ -24,10 +24,10 @@ export type ExportJob = {
   readonly onProgress: (line: string) => void;
 };
 
-/** `faults` name what is missing or altered in the system. The export holds everything else. */
+/** `problems` name what is missing or altered in the system. The export holds everything else. */
 export type ExportResult = Record<ExportPart["section"] | "bytes" | "files", number> & {
   readonly isEmpty: boolean;
-  readonly faults: string[];
+  readonly problems: string[];
 };
 
 type StoredEntry = Extract<ExportEntry, { kind: "stored" }>;
@@ -50,7 +50,7 @@ export async function writeExport(job: ExportJob, timer: Timer = systemTimer): P
   // The plan fails for a wrong year or alliance, which a repeat does not mend.
   const plan = ExportPlan.parse(await run.retry(() => invoke({ action: "plan", scope }), 1));
   const counts = { decisions: 0, votes: 0, dossiers: 0, submissions: 0, earlierAwards: 0 };
-  const faults: string[] = [];
+  const problems: string[] = [];
   // The first pages wait for a record, so that a refused export leaves no folder.
   const unwritten = [...plan.entries];
   for (const [index, part] of plan.parts.entries()) {
@@ -60,7 +60,7 @@ export async function writeExport(job: ExportJob, timer: Timer = systemTimer): P
       const page = ExportPage.parse(await run.retry(() => invoke(input)));
       counts[part.section] += page.records;
       if (page.records > 0) {
-        faults.push(...(await writeEntries(run, [...unwritten.splice(0), ...page.entries])));
+        problems.push(...(await writeEntries(run, [...unwritten.splice(0), ...page.entries])));
         const done = `${counts.dossiers} dossiers, ${run.bag.total.files} files`;
         job.onProgress(`Part ${index + 1} of ${plan.parts.length}, ${part.section} of ${part.id}: ${done} so far`);
       }
@@ -77,7 +77,7 @@ export async function writeExport(job: ExportJob, timer: Timer = systemTimer): P
   await writeEntries(run, unwritten);
   await writeWorkbooks(run);
   await run.bag.finish(job.day);
-  return { ...counts, ...run.bag.total, isEmpty, faults };
+  return { ...counts, ...run.bag.total, isEmpty, problems };
 }
 
 async function writeWorkbooks(run: Run): Promise<void> {
@@ -88,16 +88,16 @@ async function writeWorkbooks(run: Run): Promise<void> {
   }
 }
 
-/** Returns the faults. */
+/** Returns the problems. */
 async function writeEntries(run: Run, entries: readonly ExportEntry[]): Promise<string[]> {
   const { bag, retry } = run;
-  const faults: string[] = [];
+  const problems: string[] = [];
   for (const entry of entries) {
     if (entry.kind === "generated") bag.write(entry.path, Buffer.from(entry.base64, "base64"));
     if (entry.kind === "appended") bag.append(entry.path, entry.text);
     if (entry.kind === "sorted") bag.addSorted(entry.path, entry.key, entry.text);
     if (entry.kind === "workbook-row") run.workbookRows.push(entry);
-    if (entry.kind === "fault") faults.push(entry.text);
+    if (entry.kind === "fault") problems.push(entry.text);
   }
   const stored = entries.filter((entry) => entry.kind === "stored");
   for (let start = 0; start < stored.length; start += maxSignedLinks) {
@@ -113,12 +113,12 @@ async function writeEntries(run: Run, entries: readonly ExportEntry[]): Promise<
         // The manifest gets the recorded hash, so that every later validation names the file too.
         bag.list(file.path, file.sha256, written?.size ?? 0);
         if (written?.sha256 !== file.sha256)
-          faults.push(`${file.path} is ${written ? "altered" : "missing or unreadable"}`);
+          problems.push(`${file.path} is ${written ? "altered" : "missing or unreadable"}`);
       }
     };
     await Promise.all(Array.from({ length: parallelDownloads }, work));
   }
-  return faults;
+  return problems;
 }
 
 async function signLinks({ invoke }: ExportJob, files: readonly StoredEntry[]) {

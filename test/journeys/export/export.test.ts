@@ -177,7 +177,7 @@ it("tries again after a failed call and an expired link", async () => {
     return answer;
   };
   const job = { folder: join(scratch.path, "retried"), scope: {}, day: "2022-12-31", invoke };
-  expect(await writeExport({ ...job, onProgress: () => undefined })).toMatchObject({ faults: [], files: files.size });
+  expect(await writeExport({ ...job, onProgress: () => undefined })).toMatchObject({ problems: [], files: files.size });
 });
 
 it("exports a stopped folder, and names a file that was altered in it", async () => {

@@ -22,14 +22,14 @@ export function readExport(folder: string): ExportedFiles {
 /** Exports a running host as the command does, and throws if a file is altered or missing. */
 export async function exportHost(host: Pick<Host, "invoke">, scope: ExportScope = {}): Promise<ExportedFiles> {
   await using folder = await createTempFolder();
-  const { faults } = await writeExport({
+  const { problems } = await writeExport({
     folder: folder.path,
     scope,
     day: "2022-12-31",
     invoke: (input) => host.invoke("ExportRecords", input),
     onProgress: () => undefined,
   });
-  if (faults.length > 0) throw new Error(faults.join("\n"));
+  if (problems.length > 0) throw new Error(problems.join("\n"));
   return readExport(folder.path);
 }
 
