@@ -36,7 +36,9 @@ it("shows where a dossier waits and waited, with its votes and its decision", as
 
   const waiting = await open(url);
   expect(waiting.texts(".state.current")).toEqual(["Open stage ×2"]);
-  expect(waiting.texts(".waits [aria-current]")).toEqual([expect.stringMatching(/^Cluster vote waiting now, until /)]);
+  expect(waiting.texts(".waits [aria-current]")).toEqual([
+    expect.stringMatching(/^Cluster vote waiting now, times out on /),
+  ]);
   expect(waiting.texts(".row b")).toEqual(["Cluster vote: Bình xét Cờ thi đua năm 2022"]);
   expect(waiting.html).toContain("&lt;token&gt;");
   expect(waiting.html).not.toContain(host.access.credentialsFor(operator).accessKeyId);

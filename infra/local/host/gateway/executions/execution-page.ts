@@ -59,15 +59,15 @@ ${cliCommand !== undefined && markup`<h2>${messages.cli}</h2><pre>${cliCommand}<
 
 const Answer = z.object({ outcome: z.string() });
 
-/** How long the wait took and how it ended, or its deadline. */
+/** How long the wait took and how it ended, or when it times out, which is usually after the holder's deadline. */
 function describeWait({ enteredAt, leftAt, events }: StateVisit, language: Language): string {
   const findLast = (...types: string[]) => events.findLast(({ type }) => types.includes(type));
   if (leftAt === undefined) {
-    const { waiting, until } = executionMessages[language];
+    const { waiting, timesOut } = executionMessages[language];
     const task = findLast("TaskScheduled");
     const seconds = task?.details.timeoutInSeconds;
     return task && seconds !== undefined
-      ? `${waiting}, ${until} ${formatTime(addSeconds(task.at, seconds), language)}`
+      ? `${waiting}, ${timesOut} ${formatTime(addSeconds(task.at, seconds), language)}`
       : waiting;
   }
   const { output = "null", error } = findLast("TaskSucceeded", "TaskTimedOut", "TaskFailed")?.details ?? {};
