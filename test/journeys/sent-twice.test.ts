@@ -1,6 +1,6 @@
 // @module-tag full
 
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import {
   type BrowserPage,
   createBrowser,
@@ -64,81 +64,83 @@ const sendTwice = async (
   return first;
 };
 
-it("submits, asks, freezes, lifts and reviews once", async () => {
-  const officer = await signedInBrowser(season.url, nominee.officer);
-  await sendTwice(officer, `/nominations/${nominee.id}/submit`, {});
-  const province = await signedInBrowser(season.url, reviewer);
-  await sendTwice(province, `/nominations/${nominee.id}/questions`, {
-    question: "Doanh thu năm 2021 là bao nhiêu?",
+describe("forms that are sent twice, in order", { shuffle: false }, () => {
+  it("submits, asks, freezes, lifts and reviews once", async () => {
+    const officer = await signedInBrowser(season.url, nominee.officer);
+    await sendTwice(officer, `/nominations/${nominee.id}/submit`, {});
+    const province = await signedInBrowser(season.url, reviewer);
+    await sendTwice(province, `/nominations/${nominee.id}/questions`, {
+      question: "Doanh thu năm 2021 là bao nhiêu?",
+    });
+    const freeze = `/desk/nominations/${nominee.id}/freeze`;
+    await sendTwice(desk, freeze, {
+      kind: "complaint",
+      paper: "Đơn đề ngày 12/9/2022",
+      note: "Chờ xác minh.",
+    });
+    await sendTwice(desk, freeze, { outcome: "nothing-found", note: "Không có vi phạm." });
+    for (const [address, values] of [
+      [reviewer, { answer: "approve" }],
+      [demoUsers.desk, { answer: "approve", score: "90" }],
+    ] as const)
+      await sendTwice(visitor, await waitForReviewUrl(season.url, address, nominee.name), values);
   });
-  const freeze = `/desk/nominations/${nominee.id}/freeze`;
-  await sendTwice(desk, freeze, {
-    kind: "complaint",
-    paper: "Đơn đề ngày 12/9/2022",
-    note: "Chờ xác minh.",
-  });
-  await sendTwice(desk, freeze, { outcome: "nothing-found", note: "Không có vi phạm." });
-  for (const [address, values] of [
-    [reviewer, { answer: "approve" }],
-    [demoUsers.desk, { answer: "approve", score: "90" }],
-  ] as const)
-    await sendTwice(visitor, await waitForReviewUrl(season.url, address, nominee.name), values);
-});
 
-const openTwice = async (title: string): Promise<string> => {
-  const form = await desk.open("/sessions/new?season=bang-khen-2022&body=council");
-  const preview = await desk.send(form, isMainForm, { title, date: "5/10/2022", time: "17h" });
-  return new URL((await sendTwice(desk, preview, { step: "open" })).url).pathname;
-};
+  const openTwice = async (title: string): Promise<string> => {
+    const form = await desk.open("/sessions/new?season=bang-khen-2022&body=council");
+    const preview = await desk.send(form, isMainForm, { title, date: "5/10/2022", time: "17h" });
+    return new URL((await sendTwice(desk, preview, { step: "open" })).url).pathname;
+  };
 
-it("opens, corrects, extends and cancels a session, and names a deputy, once", async () => {
-  const title = "Phiên họp lần đầu";
-  const path = await openTwice(title);
-  await sendTwice(desk, `${path}/meeting`, { secretary: "Đỗ Thị Mai" });
-  await sendTwice(desk, `${path}/extend`, { date: "7/10/2022" });
-  const ballot = await waitForEmailedLink(season.url, member, "ballot", title);
-  const preview = await visitor.send(await visitor.open(`${ballot}/deputy`), isMainForm, {
-    name: "Lê Văn Thay",
-    position: "Phó Trưởng ban",
-    email: "Thay <thay@lmhtxvn.example>",
-    step: "review",
+  it("opens, corrects, extends and cancels a session, and names a deputy, once", async () => {
+    const title = "Phiên họp lần đầu";
+    const path = await openTwice(title);
+    await sendTwice(desk, `${path}/meeting`, { secretary: "Đỗ Thị Mai" });
+    await sendTwice(desk, `${path}/extend`, { date: "7/10/2022" });
+    const ballot = await waitForEmailedLink(season.url, member, "ballot", title);
+    const preview = await visitor.send(await visitor.open(`${ballot}/deputy`), isMainForm, {
+      name: "Lê Văn Thay",
+      position: "Phó Trưởng ban",
+      email: "Thay <thay@lmhtxvn.example>",
+      step: "review",
+    });
+    await sendTwice(visitor, preview, { step: "name" });
+    await sendTwice(desk, `${path}/cancel`, { reason: "Danh sách còn thiếu" });
   });
-  await sendTwice(visitor, preview, { step: "name" });
-  await sendTwice(desk, `${path}/cancel`, { reason: "Danh sách còn thiếu" });
-});
 
-it("casts a ballot, edits a merit line, signs and amends once", async () => {
-  const title = "Phiên họp lại";
-  await openTwice(title);
-  const ballot = await waitForEmailedLink(season.url, member, "ballot", title);
-  const choices = { [`choice-${nominee.id}`]: "agree", step: "review" };
-  await sendTwice(visitor, await visitor.send(await visitor.open(ballot), isMainForm, choices), {
-    step: "cast",
-  });
-  for (const address of otherMembers) await castByMail(season.url, address, title, () => "agree");
-  await season.settled();
+  it("casts a ballot, edits a merit line, signs and amends once", async () => {
+    const title = "Phiên họp lại";
+    await openTwice(title);
+    const ballot = await waitForEmailedLink(season.url, member, "ballot", title);
+    const choices = { [`choice-${nominee.id}`]: "agree", step: "review" };
+    await sendTwice(visitor, await visitor.send(await visitor.open(ballot), isMainForm, choices), {
+      step: "cast",
+    });
+    for (const address of otherMembers) await castByMail(season.url, address, title, () => "agree");
+    await season.settled();
 
-  const sign = await waitForEmailedLink(season.url, demoUsers.chairman, "sign", "");
-  const { links } = await desk.open("/decisions");
-  const decision = links.flatMap(({ href }) => /\/decisions\/d-\w+/u.exec(href) ?? [])[0]!;
-  await sendTwice(desk, `${decision}/amend/merit?nomination=${nominee.id}`, {
-    merit: "Tạo việc làm cho 120 lao động",
+    const sign = await waitForEmailedLink(season.url, demoUsers.chairman, "sign", "");
+    const { links } = await desk.open("/decisions");
+    const decision = links.flatMap(({ href }) => /\/decisions\/d-\w+/u.exec(href) ?? [])[0]!;
+    await sendTwice(desk, `${decision}/amend/merit?nomination=${nominee.id}`, {
+      merit: "Tạo việc làm cho 120 lao động",
+    });
+    await sendTwice(visitor, sign, { action: "sign" });
+    const preview = await desk.send(await desk.open(`${decision}/amend/correct`), isMainForm, {
+      "nominee-0": nominee.id,
+      "to-0": "Siu Mốt",
+      reason: "Tên bị ghi sai chính tả",
+      basis: "Điều 18 Nghị định 30/2020/NĐ-CP",
+      askedBy: "Liên minh HTX tỉnh Gia Lai",
+      action: "preview",
+    });
+    await sendTwice(desk, preview, { action: "send" });
   });
-  await sendTwice(visitor, sign, { action: "sign" });
-  const preview = await desk.send(await desk.open(`${decision}/amend/correct`), isMainForm, {
-    "nominee-0": nominee.id,
-    "to-0": "Siu Mốt",
-    reason: "Tên bị ghi sai chính tả",
-    basis: "Điều 18 Nghị định 30/2020/NĐ-CP",
-    askedBy: "Liên minh HTX tỉnh Gia Lai",
-    action: "preview",
-  });
-  await sendTwice(desk, preview, { action: "send" });
-});
 
-it("takes the fields of an upload form that are sent again without the file", async () => {
-  const administrator = await signedInBrowser(season.url, "quantri@lmhtxvn.example");
-  const page = await administrator.open("/registry/sheet");
-  const resent = await administrator.send(page, ({ multipart }) => multipart);
-  expect([resent.status, resent.html]).toEqual([422, expect.stringContaining('id="file-error"')]);
+  it("takes the fields of an upload form that are sent again without the file", async () => {
+    const administrator = await signedInBrowser(season.url, "quantri@lmhtxvn.example");
+    const page = await administrator.open("/registry/sheet");
+    const resent = await administrator.send(page, ({ multipart }) => multipart);
+    expect([resent.status, resent.html]).toEqual([422, expect.stringContaining('id="file-error"')]);
+  });
 });

@@ -201,7 +201,7 @@ async function expectLinksToOutlastSweep({ host, folder }: Upgraded, before: Rec
   expect(invitations()).toEqual(invitedBefore);
 }
 
-describe("format-1-played", () => {
+describe("format-1-played, in order", { shuffle: false }, () => {
   const upgraded = useSample("format-1-played");
   itOpensWhole(upgraded, 31);
 
@@ -301,101 +301,109 @@ const samples: readonly Sample[] = [
   },
 ];
 
-describe.each(samples)("$name", ({ name, seats, openBallots, blocSessionIds, nextDecision, checks }) => {
-  const upgraded = useSample(name);
-  itOpensWhole(upgraded, seats);
+describe.each(samples)(
+  "$name, in order",
+  { shuffle: false },
+  ({ name, seats, openBallots, blocSessionIds, nextDecision, checks }) => {
+    const upgraded = useSample(name);
+    itOpensWhole(upgraded, seats);
 
-  it("gives the same API responses as its release", async () => {
-    const { nominations, sessions, decisions } = upgraded.folder.facts();
-    const get = await createApiClient(upgraded.host, demoUsers.desk);
-    const submitted = Object.entries(nominations).filter(([, { state }]) => state !== "draft");
-    expect(submitted.length).toBeGreaterThan(7);
-    for (const [id, facts] of submitted) {
-      // The first sweep gives an awardee the deadline of the office's step, as its release would have.
-      const { due: _due, daysLeft: _daysLeft, ...undated } = facts;
-      const isInOffice = upgraded.before.some((row) => row["state"] === "signing" && JSON.stringify(row).includes(id));
-      expect(await get(`nominations/${id}`)).toMatchObject(withQueuedMailsSent(isInOffice ? undated : facts));
-    }
-    for (const [id, facts] of Object.entries(sessions)) {
-      expect(await get(`sessions/${id}`)).toMatchObject(facts);
-    }
-    expect(await get("decisions/1/2022")).toMatchObject({
-      ...decisions["1/2022"]?.[1],
-      proof: "confirmed",
+    it("gives the same API responses as its release", async () => {
+      const { nominations, sessions, decisions } = upgraded.folder.facts();
+      const get = await createApiClient(upgraded.host, demoUsers.desk);
+      const submitted = Object.entries(nominations).filter(([, { state }]) => state !== "draft");
+      expect(submitted.length).toBeGreaterThan(7);
+      for (const [id, facts] of submitted) {
+        // The first sweep gives an awardee the deadline of the office's step, as its release would have.
+        const { due: _due, daysLeft: _daysLeft, ...undated } = facts;
+        const isInOffice = upgraded.before.some(
+          (row) => row["state"] === "signing" && JSON.stringify(row).includes(id),
+        );
+        expect(await get(`nominations/${id}`)).toMatchObject(withQueuedMailsSent(isInOffice ? undated : facts));
+      }
+      for (const [id, facts] of Object.entries(sessions)) {
+        expect(await get(`sessions/${id}`)).toMatchObject(facts);
+      }
+      expect(await get("decisions/1/2022")).toMatchObject({
+        ...decisions["1/2022"]?.[1],
+        proof: "confirmed",
+      });
     });
-  });
 
-  it("answers every emailed link as before, after a sweep", async () => {
-    const links = Object.entries(upgraded.folder.facts().links);
-    await expectLinksToOutlastSweep(upgraded, Object.fromEntries(links.map(([path, { status }]) => [path, status])));
-  });
+    it("answers every emailed link as before, after a sweep", async () => {
+      const links = Object.entries(upgraded.folder.facts().links);
+      await expectLinksToOutlastSweep(upgraded, Object.fromEntries(links.map(([path, { status }]) => [path, status])));
+    });
 
-  it("indexes the open vote and its nominees for the desk", () => {
-    const { after, folder } = upgraded;
-    const opened = after.filter(({ SK }) => SK.startsWith("OPENED#"));
-    expect(new Set(opened.flatMap(({ sessionIds }) => sessionIds))).toEqual(
-      new Set([...Object.keys(folder.facts().sessions), ...blocSessionIds]),
-    );
-    const waiting = after.filter(({ queuePK }) => String(queuePK).startsWith("QUEUE#co-thi-dua-2022#cluster-vote"));
-    expect(waiting).toHaveLength((Object.values(folder.facts().sessions)[0]?.["nominees"] as unknown[]).length);
-    for (const { queuePK, holderPK, clusterId } of waiting) {
-      expect(queuePK).toBe(`QUEUE#co-thi-dua-2022#cluster-vote#${String(clusterId)}`);
-      expect(holderPK).toMatch(/#VOTES$/u);
-    }
-  });
+    it("indexes the open vote and its nominees for the desk", () => {
+      const { after, folder } = upgraded;
+      const opened = after.filter(({ SK }) => SK.startsWith("OPENED#"));
+      expect(new Set(opened.flatMap(({ sessionIds }) => sessionIds))).toEqual(
+        new Set([...Object.keys(folder.facts().sessions), ...blocSessionIds]),
+      );
+      const waiting = after.filter(({ queuePK }) => String(queuePK).startsWith("QUEUE#co-thi-dua-2022#cluster-vote"));
+      expect(waiting).toHaveLength((Object.values(folder.facts().sessions)[0]?.["nominees"] as unknown[]).length);
+      for (const { queuePK, holderPK, clusterId } of waiting) {
+        expect(queuePK).toBe(`QUEUE#co-thi-dua-2022#cluster-vote#${String(clusterId)}`);
+        expect(holderPK).toMatch(/#VOTES$/u);
+      }
+    });
 
-  it("finds the open vote by its old links, and shows it on a voter's home page", async () => {
-    const { after, folder, host } = upgraded;
-    const ballots = after.filter((row) => row.SK === "LINK" && row["purpose"] === "ballot");
-    const live = ballots.filter((link) => link["void"] === undefined);
-    expect(live.length).toBeGreaterThanOrEqual(5);
-    for (const { holderPK } of live) expect(holderPK).toMatch(/^LINKS-TO#/u);
-    const voter = await signedInBrowser(host.url, demoUsers.voters["Kon Tum"]);
-    const [sessionId] = Object.keys(folder.facts().sessions);
-    expect((await voter.open("/")).forms.map(({ action }) => action)).toContain(
-      `${host.url}/sessions/${sessionId}/ballot`,
-    );
-  });
+    it("finds the open vote by its old links, and shows it on a voter's home page", async () => {
+      const { after, folder, host } = upgraded;
+      const ballots = after.filter((row) => row.SK === "LINK" && row["purpose"] === "ballot");
+      const live = ballots.filter((link) => link["void"] === undefined);
+      expect(live.length).toBeGreaterThanOrEqual(5);
+      for (const { holderPK } of live) expect(holderPK).toMatch(/^LINKS-TO#/u);
+      const voter = await signedInBrowser(host.url, demoUsers.voters["Kon Tum"]);
+      const [sessionId] = Object.keys(folder.facts().sessions);
+      expect((await voter.open("/")).forms.map(({ action }) => action)).toContain(
+        `${host.url}/sessions/${sessionId}/ballot`,
+      );
+    });
 
-  it("sends no email when a link is opened", async () => {
-    const mails = () => readRows(upgraded.folder.data).filter(({ SK }) => SK === "MAIL").length;
-    const mailsBefore = mails();
-    await openEmailedLinks(upgraded.host);
-    expect(mails()).toBe(mailsBefore);
-  });
+    it("sends no email when a link is opened", async () => {
+      const mails = () => readRows(upgraded.folder.data).filter(({ SK }) => SK === "MAIL").length;
+      const mailsBefore = mails();
+      await openEmailedLinks(upgraded.host);
+      expect(mails()).toBe(mailsBefore);
+    });
 
-  it.each(checks.map((check) => ({ check, title: check.name })))("$title", ({ check }) => check(upgraded));
+    it.each(checks.map((check) => ({ check, title: check.name })))("$title", ({ check }) => check(upgraded));
 
-  it("finishes the open vote and signs the waiting decision through the old links", async () => {
-    const { host, folder } = upgraded;
-    const { links } = folder.facts();
-    const unused = linksOf(upgraded, "ballot").filter((path) => links[path]?.title.startsWith("Phiếu bầu"));
-    // A council member has a second link, from the email about a unit's answer.
-    const onePerVoter = [...new Map(unused.map((path) => [links[path]?.to, path])).values()];
-    expect(onePerVoter).toHaveLength(openBallots);
-    for (const link of onePerVoter) expect(await castByLink(host.url, link, () => "agree")).toBe(true);
-    for (const link of unused) expect(await castByLink(host.url, link, () => "agree")).toBe(false);
-    for (const link of linksOf(upgraded, "sign")) await signByLink(host.url, link);
+    it("finishes the open vote and signs the waiting decision through the old links", async () => {
+      const { host, folder } = upgraded;
+      const { links } = folder.facts();
+      const unused = linksOf(upgraded, "ballot").filter((path) => links[path]?.title.startsWith("Phiếu bầu"));
+      // A council member has a second link, from the email about a unit's answer.
+      const onePerVoter = [...new Map(unused.map((path) => [links[path]?.to, path])).values()];
+      expect(onePerVoter).toHaveLength(openBallots);
+      for (const link of onePerVoter) expect(await castByLink(host.url, link, () => "agree")).toBe(true);
+      for (const link of unused) expect(await castByLink(host.url, link, () => "agree")).toBe(false);
+      for (const link of linksOf(upgraded, "sign")) await signByLink(host.url, link);
 
-    const get = await createApiClient(host, demoUsers.desk);
-    for (const [id, { turnout }] of Object.entries(folder.facts().sessions)) {
-      const { of: cast } = turnout as { of: number };
-      await expect.poll(() => get(`sessions/${id}`)).toMatchObject({ state: "announced", turnout: { cast } });
-    }
-    const signed = `decisions/${nextDecision}/2022`;
-    await expect.poll(() => get(signed)).toMatchObject({ state: "published", proof: "confirmed" });
-    await host.settled();
-    for (const id of blocSessionIds)
-      expect(readRows(folder.data)).toContainEqual(expect.objectContaining({ SK: "SESSION", id, state: "announced" }));
-    const winners = readRows(folder.data).filter(({ queuePK }) => queuePK === "QUEUE#co-thi-dua-2022#appraisal");
-    expect(winners.length).toBeGreaterThan(0);
+      const get = await createApiClient(host, demoUsers.desk);
+      for (const [id, { turnout }] of Object.entries(folder.facts().sessions)) {
+        const { of: cast } = turnout as { of: number };
+        await expect.poll(() => get(`sessions/${id}`)).toMatchObject({ state: "announced", turnout: { cast } });
+      }
+      const signed = `decisions/${nextDecision}/2022`;
+      await expect.poll(() => get(signed)).toMatchObject({ state: "published", proof: "confirmed" });
+      await host.settled();
+      for (const id of blocSessionIds)
+        expect(readRows(folder.data)).toContainEqual(
+          expect.objectContaining({ SK: "SESSION", id, state: "announced" }),
+        );
+      const winners = readRows(folder.data).filter(({ queuePK }) => queuePK === "QUEUE#co-thi-dua-2022#appraisal");
+      expect(winners.length).toBeGreaterThan(0);
 
-    // Checkpoints cover the old records once those change.
-    await host.clock.advance(2 * 3_600_000);
-    await host.invoke("SealRecords", {});
-    expect(await verifyAll(host)).toEqual([]);
-  });
-});
+      // Checkpoints cover the old records once those change.
+      await host.clock.advance(2 * 3_600_000);
+      await host.invoke("SealRecords", {});
+      expect(await verifyAll(host)).toEqual([]);
+    });
+  },
+);
 
 describe("format-9-open-vote, in order", { shuffle: false }, () => {
   const upgraded = useSample("format-9-open-vote");
