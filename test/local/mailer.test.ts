@@ -123,6 +123,15 @@ describe("one mailbox, in order", { shuffle: false }, () => {
       expect(asked).toBe(1);
     });
 
+    it.each(["send", "sendQueued"] as const)("sends an email once if one call of %s has it twice", async (method) => {
+      const twice = aMail(`twice-${method}`, { email: `${method.toLowerCase()}@kon-tum.example` });
+      if (method === "sendQueued")
+        await dynamoWorkTable(stores.tableName).write(buildOutboxWrites([twice, twice], "2022-10-10T01:00:00.000Z"));
+      const before = asked;
+      await mailer[method](twice, twice);
+      expect(asked).toBe(before + 1);
+    });
+
     it("sends nothing to a person whose address was erased, and keeps no copy of it", async () => {
       const to = { personId: "y-xoa", email: "xoa@kon-tum.example" };
       const person = { id: to.personId, name: "Y Xóa", email: "y-xoa@erased.invalid" };

@@ -11,7 +11,7 @@ import { isErasedAddress } from "#schemas/values/erased.ts";
 import { indexPartitions } from "../dynamodb/index-partitions.ts";
 import { keys } from "../dynamodb/keys.ts";
 import { type LinkIssuerDeps, issueMailLink, insertMailSecret } from "../dynamodb/messaging/dynamo-links.ts";
-import { buildMailItem, buildPendingMailRecord } from "../dynamodb/messaging/mail-outbox.ts";
+import { buildMailItem, buildPendingMailRecord, uniqueMails } from "../dynamodb/messaging/mail-outbox.ts";
 import { maxTransactionItems, type TableWrite } from "../dynamodb/table-writes.ts";
 import type { WorkTable } from "../dynamodb/work-table.ts";
 import { withCurrentAddress } from "./current-address.ts";
@@ -144,7 +144,7 @@ export const sesMailer = (
     isHeld: async () => !(await isLive()),
 
     send: async (...mails) => {
-      await mapInBatches(mails, queueAndDeliver, 5);
+      await mapInBatches(uniqueMails(mails), queueAndDeliver, 5);
     },
 
     sendDailyDigest: async (held, digest) => {
@@ -176,7 +176,7 @@ export const sesMailer = (
     sendQueued: async (...mails) => {
       const tryToDeliver = (mail: Mail) =>
         deliver(mail, clock.now()).catch((error: unknown) => reportMailFailure(error, mail));
-      return (await mapInBatches(mails, tryToDeliver, 5)).every(Boolean);
+      return (await mapInBatches(uniqueMails(mails), tryToDeliver, 5)).every(Boolean);
     },
 
     retryPending: async (refresh, { only, isOutOfTime = () => false } = {}) => {

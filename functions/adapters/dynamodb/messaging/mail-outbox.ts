@@ -50,8 +50,15 @@ export const buildMailItem = (record: MailRecord) => {
 };
 
 /**
+ * Keeps the first email of each id. A person with two seats is addressed once for each, and DynamoDB refuses a
+ * transaction that writes an item twice.
+ */
+export const uniqueMails = (mails: readonly Mail[]): Mail[] =>
+  [...Map.groupBy(mails, ({ id }) => id).values()].flatMap((same) => same.slice(0, 1));
+
+/**
  * Builds the writes that queue emails, to include in the same transaction as the change that they
  * announce.
  */
 export const buildOutboxWrites = (mails: readonly Mail[], at: Instant): TableWrite[] =>
-  mails.map((mail) => ({ put: buildMailItem(buildPendingMailRecord(mail, at)) }));
+  uniqueMails(mails).map((mail) => ({ put: buildMailItem(buildPendingMailRecord(mail, at)) }));

@@ -1,5 +1,5 @@
 import { parse } from "node-html-parser";
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import { freezeNomination } from "#functions/desk/actions/freeze/freeze-nomination.ts";
 import { showDesk } from "#functions/desk/board/show-desk.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
@@ -10,7 +10,7 @@ import { aReviewRequest, aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";
 import { withoutWrites } from "#test/support/refusals.ts";
-import { signedInAs } from "#test/support/sample-registry.ts";
+import { sampleRegistry, signedInAs } from "#test/support/sample-registry.ts";
 
 let deps: Awaited<ReturnType<typeof deskFixture>>;
 let number = 0;
@@ -80,6 +80,17 @@ describe("freezing a nomination", () => {
     }
     const { text } = await request();
     for (const expected of [secret, "Số 21/BC-LM, ngày 05/08/2022"]) expect(text).toContain(expected);
+  });
+
+  it("freezes it, and sends one email, if an officer also holds its stage", async () => {
+    const officerSeat = { ...sampleRegistry.roles.find(({ personId }) => personId === "hoa")!, personId: "lan" };
+    const own = await deskFixture({ ...sampleRegistry, roles: [...sampleRegistry.roles, officerSeat] });
+    onTestFinished(() => own.close());
+    await own.nominate(1);
+    const form = new URLSearchParams({ ...freezeForm, shown: "1" });
+    const post = aSignedInRequest(desk, { method: "POST", params: { id: anId("n", 1) }, form });
+    expect((await freezeNomination(own, post)).status).toBe(303);
+    expect(own.mails.filter(({ kind }) => kind === "frozen").map(({ to }) => to.personId)).toEqual(["hoa", "lan"]);
   });
 
   it("freezes once when the form is submitted twice concurrently", async () => {
