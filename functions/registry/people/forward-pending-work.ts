@@ -1,15 +1,12 @@
 import { buildSignatureRequestMails } from "#functions/decisions/sign/ask-signer.ts";
 import { signingSeat } from "#functions/decisions/sign/signature-work.rules.ts";
-import { buildNoReviewerAlerts } from "#functions/nominations/dossier/recipients.ts";
-import { loadRecusedHolders } from "#functions/nominations/stages/recusals.ts";
+import { refreshRecusals } from "#functions/nominations/stages/refresh-recusals.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
-import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { sendDailyDigestNow, type DailyDigestDeps } from "#functions/work/digest/send-daily-digest.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
-import type { StageRecord } from "#schemas/nominations/stage.ts";
 import type { Id } from "#schemas/primitives.ts";
 import type { Person, Seat } from "#schemas/registry/registry.ts";
 
@@ -21,8 +18,6 @@ export type ForwardedWork = { readonly asked: number; readonly left: number };
 
 /** Limit per kind of email, so that one request finishes before its timeout. */
 const maxMailsPerRequest = 100;
-
-const batchSize = 50;
 
 /**
  * Notifies a seat's new holder, and only them, of all its pending work. The previous holder's links
@@ -57,38 +52,6 @@ export async function forwardPendingWork(
  */
 const filterMailsFor = ({ id }: Person, mails: readonly Mail[]): Mail[] =>
   mails.filter(({ to, kind }) => to.personId === id || kind.endsWith("-recused"));
-
-/**
- * Records which current holders are recused from each pending review, and asks the desk for a
- * reviewer if all of them are. All are compared first, because a write drops the request's cache.
- */
-async function refreshRecusals(deps: DailyDigestDeps, waiting: readonly Nomination[]): Promise<void> {
-  const outdated = await mapInBatches(
-    waiting,
-    async (nomination) => ((await findChangedReview(deps, nomination)) ? [nomination.id] : []),
-    batchSize,
-  );
-  const alerts = await mapInBatches(outdated.flat(), (id) => retryOnConflict(() => saveRecusals(deps, id)), batchSize);
-  // The sweep sends the rest from the outbox.
-  await mapInBatches(alerts.flat().slice(0, maxMailsPerRequest), (mail) => deps.mailer.sendQueued(mail));
-}
-
-/** Returns a pending review with today's recusals, if they differ from the stored ones. */
-async function findChangedReview(deps: DailyDigestDeps, nomination: Nomination): Promise<StageRecord | undefined> {
-  const stage = await deps.nominations.findStage(nomination.id, nomination.visit);
-  if (stage?.kind !== "review" || stage.answer) return undefined;
-  const recused = await loadRecusedHolders(deps, nomination, stage.stage, stage.holder);
-  return recused.join() === (stage.recused ?? []).join() ? undefined : { ...stage, recused };
-}
-
-async function saveRecusals(deps: DailyDigestDeps, id: Id): Promise<readonly Mail[]> {
-  const nomination = await deps.nominations.find(id);
-  const stage = nomination && (await findChangedReview(deps, nomination));
-  if (!nomination || !stage) return [];
-  const mails = await buildNoReviewerAlerts(deps, nomination, stage, `h${stage.version}`);
-  await deps.nominations.save({ before: nomination, after: nomination, events: [], stage, mails });
-  return mails;
-}
 
 const loadUnsignedDecisions = async ({ decisions }: Pick<Deps, "decisions">, seat: Seat): Promise<Decision[]> => {
   const isSigningSeat = seat.role === signingSeat.role && seat.organisationId === signingSeat.organisationId;

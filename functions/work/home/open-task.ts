@@ -2,6 +2,7 @@ import * as providers from "#functions/adapters/providers.ts";
 import { aboutStage } from "#functions/nominations/dossier/dossier-work.rules.ts";
 import { chooseFirstPath } from "#functions/nominations/review/list/review-queue.rules.ts";
 import { isInReview } from "#functions/nominations/stages/desk-actions.rules.ts";
+import { findChangedReview, refreshRecusals } from "#functions/nominations/stages/refresh-recusals.ts";
 import { buildReviewPath } from "#functions/nominations/stages/waiting.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { page, type SignedInRequest } from "#functions/platform/page.ts";
@@ -17,7 +18,14 @@ import { type TaskRow, toTask } from "../task.rules.ts";
 import { findLinkedRow, loadOwnLinks } from "./own-links.ts";
 import { homeNoticeUrl } from "./resend-outcome.rules.ts";
 
-const dependencies = [...workDependencies, providers.issueLink, providers.links, providers.webSessions];
+const dependencies = [
+  ...workDependencies,
+  providers.issueLink,
+  providers.links,
+  providers.mailer,
+  providers.publicUrl,
+  providers.webSessions,
+];
 
 /**
  * Takes a signed-in person to a task that needs a personal link, by issuing a new one. Their emailed
@@ -31,7 +39,7 @@ export async function openTask(
   const isOneDossier = form.get("task") === "dossier" || form.get("task") === "reconsider";
   const row = isOneDossier
     ? await findOwnReview(deps, viewer, form.get("subject"))
-    : await findLinkedRow(deps, viewer, form);
+    : await findCurrentRow(deps, viewer, form);
   if (!row || row.needsEmail) return seeOther(homeNoticeUrl("gone"));
   if (!(await deps.webSessions.tryConsumeRateLimit(`open ${person.id}`, maxOpenedLinksPerHour)))
     return seeOther(homeNoticeUrl("tooOften"));
@@ -48,6 +56,22 @@ export async function openTask(
   const [link] = await loadOwnLinks(deps, viewer, row);
   if (!link) return seeOther(homeNoticeUrl("gone"));
   return seeOther(linkRoutes[link.purpose](await deps.issueLink(copyLink(link))));
+}
+
+/**
+ * A new seat or a merger can recuse a holder after a review has opened. Her first review would then refuse her, and hide
+ * the others. If she has no other, its page tells her why.
+ */
+async function findCurrentRow(
+  deps: DepsFrom<typeof dependencies>,
+  viewer: Viewer,
+  form: URLSearchParams,
+): Promise<TaskRow | undefined> {
+  const row = await findLinkedRow(deps, viewer, form);
+  const first = row?.kind === "review" ? await deps.nominations.find(row.subject.id) : undefined;
+  if (!row || !first || !(await findChangedReview(deps, first))) return row;
+  await refreshRecusals(deps, await deps.nominations.findMany(row.tasks.map(({ subject }) => subject.id)));
+  return (await findLinkedRow(deps, viewer, form)) ?? row;
 }
 
 /** A holder may return or refuse even a dossier that is on hold or awaits its submission. */
