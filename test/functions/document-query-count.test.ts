@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterAll, beforeAll, it } from "vitest";
 import { writeWorkbook } from "#functions/adapters/spreadsheets/write-workbook.ts";
 import { downloadRegistered } from "#functions/campaigns/register/download-registered.ts";

@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterAll, beforeAll, it } from "vitest";
 import { freezeNomination } from "#functions/desk/actions/freeze/freeze-nomination.ts";
 import { handleBulkAction } from "#functions/desk/actions/handle-bulk-action.ts";

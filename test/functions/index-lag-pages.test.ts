@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { describe, expect, it, onTestFinished } from "vitest";
 import { draftDecision } from "#functions/decisions/draft/draft-decision.ts";
 import { listDecisions } from "#functions/decisions/draft/list-decisions.ts";

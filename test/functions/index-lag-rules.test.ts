@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { describe, expect, it, onTestFinished } from "vitest";
 import { transferAlliances } from "#functions/jobs/mergers/transfer-merged.ts";
 import { submitDossier } from "#functions/nominations/submit/submit-dossier.ts";

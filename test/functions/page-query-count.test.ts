@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterAll, beforeAll, it } from "vitest";
 import { buildMailItem } from "#functions/adapters/dynamodb/messaging/mail-outbox.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";

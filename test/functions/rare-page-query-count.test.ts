@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterAll, beforeAll, it } from "vitest";
 import { listNominations } from "#functions/api/list-nominations.ts";
 import { listSessions } from "#functions/api/list-sessions.ts";

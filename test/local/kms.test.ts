@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { createHash, createPrivateKey, createPublicKey, verify } from "node:crypto";
 import { mkdtemp, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";

@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { once } from "node:events";
 import { globSync, readFileSync } from "node:fs";
 import { createServer, type ServerResponse } from "node:http";

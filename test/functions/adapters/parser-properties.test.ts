@@ -1,3 +1,5 @@
+// @module-tag full
+
 import fc from "fast-check";
 import { unzipSync, zipSync } from "fflate";
 import { expect, it } from "vitest";

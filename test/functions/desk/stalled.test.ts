@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { writeWorkbook } from "#functions/adapters/spreadsheets/write-workbook.ts";

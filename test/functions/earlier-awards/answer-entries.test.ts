@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { followAnswers } from "#functions/adapters/dynamodb/migrations/follow-answers.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";

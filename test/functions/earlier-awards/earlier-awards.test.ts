@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { sha256Hex } from "#functions/adapters/dynamodb/keys.ts";
 import { checkEarlierAwards } from "#functions/audit/checks/check-entries.rules.ts";

@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { verifyEmailMessages } from "#functions/auth/verify-email.messages.ts";
 import { showDesk } from "#functions/desk/board/show-desk.ts";

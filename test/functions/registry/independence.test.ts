@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterEach, expect, it } from "vitest";
 import { affiliateAccounts } from "#functions/adapters/dynamodb/migrations/affiliate-accounts.ts";
 import { tableScanner } from "#functions/adapters/dynamodb/migrations/scan-table.ts";

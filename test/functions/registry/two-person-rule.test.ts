@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { editCluster } from "#functions/registry/clusters/edit-cluster.ts";
 import { correctPersonMessages } from "#functions/registry/people/correct.messages.ts";

@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { buildQrCode } from "#functions/adapters/pdf/drawing/qr-code.ts";
 import { withdrawNomination } from "#functions/desk/actions/withdraw-nomination.ts";

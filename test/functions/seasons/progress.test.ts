@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { type HTMLElement, parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { startAmendment } from "#functions/decisions/amend/start-amendment.ts";

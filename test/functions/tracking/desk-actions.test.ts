@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { parse } from "node-html-parser";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
 import { reassignStage } from "#functions/desk/actions/reassign-stage.ts";

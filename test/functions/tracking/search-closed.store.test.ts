@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { keys } from "#functions/adapters/dynamodb/keys.ts";
 import { indexClosedNames } from "#functions/adapters/dynamodb/migrations/index-names.ts";

@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { verifyMeeting } from "#functions/audit/verify/verify-meeting.ts";
 import { loadUploadDestination } from "#functions/nominations/documents/upload-destination.ts";

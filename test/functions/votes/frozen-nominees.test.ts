@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { loadNominationsAwaitingDraft } from "#functions/decisions/draft/awaiting-draft.ts";
 import { draftDecisionForGroup } from "#functions/decisions/draft/draft-decision.ts";

@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterEach, describe, expect, it } from "vitest";
 import { aBallotRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";

@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { recountSession } from "#functions/audit/verify/verify-nominations.ts";
 import { handOverRole } from "#functions/registry/seats/hand-over/hand-over-role.ts";

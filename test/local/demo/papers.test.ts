@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { Document } from "mupdf";
 import { describe, expect, it } from "vitest";
 import { inspectFile } from "#functions/adapters/inspection/inspect-file.ts";

@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { readFile } from "node:fs/promises";
 import { homedir } from "node:os";
 import { join } from "node:path";

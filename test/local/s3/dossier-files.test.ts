@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { ListObjectVersionsCommand, PutObjectCommand } from "@aws-sdk/client-s3";
 import { describe, expect, it } from "vitest";
 import { sha256Hex } from "#functions/adapters/dynamodb/keys.ts";

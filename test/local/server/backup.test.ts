@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { createHash } from "node:crypto";
 import fs from "node:fs";
 import { syncBuiltinESMExports } from "node:module";

@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { SESv2Client, SendEmailCommand } from "@aws-sdk/client-sesv2";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { createAccess, operator } from "#infra/local/access.ts";

@@ -1,3 +1,5 @@
+// @module-tag full
+
 import * as mupdf from "mupdf";
 import { expect, it } from "vitest";
 import { drawDecision } from "#functions/adapters/pdf/draw-decision.ts";

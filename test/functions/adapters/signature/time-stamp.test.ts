@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { spawnSync } from "node:child_process";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { drawDecision } from "#functions/adapters/pdf/draw-decision.ts";

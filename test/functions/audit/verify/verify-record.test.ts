@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { keys } from "#functions/adapters/dynamodb/keys.ts";
 import { signingSeat } from "#functions/decisions/sign/signature-work.rules.ts";

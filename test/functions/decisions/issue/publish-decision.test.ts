@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
 import { publishDecision } from "#functions/decisions/issue/publish-decision.ts";

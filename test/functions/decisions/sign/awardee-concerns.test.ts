@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { verifyRowsOfDecision } from "#functions/audit/verify/verify-award-rows.ts";
 import { cancelDecision } from "#functions/decisions/cancel/cancel-decision.ts";

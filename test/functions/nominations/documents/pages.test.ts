@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { describe, expect, it } from "vitest";
 import { sha256Hex } from "#functions/adapters/dynamodb/keys.ts";
 import { inspectFile } from "#functions/adapters/inspection/inspect-file.ts";

@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { checkFile } from "#functions/nominations/documents/check-file.ts";
 import { collectListFiles } from "#functions/nominations/documents/collect-list-files.ts";

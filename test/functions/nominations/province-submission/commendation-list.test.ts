@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { checkListRows, createUnitFinder } from "#functions/nominations/commendation/check-list.rules.ts";
 import { formatListLines, parseListLines } from "#functions/nominations/commendation/list-sheet.rules.ts";

@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { describeNomination } from "#functions/nominations/achievement-report/describe-nomination.ts";
 import { loadScoringScale } from "#functions/nominations/scores/scoring-scale.ts";

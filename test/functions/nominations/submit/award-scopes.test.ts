@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { claimAwards } from "#functions/adapters/dynamodb/migrations/claim-awards.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";

@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { submitNomination } from "#functions/nominations/submit/submit-nomination.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";

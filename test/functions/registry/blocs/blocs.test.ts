@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterEach, expect, it } from "vitest";
 import { moveBlocs } from "#functions/jobs/mergers/move-blocs.ts";
 import { createClusterReassigner } from "#functions/jobs/mergers/reassign-to-cluster.ts";

@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { launchCampaign } from "#functions/campaigns/launch/launch-campaign.ts";
 import { registerUnit } from "#functions/campaigns/register/register-unit.ts";

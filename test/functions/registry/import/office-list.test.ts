@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { utils, write } from "@e965/xlsx";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { editOrganisation } from "#functions/registry/organisations/edit-organisation.ts";

@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
 import { commitSheet } from "#functions/registry/import/commit-sheet.ts";

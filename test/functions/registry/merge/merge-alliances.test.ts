@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { mergeAlliances } from "#functions/registry/merge/merge-alliances.ts";
 import { undoMerger } from "#functions/registry/merge/undo-merger.ts";

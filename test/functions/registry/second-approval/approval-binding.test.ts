@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { saveCorrection } from "#functions/registry/people/correct-record.ts";

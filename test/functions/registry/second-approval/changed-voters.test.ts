@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterEach, expect, it } from "vitest";
 import { reconcileSessions } from "#functions/jobs/reconcile-workflows.ts";
 import { loadRegistry } from "#functions/registry/import/load-registry.ts";

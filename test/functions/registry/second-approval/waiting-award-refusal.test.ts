@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { signingSeat } from "#functions/decisions/sign/signature-work.rules.ts";
 import { refuseNomination } from "#functions/desk/actions/refuse/refuse-nomination.ts";

@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { showSeatLog } from "#functions/registry/seats/log/show-seat-log.ts";
 import { enterRegulation } from "#functions/registry/vote-regulations/enter-regulation.ts";

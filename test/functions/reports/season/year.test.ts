@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";

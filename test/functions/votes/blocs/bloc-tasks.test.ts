@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { reconcileSessions } from "#functions/jobs/reconcile-workflows.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";

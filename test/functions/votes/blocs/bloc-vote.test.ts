@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterEach, expect, it, vi } from "vitest";
 import { showSession as apiSession } from "#functions/api/show-session.ts";
 import { loadBlocRankings } from "#functions/nominations/province-submission/draw/load-bloc-rankings.ts";

@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { finalResults } from "#functions/votes/results/results.rules.ts";
 import { decideTie } from "#functions/votes/tie/decide-tie.ts";

@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { castBallot } from "#functions/votes/ballot/cast-ballot.ts";
 import { openOwnBallot } from "#functions/votes/ballot/open-own-ballot.ts";

@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { requestSignInCode } from "#functions/auth/sign-in/request-sign-in-code.ts";
 import { buildSubmitAttemptEvent } from "#functions/nominations/submit/timely-attempt.rules.ts";

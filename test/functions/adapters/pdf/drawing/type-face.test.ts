@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { loadTypeface, parseFont } from "#functions/adapters/pdf/drawing/type-face.ts";

@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { reconcileSessions } from "#functions/jobs/reconcile-workflows.ts";
 import { Forbidden, NotFound } from "#functions/platform/pure/errors.ts";

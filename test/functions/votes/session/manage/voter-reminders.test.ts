@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { remindVotersRoute } from "#functions/votes/session/manage/remind-voters.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";

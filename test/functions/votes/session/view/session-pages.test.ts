@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { SessionResponse, showSession as showSessionJson } from "#functions/api/show-session.ts";
 import { Forbidden, NotFound } from "#functions/platform/pure/errors.ts";
