@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { listNominations } from "#functions/nominations/list/list-nominations.ts";
 import { searchDossiers } from "#functions/tracking/search/search-dossiers.ts";

@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { showDecision } from "#functions/decisions/record/show-decision.ts";
 import { showDesk } from "#functions/desk/board/show-desk.ts";

@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterAll, beforeAll, expect, it } from "vitest";
 import type { Mail } from "#infra/local/emulators/mail/mailbox.ts";
 import { startTestHost } from "./test-host.ts";

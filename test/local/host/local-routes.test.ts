@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { manifest } from "#functions/manifest.ts";

@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { GetObjectCommand, ListObjectVersionsCommand } from "@aws-sdk/client-s3";
 import { describe, expect, it } from "vitest";
 import { startTestStore } from "./test-store.ts";

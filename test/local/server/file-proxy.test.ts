@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { GetObjectCommand, PutObjectCommand } from "@aws-sdk/client-s3";
 import { getSignedUrl } from "@aws-sdk/s3-request-presigner";
 import { expect, it, onTestFinished } from "vitest";

@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { unzlibSync, zlibSync } from "fflate";
 import type * as mupdf from "mupdf";
 import { PDFArray, PDFDict, PDFDocument, PDFName, PDFRawStream, PDFString } from "pdf-lib";

@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { readSpreadsheet } from "#functions/adapters/spreadsheets/read-table.ts";

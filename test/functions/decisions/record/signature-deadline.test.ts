@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { draftDecisionForGroup } from "#functions/decisions/draft/draft-decision.ts";
 import { listDecisions } from "#functions/decisions/draft/list-decisions.ts";

@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { createHash } from "node:crypto";
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";

@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterEach, describe, expect, it } from "vitest";
 import { verifyLateAwardRefusals } from "#functions/audit/verify/verify-seats.ts";
 import { refuseNomination } from "#functions/desk/actions/refuse/refuse-nomination.ts";

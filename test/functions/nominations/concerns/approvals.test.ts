@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { parse } from "node-html-parser";
 import { afterAll, afterEach, beforeAll, expect, it } from "vitest";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";

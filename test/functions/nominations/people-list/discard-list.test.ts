@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { nominatePeople } from "#functions/nominations/people-list/nominate-people.ts";
 import { closeNomination } from "#functions/nominations/stages/close-nomination.ts";

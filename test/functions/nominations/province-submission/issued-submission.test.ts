@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { jsx } from "hono/jsx";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { dynamoSubmissions } from "#functions/adapters/dynamodb/nominations/dynamo-submissions.ts";

@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { recordAnswerAndResume } from "#functions/nominations/stages/answer-stage.ts";
 import { awaitRevision } from "#functions/nominations/stages/await-revision.ts";

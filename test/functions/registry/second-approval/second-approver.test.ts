@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { signedInAs } from "#test/support/sample-registry.ts";
 import { type StoredFixture, storedFixture } from "#test/support/stored-fixture.ts";

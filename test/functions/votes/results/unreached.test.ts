@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { dynamoMailRecords } from "#functions/adapters/dynamodb/messaging/dynamo-mail-records.ts";
 import { buildMailItem } from "#functions/adapters/dynamodb/messaging/mail-outbox.ts";

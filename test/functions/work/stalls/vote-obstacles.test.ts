@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { showDesk } from "#functions/desk/board/show-desk.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";

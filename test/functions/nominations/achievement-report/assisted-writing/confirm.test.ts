@@ -1,3 +1,5 @@
+// @module-tag full
+
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { withdrawNomination } from "#functions/desk/actions/withdraw-nomination.ts";
 import { askToConfirm } from "#functions/nominations/achievement-report/assisted-writing/ask-to-confirm.ts";
