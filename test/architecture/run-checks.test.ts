@@ -33,7 +33,7 @@ function findSuites(...args: string[]) {
     cwd: codeRoot,
     encoding: "utf8",
   });
-  return { quick: stdout.includes("/run-checks.test.ts"), full: stdout.includes("/replay.test.ts") };
+  return { quick: stdout.includes("/project-structure.test.ts"), full: stdout.includes("/replay.test.ts") };
 }
 
 it.each([
