@@ -1,5 +1,5 @@
 import { buildQuestionReminders } from "#functions/nominations/questions/question-reminders.ts";
-import { loadRecusedHolders } from "#functions/nominations/stages/recusals.ts";
+import { withCurrentRecusals } from "#functions/nominations/stages/recusals.ts";
 import type { PendingStage } from "#functions/nominations/stages/waiting.rules.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
@@ -11,7 +11,6 @@ import { isRemindable } from "#functions/work/stalls/help.rules.ts";
 import type { WaitDeps } from "#functions/work/stalls/load-waits.ts";
 import type { Mail, MailRecord } from "#schemas/messaging/mail.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
-import type { StageRecord } from "#schemas/nominations/stage.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
@@ -67,7 +66,7 @@ export const planReminder = async (deps: PlanDeps, nomination: Nomination): Prom
     loadDossiers(deps, [nomination]),
   ]);
   if (!found) return [];
-  const stage = await refreshRecusals(deps, nomination, found);
+  const stage = await withCurrentRecusals(deps, nomination, found);
   const work = findStageWork({ ...dossier, nomination, stage }, deps.clock.now());
   if (!work) return [];
   const day = toLocalDate(deps.clock.now()).replaceAll("-", "");
@@ -101,12 +100,3 @@ const loadTodaysReminders = async (deps: PlanDeps, plans: readonly ReminderPlan[
     [...people.map(idFor), ...others.map(({ id }) => id)].map((id) => records.get(id));
   return { idFor, recordsOf };
 };
-
-/**
- * Recomputes recusals, because a reviewer may have gained a conflict of interest since the review
- * opened.
- */
-const refreshRecusals = async (deps: PlanDeps, nomination: Nomination, found: StageRecord): Promise<StageRecord> =>
-  found.kind === "review"
-    ? { ...found, recused: await loadRecusedHolders(deps, nomination, found.stage, found.holder) }
-    : found;

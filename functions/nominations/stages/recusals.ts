@@ -1,6 +1,7 @@
 import type { Deps } from "#functions/ports/deps.ts";
 import type { StageName } from "#schemas/catalogue/stages.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
+import type { StageRecord } from "#schemas/nominations/stage.ts";
 import type { Person, Seat, SeatHolder } from "#schemas/registry/registry.ts";
 import { listParticipants } from "#schemas/rules/history-summary.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
@@ -51,6 +52,16 @@ export async function loadRecusedHolders(
     loadRecusalCheck(deps, nomination, stage),
   ]);
   return holders.flatMap(({ person }) => (hasConflict(person) ? [person.id] : []));
+}
+
+/** A holder can gain a conflict of interest after a review has opened, such as by a new seat or a merger. */
+export async function withCurrentRecusals(
+  deps: RecusalDeps,
+  nomination: Nomination,
+  stage: StageRecord,
+): Promise<StageRecord> {
+  if (stage.kind !== "review") return stage;
+  return { ...stage, recused: await loadRecusedHolders(deps, nomination, stage.stage, stage.holder) };
 }
 
 /** Sending a dossier on judges nothing, and its sender has usually appraised it. */

@@ -6,7 +6,7 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
 import type { Id } from "#schemas/primitives.ts";
 import { buildNoReviewerAlerts } from "../dossier/recipients.ts";
-import { loadRecusedHolders } from "./recusals.ts";
+import { withCurrentRecusals } from "./recusals.ts";
 
 type RefreshDeps = Pick<Deps, "clock" | "mailer" | "nominations" | "publicUrl" | "registry">;
 
@@ -34,8 +34,8 @@ export async function refreshRecusals(deps: RefreshDeps, waiting: readonly Nomin
 export async function findChangedReview(deps: RefreshDeps, nomination: Nomination): Promise<StageRecord | undefined> {
   const stage = await deps.nominations.findStage(nomination.id, nomination.visit);
   if (stage?.kind !== "review" || stage.answer) return undefined;
-  const recused = await loadRecusedHolders(deps, nomination, stage.stage, stage.holder);
-  return recused.join() === (stage.recused ?? []).join() ? undefined : { ...stage, recused };
+  const current = await withCurrentRecusals(deps, nomination, stage);
+  return (current.recused ?? []).join() === (stage.recused ?? []).join() ? undefined : current;
 }
 
 async function saveRecusals(deps: RefreshDeps, id: Id): Promise<readonly Mail[]> {

@@ -39,7 +39,7 @@ export async function openTask(
   const isOneDossier = form.get("task") === "dossier" || form.get("task") === "reconsider";
   const row = isOneDossier
     ? await findOwnReview(deps, viewer, form.get("subject"))
-    : await findCurrentRow(deps, viewer, form);
+    : await findRowWithCurrentRecusals(deps, viewer, form);
   if (!row || row.needsEmail) return seeOther(homeNoticeUrl("gone"));
   if (!(await deps.webSessions.tryConsumeRateLimit(`open ${person.id}`, maxOpenedLinksPerHour)))
     return seeOther(homeNoticeUrl("tooOften"));
@@ -59,10 +59,10 @@ export async function openTask(
 }
 
 /**
- * A new seat or a merger can recuse a holder after a review has opened. Her first review would then refuse her, and hide
- * the others. If she has no other, its page tells her why.
+ * Stored recusals can be outdated, so the button could open a review that refuses the viewer. If no other review is
+ * left, the row still leads there, because that page explains the recusal.
  */
-async function findCurrentRow(
+async function findRowWithCurrentRecusals(
   deps: DepsFrom<typeof dependencies>,
   viewer: Viewer,
   form: URLSearchParams,
