@@ -2,7 +2,7 @@
 
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { reconcileSessions } from "#functions/jobs/reconcile-workflows.ts";
-import { Forbidden, NotFound } from "#functions/platform/pure/errors.ts";
+import { Forbidden, NotFound, StaleWrite } from "#functions/platform/pure/errors.ts";
 import type { ExecutionRef } from "#functions/ports/workflows.ts";
 import { cancelSessionRoute } from "#functions/votes/session/manage/cancel-session.ts";
 import { closeSessionRoute } from "#functions/votes/session/manage/close-session.ts";
@@ -227,7 +227,9 @@ describe("running a session, in order", { shuffle: false }, () => {
       for (const voter of ["an-dak-lak", "an-dak-nong"]) await deps.cast(voter, agreeTo(1, 2));
       const [, cancelled] = await Promise.all([
         // The workflow retries a tally that lost the race, as the next call does.
-        deps.steps.tally({ sessionId: session, round: 1 }).catch(() => undefined),
+        deps.steps.tally({ sessionId: session, round: 1 }).catch((error: unknown) => {
+          if (!(error instanceof StaleWrite)) throw error;
+        }),
         cancel({ reason: "Cùng lúc" }),
       ]);
       expect(await deps.steps.tally({ sessionId: session, round: 1 })).toEqual({ outcome: "final" });
