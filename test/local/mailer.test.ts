@@ -347,19 +347,7 @@ describe("one mailbox, in order", { shuffle: false }, () => {
           return table.write(writes);
         },
       };
-      const deps = {
-        clock: { now: () => "2022-10-10T01:00:00.000Z" },
-        random: systemRandom,
-        sign: signLink,
-        ownAlliance: dynamoOwnAlliance(dynamoWorkTable(stores.tableName)),
-        operation: operationOf("original"),
-      };
-      const from = {
-        from: "suy-ton@vca.example",
-        helpLine: "024",
-        privacyUrl: "https://suyton.example/privacy",
-      };
-      await sesMailer(bouncingTable, deps, from).send(aMail("swift-bounce"));
+      await mailerAt(() => "2022-10-10T01:00:00.000Z", "original", bouncingTable).send(aMail("swift-bounce"));
       expect(await recordOf("swift-bounce")).toMatchObject({ state: "bounced" });
       expect(await mailerAt(() => "2022-10-13T01:00:00.000Z").retryPending(keepUnchanged)).toBe(0);
     });
@@ -586,20 +574,9 @@ describe("one mailbox, in order", { shuffle: false }, () => {
             ? Promise.reject(new Unavailable("table"))
             : table.write(writes),
       };
-      const clockThen = { now: () => "2022-10-10T01:00:00.000Z" };
-      const deps = {
-        clock: clockThen,
-        random: systemRandom,
-        sign: signLink,
-        ownAlliance: dynamoOwnAlliance(dynamoWorkTable(stores.tableName)),
-        operation: operationOf("original"),
-      };
-      const from = {
-        from: "suy-ton@vca.example",
-        helpLine: "024",
-        privacyUrl: "https://suyton.example/privacy",
-      };
-      await expect(sesMailer(cutOff, deps, from).send(mailWithLink("cut-off-link"))).rejects.toThrow(Unavailable);
+      await expect(
+        mailerAt(() => "2022-10-10T01:00:00.000Z", "original", cutOff).send(mailWithLink("cut-off-link")),
+      ).rejects.toThrow(Unavailable);
       await mailer.send(mailWithLink("cut-off-link"));
       expect(await revocationReason("cut-off-link")).toBeUndefined();
     });
