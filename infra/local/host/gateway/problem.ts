@@ -19,7 +19,7 @@ const problems = {
 const inEnglish: Readonly<Record<ProblemStatus, string>> = {
   400: "This address is not valid. Open the link in your email again.",
   403: "This page opens only on the machine that runs the system.",
-  404: "This page was not found. Check the address, or go to the first page.",
+  404: "This page was not found. Check the address, or go to the home page.",
   405: "This page does not accept this kind of request.",
   413: "Too much was sent, and nothing was recorded. Go back, and shorten the text or choose a file under 4 MB.",
   500: "The system has a problem. Nothing was lost. Try again in a few minutes.",
@@ -50,7 +50,7 @@ export const problemReply = (
   }
   const body = renderPlainPage({
     title,
-    body: markup`<h1>${title}</h1>\n<p>${detail}</p>\n<p lang="en" class="muted">${inEnglish[status]}</p>\n<p><a href="/">Về trang đầu</a></p>`,
+    body: markup`<h1>${title}</h1>\n<p>${detail}</p>\n<p lang="en" class="muted">${inEnglish[status]}</p>\n<p><a href="/">Về trang đầu <span lang="en">(Home)</span></a></p>`,
   });
   return { status, headers: { ...plainPageHeaders, ...headers }, body };
 };
