@@ -64,9 +64,9 @@ async function followList(deps: PeopleListDeps, id: Id, isOutOfTime: () => boole
     if (status?.next === undefined || status.next === "wait") return;
     if (status.next !== "submit") {
       const [first] = await loadListMembers(deps, job);
-      if (first)
-        await deps.mailer.send(...(await buildStopMails(deps, first, { press, cause: status.next, listId: id })));
-      await deps.peopleLists.save({ ...list, press: { ...press, stoppedAt: now } });
+      const mails = first ? await buildStopMails(deps, first, { press, cause: status.next, listId: id }) : [];
+      await deps.peopleLists.save({ ...list, press: { ...press, stoppedAt: now } }, [], mails);
+      await deps.mailer.sendQueued(...mails);
       return;
     }
     list = await deps.peopleLists.save({ ...list, state: "submitted", done: 0 });

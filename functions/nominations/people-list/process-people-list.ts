@@ -3,6 +3,7 @@ import { NotFound, StaleWrite } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Nomination, NominationSummary } from "#schemas/nominations/nomination.ts";
 import type { ListedPerson, PeopleList } from "#schemas/nominations/people-list.ts";
 import { isWaiting, type SubmitAttempt } from "#schemas/nominations/submit-attempt.ts";
@@ -73,33 +74,37 @@ export async function processPeopleList(
     else await (list.state === "submitted" ? submitDrafts : createDrafts)(deps, batch);
     const done = list.done + people.length;
     const isFinished = done === job.people.length && !takesFiles(list);
-    // Before the list is saved as finished, so that an interrupted run still sends it.
-    if (isFinished) await reportResult(deps, { ...job, list });
-    list = await savePeopleList(deps, {
-      ...list,
-      done,
-      ...(isFinished && { press: undefined, rowDigests: undefined }),
-    });
+    const mails = isFinished ? await buildResultMails(deps, { ...job, list }) : [];
+    const next = { ...list, done, ...(isFinished && { press: undefined, rowDigests: undefined }) };
+    list = await savePeopleList(deps, next, mails);
   }
   return list;
 }
 
-async function reportResult(deps: PeopleListDeps, job: ListJob): Promise<void> {
+async function buildResultMails(deps: PeopleListDeps, job: ListJob): Promise<Mail[]> {
   const members = await loadListMembers(deps, job);
   const first = members.find(({ state }) => state === "in-stage") ?? members[0];
-  if (!first) return;
+  if (!first) return [];
   const holder = await loadHolderName(deps, first);
   const result = { listId: job.list.id, members };
-  const mails = await buildMailsForOfficers(deps, first, (context) =>
+  return buildMailsForOfficers(deps, first, (context) =>
     job.list.state === "discarded" ? listDiscardedMail(context, result) : listSubmittedMail(context, holder, result),
   );
-  await deps.mailer.send(...mails);
 }
 
-/** Saves a people list and returns it. After a write conflict, returns the stored list instead. */
-async function savePeopleList({ peopleLists }: Pick<Deps, "peopleLists">, list: PeopleList): Promise<PeopleList> {
+/**
+ * Saves a people list with its emails and returns it. After a write conflict, returns the stored list instead and
+ * sends nothing, since the page and the sweep may finish one list at once.
+ */
+async function savePeopleList(
+  { mailer, peopleLists }: Pick<Deps, "mailer" | "peopleLists">,
+  list: PeopleList,
+  mails: readonly Mail[],
+): Promise<PeopleList> {
   try {
-    return await peopleLists.save(list);
+    const saved = await peopleLists.save(list, [], mails);
+    await mailer.sendQueued(...mails);
+    return saved;
   } catch (error) {
     const stored = await peopleLists.find(list.id);
     if (error instanceof StaleWrite && stored) return stored;

@@ -195,8 +195,8 @@ export type PeopleListStore = {
    */
   readonly listFiles: (id: Id) => Promise<DossierFile[]>;
   /**
-   * Saves the list and any changed files with an optimistic lock. Throws `StaleWrite` on a
-   * conflict.
+   * Saves the list and any changed files, and queues the emails, with an optimistic lock. Throws
+   * `StaleWrite` on a conflict.
    */
-  readonly save: (list: PeopleList, files?: readonly DossierFile[]) => Promise<PeopleList>;
+  readonly save: (list: PeopleList, files?: readonly DossierFile[], mails?: readonly Mail[]) => Promise<PeopleList>;
 };

@@ -4,6 +4,7 @@ import type { Clock } from "#functions/ports/system.ts";
 import { DossierFile } from "#schemas/files/dossier.ts";
 import { ListedPerson, PeopleList } from "#schemas/nominations/people-list.ts";
 import { padTo6, type ItemKey } from "../keys.ts";
+import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import type { WorkTable } from "../work-table.ts";
 import { buildWaitingWrite } from "./waiting-submit-attempts.ts";
 
@@ -73,7 +74,7 @@ export const dynamoPeopleLists = (table: WorkTable, clock: Clock): PeopleListSto
       return files.sort((a, b) => (a.receivedAt < b.receivedAt ? -1 : 1));
     },
 
-    save: async (list, files = []) => {
+    save: async (list, files = [], mails = []) => {
       const saved = { ...list, version: list.version + 1 };
       const put = { ...listKeys.peopleList(list.id), ...timeToLive(list), ...saved };
       await table.write([
@@ -82,6 +83,7 @@ export const dynamoPeopleLists = (table: WorkTable, clock: Clock): PeopleListSto
         ...files.map((file) => ({
           put: { ...listKeys.listedFile(list.id, file.id), ...timeToLive(list), ...file },
         })),
+        ...buildOutboxWrites(mails, clock.now()),
       ]);
       return saved;
     },

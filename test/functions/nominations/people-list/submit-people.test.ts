@@ -1,9 +1,13 @@
 // @module-tag full
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { dynamoMailRecords } from "#functions/adapters/dynamodb/messaging/dynamo-mail-records.ts";
+import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { checkFile } from "#functions/nominations/documents/check-file.ts";
 import { collectListFiles } from "#functions/nominations/documents/collect-list-files.ts";
 import { listNominations } from "#functions/nominations/list/list-nominations.ts";
+import { loadListJob, processPeopleList } from "#functions/nominations/people-list/process-people-list.ts";
+import { localConfig } from "#infra/local/host/local-config.ts";
 import type { Slot } from "#schemas/catalogue/documents/slots.ts";
 import { anAcceptedFile } from "#test/support/a-nomination.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
@@ -122,6 +126,36 @@ describe("submitting a people list", () => {
     const kinds = await Promise.all(drafts.map((each) => deps.nominations.listEvents(each.id)));
     for (const events of kinds) expect(events.filter(({ kind }) => kind === "submitted")).toHaveLength(1);
     expect([deps.started.length, receipts().length]).toEqual([40, 1]);
+  });
+
+  it("hands its receipt to the mailer once when two runs finish together", async () => {
+    const { path, id } = await createDrafts(2);
+    await receiveUpload(id, "submission-letter");
+    await receiveUpload(id, "achievement-report");
+    await lists.request("hoa", path, {});
+    const list = (await deps.peopleLists.find(id))!;
+    const job = { ...(await loadListJob(deps, list)), seat: list.press!.seat };
+    // The real mailer repeats an email that another run is still sending.
+    const handedOver = [];
+    const record = (...mails) => Promise.resolve(handedOver.push(...mails.map(({ kind }) => kind)) > 0);
+    const racing = { ...deps, mailer: { ...deps.mailer, send: record, sendQueued: record } };
+    await Promise.all([1, 2].map(() => processPeopleList(racing, job, () => false)));
+    expect(handedOver).toEqual(["submitted"]);
+  });
+
+  it("leaves its receipt in the outbox if the run ends before sending it", async () => {
+    const { path, id } = await createDrafts(2);
+    await receiveUpload(id, "submission-letter");
+    await receiveUpload(id, "achievement-report");
+    await lists.request("hoa", path, {});
+    await peopleListDriver({ ...deps, mailer: { ...deps.mailer, sendQueued: () => Promise.resolve(false) } }).request(
+      "hoa",
+      path,
+    );
+    const outbox = dynamoMailRecords(dynamoWorkTable(localConfig.tables.work));
+    expect(await outbox.findMany([`submitted-${id}-${signedInAs("hoa").person.id}`])).toMatchObject([
+      { state: "pending" },
+    ]);
   });
 
   it("skips nominees who are no longer eligible, and tells the officer", async () => {
