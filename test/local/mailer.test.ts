@@ -165,8 +165,17 @@ describe("one mailbox, in order", { shuffle: false }, () => {
     it("sends a daily digest once when several steps send it concurrently", async () => {
       const of = aMail("daily-hoa-20221010", { email: "hoa@kon-tum.example" });
       const daily = { ...of, kind: "daily" as const };
-      await Promise.all(Array.from({ length: 8 }, () => mailer.send(daily)));
+      const before = asked;
+      await Promise.all(Array.from({ length: 8 }, () => mailerAt(() => "2022-10-10T01:00:00.000Z").send(daily)));
       expect(await deliveredSubjects("hoa@kon-tum.example")).toEqual(["Cần ý kiến"]);
+      expect(asked).toBe(before + 1);
+    });
+
+    it("sends any email once when one function sends it from concurrent calls", async () => {
+      const repeated = aMail("double-click", { email: "hai-lan@kon-tum.example" });
+      const before = asked;
+      await Promise.all(Array.from({ length: 8 }, () => mailer.send(repeated)));
+      expect(asked).toBe(before + 1);
     });
 
     it("queues emails during an outage and sends each once afterwards", async () => {

@@ -33,13 +33,24 @@ export const fakeOutbox = (
     states: new Map<string, "ended" | "absent">(),
   };
 
+  /** As in the real mailer, a repeat joins the send that is in progress. */
+  const sending = new Map<string, Promise<void>>();
+  const deliver = async (mail: Mail): Promise<void> => {
+    mails.push(await prepareMail(mail));
+    sentAt.set(mail.id, clock.now());
+  };
+
   const mailer: Mailer = {
     send: async (...outgoing) => {
       for (const mail of outgoing) {
         if (mail.notBefore !== undefined && mail.notBefore > clock.now()) continue;
         if (sentBefore.has(mail.id) || mails.some(({ id }) => id === mail.id)) continue;
-        mails.push(await prepareMail(mail));
-        sentAt.set(mail.id, clock.now());
+        if (!sending.has(mail.id))
+          sending.set(
+            mail.id,
+            deliver(mail).finally(() => sending.delete(mail.id)),
+          );
+        await sending.get(mail.id);
       }
     },
     sendDailyDigest: (_held, mail) => mailer.send(mail),

@@ -138,13 +138,22 @@ export const sesMailer = (
     return deliver(mail, at);
   };
 
+  const sendsInProgress = new Map<string, Promise<boolean>>();
+  /** On a server, one instance serves concurrent requests, so both clicks of a double click can ask for one email. */
+  const sendOrJoin = (mail: Mail): Promise<boolean> => {
+    const sending =
+      sendsInProgress.get(mail.id) ?? queueAndDeliver(mail).finally(() => sendsInProgress.delete(mail.id));
+    sendsInProgress.set(mail.id, sending);
+    return sending;
+  };
+
   return {
     has: async (mailId) => (await find(mailId)) !== undefined,
 
     isHeld: async () => !(await isLive()),
 
     send: async (...mails) => {
-      await mapInBatches(uniqueMails(mails), queueAndDeliver, 5);
+      await mapInBatches(mails, sendOrJoin, 5);
     },
 
     sendDailyDigest: async (held, digest) => {

@@ -391,7 +391,8 @@ describe("a list whose submission outlasts the closing day", () => {
     const { path } = await uploadDocuments("2022-12-01");
     setTime("2022-12-30T10:00");
     await sweepDeadlines(deps);
-    const textsById = new Map(listMails("draft-reminder").map(({ id, text }) => [id, text]));
-    expect([...textsById.values()]).toEqual([expect.stringMatching(new RegExp(`còn 2 hồ sơ.*${path}`, "su"))]);
+    expect(listMails("draft-reminder").map(({ text }) => text)).toEqual([
+      expect.stringMatching(new RegExp(`còn 2 hồ sơ.*${path}`, "su")),
+    ]);
   });
 });
