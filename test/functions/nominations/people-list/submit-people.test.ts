@@ -1,6 +1,6 @@
 // @module-tag full
 
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { dynamoMailRecords } from "#functions/adapters/dynamodb/messaging/dynamo-mail-records.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { checkFile } from "#functions/nominations/documents/check-file.ts";
@@ -136,11 +136,11 @@ describe("submitting a people list", () => {
     const list = (await deps.peopleLists.find(id))!;
     const job = { ...(await loadListJob(deps, list)), seat: list.press!.seat };
     // The real mailer repeats an email that another run is still sending.
-    const handedOver = [];
-    const record = (...mails) => Promise.resolve(handedOver.push(...mails.map(({ kind }) => kind)) > 0);
-    const racing = { ...deps, mailer: { ...deps.mailer, send: record, sendQueued: record } };
+    const send = vi.fn(deps.mailer.send);
+    const sendQueued = vi.fn(deps.mailer.sendQueued);
+    const racing = { ...deps, mailer: { ...deps.mailer, send, sendQueued } };
     await Promise.all([1, 2].map(() => processPeopleList(racing, job, () => false)));
-    expect(handedOver).toEqual(["submitted"]);
+    expect([...send.mock.calls, ...sendQueued.mock.calls].flat()).toMatchObject([{ kind: "submitted" }]);
   });
 
   it("leaves its receipt in the outbox if the run ends before sending it", async () => {
