@@ -144,11 +144,15 @@ async function buildFreezeMails(
     decision !== undefined &&
     isUnsigned(decision) &&
     decision.awardees.some(({ nominationId }) => nominationId === nomination.id);
-  return [
-    ...(await buildMailsForOfficers(deps, nomination, (facts) => toOwner(facts, currentStage, occasion))),
-    ...(holder && holder.role !== "officer"
+  const forOfficers = await buildMailsForOfficers(deps, nomination, (facts) => toOwner(facts, currentStage, occasion));
+  const forHolders =
+    holder && holder.role !== "officer"
       ? await buildMailsForHolders(deps, holder, nomination, (facts) => toHolder(facts, currentStage, occasion))
-      : []),
+      : [];
+  return [
+    // An officer who also holds the stage must not be told that there is nothing to do.
+    ...forOfficers.filter(({ id }) => !forHolders.some((mail) => mail.id === id)),
+    ...forHolders,
     ...(inDraft
       ? await buildMailsForDesk(deps, nomination, (facts) => frozenInDraftMail(facts, decision, occasion))
       : []),

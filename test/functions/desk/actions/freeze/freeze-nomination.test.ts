@@ -84,7 +84,7 @@ describe("freezing a nomination", () => {
     for (const expected of [secret, "Số 21/BC-LM, ngày 05/08/2022"]) expect(text).toContain(expected);
   });
 
-  it("freezes it, and sends one email, if an officer also holds its stage", async () => {
+  it("freezes it, and sends only the holder's email, if an officer also holds its stage", async () => {
     const officerSeat = { ...sampleRegistry.roles.find(({ personId }) => personId === "hoa")!, personId: "lan" };
     const own = await deskFixture({ ...sampleRegistry, roles: [...sampleRegistry.roles, officerSeat] });
     onTestFinished(() => own.close());
@@ -92,7 +92,11 @@ describe("freezing a nomination", () => {
     const form = new URLSearchParams({ ...freezeForm, shown: "1" });
     const post = aSignedInRequest(desk, { method: "POST", params: { id: anId("n", 1) }, form });
     expect((await freezeNomination(own, post)).status).toBe(303);
-    expect(own.mails.filter(({ kind }) => kind === "frozen").map(({ to }) => to.personId)).toEqual(["hoa", "lan"]);
+    const notices = own.mails.filter(({ kind }) => kind === "frozen");
+    expect(notices.map(({ to, text }) => [to.personId, text.includes("không cần làm gì")])).toEqual([
+      ["hoa", true],
+      ["lan", false],
+    ]);
   });
 
   it("freezes once when the form is submitted twice concurrently", async () => {
