@@ -4,7 +4,8 @@ import type { Lagging, Page } from "./paging.ts";
 
 /**
  * Sends emails through an outbox, deduplicated by email id. Each email is stored first and stays
- * queued until it can be sent. It goes to the address that its recipient has at that time.
+ * queued until it can be sent. It goes to the address that its recipient has at that time. If one call
+ * has several emails with the same id, the first is kept.
  */
 export type Mailer = {
   /**

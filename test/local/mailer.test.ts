@@ -132,6 +132,16 @@ describe("one mailbox, in order", { shuffle: false }, () => {
       expect(asked).toBe(before + 1);
     });
 
+    it("keeps the first email of an id, however long the list between the two", async () => {
+      const email = "hai-ghe@kon-tum.example";
+      const first = { ...aMail("two-texts", { email }), mayWait: true };
+      const others = Array.from({ length: 10 }, () => aMail("between-two-texts", { email: "giua@kon-tum.example" }));
+      await mailer.send(first, ...others, aMail("two-texts", { email, subject: "Thư sau" }));
+      expect(await deliveredSubjects(email)).toEqual([]);
+      expect(await recordOf("two-texts")).toMatchObject({ subject: "Cần ý kiến", state: "pending" });
+      await mailer.dropHeld([(await recordOf("two-texts"))!]);
+    });
+
     it("sends nothing to a person whose address was erased, and keeps no copy of it", async () => {
       const to = { personId: "y-xoa", email: "xoa@kon-tum.example" };
       const person = { id: to.personId, name: "Y Xóa", email: "y-xoa@erased.invalid" };

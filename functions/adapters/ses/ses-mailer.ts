@@ -153,7 +153,7 @@ export const sesMailer = (
     isHeld: async () => !(await isLive()),
 
     send: async (...mails) => {
-      await mapInBatches(mails, sendOrJoin, 5);
+      await mapInBatches(uniqueMails(mails), sendOrJoin, 5);
     },
 
     sendDailyDigest: async (held, digest) => {

@@ -63,7 +63,7 @@ async function buildEndingMails(
   if (ending === "withdrawn" && nomination.endingReason === discardedListReason) return [];
   const mails = await buildMailsForOfficers(deps, nomination, (facts) => nominationEndedMail(facts, ending, reason));
   if (ending === "rejected" && (await wasRefusedLate(deps, nomination)))
-    return [...mails, ...(await buildAwardRefusalNotices(deps, nomination, reason, mails))];
+    return [...mails, ...(await buildAwardRefusalNotices(deps, nomination, reason))];
   // A province runs its blocs' votes itself, and hears of its awardees once per decision.
   if (ending !== "not-chosen" || !isNationalAward(nomination.award)) return mails;
   const seat = { role: "reviewer", organisationId: nomination.allianceId } as const;
@@ -71,7 +71,7 @@ async function buildEndingMails(
   const forReviewers = await buildMailsForHolders(deps, seat, nomination, (facts) =>
     nominationEndedMail(facts, ending, ""),
   );
-  return [...mails, ...forReviewers.filter(({ id }) => !mails.some((mail) => mail.id === id))];
+  return [...mails, ...forReviewers];
 }
 
 async function wasRefusedLate(
@@ -82,12 +82,11 @@ async function wasRefusedLate(
   return refusal !== undefined || (stage !== undefined && isAwardRefusalByOverseer(stage));
 }
 
-/** Tells the province and, if two people ended a national dossier, the council and the desk. `sent` go to the unit. */
+/** Tells the province and, if two people ended a national dossier, the council and the desk. */
 async function buildAwardRefusalNotices(
   deps: DepsFrom<typeof dependencies>,
   nomination: Nomination,
   reason: string,
-  sent: readonly Mail[],
 ): Promise<Mail[]> {
   const roles =
     nomination.refusal && !isProvincial(nomination) ? (["council-chair", "council-member", "desk"] as const) : [];
@@ -98,8 +97,7 @@ async function buildAwardRefusalNotices(
   const perSeat = seats.map((seat) =>
     buildMailsForHolders(deps, seat, nomination, (facts) => awardRefusalNoticeMail(facts, reason)),
   );
-  const byId = new Map((await Promise.all(perSeat)).flat().map((mail) => [mail.id, mail]));
-  return [...byId.values()].filter(({ id }) => !sent.some((mail) => mail.id === id));
+  return (await Promise.all(perSeat)).flat();
 }
 
 const toClosedNomination = (

@@ -135,7 +135,7 @@ describe("submitting a people list", () => {
     await lists.request("hoa", path, {});
     const list = (await deps.peopleLists.find(id))!;
     const job = { ...(await loadListJob(deps, list)), seat: list.press!.seat };
-    // The real mailer repeats an email that another run is still sending.
+    // The page and the sweep have separate mailers, which would each send it; the fake would hide that.
     const send = vi.fn(deps.mailer.send);
     const sendQueued = vi.fn(deps.mailer.sendQueued);
     const racing = { ...deps, mailer: { ...deps.mailer, send, sendQueued } };
