@@ -1,5 +1,5 @@
 import { amendMessages } from "#functions/decisions/amend/amend.messages.ts";
-import { findAmendmentBlocker } from "#functions/decisions/archive/legal-status.rules.ts";
+import { findAmendmentObstacle } from "#functions/decisions/archive/legal-status.rules.ts";
 import { decisionDetailMessages } from "#functions/decisions/record/decision.messages.ts";
 import { LinkList } from "#functions/platform/components/link-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
@@ -14,11 +14,11 @@ export function AwardActions({ decision, nominationId }: Props) {
   const { language } = usePageContext();
   const { one } = amendMessages[language];
   const { blocked, seePending } = decisionDetailMessages[language];
-  const blocker = findAmendmentBlocker(decision);
+  const obstacle = findAmendmentObstacle(decision);
   return (
     <section class="card">
       <h2>{one.title}</h2>
-      {blocker === undefined ? (
+      {obstacle === undefined ? (
         <>
           <LinkList
             items={(["correct", "revoke"] as const).map((act) => ({
@@ -30,7 +30,7 @@ export function AwardActions({ decision, nominationId }: Props) {
         </>
       ) : (
         <p>
-          {blocked[blocker]} {decision.pending && <a href={routes.decision(decision.pending)}>{seePending}</a>}
+          {blocked[obstacle]} {decision.pending && <a href={routes.decision(decision.pending)}>{seePending}</a>}
         </p>
       )}
     </section>

@@ -15,7 +15,7 @@ export type Party = Seat | { readonly personId: string } | { readonly email: str
  * Why nobody can do the work now: a hold or a duplicate (both `hold`), the public's objection period,
  * a running session, an obstacle to opening one, or a step of the system's own.
  */
-export type Blocker = "hold" | "publication" | "session" | VoteObstacle | "system";
+export type WaitReason = "hold" | "publication" | "session" | VoteObstacle | "system";
 
 /** A due date, with the reminders and the escalation if the reminder policy covers the work. */
 export type Deadline = Pick<DeadlineFacts, "due"> & Partial<DeadlineFacts>;
@@ -62,7 +62,7 @@ export type Obligation<Kind extends string = string> = Request<Kind> & {
     | undefined;
   readonly since: Instant;
   readonly deadline?: Deadline | undefined;
-  readonly blockedBy?: Blocker | undefined;
+  readonly blockedBy?: WaitReason | undefined;
   /** A workflow waits for it. It passes on only once the sweep has recorded that. */
   readonly isStage?: boolean | undefined;
   /** It may rightly be left undone, so it is never late and is listed last. */

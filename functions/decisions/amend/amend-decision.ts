@@ -17,7 +17,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { withoutAcademicTitles } from "#schemas/values/academic-titles.ts";
 import { toLocalDate, isInForce } from "#schemas/values/dates.ts";
-import { unrevokedAwardees, findAmendmentBlocker } from "../archive/legal-status.rules.ts";
+import { unrevokedAwardees, findAmendmentObstacle } from "../archive/legal-status.rules.ts";
 import { currentAwardeeLines } from "../document/awardee-lines.rules.ts";
 import { composeDecision } from "../document/compose-decision.ts";
 import { decisionSubject } from "../document/decision-names.rules.ts";
@@ -67,7 +67,8 @@ export async function amendDecision(
     throw new NotFound(`The URL names no awardee of decision ${decision.id}`);
   const form = onlyId === undefined ? posted : withOneAwardee(posted, onlyId);
   const isBlocked =
-    findAmendmentBlocker(decision) !== undefined || (onlyId !== undefined && !unrevokedAwardees(decision).some(isOnly));
+    findAmendmentObstacle(decision) !== undefined ||
+    (onlyId !== undefined && !unrevokedAwardees(decision).some(isOnly));
   const subject = { decision, act: act.data, onlyId };
   if (method === "GET") {
     if (isBlocked) return seeOther(onlyId === undefined ? decisionPath : routes.nomination(onlyId));

@@ -6,7 +6,7 @@ import type { Decision, AwardeeLineChange } from "#schemas/decision.ts";
 import type { AmendingAct } from "#schemas/nominations/nomination.ts";
 import type { Id } from "#schemas/primitives.ts";
 import { dueAfterWorkingDays, workingDaysToTimeoutSeconds } from "#schemas/values/working-days.ts";
-import { unrevokedAwardees, type AmendmentBlocker, findAmendmentBlocker } from "../archive/legal-status.rules.ts";
+import { unrevokedAwardees, type AmendmentObstacle, findAmendmentObstacle } from "../archive/legal-status.rules.ts";
 import { currentAwardeeLines } from "../document/awardee-lines.rules.ts";
 import { decisionSubject } from "../document/decision-names.rules.ts";
 
@@ -28,7 +28,7 @@ export type AmendmentInput = {
  * `drafted`, or the reason for refusal. `nothing-left` means that the amendment would change
  * nothing.
  */
-type StartAmendmentResult = "drafted" | AmendmentBlocker | "nothing-left";
+type StartAmendmentResult = "drafted" | AmendmentObstacle | "nothing-left";
 
 const { workingDays } = getStageRule("decision");
 
@@ -84,12 +84,12 @@ export const buildAmendment = async (
   input: AmendmentInput,
 ): Promise<
   | { readonly outcome: "drafted"; readonly decision: Decision; readonly original: Decision }
-  | { readonly outcome: AmendmentBlocker | "nothing-left" }
+  | { readonly outcome: AmendmentObstacle | "nothing-left" }
 > => {
   const original = await decisions.find(input.original);
   const season = original && (await registry.findSeason(original.seasonId));
   if (!original || !season) throw new NotFound(`Decision ${input.original} or its season was not found`);
-  const refusal = findAmendmentBlocker(original);
+  const refusal = findAmendmentObstacle(original);
   if (refusal !== undefined) return { outcome: refusal };
   const { number, date, seasonId, award, year } = original;
   if (number === undefined || date === undefined) return { outcome: "not-published" };

@@ -45,10 +45,10 @@ export const buildAmendmentEntry = (
  * Why a decision cannot be amended: it is not published yet, is itself an amendment (amend the
  * original instead), is fully revoked, or already has a pending amendment.
  */
-export type AmendmentBlocker = "not-published" | "amends-another" | "revoked" | "pending";
+export type AmendmentObstacle = "not-published" | "amends-another" | "revoked" | "pending";
 
 /** Returns the reason why a decision cannot be amended, or undefined if it can. */
-export const findAmendmentBlocker = (decision: Decision): AmendmentBlocker | undefined => {
+export const findAmendmentObstacle = (decision: Decision): AmendmentObstacle | undefined => {
   if (decision.state !== "published") return "not-published";
   if (decision.amends) return "amends-another";
   if (unrevokedAwardees(decision).length === 0) return "revoked";

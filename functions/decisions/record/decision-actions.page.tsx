@@ -4,7 +4,7 @@ import { LinkList } from "#functions/platform/components/link-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { findAmendmentBlocker, unrevokedAwardees } from "../archive/legal-status.rules.ts";
+import { findAmendmentObstacle, unrevokedAwardees } from "../archive/legal-status.rules.ts";
 import { awardeeMessages } from "../awardees/awardees.messages.ts";
 import { grantsAwards } from "../awardees/awardees.rules.ts";
 import { confirmCopyMessages } from "../external/confirm-copy.messages.ts";
@@ -56,11 +56,11 @@ export const DecisionActions = ({ decision, reminderRefusal }: Props) => {
     );
   }
   const replacing = replacementMessages[language];
-  const blocker = findAmendmentBlocker(decision);
+  const obstacle = findAmendmentObstacle(decision);
   return (
     <section aria-labelledby="acts">
       <h2 id="acts">{messages.actsTitle}</h2>
-      {blocker === undefined ? (
+      {obstacle === undefined ? (
         <>
           <p>{messages.actsLead}</p>
           <LinkList
@@ -73,8 +73,8 @@ export const DecisionActions = ({ decision, reminderRefusal }: Props) => {
         </>
       ) : (
         <p>
-          {messages.blocked[blocker]}{" "}
-          {blocker === "pending" && pending !== undefined && (
+          {messages.blocked[obstacle]}{" "}
+          {obstacle === "pending" && pending !== undefined && (
             <a href={routes.decision(pending)}>{messages.seePending}</a>
           )}
         </p>

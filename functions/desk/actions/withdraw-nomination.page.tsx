@@ -21,8 +21,8 @@ type Props = {
    * Why it cannot be withdrawn: it has ended, is between stages, or its decision has been signed.
    * Its writer cannot withdraw it once it is `submitted`.
    */
-  readonly blocker: "chosen" | "closed" | "moving" | "signed" | "submitted" | "voted" | undefined;
-  /** The day on which the blocker `chosen` ends. */
+  readonly obstacle: "chosen" | "closed" | "moving" | "signed" | "submitted" | "voted" | undefined;
+  /** The day on which the obstacle `chosen` ends. */
   readonly allowedFrom?: LocalDate | undefined;
   readonly isSeasonClosed?: boolean;
 };
@@ -31,18 +31,18 @@ type Props = {
  * Renders the confirmation for withdrawing a nomination or discarding a draft, or the reason why
  * that is not possible.
  */
-export const WithdrawNominationPage = ({ nomination, blocker, allowedFrom, isSeasonClosed }: Props) => {
+export const WithdrawNominationPage = ({ nomination, obstacle, allowedFrom, isSeasonClosed }: Props) => {
   const { language } = usePageContext();
   const messages = withdrawMessages[language];
   const nominationPath = routes.nomination(nomination.id);
   const over = `${labelNominee(nomination.nominee)} · ${getAward(proposedAward(nomination)).name[language]}`;
-  if (blocker !== undefined) {
-    const { title, next } = messages.blockers[blocker];
+  if (obstacle !== undefined) {
+    const { title, next } = messages.obstacles[obstacle];
     const lead = next ?? formatCurrentEnding(nomination, language);
     return (
       <Layout title={title}>
         <PageHead title={title} caption={over} lead={lead} />
-        {blocker === "chosen" && allowedFrom && (
+        {obstacle === "chosen" && allowedFrom && (
           <p>{messages.allowedFrom(formatShortDate(allowedFrom), isProvincial(nomination))}</p>
         )}
         <ButtonLink href={nominationPath}>{dossierMessages[language].back}</ButtonLink>

@@ -33,24 +33,24 @@ export async function withdrawNomination(
 ): Promise<Reply> {
   const { nomination, seat } = await loadNominationForAuthor(deps, viewer, params.id);
   if (seat.role !== "officer" && nomination.state !== "closed" && !mayWriterWithdraw(nomination, seat.role)) {
-    const blocker = isPaperDossier(nomination) && seat.role === "reviewer" ? "voted" : "submitted";
-    const status = blocker === "voted" && method === "GET" ? 200 : 409;
-    return htmlReply(pageContext, WithdrawNominationPage, { nomination, blocker }, status);
+    const obstacle = isPaperDossier(nomination) && seat.role === "reviewer" ? "voted" : "submitted";
+    const status = obstacle === "voted" && method === "GET" ? 200 : 409;
+    return htmlReply(pageContext, WithdrawNominationPage, { nomination, obstacle }, status);
   }
   const nominationPath = routes.nomination(nomination.id);
   if (method === "GET") {
     if (nomination.state !== "closed") {
       const allowedFrom = await findWithdrawalWait(deps, nomination, seat);
       const isTooLate = isSigned(await findActiveDecision(deps, nomination));
-      const blocker = isTooLate ? "signed" : allowedFrom === undefined ? undefined : "chosen";
+      const obstacle = isTooLate ? "signed" : allowedFrom === undefined ? undefined : "chosen";
       const season = await deps.registry.findSeason(nomination.seasonId);
       const isSeasonClosed = season !== undefined && season.closes < toLocalDate(deps.clock.now());
-      const props = { nomination, blocker, allowedFrom, isSeasonClosed } as const;
+      const props = { nomination, obstacle, allowedFrom, isSeasonClosed } as const;
       return htmlReply(pageContext, WithdrawNominationPage, props, isTooLate ? 409 : 200);
     }
     return nomination.ending === "withdrawn"
       ? seeOther(nominationPath)
-      : htmlReply(pageContext, WithdrawNominationPage, { nomination, blocker: "closed" }, 409);
+      : htmlReply(pageContext, WithdrawNominationPage, { nomination, obstacle: "closed" }, 409);
   }
   const result = await withdrawDossier(deps, nomination.id, seat);
   switch (result.outcome) {
@@ -66,7 +66,7 @@ export async function withdrawNomination(
         WithdrawNominationPage,
         {
           nomination: result.nomination,
-          blocker: result.outcome,
+          obstacle: result.outcome,
           allowedFrom: await findWithdrawalWait(deps, result.nomination, seat),
         },
         409,

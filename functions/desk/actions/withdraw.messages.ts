@@ -13,7 +13,7 @@ export const withdrawMessages = defineMessages({
     keep: "Không, giữ lại",
     allowedFrom: (day: string, isProvincial: boolean) =>
       `Ông/bà rút được từ ngày ${day}. Nếu không chờ được, xin đề nghị ${isProvincial ? "người quản trị" : "Ban Tổ chức cán bộ"} tạm dừng hồ sơ.`,
-    blockers: {
+    obstacles: {
       chosen: {
         title: "Ông/bà chưa rút được hồ sơ này",
         next: "Hồ sơ đã qua bình xét hoặc đã trình Hội đồng, mà ông/bà mới nhận vai trò hoặc mới đổi địa chỉ thư. Chưa có gì thay đổi.",
@@ -50,7 +50,7 @@ export const withdrawMessages = defineMessages({
     keep: "No, keep it",
     allowedFrom: (day, isProvincial) =>
       `You may withdraw it from ${day}. If that is too late, ask ${isProvincial ? "an administrator" : "the desk"} to put it on hold.`,
-    blockers: {
+    obstacles: {
       chosen: {
         title: "You cannot withdraw this dossier yet",
         next: "It has passed a vote or reached the council, and your role or your email address is new. Nothing has changed.",

@@ -126,22 +126,22 @@ const saveSubmitUpdate = async (
   }
   // Read before the checks, because the write is conditional on this owner.
   const { season, owner } = await loadSeasonAndOwner(registry, nomination);
-  const blockers = await loadSubmitObstacles(deps, nomination, listNominations);
+  const readiness = await loadSubmitObstacles(deps, nomination, listNominations);
   if (pending.length > 0) {
-    if (excludeAwaitedGaps(blockers.gaps, pending).length + blockers.obstacles.length > 0)
+    if (excludeAwaitedGaps(readiness.gaps, pending).length + readiness.obstacles.length > 0)
       return { outcome: "uploads-pending" };
     const fresh = {
       ...buildSubmitAttempt(seat, pressedAt, files, pending),
       textDigest: digestText(hasher, nomination),
     };
-    const earlierAt = season.closes < toLocalDate(pressedAt) ? blockers.pressedAt : undefined;
+    const earlierAt = season.closes < toLocalDate(pressedAt) ? readiness.pressedAt : undefined;
     const press = earlierAt === undefined ? fresh : backdateSubmitAttempt(fresh, earlierAt, nomination.press);
     const events = [buildSubmitAttemptEvent(press.at, { actor: actorFromSeat(seat), at: pressedAt })];
     await changeDraft(deps, nominationId, (current) => Promise.resolve({ after: { ...current, press }, events }));
     return { outcome: "waiting" };
   }
-  if (blockers.gaps.length > 0 || blockers.obstacles.length > 0) {
-    return { outcome: "refused", ...blockers };
+  if (readiness.gaps.length > 0 || readiness.obstacles.length > 0) {
+    return { outcome: "refused", ...readiness };
   }
   const isResubmission = nomination.state === "returned";
   const revision = isResubmission ? await nominations.findStage(nominationId, nomination.visit) : undefined;

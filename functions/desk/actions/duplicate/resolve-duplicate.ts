@@ -62,7 +62,7 @@ async function serveDuplicateForm(deps: ResolveDeps, request: AuthorisedRequest<
       if (act === "close") {
         const { outcome } = await withdrawDossier(deps, id, refuser, grounds);
         if (outcome === "withdrawn" || outcome === "already") return routes.nomination(id);
-        return { errors: { act: withdrawMessages[language].blockers[outcome].title }, status: 409 };
+        return { errors: { act: withdrawMessages[language].obstacles[outcome].title }, status: 409 };
       }
       const at = deps.clock.now();
       const after = { ...nomination, distinctFrom: [...distinctFrom, shown], updatedAt: at };

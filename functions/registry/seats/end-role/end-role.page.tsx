@@ -39,7 +39,7 @@ export const EndRolePage = (props: Props) => {
   const { language } = usePageContext();
   const { seat, organisation, holders, form, vacancy, approvers } = props;
   const messages = endRoleMessages[language];
-  const blocker =
+  const obstacle =
     (holders.length === 0 && ("nobody" as const)) ||
     (vacancy === "administrator" && ("last" as const)) ||
     (approvers?.length === 0 && ("alone" as const));
@@ -56,9 +56,9 @@ export const EndRolePage = (props: Props) => {
           <a href={routes.registryRole(seat.organisationId, seat.role)}>{messages.handOver}</a>
         </p>
       )}
-      {blocker ? (
-        <Notice kind="info" title={messages[blocker]}>
-          <p>{messages[`${blocker}Next`]}</p>
+      {obstacle ? (
+        <Notice kind="info" title={messages[obstacle]}>
+          <p>{messages[`${obstacle}Next`]}</p>
           <p>
             <a href={props.back}>{messages.back}</a>
           </p>

@@ -11,7 +11,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { lacksCluster } from "#schemas/rules/registry/cluster.rules.ts";
 import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
-import { type Blocker, deskSeat, type Obligation } from "#schemas/work/obligation.ts";
+import { type WaitReason, deskSeat, type Obligation } from "#schemas/work/obligation.ts";
 import type { DossierRecord, VoteConditions } from "#schemas/work/work-records.ts";
 import { mayConfirmMeeting } from "../../bloc-meeting/confirmer.rules.ts";
 import { blocsPath, newBlocSessionPath } from "../bloc-paths.rules.ts";
@@ -40,7 +40,7 @@ export function voteOpeningWork(dossier: DossierRecord, now: Instant): Obligatio
     deadline: stage.deadline && { ...stage.deadline, askedAt: askedAt ?? since },
     responsible: [holder],
     takesOver: [administratorTakesOver(nomination)],
-    blockedBy: stage.blockedBy ?? findVoteBlocker(nomination, vote, now),
+    blockedBy: stage.blockedBy ?? findVoteWaitReason(nomination, vote, now),
     stalledSince: wait?.extensions?.findLast(({ reason }) => reason === "vote-undecided")?.at,
   };
   const at = (href: string, name: string) => ({ href, group: { key: href, name } });
@@ -85,11 +85,11 @@ export function voteOpeningWork(dossier: DossierRecord, now: Instant): Obligatio
   ];
 }
 
-function findVoteBlocker(
+function findVoteWaitReason(
   nomination: ListedNomination,
   { cluster, seats, session }: VoteConditions,
   now: Instant,
-): Blocker | undefined {
+): WaitReason | undefined {
   const today = toLocalDate(now);
   if (session) return "session";
   // A bloc with too few voters can still decide in a meeting.

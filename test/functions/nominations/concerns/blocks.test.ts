@@ -195,5 +195,5 @@ it("does not close a duplicate that is just moving to its next stage", async () 
   await reviewDossier(deps, aReviewRequest(deps.tokens("lan").at(-1)!, { answer: "approve" }));
   await recordMedal();
   const { status, alerts } = parsePage(await withoutWrites(deps, () => resolve("close")));
-  expect([status, alerts.join()]).toEqual([409, expect.stringContaining(withdrawMessages.vi.blockers.moving.title)]);
+  expect([status, alerts.join()]).toEqual([409, expect.stringContaining(withdrawMessages.vi.obstacles.moving.title)]);
 });
