@@ -21,6 +21,7 @@ const subjects = [
   "nominations",
   "votes",
   "decisions",
+  "withdrawals",
   "registry",
   "seasons",
   "earlier-awards",

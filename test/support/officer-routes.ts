@@ -1,4 +1,3 @@
-import { withdrawNomination } from "#functions/desk/actions/withdraw-nomination.ts";
 import { describeNomination } from "#functions/nominations/achievement-report/describe-nomination.ts";
 import { openFile } from "#functions/nominations/documents/open-file.ts";
 import { listNominations } from "#functions/nominations/list/list-nominations.ts";
@@ -7,6 +6,7 @@ import { submitNomination } from "#functions/nominations/submit/submit-nominatio
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { collectFiles } from "#functions/tracking/draft/collect-files.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { withdrawNomination } from "#functions/withdrawals/withdraw-nomination.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { aDraft } from "./a-nomination.ts";
 import { aSignedInRequest } from "./a-request.ts";

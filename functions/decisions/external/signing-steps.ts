@@ -1,5 +1,5 @@
+import { findSecondPersons } from "#functions/auth/second-persons.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { findSecondPersons } from "#functions/votes/session/second-persons.ts";
 import type { Work } from "#functions/work/kinds.rules.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { CheckedCopy, ExternalSigning, Filing, SignedCopy } from "#schemas/documents/external-signing.ts";

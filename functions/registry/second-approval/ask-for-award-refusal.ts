@@ -1,5 +1,5 @@
+import { findSecondPersons } from "#functions/auth/second-persons.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { findSecondPersons } from "#functions/votes/session/second-persons.ts";
 import { findSecondApprovers } from "#functions/work/records/load-approvers.ts";
 import { findConflictingAwardees } from "#functions/work/records/signer-conflicts.ts";
 import { seatRules } from "#schemas/catalogue/seat-rules.ts";

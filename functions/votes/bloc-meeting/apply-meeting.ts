@@ -1,3 +1,4 @@
+import { findSecondPersons } from "#functions/auth/second-persons.ts";
 import { recordAnswerAndResume } from "#functions/nominations/stages/answer-stage.ts";
 import { applyReassignment } from "#functions/nominations/stages/reassignment.rules.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
@@ -10,7 +11,6 @@ import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 import type { BlocMeeting } from "#schemas/votes/bloc-meeting.ts";
 import { resultAward } from "../results/results.rules.ts";
 import { blocVoteMessages } from "../session/bloc-votes.messages.ts";
-import { findSecondPersons } from "../session/second-persons.ts";
 import { findOrganiserSeat } from "../session/session-body.rules.ts";
 import { buildMeetingResultMail, buildMeetingReturnedMail } from "./bloc-meeting.mails.ts";
 import { describeEntry } from "./bloc-meeting.rules.ts";

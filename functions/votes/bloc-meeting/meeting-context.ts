@@ -1,3 +1,4 @@
+import { findSecondPersons } from "#functions/auth/second-persons.ts";
 import { parseWorkerCounts } from "#functions/nominations/achievement-report/reported-figures.rules.ts";
 import { loadConcerns } from "#functions/nominations/concerns/load-concerns.ts";
 import type { NomineeConcerns } from "#functions/nominations/concerns/roster.page.tsx";
@@ -14,7 +15,6 @@ import { mustRepeatBallot } from "../session/cancellation.rules.ts";
 import { loadEarlierProposals } from "../session/open/earlier-proposals.ts";
 import { findNomineeExclusion, type IneligibleNomination, listIneligible } from "../session/open/eligibility.rules.ts";
 import { remainingBlocPlaces } from "../session/places.rules.ts";
-import { findSecondPersons } from "../session/second-persons.ts";
 import { type WaitingListWithHistory, loadWaitingListWithHistory } from "../session/session-nominations.ts";
 import type { MeetingObstacle } from "./bloc-meeting.messages.ts";
 import type { MeetingChoices } from "./bloc-meeting.rules.ts";

@@ -1,3 +1,4 @@
+import { findSecondPersons } from "#functions/auth/second-persons.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { listHolderIds } from "#functions/work/list-holder-ids.ts";
 import { loadPeopleWho } from "#functions/work/load-people-who.ts";
@@ -16,7 +17,6 @@ import { ballotUrlTemplate, buildBallotLink } from "../ballot/ballot-link.ts";
 import { loadRoundElectorate } from "../seats/seats.ts";
 import { loadOverseerSeat, loadSessionCluster } from "../session/find-session.ts";
 import { loadSeatedMembers } from "../session/seated-members.ts";
-import { findSecondPersons } from "../session/second-persons.ts";
 import { getOpinionReaderRole, type OpinionReaderRole } from "../session/session-body.rules.ts";
 import type { SessionMailRecipient } from "../session/session.mails.ts";
 import { buildOpinionEnteredMail, buildCheckOpinionMail } from "./opinion.mails.ts";

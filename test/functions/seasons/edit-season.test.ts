@@ -2,7 +2,6 @@
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { buildQrCode } from "#functions/adapters/pdf/drawing/qr-code.ts";
-import { withdrawNomination } from "#functions/desk/actions/withdraw-nomination.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
 import { startNomination } from "#functions/nominations/start/start-nomination.ts";
 import { buildSubmitAttempt } from "#functions/nominations/submit/timely-attempt.rules.ts";
@@ -10,6 +9,7 @@ import { showSeatLog } from "#functions/registry/seats/log/show-seat-log.ts";
 import { serveSeasonEdit } from "#functions/seasons/edit/serve-season-edit.ts";
 import { openSeason } from "#functions/seasons/open-season.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { withdrawNomination } from "#functions/withdrawals/withdraw-nomination.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { registrationForm, setUpCampaign } from "#test/functions/campaigns/campaign-fixture.ts";

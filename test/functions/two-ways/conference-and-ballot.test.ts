@@ -2,10 +2,10 @@
 
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, it } from "vitest";
-import { withdrawDossier } from "#functions/desk/actions/withdraw-dossier.ts";
 import { refreshConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";
 import { recordMeeting } from "#functions/votes/bloc-meeting/record-meeting.ts";
 import { openSessionRoute } from "#functions/votes/session/open/open-session.ts";
+import { withdrawDossier } from "#functions/withdrawals/withdraw-dossier.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { addSeconds, toLocalDate } from "#schemas/values/dates.ts";
 import { voteFixture } from "#test/functions/votes/vote-fixture.ts";

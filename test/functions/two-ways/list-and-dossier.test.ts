@@ -1,9 +1,9 @@
 // @module-tag full
 
 import { afterAll, beforeAll, it } from "vitest";
-import { withdrawDossier } from "#functions/desk/actions/withdraw-dossier.ts";
 import { startNomination } from "#functions/nominations/start/start-nomination.ts";
 import { submitDossier } from "#functions/nominations/submit/submit-dossier.ts";
+import { withdrawDossier } from "#functions/withdrawals/withdraw-dossier.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { peopleListDriver } from "#test/functions/nominations/people-list/people-list-fixture.ts";

@@ -2,13 +2,13 @@
 
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, it } from "vitest";
-import { withdrawDossier } from "#functions/desk/actions/withdraw-dossier.ts";
 import { formatConcernMark } from "#functions/nominations/concerns/concerns.messages.ts";
 import { loadDossierConcerns } from "#functions/nominations/concerns/load-concerns.ts";
 import { refreshConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";
 import { reviewTable } from "#functions/nominations/review/list/review-list.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
 import { buildReviewPath } from "#functions/nominations/stages/waiting.rules.ts";
+import { withdrawDossier } from "#functions/withdrawals/withdraw-dossier.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { NewEvent } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";

@@ -12,12 +12,12 @@ import { audiences } from "#functions/platform/pure/audiences.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
+import { withdrawDossier } from "#functions/withdrawals/withdraw-dossier.ts";
+import { withdrawMessages } from "#functions/withdrawals/withdraw.messages.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { awardRefusalDependencies, refuseDossier } from "../refuse/refuse-dossier.ts";
 import { refuseMessages } from "../refuse/refuse.messages.ts";
-import { withdrawDossier } from "../withdraw-dossier.ts";
-import { withdrawMessages } from "../withdraw.messages.ts";
 import { duplicateMessages } from "./duplicate.messages.ts";
 import { duplicateForm, ResolveDuplicatePage, StandingFindingPage } from "./resolve-duplicate.page.tsx";
 

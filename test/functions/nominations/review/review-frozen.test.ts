@@ -1,9 +1,9 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { withdrawDossier } from "#functions/desk/actions/withdraw-dossier.ts";
 import { isFrozen } from "#functions/nominations/eligibility/freeze.rules.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
 import { submitDossier } from "#functions/nominations/submit/submit-dossier.ts";
+import { withdrawDossier } from "#functions/withdrawals/withdraw-dossier.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import type { PersonRole } from "#schemas/registry/registry.ts";
 import { anAcceptedFile } from "#test/support/a-nomination.ts";

@@ -1,7 +1,6 @@
 // @module-tag full
 
 import { afterEach, expect, it, vi } from "vitest";
-import { withdrawDossier } from "#functions/desk/actions/withdraw-dossier.ts";
 import { refreshConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";
 import { loadUploadDestination } from "#functions/nominations/documents/upload-destination.ts";
 import { loadBlocRankings } from "#functions/nominations/province-submission/draw/load-bloc-rankings.ts";
@@ -10,6 +9,7 @@ import { Forbidden, NotFound } from "#functions/platform/pure/errors.ts";
 import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.ts";
 import { answerMeeting } from "#functions/votes/bloc-meeting/answer-meeting.ts";
 import { recordMeeting } from "#functions/votes/bloc-meeting/record-meeting.ts";
+import { withdrawDossier } from "#functions/withdrawals/withdraw-dossier.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { anAcceptedFile } from "#test/support/a-nomination.ts";

@@ -1,7 +1,6 @@
 // @module-tag full
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { withdrawNomination } from "#functions/desk/actions/withdraw-nomination.ts";
 import { askToConfirm } from "#functions/nominations/achievement-report/assisted-writing/ask-to-confirm.ts";
 import { confirmByLink } from "#functions/nominations/achievement-report/assisted-writing/confirm-by-link.ts";
 import { describeNomination } from "#functions/nominations/achievement-report/describe-nomination.ts";
@@ -9,6 +8,7 @@ import { openStage } from "#functions/nominations/stages/open-stage.ts";
 import { startNomination } from "#functions/nominations/start/start-nomination.ts";
 import { submitNomination } from "#functions/nominations/submit/submit-nomination.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { withdrawNomination } from "#functions/withdrawals/withdraw-nomination.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { FactName } from "#schemas/nominations/assisted-writing.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";

@@ -1,7 +1,6 @@
 // @module-tag full
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { withdrawNomination } from "#functions/desk/actions/withdraw-nomination.ts";
 import { askToConfirm } from "#functions/nominations/achievement-report/assisted-writing/ask-to-confirm.ts";
 import { describeNomination } from "#functions/nominations/achievement-report/describe-nomination.ts";
 import { writtenByRows } from "#functions/nominations/achievement-report/writing.messages.ts";
@@ -12,6 +11,7 @@ import { startNomination } from "#functions/nominations/start/start-nomination.t
 import { submitNomination } from "#functions/nominations/submit/submit-nomination.ts";
 import { handleQuestionsPage } from "#functions/tracking/questions/handle-questions-page.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { withdrawNomination } from "#functions/withdrawals/withdraw-nomination.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { type AwardCode, getAward } from "#schemas/catalogue/awards.ts";
 import type { AcceptedFile } from "#schemas/files/dossier.ts";

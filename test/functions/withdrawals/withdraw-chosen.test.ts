@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { withdrawNomination } from "#functions/desk/actions/withdraw-nomination.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
-import { concernsFixture, id, unitId } from "#test/functions/nominations/concerns/concerns-fixture.ts";
-import { registryFormDriver } from "#test/functions/registry/registry-forms.ts";
+import { withdrawNomination } from "#functions/withdrawals/withdraw-nomination.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { parsePage } from "#test/support/page-reader.ts";
+import { concernsFixture, id, unitId } from "../nominations/concerns/concerns-fixture.ts";
+import { registryFormDriver } from "../registry/registry-forms.ts";
 
 let deps: Awaited<ReturnType<typeof concernsFixture>>;
 let forms: ReturnType<typeof registryFormDriver>;
