@@ -132,6 +132,22 @@ describe("one mailbox, in order", { shuffle: false }, () => {
       expect(asked).toBe(before + 1);
     });
 
+    it("loses no email of a list whose function ends after the first ones", async () => {
+      const email = "danh-sach@kon-tum.example";
+      const list = Array.from({ length: 30 }, (_, index) =>
+        aMail(`long-list-${index}`, { email, subject: `${index}` }),
+      );
+      const table = dynamoWorkTable(stores.tableName);
+      const write = (writes: readonly TableWrite[]) =>
+        writes.some((one) => "put" in one && one.put["state"] === "sent")
+          ? Promise.reject(new Unavailable("table"))
+          : table.write(writes);
+      const interrupted = mailerAt(() => "2022-10-10T01:00:00.000Z", "original", { write });
+      await expect(interrupted.send(...list)).rejects.toThrow(Unavailable);
+      await mailerAt(() => "2022-10-10T02:00:00.000Z").retryPending(keepUnchanged);
+      expect(new Set(await deliveredSubjects(email)).size).toBe(30);
+    });
+
     it("keeps the first email of an id, however long the list between the two", async () => {
       const email = "hai-ghe@kon-tum.example";
       const first = { ...aMail("two-texts", { email }), mayWait: true };

@@ -123,26 +123,26 @@ export const sesMailer = (
     return true;
   };
 
-  const queueAndDeliver = async (mail: Mail): Promise<boolean> => {
+  /** Stores an email, and returns when it was queued. Undefined if the caller has nothing to send. */
+  const queue = async (mail: Mail): Promise<string | undefined> => {
     const at = clock.now();
     try {
       await table.write([{ put: buildMailItem(buildPendingMailRecord(mail, at)), when: "absent" }]);
+      return at;
     } catch (error) {
       if (!(error instanceof StaleWrite)) throw error;
       const earlier = await find(mail.id);
-      if (earlier?.state !== "pending") return true;
+      if (earlier?.state !== "pending") return undefined;
       // Many steps may queue the same daily digest at once. Only the first sends it.
       const isBeingSent = mail.kind === "daily" && earlier.at >= addSeconds(at, -sweepGraceSeconds);
-      return isBeingSent || deliver(mail, earlier.at);
+      return isBeingSent ? undefined : earlier.at;
     }
-    return deliver(mail, at);
   };
 
   const sendsInProgress = new Map<string, Promise<boolean>>();
   /** On a server, one instance serves concurrent requests, so both clicks of a double click can ask for one email. */
-  const sendOrJoin = (mail: Mail): Promise<boolean> => {
-    const sending =
-      sendsInProgress.get(mail.id) ?? queueAndDeliver(mail).finally(() => sendsInProgress.delete(mail.id));
+  const sendOrJoin = (mail: Mail, at: string): Promise<boolean> => {
+    const sending = sendsInProgress.get(mail.id) ?? deliver(mail, at).finally(() => sendsInProgress.delete(mail.id));
     sendsInProgress.set(mail.id, sending);
     return sending;
   };
@@ -153,7 +153,8 @@ export const sesMailer = (
     isHeld: async () => !(await isLive()),
 
     send: async (...mails) => {
-      await mapInBatches(uniqueMails(mails), sendOrJoin, 5);
+      const queued = await mapInBatches(uniqueMails(mails), async (mail) => ({ mail, at: await queue(mail) }));
+      await mapInBatches(queued, async ({ mail, at }) => at !== undefined && sendOrJoin(mail, at), 5);
     },
 
     sendDailyDigest: async (held, digest) => {
