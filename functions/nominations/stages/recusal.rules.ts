@@ -1,16 +1,14 @@
-import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { StageName } from "#schemas/catalogue/stages.ts";
 import type { Participant } from "#schemas/nominations/event.ts";
-import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Person, PersonRole } from "#schemas/registry/registry.ts";
 import { areOnePerson } from "#schemas/rules/registry/independence.rules.ts";
-import { normalisePersonForSearch } from "#schemas/values/normalise-text.ts";
+import { type Case, isOwnCase, listPrincipalIds } from "#schemas/rules/registry/own-case.rules.ts";
 
 /** The data that shows who has a conflict of interest with a nomination. */
 export type RecusalInput = {
-  readonly nomination: Pick<Nomination, "nominee" | "ownerId">;
+  readonly nomination: Case & { readonly allianceId: string };
   readonly stage: StageName;
-  /** Seats currently held at the organisations concerned. */
+  /** Seats currently held at the nominee's unit, the nominating unit and their alliance. */
   readonly seats: readonly PersonRole[];
   readonly participants: readonly Participant[];
   /** The participants and the holders of the seats. */
@@ -18,19 +16,8 @@ export type RecusalInput = {
 };
 
 /**
- * Returns the ids of the organisations whose people are recused at a stage: the nominator and the
- * nominee's. The provincial alliance counts only after the province review, since reviewing its own
- * province is its job.
- */
-export const conflictedOrganisationIds = (
-  { nominee, ownerId, allianceId }: Pick<Nomination, "nominee" | "ownerId" | "allianceId">,
-  stage: StageName,
-): string[] => [...new Set([nominee.organisationId, ownerId, ...(stage === "province-review" ? [] : [allianceId])])];
-
-/**
- * Checks whether a person may not judge a nomination because they belong to an organisation
- * concerned, wrote the dossier, approved an earlier stage, or are the nominee. The national
- * alliance also judges its own people, so there only its officers are recused for belonging to it.
+ * Checks whether a person may not judge a nomination because it is their own case, or they wrote the
+ * dossier or approved an earlier stage. After its own review, a province counts as a nominating unit.
  */
 export const isRecused = (
   { nomination, stage, seats, participants, people }: RecusalInput,
@@ -39,20 +26,13 @@ export const isRecused = (
   // Include the person's other accounts.
   const ids = new Set([person.id, ...people.filter((other) => areOnePerson(other, person)).map(({ id }) => id)]);
   const ownSeats = seats.filter(({ personId }) => ids.has(personId));
+  const principalIds = listPrincipalIds(ownSeats);
+  const standsInFor = people
+    .filter(({ id }) => ids.has(id) || principalIds.includes(id))
+    .map((other) => ({ person: other, seats: seats.filter(({ personId }) => personId === other.id) }));
+  const ownerIds = [nomination.ownerId, ...(stage === "province-review" ? [] : [nomination.allianceId])];
   return (
-    ownSeats.some(({ role, organisationId }) => role === "officer" || organisationId !== nationalAllianceId) ||
-    participants.some(({ personId, approved }) => ids.has(personId) && approved !== stage) ||
-    isNominee(nomination, { name: person.name, seats: ownSeats })
+    ownerIds.some((ownerId) => isOwnCase({ ...nomination, ownerId }, { person, seats: ownSeats, standsInFor })) ||
+    participants.some(({ personId, approved }) => ids.has(personId) && approved !== stage)
   );
 };
-
-/**
- * Checks whether a person is the nominee: the same name, with a seat at the nominee's organisation.
- */
-export const isNominee = (
-  { nominee }: Pick<Nomination, "nominee">,
-  { name, seats }: { readonly name: string; readonly seats: readonly PersonRole[] },
-): boolean =>
-  nominee.kind === "individual" &&
-  normalisePersonForSearch(nominee.name) === normalisePersonForSearch(name) &&
-  seats.some(({ organisationId }) => organisationId === nominee.organisationId);

@@ -4,10 +4,24 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
 import type { Person, Seat, SeatHolder } from "#schemas/registry/registry.ts";
 import { listParticipants } from "#schemas/rules/history-summary.rules.ts";
+import { type Judge, listPrincipalIds } from "#schemas/rules/registry/own-case.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
-import { conflictedOrganisationIds, isRecused } from "./recusal.rules.ts";
+import { isRecused } from "./recusal.rules.ts";
 
 type RecusalDeps = Pick<Deps, "clock" | "nominations" | "registry">;
+
+/** Loads what `isOwnCase` needs to know of a person. A viewer who stands in for nobody costs no read. */
+export async function loadJudge(
+  { registry, clock }: Pick<Deps, "clock" | "registry">,
+  { person, seats: known }: { readonly person: Person; readonly seats?: Judge["seats"] },
+): Promise<Judge> {
+  const listSeats = ({ id }: Person) => registry.listSeatsByPerson(id, toLocalDate(clock.now()));
+  const seats = known ?? (await listSeats(person));
+  const ids = listPrincipalIds(seats);
+  const principals = ids.length > 0 ? await registry.findPeople(ids) : [];
+  const standsInFor = await Promise.all(principals.map(async (one) => ({ person: one, seats: await listSeats(one) })));
+  return { person, seats, standsInFor };
+}
 
 /**
  * Loads the conflicts of interest for a nomination's stage once, and returns a predicate for
@@ -21,9 +35,10 @@ export async function loadRecusalCheck(
   if (!hasRecusals(stage)) return () => false;
   const today = toLocalDate(clock.now());
   const participants = nomination.participants ?? listParticipants(await nominations.listEvents(nomination.id));
+  const organisationIds = new Set([nomination.nominee.organisationId, nomination.ownerId, nomination.allianceId]);
   const [participating, ...perOrganisation] = await Promise.all([
     registry.findPeople(participants.map(({ personId }) => personId)),
-    ...conflictedOrganisationIds(nomination, stage).map((id) => registry.listHoldersByOrganisation(id, today)),
+    ...[...organisationIds].map((id) => registry.listHoldersByOrganisation(id, today)),
   ]);
   const holders = perOrganisation.flat();
   const seats = holders.map(({ role }) => role);

@@ -1,4 +1,4 @@
-import { isNominee } from "#functions/nominations/stages/recusal.rules.ts";
+import { loadJudge } from "#functions/nominations/stages/recusals.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
@@ -6,33 +6,22 @@ import type { Awardee, Decision } from "#schemas/decision.ts";
 import type { Actor } from "#schemas/nominations/event.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import { areOnePerson } from "#schemas/rules/registry/independence.rules.ts";
-import { toLocalDate } from "#schemas/values/dates.ts";
+import { isOwnCase, type Judge } from "#schemas/rules/registry/own-case.rules.ts";
 
 /**
- * Returns the awardees for whom a signer has a conflict of interest: the signer personally,
- * awardees that belong to or were nominated by an organisation where the signer has a role, and
- * those the signer appraised or whose name the signer corrected. The national alliance signs for the whole country, so a role there
- * counts only if it is that of an officer.
+ * Returns the awardees for whom a signer has a conflict of interest: the signer's own cases, and
+ * those that the signer appraised or whose name the signer corrected.
  */
 export async function findConflictingAwardees(
   { registry, nominations, clock }: Pick<Deps, "clock" | "nominations" | "registry">,
   { awardees }: Pick<Decision, "awardees">,
   person: Person,
 ): Promise<Awardee[]> {
-  const { id, name } = person;
-  const [seats, ownTerms, nationalSeats] = await Promise.all([
-    registry.listSeatsByPerson(id, toLocalDate(clock.now())),
-    registry.listTermsByPerson(id),
+  const [ownIds, ownTerms, nationalSeats] = await Promise.all([
+    loadJudge({ registry, clock }, { person }).then((judge) => listOwnCaseIds({ nominations }, awardees, judge)),
+    registry.listTermsByPerson(person.id),
     registry.listSeatsByOrganisation(nationalAllianceId),
   ]);
-  const organisationIds = new Set(
-    seats
-      .filter(({ role, organisationId }) => role === "officer" || organisationId !== nationalAllianceId)
-      .map(({ organisationId }) => organisationId),
-  );
-  const found =
-    organisationIds.size === 0 ? [] : await nominations.findMany(awardees.map(({ nominationId }) => nominationId));
-  const nominated = new Set(found.filter(({ ownerId }) => organisationIds.has(ownerId)).map((entry) => entry.id));
   // The signer may have appraised in a term that has ended, as a stand-in for example.
   const allSeats = [...ownTerms, ...nationalSeats];
   const appraiserSeats = allSeats.filter(({ role }) => role === "desk" || role === "reviewer");
@@ -52,15 +41,30 @@ export async function findConflictingAwardees(
   );
   const editorIds = new Set(editors.flatMap((entry) => (areOnePerson(entry, person) ? [entry.id] : [])));
   return awardees.filter(
-    ({ nominee, nominationId, respelled }) =>
-      (respelled?.line.name !== undefined &&
-        (isActorIn(respelled.by, editorIds) ||
-          isNominee({ nominee: { ...nominee, name: respelled.line.name } }, { name, seats }))) ||
+    ({ nominationId, respelled }) =>
+      (respelled?.line.name !== undefined && isActorIn(respelled.by, editorIds)) ||
       appraisedIds.has(nominationId) ||
-      organisationIds.has(nominee.organisationId) ||
-      nominated.has(nominationId) ||
-      isNominee({ nominee }, { name, seats }),
+      ownIds.includes(nominationId),
   );
+}
+
+/** An awardee names neither its nominating unit nor its alliance, so its nomination is read where they could matter. */
+export async function listOwnCaseIds(
+  { nominations }: Pick<Deps, "nominations">,
+  awardees: readonly Awardee[],
+  judge: Judge,
+): Promise<string[]> {
+  const seats = [judge, ...(judge.standsInFor ?? [])].flatMap((one) => one.seats);
+  const ownerIds = [...new Set(seats.map(({ organisationId }) => organisationId))];
+  const possible = awardees
+    .map(({ nominationId, nominee, respelled }) => ({ nominationId, nominee, correctedName: respelled?.line.name }))
+    .filter((one) => ownerIds.some((ownerId) => isOwnCase({ ...one, ownerId, allianceId: nationalAllianceId }, judge)));
+  const found = possible.length > 0 ? await nominations.findMany(possible.map((one) => one.nominationId)) : [];
+  const byId = new Map(found.map((one) => [one.id, one]));
+  return possible.flatMap(({ nominationId, ...named }) => {
+    const { ownerId = named.nominee.organisationId, allianceId } = byId.get(nominationId) ?? {};
+    return isOwnCase({ ...named, ownerId, allianceId }, judge) ? [nominationId] : [];
+  });
 }
 
 const isActorIn = (actor: Actor, accountIds: ReadonlySet<string>): boolean =>
