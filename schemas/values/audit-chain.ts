@@ -57,10 +57,10 @@ export const chainEvents = (
 ): NominationEvent[] =>
   chainEntries(
     nomination,
-    events.map(({ kind, at: index, actor, facts, left }) => ({
+    events.map(({ kind, at, actor, facts, left }) => ({
       nominationId: nomination.id,
       kind,
-      at: index,
+      at,
       actor,
       facts,
       ...(left && { left }),

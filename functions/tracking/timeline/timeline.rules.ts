@@ -59,9 +59,9 @@ export const buildNominationTimeline = (
     }),
     ...mails.map((mail) => mailEntry(mail, language)),
   ]
-    .map((entry, index) => ({ told: entry, at: index }))
-    .sort((a, b) => (a.told.at === b.told.at ? b.at - a.at : a.told.at < b.told.at ? 1 : -1))
-    .map(({ told: entry }) => withoutSecretTime(entry));
+    .map((entry, index) => ({ entry, index }))
+    .sort((a, b) => (a.entry.at === b.entry.at ? b.index - a.index : a.entry.at < b.entry.at ? 1 : -1))
+    .map(({ entry }) => withoutSecretTime(entry));
 
 const withoutSecretTime = (entry: NominationTimelineEntry): NominationTimelineEntry =>
   entry.isDayOnly ? { ...entry, at: startOfDay(toLocalDate(entry.at)) } : entry;

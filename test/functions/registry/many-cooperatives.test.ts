@@ -160,14 +160,14 @@ describe("the registry's pages with many cooperatives, in order", { shuffle: fal
       position: "Giám đốc",
       version: 1,
     };
-    const [index, due] = ["2022-10-10T01:00:00.000Z", "2022-10-17T09:59:59.999Z"];
+    const [at, due] = ["2022-10-10T01:00:00.000Z", "2022-10-17T09:59:59.999Z"];
     const [unit] = buildCooperatives(7, 1).organisations;
     await deps.registry.saveJoinRequest(
       {
         ...unit!,
         id: "htx-moi",
         name: joinRequest.unit,
-        joining: { ...joinRequest, at: index, due, twin: unit!.id },
+        joining: { ...joinRequest, at, due, twin: unit!.id },
       },
       { people: [{ id: "y-mai", name: "Y Mai", email: "mai@mang-den.example" }] },
     );
