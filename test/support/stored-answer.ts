@@ -1,4 +1,8 @@
-import { applyAnswer, buildAnswer } from "#functions/nominations/province-submission/answers/apply-answer.ts";
+import {
+  applyAnswer,
+  buildAnswer,
+  startWriteBudget,
+} from "#functions/nominations/province-submission/answers/apply-answer.ts";
 import { type AwardCode, type NomineeKind } from "#schemas/catalogue/awards.ts";
 import { anAcceptedFile } from "./a-nomination.ts";
 import { anId } from "./a-session.ts";
@@ -75,6 +79,6 @@ export async function storeAnsweredSubmission(
       award === undefined ? [] : { entry, award: award === "refused" ? undefined : award },
     ),
   });
-  await applyAnswer(deps, await deps.submissions.save(sent, [], answer), answer);
+  await applyAnswer(deps, await deps.submissions.save(sent, [], answer), answer, startWriteBudget(deps));
   return answer;
 }

@@ -15,6 +15,7 @@ import { startDecidedSeason } from "./decided-season-fixture.ts";
 let season: Awaited<ReturnType<typeof startDecidedSeason>>;
 let row: PastAward;
 let genuine: string[];
+const unit = { kind: "cooperative", province: "Kon Tum", from: "2010-01-01" };
 const other = "htx-ke-khac";
 
 const readAwards = async (unit: string): Promise<string[]> => {
@@ -29,8 +30,7 @@ beforeAll(async () => {
   season = await startDecidedSeason();
   const { deps, decisionId } = season;
   const { nominee } = (await deps.decisions.find(decisionId))!.awardees[0]!;
-  const unit = { kind: "cooperative", province: "Kon Tum", from: "2010-01-01", name: nominee.name };
-  const organisations = [nominee.organisationId, other].map((id) => ({ ...unit, id }));
+  const organisations = [nominee.organisationId, other].map((id) => ({ ...unit, id, name: nominee.name }));
   await deps.importRegistryFile(RegistryFile.parse({ organisations }));
   row = (await deps.registry.listPastAwards(nominee.organisationId)).find((one) => one.nominee === nominee.name)!;
   genuine = await readAwards(row.organisationId);
@@ -44,7 +44,7 @@ afterAll(async () => {
 const putRow = (change: Partial<PastAward>) => {
   const forged = { ...row, ...change };
   return season.tamper("work", buildAwardKey(forged), () => ({
-    ...buildPastAwardWrite(forged).put,
+    ...buildPastAwardWrite(forged, unit).put,
   }));
 };
 const deleteRow = () => season.tamper("work", buildAwardKey(row), () => undefined);

@@ -46,7 +46,7 @@ const readPage = async (id: string): Promise<string[]> => {
 /** Writes a row with the genuine row's signature, unless `fields` replaces it. */
 const putRow = (row: PastAward, fields: object = {}, at: ItemKey = buildAwardKey(row)) =>
   season.tamper("work", at, () => ({
-    ...buildPastAwardWrite(row).put,
+    ...buildPastAwardWrite(row, unit).put,
     signature,
     ...fields,
     ...at,
@@ -78,7 +78,7 @@ it.each<[string, () => Promise<void>, number]>([
     "invented",
     () =>
       season.tamper("work", buildAwardKey(elsewhere), () => ({
-        ...buildPastAwardWrite(elsewhere).put,
+        ...buildPastAwardWrite(elsewhere, unit).put,
       })),
     1,
   ],

@@ -520,7 +520,8 @@ describe("a damaged or missing row", () => {
 
   function copyAwardRow() {
     const key = buildAwardKey(rowOfAward);
-    return season.tamper("work", { ...key, SK: `${key.SK}#copy` }, () => ({ ...buildPastAwardWrite(rowOfAward).put }));
+    const { put } = buildPastAwardWrite(rowOfAward, { kind: "cooperative", province: "Kon Tum" });
+    return season.tamper("work", { ...key, SK: `${key.SK}#copy` }, () => ({ ...put }));
   }
 });
 

@@ -54,7 +54,7 @@ function readText(path: string, bytes: Buffer): string {
   if (!path.endsWith(".pdf")) return bytes.toString();
   const document = mupdf.Document.openDocument(bytes, "application/pdf");
   const pages = Array.from({ length: document.countPages() }, (_, index) => document.loadPage(index));
-  return [bytes.toString(), ...pages.map((page) => page.toStructuredText().asText())].join("\n");
+  return [bytes.toString(), ...pages.map((page) => page.toStructuredText("").asText())].join("\n");
 }
 
 const bagit = process.env["BAGIT"] ?? "";

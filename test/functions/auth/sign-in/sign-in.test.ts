@@ -1,5 +1,3 @@
-// @module-tag full
-
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { enterCode } from "#functions/auth/sign-in/enter-code.ts";
 import { requestSignInCode } from "#functions/auth/sign-in/request-sign-in-code.ts";

@@ -1,5 +1,3 @@
-// @module-tag full
-
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { decisionArchiveFolder } from "#functions/decisions/archive/signed-file.ts";
 import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";

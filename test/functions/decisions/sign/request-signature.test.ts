@@ -1,5 +1,3 @@
-// @module-tag full
-
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { resolveLink } from "#functions/auth/resolve-link.ts";
 import { escalateSignature } from "#functions/decisions/sign/escalate-signature.ts";

@@ -1,5 +1,3 @@
-// @module-tag full
-
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { verifyLateAwardRefusals } from "#functions/audit/verify/verify-seats.ts";
 import { startDecision } from "#functions/decisions/draft/start-decision.ts";

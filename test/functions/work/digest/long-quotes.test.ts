@@ -10,7 +10,7 @@ import { anId } from "#test/support/a-session.ts";
 
 const publicUrl = "https://suyton.example";
 const to = { id: "hoa", name: "Lê Thị Hoa", email: "hoa@mau.example" };
-const nomination = aNominationInStage("2022-10-11T01:00:00.000Z", ["appraisal"]);
+const nomination = aNominationInStage("2022-10-11T01:00:00.000Z", ["appraisal"], {});
 const facts = { nomination, season: { name: "Năm 2022" }, to, publicUrl };
 const countWords = (mail: Mail) =>
   `${mail.subject} ${withMailLayout(mail, "024 0000 0000", publicUrl).text}`.split(/\s+/u).length;
