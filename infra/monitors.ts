@@ -64,6 +64,8 @@ export const monitors: readonly Monitor[] = [
     label: "Lượt gọi trang và API",
     metrics: ["Requests"],
     ...perFiveMinutes,
+    // A flood that stays below the API's throttle raises no other alarm, and is billed.
+    alarm: { above: 10_000 },
   },
   {
     // Pages turn every error into a response, so Lambda's Errors metric never sees them.

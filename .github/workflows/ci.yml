@@ -26,7 +26,7 @@ jobs:
           persist-credentials: false
       # The tests ask git for the project's files, and the checkout belongs to another user.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       - run: .ci/run

@@ -78,6 +78,7 @@ export class SuyTonStack extends Stack {
     // Only a failed first deployment may delete what it created. An update may have used it already.
     const removalPolicy = isProtected ? RemovalPolicy.RETAIN : RemovalPolicy.RETAIN_ON_UPDATE_OR_DELETE;
     const keys = new Keys(this, "Keys", {
+      isProtected,
       removalPolicy,
       ...(isTrial && { pendingWindow: Duration.days(7) }),
     });
@@ -127,7 +128,6 @@ export class SuyTonStack extends Stack {
     new Alarms(this, "Alarms", {
       email: isTrial ? undefined : settings.alarmEmail,
       metricNamespace,
-      key: keys.records,
       website,
       functions: functions.all,
       machines: machines.all,

@@ -2,6 +2,7 @@ import { execFile } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { chmod, cp, glob, mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { dirname, join, relative, resolve } from "node:path";
+import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import * as z from "zod";
 import { manifest } from "#functions/manifest.ts";
@@ -27,7 +28,9 @@ export const buildPackage = async (dist: string): Promise<void> => {
     writeEmbeddedBundle(dist, false),
     writeLambdaBundles(join(dist, prebuiltLambdasPath)),
   ]);
-  await writeNotices(dist, bundledFiles.flat());
+  // The web font is inlined in a generated module, so no bundler reports its package.
+  const webFont = fileURLToPath(import.meta.resolve("@fontsource/be-vietnam-pro"));
+  await writeNotices(dist, [...bundledFiles.flat(), webFont]);
 };
 
 /** Compiles file by file, so that paths relative to a module stay valid. */

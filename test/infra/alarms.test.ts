@@ -39,6 +39,10 @@ describe("alarms", () => {
     expect((Targets as { Arn: unknown }[]).map(({ Arn }) => formatTemplateValue(Arn))).toEqual(["<AlarmsTopic>"]);
   });
 
+  it("fire on more than 10,000 requests in five minutes", () => {
+    expect(alarm("Requests")).toMatchObject({ MetricName: "Count", Statistic: "Sum", Period: 300, Threshold: 10_000 });
+  });
+
   it("fire on a single 5xx response, however little traffic there is", () => {
     expect(alarm("ServerErrors")).toMatchObject({
       Namespace: "AWS/ApiGateway",

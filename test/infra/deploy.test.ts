@@ -197,6 +197,7 @@ describe("a deployment", () => {
     const { status, said, made } = await deploy(requiredSettings);
     expect([status, made]).toEqual([1, ["suy-ton-mail"]]);
     expect(said).toContain("two._domainkey.suyton.example CNAME two.dkim.zone.example");
+    expect(said).toMatch(/only if .+ has a DMARC record:\s+_dmarc\.suyton\.example TXT "v=DMARC1; p=none"/u);
   });
 
   it("enables protection only after a successful first deployment, and restarts a failed one", async () => {

@@ -94,6 +94,7 @@ describe("the installed package", () => {
     expect(components.map(({ name }) => name)).toEqual(
       expect.arrayContaining(["hono", "@middy/core", "@aws-sdk/client-sfn", "@cantoo/pdf-lib"]),
     );
+    expect(notices).toMatch(/@fontsource\/be-vietnam-pro@.+ \(OFL-1\.1\)\n\nCopyright 2021 The Be Vietnam Pro/u);
     expect(components.filter(({ name, version }) => !notices.includes(`\n${name}@${version} (`))).toEqual([]);
     expect(notices).toContain("Permission is hereby granted");
   });

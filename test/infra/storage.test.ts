@@ -133,13 +133,13 @@ describe("every bucket", () => {
 });
 
 describe("every queue and topic", () => {
-  it("is encrypted and requires TLS", () => {
+  it("works without the stack's keys and requires TLS", () => {
     for (const queue of ofType("AWS::SQS::Queue")) {
       expect(queue.properties["SqsManagedSseEnabled"]).toBe(true);
       expect(policiesOn("AWS::SQS::QueuePolicy", "Queues", queue.id)).toContainEqual(denyWithoutTls);
     }
     for (const topic of ofType("AWS::SNS::Topic")) {
-      expect(formatTemplateValue(topic.properties["KmsMasterKeyId"])).toBe("<KeysRecords>");
+      expect(topic.properties).not.toHaveProperty("KmsMasterKeyId");
       expect(policiesOn("AWS::SNS::TopicPolicy", "Topics", topic.id)).toContainEqual(denyWithoutTls);
     }
     expect([ofType("AWS::SQS::Queue").length, ofType("AWS::SNS::Topic").length]).toEqual([3, 1]);
@@ -154,6 +154,21 @@ describe("every queue and topic", () => {
 });
 
 describe("every key", () => {
+  it.each(ofType("AWS::KMS::Key"))("denies its deletion to everybody: $id", ({ properties }) => {
+    expect(properties["KeyPolicy"]).toHaveProperty(
+      "Statement",
+      expect.arrayContaining([
+        {
+          Sid: "DenyKeyDeletion",
+          Effect: "Deny",
+          Principal: { AWS: "*" },
+          Action: "kms:ScheduleKeyDeletion",
+          Resource: "*",
+        },
+      ]),
+    );
+  });
+
   it("is retained on stack deletion and rotates where KMS supports it", () => {
     const keys = ofType("AWS::KMS::Key");
     expect(keys.map(({ id }) => id).sort()).toEqual([

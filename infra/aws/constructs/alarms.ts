@@ -12,7 +12,6 @@ import { SnsAction } from "aws-cdk-lib/aws-cloudwatch-actions";
 import { EventField, Match, Rule, RuleTargetInput } from "aws-cdk-lib/aws-events";
 import { SnsTopic } from "aws-cdk-lib/aws-events-targets";
 import { ServicePrincipal } from "aws-cdk-lib/aws-iam";
-import type { Key } from "aws-cdk-lib/aws-kms";
 import { Topic } from "aws-cdk-lib/aws-sns";
 import { EmailSubscription } from "aws-cdk-lib/aws-sns-subscriptions";
 import { Construct } from "constructs";
@@ -23,7 +22,6 @@ import { resolveMonitor, type MetricSources } from "./monitor-metrics.ts";
 /** The resources to monitor and the address that receives alarms. */
 interface AlarmsProps extends MetricSources {
   readonly email: string | undefined;
-  readonly key: Key;
   /** The bucket that receives uploads. */
   readonly bucketName: string;
 }
@@ -37,9 +35,10 @@ export class Alarms extends Construct {
 
   constructor(scope: Construct, id: string, props: AlarmsProps) {
     super(scope, id);
-    const { email, key, bucketName } = props;
+    const { email, bucketName } = props;
 
-    this.topic = new Topic(this, "Topic", { masterKey: key, enforceSSL: true });
+    // Alarms hold no personal data. Encrypted with the records' key, they would fall silent when that key fails.
+    this.topic = new Topic(this, "Topic", { enforceSSL: true });
     if (email !== undefined) this.topic.addSubscription(new EmailSubscription(email));
     // A topic with its own policy loses the default permission for alarms to publish.
     for (const service of ["cloudwatch.amazonaws.com", "events.amazonaws.com"]) {
@@ -47,7 +46,6 @@ export class Alarms extends Construct {
         conditions: { StringEquals: { "aws:SourceAccount": Stack.of(this).account } },
       });
       this.topic.grantPublish(principal);
-      key.grant(principal, "kms:Decrypt", "kms:GenerateDataKey");
     }
 
     const watched = monitors.map((monitor) => ({ monitor, ...resolveMonitor(monitor, props) }));

@@ -1,5 +1,11 @@
+import { AnyPrincipal, Effect, PolicyStatement } from "aws-cdk-lib/aws-iam";
 import { Key, type KeyProps, KeySpec, KeyUsage } from "aws-cdk-lib/aws-kms";
 import { Construct } from "constructs";
+
+interface KeysProps extends Pick<KeyProps, "removalPolicy" | "pendingWindow"> {
+  /** Nobody can schedule a key's deletion without first changing its policy. */
+  readonly isProtected: boolean;
+}
 
 /**
  * The KMS keys. `records` encrypts data at rest and `ballots` wraps ballot box keys. The others
@@ -14,7 +20,7 @@ export class Keys extends Construct {
   readonly checkpoints: Key;
   readonly decisions: Key;
 
-  constructor(scope: Construct, id: string, removal: Pick<KeyProps, "removalPolicy" | "pendingWindow">) {
+  constructor(scope: Construct, id: string, { isProtected, ...removal }: KeysProps) {
     super(scope, id);
 
     this.records = new Key(this, "Records", {
@@ -51,5 +57,18 @@ export class Keys extends Construct {
       keyUsage: KeyUsage.SIGN_VERIFY,
       ...removal,
     });
+    if (isProtected) for (const key of this.node.children.filter((child) => child instanceof Key)) denyDeletion(key);
   }
+}
+
+function denyDeletion(key: Key): void {
+  key.addToResourcePolicy(
+    new PolicyStatement({
+      sid: "DenyKeyDeletion",
+      effect: Effect.DENY,
+      principals: [new AnyPrincipal()],
+      actions: ["kms:ScheduleKeyDeletion"],
+      resources: ["*"],
+    }),
+  );
 }

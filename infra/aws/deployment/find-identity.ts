@@ -31,5 +31,8 @@ export async function exitUnlessVerified(domain: string): Promise<void> {
   exitWithError(
     `Enter these records in the DNS of ${domain}; once SES has found them, run this again:`,
     ...(records.length > 0 ? records : ["The DKIM records that the SES console shows for it."]),
+    // A second record would void the domain's policy, and a subdomain's would override its parent's.
+    "Add this one only if neither the domain nor a parent domain has a DMARC record:",
+    `_dmarc.${domain} TXT "v=DMARC1; p=none"`,
   );
 }
