@@ -1,4 +1,5 @@
 import { fieldForUnit, parseNumber } from "#functions/platform/pure/number-input.ts";
+import { roundPercent } from "#functions/platform/pure/percent.ts";
 import type { ScoreLine } from "#schemas/nominations/scores.ts";
 import type { PledgeTarget } from "#schemas/registry/pledge.ts";
 
@@ -24,7 +25,7 @@ export const matchTargetsToResults = (
     if (reached === "") return target;
     const figure = parseLeadingFigure(reached, target.unit);
     return figure !== undefined && target.figure > 0
-      ? { ...target, reached, percent: Math.round((figure / target.figure) * 100) }
+      ? { ...target, reached, percent: roundPercent(figure, target.figure) }
       : { ...target, reached };
   });
 

@@ -175,7 +175,7 @@ it("includes the season in the fairness report", async () => {
 it("includes the season in its half-year results report", async () => {
   const desk = await signedInBrowser(season.url, demoUsers.desk);
   const { text } = await desk.open("/reports/results?year=2022&part=H2");
-  expect(text).toContain("đã khen thưởng 03 tập thể; 02 khen thưởng là cho các hợp tác xã (chiếm 66,6%).");
+  expect(text).toContain("đã khen thưởng 03 tập thể; 02 khen thưởng là cho các hợp tác xã (chiếm 66,7%).");
   expect(text).toMatch(/Tặng Cờ thi đua [^;]* cho 03 tập thể \(đợt xét: [^)]*\)\./u);
   expect(text).toMatch(/Có 01 lượt hồ sơ được trả lại để bổ sung; nội dung cần bổ sung: [^.]*01 lượt/u);
   expect(text).toMatch(/Liên minh HTX tỉnh thẩm định: [\d,]+ ngày làm việc; Cụm thi đua/u);

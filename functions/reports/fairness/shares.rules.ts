@@ -1,3 +1,4 @@
+import { roundPercent } from "#functions/platform/pure/percent.ts";
 import type { BenchmarkShare } from "#schemas/catalogue/reports/fairness-rules.ts";
 import type { Language } from "#schemas/primitives.ts";
 import type { NominationSum } from "#schemas/report-sums.ts";
@@ -30,12 +31,8 @@ export const computeShares = (sums: readonly NominationSum[]): NomineeShares => 
   };
 };
 
-/**
- * Returns a fraction as a whole percentage, rounded half up; undefined if the total is 0. For
- * display only: comparisons use the counts.
- */
 export const toRoundedPercent = ({ count, of }: Fraction): number | undefined =>
-  of === 0 ? undefined : Math.floor((200 * count + of) / (2 * of));
+  of === 0 ? undefined : roundPercent(count, of);
 
 /** Returns whether a fraction is strictly above a benchmark share; undefined if the total is 0. */
 export const exceedsShare = ({ count, of }: Fraction, { percent }: BenchmarkShare): boolean | undefined =>

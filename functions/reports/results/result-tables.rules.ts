@@ -1,3 +1,4 @@
+import { roundPercent } from "#functions/platform/pure/percent.ts";
 import { awardNameOn } from "#schemas/catalogue/award-names.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import { slots } from "#schemas/catalogue/documents/slots.ts";
@@ -60,7 +61,7 @@ export const buildResultTables = (results: ResultsReport, language: Language): W
       rows: results.kinds.map(({ kind, count }) => [
         messages.kinds[kind],
         count,
-        Math.round((count * 1000) / totalGranted(results.all)) / 10,
+        roundPercent(count, totalGranted(results.all), 1),
       ]),
     },
     {

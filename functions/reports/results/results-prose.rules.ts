@@ -1,3 +1,4 @@
+import { roundPercent } from "#functions/platform/pure/percent.ts";
 import { awardNameOn } from "#schemas/catalogue/award-names.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import { slots } from "#schemas/catalogue/documents/slots.ts";
@@ -47,8 +48,7 @@ export const formatResultsProse = (results: ResultsReport): string[] => {
 const formatCooperativeShare = ({ all, cooperative }: ResultsReport): string => {
   if (cooperative === 0) return "chưa có khen thưởng nào cho các hợp tác xã";
   if (cooperative === totalGranted(all)) return "tất cả là khen thưởng cho các hợp tác xã";
-  // Round down, so that the share is never overstated.
-  const percent = Math.floor((cooperative * 1000) / totalGranted(all)) / 10;
+  const percent = roundPercent(cooperative, totalGranted(all), 1);
   return `${formatCount(cooperative)} khen thưởng là cho các hợp tác xã (chiếm ${percent.toLocaleString("vi-VN")}%)`;
 };
 
