@@ -11,12 +11,12 @@ export const traceMessages = defineMessages({
     missed: "đã quá hạn",
     changeSeasonDates: "Đổi ngày nhận hồ sơ của đợt xét",
     originalDue: "Hạn ban đầu",
-    extension: (to: string, at: string, reason: string) => `Dời đến ${to} (${reason}, ${at})`,
+    extension: (to: string, at: string, reason: string) => `Ngày ${at} dời đến ${to} (${reason})`,
     extensionReasons: {
       reassigned: "chuyển nơi khác",
       "passed-on": "người khác xử lý thay",
       "hold-lifted": "hết tạm dừng",
-      "day-off": "hạn rơi vào ngày nghỉ",
+      "day-off": "hạn cũ rơi vào ngày nghỉ",
       "decision-drafted": "trình ký quyết định",
       "external-signing": "chuyển bước ký và xác nhận bản đã ký",
       "vote-undecided": "phiên chưa quyết định gì",
@@ -74,7 +74,7 @@ export const traceMessages = defineMessages({
     missed: "overdue",
     changeSeasonDates: "Change the season’s dates",
     originalDue: "First due",
-    extension: (to, at, reason) => `Moved to ${to} (${reason}, ${at})`,
+    extension: (to, at, reason) => `On ${at}, moved to ${to} (${reason})`,
     extensionReasons: {
       reassigned: "reassigned",
       "passed-on": "passed on",

@@ -101,7 +101,7 @@ describe("a review", () => {
     deps.setNow("2022-10-19T03:00:00.000Z");
     await reassignStage(deps, await post({ to: "reviewer@lm-gia-lai", reason: "Đi công tác." }));
     const { rows } = await readTrace();
-    expect(rows["Hạn ban đầu"]).toBe("17/10/2022\nDời đến 26/10/2022 (chuyển nơi khác, 19/10/2022)");
+    expect(rows["Hạn ban đầu"]).toBe("17/10/2022\nNgày 19/10/2022 dời đến 26/10/2022 (chuyển nơi khác)");
     expect(rows["Hạn"]).toContain("26/10/2022");
   });
 

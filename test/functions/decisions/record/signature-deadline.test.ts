@@ -79,7 +79,7 @@ it("moves for the decision and all its nominations when the hold on one is lifte
   await postFreezeForm({ act: "lift", outcome: "nothing-found", note: "Thanh tra kết luận." });
   await escalateSignature(deps, { decisionId: id });
   await expectDeadlineEverywhere("14/11/2022");
-  expect((await readTrace(2)).text).toContain("Dời đến 14/11/2022 (hết tạm dừng, 07/11/2022)");
+  expect((await readTrace(2)).text).toContain("Ngày 07/11/2022 dời đến 14/11/2022 (hết tạm dừng)");
   const aligned = await decision();
   expect(await alignSignatureDeadline(deps, id)).toEqual(aligned);
 });
