@@ -13,5 +13,7 @@ export const LegalTerms = z.object({
   }),
   /** The kinds of awardee that are promised no money. If absent, the decision promises it to all. */
   unpaidKinds: z.array(NomineeKindSchema).optional(),
+  /** Set for a title. If absent, the decision does not state that only the highest title of a period is paid. */
+  paysHighestTitleOnly: z.literal(true).optional(),
 });
 export type LegalTerms = z.infer<typeof LegalTerms>;

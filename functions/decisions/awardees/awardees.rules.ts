@@ -1,3 +1,4 @@
+import { prizeMessages } from "#functions/nominations/prize/prize.messages.ts";
 import { listUnpaidKinds } from "#functions/nominations/prize/prize.rules.ts";
 import type { Awardee, Decision } from "#schemas/decision.ts";
 import type { PrintedAwardee } from "#schemas/documents/document.ts";
@@ -74,6 +75,7 @@ export function buildAwardeeSheet(
         decisionLabel(decision, language),
       ),
       `${messages.total}: ${total}`,
+      ...(decision.legalTerms?.paysHighestTitleOnly ? [prizeMessages[language].highestTitleOnly] : []),
       ...(inForce.length < listed.length ? [messages.revoked(listed.length - inForce.length)] : []),
     ],
     columns: messages.columns,

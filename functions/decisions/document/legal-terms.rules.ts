@@ -1,7 +1,7 @@
 import { charterLegalBases, standardLegalBases } from "#functions/nominations/letters/bases.rules.ts";
 import { calculatePrize, listUnpaidKinds } from "#functions/nominations/prize/prize.rules.ts";
 import { awardNameOn, listAwardNames } from "#schemas/catalogue/award-names.ts";
-import type { AwardCode } from "#schemas/catalogue/awards.ts";
+import { type AwardCode, getAward } from "#schemas/catalogue/awards.ts";
 import { catalogueRegister } from "#schemas/law/legal-register.rules.ts";
 import type { LegalRegister } from "#schemas/law/legal-register.ts";
 import type { LegalTerms } from "#schemas/law/legal-terms.ts";
@@ -35,5 +35,6 @@ export const legalTermsOn = (
       ...(individual !== undefined && { individual }),
     },
     ...(unpaidKinds.length > 0 && { unpaidKinds }),
+    ...(getAward(award).conferred === "title" && { paysHighestTitleOnly: true }),
   };
 };

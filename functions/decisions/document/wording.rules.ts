@@ -1,4 +1,5 @@
 import { formatAwardeeKinds, formatGrantPhrase, formatMerits } from "#functions/nominations/letters/grant.rules.ts";
+import { prizeMessages } from "#functions/nominations/prize/prize.messages.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { LegalTerms } from "#schemas/law/legal-terms.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
@@ -45,7 +46,8 @@ const kindNames = [
  * Returns the article on prize money, or none if nobody is paid. It names amounts only if every one
  * is known, so that nobody appears to receive nothing.
  */
-function formatPrizeArticles({ awardees }: Decision, { prizeDong, unpaidKinds = [] }: LegalTerms): string[] {
+function formatPrizeArticles({ awardees }: Decision, terms: LegalTerms): string[] {
+  const { prizeDong, unpaidKinds = [], paysHighestTitleOnly } = terms;
   const listed = kindNames.filter(([kind]) => awardees.some(({ nominee }) => nominee.kind === kind));
   const paid = listed.filter(([kind]) => !unpaidKinds.includes(kind));
   const [first] = paid;
@@ -55,9 +57,10 @@ function formatPrizeArticles({ awardees }: Decision, { prizeDong, unpaidKinds = 
     if (dong === undefined) return undefined;
     return `${formatDong(dong)}${awardees.length > 1 ? ` cho mỗi ${name}` : ""}`;
   });
-  return amounts.includes(undefined)
-    ? [`Tiền thưởng kèm theo${paid.length < listed.length ? ` cho ${first[1]}` : ""} được trích từ ${fund}.`]
-    : [`Tiền thưởng kèm theo là ${amounts.join(" và ")}, trích từ ${fund}.`];
+  const prize = amounts.includes(undefined)
+    ? `Tiền thưởng kèm theo${paid.length < listed.length ? ` cho ${first[1]}` : ""} được trích từ ${fund}.`
+    : `Tiền thưởng kèm theo là ${amounts.join(" và ")}, trích từ ${fund}.`;
+  return [paysHighestTitleOnly ? `${prize} ${prizeMessages.vi.highestTitleOnly}` : prize];
 }
 
 const formatDong = (dong: number): string => `${String(dong).replace(/\B(?=(?:\d{3})+$)/gu, ".")} đồng`;

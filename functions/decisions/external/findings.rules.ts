@@ -61,9 +61,13 @@ export function hasOtherTerms(
   if (!legalTerms) return false;
   // An approval under data format 7 stored the register's statute, even if the desk had entered a later one.
   return [regulations, []].every((entered) => {
-    const { unpaidKinds, ...current } = legalTermsOn(award, day, register, entered);
-    // An older approval does not say who is unpaid.
-    const terms = { ...current, ...(legalTerms.unpaidKinds && unpaidKinds && { unpaidKinds }) };
+    const { unpaidKinds, paysHighestTitleOnly, ...current } = legalTermsOn(award, day, register, entered);
+    // An older approval says neither who is unpaid nor that only the highest title is paid.
+    const terms = {
+      ...current,
+      ...(legalTerms.unpaidKinds && unpaidKinds && { unpaidKinds }),
+      ...(legalTerms.paysHighestTitleOnly && { paysHighestTitleOnly }),
+    };
     // An amendment prints no prize.
     return canonicalJson(amends ? { ...legalTerms, bases: terms.bases } : terms) !== canonicalJson(legalTerms);
   });

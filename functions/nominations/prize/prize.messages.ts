@@ -2,11 +2,15 @@ import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 
 export const prizeMessages = defineMessages({
   vi: {
+    // Nghị định 152/2025/NĐ-CP, Điều 49. Signed decisions are verified against this text, so it must not change.
+    highestTitleOnly:
+      "Trường hợp cùng một thời điểm đạt nhiều danh hiệu thi đua có thời gian để đạt được như nhau thì chỉ nhận tiền thưởng của danh hiệu cao nhất.",
     title: "Chưa xác nhận mức thưởng",
     consequence: "Quyết định sẽ không ghi số tiền thưởng, trừ khi Ban Tổ chức cán bộ xác nhận mức thưởng trước khi ký.",
     confirm: "Xác nhận mức thưởng và lương cơ sở",
   },
   en: {
+    highestTitleOnly: "Whoever earns several titles at once, for the same period, is paid only for the highest.",
     title: "The prize is not confirmed",
     consequence: "The decision will state no prize money, unless the desk confirms the rate before it is signed.",
     confirm: "Confirm the rate and the base salary",

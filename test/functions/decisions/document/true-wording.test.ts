@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { describePrizeTotal } from "#functions/decisions/awardees/awardees.rules.ts";
+import { buildAwardeeSheet, describePrizeTotal } from "#functions/decisions/awardees/awardees.rules.ts";
 import { composeDecision } from "#functions/decisions/document/compose-decision.ts";
 import { hasOtherTerms } from "#functions/decisions/external/findings.rules.ts";
 import { fingerprintDraft } from "#functions/decisions/sign/draft-fingerprint.rules.ts";
@@ -66,6 +66,25 @@ describe("prize money", () => {
     expect(await readText(signed)).not.toContain("Tiền thưởng");
     expect([articles.length, recipients[0]]).toEqual([2, "Như Điều 2"]);
     expect(describePrizeTotal(signed, signed.awardees, "en")).toMatch(/^None/u);
+  });
+
+  it.each([
+    ["FIGHTER_BASE", true],
+    ["WORKER_ADV", true],
+    ["MERIT_CHAIR", false],
+  ])("is limited to the highest title in the decision and pay list of %s: %s", async (award, isLimited) => {
+    const signed = await sign(award, "Giám đốc");
+    const { notes } = buildAwardeeSheet({ ...signed, number: 1, date: day }, [], undefined, "vi");
+    const rule = "chỉ nhận tiền thưởng của danh hiệu cao nhất";
+    expect([(await readText(signed)).includes(rule), notes.join().includes(rule)]).toEqual([isLimited, isLimited]);
+  });
+
+  it("keeps the wording of a title's decision that an earlier release signed", async () => {
+    const signed = await sign("FIGHTER_BASE", "Giám đốc");
+    const { paysHighestTitleOnly: _rule, ...legalTerms } = signed.legalTerms!;
+    expect(await readText({ ...signed, legalTerms })).not.toContain("cao nhất");
+    expect(hasOtherTerms({ ...signed, legalTerms }, day, catalogueRegister, [])).toBe(false);
+    expect(hasOtherTerms(signed, day, catalogueRegister, [])).toBe(false);
   });
 
   it("is promised for an award that has one", async () => {
