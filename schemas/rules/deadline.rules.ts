@@ -166,10 +166,11 @@ export const hasNoReminderLeft = (nomination: WaitingNomination, now: Instant): 
  */
 export const extendDeadline = <Moved extends Pick<Nomination, "due" | "wait">>(
   nomination: Moved,
-  { to, at, reason }: Omit<DeadlineExtension, "from">,
+  extension: Omit<DeadlineExtension, "from">,
 ): Moved => {
+  const { to, reason } = extension;
   const { due: from = to, wait = {} } = nomination;
   const hasSameHolder = isMoreTime({ reason }) || reason === "vote-undecided";
-  const extensions = [...(wait.extensions ?? []), { at, from, to, reason }];
+  const extensions = [...(wait.extensions ?? []), { ...extension, from }];
   return { ...nomination, due: to, wait: { ...(hasSameHolder && wait), extensions } };
 };

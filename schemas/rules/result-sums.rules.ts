@@ -6,8 +6,9 @@ import type { LocalDate } from "../primitives.ts";
 import type { Organisation } from "../registry/registry.ts";
 import { GrantSum, StageSum } from "../report-sums.ts";
 import { toLocalDate } from "../values/dates.ts";
-import { workingDaysBetween } from "../values/working-days.ts";
+import { dueAfterWorkingDays, workingDaysBetween } from "../values/working-days.ts";
 import { isAwardRefusalByOverseer } from "./blocks.rules.ts";
+import { countHeldDays, type HeldNomination } from "./held-days.rules.ts";
 
 /** Returns the half-year that contains a day, such as `2021-H1`. */
 const halfYearOf = (day: LocalDate): string => `${day.slice(0, 4)}-H${Number(day.slice(5, 7)) <= 6 ? 1 : 2}`;
@@ -81,22 +82,27 @@ export const grantSumKey = ({ half, seasonId, award, province }: GrantSum): stri
  * is unanswered, withdrawn, lapsed or refused by somebody else, or the award is not the Alliance's own.
  */
 export const stageSumDelta = (
-  { allianceId, award }: Pick<Nomination, "allianceId" | "award">,
+  nomination: HeldNomination & Pick<Nomination, "allianceId" | "award">,
   record: StageRecord,
 ): StageSum | undefined => {
+  const { allianceId, award, wait } = nomination;
   const { answer, answeredAt, due, escalations, kind, openedAt, stage } = record;
   if (!answer || answeredAt === undefined || !isNationalAward(award)) return undefined;
   const { outcome } = answer;
   if (outcome === "withdrawn" || outcome === "lapsed" || isAwardRefusalByOverseer(record)) return undefined;
   const missingSlots = outcome === "returned" ? answer.reasons.map(({ slot = "text" }) => slot) : [];
+  // A holder may return a dossier while it is still blocked.
+  const stillHeldDays = countHeldDays(nomination, openedAt, answeredAt);
+  const heldDays = (wait?.extensions ?? []).reduce((days, one) => days + (one.heldDays ?? 0), stillHeldDays);
+  const isLate = answeredAt > (stillHeldDays > 0 ? dueAfterWorkingDays(due, stillHeldDays) : due);
   return StageSum.parse({
     half: halfYearOf(toLocalDate(answeredAt)),
     allianceId,
     stage: kind === "revision" ? "revision" : stage,
     [outcome]: 1,
-    days: workingDaysBetween(openedAt, answeredAt),
+    days: Math.max(0, workingDaysBetween(openedAt, answeredAt) - heldDays),
     // The workflow extends overdue stages, so any escalation also means late.
-    late: Number(escalations > 0 || answeredAt > due),
+    late: Number(escalations > 0 || isLate),
     ...Object.fromEntries(missingSlots.map((slot) => [slot, 1])),
   });
 };

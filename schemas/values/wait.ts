@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { Instant } from "../primitives.ts";
+import { Instant, PositiveInt } from "../primitives.ts";
 
 /** A move of a deadline. Time alone never moves one. */
 export const DeadlineExtension = z.object({
@@ -15,6 +15,8 @@ export const DeadlineExtension = z.object({
     "vote-undecided",
     "day-off",
   ]),
+  /** The working days of a block that this extension gives back. Reports do not count them. */
+  heldDays: PositiveInt.optional(),
 });
 export type DeadlineExtension = z.infer<typeof DeadlineExtension>;
 

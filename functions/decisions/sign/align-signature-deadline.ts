@@ -3,11 +3,11 @@ import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
-import type { Id, Instant } from "#schemas/primitives.ts";
+import type { Id } from "#schemas/primitives.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { extendDeadline, signatureDue } from "#schemas/rules/deadline.rules.ts";
+import { buildHoldExtension } from "#schemas/rules/held-days.rules.ts";
 import { awaitsSignedCopy, type DeadlineExtension, isMoreTime } from "#schemas/values/wait.ts";
-import { extendedDueDate } from "#schemas/values/working-days.ts";
 import { isUnsigned } from "../external/signing.rules.ts";
 
 type AlignDeps = Pick<Deps, "decisions" | "nominations">;
@@ -53,7 +53,7 @@ const adoptLiftedHolds = async (
   const stepStart =
     decision.extensions?.findLast(({ reason }) => reason === "external-signing")?.at ?? decision.openedAt;
   const latest = listed
-    .flatMap((nomination) => findLastExtension(nomination, from) ?? [])
+    .flatMap((nomination) => findLastExtension(nomination, decision) ?? [])
     .filter(({ reason, at, to }) => isMoreTime({ reason }) && at >= stepStart && to > from)
     .toSorted((a, b) => a.to.localeCompare(b.to))
     .at(-1);
@@ -63,21 +63,24 @@ const adoptLiftedHolds = async (
 };
 
 /** A block also ends when its nomination is withdrawn or refused. */
-function findLastExtension(nomination: Nomination, from: Instant): DeadlineExtension | undefined {
+function findLastExtension(nomination: Nomination, decision: Decision): Omit<DeadlineExtension, "from"> | undefined {
   const { state, since: at, wait } = nomination;
   if (state !== "closed") return wait?.extensions?.at(-1);
-  const to = extendedDueDate({ stage: "decision", due: from }, at);
-  return isBlocked({ ...nomination, state: "in-stage" }) ? { at, from, to, reason: "hold-lifted" } : undefined;
+  const { openedAt, extensions } = decision;
+  // The decision's extensions show whether these days have been given back already.
+  const blocked = { ...nomination, state: "in-stage", wait: { ...wait, extensions } } as const;
+  const stage = { stage: "decision", openedAt, due: signatureDue(decision) } as const;
+  return isBlocked(blocked) ? buildHoldExtension(blocked, stage, at) : undefined;
 }
 
 const moveDeadline = async ({ nominations }: AlignDeps, before: Nomination, decision: Decision): Promise<void> => {
   const to = signatureDue(decision);
-  const { at = decision.openedAt, reason = "decision-drafted" } = decision.extensions?.at(-1) ?? {};
+  const last = decision.extensions?.at(-1) ?? ({ at: decision.openedAt, reason: "decision-drafted" } as const);
   const stage = await nominations.findStage(before.id, before.visit);
   if (!stage || stage.answer) return;
   await nominations.save({
     before,
-    after: extendDeadline(before, { to, at, reason }),
+    after: extendDeadline(before, { ...last, to }),
     events: [],
     stage: { ...stage, due: to },
   });

@@ -118,7 +118,7 @@ export async function followDuplicate(
 ): Promise<Pick<NominationChange, "after" | "stage">> {
   if (after.state !== "in-stage" || isDuplicate(before) === isDuplicate(after)) return { after };
   if (isDuplicate(after)) return { after: { ...after, wait: { ...after.wait, duplicateSince: clock.now() } } };
-  return resumeAfterHold(after, await nominations.findStage(after.id, after.visit), clock.now());
+  return resumeAfterHold(before, after, await nominations.findStage(after.id, after.visit), clock.now());
 }
 
 const isInStage = ({ state }: Nomination): boolean => state === "in-stage";

@@ -5,8 +5,8 @@ import type { StageRecord } from "#schemas/nominations/stage.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { type HoldFields, onHoldSince } from "#schemas/rules/blocks.rules.ts";
 import { extendDeadline } from "#schemas/rules/deadline.rules.ts";
+import { buildHoldExtension } from "#schemas/rules/held-days.rules.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
-import { extendedDueDate } from "#schemas/values/working-days.ts";
 
 /**
  * Returns the freeze that the desk placed on a nomination; undefined if there is none or the
@@ -19,18 +19,18 @@ export const activeFreeze = ({ state, frozen }: Pick<Nomination, "state" | "froz
 export const isFrozen = (nomination: HoldFields): boolean => onHoldSince(nomination) !== undefined;
 
 /**
- * Returns the updates for a nomination that resumes after a block, with a due date that leaves its
- * holder enough time.
+ * Returns the updates for a nomination that resumes after a block, which `blocked` still has and `nomination` no
+ * longer has.
  */
 export const resumeAfterHold = (
+  blocked: Nomination,
   nomination: Nomination,
   stage: StageRecord | undefined,
   at: Instant,
 ): { readonly after: Nomination; readonly stage?: StageRecord } => {
   if (!stage || stage.answer) return { after: { ...nomination, updatedAt: at } };
-  const due = extendedDueDate(stage, at);
-  const extended = extendDeadline(nomination, { to: due, at, reason: "hold-lifted" });
-  return { after: { ...extended, updatedAt: at }, stage: { ...stage, due } };
+  const extension = buildHoldExtension(blocked, stage, at);
+  return { after: { ...extendDeadline(nomination, extension), updatedAt: at }, stage: { ...stage, due: extension.to } };
 };
 
 export const freezeEventKinds: readonly EventKind[] = ["frozen", "unfrozen", "violation-found"];

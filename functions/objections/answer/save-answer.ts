@@ -57,7 +57,7 @@ export async function saveObjectionAnswer(
     await nominations.save({
       before,
       ...(remaining.length === 0 && before.state !== "closed"
-        ? resumeAfterHold(withoutObjection, await nominations.findStage(id, before.visit), at)
+        ? resumeAfterHold(before, withoutObjection, await nominations.findStage(id, before.visit), at)
         : { after: { ...(remaining.length === 0 ? withoutObjection : noted), updatedAt: at } }),
       objections: answered.map((entry) => ({ ...entry, answeredAt: at })),
       events,

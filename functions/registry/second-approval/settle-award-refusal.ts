@@ -35,7 +35,7 @@ export function settleAwardRefusal(deps: AwardRefusalDeps, id: Id): Promise<Nomi
     }
     const at = deps.clock.now();
     const stage = await deps.nominations.findStage(id, before.visit);
-    const resumed = resumeAfterHold(released, stage, at);
+    const resumed = resumeAfterHold(before, released, stage, at);
     const mails =
       stage && !isFrozen(released)
         ? await buildMailsForOfficers(deps, resumed.after, (facts) => unfrozenOwnerMail(facts, stage, proposal.id))

@@ -77,7 +77,7 @@ export const applyFreezeAction = (
   const { frozen, ...unfrozen } = nomination;
   if (frozen && keepsFreeze(action))
     return { after: { ...nomination, frozen: { ...frozen, violationFoundAt: at }, updatedAt: at }, event };
-  return { ...resumeAfterHold(unfrozen, stage, at), event };
+  return { ...resumeAfterHold(nomination, unfrozen, stage, at), event };
 };
 
 /** Builds the audit event's kind and facts for a freeze action. */

@@ -78,8 +78,8 @@ it("moves for the decision and all its nominations when the hold on one is lifte
   deps.setNow("2022-11-07T03:00:00.000Z");
   await postFreezeForm({ act: "lift", outcome: "nothing-found", note: "Thanh tra kết luận." });
   await escalateSignature(deps, { decisionId: id });
-  await expectDeadlineEverywhere("14/11/2022");
-  expect((await readTrace(2)).text).toContain("Ngày 07/11/2022 dời đến 14/11/2022 (hết tạm dừng)");
+  await expectDeadlineEverywhere("21/11/2022");
+  expect((await readTrace(2)).text).toContain("Ngày 07/11/2022 dời đến 21/11/2022 (hết tạm dừng)");
   const aligned = await decision();
   expect(await alignSignatureDeadline(deps, id)).toEqual(aligned);
 });
