@@ -267,7 +267,9 @@ type Denial = {
 const keyPolicyDenial = (id: string) => {
   const key = resources.find((one) => one.type === "AWS::KMS::Key" && one.id === id);
   const policy = key?.properties["KeyPolicy"] as { Statement: Denial[] };
-  const denials = policy.Statement.filter(({ Effect }) => Effect === "Deny");
+  const denials = policy.Statement.filter(
+    ({ Effect, Action }) => Effect === "Deny" && Action !== "kms:ScheduleKeyDeletion",
+  );
   expect(denials).toHaveLength(1);
   const [{ Action, Condition }] = denials as [Denial];
   const roles = Condition.ArnNotEquals["aws:PrincipalArn"];

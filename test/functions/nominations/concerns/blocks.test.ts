@@ -3,6 +3,7 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { draftDecisionForGroup } from "#functions/decisions/draft/draft-decision.ts";
 import { listDecisions } from "#functions/decisions/draft/list-decisions.ts";
+import { alignSignatureDeadline } from "#functions/decisions/sign/align-signature-deadline.ts";
 import { resolveDuplicate } from "#functions/desk/actions/duplicate/resolve-duplicate.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
 import { refreshUnitConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";
@@ -171,12 +172,13 @@ describe("a decision with a duplicate", () => {
     expect(text).not.toMatch(/quá hạn/iu);
   });
 
-  it("gives the chairman five working days once the duplicate is closed", async () => {
+  it("gives the chairman the held days back, once, when the duplicate is closed", async () => {
     await block();
     deps.setNow(threeWeeksLater);
     await resolve("close");
     await sweepDeadlines(deps);
-    expect(signatureDue((await deps.decisions.find(decisionId))!)).toBe("2022-11-08T16:59:59.999Z");
+    await alignSignatureDeadline(deps, decisionId);
+    expect(signatureDue((await deps.decisions.find(decisionId))!)).toBe("2022-11-15T16:59:59.999Z");
     expect(await tasksOf("chu-tich")).toEqual([["sign", "/sign"]]);
   });
 
