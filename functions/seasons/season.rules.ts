@@ -7,6 +7,7 @@ import { nationalAwardCodes, getAward, type AwardCode } from "#schemas/catalogue
 import type { LocalDate, Language } from "#schemas/primitives.ts";
 import type { CampaignYear } from "#schemas/registry/pledge.ts";
 import { type Campaign, type Season, SeasonKind } from "#schemas/registry/registry.ts";
+import type { SeatEventFacts } from "#schemas/registry/seat-event-facts.ts";
 import { listSeasonAwards } from "#schemas/rules/provincial.rules.ts";
 import { isInForce } from "#schemas/values/dates.ts";
 import { slugify } from "#schemas/values/normalise-text.ts";
@@ -225,7 +226,7 @@ export const toSeason = (
   ...(pledge === "optional" && { requiresPledge: false }),
 });
 
-export const seasonLogFacts = ({ id, name, allianceId, opens, closes }: Season): Record<string, string> => ({
+export const seasonLogFacts = ({ id, name, allianceId, opens, closes }: Season): SeatEventFacts["season-removed"] => ({
   name,
   season: id,
   ...(allianceId !== undefined && { ownedBy: allianceId }),

@@ -1,5 +1,6 @@
 import * as z from "zod";
 import { Digest, Id, Instant, Slug, PositiveInt } from "../primitives.ts";
+import type { EventFacts, StoredFacts } from "./event-facts.ts";
 
 /**
  * Who caused an audit event: a person in a seat, the system, or a voting body whose members are not
@@ -106,10 +107,16 @@ export const NominationEvent = z.object({
   previous: Digest,
   hash: Digest,
 });
-export type NominationEvent = z.infer<typeof NominationEvent>;
+export type NominationEvent = Omit<z.infer<typeof NominationEvent>, "facts"> & { facts: StoredFacts<EventFacts> };
+
+/** A kind of event with the facts that it must have. */
+export type EventContent<Kind extends EventKind = EventKind> = { [K in Kind]: { kind: K; facts: EventFacts[K] } }[Kind];
 
 /** A nomination event before it is numbered and hashed into the audit chain. */
-export type NewEvent = Pick<NominationEvent, "kind" | "at" | "actor" | "facts" | "left">;
+export type NewEvent = EventContent & Pick<NominationEvent, "at" | "actor" | "left">;
+
+/** A new or stored event, for code that only reads it. */
+export type ReadableEvent = Pick<NominationEvent, "kind" | "at" | "actor" | "facts">;
 
 /** Someone who wrote the dossier or, with `approved`, approved that stage. */
 const Participant = z.object({ personId: Slug, approved: z.string().optional() });

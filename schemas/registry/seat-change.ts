@@ -1,8 +1,10 @@
 import * as z from "zod";
+import type { StoredFacts } from "../nominations/event-facts.ts";
 import { Actor } from "../nominations/event.ts";
 import { Digest, Id, Instant, LocalDate, Slug, NonNegativeInt, PositiveInt, NonEmptyString } from "../primitives.ts";
 import { VoteRegulation } from "../votes/vote-regulation.ts";
 import { Organisation, Seat, SigningCapacitySchema } from "./registry.ts";
+import type { SeatEventFacts } from "./seat-event-facts.ts";
 
 /** An open session in which the person whom a proposal concerns has a ballot. */
 const OpenVote = z.object({ title: z.string(), closesAt: Instant });
@@ -121,10 +123,15 @@ export const SeatEvent = z.object({
   previous: Digest,
   hash: Digest,
 });
-export type SeatEvent = z.infer<typeof SeatEvent>;
+export type SeatEvent = Omit<z.infer<typeof SeatEvent>, "facts"> & { facts: StoredFacts<SeatEventFacts> };
+
+/** A kind of event with its actor and the facts that it must have. */
+export type SeatEventContent<Kind extends SeatEventKind = SeatEventKind> = {
+  [K in Kind]: { kind: K; actor: Actor; facts: SeatEventFacts[K] };
+}[Kind];
 
 /** A seat event before it is numbered and hashed into the log. */
-export type NewSeatEvent = Pick<SeatEvent, "kind" | "at" | "actor" | "facts">;
+export type NewSeatEvent = SeatEventContent & { at: Instant };
 
 /** The head of the seat log: its number of events (`version`) and the hash of the last one. */
 export const SeatLogHead = z.object({

@@ -1,4 +1,4 @@
-import type { EventKind, NewEvent, Participant } from "../nominations/event.ts";
+import type { EventKind, ReadableEvent, Participant } from "../nominations/event.ts";
 import type { Nomination } from "../nominations/nomination.ts";
 import { canonicalJson } from "../values/audit-chain.ts";
 
@@ -16,8 +16,11 @@ const authoringEventKinds: readonly EventKind[] = [
   "file-turned",
 ];
 
+/** The system also writes `described`, when it confirms a unit that has joined. That is no edit. */
+export const isTextEdit = ({ kind, actor }: ReadableEvent): boolean => kind === "described" && actor.kind === "person";
+
 /** Lists who wrote the dossier or approved a stage in these events, with repeats. */
-export function listParticipants(events: readonly NewEvent[]): Participant[] {
+export function listParticipants(events: readonly ReadableEvent[]): Participant[] {
   return events.flatMap(({ kind, actor, facts }) => {
     if (actor.kind !== "person") return [];
     const { personId, role } = actor;
@@ -32,7 +35,7 @@ export function listParticipants(events: readonly NewEvent[]): Participant[] {
  */
 export function summariseHistory(
   nomination: HistorySummary & Pick<Nomination, "eventCount">,
-  events: readonly NewEvent[],
+  events: readonly ReadableEvent[],
 ): HistorySummary {
   const { eventKinds, participants }: HistorySummary =
     nomination.eventCount === 0 ? { eventKinds: [], participants: [] } : nomination;
@@ -45,7 +48,7 @@ export function summariseHistory(
 }
 
 /** Checks a nomination's summary, if it has one, against all its events. */
-export function isSummaryTrue(summary: HistorySummary, events: readonly NewEvent[]): boolean {
+export function isSummaryTrue(summary: HistorySummary, events: readonly ReadableEvent[]): boolean {
   const expected = summariseHistory({ eventCount: 0 }, events);
   return (["eventKinds", "participants"] as const).every(
     (field) => summary[field] === undefined || canonicalJson(summary[field]) === canonicalJson(expected[field]),

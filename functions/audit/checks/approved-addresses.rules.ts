@@ -60,7 +60,7 @@ const mayChangeAddress = (
     (proposal) =>
       actorPersonId(proposal) !== actor &&
       proposal.facts["to"] === facts["person"] &&
-      ["fromEmail", "email", "reason"].every((fact) => proposal.facts[fact] === facts[fact]),
+      (["fromEmail", "email", "reason"] as const).every((fact) => proposal.facts[fact] === facts[fact]),
   );
   return wasProposed || [...seats.values()].every(({ personId, filledBy }) => personId === actor || filledBy === actor);
 };

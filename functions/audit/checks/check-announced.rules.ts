@@ -66,7 +66,9 @@ const diffAnnouncedResult = (session: Session, result: CandidateResult, { events
     const mayBeAbsent = session.state !== "announced" || isWithdrawnOrLapsed(events) || expected.kind === "undecided";
     return mayBeAbsent ? [] : [`${result.name}: the result is missing from the chain`];
   }
-  const { kind, facts, actor } = first;
+  const { kind, actor } = first;
+  const facts: Readonly<Record<string, string>> = first.facts;
+  const expectedFacts: typeof facts = expected.facts;
   return [
     ...(duplicates.length > 0 ? [`${result.name}: the chain records the result more than once`] : []),
     ...listDifferences([
@@ -76,10 +78,10 @@ const diffAnnouncedResult = (session: Session, result: CandidateResult, { events
         recorded: actor,
         found: { kind: "body", name: session.bodyName },
       },
-      ...[...new Set([...Object.keys(facts), ...Object.keys(expected.facts)])].map((fact) => ({
+      ...[...new Set([...Object.keys(facts), ...Object.keys(expectedFacts)])].map((fact) => ({
         what: `${result.name}, ${fact} in the chain`,
         recorded: facts[fact],
-        found: expected.facts[fact],
+        found: expectedFacts[fact],
       })),
     ]),
   ];

@@ -57,7 +57,8 @@ export async function verifyNominations(
   decisions: readonly Decision[] = [],
 ): Promise<VerifyNominationsResult> {
   const { records, checks } = await loadNominationRecords(deps, ids);
-  const listNamed = (fact: string) => records.flatMap(({ events }) => events.flatMap(({ facts }) => facts[fact] ?? []));
+  const listNamed = (fact: "session" | "meeting") =>
+    records.flatMap(({ events }) => events.flatMap(({ facts }) => facts[fact] ?? []));
   const sessionIds = new Set([...extraSessionIds, ...listNamed("session")]);
   const meetingIds = [...new Set(listNamed("meeting"))];
   const recounted = [];

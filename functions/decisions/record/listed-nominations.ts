@@ -3,7 +3,7 @@ import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Awardee, Decision } from "#schemas/decision.ts";
-import type { NewEvent } from "#schemas/nominations/event.ts";
+import type { Actor, EventContent } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Id, Instant } from "#schemas/primitives.ts";
 import { blocksDecision, findBlock } from "#schemas/rules/blocks.rules.ts";
@@ -11,7 +11,7 @@ import { mayHaveEvent } from "#schemas/rules/history-summary.rules.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 
 /** A nomination event caused by a decision. `facts.decision` holds the decision's id. */
-type DecisionEvent = Pick<NewEvent, "kind" | "actor" | "facts">;
+type DecisionEvent = EventContent<"decision-drafted" | "signed" | "decided" | "amended" | "revoked"> & { actor: Actor };
 
 /**
  * Appends a decision's event to a nomination's history, at most once per event kind and decision.
@@ -43,7 +43,7 @@ const hasEvent = async (
 ): Promise<boolean> =>
   mayHaveEvent(nomination, [event.kind]) &&
   (await listEvents(nomination.id)).some(
-    ({ kind, facts }) => kind === event.kind && facts["decision"] === event.facts["decision"],
+    ({ kind, facts }) => kind === event.kind && facts.decision === event.facts.decision,
   );
 
 /** Loads the decision that lists a nomination, unless that decision was cancelled. */

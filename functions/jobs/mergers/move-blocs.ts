@@ -3,6 +3,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import { type SuccessorMap, clusterAfterMergers } from "#functions/registry/merge/mergers.rules.ts";
 import type { ScoringScale } from "#schemas/nominations/scale.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
+import type { SeatEventFacts } from "#schemas/registry/seat-event-facts.ts";
 
 const actor = { kind: "system" } as const;
 
@@ -42,7 +43,7 @@ export async function moveBlocs(
 async function copyScale(
   registry: Deps["registry"],
   scale: ScoringScale,
-  facts: Readonly<Record<string, string>>,
+  facts: SeatEventFacts["added"],
 ): Promise<void> {
   const findCopy = () => registry.findScale(scale.clusterId, scale.year, scale.allianceId);
   if (!(await findCopy())) await registry.saveScale(scale, { actor, facts });

@@ -1,6 +1,6 @@
 import { type AwardCode, grantedAs } from "#schemas/catalogue/awards.ts";
 import type { Concern, ConcernKind, DoubtfulCitation } from "#schemas/nominations/concern.ts";
-import type { NewEvent } from "#schemas/nominations/event.ts";
+import type { ReadableEvent } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Organisation, PastAward } from "#schemas/registry/registry.ts";
 import { type ConcernContext, isAboutUnit, listUnitConcerns, sortConcerns } from "#schemas/rules/concerns.rules.ts";
@@ -13,7 +13,7 @@ import { extractQuestions } from "../questions/questions.rules.ts";
 
 const eventConcernKinds: readonly ConcernKind[] = ["objection", "question", "request", "told-apart"];
 
-export function listEventConcerns(events: readonly NewEvent[]): Concern[] {
+export function listEventConcerns(events: readonly ReadableEvent[]): Concern[] {
   const answered = events.filter(({ kind }) => kind === "objection-answered");
   const findings = answered.map(readFinding);
   const answer = quoteAnswers(answered.filter((event) => readFinding(event) === "founded"));
@@ -41,7 +41,7 @@ export function listEventConcerns(events: readonly NewEvent[]): Concern[] {
 /** A session stores the concerns of all its nominees in one transaction. The dossier has the whole answer. */
 const maxQuotedChars = 500;
 
-function quoteAnswers(events: readonly NewEvent[]): string {
+function quoteAnswers(events: readonly ReadableEvent[]): string {
   const text = [...new Set(events.map(({ facts }) => facts["answer"] ?? ""))].join(" ").trim();
   return text.length > maxQuotedChars
     ? `${text
@@ -52,7 +52,7 @@ function quoteAnswers(events: readonly NewEvent[]): string {
 }
 
 /** Derives concerns from the whole history, so that they are saved with the event that changes them. */
-export function addEventConcerns(nomination: Nomination, events: readonly NewEvent[]): Nomination {
+export function addEventConcerns(nomination: Nomination, events: readonly ReadableEvent[]): Nomination {
   const { noted = [{ kind: "unchecked" }] } = nomination;
   const others = noted.filter(({ kind }) => !eventConcernKinds.includes(kind));
   return { ...nomination, noted: sortConcerns([...others, ...listEventConcerns(events)]) };

@@ -1,5 +1,6 @@
 import type { Slot } from "#schemas/catalogue/documents/slots.ts";
 import type { AcceptedFile, DossierFile } from "#schemas/files/dossier.ts";
+import type { EventContent } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { NominationUpdate } from "../dossier/editing.rules.ts";
 import { insertIntoSlot, movePage } from "./pages.rules.ts";
@@ -15,20 +16,15 @@ export const addCheckedFile = (
 ): NominationFilesUpdate => ({
   after: { ...nomination, updatedAt: file.receivedAt },
   files: insertIntoSlot(files, file, replaces),
-  events: [
-    {
-      kind: file.state === "accepted" ? "file-accepted" : "file-refused",
-      at: file.receivedAt,
-      actor: { kind: "system" },
-      facts: {
-        slot: file.slot,
-        name: file.name,
-        file: file.id,
-        ...(file.state === "accepted" ? { sha256: file.sha256 } : { refusal: file.reason }),
-      },
-    },
-  ],
+  events: [{ ...toFileEvent(file), at: file.receivedAt, actor: { kind: "system" } }],
 });
+
+function toFileEvent(file: DossierFile): EventContent {
+  const facts = { slot: file.slot, name: file.name, file: file.id };
+  return file.state === "accepted"
+    ? { kind: "file-accepted", facts: { ...facts, sha256: file.sha256 } }
+    : { kind: "file-refused", facts: { ...facts, refusal: file.reason } };
+}
 
 /** A move, turn or removal requested on the upload page, with the file records that it changes. */
 type FileEdit = {

@@ -6,6 +6,7 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { ScoringScale } from "#schemas/nominations/scale.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { isTextEdit } from "#schemas/rules/history-summary.rules.ts";
 import { hasOnlyMeritLine } from "../achievement-report/merit.rules.ts";
 import { meritEditPath } from "../achievement-report/parts.rules.ts";
 import { currentFiles } from "../documents/file-order.rules.ts";
@@ -213,4 +214,4 @@ const toScoredEntry = (
 
 /** Returns when a nomination's text was last edited. */
 export const textEditedAt = (events: readonly NominationEvent[]): Instant | undefined =>
-  events.findLast(({ kind }) => kind === "described")?.at;
+  events.findLast(isTextEdit)?.at;

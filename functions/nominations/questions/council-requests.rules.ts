@@ -1,6 +1,6 @@
 import type { AcceptedFile } from "#schemas/files/dossier.ts";
 import { AddendumFile, type RequestCount } from "#schemas/nominations/council-request.ts";
-import type { NewEvent } from "#schemas/nominations/event.ts";
+import type { ReadableEvent } from "#schemas/nominations/event.ts";
 import type { Id, Instant } from "#schemas/primitives.ts";
 import { extractQuestions, type Question } from "./questions.rules.ts";
 
@@ -17,9 +17,9 @@ export const anonymousMember = "Một thành viên Hội đồng";
 
 export const buildRequestFacts = (sessionId: Id, due: Instant) => ({ askedIn: sessionId, due });
 
-export const isCouncilRequest = ({ facts }: Pick<NewEvent, "facts">): boolean => facts["askedIn"] !== undefined;
+export const isCouncilRequest = ({ facts }: Pick<ReadableEvent, "facts">): boolean => facts["askedIn"] !== undefined;
 
-export function buildAddendumFacts(files: readonly AcceptedFile[]): NewEvent["facts"] {
+export function buildAddendumFacts(files: readonly AcceptedFile[]): { addendum?: string } {
   return files.length === 0 ? {} : { addendum: JSON.stringify(AddendumFile.array().parse(files)) };
 }
 
@@ -33,17 +33,20 @@ export function toCouncilRequests(questions: readonly Question[], ofSession?: Id
   });
 }
 
-export const extractRequests = (events: readonly NewEvent[], ofSession?: Id): CouncilRequest[] =>
+export const extractRequests = (events: readonly ReadableEvent[], ofSession?: Id): CouncilRequest[] =>
   toCouncilRequests(extractQuestions(events), ofSession);
 
-export function findAddendumFile(events: readonly NewEvent[], fileId: string | undefined): AddendumFile | undefined {
+export function findAddendumFile(
+  events: readonly ReadableEvent[],
+  fileId: string | undefined,
+): AddendumFile | undefined {
   return extractRequests(events)
     .flatMap(({ files }) => files)
     .find(({ id }) => id === fileId);
 }
 
 export function countRequests(
-  events: readonly NewEvent[],
+  events: readonly ReadableEvent[],
   { sessionId, nominationId }: Pick<RequestCount, "nominationId" | "sessionId">,
 ): RequestCount {
   const requests = extractRequests(events, sessionId);

@@ -1,4 +1,4 @@
-import type { Actor, NewEvent } from "#schemas/nominations/event.ts";
+import type { Actor, ReadableEvent } from "#schemas/nominations/event.ts";
 import type { Instant } from "#schemas/primitives.ts";
 
 /** The text of a question or answer, with its author's name at the time. */
@@ -8,7 +8,7 @@ type Statement = {
   readonly actor: Actor;
   readonly at: Instant;
   /** All facts stored on the event. */
-  readonly facts: NewEvent["facts"];
+  readonly facts: ReadableEvent["facts"];
 };
 
 /**
@@ -28,10 +28,10 @@ export type Question = Statement & { readonly number: number; readonly answer?: 
  * events, oldest first.
  */
 export const extractQuestions = (
-  events: readonly NewEvent[],
+  events: readonly ReadableEvent[],
   addressee: QuestionAddressee = "question",
 ): readonly Question[] => {
-  const toStatement = (event: NewEvent): Statement => ({
+  const toStatement = (event: ReadableEvent): Statement => ({
     text: event.facts["question"] ?? event.facts["answer"] ?? "",
     from: event.facts["from"] ?? "",
     actor: event.actor,

@@ -5,14 +5,15 @@ import type { Deps } from "#functions/ports/deps.ts";
 import { loadPeopleWho } from "#functions/work/load-people-who.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import { maxOpenRequests } from "#schemas/nominations/council-request.ts";
-import type { Actor, NewEvent } from "#schemas/nominations/event.ts";
+import type { EventFacts } from "#schemas/nominations/event-facts.ts";
+import type { Actor, EventContent, ReadableEvent } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Id } from "#schemas/primitives.ts";
 import type { Person, PersonRole } from "#schemas/registry/registry.ts";
 import { addEventConcerns } from "../concerns/stored-concerns.rules.ts";
 import { countRequests } from "./council-requests.rules.ts";
 import { questionAnsweredMail } from "./questions.mails.ts";
-import { type Question, extractQuestions, type QuestionAddressee } from "./questions.rules.ts";
+import { type QuestionAddressee, type Question, extractQuestions } from "./questions.rules.ts";
 
 /** The person who asks or answers a question, and the seat in which they act. */
 export type QuestionParticipant = {
@@ -23,10 +24,26 @@ export type QuestionParticipant = {
 /**
  * A question, or the answer to question number `to`. Exchanges with an office carry extra `facts`.
  */
-type QuestionOrAnswer = {
-  readonly addressee?: QuestionAddressee;
-  readonly facts?: Readonly<Record<string, string>>;
-} & ({ readonly question: string } | { readonly answer: string; readonly to: number });
+type QuestionOrAnswer =
+  | { addressee?: "question"; question: string; facts?: ExtraFacts<"question-asked"> }
+  | { addressee?: "question"; answer: string; to: number; facts?: ExtraFacts<"question-answered"> }
+  | { addressee: "office"; question: string; facts: ExtraFacts<"office-asked"> }
+  | { addressee: "office"; answer: string; to: number; facts: ExtraFacts<"office-answered"> };
+
+type ExtraFacts<Kind extends keyof EventFacts> = Omit<EventFacts[Kind], "question" | "answer" | "to" | "from">;
+
+function toEventContent(entry: QuestionOrAnswer, from: string): EventContent {
+  if ("question" in entry) {
+    const asked = { question: entry.question, from };
+    return entry.addressee === "office"
+      ? { kind: "office-asked", facts: { ...entry.facts, ...asked } }
+      : { kind: "question-asked", facts: { ...entry.facts, ...asked } };
+  }
+  const answered = { answer: entry.answer, to: String(entry.to), from };
+  return entry.addressee === "office"
+    ? { kind: "office-answered", facts: { ...entry.facts, ...answered } }
+    : { kind: "question-answered", facts: { ...entry.facts, ...answered } };
+}
 
 /** Builds the notification emails for a question or answer that is about to be recorded. */
 export type QuestionMailBuilder = (
@@ -57,7 +74,8 @@ export async function recordQuestionOrAnswer(
   buildMails: QuestionMailBuilder,
 ): Promise<RecordResult> {
   const { clock, mailer, nominations } = deps;
-  const { addressee = "question", facts } = entry;
+  const { addressee = "question" } = entry;
+  const facts: ReadableEvent["facts"] = entry.facts ?? {};
   const { from, actor } = await resolveAuthor(deps, author);
   return retryOnConflict(async () => {
     const nomination = await nominations.find(id);
@@ -72,8 +90,8 @@ export async function recordQuestionOrAnswer(
       ? questions.some(
           (question) =>
             question.text === entry.question &&
-            question.facts["mailbox"] === facts?.["mailbox"] &&
-            question.facts["askedIn"] === facts?.["askedIn"] &&
+            question.facts.mailbox === facts.mailbox &&
+            question.facts.askedIn === facts.askedIn &&
             !question.answer,
         )
       : answeredQuestion?.answer !== undefined;
@@ -82,16 +100,8 @@ export async function recordQuestionOrAnswer(
       return { outcome: "over", mailCount: 0 };
     const at = clock.now();
     const number = isQuestion ? questions.length + 1 : entry.to;
-    const event: NewEvent = {
-      kind: isQuestion ? `${addressee}-asked` : `${addressee}-answered`,
-      at,
-      actor,
-      facts: {
-        ...facts,
-        ...(isQuestion ? { question: entry.question, from } : { answer: entry.answer, to: String(number), from }),
-      },
-    };
-    const sessionId = (answeredQuestion ?? event).facts["askedIn"];
+    const event = { ...toEventContent(entry, from), at, actor };
+    const sessionId = (answeredQuestion?.facts ?? facts).askedIn;
     const requestCount =
       sessionId === undefined ? undefined : countRequests([...events, event], { sessionId, nominationId: id });
     if (requestCount && requestCount.open > maxOpenRequests) return { outcome: "full", mailCount: 0 };
@@ -101,7 +111,7 @@ export async function recordQuestionOrAnswer(
       after: {
         ...addEventConcerns(nomination, [...events, event]),
         updatedAt: at,
-        ...(facts?.["verdict"] === "against" && { against: (nomination.against ?? 0) + 1 }),
+        ...(facts.verdict === "against" && { against: (nomination.against ?? 0) + 1 }),
       },
       events: [event],
       requestCount,

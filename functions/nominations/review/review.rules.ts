@@ -1,7 +1,7 @@
 import { getAward, type AwardCode, isNationalAward } from "#schemas/catalogue/awards.ts";
 import { type Slot, slotNames, slots } from "#schemas/catalogue/documents/slots.ts";
 import { type StageName } from "#schemas/catalogue/stages.ts";
-import type { NewEvent } from "#schemas/nominations/event.ts";
+import type { EventContent } from "#schemas/nominations/event.ts";
 import type { Nomination, ReturnReason, StageOutcome } from "#schemas/nominations/nomination.ts";
 import type { AwardedPoints } from "#schemas/nominations/scores.ts";
 import type { Language } from "#schemas/primitives.ts";
@@ -37,7 +37,7 @@ export const takesScore = (stage: StageName, award?: AwardCode): boolean =>
 export const toStageOutcome = (
   stage: StageName,
   review: ReviewAnswer,
-): { readonly outcome: StageOutcome; readonly event: Pick<NewEvent, "kind" | "facts"> } => {
+): { readonly outcome: StageOutcome; readonly event: EventContent } => {
   switch (review.answer) {
     case "approve":
       return {

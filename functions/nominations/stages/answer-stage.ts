@@ -4,7 +4,7 @@ import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { NominationChange } from "#functions/ports/nominations/nominations.ts";
 import type { ResumeResult } from "#functions/ports/workflows.ts";
-import type { Actor, NewEvent } from "#schemas/nominations/event.ts";
+import type { EventContent, Actor } from "#schemas/nominations/event.ts";
 import type { Nomination, StageOutcome } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
 import type { Id } from "#schemas/primitives.ts";
@@ -18,11 +18,11 @@ type StageAnswer = {
   readonly visit: number;
   readonly outcome: StageOutcome;
   readonly actor: Actor;
-  readonly event: Pick<NewEvent, "kind" | "facts">;
+  readonly event: EventContent;
   /** What lets a person end a dossier that `mayEndAlone` protects. The caller has checked it. */
   readonly authority?: "established-officer" | "second-person" | undefined;
   /** A second event that follows directly from the answer. */
-  readonly followUpEvent?: Pick<NewEvent, "kind" | "facts">;
+  readonly followUpEvent?: EventContent;
   readonly updateNomination?: (nomination: Nomination) => Nomination;
   /** Looks up the decision that must not be signed concurrently. Called again on every retry. */
   readonly listedIn?: (nomination: Nomination) => Promise<NominationChange["listedIn"]>;

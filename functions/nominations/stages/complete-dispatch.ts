@@ -1,6 +1,7 @@
 import { IllegalMove } from "#functions/platform/pure/errors.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import type { Actor, NewEvent } from "#schemas/nominations/event.ts";
+import type { EventFacts } from "#schemas/nominations/event-facts.ts";
+import type { Actor } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { awaitsDispatch } from "#schemas/rules/provincial.rules.ts";
 import { isFrozen } from "../eligibility/freeze.rules.ts";
@@ -9,7 +10,7 @@ import { recordAnswerAndResume } from "./answer-stage.ts";
 type Dispatch = {
   readonly nomination: Pick<Nomination, "id" | "visit">;
   readonly actor: Actor;
-  readonly facts: NewEvent["facts"];
+  readonly facts: EventFacts["submission-issued"];
   /** Adds the submission to the nomination in the same write. */
   readonly updateNomination: (nomination: Nomination) => Nomination;
 };

@@ -1,14 +1,14 @@
+import type { DossierFile } from "#schemas/files/dossier.ts";
 /*
  * A malware scan can take minutes, and nothing is submitted while it runs. A submit attempt during
  * a scan is an order that the sweep carries out. Release 0.7.0 recorded only an event, which counts
  * for a further attempt within a day.
  */
-
-import type { DossierFile } from "#schemas/files/dossier.ts";
-import type { Actor, NewEvent } from "#schemas/nominations/event.ts";
+import type { ReadableEvent, Actor, NewEvent } from "#schemas/nominations/event.ts";
 import type { ListedNomination, Nomination } from "#schemas/nominations/nomination.ts";
 import { isWaiting, type SubmitAttempt } from "#schemas/nominations/submit-attempt.ts";
 import type { Instant } from "#schemas/primitives.ts";
+import { isTextEdit } from "#schemas/rules/history-summary.rules.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { currentFiles } from "../documents/file-order.rules.ts";
@@ -29,7 +29,7 @@ export function digestText(hasher: Hasher, nomination: Nomination): string {
   return hasher(canonicalJson([getNominationDetails(nomination), nomination.merit ?? "", scores])).slice(0, 16);
 }
 
-type Content = { readonly files: readonly DossierFile[]; readonly events: readonly NewEvent[] };
+type Content = { readonly files: readonly DossierFile[]; readonly events: readonly ReadableEvent[] };
 
 /** The events that change a dossier's files without an upload. */
 export const fileEditKinds = ["file-removed", "file-moved"] as const;
@@ -127,8 +127,7 @@ export function judgeSubmitAttempt(
 ): SubmitAttemptStatus | undefined {
   const pressedAt = press?.at ?? legacyAt;
   if (pressedAt === undefined) return undefined;
-  const isEdit = ({ kind, actor, at }: NewEvent) =>
-    (kind === "described" || kind === "scored") && actor.kind === "person" && at > pressedAt;
+  const isEdit = (event: ReadableEvent) => (isTextEdit(event) || event.kind === "scored") && event.at > pressedAt;
   const isEdited = press?.textDigest === undefined ? events.some(isEdit) : press.textDigest !== textDigest;
   const hasLaterFile = currentFiles(files).some(
     ({ id, batch, receivedAt }) => !press?.fileIds.includes(id) && (batch?.sentAt ?? receivedAt) > pressedAt,

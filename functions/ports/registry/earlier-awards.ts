@@ -1,5 +1,6 @@
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Id } from "#schemas/primitives.ts";
+import type { SeatEventFacts } from "#schemas/registry/seat-event-facts.ts";
 import type { SubmissionAnswer } from "#schemas/submissions/submission-answer.ts";
 import type { NominationChange } from "../nominations/nominations.ts";
 import type { Lagging, Page } from "../paging.ts";
@@ -31,7 +32,7 @@ export type EarlierAwardStore = {
    */
   readonly save: (
     entry: EarlierAward,
-    logged?: SeatChangeContext & {
+    logged?: SeatChangeContext<Omit<SeatEventFacts["award-entered"], "entry" | "digest">> & {
       readonly nextInLine?: EarlierAward | undefined;
       readonly correction?: CorrectionEffects | undefined;
     },

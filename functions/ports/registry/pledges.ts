@@ -1,6 +1,6 @@
 import type { CampaignYear, Pledge, PledgeSum, CampaignYearKey } from "#schemas/registry/pledge.ts";
 import type { Campaign } from "#schemas/registry/registry.ts";
-import type { NewSeatEvent } from "#schemas/registry/seat-change.ts";
+import type { SeatEventContent } from "#schemas/registry/seat-change.ts";
 import type { Lagging, Page } from "../paging.ts";
 
 /** Stores campaign years and the pledges with which units register for them. */
@@ -16,7 +16,7 @@ export type PledgeStore = {
     year: CampaignYear,
     /** The campaign to create, if it does not exist yet. */
     campaign: Campaign | undefined,
-    context: Pick<NewSeatEvent, "actor" | "facts">,
+    context: Omit<SeatEventContent<"added">, "kind">,
   ) => Promise<void>;
   /** Loads the pledges of the given units. Units that have not registered are omitted. */
   readonly findPledges: (campaignYear: CampaignYearKey, organisationIds: readonly string[]) => Promise<Pledge[]>;

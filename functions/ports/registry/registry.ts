@@ -16,7 +16,8 @@ import type {
   UnitName,
   SeatHolder,
 } from "#schemas/registry/registry.ts";
-import type { NewSeatEvent, Proposal } from "#schemas/registry/seat-change.ts";
+import type { SeatEventContent, Proposal } from "#schemas/registry/seat-change.ts";
+import type { HandOverFacts, SeatEventFacts } from "#schemas/registry/seat-event-facts.ts";
 import type { UnitNamePart } from "#schemas/registry/unit-search.ts";
 import type { VoteRegulation } from "#schemas/votes/vote-regulation.ts";
 import type { SubmitCount } from "../nominations/nominations.ts";
@@ -31,7 +32,7 @@ export type RegistryRows = Partial<Omit<RegistryFile, "pastAwards">>;
  * The audit event of a registry edit (actor and reason), with anything else to write in the same
  * transaction.
  */
-type RegistryEditContext = Omit<NewSeatEvent, "at"> & {
+type RegistryEditContext = SeatEventContent<"added" | "appointed" | "corrected" | "season-removed" | "withdrawn"> & {
   readonly precondition?: Precondition | undefined;
   readonly mails?: readonly Mail[];
   readonly proposal?: Proposal | undefined;
@@ -128,7 +129,7 @@ export type Registry = PledgeStore & {
    */
   readonly saveScale: (
     scale: Pick<ScoringScale, "clusterId" | "allianceId" | "year" | "criteria">,
-    context: SeatChangeContext,
+    context: SeatChangeContext<SeatEventFacts["added"]>,
     shownVersion?: number,
   ) => Promise<void>;
   /**
@@ -157,13 +158,13 @@ export type Registry = PledgeStore & {
     from: PersonRole,
     to: PersonRole,
     person: Person,
-    context?: SeatChangeContext,
+    context?: SeatChangeContext<HandOverFacts>,
   ) => Promise<void>;
   /**
    * Ends a holder's term without a successor, in one transaction with the seat log event. `until`
    * is the last day. Throws `IllegalMove` if the term already ended or was handed over.
    */
-  readonly endSeat: (seat: PersonRole, context: SeatChangeContext) => Promise<void>;
+  readonly endSeat: (seat: PersonRole, context: SeatChangeContext<SeatEventFacts["ended"]>) => Promise<void>;
   /** Lists cooperatives whose join request awaits an answer or its follow-up, oldest first. */
   readonly listOpenJoinRequests: () => Promise<Organisation[]>;
   /** Lists one page of unanswered join requests, oldest first. `undefined` means all provinces. */
@@ -187,12 +188,18 @@ export type Registry = PledgeStore & {
    * Replaces the predecessors with the merged alliance from its first day on, and logs the event.
    * Throws `IllegalMove` if a predecessor has already ended or merged.
    */
-  readonly mergeAlliances: (mergedAlliance: Organisation, context: SeatChangeContext) => Promise<void>;
+  readonly mergeAlliances: (
+    mergedAlliance: Organisation,
+    context: SeatChangeContext<SeatEventFacts["merged"]>,
+  ) => Promise<void>;
   /**
    * Cancels a merger that has not taken effect yet, which restores the predecessors. Throws
    * `IllegalMove` if no merger is pending.
    */
-  readonly cancelMerger: (mergedAllianceId: string, context: SeatChangeContext) => Promise<void>;
+  readonly cancelMerger: (
+    mergedAllianceId: string,
+    context: SeatChangeContext<SeatEventFacts["unmerged"]>,
+  ) => Promise<void>;
   /**
    * Lists the voting regulations that were entered manually and approved, except withdrawn ones.
    */
@@ -201,11 +208,14 @@ export type Registry = PledgeStore & {
    * Adds or withdraws a voting regulation and logs the event. Throws `IllegalMove` if it conflicts
    * with another regulation, or is withdrawn after taking effect.
    */
-  readonly saveRegulation: (regulation: VoteRegulation, context: SeatChangeContext) => Promise<void>;
+  readonly saveRegulation: (
+    regulation: VoteRegulation,
+    context: SeatChangeContext<SeatEventFacts["regulated"]>,
+  ) => Promise<void>;
   /** Lists the edits of the legal register, oldest first. `buildLegalRegister` applies them. */
   readonly listLegalChanges: () => Promise<LegalChange[]>;
   /** Appends an edit and logs it. Throws `StaleWrite` if its number is taken. */
-  readonly saveLegalChange: (change: LegalChange, context: SeatChangeContext) => Promise<void>;
+  readonly saveLegalChange: (change: LegalChange, context: SeatChangeContext<{ name: string }>) => Promise<void>;
   /**
    * Saves the effects of a merger on many organisations, in batches: their `province` and
    * `followed` fields.

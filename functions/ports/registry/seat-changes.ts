@@ -8,7 +8,13 @@ import type {
   UnitWithOfficers,
 } from "#schemas/registry/registry-sheet.ts";
 import type { Person } from "#schemas/registry/registry.ts";
-import type { NewSeatEvent, SeatEvent, SeatLogHead, Proposal } from "#schemas/registry/seat-change.ts";
+import type {
+  SeatEventContent,
+  NewSeatEvent,
+  SeatEvent,
+  SeatLogHead,
+  Proposal,
+} from "#schemas/registry/seat-change.ts";
 import type { Page } from "../paging.ts";
 import type { Precondition } from "./seat-log.ts";
 
@@ -39,7 +45,7 @@ export type RegistrySheetStore = {
    * `IllegalMove` if its provinces changed since validation, and `StaleWrite` if it is already
    * committed.
    */
-  readonly commit: (sheet: RegistryImport, event: Omit<NewSeatEvent, "at">) => Promise<void>;
+  readonly commit: (sheet: RegistryImport, event: SeatEventContent<"listed">) => Promise<void>;
   /**
    * Continues writing the rows of the latest committed import for up to `seconds`, and returns the
    * fraction written (0 to 1). Earlier imports are always complete.

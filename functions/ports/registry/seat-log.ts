@@ -1,5 +1,6 @@
 import type { Mail } from "#schemas/messaging/mail.ts";
-import type { NewSeatEvent, Proposal } from "#schemas/registry/seat-change.ts";
+import type { Actor } from "#schemas/nominations/event.ts";
+import type { Proposal } from "#schemas/registry/seat-change.ts";
 
 /**
  * A check that throws to abort a registry write. No other logged change can happen between the
@@ -11,7 +12,9 @@ export type Precondition = () => Promise<void>;
  * The context of a logged seat change: the actor, the facts to log, and the proposal that the
  * change answers.
  */
-export type SeatChangeContext = Pick<NewSeatEvent, "actor" | "facts"> & {
+export type SeatChangeContext<Facts> = {
+  readonly actor: Actor;
+  readonly facts: Facts;
   readonly precondition?: Precondition | undefined;
   readonly proposal?: Proposal | undefined;
   /** Queued in the same transaction, so that a seat never changes without a notification. */

@@ -16,7 +16,7 @@ import { resendMovedLinks } from "./resend-moved-links.ts";
 export function saveCorrection(
   { clock, registry }: Pick<Deps, "clock" | "registry">,
   correction: PersonCorrection,
-  audit: Pick<SeatChangeContext, "actor" | "precondition" | "proposal">,
+  audit: Omit<SeatChangeContext<never>, "facts" | "mails">,
 ): Promise<void> {
   const { was, now, reason } = correction;
   const facts = {

@@ -5,6 +5,7 @@ import type { Precondition } from "#functions/ports/registry/seat-log.ts";
 import type { Link } from "#schemas/auth/link.ts";
 import type { Person, SeatHolder } from "#schemas/registry/registry.ts";
 import type { Proposal } from "#schemas/registry/seat-change.ts";
+import { mergerLogFacts } from "#schemas/rules/registry/merger.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { followUpOnCorrection, saveCorrection } from "../people/correct-record.ts";
 import { passkeysRemovedMail } from "../people/passkeys/passkey.mails.ts";
@@ -17,7 +18,7 @@ import { regulationAgreedMail } from "../vote-regulations/regulation.mails.ts";
 import { regulationLogFacts } from "../vote-regulations/regulation.rules.ts";
 import { traitsOf } from "./proposal-kinds.rules.ts";
 import { loadProposalState } from "./proposal-state.ts";
-import { nonSeatLogFacts, proposalLogFacts } from "./propose-change.ts";
+import { proposalLogFacts } from "./propose-change.ts";
 import { revokeForeignPasskeys } from "./revoke-foreign-passkeys.ts";
 import { settleAwardRefusal } from "./settle-award-refusal.ts";
 
@@ -69,17 +70,17 @@ export const applyProposal = async (
   if (proposal.corrects) {
     return saveCorrection(deps, toCorrection(proposal, proposal.corrects), audit);
   }
-  const logFacts = { ...nonSeatLogFacts(proposal), proposal: proposal.id };
+  const approval = { proposal: proposal.id, proposedBy: proposal.by.name };
   if (proposal.merges) {
     const { heir: successor, undone } = proposal.merges;
-    const mergerAudit = { ...audit, facts: { ...logFacts, proposedBy: proposal.by.name } };
+    const mergerAudit = { ...audit, facts: { ...mergerLogFacts(proposal.merges, proposal.reason), ...approval } };
     return undone
       ? deps.registry.cancelMerger(successor.id, mergerAudit)
       : deps.registry.mergeAlliances(successor, mergerAudit);
   }
   if (proposal.regulates) {
     const regulation = { ...proposal.regulates, proposal: proposal.id };
-    const facts = { ...logFacts, ...regulationLogFacts(regulation), proposedBy: proposal.by.name };
+    const facts = { ...regulationLogFacts(regulation), ...approval };
     return deps.registry.saveRegulation(regulation, { ...audit, facts });
   }
   if (proposal.ends !== undefined) {

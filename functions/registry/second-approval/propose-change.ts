@@ -8,6 +8,7 @@ import { linkTokenPlaceholder, type Mail } from "#schemas/messaging/mail.ts";
 import type { Id } from "#schemas/primitives.ts";
 import type { Person, PersonRole, Seat, SeatHolder } from "#schemas/registry/registry.ts";
 import type { NewSeatEvent, Proposal } from "#schemas/registry/seat-change.ts";
+import type { SeatEventFacts } from "#schemas/registry/seat-event-facts.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { mergerLogFacts, type Merger } from "#schemas/rules/registry/merger.rules.ts";
 import { isDecidingRole } from "#schemas/rules/registry/seat-log.rules.ts";
@@ -91,15 +92,11 @@ export async function proposeChange(
  * Returns the seat log fields for a merger or regulation proposal; undefined for any other
  * proposal.
  */
-export const nonSeatLogFacts = ({
-  merges,
-  regulates,
-  reason,
-}: Proposal): Readonly<Record<string, string>> | undefined =>
+const nonSeatLogFacts = ({ merges, regulates, reason }: Proposal): SeatEventFacts["merged" | "regulated"] | undefined =>
   merges ? mergerLogFacts(merges, reason) : regulates && regulationLogFacts(regulates);
 
 /** The seat log fields that every event of a proposal carries. */
-export function proposalLogFacts(proposal: Proposal, from: Person | undefined): Record<string, string> {
+export function proposalLogFacts(proposal: Proposal, from: Person | undefined): SeatEventFacts["proposed"] {
   const { id, seat, to, corrects, ends, refuses } = proposal;
   if (refuses) return { proposal: id, nomination: refuses.nominationId };
   return {

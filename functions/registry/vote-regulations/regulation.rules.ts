@@ -5,6 +5,7 @@ import { openingMessages } from "#functions/votes/session/open/opening.messages.
 import { voteMessages } from "#functions/votes/session/votes.messages.ts";
 import { getAward, type AwardCode } from "#schemas/catalogue/awards.ts";
 import type { Language, LocalDate } from "#schemas/primitives.ts";
+import type { SeatEventFacts } from "#schemas/registry/seat-event-facts.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { formatLongDate, formatShortDate } from "#schemas/values/dates.ts";
 import type { VoteRegulation } from "#schemas/votes/vote-regulation.ts";
@@ -68,7 +69,7 @@ export const describeRegulationFields = (regulation: VoteRegulation, language: L
  * Returns the seat log fields for a regulation. They contain the whole rule, so that the log shows
  * exactly what was approved.
  */
-export const regulationLogFacts = (regulation: VoteRegulation): Readonly<Record<string, string>> => ({
+export const regulationLogFacts = (regulation: VoteRegulation): SeatEventFacts["regulated"] => ({
   regulates: [
     `${regulation.number}, ${regulation.issuer}, ${formatShortDate(regulation.from)}:`,
     ...describeRuleChanges(regulation, "vi"),

@@ -7,12 +7,14 @@ import {
 import type { NominationEvent } from "#schemas/nominations/event.ts";
 
 /** Facts leave only by name, so that one that is added later stays inside. The counts only decide whether a reason is secret. */
-const openFacts: ReadonlySet<string> = new Set(
-  [
-    ["stage", "organisation", "due", "version", "score", "number", "name", "formerName", "askedIn"],
-    ["kind", "submissionNumber", "date", "through", "answerCitation", "office", "verdict"],
-    ["chair", "chairReason", "agree", "disagree", "returned", "abstain"],
-  ].flat(),
+const openFacts: ReadonlySet<string> = new Set<keyof NominationEvent["facts"]>(
+  (
+    [
+      ["stage", "organisation", "due", "version", "score", "number", "name", "formerName", "askedIn"],
+      ["kind", "submissionNumber", "date", "through", "answerCitation", "office", "verdict"],
+      ["chair", "chairReason", "agree", "disagree", "returned", "abstain"],
+    ] as const
+  ).flat(),
 );
 
 const kindsWithOpenReason: ReadonlySet<NominationEvent["kind"]> = new Set([

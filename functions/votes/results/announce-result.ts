@@ -8,7 +8,7 @@ import { NotFound } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { step } from "#functions/platform/step.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import type { NewEvent } from "#schemas/nominations/event.ts";
+import type { Actor, EventContent } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { extendDeadline } from "#schemas/rules/deadline.rules.ts";
 import { AnnounceResultInput, AnnounceResultOutput } from "#schemas/runtime/steps.ts";
@@ -122,11 +122,11 @@ const applyResult = async (
 const recordUndecided = async (
   deps: Pick<Deps, "clock" | "nominations" | "publicUrl" | "registry">,
   nomination: Nomination,
-  event: Omit<NewEvent, "at">,
+  event: EventContent<"undecided"> & { actor: Actor },
 ): Promise<void> => {
   const { clock, nominations } = deps;
   const events = await nominations.listEvents(nomination.id);
-  const sessionId = event.facts["session"] ?? "";
+  const sessionId = event.facts.session;
   const isRecorded = events.some((earlier) => isResultOfSession(earlier, sessionId));
   if (isRecorded || nomination.state !== "in-stage") return;
   const at = clock.now();

@@ -1,4 +1,4 @@
-import type { NewEvent } from "#schemas/nominations/event.ts";
+import type { EventContent, ReadableEvent } from "#schemas/nominations/event.ts";
 import type { StageOutcome, Nomination } from "#schemas/nominations/nomination.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { blocVoteMessages } from "../session/bloc-votes.messages.ts";
@@ -10,13 +10,12 @@ import type { PublishedResult } from "./secrecy.rules.ts";
  * The effect of a vote result on a nomination: its stage outcome, if decided, and its timeline
  * event.
  */
-type Announcement = {
-  readonly outcome: StageOutcome | undefined;
-  readonly event: Pick<NewEvent, "kind" | "facts">;
-};
+type Announcement =
+  | { readonly outcome: StageOutcome; readonly event: EventContent<"voted" | "returned" | "not-chosen"> }
+  | { readonly outcome: undefined; readonly event: EventContent<"undecided"> };
 
 /** Returns whether an event records a session's result. An extension names its session too. */
-export const isResultOfSession = ({ kind, facts }: Pick<NewEvent, "kind" | "facts">, sessionId: string): boolean =>
+export const isResultOfSession = ({ kind, facts }: Pick<ReadableEvent, "kind" | "facts">, sessionId: string): boolean =>
   facts["session"] === sessionId && kind !== "vote-extended";
 
 /**

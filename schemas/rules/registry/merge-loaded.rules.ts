@@ -58,7 +58,7 @@ export const mergeLoadedDecisionMaker = (row: Person, log: readonly Pick<SeatEve
 export const mergeLoadedAward = (row: PastAward, before: PastAward | undefined): PastAward =>
   before?.decidedHere ? before : { ...before, ...row };
 
-const isAboutRole = ({ role, organisationId, personId }: PersonRole, facts: Readonly<Record<string, string>>) =>
+const isAboutRole = ({ role, organisationId, personId }: PersonRole, facts: SeatEvent["facts"]) =>
   facts["role"] === role && facts["organisation"] === organisationId && facts["from"] === personId;
 
 const earlier = (a: LocalDate | undefined, b: LocalDate): LocalDate => (a !== undefined && a < b ? a : b);

@@ -1,6 +1,7 @@
 import type { LocalDate } from "../../primitives.ts";
 import type { Organisation } from "../../registry/registry.ts";
 import type { Proposal } from "../../registry/seat-change.ts";
+import type { SeatEventFacts } from "../../registry/seat-event-facts.ts";
 import { formatShortDate } from "../../values/dates.ts";
 
 /**
@@ -15,7 +16,7 @@ export type Merger = NonNullable<Proposal["merges"]>;
 export const formatMerger = ({ heir: successor, before: predecessorNames }: Merger): string =>
   `${predecessorNames.join("; ")} → ${successor.name}, ${formatShortDate(successor.from)}`;
 
-export const mergerLogFacts = (merger: Merger, reason: string): Readonly<Record<string, string>> => ({
+export const mergerLogFacts = (merger: Merger, reason: string): SeatEventFacts["merged"] => ({
   organisation: merger.heir.id,
   merges: formatMerger(merger),
   reason,

@@ -3,6 +3,7 @@ import type { Registry } from "#functions/ports/registry/registry.ts";
 import type { SeatChangeContext } from "#functions/ports/registry/seat-log.ts";
 import type { Clock } from "#functions/ports/system.ts";
 import { Person, PersonRole } from "#schemas/registry/registry.ts";
+import type { SeatEventFacts } from "#schemas/registry/seat-event-facts.ts";
 import { isDecidingRole, serialiseSeats } from "#schemas/rules/registry/seat-log.rules.ts";
 import { keys } from "../keys.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
@@ -17,7 +18,12 @@ export const createSeatTermMethods = (table: WorkTable, clock: Clock): Pick<Regi
   const findPerson = (id: string) => table.get(Person, keys.person(id));
 
   return {
-    handOverSeat: (from, to, successor, { actor, facts, proposal, mails, precondition } = systemContext) =>
+    handOverSeat: (
+      from,
+      to,
+      successor,
+      { actor, facts, proposal, mails, precondition }: HandOverContext = systemContext,
+    ) =>
       writeWithSeatLog(
         table,
         async () => {
@@ -80,4 +86,5 @@ export const createSeatTermMethods = (table: WorkTable, clock: Clock): Pick<Regi
   };
 };
 
-const systemContext: SeatChangeContext = { actor: { kind: "system" }, facts: {} };
+type HandOverContext = SeatChangeContext<SeatEventFacts["passed"]>;
+const systemContext: HandOverContext = { actor: { kind: "system" }, facts: {} };

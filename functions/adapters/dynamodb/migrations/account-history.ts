@@ -28,7 +28,7 @@ export async function loadAccountHistories(
   table: WorkTable,
 ): Promise<(personId: string, terms: readonly PersonRole[]) => AccountHistory> {
   const log = await loadEntries(table);
-  const [byRecipient, byLeaver, byCorrected] = ["to", "from", "person"].map((name) =>
+  const [byRecipient, byLeaver, byCorrected] = (["to", "from", "person"] as const).map((name) =>
     Map.groupBy(log, ({ facts }) => facts[name]),
   );
   return (personId, terms) => {

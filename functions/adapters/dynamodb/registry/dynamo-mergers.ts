@@ -3,6 +3,7 @@ import type { RegistryRows, Registry } from "#functions/ports/registry/registry.
 import type { SeatChangeContext } from "#functions/ports/registry/seat-log.ts";
 import type { Clock } from "#functions/ports/system.ts";
 import { Organisation } from "#schemas/registry/registry.ts";
+import type { SeatEventFacts } from "#schemas/registry/seat-event-facts.ts";
 import { isPendingMerger } from "#schemas/rules/registry/merger.rules.ts";
 import { dayBefore, toLocalDate, isInForce } from "#schemas/values/dates.ts";
 import { keys } from "../keys.ts";
@@ -23,7 +24,7 @@ export const createMergerMethods = (
 ): Pick<Registry, "mergeAlliances" | "cancelMerger"> => {
   const write = (
     kind: "merged" | "unmerged",
-    { actor, facts, proposal, mails = [], precondition }: SeatChangeContext,
+    { actor, facts, proposal, mails = [], precondition }: SeatChangeContext<SeatEventFacts["merged"]>,
     change: () => Promise<RegistryRows>,
   ) =>
     writeWithSeatLog(

@@ -1,7 +1,7 @@
 import type { Registry } from "#functions/ports/registry/registry.ts";
 import type { Clock } from "#functions/ports/system.ts";
 import { Organisation, Person, PersonRole, type SeatHolder } from "#schemas/registry/registry.ts";
-import { isDecidingRole, serialiseSeats } from "#schemas/rules/registry/seat-log.rules.ts";
+import { type LoggedSeat, isDecidingRole, serialiseSeats } from "#schemas/rules/registry/seat-log.rules.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { isInForce } from "#schemas/values/dates.ts";
 import { compareNames } from "#schemas/values/name-order.ts";
@@ -161,12 +161,8 @@ export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
             keepFormerFacts(table, rows, at),
           ]);
           const seats = [...changedEmails, ...filled];
-          const facts = {
-            ...context.facts,
-            ...(seats.length > 0 && { seats: serialiseSeats(seats) }),
-          };
           return {
-            event: { ...context, at, facts },
+            event: { ...withSeats(context, seats), at },
             writes: [
               ...buildJoinRequestWrites(answeredRequest),
               ...buildEditedRowWrites(editedRows),
@@ -196,3 +192,6 @@ export const dynamoRegistry = (table: WorkTable, clock: Clock): Registry => {
     ...createMergerMethods(table, clock),
   };
 };
+
+const withSeats = <Event extends { facts: object }>(event: Event, seats: readonly LoggedSeat[]): Event =>
+  seats.length === 0 ? event : { ...event, facts: { ...event.facts, seats: serialiseSeats(seats) } };

@@ -1,6 +1,6 @@
 import { resumeAfterHold, freezeEventKinds } from "#functions/nominations/eligibility/freeze.rules.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
-import type { NewEvent, NominationEvent } from "#schemas/nominations/event.ts";
+import type { EventContent, NewEvent, NominationEvent } from "#schemas/nominations/event.ts";
 import type { Freeze, FreezeOutcome } from "#schemas/nominations/freeze.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
@@ -85,8 +85,8 @@ const buildFreezeEvent = (
   { frozen }: Pick<Nomination, "frozen">,
   stage: Pick<StageRecord, "stage"> | undefined,
   action: FreezeAction,
-): Pick<NewEvent, "kind" | "facts"> => {
-  const stageFact: NewEvent["facts"] = stage ? { stage: stage.stage } : {};
+): EventContent => {
+  const stageFact = stage ? { stage: stage.stage } : {};
   if (action.act === "lift") {
     const { outcome, note } = action;
     const paper = frozen ? { paper: frozen.paper } : {};

@@ -16,10 +16,9 @@ export type StageResult = {
  * Checks whether a vote had too few ballots for its reason to be shown. Results in data formats 1
  * and 2 quote their counts in the reason regardless.
  */
-export const revealsBallots = (facts: NominationEvent["facts"]): boolean =>
-  ["agree", "disagree", "returned", "abstain"]
-    .map((choice) => Number(facts[choice] ?? Infinity))
-    .reduce((sum, count) => sum + count) < sessionRules.minVotersForSecrecy;
+export const revealsBallots = ({ agree, disagree, returned, abstain }: NominationEvent["facts"]): boolean =>
+  [agree, disagree, returned, abstain].map((count) => Number(count ?? Infinity)).reduce((sum, count) => sum + count) <
+  sessionRules.minVotersForSecrecy;
 
 export function listStageResults(events: readonly NominationEvent[]): readonly StageResult[] {
   return events.flatMap(({ kind, at, facts }) => {

@@ -8,6 +8,7 @@ import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Actor } from "#schemas/nominations/event.ts";
 import type { Person, Seat, SeatHolder } from "#schemas/registry/registry.ts";
 import type { Proposal } from "#schemas/registry/seat-change.ts";
+import type { HandOverFacts } from "#schemas/registry/seat-event-facts.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { type ForwardedWork, forwardPendingWork } from "../../people/forward-pending-work.ts";
 import { forwardOpenRequests } from "../../people/resend-moved-links.ts";
@@ -76,7 +77,7 @@ export const seatChangeLogFacts = (
   { role, organisationId }: Seat,
   from: Pick<Person, "id" | "name"> | undefined,
   { id, name, email }: Person,
-): Readonly<Record<string, string>> => ({
+): HandOverFacts => ({
   role,
   organisation: organisationId,
   ...(from && { from: from.id, fromName: from.name }),

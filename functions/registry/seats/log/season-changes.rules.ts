@@ -1,10 +1,12 @@
 import { isAwardCode, shortAwardName } from "#schemas/catalogue/awards.ts";
 import type { Language } from "#schemas/primitives.ts";
+import type { SeatEvent } from "#schemas/registry/seat-change.ts";
+import type { SeasonField } from "#schemas/registry/seat-event-facts.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import { seasonFieldMessages } from "./season-fields.messages.ts";
 
 /** Returns a line for each change that a log entry records. */
-export function describeSeasonChanges(facts: Readonly<Record<string, string>>, language: Language): string[] {
+export function describeSeasonChanges(facts: SeatEvent["facts"], language: Language): string[] {
   const { labels, provincial, pledge, campaign, empty } = seasonFieldMessages[language];
   const { name, opens, closes, awards, flags, published } = labels;
   const formatAwards = (codes: string) =>
@@ -12,7 +14,7 @@ export function describeSeasonChanges(facts: Readonly<Record<string, string>>, l
       .split(" ")
       .map((code) => (isAwardCode(code) ? shortAwardName(code)[language] : code))
       .join(", ");
-  const fields: [field: string, label: string, format: (value: string) => string][] = [
+  const fields: [field: SeasonField, label: string, format: (value: string) => string][] = [
     ["name", name, String],
     ["opens", opens, formatShortDate],
     ["closes", closes, formatShortDate],

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { buildChecklist, findDossierGaps } from "#functions/nominations/dossier/checklist.rules.ts";
+import { buildChecklist, findDossierGaps, textEditedAt } from "#functions/nominations/dossier/checklist.rules.ts";
 import type { DossierFile } from "#schemas/files/dossier.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { aDraft, anAcceptedFile, requiredFlagSlots } from "#test/support/a-nomination.ts";
@@ -89,4 +89,13 @@ describe("the checklist", () => {
     });
     expect([before.textReasons, after.textReasons]).toEqual([["Ghi rõ số liệu"], []]);
   });
+});
+
+it("the confirmation of a joining unit is not an edit of the text", () => {
+  const officer = { kind: "person", personId: "lan", role: "officer", organisationId: "htx" };
+  const events = [
+    { kind: "described", at: "2022-10-03T02:00:00.000Z", actor: officer, facts: { fields: "achievements" } },
+    { kind: "described", at: "2022-10-11T02:00:00.000Z", actor: { kind: "system" }, facts: { organisation: "htx" } },
+  ];
+  expect(textEditedAt(events)).toBe("2022-10-03T02:00:00.000Z");
 });
