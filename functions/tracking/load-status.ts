@@ -1,4 +1,5 @@
 import { findSignedPledge, findPledgeObstacles } from "#functions/campaigns/find-pledge.ts";
+import { loadComparers } from "#functions/nominations/achievement-report/assisted-writing/load-office.ts";
 import { listConfirmableFacts } from "#functions/nominations/achievement-report/writing.rules.ts";
 import { buildChecklist, textEditedAt } from "#functions/nominations/dossier/checklist.rules.ts";
 import { isEditable } from "#functions/nominations/dossier/editing.rules.ts";
@@ -24,6 +25,7 @@ import type { NominationEvent } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { type Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { isAppraisedOfficeDossier } from "#schemas/rules/provincial.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { workingDaysBetween } from "#schemas/values/working-days.ts";
 import { type NominationStatus, buildProgressTrack } from "./status.rules.ts";
@@ -88,11 +90,12 @@ export async function loadStatusOf(
   ]);
   if (!season || !owner)
     throw new NotFound(`Season ${seasonId} or organisation ${ownerId} of nomination ${id} was not found`);
-  const [names, scale, pledge, unpledged] = await Promise.all([
+  const [names, scale, pledge, unpledged, comparers] = await Promise.all([
     loadEventNames(registry)(events, holder ? [holder.organisationId] : []),
     isEditable(nomination) ? loadScoringScale(deps, nomination) : undefined,
     findSignedPledge(deps, season, owner),
     state === "draft" ? findPledgeObstacles(deps, { season, award, owner }) : [],
+    isEditable(nomination) && isAppraisedOfficeDossier(nomination) ? loadComparers(deps, nomination) : undefined,
   ]);
   const [pressed = nomination] = await withListSubmitAttempts(deps, [nomination]);
   const press = isEditable(nomination)
@@ -129,6 +132,7 @@ export async function loadStatusOf(
     checklist: buildChecklist({ nomination, files, textEditedAt: textEditedAt(events), scale }),
     files,
     facts: listConfirmableFacts(nomination, files, deps.hasher),
+    comparers,
     versions,
     amended,
     frozenBy: names.people.find((entry) => entry.id === nomination.frozen?.by)?.name ?? "",

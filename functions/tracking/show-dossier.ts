@@ -109,6 +109,7 @@ const noticeCodes: readonly NominationNotice[] = [
   "asked",
   "nobody",
   "declared",
+  "compared",
   "undeclared",
   "headAsked",
   "confirmed",

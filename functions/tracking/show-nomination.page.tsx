@@ -97,7 +97,7 @@ export const ShowNominationPage = (view: Props) => {
       </div>
       <div class="dossier">
         <div>
-          {hasTasks && <FactConfirmationSection {...view} />}
+          {(hasTasks || (view.comparers && !view.ownerEnded)) && <FactConfirmationSection {...view} />}
           <ConcernNotice concerns={view.concerns} />
           <SummaryCard
             award={nomination.award}

@@ -16,7 +16,7 @@ import type { NominationEvent } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { Pledge } from "#schemas/registry/pledge.ts";
-import type { Organisation, Person, Season } from "#schemas/registry/registry.ts";
+import type { Organisation, Person, Season, SeatHolder } from "#schemas/registry/registry.ts";
 import type { NominationTimelineEntry, TimelineNames } from "./timeline/timeline.rules.ts";
 import type { Trace } from "./trace/trace.rules.ts";
 
@@ -58,6 +58,8 @@ export type NominationStatus = {
    * wrote it.
    */
   readonly facts: readonly ConfirmableFact[];
+  /** Who may declare it a copy of the signed papers. Set only once its writer no longer may. */
+  readonly comparers: readonly SeatHolder[] | undefined;
   readonly versions: readonly DossierVersion[];
   /** Later decisions that amended the award. */
   readonly amended: readonly AmendmentSummary[];
@@ -85,6 +87,7 @@ export type NominationNotice =
   | "asked"
   | "nobody"
   | "declared"
+  | "compared"
   | "undeclared"
   | "headAsked"
   | "confirmed";

@@ -34,7 +34,9 @@ export const FactConfirmationSection = (view: NominationView) => {
   return (
     <section aria-labelledby="written">
       <h2 id="written">{isPaper ? messages.paper.title : messages.title}</h2>
-      <p>{isPaper ? messages.paper.declared : is.writer ? messages.forWriter : messages.forOfficer}</p>
+      {(isPaper || is.owner) && (
+        <p>{isPaper ? messages.paper.rule : is.writer ? messages.forWriter : messages.forOfficer}</p>
+      )}
       <TaskList
         items={facts.map(({ name, state, wrong }) => ({
           title: writingMessages[language].facts[name],
@@ -51,25 +53,40 @@ export const FactConfirmationSection = (view: NominationView) => {
           <Button kind="secondary">{messages.ask}</Button>
         </form>
       )}
-      {hasUnconfirmed && is.writer && acceptsPaperCopy(nomination) && <PaperDeclaration {...view} />}
+      {hasUnconfirmed && acceptsPaperCopy(nomination) && <PaperDeclaration {...view} />}
     </section>
   );
 };
 
-const PaperDeclaration = ({ nomination, facts, files }: NominationView) => {
-  const messages = nominationMessages[usePageContext().language].writing.paper;
+const PaperDeclaration = ({ nomination, facts, files, comparers, is }: NominationView) => {
+  const { language, viewer } = usePageContext();
+  const messages = nominationMessages[language].writing.paper;
+  const mayDeclare = comparers?.some(({ person }) => person.id === viewer?.person.id) ?? is.writer;
+  if (!mayDeclare) {
+    // The national system's desk and administrators are asked only if the province has nobody.
+    const names = comparers
+      ?.filter(({ role }) => role.role === comparers[0]?.role.role)
+      .map(({ person }) => person.name);
+    return names ? (
+      <p>
+        {messages.mustCompare}{" "}
+        <strong>{names.length > 0 ? messages.comparers(names.join(", ")) : messages.noComparer}</strong>
+      </p>
+    ) : null;
+  }
   const obstacle = findPaperObstacle(facts, files);
   return (
     <>
       {!isPaperDossier(nomination) && <h3>{messages.title}</h3>}
       <p>
-        {messages.offer} {obstacle && <strong>{messages[obstacle]}</strong>}
+        {comparers ? `${messages.mustCompare} ${messages.compareHow}` : messages.offer}{" "}
+        {obstacle && <strong>{messages[obstacle]}</strong>}
       </p>
       {!obstacle && (
         <form method="post" action={routes.nominationConfirm(nomination.id)}>
           <CsrfField />
           <input type="hidden" name="onPaper" value={joinFactDigests(facts)} />
-          <Button kind="secondary">{messages.declare}</Button>
+          <Button kind="secondary">{comparers ? messages.compare : messages.declare}</Button>
         </form>
       )}
     </>

@@ -15,8 +15,10 @@ export const CheckedFact = z.object({
   at: Instant,
   /** The officer's objection. Absent if the fact was confirmed. */
   wrong: z.string().optional(),
-  /** The writer confirmed it, as a copy of the unit's signed papers. */
+  /** Somebody in the province's office confirmed it, as a copy of the unit's signed papers. */
   onPaper: z.literal(true).optional(),
+  /** Set by a comparison after appraisal. It also covers the merit line and the scores, which are in no fact. */
+  textDigest: z.string().optional(),
 });
 export type CheckedFact = z.infer<typeof CheckedFact>;
 
@@ -30,6 +32,6 @@ export const AssistedWriting = z.object({
 });
 export type AssistedWriting = z.infer<typeof AssistedWriting>;
 
-/** Whether a dossier rests on its writer's declaration that it copies the unit's signed papers. */
+/** Whether a dossier rests on the office's declaration that it copies the unit's signed papers. */
 export const isPaperDossier = ({ writing }: { readonly writing?: AssistedWriting | undefined }): boolean =>
   Object.values(writing?.checked ?? {}).some(({ onPaper }) => onPaper);

@@ -69,3 +69,11 @@ const blocVoteTitles = {
 /** Returns a stage's titles on the route of an award. For a province's flag, a bloc votes. */
 export const getStageTitles = (stage: StageName, { award }: Pick<Placed, "award">): typeof blocVoteTitles =>
   stage === "cluster-vote" && !isNationalAward(award) ? blocVoteTitles : getStageRule(stage);
+
+/** Whether the province's office writes a dossier for a unit, in its own season. */
+export const isOfficeDossier = (nomination: Placed & Pick<Nomination, "writing">): boolean =>
+  nomination.writing !== undefined && isProvincial(nomination);
+
+/** The appraisal is such a dossier's first stage, and a return does not lead through it again. */
+export const isAppraisedOfficeDossier = (nomination: Placed & Pick<Nomination, "current" | "writing">): boolean =>
+  isOfficeDossier(nomination) && nomination.current > 0;

@@ -49,6 +49,8 @@ export const indexPartitions = {
     `QUEUE#${seasonId}#${stage}${clusterId === undefined ? "" : `#${clusterId}`}`,
   /** The national nominations that wait for their units. */
   queueOfReturned: () => "RETURNED",
+  /** The returned dossiers that a province's office wrote, sorted by alliance. */
+  queueOfReturnedToOffices: () => "RETURNED#OFFICES",
   /** The register's past awards and entries, by the year that they are for. */
   holderOfAwards: (year: number) => `REGISTER#${year}`,
   holderOfEntries: (year: number) => `ENTRIES#${year}`,

@@ -12,6 +12,7 @@ export const writingMessages = defineMessages({
       papers: "Giấy tờ",
     },
     declared: "Người lập xác nhận đã nhập đúng theo hồ sơ giấy",
+    compared: "Một người khác đã đối chiếu với hồ sơ giấy",
     label: "Người lập hồ sơ",
     written: (by: string, confirmedBy: string) => `${by} lập giúp hợp tác xã. ${confirmedBy} đã xác nhận từng mục.`,
     copied: (by: string) =>
@@ -25,6 +26,7 @@ export const writingMessages = defineMessages({
       papers: "Documents",
     },
     declared: "Its writer declared it a copy of the signed papers",
+    compared: "A second person compared it with the signed papers",
     label: "Written by",
     written: (by: string, confirmedBy: string) => `${by}, for the cooperative. ${confirmedBy} confirmed each part.`,
     copied: (by: string) =>

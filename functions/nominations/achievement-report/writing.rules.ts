@@ -1,7 +1,10 @@
 import type { DossierFile } from "#schemas/files/dossier.ts";
-import { FactName, type AssistedWriting } from "#schemas/nominations/assisted-writing.ts";
+import { FactName, type CheckedFact } from "#schemas/nominations/assisted-writing.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
+import { isAppraisedOfficeDossier } from "#schemas/rules/provincial.rules.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
+import { isEditable } from "../dossier/editing.rules.ts";
+import { digestText } from "../submit/timely-attempt.rules.ts";
 
 /**
  * One part of a dossier written on a cooperative's behalf: the hash of its current content, and
@@ -21,18 +24,35 @@ export type ConfirmableFact = {
  * empty if the cooperative wrote it. A fact edited after its confirmation is open again.
  */
 export const listConfirmableFacts = (
-  { writing, ...nomination }: Nomination,
+  nomination: Nomination,
   files: readonly DossierFile[],
   sha256: (text: string) => string,
 ): readonly ConfirmableFact[] =>
-  writing === undefined
+  nomination.writing === undefined
     ? []
-    : FactName.options.map((name) =>
-        factStatus(name, sha256(canonicalJson(factContent(name, nomination, files))), writing),
-      );
+    : FactName.options.map((name) => {
+        const answer = nomination.writing?.checked[name];
+        const isVoid = answer?.onPaper && isEditable(nomination) && !isDeclarationValid(answer, nomination, sha256);
+        return factStatus(
+          name,
+          sha256(canonicalJson(factContent(name, nomination, files))),
+          isVoid ? undefined : answer,
+        );
+      });
 
-const factStatus = (name: FactName, digest: string, { checked }: AssistedWriting): ConfirmableFact => {
-  const answer = checked[name];
+/** Before appraisal the writer declares, and the appraiser compares. Afterwards somebody else must do both. */
+const isDeclarationValid = (
+  { personId, textDigest }: CheckedFact,
+  nomination: Nomination,
+  sha256: (text: string) => string,
+): boolean => {
+  const isByWriter = personId === nomination.writing?.personId;
+  return isAppraisedOfficeDossier(nomination)
+    ? !isByWriter && textDigest === digestText(sha256, nomination)
+    : isByWriter;
+};
+
+const factStatus = (name: FactName, digest: string, answer: CheckedFact | undefined): ConfirmableFact => {
   if (answer?.digest !== digest) return { name, digest, state: "open" };
   const { personId: by, wrong } = answer;
   return { name, digest, by, wrong, state: wrong === undefined ? "confirmed" : "wrong" };
@@ -40,7 +60,7 @@ const factStatus = (name: FactName, digest: string, { checked }: AssistedWriting
 
 const factContent = (
   name: FactName,
-  { award, nominee, achievements, earlierAwards }: Omit<Nomination, "writing">,
+  { award, nominee, achievements, earlierAwards }: Nomination,
   files: readonly DossierFile[],
 ) => {
   switch (name) {

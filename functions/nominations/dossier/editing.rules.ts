@@ -1,15 +1,19 @@
 import type { NewEvent } from "#schemas/nominations/event.ts";
 import type { Nomination, NominationDetails } from "#schemas/nominations/nomination.ts";
+import { isAppraisedOfficeDossier } from "#schemas/rules/provincial.rules.ts";
 import { isChosen } from "../stages/chosen.rules.ts";
 
 export type DetailField = keyof NominationDetails;
 
-type Editable = Pick<Nomination, "state" | "nominee" | "returnReasons" | "current" | "route">;
+type Editable = Pick<
+  Nomination,
+  "allianceId" | "award" | "state" | "nominee" | "returnReasons" | "current" | "route" | "writing"
+>;
 
 /**
  * Returns the fields that an officer may edit now. After submission the name is locked, unless the
- * dossier was returned because of its text and no vote has chosen it, so that one nominee cannot be
- * swapped for another.
+ * dossier was returned because of its text, so that one nominee cannot be swapped for another. It stays locked
+ * once a vote has chosen the dossier, or the office that wrote it has appraised it.
  */
 export const editableFields = (nomination: Editable): readonly DetailField[] => {
   const { state, nominee, returnReasons } = nomination;
@@ -19,7 +23,9 @@ export const editableFields = (nomination: Editable): readonly DetailField[] => 
     case "draft":
       return ["nomineeName", ...textFields];
     case "returned":
-      return returnReasons.some(({ slot }) => slot === undefined) && !isChosen(nomination)
+      return returnReasons.some(({ slot }) => slot === undefined) &&
+        !isChosen(nomination) &&
+        !isAppraisedOfficeDossier(nomination)
         ? ["nomineeName", ...textFields]
         : textFields;
     case "in-stage":

@@ -66,8 +66,13 @@ export const nominationMessages = defineMessages({
       confirm: "Đọc và xác nhận",
       paper: {
         title: "Nhập từ hồ sơ giấy",
-        declared:
-          "Cán bộ Liên minh xác nhận đã nhập đúng theo hồ sơ giấy của đơn vị. Mục nào sửa sau đó phải xác nhận lại. Một người khác thẩm định và đối chiếu với bản chụp.",
+        rule: "Cán bộ Liên minh nhập hồ sơ này theo hồ sơ giấy của đơn vị, và một người khác đối chiếu với bản chụp. Mục nào sửa sau khi xác nhận thì phải xác nhận lại.",
+        mustCompare:
+          "Hồ sơ đã qua thẩm định, nên trước khi nộp lại, một người khác người lập phải đối chiếu với hồ sơ giấy.",
+        comparers: (names: string) => `Người đối chiếu được: ${names}.`,
+        noComparer: "Hiện chưa có ai đối chiếu được. Quản trị viên cần giao vai trò thẩm định cho một người nữa.",
+        compareHow: "Xin so nội dung trên trang này với các bản chụp có chữ ký.",
+        compare: "Tôi đã đối chiếu, đúng với hồ sơ giấy đã ký",
         offer:
           "Nếu đơn vị nộp hồ sơ giấy đã ký, ông/bà tự xác nhận bốn mục trên, không cần đơn vị trả lời thư. Người thẩm định sẽ đối chiếu với bản chụp.",
         declare: "Tôi đã nhập đúng theo hồ sơ giấy đã ký",
@@ -84,6 +89,7 @@ export const nominationMessages = defineMessages({
       },
       withdrawn: { title: "Đã rút đề nghị", next: "Mọi đường dẫn đã gửi đi không còn hiệu lực." },
       declared: { title: "Đã xác nhận theo hồ sơ giấy", next: "Hồ sơ chưa được nộp. Xin kiểm tra rồi nộp." },
+      compared: { title: "Đã ghi nhận việc đối chiếu", next: "Xin báo người lập nộp lại hồ sơ." },
       undeclared: {
         title: "Chưa xác nhận được",
         next: "Hồ sơ vừa thay đổi. Xin xem lại mục “Nhập từ hồ sơ giấy” bên dưới.",
@@ -182,8 +188,13 @@ export const nominationMessages = defineMessages({
       confirm: "Read and confirm",
       paper: {
         title: "Entered from paper",
-        declared:
-          "The alliance’s writer declared this a true copy of the unit’s papers. Anything changed later must be confirmed again. Another person reviews it, and compares it with the scans.",
+        rule: "The alliance enters this dossier from the unit’s papers, and a second person compares it with the scans. Anything changed after its confirmation must be confirmed again.",
+        mustCompare:
+          "This dossier was appraised, so somebody other than its writer must compare it with the papers before it is submitted again.",
+        comparers: (names) => `It can be compared by: ${names}.`,
+        noComparer: "Nobody can do so now. An administrator must appoint another reviewer.",
+        compareHow: "Compare the text on this page with the signed scans.",
+        compare: "I have compared it, and it matches the signed papers",
         offer:
           "If the unit sent signed papers, you can confirm these four parts yourself, without an email. The reviewer will compare them with the scans.",
         declare: "I have entered a true copy of the signed papers",
@@ -203,6 +214,7 @@ export const nominationMessages = defineMessages({
         title: "Confirmed from the papers",
         next: "The dossier is not submitted yet. Check it, then submit it.",
       },
+      compared: { title: "Your comparison was recorded", next: "Tell the writer to submit the dossier again." },
       undeclared: {
         title: "Nothing was confirmed",
         next: "The dossier has just changed. See “Entered from paper” below.",

@@ -1,9 +1,12 @@
+import type { Viewer } from "#functions/platform/pure/page-context.ts";
+import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import { isWaiting } from "#schemas/nominations/submit-attempt.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { Seat } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { draftDeadline } from "#schemas/rules/deadline.rules.ts";
+import { isAppraisedOfficeDossier, isOfficeDossier } from "#schemas/rules/provincial.rules.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { deskSeat, type Obligation } from "#schemas/work/obligation.ts";
 import type { DossierRecord } from "#schemas/work/work-records.ts";
@@ -23,6 +26,21 @@ const pendingSubmissionWork = (nomination: ListedNomination): Obligation<"pendin
   isOptional: true,
 });
 
+/** The reviewers must compare an appraised dossier of their office, and may take over from a silent writer. */
+function askRevisers(nomination: ListedNomination, now: Instant) {
+  // The list of nominations shows returned dossiers only to their unit's officers.
+  const authors = { ...askAuthors(nomination), ...(nomination.writing && { listHref: undefined }) };
+  if (!isOfficeDossier(nomination)) return authors;
+  const { allianceId, due = now } = nomination;
+  if (due >= now && !isAppraisedOfficeDossier(nomination)) return authors;
+  return {
+    ...authors,
+    responsible: [...authors.responsible, { role: "reviewer", organisationId: allianceId } as const],
+    mayAct: (viewer: Viewer) =>
+      authors.mayAct(viewer) || findViewerSeat(viewer, ["reviewer"], allianceId) !== undefined,
+  };
+}
+
 /** A return is emailed at once, so the digest only reminds of it. */
 export function revisionWork(
   { nomination, stage }: DossierRecord,
@@ -31,7 +49,7 @@ export function revisionWork(
   if (nomination.state !== "returned" || stage?.kind !== "revision" || stage.answer) return [];
   const revision = {
     ...aboutStage(nomination, now),
-    ...askAuthors(nomination),
+    ...askRevisers(nomination, now),
     kind: "revision",
     digest: "reminders-only",
   } as const;

@@ -29,6 +29,8 @@ export type TaskSources = {
   readonly listPassedOnVotes: (leader: Seat, limit: number) => Lagging<ListedNomination[]>;
   /** Lists the newest drafts that a unit is writing itself. */
   readonly listOwnDrafts: (ownerId: string, limit: number) => Lagging<Nomination[]>;
+  /** Lists the returned dossiers that one province's office wrote, or else every province's. */
+  readonly listReturnedToOffice: (allianceId: string | undefined, limit: number) => Lagging<ListedNomination[]>;
   /** Lists the nominations that a province's reviewers answered most recently. */
   readonly listAppraisedIds: (allianceId: string, limit: number) => Lagging<Id[]>;
   /** Lists the oldest appraised nominations that lack their province's submission. */

@@ -116,7 +116,8 @@ const actorName = ({ actor }: NominationEvent, names: TimelineNames, language: L
 
 const eventTitle = ({ kind, facts }: NominationEvent, language: Language): string => {
   const messages = timelineMessages[language];
-  if (kind === "facts-confirmed" && facts["onPaper"] !== undefined) return writingMessages[language].declared;
+  if (kind === "facts-confirmed" && facts["onPaper"] !== undefined)
+    return writingMessages[language][facts["onPaper"] === "compared" ? "compared" : "declared"];
   const paper = kind === "submission-issued" && SubmissionKind.safeParse(facts["kind"]).data;
   return paper ? messages.sent[paper] : messages.events[kind];
 };

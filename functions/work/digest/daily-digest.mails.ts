@@ -103,7 +103,7 @@ const buildPendingWorkMail = ({ id, to, publicUrl, now }: Addressed, digest: Dai
       ...(reviews.length === 0 ? [] : [paragraph(describeReviews(reviews))]),
       ...(returned.length === 0
         ? []
-        : [paragraph(`Có ${countDossiers(returned)} hồ sơ chờ đơn vị của ông/bà bổ sung và nộp lại.`)]),
+        : [paragraph(`Có ${countDossiers(returned)} hồ sơ được trả lại, chờ bổ sung và nộp lại.`)]),
       ...buildListBlocks("Quá hạn, đề nghị xử lý trước:", thatAre("late"), maxRows),
       ...buildListBlocks("Hạn hôm nay hoặc ngày làm việc tới:", thatAre("due"), maxRows),
       ...buildListBlocks("Mới:", thatAre("open"), maxRows),

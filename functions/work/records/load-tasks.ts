@@ -5,7 +5,12 @@ import { missedDraftDays } from "#functions/nominations/submit/submit-work.rules
 import { groupObjections } from "#functions/objections/answer/objection-work.rules.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
-import { canReadNomination, findDeskSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
+import {
+  canReadNomination,
+  findDeskSeat,
+  findViewerSeat,
+  findWriterSeat,
+} from "#functions/platform/pure/permissions.ts";
 import { listWarnedSeats } from "#functions/votes/turnout/turnout-work.rules.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { MissedDrafts } from "#schemas/nominations/stage.ts";
@@ -88,6 +93,9 @@ export async function loadTasks(deps: WorkDeps, viewer: Viewer): Promise<TaskOve
   ]);
   const listDossiers = (nominations: readonly ListedNomination[]) =>
     nominations.flatMap((nomination) => listWork("dossier", { nomination }, now));
+  // No queue lists a national dossier under its writer, and its revision is work only with its stage.
+  const returned = appraised.filter((one) => one.state === "returned" && findWriterSeat(viewer, one));
+  const revisions = (await loadDossiers(deps, returned)).flatMap((dossier) => listWork("dossier", dossier, now));
   const { unsigned, owned } = lists;
   const blocked = unsigned.items.filter((decision) => isDecisionBlocked(decision, lists.counts));
   const isInBlockedDecision = (one: ListedNomination) => blocked.some(({ id }) => id === one.decisionId);
@@ -106,6 +114,7 @@ export async function loadTasks(deps: WorkDeps, viewer: Viewer): Promise<TaskOve
       lists.objections.hasMore,
     ),
     ...listDossiers(appraised),
+    ...revisions,
     ...markCut(
       lists.awaitedAnswers.flatMap((awaited) => listWork("submission", awaited, now)),
       lists.awaitedAnswers.length >= maxListed.awaitedAnswers,

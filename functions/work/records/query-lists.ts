@@ -1,6 +1,7 @@
 import { signingSeat } from "#functions/decisions/sign/signature-work.rules.ts";
 import { isEditable } from "#functions/nominations/dossier/editing.rules.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
+import { findViewerSeat, findWriterSeat } from "#functions/platform/pure/permissions.ts";
 import type { Page } from "#functions/ports/paging.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { OpenCount } from "#schemas/nominations/stage.ts";
@@ -15,6 +16,8 @@ import type { WorkDeps } from "./work-deps.ts";
 export const maxRows = {
   queue: 60,
   drafts: 50,
+  /** Of every province together, for an administrator. */
+  returnedToOffices: 200,
   appraised: 40,
   /** Of a cut list of answers, enough to fill the rows of what was sent. */
   sent: 16,
@@ -57,7 +60,7 @@ export async function queryLists(deps: WorkDeps, { person, seats }: Viewer) {
   const queue = (seat: Seat, votes: boolean) =>
     firstOf(maxRows.queue, (limit) => taskSources.listQueue(seat, votes, limit));
   const today = toLocalDate(clock.now());
-  const [links, offices, clusters, units, held, queues, appraised, written, ...others] = await Promise.all([
+  const [links, offices, clusters, units, held, queues, appraised, written, returned, ...others] = await Promise.all([
     taskSources.listLinksSentTo(person.email, clock.now()),
     has("administrator") ? registry.listNonOfficerSeats(today) : undefined,
     has("administrator") ? registry.listClusters(Number(today.slice(0, 4))) : [],
@@ -72,7 +75,8 @@ export async function queryLists(deps: WorkDeps, { person, seats }: Viewer) {
           )),
     ]),
     Promise.all(withRole("reviewer").map((seat) => queryAppraisals(deps, seat.organisationId))),
-    has("reviewer", "desk") ? nominations.listDraftsByWriter(person.id).then(fromPage) : none,
+    oversees || has("reviewer") ? nominations.listDraftsByWriter(person.id).then(fromPage) : none,
+    queryReturnedToOffice(deps, { person, seats }),
     has("officer") ? registry.listCampaignYears() : [],
     has("officer", "administrator") ? registry.listSeasons() : undefined,
     oversees || has("chairman", "council-chair")
@@ -104,6 +108,7 @@ export async function queryLists(deps: WorkDeps, { person, seats }: Viewer) {
     ...hidden.items,
     ...units.flatMap(({ editable }) => editable),
     written,
+    ...returned,
   ];
   return {
     links,
@@ -126,6 +131,19 @@ export async function queryLists(deps: WorkDeps, { person, seats }: Viewer) {
     escalations: escalations.filter(({ to }) => to !== undefined && (to === "administrator" ? oversees : has(to))),
     missed,
   };
+}
+
+/** Unless she also reviews, an administrator has work only in what she wrote. */
+function queryReturnedToOffice({ taskSources }: WorkDeps, viewer: Viewer): Promise<CutList<ListedNomination>[]> {
+  const own = viewer.seats.filter(({ role }) => role === "reviewer").map(({ organisationId }) => organisationId);
+  const lists = (findViewerSeat(viewer, ["administrator"]) ? [undefined] : own).map(async (allianceId) => {
+    const { items, hasMore } = await firstOf(maxRows.returnedToOffices, (limit) =>
+      taskSources.listReturnedToOffice(allianceId, limit),
+    );
+    const isConcerned = (one: ListedNomination) => own.includes(one.allianceId) || findWriterSeat(viewer, one);
+    return { items: items.filter(isConcerned), hasMore };
+  });
+  return Promise.all(lists);
 }
 
 const groupKey = ({ seasonId, awaited, clusterId }: OpenCount): string => `${seasonId} ${awaited} ${clusterId}`;

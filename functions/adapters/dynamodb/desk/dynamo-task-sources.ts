@@ -71,6 +71,17 @@ export const dynamoTaskSources = (table: WorkTable, clock: Clock, ownAlliance: O
       const query = { partition: taskPartitions.ownDrafts(ownerId), newestFirst: true };
       return table.queryAllLagging(Nomination, { index: "byHolder", ...query }, limit);
     },
+    listReturnedToOffice: (allianceId, limit) =>
+      table.queryAllLagging(
+        ListedNomination,
+        {
+          index: "byQueue",
+          partition: indexPartitions.queueOfReturnedToOffices(),
+          ...(allianceId !== undefined && { prefix: `${allianceId}#` }),
+          projection: listedNominationAttributes(),
+        },
+        limit,
+      ),
     listAppraisedIds: async (allianceId, limit) => {
       const partition = taskPartitions.appraisals(allianceId);
       const query = { partition, newestFirst: true, projection: ["nominationId"] };

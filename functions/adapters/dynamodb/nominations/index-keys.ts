@@ -1,6 +1,6 @@
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { awaitedSeat } from "#schemas/rules/open-counts.rules.ts";
-import { awaitsDispatch, isProvincial } from "#schemas/rules/provincial.rules.ts";
+import { awaitsDispatch, isOfficeDossier, isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { awaitsVote } from "#schemas/rules/registry/cluster.rules.ts";
 import { buildQueueSortKey, draftPartition } from "../desk/task-keys.ts";
 import { indexPartitions } from "../index-partitions.ts";
@@ -37,6 +37,11 @@ export const buildIndexKeys = (nomination: Nomination) => ({
     !isProvincial(nomination) && {
       queuePK: indexPartitions.queueOfReturned(),
       queueSK: buildDueSortKey(nomination),
+    }),
+  ...(nomination.state === "returned" &&
+    isOfficeDossier(nomination) && {
+      queuePK: indexPartitions.queueOfReturnedToOffices(),
+      queueSK: `${nomination.allianceId}#${buildDueSortKey(nomination)}`,
     }),
 });
 

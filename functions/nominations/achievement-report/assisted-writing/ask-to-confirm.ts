@@ -11,7 +11,7 @@ import type { Person } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { isEditable } from "../../dossier/editing.rules.ts";
-import { loadNominationForAuthor } from "../../dossier/find-nomination.ts";
+import { loadNominationForAuthor, loadReadableNomination } from "../../dossier/find-nomination.ts";
 import { buildMailsForOfficers } from "../../dossier/recipients.ts";
 import { handleFactConfirmation } from "./check-facts.ts";
 import { factsAskedMail } from "./confirm.mails.ts";
@@ -34,7 +34,12 @@ type ConfirmationDeps = DepsFrom<typeof dependencies>;
  * each officer a confirmation link, or declares it a copy of signed papers; a signed-in officer gets the confirmation page itself.
  */
 export async function askToConfirm(deps: ConfirmationDeps, request: SignedInRequest<{ id: string }>): Promise<Reply> {
-  const { viewer, params, method } = request;
+  const { viewer, params, method, form } = request;
+  if (method === "POST" && form.has("onPaper"))
+    return declarePaperCopy(deps, await loadReadableNomination(deps, viewer, params.id), {
+      viewer,
+      seen: form.get("onPaper"),
+    });
   const { nomination, seat } = await loadNominationForAuthor(deps, viewer, params.id);
   if (!nomination.writing) throw new NotFound(`Nomination ${nomination.id} was not written on a cooperative's behalf`);
   const nominationUrl = routes.nomination(nomination.id);
@@ -46,8 +51,6 @@ export async function askToConfirm(deps: ConfirmationDeps, request: SignedInRequ
       filesUrl: routes.nominationFiles(nomination.id),
     });
   }
-  if (method === "POST" && request.form.has("onPaper"))
-    return declarePaperCopy(deps, nomination, { seat, seen: request.form.get("onPaper") });
   if (method === "GET" || !isEditable(nomination)) return seeOther(nominationUrl);
   const mails = await buildConfirmationMails(deps, nomination, viewer.person);
   await deps.mailer.send(...mails);

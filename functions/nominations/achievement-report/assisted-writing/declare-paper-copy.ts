@@ -1,25 +1,33 @@
 import { Forbidden } from "#functions/platform/pure/errors.ts";
-import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
+import type { Viewer } from "#functions/platform/pure/page-context.ts";
+import { actorFromSeat, findWriterSeat } from "#functions/platform/pure/permissions.ts";
 import { type Reply, seeOther } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { FactName } from "#schemas/nominations/assisted-writing.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
-import type { PersonRole } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { isAppraisedOfficeDossier } from "#schemas/rules/provincial.rules.ts";
 import { changeDraft } from "../../dossier/change-draft.ts";
+import { digestText } from "../../submit/timely-attempt.rules.ts";
 import { listConfirmableFacts } from "../writing.rules.ts";
+import { loadComparers } from "./load-office.ts";
 import { acceptsPaperCopy, findPaperObstacle, joinFactDigests } from "./paper-copy.rules.ts";
 
-/** Confirms every fact in the writer's name, as a copy of the unit's signed papers. A repeat writes nothing. */
+/** Confirms every fact in the viewer's name, as a copy of the unit's signed papers. A repeat writes nothing. */
 export async function declarePaperCopy(
-  deps: Pick<Deps, "clock" | "hasher" | "nominations">,
+  deps: Pick<Deps, "clock" | "hasher" | "nominations" | "registry">,
   nomination: Nomination,
-  { seat, seen }: { readonly seat: PersonRole; readonly seen: string | null },
+  { viewer, seen }: { readonly viewer: Viewer; readonly seen: string | null },
 ): Promise<Reply> {
   const { id } = nomination;
   if (!acceptsPaperCopy(nomination)) throw new Forbidden(`Nomination ${id} needs its unit's own confirmation`);
-  let said = "declared";
+  const isComparison = isAppraisedOfficeDossier(nomination);
+  let said = isComparison ? "compared" : "declared";
   const { outcome } = await changeDraft(deps, id, async (latest) => {
+    const seat = isAppraisedOfficeDossier(latest)
+      ? (await loadComparers(deps, latest)).find(({ person }) => person.id === viewer.person.id)?.role
+      : findWriterSeat(viewer, latest);
+    if (!seat) throw new Forbidden(`Nomination ${id} is declared by its writer, and after appraisal by somebody else`);
     const files = await deps.nominations.listFiles(id);
     const facts = listConfirmableFacts(latest, files, deps.hasher);
     if (!latest.writing || facts.every(({ state }) => state === "confirmed")) return undefined;
@@ -28,9 +36,10 @@ export async function declarePaperCopy(
       return undefined;
     }
     const at = deps.clock.now();
-    const answer = { personId: seat.personId, at, onPaper: true } as const;
+    const text = isComparison && { textDigest: digestText(deps.hasher, latest) };
+    const answer = { personId: seat.personId, at, onPaper: true, ...text } as const;
     const checked = Object.fromEntries(facts.map(({ name, digest }) => [name, { digest, ...answer }]));
-    const recorded = { facts: FactName.options.join(" "), onPaper: "yes" };
+    const recorded = { facts: FactName.options.join(" "), onPaper: isComparison ? "compared" : "yes" };
     return {
       after: { ...latest, writing: { ...latest.writing, checked }, updatedAt: at },
       events: [{ kind: "facts-confirmed", at, actor: actorFromSeat(seat), facts: recorded }],

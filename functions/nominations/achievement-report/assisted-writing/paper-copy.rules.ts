@@ -12,7 +12,7 @@ import type { ConfirmableFact } from "../writing.rules.ts";
 export const acceptsPaperCopy = (nomination: Pick<Nomination, "allianceId" | "award">): boolean =>
   isProvincial(nomination) && getAward(nomination.award).required.includes("submission-letter");
 
-/** Returns why the writer cannot declare the dossier a copy of the unit's signed papers. */
+/** Returns why nobody can declare the dossier a copy of the unit's signed papers. */
 export function findPaperObstacle(
   facts: readonly ConfirmableFact[],
   files: readonly DossierFile[],
@@ -24,7 +24,7 @@ export function findPaperObstacle(
   return currentFiles(files).some(isScan) ? undefined : "no-scan";
 }
 
-/** The form posts this, so that the writer declares only what her page showed. */
+/** The form posts this, so that a declaration covers only what its page showed. */
 export const joinFactDigests = (facts: readonly ConfirmableFact[]): string =>
   facts.map(({ digest }) => digest).join("");
 

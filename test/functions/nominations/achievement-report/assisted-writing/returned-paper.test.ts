@@ -1,0 +1,95 @@
+// @module-tag full
+
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { sendDailyDigestToHolders } from "#functions/work/digest/send-daily-digest.ts";
+import { loadTasks } from "#functions/work/records/load-tasks.ts";
+import { addSeconds } from "#schemas/values/dates.ts";
+import { admin, lan, mai, paperOffice } from "#test/support/paper-office.ts";
+import { withoutWrites } from "#test/support/refusals.ts";
+
+let office: Awaited<ReturnType<typeof paperOffice>>;
+beforeEach(async () => {
+  office = await paperOffice();
+});
+afterEach(() => office.deps.close());
+
+async function submitAs(writer = lan) {
+  await office.write(writer);
+  await office.declare(writer);
+  await office.submit(writer);
+}
+
+describe("a returned paper dossier", () => {
+  it.each([
+    ["a reviewer", lan],
+    ["an administrator", admin],
+  ])("is the task of %s who wrote it, and of nobody else", async (_case, writer) => {
+    await submitAs(writer);
+    await office.giveBack(mai);
+    expect(await office.listTasks(writer)).toContain("revision");
+    expect((await loadTasks(office.deps, writer)).sent).toEqual([]);
+    expect(await office.listTasks(mai)).not.toContain("revision");
+  });
+
+  it("reminds its writer, and once overdue the other reviewers", async () => {
+    await submitAs();
+    await office.giveBack(mai);
+    office.deps.setNow(addSeconds(`${(await office.read()).due!.slice(0, 10)}T02:00:00.000Z`, 7 * 86_400));
+    await sendDailyDigestToHolders(office.deps, { role: "reviewer", organisationId: "lm-kon-tum" });
+    const reminded = office.deps.mails.filter(
+      ({ kind, subject }) => kind === "daily" && subject.startsWith("Cần bổ sung"),
+    );
+    expect(reminded.map(({ to }) => to.personId).toSorted()).toEqual(["lan", "mai"]);
+  });
+
+  it("is declared again by its writer before appraisal, and by nobody else", async () => {
+    await submitAs();
+    await office.giveBack(mai);
+    await office.edit(lan, { part: "awards", nomineeName: "Trần Thị Bình" });
+    await expect(withoutWrites(office.deps, () => office.declare(mai))).rejects.toMatchObject({ name: "Forbidden" });
+    await office.declare(lan);
+    expect((await office.submit(lan)).status).toBe(303);
+  });
+});
+
+describe("an appraised paper dossier that its writer returns", () => {
+  beforeEach(async () => {
+    await submitAs();
+    await office.approve(mai);
+    await office.giveBack(lan);
+  });
+
+  it("keeps its nominee", async () => {
+    expect((await office.edit(lan, { part: "awards", nomineeName: "Trần Thị Bình" })).status).toBe(422);
+    expect((await office.read()).nominee.name).toBe("Lê Văn An");
+  });
+
+  it("takes no declaration from its writer, whose page says who must compare", async () => {
+    await expect(withoutWrites(office.deps, () => office.declare(lan))).rejects.toMatchObject({ name: "Forbidden" });
+    expect((await office.submit(lan)).status).toBe(422);
+    const { text, html } = await office.show(lan);
+    expect(text).toContain("Người đối chiếu được: Y Mai");
+    expect(html).not.toContain("onPaper");
+  });
+
+  it.each([
+    ["her colleague", mai],
+    ["an administrator", admin],
+  ])("has a typo corrected once %s has compared it", async (_case, comparer) => {
+    await office.edit(lan, { part: "awards", nomineeName: "Lê Văn Ân" });
+    expect((await office.show(comparer)).hidden("onPaper")).not.toBe("");
+    await office.declare(comparer);
+    expect((await office.submit(lan)).status).toBe(303);
+    expect(await office.read()).toMatchObject({ state: "in-stage", current: 1, nominee: { name: "Lê Văn Ân" } });
+  });
+
+  it("is the reviewers' task too", async () => {
+    expect(await office.listTasks(mai)).toContain("revision");
+  });
+
+  it("must be compared again after its merit line changes", async () => {
+    await office.declare(mai);
+    await office.edit(lan, { part: "merit", merit: "Dẫn đầu toàn tỉnh về doanh thu" });
+    expect((await office.submit(lan)).status).toBe(422);
+  });
+});
