@@ -1,3 +1,4 @@
+import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
@@ -6,23 +7,23 @@ import { listGrantedEntries } from "#schemas/submissions/submission-answer.ts";
 
 /** Marks the nomination whose recorded grant was refused or withdrawn, for its lists. Idempotent. */
 export async function markVoidedGrant(
-  { earlierAwards, nominations, submissions }: Pick<Deps, "earlierAwards" | "nominations" | "submissions">,
+  deps: Pick<Deps, "earlierAwards" | "nominations" | "submissions">,
   entry: EarlierAward,
 ): Promise<void> {
   if (!entry.source || !isVoided(entry)) return;
   const { submissionId, answerId } = entry.source;
   const [submission, answer] = await Promise.all([
-    submissions.find(submissionId),
-    submissions.findAnswer(submissionId, answerId),
+    deps.submissions.find(submissionId),
+    deps.submissions.findAnswer(submissionId, answerId),
   ]);
   const grants = submission && answer ? listGrantedEntries(submission, answer) : [];
   const nominationId = grants.find(({ id }) => id === entry.id)?.nominationId;
   if (nominationId === undefined) return;
   await retryOnConflict(async () => {
-    const before = await nominations.find(nominationId);
+    const before = await deps.nominations.find(nominationId);
     if (before?.provinceSubmission?.id !== submissionId || before.voidedGrantId) return;
     // Read after the nomination, whose version then guards against a correction in between.
-    if ((await earlierAwards.find(entry.id))?.replacedBy !== undefined) return;
-    await nominations.save({ before, after: { ...before, voidedGrantId: entry.id }, events: [] });
+    if ((await deps.earlierAwards.find(entry.id))?.replacedBy !== undefined) return;
+    await saveEdit(deps, { before, after: { ...before, voidedGrantId: entry.id }, events: [] });
   });
 }

@@ -1,3 +1,4 @@
+import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { checkSessionEligibility } from "#functions/votes/session/open/check-session-eligibility.ts";
 import { validatePlaces, withFlagPlaces } from "#functions/votes/session/open/list-places.rules.ts";
@@ -35,7 +36,7 @@ export function createVoteObstacleMarker(
     const voteObstacle = (await obstacles).get(nomination.id);
     if (voteObstacle === nomination.wait?.voteObstacle) return nomination;
     const after = { ...nomination, wait: { ...nomination.wait, voteObstacle } };
-    return deps.nominations.save({ before: nomination, after, events: [] });
+    return saveEdit(deps, { before: nomination, after, events: [] });
   };
 }
 

@@ -1,3 +1,4 @@
+import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { extendDeadline } from "#schemas/rules/deadline.rules.ts";
@@ -6,17 +7,17 @@ import { dueAfterWorkingDays, isEnteredDayOff } from "#schemas/values/working-da
 
 /** Moves a deadline from a day that was entered as off afterwards to the next working day. Idempotent. */
 export async function moveFromDayOff(
-  { clock, nominations }: Pick<Deps, "clock" | "nominations">,
+  deps: Pick<Deps, "clock" | "nominations">,
   before: Nomination,
 ): Promise<Nomination> {
   const { id, visit, due, wait } = before;
   if (due === undefined || !isEnteredDayOff(toLocalDate(due))) return before;
-  const [at, to] = [clock.now(), dueAfterWorkingDays(due, 1)];
-  const stage = to < at ? undefined : await nominations.findStage(id, visit);
+  const [at, to] = [deps.clock.now(), dueAfterWorkingDays(due, 1)];
+  const stage = to < at ? undefined : await deps.nominations.findStage(id, visit);
   if (!stage || stage.answer) return before;
   // An older record does not store the date that its printed notice has.
   const isNoticeDue = stage.kind === "revision" && !wait?.extensions;
-  return nominations.save({
+  return saveEdit(deps, {
     before,
     after: extendDeadline(before, { to, at, reason: "day-off" }),
     events: [],

@@ -1,5 +1,6 @@
 import { buildMailsForOfficers } from "#functions/nominations/dossier/recipients.ts";
 import { loadSubmitAttemptStatus } from "#functions/nominations/eligibility/submit-obstacles.ts";
+import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { judgeListSubmitAttempt } from "#functions/nominations/people-list/people-list.rules.ts";
 import {
   loadListJob,
@@ -46,7 +47,7 @@ async function followDossier(deps: PeopleListDeps, id: Id): Promise<void> {
   }
   const mails = await buildStopMails(deps, nomination, { press, cause: next === "submit" ? "obstacle" : next });
   const stop = buildStop(nomination, press, { kind: "system" }, deps.clock.now());
-  await deps.nominations.save({ before: nomination, ...stop, mails });
+  await saveEdit(deps, { before: nomination, ...stop, mails });
   await deps.mailer.sendQueued(...mails);
 }
 

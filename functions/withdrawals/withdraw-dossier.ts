@@ -1,9 +1,9 @@
 import { cancelIfNoAwardeesLeft } from "#functions/decisions/record/end-decision.ts";
 import { findActiveDecision } from "#functions/decisions/record/listed-nominations.ts";
-import { closeAsWithdrawn, closedEvent, withdrawDraft } from "#functions/nominations/dossier/withdraw-draft.ts";
-import { recordAnswerAndResume, resumeWorkflow } from "#functions/nominations/stages/answer-stage.ts";
-import { findEstablishedDay, isChosen } from "#functions/nominations/stages/chosen.rules.ts";
-import { IllegalMove, NotFound, StaleWrite } from "#functions/platform/pure/errors.ts";
+import { recordAnswerAndResume, resumeWorkflow } from "#functions/nominations/lifecycle/answer-stage.ts";
+import { findEstablishedDay, isChosen } from "#functions/nominations/lifecycle/chosen.rules.ts";
+import { saveMove } from "#functions/nominations/lifecycle/save-nomination.ts";
+import { IllegalMove, NotFound } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { reportFailure } from "#functions/platform/report-failure.ts";
 import type { Deps } from "#functions/ports/deps.ts";
@@ -11,7 +11,6 @@ import { removeFromVote, type WithdrawalDeps } from "#functions/votes/results/re
 import type { Decision } from "#schemas/decision.ts";
 import type { Actor } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
-import type { StageRecord } from "#schemas/nominations/stage.ts";
 import type { Id, LocalDate } from "#schemas/primitives.ts";
 import type { PersonRole } from "#schemas/registry/registry.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
@@ -46,12 +45,14 @@ export async function withdrawDossier(
     return { outcome: nomination.ending === "withdrawn" ? "already" : "closed", nomination };
   }
   const actor = actorFromSeat(seat);
-  if (nomination.state === "draft")
-    return { outcome: "withdrawn", nomination: await withdrawDraft(deps, nomination, actor) };
+  if (nomination.state === "draft") {
+    const saved = await saveMove(deps, { move: { name: "withdraw" }, before: nomination, actor, at: deps.clock.now() });
+    return { outcome: "withdrawn", nomination: saved.nomination };
+  }
   const stage = await deps.nominations.findStage(nominationId, nomination.visit);
   if (!stage) return { outcome: "moving", nomination };
   if (await findWithdrawalWait(deps, nomination, seat)) return { outcome: "chosen", nomination };
-  const answered = await answerWithWithdrawal(deps, nomination, stage, { actor, reason });
+  const answered = await answerWithWithdrawal(deps, nomination, { actor, reason });
   if (answered === "signed") return { outcome: "signed", nomination };
   if (answered.stage.answer?.outcome !== "withdrawn") {
     return { outcome: "moving", nomination: answered.nomination };
@@ -106,26 +107,15 @@ export async function findWithdrawalWait(
 const answerWithWithdrawal = async (
   deps: Pick<Deps, "clock" | "decisions" | "executions" | "nominations">,
   { id, visit }: Nomination,
-  { stage }: StageRecord,
   { actor, reason }: { readonly actor: Actor; readonly reason: string | undefined },
 ): Promise<Awaited<ReturnType<typeof recordAnswerAndResume>> | "signed"> => {
+  const authority = actor.kind === "person" && actor.role === "officer" ? "established-officer" : undefined;
   try {
     return await recordAnswerAndResume(deps, {
       nominationId: id,
       visit,
       actor,
-      authority: actor.kind === "person" && actor.role === "officer" ? "established-officer" : undefined,
-      followUpEvent: closedEvent,
-      outcome: { outcome: "withdrawn" },
-      event: { kind: "withdrawn", facts: { stage, ...(reason !== undefined && { reason }) } },
-      updateNomination: (current) => {
-        // The stage may have ended since it was read; its own answer then takes precedence.
-        if (current.visit !== visit) throw new StaleWrite(`Nomination ${id} has moved past stage ${visit}`);
-        return {
-          ...closeAsWithdrawn(current, deps.clock.now()),
-          ...(reason !== undefined && { endingReason: reason }),
-        };
-      },
+      move: { name: "withdraw", reason, authority },
       listedIn: async (current) => {
         const decision = await findActiveDecision(deps, current);
         if (isSigned(decision))

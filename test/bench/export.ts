@@ -5,7 +5,7 @@ import { text } from "node:stream/consumers";
 import { PutCommand } from "@aws-sdk/lib-dynamodb";
 import { sha256Hex } from "#functions/adapters/dynamodb/keys.ts";
 import { filesOfVersion } from "#functions/nominations/documents/file-order.rules.ts";
-import { hashDossier } from "#functions/nominations/submit/submit-update.rules.ts";
+import { hashDossier } from "#functions/nominations/submit/dossier-version.rules.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import { DossierFile, DossierVersion } from "#schemas/files/dossier.ts";
 import { createSubmittedNomination } from "#test/journeys/create-nomination.ts";

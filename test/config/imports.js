@@ -95,6 +95,12 @@ export default {
       { pathNot: "^test/" },
       { path: handlerFiles },
     ),
+    forbid(
+      "lifecycle-owns-the-writes",
+      "Write a nomination with saveMove, saveEdit or saveDraft. See functions/nominations/lifecycle/README.md.",
+      { pathNot: "^functions/(nominations/lifecycle/save-nomination|ports/nominations/nominations)\\.ts$" },
+      { path: "^functions/ports/nominations/save-permit\\.ts$" },
+    ),
     ...subjects.map((subject, index) =>
       forbid(
         `${subject}-imports-earlier-subjects`,

@@ -1,6 +1,6 @@
 import { openStage } from "#functions/nominations/stages/open-stage.ts";
 import { buildReviewPath } from "#functions/nominations/stages/waiting.rules.ts";
-import { hashDossier } from "#functions/nominations/submit/submit-update.rules.ts";
+import { hashDossier } from "#functions/nominations/submit/dossier-version.rules.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { anAcceptedFile, aNominationInStage } from "./a-nomination.ts";

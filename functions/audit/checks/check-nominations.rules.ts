@@ -1,4 +1,4 @@
-import { hashDossier } from "#functions/nominations/submit/submit-update.rules.ts";
+import { hashDossier } from "#functions/nominations/submit/dossier-version.rules.ts";
 import type { VerificationCheck } from "#schemas/audit/verification.ts";
 import type { AcceptedFile, DossierFile, DossierVersion } from "#schemas/files/dossier.ts";
 import type { EventKind, NominationEvent } from "#schemas/nominations/event.ts";

@@ -2,6 +2,7 @@ import { refreshConcerns } from "#functions/nominations/concerns/refresh-concern
 import { buildMailsForOfficers } from "#functions/nominations/dossier/recipients.ts";
 import { loadAwardsByUnit } from "#functions/nominations/eligibility/past-awards.ts";
 import { findRivals } from "#functions/nominations/eligibility/rivals.ts";
+import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { field } from "#functions/platform/forms/field.rules.ts";
 import { defineForm } from "#functions/platform/forms/form.rules.ts";
 import { serveForm } from "#functions/platform/forms/serve-form.ts";
@@ -76,7 +77,7 @@ async function saveName(deps: CorrectDeps, decision: Decision, awardee: Awardee,
 
   // First, because it claims the award under the new name. Publication drops a name that was not printed.
   if (before.correctedName !== correctedName) {
-    const saved = await deps.nominations.save({
+    const saved = await saveEdit(deps, {
       before,
       after: { ...before, correctedName, updatedAt: at },
       events: [{ kind: "name-corrected", at, actor: by, facts: { formerName, name } }],

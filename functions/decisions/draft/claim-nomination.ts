@@ -1,3 +1,4 @@
+import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { getStageRule } from "#schemas/catalogue/stages.ts";
@@ -13,27 +14,27 @@ import { dueAfterWorkingDays } from "#schemas/values/working-days.ts";
  * earlier attempt is written again, because another decision may have taken the nomination since.
  */
 export const claimNomination = async (
-  { nominations, clock }: Pick<Deps, "clock" | "nominations">,
+  deps: Pick<Deps, "clock" | "nominations">,
   listed: ListedNomination,
   { id, actor }: { readonly id: Id; readonly actor: Actor },
 ): Promise<Nomination | undefined> => {
   // The index may be stale, so read the nomination itself. A duplicate submission may be running
   // concurrently.
   const [nomination, stage] = await Promise.all([
-    nominations.find(listed.id),
-    nominations.findStage(listed.id, listed.visit),
+    deps.nominations.find(listed.id),
+    deps.nominations.findStage(listed.id, listed.visit),
   ]);
   if (nomination?.state !== "in-stage" || nomination.visit !== listed.visit) return undefined;
   if (![listed.decisionId, id].includes(nomination.decisionId)) return undefined;
   if (isBlocked(nomination)) return undefined;
-  const at = clock.now();
+  const at = deps.clock.now();
   const due = dueAfterWorkingDays(at, getStageRule("decision").workingDays);
   const extended =
     nomination.decisionId === id && nomination.due === due
       ? nomination
       : extendDeadline(nomination, { to: due, at, reason: "decision-drafted" });
   try {
-    return await nominations.save({
+    return await saveEdit(deps, {
       before: nomination,
       after: { ...extended, decisionId: id, updatedAt: at },
       events:
@@ -44,7 +45,7 @@ export const claimNomination = async (
     if (!(error instanceof StaleWrite)) throw error;
     // A concurrent write won: either a duplicate submission, or another decision, which the list
     // will show next time.
-    const current = await nominations.find(nomination.id);
+    const current = await deps.nominations.find(nomination.id);
     return current?.decisionId === id ? current : undefined;
   }
 };

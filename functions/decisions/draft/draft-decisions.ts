@@ -1,4 +1,5 @@
 import * as providers from "#functions/adapters/providers.ts";
+import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { NotFound, StaleWrite } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
@@ -69,20 +70,20 @@ const setAsideReason = "Hồ sơ đang tạm dừng xét hoặc bị trùng, nê
  * assigned. Returns its decision id, or undefined if it is closed.
  */
 const claimNomination = (
-  { nominations, clock }: Pick<Deps, "clock" | "nominations">,
+  deps: Pick<Deps, "clock" | "nominations">,
   listed: Nomination,
   { id, later }: { readonly id: Id; readonly later: Id },
 ): Promise<Id | undefined> =>
   retryOnConflict(async (attempt) => {
-    const before = attempt === 1 ? listed : await nominations.find(listed.id);
+    const before = attempt === 1 ? listed : await deps.nominations.find(listed.id);
     if (!before || before.state === "closed") return undefined;
     if (before.decisionId !== undefined) return before.decisionId;
-    const at = clock.now();
+    const at = deps.clock.now();
     const drafted = { kind: "decision-drafted", at, actor: { kind: "system" } } as const;
     const decisionId = isBlocked(before) ? later : id;
     const facts = { decision: decisionId, ...(decisionId === later && { reason: setAsideReason }) };
     const after = { ...before, decisionId, updatedAt: at };
-    return (await nominations.save({ before, after, events: [{ ...drafted, facts }] })).decisionId;
+    return (await saveEdit(deps, { before, after, events: [{ ...drafted, facts }] })).decisionId;
   });
 
 /**

@@ -1,6 +1,6 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { refreshUnitConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";
-import { recordAnswerAndResume } from "#functions/nominations/stages/answer-stage.ts";
+import { recordAnswerAndResume } from "#functions/nominations/lifecycle/answer-stage.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { IllegalMove, NotFound, Unavailable } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
@@ -96,9 +96,8 @@ const applyToNomination = async (
   await recordAnswerAndResume(deps, {
     nominationId,
     visit: nomination.visit,
-    outcome: { outcome: "advanced" },
     actor: signerActor(decision),
-    event: { kind: "decided", facts: { stage: "decision", number, decision: decision.id } },
+    move: { name: "advance", event: { kind: "decided", facts: { stage: "decision", number, decision: decision.id } } },
     updateNomination: ({ correctedName, ...before }) => ({
       ...before,
       ...(correctedName !== undefined && correctedName === respelled?.line.name && { correctedName }),

@@ -1,4 +1,4 @@
-import { recordAnswerAndResume } from "#functions/nominations/stages/answer-stage.ts";
+import { recordAnswerAndResume } from "#functions/nominations/lifecycle/answer-stage.ts";
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Actor } from "#schemas/nominations/event.ts";
@@ -18,21 +18,14 @@ export async function closeAsRefused(
   reason: string,
   authority?: "second-person",
 ): Promise<Nomination> {
-  const { id, visit, route, current, refusal, decisionId } = read;
-  const facts = { stage: route[current]?.name ?? "", reason, ...(refusal && { proposal: refusal.proposalId }) };
+  const { id, visit, decisionId } = read;
   const { nomination } = await recordAnswerAndResume(deps, {
     nominationId: id,
     visit,
     actor,
-    authority,
-    outcome: { outcome: "rejected", reason },
-    event: { kind: "rejected", facts },
-    followUpEvent: { kind: "closed", facts: { ending: "rejected", reason } },
-    updateNomination: ({ holder: _holder, due: _due, wait: _wait, ...open }) => {
-      if (open.version !== read.version) throw new StaleWrite(`Nomination ${id} has changed`);
-      return { ...open, state: "closed", ending: "rejected", endingReason: reason, since: deps.clock.now() };
-    },
+    move: { name: "refuse", reason, authority },
     listedIn: async (latest) => {
+      if (latest.version !== read.version) throw new StaleWrite(`Nomination ${id} has changed`);
       const decision = await findActiveDecision(deps, latest);
       if (decision?.approval) throw new StaleWrite(`The decision of nomination ${id} was approved`);
       return decision;

@@ -1,4 +1,5 @@
 import { isFrozen } from "#functions/nominations/eligibility/freeze.rules.ts";
+import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
@@ -18,17 +19,17 @@ type DecisionEvent = EventContent<"decision-drafted" | "signed" | "decided" | "a
  * `alter` returns the updated nomination, or undefined to skip the write.
  */
 export function recordDecisionEvent(
-  { nominations, clock }: Pick<Deps, "clock" | "nominations">,
+  deps: Pick<Deps, "clock" | "nominations">,
   nominationId: Id,
   event: DecisionEvent,
   alter: (nomination: Nomination) => Nomination | undefined,
 ): Promise<void> {
   return retryOnConflict(async () => {
-    const before = await nominations.find(nominationId);
+    const before = await deps.nominations.find(nominationId);
     const after = before && alter(before);
-    if (!after || (await hasEvent(nominations, before, event))) return;
-    const at = clock.now();
-    await nominations.save({
+    if (!after || (await hasEvent(deps.nominations, before, event))) return;
+    const at = deps.clock.now();
+    await saveEdit(deps, {
       before,
       after: { ...after, updatedAt: at },
       events: [{ ...event, at }],

@@ -1,3 +1,4 @@
+import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
@@ -73,12 +74,12 @@ function findLastExtension(nomination: Nomination, decision: Decision): Omit<Dea
   return isBlocked(blocked) ? buildHoldExtension(blocked, stage, at) : undefined;
 }
 
-const moveDeadline = async ({ nominations }: AlignDeps, before: Nomination, decision: Decision): Promise<void> => {
+const moveDeadline = async (deps: AlignDeps, before: Nomination, decision: Decision): Promise<void> => {
   const to = signatureDue(decision);
   const last = decision.extensions?.at(-1) ?? ({ at: decision.openedAt, reason: "decision-drafted" } as const);
-  const stage = await nominations.findStage(before.id, before.visit);
+  const stage = await deps.nominations.findStage(before.id, before.visit);
   if (!stage || stage.answer) return;
-  await nominations.save({
+  await saveEdit(deps, {
     before,
     after: extendDeadline(before, { ...last, to }),
     events: [],

@@ -1,3 +1,4 @@
+import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { reviewingRoles } from "#functions/nominations/stages/pending-work.ts";
 import { applyReassignment } from "#functions/nominations/stages/reassignment.rules.ts";
 import { loadRecusalCheck, loadRecusedHolders } from "#functions/nominations/stages/recusals.ts";
@@ -32,7 +33,7 @@ export async function reassignReview(
     reason,
   });
   const recused = await loadRecusedHolders(deps, nomination, stage.stage, to.seat);
-  await deps.nominations.save({
+  await saveEdit(deps, {
     before: nomination,
     after: next.after,
     events: [next.event],

@@ -1,3 +1,4 @@
+import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
@@ -97,17 +98,13 @@ async function emailRecipients(
 /**
  * Saves the `reminded` event. Returns an empty list if the nomination has changed in the meantime.
  */
-const recordReminder = async (
-  { clock, nominations }: RemindDeps,
-  plan: ReminderPlan,
-  seat: PersonRole,
-): Promise<ReminderPlan[]> => {
+const recordReminder = async (deps: RemindDeps, plan: ReminderPlan, seat: PersonRole): Promise<ReminderPlan[]> => {
   const { nomination: before, stage } = plan;
-  const at = clock.now();
+  const at = deps.clock.now();
   const remindedAt = [...(before.wait?.remindedAt ?? []), ...(wasRemindedToday(before, at) ? [] : [at])];
   const facts = { stage: stage.stage, organisation: stage.holder.organisationId };
   try {
-    const nomination = await nominations.save({
+    const nomination = await saveEdit(deps, {
       before,
       after: { ...before, wait: { ...before.wait, remindedAt }, updatedAt: at },
       stage,
@@ -124,7 +121,7 @@ const recordReminder = async (
 const saveRecusals = async (deps: RemindDeps, { nomination, stage }: ReminderPlan): Promise<void> => {
   if (!stage.recused?.length) return;
   try {
-    const saved = await deps.nominations.save({ before: nomination, after: nomination, stage, events: [] });
+    const saved = await saveEdit(deps, { before: nomination, after: nomination, stage, events: [] });
     await recordStallOfStage(deps, saved, stage);
   } catch (error) {
     // The nomination has moved on, so these recusals no longer matter.

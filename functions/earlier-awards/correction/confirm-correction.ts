@@ -1,5 +1,6 @@
 import { buildMailsForOfficers } from "#functions/nominations/dossier/recipients.ts";
 import { formatAnswerCitation } from "#functions/nominations/dossier/submission-facts.messages.ts";
+import { checkEdit } from "#functions/nominations/lifecycle/edit.rules.ts";
 import { correctedAnswerMail } from "#functions/nominations/province-submission/answers/answer.mails.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Deps } from "#functions/ports/deps.ts";
@@ -82,6 +83,8 @@ async function buildDossierChange(
   const { at, as: actor } = answer.recorded;
   const { voidedGrantId: _voidedGrantId, ...kept } = before;
   const after = { ...kept, correction, updatedAt: at };
+  // The store of earlier awards writes it, in the transaction of the correction.
+  checkEdit({ before, after });
   const facts = {
     answerCitation: formatAnswerCitation(answer, "vi"),
     ...correction,

@@ -1,3 +1,4 @@
+import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import { step } from "#functions/platform/step.ts";
@@ -34,18 +35,18 @@ export async function recordBounce(
 }
 
 const addBounceEvent = (
-  { nominations, clock }: Pick<Deps, "clock" | "nominations">,
+  deps: Pick<Deps, "clock" | "nominations">,
   id: string,
   facts: Readonly<Record<"mail" | "kind" | "person", string>>,
 ): Promise<boolean> =>
   retryOnConflict(async () => {
-    const before = await nominations.find(id);
+    const before = await deps.nominations.find(id);
     if (!before) return false;
-    const events = await nominations.listEvents(id);
+    const events = await deps.nominations.listEvents(id);
     const isRecorded = events.some(({ kind, facts: { mail } }) => kind === "mail-bounced" && mail === facts.mail);
     if (isRecorded) return false;
-    const at = clock.now();
-    await nominations.save({
+    const at = deps.clock.now();
+    await saveEdit(deps, {
       before,
       after: { ...before, updatedAt: at },
       events: [{ kind: "mail-bounced", at, actor: { kind: "system" }, facts }],

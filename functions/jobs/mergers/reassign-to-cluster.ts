@@ -1,4 +1,5 @@
 import { isFrozen } from "#functions/nominations/eligibility/freeze.rules.ts";
+import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import type { NominationWorkflowState } from "#functions/nominations/stages/reconcile-nomination.ts";
 import { isCoveredBySession } from "#functions/nominations/stages/waiting.rules.ts";
 import type { Deps } from "#functions/ports/deps.ts";
@@ -54,7 +55,7 @@ export const createClusterReassigner = (
       due,
       organisation: next.holder.organisationId,
     };
-    await deps.nominations.save({
+    await saveEdit(deps, {
       before: nomination,
       after,
       stage: updatedStage,

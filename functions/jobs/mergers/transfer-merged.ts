@@ -1,4 +1,5 @@
 import { buildNoReviewerAlerts } from "#functions/nominations/dossier/recipients.ts";
+import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { applyReassignment } from "#functions/nominations/stages/reassignment.rules.ts";
 import { IllegalMove } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
@@ -59,7 +60,7 @@ export const transferAlliances = async (
     for (let at = 0; at < owned.length; at += nominationsPerStep) {
       if (at > 0 && isOutOfTime()) return false;
       await mapInBatches(owned.slice(at, at + nominationsPerStep), (nomination) =>
-        nominations.save({
+        saveEdit(deps, {
           before: nomination,
           after: nominationAfterMergers(nomination, successors),
           events: [],
@@ -163,7 +164,7 @@ export async function transferNomination(
     const moved = keepsHolder ? after : { ...after, holder: next };
     return JSON.stringify(moved) === JSON.stringify(nomination)
       ? nomination
-      : nominations.save({ before: nomination, after: moved, events: [] });
+      : saveEdit(deps, { before: nomination, after: moved, events: [] });
   }
   const predecessor = await registry.findOrganisation(holder.organisationId);
   const successor = successors.get(holder.organisationId);
@@ -175,7 +176,7 @@ export async function transferNomination(
   });
   const occasion = `m${toLocalDate(at).replaceAll("-", "")}`;
   const mails = await buildNoReviewerAlerts(deps, reassignment.after, reassignment.stage, occasion);
-  const saved = await nominations.save({
+  const saved = await saveEdit(deps, {
     before: nomination,
     after: reassignment.after,
     events: [reassignment.event],

@@ -16,6 +16,7 @@ import { type Doubt, findDoubts } from "../achievement-report/doubts.rules.ts";
 import { resumeAfterHold } from "../eligibility/freeze.rules.ts";
 import { loadAwardsByUnit } from "../eligibility/past-awards.ts";
 import { findRivals } from "../eligibility/rivals.ts";
+import { saveEdit } from "../lifecycle/save-nomination.ts";
 import { listLegalWarnings } from "./legal-warnings.rules.ts";
 import { loadUnitContexts } from "./load-unit-contexts.ts";
 import { listAwardConcerns, listDoubtConcerns, listEventConcerns, listRivalConcerns } from "./stored-concerns.rules.ts";
@@ -100,7 +101,7 @@ export async function refreshConcerns(deps: RefreshDeps, nominations: readonly N
       const [change] = attempt === 1 ? [byId.get(read.id)] : await buildNoteChanges(deps, [before].filter(isInStage));
       const isNoted = before.noted && canonicalJson(before.noted) === canonicalJson(change?.after.noted);
       if (!change || (isNoted && !change.exclusive)) return before;
-      return deps.nominations.save({
+      return saveEdit(deps, {
         before,
         ...change,
         ...(await followDuplicate(deps, before, change.after)),

@@ -5,7 +5,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { AcceptedFile, DossierVersion } from "#schemas/files/dossier.ts";
 import type { SubmissionReference } from "#schemas/submissions/submission-reference.ts";
 import { hashSubmission, type SubmissionPart } from "../province-submission/province-submission.rules.ts";
-import { hashDossier } from "../submit/submit-update.rules.ts";
+import { hashDossier } from "../submit/dossier-version.rules.ts";
 
 /**
  * Redirects to a file of a submitted dossier version, after verifying the version's hash. Throws

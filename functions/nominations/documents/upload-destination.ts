@@ -8,6 +8,7 @@ import type { UploadTarget } from "#schemas/files/upload-key.ts";
 import type { Id } from "#schemas/primitives.ts";
 import { awaitsAnswer, type ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { isEditable } from "../dossier/editing.rules.ts";
+import { saveEdit } from "../lifecycle/save-nomination.ts";
 import { takesFiles } from "../people-list/people-list.rules.ts";
 import { submissionSlots } from "../province-submission/province-submission.rules.ts";
 import { extractQuestions } from "../questions/questions.rules.ts";
@@ -103,20 +104,16 @@ async function loadAnswerDestination(
   };
 }
 
-function addToDossier(
-  { nominations }: Pick<Deps, "nominations">,
-  file: DossierFile,
-  replaces?: string,
-): Promise<FileCheckResult> {
+function addToDossier(deps: Pick<Deps, "nominations">, file: DossierFile, replaces?: string): Promise<FileCheckResult> {
   return retryOnConflict(async () => {
-    const dossier = await nominations.findWithFiles(file.nominationId);
+    const dossier = await deps.nominations.findWithFiles(file.nominationId);
     if (!dossier || !isEditable(dossier.nomination)) return { outcome: "ignored" };
     const { nomination, files } = dossier;
     const existing = files.find(({ id }) => id === file.id);
     if (existing) return { outcome: existing.state };
     const toSave = enforceFileLimits(file, files, replaces);
     const change = addCheckedFile(nomination, files, toSave, replaces);
-    await nominations.save({ before: nomination, ...change });
+    await saveEdit(deps, { before: nomination, ...change });
     return { outcome: toSave.state };
   });
 }

@@ -10,6 +10,7 @@ import type { DossierFile } from "#schemas/files/dossier.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Id } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { saveEdit } from "../lifecycle/save-nomination.ts";
 import { dossierMessages } from "./dossier.messages.ts";
 import { type NominationUpdate, isEditable } from "./editing.rules.ts";
 import { nominationMessages } from "./nomination.messages.ts";
@@ -26,17 +27,17 @@ type DraftChangeResult =
  * edits, so after a write conflict the change is rebuilt from a fresh read.
  */
 export function changeDraft(
-  { nominations }: Pick<Deps, "nominations">,
+  deps: Pick<Deps, "nominations">,
   id: Id,
   buildChange: (nomination: Nomination) => Promise<Change | undefined>,
 ): Promise<DraftChangeResult> {
   return retryOnConflict(async () => {
-    const nomination = await nominations.find(id);
+    const nomination = await deps.nominations.find(id);
     if (!nomination) throw new NotFound(`Nomination ${id} was not found`);
     if (!isEditable(nomination)) return { outcome: "not-editable", nomination };
     const change = await buildChange(nomination);
     if (!change) return { outcome: "unchanged", nomination };
-    const saved = await nominations.save({ before: nomination, ...change });
+    const saved = await saveEdit(deps, { before: nomination, ...change });
     return { outcome: "changed", nomination: saved };
   });
 }

@@ -1,7 +1,7 @@
 import type { NewEvent } from "#schemas/nominations/event.ts";
 import type { Nomination, NominationDetails } from "#schemas/nominations/nomination.ts";
 import { isAppraisedOfficeDossier } from "#schemas/rules/provincial.rules.ts";
-import { isChosen } from "../stages/chosen.rules.ts";
+import { isChosen } from "../lifecycle/chosen.rules.ts";
 
 export type DetailField = keyof NominationDetails;
 

@@ -4,8 +4,8 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { SubmitAttempt } from "#schemas/nominations/submit-attempt.ts";
 import type { Id } from "#schemas/primitives.ts";
 import { findBlock } from "#schemas/rules/blocks.rules.ts";
-import { closeAsWithdrawn } from "../dossier/withdraw-draft.ts";
-import { resumeWorkflow } from "../stages/answer-stage.ts";
+import { resumeWorkflow } from "../lifecycle/answer-stage.ts";
+import { saveMove } from "../lifecycle/save-nomination.ts";
 import { discardedListReason } from "./people-list.rules.ts";
 
 /**
@@ -23,23 +23,9 @@ export async function discardRow(
     const stage = before.state === "draft" ? undefined : await deps.nominations.findStage(id, before.visit);
     const isInReview = (stage?.kind === "review" || stage?.kind === "revision") && !stage.answer;
     if (before.state !== "draft" && (!isInReview || before.current > 0 || findBlock(before))) return undefined;
-    const by = { actor: actorFromSeat(seat), at: deps.clock.now() };
-    const answer = stage && {
-      ...stage,
-      answer: { outcome: "withdrawn" } as const,
-      answeredAt: by.at,
-      answeredBy: by.actor,
-    };
-    await deps.nominations.save({
-      before,
-      after: { ...closeAsWithdrawn(before, by.at), endingReason: discardedListReason },
-      events: [
-        { ...by, kind: "withdrawn", facts: { ...(stage && { stage: stage.stage }), reason: discardedListReason } },
-        { ...by, kind: "closed", facts: { ending: "withdrawn", reason: "" } },
-      ],
-      ...(answer && { stage: answer }),
-    });
-    return answer;
+    const move = { name: "withdraw", reason: discardedListReason } as const;
+    const saved = await saveMove(deps, { move, before, stage, actor: actorFromSeat(seat), at: deps.clock.now() });
+    return saved.stage;
   });
   if (answered) await resumeWorkflow(deps, answered);
 }

@@ -13,6 +13,7 @@ import { changeDraft } from "../dossier/change-draft.ts";
 import { buildMailsForOfficers, loadHolderName } from "../dossier/recipients.ts";
 import { buildNameClaim, loadIndexedNominations } from "../dossier/season-nominations.ts";
 import { buildDraftNomination } from "../eligibility/new-nomination.rules.ts";
+import { saveDraft } from "../lifecycle/save-nomination.ts";
 import { submitDossier } from "../submit/submit-dossier.ts";
 import { buildSubmitAttempt, buildSubmitAttemptEvent, digestText } from "../submit/timely-attempt.rules.ts";
 import type { PeopleListTarget } from "./check-people.rules.ts";
@@ -143,7 +144,7 @@ const createDrafts = async (deps: PeopleListDeps, { list, people, seat, purpose 
     );
     try {
       // The whole list shares one timestamp, so that pagination can skip past it.
-      await deps.nominations.save({
+      await saveDraft(deps, {
         ...created,
         after: { ...created.after, createdAt: list.at },
         exclusive: buildNameClaim(purpose.season, created.after),

@@ -9,6 +9,7 @@ import type { ProvinceSubmission } from "#schemas/submissions/province-submissio
 import { canBeSubmitted } from "#schemas/submissions/unsubmitted.ts";
 import { refreshConcerns } from "../concerns/refresh-concerns.ts";
 import { listRepeatedProposals } from "../eligibility/duplicates.rules.ts";
+import { saveEdit } from "../lifecycle/save-nomination.ts";
 import { completeDispatch } from "../stages/complete-dispatch.ts";
 import { type AnswerDeps, applyAnswer, buildAnswer, startWriteBudget } from "./answers/apply-answer.ts";
 import { buildSubmissionReference, uploadsOfPart } from "./province-submission.rules.ts";
@@ -89,7 +90,7 @@ export async function finishIssue(
       return;
     }
     const at = deps.clock.now();
-    await deps.nominations.save({
+    await saveEdit(deps, {
       before,
       after: { ...updateNomination(before), updatedAt: at },
       events: [{ kind: "submission-issued", at, actor, facts }],

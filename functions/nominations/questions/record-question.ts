@@ -11,6 +11,7 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Id } from "#schemas/primitives.ts";
 import type { Person, PersonRole } from "#schemas/registry/registry.ts";
 import { addEventConcerns } from "../concerns/stored-concerns.rules.ts";
+import { saveEdit } from "../lifecycle/save-nomination.ts";
 import { countRequests } from "./council-requests.rules.ts";
 import { questionAnsweredMail } from "./questions.mails.ts";
 import { type QuestionAddressee, type Question, extractQuestions } from "./questions.rules.ts";
@@ -106,7 +107,7 @@ export async function recordQuestionOrAnswer(
       sessionId === undefined ? undefined : countRequests([...events, event], { sessionId, nominationId: id });
     if (requestCount && requestCount.open > maxOpenRequests) return { outcome: "full", mailCount: 0 };
     const mails = await buildMails(nomination, number, from, answeredQuestion);
-    await nominations.save({
+    await saveEdit(deps, {
       before: nomination,
       after: {
         ...addEventConcerns(nomination, [...events, event]),

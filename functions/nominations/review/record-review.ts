@@ -5,11 +5,12 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { listConcerns, needsOwnAnswer } from "#schemas/rules/concerns.rules.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
+import { recordAnswerAndResume } from "../lifecycle/answer-stage.ts";
+import { toStageOutcome } from "../lifecycle/moves.rules.ts";
 import { sumScoreColumn, withGivenPoints } from "../scores/scores.rules.ts";
-import { recordAnswerAndResume } from "../stages/answer-stage.ts";
 import { outdatedLinkReason } from "../stages/waiting.rules.ts";
 import type { ReviewContext } from "./load-review.ts";
-import { type ReviewAnswer, toStageOutcome } from "./review.rules.ts";
+import { type ReviewAnswer, toVerdict } from "./review.rules.ts";
 
 /**
  * Records a reviewer's answer and resumes the workflow. Returns false if a different answer was
@@ -28,7 +29,7 @@ export const recordReview = async (
     const result = await recordAnswerAndResume(deps, {
       nominationId: link.subjectId,
       visit: link.occasion,
-      ...toStageOutcome(stage.stage, review),
+      move: toVerdict(stage.stage, review),
       actor: actorFromSeat(link),
       updateNomination: (nomination) => {
         // Checked on every retry, because the review may have been reassigned in the meantime.
@@ -68,7 +69,7 @@ export const isRepeatedAnswer = (
 ): boolean => {
   const { answer, answeredBy } = stage;
   if (review === false || answeredBy?.kind !== "person") return false;
-  const { outcome } = toStageOutcome(stage.stage, review);
+  const outcome = toStageOutcome(toVerdict(stage.stage, review));
   return (
     answeredBy.personId === link.personId &&
     JSON.stringify(outcome) === JSON.stringify(answer) &&

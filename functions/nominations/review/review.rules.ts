@@ -1,11 +1,11 @@
 import { getAward, type AwardCode, isNationalAward } from "#schemas/catalogue/awards.ts";
 import { type Slot, slotNames, slots } from "#schemas/catalogue/documents/slots.ts";
 import { type StageName } from "#schemas/catalogue/stages.ts";
-import type { EventContent } from "#schemas/nominations/event.ts";
-import type { Nomination, ReturnReason, StageOutcome } from "#schemas/nominations/nomination.ts";
+import type { Nomination, ReturnReason } from "#schemas/nominations/nomination.ts";
 import type { AwardedPoints } from "#schemas/nominations/scores.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { getStageTitles } from "#schemas/rules/provincial.rules.ts";
+import type { Verdict } from "../lifecycle/moves.rules.ts";
 import { reviewMessages } from "./review.messages.ts";
 
 /** A reviewer's validated answer: approve, return or reject. */
@@ -33,15 +33,11 @@ export const takesScore = (stage: StageName, award?: AwardCode): boolean =>
   stage === "appraisal" ||
   (stage === "province-review" && award !== undefined && !isNationalAward(award) && getAward(award).perCluster);
 
-/** Maps a reviewer's answer to the workflow outcome and the event to record. */
-export const toStageOutcome = (
-  stage: StageName,
-  review: ReviewAnswer,
-): { readonly outcome: StageOutcome; readonly event: EventContent } => {
+export const toVerdict = (stage: StageName, review: ReviewAnswer): Verdict => {
   switch (review.answer) {
     case "approve":
       return {
-        outcome: { outcome: "advanced" },
+        name: "advance",
         event: {
           kind: "stage-approved",
           facts: {
@@ -52,7 +48,8 @@ export const toStageOutcome = (
       };
     case "return":
       return {
-        outcome: { outcome: "returned", reasons: [...review.reasons] },
+        name: "return",
+        reasons: review.reasons,
         event: {
           kind: "returned",
           facts: {
@@ -66,7 +63,8 @@ export const toStageOutcome = (
       };
     case "reject":
       return {
-        outcome: { outcome: "rejected", reason: review.reason },
+        name: "reject",
+        reason: review.reason,
         event: { kind: "rejected", facts: { stage, reason: review.reason } },
       };
   }

@@ -11,7 +11,7 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { refreshConcerns, type RefreshDeps, withCurrentNotes } from "../concerns/refresh-concerns.ts";
 import { findFullGroup } from "../eligibility/flag-places.ts";
-import { resumeWorkflow } from "../stages/answer-stage.ts";
+import { resumeWorkflow } from "../lifecycle/answer-stage.ts";
 import { loadReviewQueue } from "../stages/pending-work.ts";
 import {
   isSingleDossierLink,

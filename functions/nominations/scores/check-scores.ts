@@ -12,6 +12,7 @@ import type { Link } from "#schemas/auth/link.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { ScoreSheet } from "#schemas/nominations/scores.ts";
 import { currentFiles } from "../documents/file-order.rules.ts";
+import { saveEdit } from "../lifecycle/save-nomination.ts";
 import { CheckScoresPage, ScoresCheckedPage } from "./check-scores.page.tsx";
 import { crossCheckForm, toGivenPoints } from "./points-form.rules.ts";
 import { sumScoreColumn, withGivenPoints } from "./scores.rules.ts";
@@ -58,7 +59,7 @@ export async function checkScores(deps: DepsFrom<typeof dependencies>, request: 
         const scoreSheet = withGivenPoints(sheet, "checked", toGivenPoints(values, sheet.lines));
         const at = deps.clock.now();
         const score = String(sumScoreColumn(scoreSheet.lines, "checked"));
-        await deps.nominations.save({
+        await saveEdit(deps, {
           before: nomination,
           after: { ...nomination, scoreSheet, updatedAt: at },
           events: [{ kind: "scores-checked", at, actor: actorFromSeat(link), facts: { score } }],

@@ -6,12 +6,12 @@ import { type AwardCode, isNationalAward } from "#schemas/catalogue/awards.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { NominationEnding, Nomination, StageOutcome } from "#schemas/nominations/nomination.ts";
-import type { Instant } from "#schemas/primitives.ts";
 import type { Seat } from "#schemas/registry/registry.ts";
 import { isAwardRefusalByOverseer } from "#schemas/rules/blocks.rules.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { CloseNominationInput, CloseNominationOutput } from "#schemas/runtime/steps.ts";
 import { buildMailsForOfficers, buildMailsForHolders } from "../dossier/recipients.ts";
+import { saveMove } from "../lifecycle/save-nomination.ts";
 import { discardedListReason } from "../people-list/people-list.rules.ts";
 import { nominationEndedMail, awardRefusalNoticeMail } from "./stages.mails.ts";
 
@@ -35,20 +35,14 @@ export async function closeNomination(
   const nomination = await nominations.find(nominationId);
   if (!nomination) throw new NotFound(`Nomination ${nominationId} was not found`);
   const { ending, reason } = toEnding(outcome, nomination.award);
-  const isClosing = nomination.state !== "closed";
-  const after = isClosing ? toClosedNomination(nomination, { ending, reason }, deps.clock.now()) : nomination;
-  const mails = await buildEndingMails(deps, after, { ending, reason: after.endingReason ?? reason });
-  if (isClosing) {
-    const event = { kind: "closed", at: after.since, actor: { kind: "system" } } as const;
-    await nominations.save({
-      before: nomination,
-      after,
-      events: [{ ...event, facts: { ending, reason } }],
-      mails,
-    });
-  }
+  const buildMails = (closed: Nomination) =>
+    buildEndingMails(deps, closed, { ending, reason: closed.endingReason ?? reason });
+  const move = { name: "close", ending, reason } as const;
+  const saved =
+    nomination.state !== "closed" &&
+    (await saveMove(deps, { move, before: nomination, actor: { kind: "system" }, at: deps.clock.now(), buildMails }));
   await links.revoke(nominationId, ending === "withdrawn" ? "withdrawn" : "superseded");
-  await (isClosing ? mailer.sendQueued(...mails) : mailer.send(...mails));
+  await (saved ? mailer.sendQueued(...saved.mails) : mailer.send(...(await buildMails(nomination))));
   return { ending };
 }
 
@@ -99,19 +93,6 @@ async function buildAwardRefusalNotices(
   );
   return (await Promise.all(perSeat)).flat();
 }
-
-const toClosedNomination = (
-  { holder: _holder, due: _due, wait: _wait, ...nomination }: Nomination,
-  { ending, reason }: ReturnType<typeof toEnding>,
-  now: Instant,
-): Nomination => ({
-  ...nomination,
-  state: "closed",
-  ending,
-  ...(reason !== "" && { endingReason: reason }),
-  since: now,
-  updatedAt: now,
-});
 
 /** Maps the last stage's outcome to the nomination's ending and the reason to show. */
 const toEnding = (

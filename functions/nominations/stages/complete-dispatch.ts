@@ -5,7 +5,7 @@ import type { Actor } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { awaitsDispatch } from "#schemas/rules/provincial.rules.ts";
 import { isFrozen } from "../eligibility/freeze.rules.ts";
-import { recordAnswerAndResume } from "./answer-stage.ts";
+import { recordAnswerAndResume } from "../lifecycle/answer-stage.ts";
 
 type Dispatch = {
   readonly nomination: Pick<Nomination, "id" | "visit">;
@@ -27,9 +27,8 @@ export async function completeDispatch(
     const { stage } = await recordAnswerAndResume(deps, {
       nominationId: id,
       visit,
-      outcome: { outcome: "advanced" },
       actor,
-      event: { kind: "submission-issued", facts: { stage: "dispatch", ...facts } },
+      move: { name: "advance", event: { kind: "submission-issued", facts: { stage: "dispatch", ...facts } } },
       updateNomination: (current) => {
         if (!awaitsDispatch(current) || isFrozen(current))
           throw new IllegalMove(`Nomination ${id} does not await its submission`);

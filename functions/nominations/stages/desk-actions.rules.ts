@@ -5,7 +5,7 @@ import type { ListedNomination, Nomination } from "#schemas/nominations/nominati
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { awaitsDispatch, isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { awaitsVote, lacksCluster } from "#schemas/rules/registry/cluster.rules.ts";
-import { isProtectedByVote } from "./chosen.rules.ts";
+import { isProtectedByVote } from "../lifecycle/chosen.rules.ts";
 import type { SessionScope } from "./waiting.rules.ts";
 
 type Progress = Pick<Nomination, "current" | "route" | "state">;

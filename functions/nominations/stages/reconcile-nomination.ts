@@ -3,7 +3,8 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
-import { resumeWorkflow } from "./answer-stage.ts";
+import { resumeWorkflow } from "../lifecycle/answer-stage.ts";
+import { saveEdit } from "../lifecycle/save-nomination.ts";
 
 /**
  * The action taken to reconcile a nomination with its workflow. `sound` means that none was needed.
@@ -39,27 +40,27 @@ const isIdle = (
  * cannot recover the workflow.
  */
 export async function reconcileNomination(
-  { clock, nominations, executions }: Pick<Deps, "clock" | "executions" | "nominations">,
+  deps: Pick<Deps, "clock" | "executions" | "nominations">,
   state: NominationWorkflowState,
 ): Promise<ReconcileOutcome> {
   const { nomination, stage, hasFailed } = state;
-  const resumeResult = stage && (await resumeWorkflow({ executions }, stage));
-  const needsCheck = hasFailed || isIdle(state, clock.now());
-  const executionStatus = needsCheck ? await executions.getStatus("nomination", nomination) : "running";
+  const resumeResult = stage && (await resumeWorkflow(deps, stage));
+  const needsCheck = hasFailed || isIdle(state, deps.clock.now());
+  const executionStatus = needsCheck ? await deps.executions.getStatus("nomination", nomination) : "running";
   switch (executionStatus) {
     case "running":
       if (resumeResult === "unheard")
         throw new Error(`The workflow of nomination ${nomination.id} could not be resumed with the saved answer`);
       if (resumeResult === "resumed") return "resumed";
-      return stage?.answer ? repeatEarlierAnswers({ nominations, executions }, stage) : "sound";
+      return stage?.answer ? repeatEarlierAnswers(deps, stage) : "sound";
     case "absent":
-      await executions.startNomination(nomination);
+      await deps.executions.startNomination(nomination);
       return "started";
     case "ended": {
       const next = { ...nomination, runs: (nomination.runs ?? 1) + 1 };
       // Save the run count first: if the start fails, the next sweep finds the execution absent
       // and starts it.
-      await executions.startNomination(await nominations.save({ before: nomination, after: next, events: [] }));
+      await deps.executions.startNomination(await saveEdit(deps, { before: nomination, after: next, events: [] }));
       return "restarted";
     }
   }

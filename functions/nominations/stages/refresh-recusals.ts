@@ -6,6 +6,7 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
 import type { Id } from "#schemas/primitives.ts";
 import { buildNoReviewerAlerts } from "../dossier/recipients.ts";
+import { saveEdit } from "../lifecycle/save-nomination.ts";
 import { withCurrentRecusals } from "./recusals.ts";
 
 type RefreshDeps = Pick<Deps, "clock" | "mailer" | "nominations" | "publicUrl" | "registry">;
@@ -43,6 +44,6 @@ async function saveRecusals(deps: RefreshDeps, id: Id): Promise<readonly Mail[]>
   const stage = nomination && (await findChangedReview(deps, nomination));
   if (!nomination || !stage) return [];
   const mails = await buildNoReviewerAlerts(deps, nomination, stage, `h${stage.version}`);
-  await deps.nominations.save({ before: nomination, after: nomination, events: [], stage, mails });
+  await saveEdit(deps, { before: nomination, after: nomination, events: [], stage, mails });
   return mails;
 }

@@ -1,7 +1,6 @@
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { StageName } from "#schemas/catalogue/stages.ts";
-import type { NewEvent } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
 import { isWaiting } from "#schemas/nominations/submit-attempt.ts";
@@ -12,7 +11,8 @@ import { isDecisionBlocked } from "#schemas/rules/open-counts.rules.ts";
 import type { EscalateStageInput, EscalateStageOutput, OpenStageInput } from "#schemas/runtime/steps.ts";
 import { secondsBetween } from "#schemas/values/dates.ts";
 import { dueAfterWorkingDays } from "#schemas/values/working-days.ts";
-import { resumeWorkflow } from "./answer-stage.ts";
+import { resumeWorkflow } from "../lifecycle/answer-stage.ts";
+import { saveEdit, saveMove } from "../lifecycle/save-nomination.ts";
 
 /** The holder, kind and due date of a stage that is being opened. */
 type NewWait = Pick<StageRecord, "kind" | "holder" | "due" | "recused"> &
@@ -25,6 +25,8 @@ type NewWait = Pick<StageRecord, "kind" | "holder" | "due" | "recused"> &
 type ParkResult =
   | { readonly parked: true; readonly nomination: Nomination; readonly stage: StageRecord }
   | { readonly parked: false };
+
+const actor = { kind: "system" } as const;
 
 /**
  * Stores a workflow's task token on a stage record, creating the record if needed. Idempotent: an
@@ -49,61 +51,30 @@ export async function parkTaskToken(
     await resumeWorkflow(deps, { ...existing, taskToken });
     return { parked: false };
   }
-  const wait = existing
-    ? { after: before, events: [], stage: existing }
-    : buildOpenedStage(before, input, planned.name, await planStage(before, planned.name), deps.clock.now());
-  const stage = { ...wait.stage, taskToken };
-  const nomination = await nominations.save({ before, ...wait, stage });
-  return { parked: true, nomination, stage: { ...stage, version: stage.version + 1 } };
-}
-
-const buildOpenedStage = (
-  { wait: _wait, ...nomination }: Nomination,
-  { current, visit }: Pick<OpenStageInput, "current" | "visit">,
-  stage: StageName,
-  { kind, holder, due, clusterId, noted, published, recused = [] }: NewWait,
-  at: Instant,
-): { after: Nomination; events: NewEvent[]; stage: StageRecord } => {
-  const isRevision = kind === "revision";
-  return {
-    after: {
-      ...nomination,
+  if (existing) {
+    const stage = { ...existing, taskToken };
+    const nomination = await saveEdit(deps, { before, after: before, events: [], stage });
+    return { parked: true, nomination, stage: { ...stage, version: stage.version + 1 } };
+  }
+  const { kind, holder, due, clusterId, noted, published, recused = [] } = await planStage(before, planned.name);
+  const { nomination, stage } = await saveMove(deps, {
+    move: {
+      name: kind === "revision" ? "open-revision" : "open-stage",
       current,
-      visit,
-      holder,
-      due,
-      since: at,
-      updatedAt: at,
+      stage: { stage: planned.name, visit, kind, holder, due, taskToken, ...(recused.length > 0 && { recused }) },
+    },
+    before,
+    edited: {
+      ...before,
       ...(clusterId !== undefined && { clusterId }),
       ...(noted && { noted }),
       ...(published && { published }),
-      ...(isRevision ? { state: "returned" } : { state: "in-stage", returnReasons: [] }),
     },
-    events: isRevision
-      ? []
-      : [
-          {
-            kind: "stage-opened",
-            at,
-            actor: { kind: "system" },
-            facts: { stage, organisation: holder.organisationId, due },
-          },
-        ],
-    stage: {
-      nominationId: nomination.id,
-      visit,
-      kind,
-      stage,
-      holder,
-      openedAt: at,
-      due,
-      ...(isRevision && { noticeDue: due }),
-      escalations: 0,
-      version: 0,
-      ...(recused.length > 0 && { recused }),
-    },
-  };
-};
+    actor,
+    at: deps.clock.now(),
+  });
+  return stage ? { parked: true, nomination, stage } : { parked: false };
+}
 
 /** How often a blocked nomination is looked at again. */
 const holdCheckWorkingDays = 5;
@@ -114,32 +85,30 @@ const holdCheckWorkingDays = 5;
  * stage lapses when the reminder policy says so, unless it or its decision is blocked. Never approves.
  */
 export async function handleStageTimeout(
-  { nominations, decisions, clock }: Pick<Deps, "clock" | "decisions" | "nominations">,
+  deps: Pick<Deps, "clock" | "decisions" | "nominations">,
   { nominationId, visit }: EscalateStageInput,
 ): Promise<EscalateStageOutput> {
   const [before, stage] = await Promise.all([
-    nominations.find(nominationId),
-    nominations.findStage(nominationId, visit),
+    deps.nominations.find(nominationId),
+    deps.nominations.findStage(nominationId, visit),
   ]);
   if (!before || !stage) throw new NotFound(`Stage ${visit} of nomination ${nominationId} was not found`);
   if (stage.answer) return stage.answer;
 
-  const now = clock.now();
+  const now = deps.clock.now();
   const waitUntil = (moment: Instant) => ({ outcome: "waiting", seconds: secondsBetween(now, moment) }) as const;
   if (now < stage.due) return waitUntil(stage.due);
   const { due = stage.due, lapsesAt } = nominationDeadline(before, now) ?? {};
-  const decision = before.decisionId === undefined ? undefined : await decisions.find(before.decisionId);
-  const cannotBeSigned = decision !== undefined && isDecisionBlocked(decision, await nominations.countOpen());
+  const decision = before.decisionId === undefined ? undefined : await deps.decisions.find(before.decisionId);
+  const cannotBeSigned = decision !== undefined && isDecisionBlocked(decision, await deps.nominations.countOpen());
   if (isBlocked(before) || cannotBeSigned || lapsesAt === undefined)
     return waitUntil(dueAfterWorkingDays(now, holdCheckWorkingDays));
 
-  const actor = { kind: "system" } as const;
-  const after = { ...before, updatedAt: now };
   if (stage.escalations === 0) {
     const facts = { stage: stage.stage, organisation: stage.holder.organisationId, due };
-    await nominations.save({
+    await saveEdit(deps, {
       before,
-      after,
+      after: { ...before, updatedAt: now },
       events: [{ kind: "stage-escalated", at: now, actor, facts }],
       stage: { ...stage, escalations: 1 },
     });
@@ -148,12 +117,6 @@ export async function handleStageTimeout(
   }
   if (now < lapsesAt) return waitUntil(lapsesAt);
   if (isWaiting(before.press)) return waitUntil(dueAfterWorkingDays(now, 1));
-  const lapsed = { outcome: "lapsed" } as const;
-  await nominations.save({
-    before,
-    after,
-    events: [{ kind: "lapsed", at: now, actor, facts: { stage: stage.stage } }],
-    stage: { ...stage, answer: lapsed, answeredAt: now, answeredBy: actor },
-  });
-  return lapsed;
+  await saveMove(deps, { move: { name: "lapse" }, before, stage, actor, at: now });
+  return { outcome: "lapsed" };
 }

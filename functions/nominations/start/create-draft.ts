@@ -23,6 +23,7 @@ import { competenceObstacles } from "../eligibility/competence.rules.ts";
 import { checkEligibility, type NominationObstacle, unitObstacles } from "../eligibility/eligibility.rules.ts";
 import { buildDraftNomination, formatPastAwards } from "../eligibility/new-nomination.rules.ts";
 import { listAwardedNamesakes, loadAwardsByUnit } from "../eligibility/past-awards.ts";
+import { saveDraft } from "../lifecycle/save-nomination.ts";
 import {
   identifyPerson,
   listAwardsMatchedByName,
@@ -143,7 +144,7 @@ async function tryToCreateDraft(deps: DraftDeps, input: DraftInput, isRetry: boo
   );
   const exclusive = isPerson ? buildNameClaim(season, draft.after, seasonNominations) : undefined;
   try {
-    return { outcome: "begun", nomination: await deps.nominations.save({ ...draft, exclusive }) };
+    return { outcome: "begun", nomination: await saveDraft(deps, { ...draft, exclusive }) };
   } catch (error) {
     const existing = await deps.nominations.find(input.id);
     if (error instanceof StaleWrite && existing?.ownerId === owner.id) {

@@ -20,12 +20,13 @@ import { keepsNominee } from "../dossier/season-nominations.ts";
 import type { NominationObstacle } from "../eligibility/eligibility.rules.ts";
 import { loadNomineeClassification } from "../eligibility/past-awards.ts";
 import { loadSubmitObstacles, loadSeasonAndOwner } from "../eligibility/submit-obstacles.ts";
+import { resumeWorkflow } from "../lifecycle/answer-stage.ts";
+import { saveMove } from "../lifecycle/save-nomination.ts";
 import { submittedListId } from "../people-list/people-list.rules.ts";
 import { assignScoreChecker } from "../scores/scoring-scale.ts";
-import { resumeWorkflow } from "../stages/answer-stage.ts";
 import { determineNextHolder } from "../stages/next-holder.ts";
 import { getStageRoute } from "../stages/routes.rules.ts";
-import { buildSubmitUpdate } from "./submit-update.rules.ts";
+import { buildDossierVersion } from "./dossier-version.rules.ts";
 import {
   backdateSubmitAttempt,
   buildSubmitAttempt,
@@ -81,7 +82,7 @@ type SubmitResult =
  * and sends receipts. Idempotent: a repeat retries only the workflow and emails.
  */
 export async function submitDossier(deps: SubmitDossierDeps, input: SubmitInput): Promise<SubmitResult> {
-  const done = await saveSubmitUpdate(deps, input);
+  const done = await saveSubmission(deps, input);
   if (done.outcome === "submitted" || done.outcome === "already") {
     // The submission is saved. The sweep recovers any failure here, so it must not be reported as
     // an error.
@@ -106,7 +107,7 @@ export async function submitDossier(deps: SubmitDossierDeps, input: SubmitInput)
 /** A submission result with the emails saved in the same transaction. */
 type SaveResult = SubmitResult & { readonly written?: readonly Mail[] };
 
-const saveSubmitUpdate = async (
+const saveSubmission = async (
   deps: SubmitDossierDeps,
   { nominationId, seat, seenVersion, seenDigest, listNominations }: SubmitInput,
 ): Promise<SaveResult> => {
@@ -164,41 +165,27 @@ const saveSubmitUpdate = async (
   const route = getStageRoute(nomination, season, owner);
   const stage = route[nomination.current]?.name;
   if (!stage) throw new NotFound(`The route of nomination ${nominationId} has no step ${nomination.current}`);
-  const actor = actorFromSeat(seat);
   const at = clock.now();
+  // The holder is set now, so that there always is one. The workflow confirms it when it opens the stage.
   const next = await determineNextHolder(deps, submitted, stage);
-  const answer = { answer: { outcome: "advanced" }, answeredAt: at, answeredBy: actor } as const;
-  const update = buildSubmitUpdate(
-    {
-      nomination: { ...submitted, ...(await assignScoreChecker(deps, submitted, stage)) },
-      files,
-      route,
-      stage,
-      next,
-      actor,
-      at,
-      written: await loadAuthorship(deps, nomination),
-    },
-    hasher,
-  );
-  // A people list shares one receipt, which is sent when the list is finished.
-  const ownMails = submittedListId(update.after) === undefined && {
-    mails: await buildSubmittedMails(deps, update.after),
-  };
+  const edited = { ...submitted, ...(await assignScoreChecker(deps, submitted, stage)), ...next };
+  const written = await loadAuthorship(deps, nomination);
+  const dossier = buildDossierVersion({ nomination: edited, files, written, at }, hasher);
   try {
-    const saved = await nominations.save({
+    const saved = await saveMove(deps, {
+      move: { name: isResubmission ? "resubmit" : "submit", dossier, route: [...route] },
       before: nomination,
-      ...update,
-      ...ownMails,
+      edited,
+      stage: revision,
+      actor: actorFromSeat(seat),
+      at,
       exclusive: (await keepsNominee(deps, nomination)) ? undefined : buildAwardClaim(nomination, season, owner),
       submitter: isResubmission ? undefined : owner,
-      ...(revision && { stage: { ...revision, ...answer } }),
+      // A people list shares one receipt, which is sent when the list is finished.
+      buildMails: async (after) => (submittedListId(after) === undefined ? await buildSubmittedMails(deps, after) : []),
     });
-    return {
-      outcome: "submitted",
-      nomination: saved,
-      ...(ownMails && { written: ownMails.mails }),
-    };
+    const hasOwnMails = submittedListId(saved.nomination) === undefined;
+    return { outcome: "submitted", nomination: saved.nomination, ...(hasOwnMails && { written: saved.mails }) };
   } catch (error) {
     if (error instanceof StaleWrite) return { outcome: "changed-meanwhile" };
     throw error;

@@ -1,5 +1,6 @@
 import { addEventConcerns } from "#functions/nominations/concerns/stored-concerns.rules.ts";
 import { resumeAfterHold } from "#functions/nominations/eligibility/freeze.rules.ts";
+import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
@@ -54,7 +55,7 @@ export async function saveObjectionAnswer(
     const noted = addEventConcerns(before, [...(await nominations.listEvents(id)), ...events]);
     const { objected: _objected, ...withoutObjection } = noted;
     const mails = answered.map((entry) => objectionAnswerMail(before, entry, { finding, answer, from, publicUrl }));
-    await nominations.save({
+    await saveEdit(deps, {
       before,
       ...(remaining.length === 0 && before.state !== "closed"
         ? resumeAfterHold(before, withoutObjection, await nominations.findStage(id, before.visit), at)

@@ -1,4 +1,5 @@
 import { isPublished } from "#functions/nominations/dossier/objections.rules.ts";
+import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { ObjectionInput } from "#schemas/nominations/objection.ts";
@@ -26,7 +27,7 @@ export async function raiseObjection(
     if (earlier) return earlier.text === text ? "sent" : "stood";
     const number = objections.length + 1;
     const after = { ...before, objected: before.objected ?? at, updatedAt: at };
-    await nominations.save({
+    await saveEdit(deps, {
       before,
       after,
       objections: [{ nominationId, number, name, email, text, nominee: before.nominee.name, at }],

@@ -16,6 +16,7 @@ import type { Id, Instant, LocalDate } from "#schemas/primitives.ts";
 import type { Organisation, Seat } from "#schemas/registry/registry.ts";
 import type { QueuedReview } from "#schemas/work/queued-review.ts";
 import type { Lagging, Page, BatchPosition } from "../paging.ts";
+import type { savePermit } from "./save-permit.ts";
 
 /**
  * Claims a value for a nomination. The write throws `StaleWrite` if the nomination that claimed it
@@ -72,8 +73,9 @@ export type NominationStore = {
   readonly findMany: (ids: readonly Id[]) => Promise<Nomination[]>;
   /**
    * Writes the change atomically. Throws `StaleWrite` if the nomination changed since it was read.
+   * Call `saveMove`, `saveEdit` or `saveDraft` instead, which hold the permit.
    */
-  readonly save: (change: NominationChange) => Promise<Nomination>;
+  readonly save: (change: NominationChange, permit: typeof savePermit) => Promise<Nomination>;
   readonly findStage: (id: Id, stageSeq: number) => Promise<StageRecord | undefined>;
   /**
    * Loads the current stage record of each nomination, in no particular order. Stages that have not

@@ -1,4 +1,5 @@
 import type { NominationUpdate } from "#functions/nominations/dossier/editing.rules.ts";
+import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
@@ -10,26 +11,26 @@ import { dayBefore, toLocalDate } from "#schemas/values/dates.ts";
  * under its registered name. Idempotent; the sweep retries it if interrupted.
  */
 export async function completeUnitJoin(
-  { clock, nominations, registry }: Pick<Deps, "clock" | "nominations" | "registry">,
+  deps: Pick<Deps, "clock" | "nominations" | "registry">,
   applicant: Organisation,
 ): Promise<void> {
   const { joining } = applicant;
   if (joining?.answer?.given !== "confirmed" || joining.answer.settled) return;
   const { answer } = joining;
   const { knownAs } = answer;
-  const unit = knownAs === undefined ? applicant : await registry.findOrganisation(knownAs);
+  const unit = knownAs === undefined ? applicant : await deps.registry.findOrganisation(knownAs);
   if (!unit) return;
-  const at = clock.now();
+  const at = deps.clock.now();
   const today = toLocalDate(at);
-  const alliance = await registry.findAllianceByProvince(unit.province, today);
-  for (const draft of await nominations.listAllByOwner(applicant.id)) {
+  const alliance = await deps.registry.findAllianceByProvince(unit.province, today);
+  for (const draft of await deps.nominations.listAllByOwner(applicant.id)) {
     const change = alignDraftWithUnit(draft, joining.unit, unit, { allianceId: alliance?.id, at });
-    if (change) await nominations.save({ before: draft, ...change });
+    if (change) await saveEdit(deps, { before: draft, ...change });
   }
-  const seats = knownAs === undefined ? [] : await registry.listSeatsByOrganisation(applicant.id);
+  const seats = knownAs === undefined ? [] : await deps.registry.listSeatsByOrganisation(applicant.id);
   const next = { ...joining, version: joining.version + 1, answer: { ...answer, settled: true } };
   try {
-    await registry.saveJoinRequest(
+    await deps.registry.saveJoinRequest(
       { ...applicant, joining: next },
       { roles: seats.map((seat) => ({ ...seat, until: dayBefore(today) })) },
     );

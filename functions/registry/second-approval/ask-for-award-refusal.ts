@@ -1,4 +1,5 @@
 import { findSecondPersons } from "#functions/auth/second-persons.ts";
+import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { findSecondApprovers } from "#functions/work/records/load-approvers.ts";
 import { findConflictingAwardees } from "#functions/work/records/signer-conflicts.ts";
@@ -105,5 +106,5 @@ export async function followUpAwardRefusal(
   await deps.mailer.send(...mails.filter((mail) => !sent.some((one) => one.id === mail.id)));
   const lacksApprover = mails.length === 0 || undefined;
   if (lacksApprover === refusal.lacksApprover) return before;
-  return deps.nominations.save({ before, after: { ...before, refusal: { ...refusal, lacksApprover } }, events: [] });
+  return saveEdit(deps, { before, after: { ...before, refusal: { ...refusal, lacksApprover } }, events: [] });
 }

@@ -3,6 +3,7 @@ import { alignSignatureDeadline } from "#functions/decisions/sign/align-signatur
 import { buildMailsForOfficers } from "#functions/nominations/dossier/recipients.ts";
 import { isFrozen, resumeAfterHold } from "#functions/nominations/eligibility/freeze.rules.ts";
 import { unfrozenOwnerMail } from "#functions/nominations/eligibility/unfrozen.mails.ts";
+import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
@@ -40,7 +41,7 @@ export function settleAwardRefusal(deps: AwardRefusalDeps, id: Id): Promise<Nomi
       stage && !isFrozen(released)
         ? await buildMailsForOfficers(deps, resumed.after, (facts) => unfrozenOwnerMail(facts, stage, proposal.id))
         : [];
-    const saved = await deps.nominations.save({
+    const saved = await saveEdit(deps, {
       before,
       ...resumed,
       events: [{ kind: "refusal-dropped", at, actor: { kind: "system" }, facts: { proposal: proposal.id, state } }],

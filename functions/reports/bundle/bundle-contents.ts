@@ -1,5 +1,5 @@
 import { currentFiles, filesOfVersion } from "#functions/nominations/documents/file-order.rules.ts";
-import { hashDossier } from "#functions/nominations/submit/submit-update.rules.ts";
+import { hashDossier } from "#functions/nominations/submit/dossier-version.rules.ts";
 import { Altered } from "#functions/platform/pure/errors.ts";
 import { fileNameForType, toFileSlug } from "#functions/platform/pure/files/file-name.ts";
 import type { Deps } from "#functions/ports/deps.ts";

@@ -1,5 +1,5 @@
 import { filesOfVersion } from "#functions/nominations/documents/file-order.rules.ts";
-import { hashDossier } from "#functions/nominations/submit/submit-update.rules.ts";
+import { hashDossier } from "#functions/nominations/submit/dossier-version.rules.ts";
 import { loadEventNames, loadRecentVersions } from "#functions/tracking/load-status.ts";
 import { shortAwardName } from "#schemas/catalogue/awards.ts";
 import type { ExportEntry } from "#schemas/documents/export.ts";

@@ -1,5 +1,6 @@
 import { findSecondPersons } from "#functions/auth/second-persons.ts";
-import { recordAnswerAndResume } from "#functions/nominations/stages/answer-stage.ts";
+import { recordAnswerAndResume } from "#functions/nominations/lifecycle/answer-stage.ts";
+import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { applyReassignment } from "#functions/nominations/stages/reassignment.rules.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
@@ -67,18 +68,18 @@ export async function applyMeeting(deps: ApplyDeps, meeting: BlocMeeting, { bloc
   await deps.sessions.saveMeeting({ ...meeting, state: "confirmed" });
 }
 
-type Move = { readonly bloc: Cluster; readonly holder: Seat; readonly authors: Person[] };
+type Handover = { readonly bloc: Cluster; readonly holder: Seat; readonly authors: Person[] };
 
 const moveNomination = (
-  { clock, nominations }: ApplyDeps,
+  deps: ApplyDeps,
   { id, state, authorIds, date }: BlocMeeting,
-  { bloc, holder, authors }: Move,
+  { bloc, holder, authors }: Handover,
   { nominationId, visit }: Entry,
 ): Promise<void> =>
   retryOnConflict(async () => {
     const [before, stage] = await Promise.all([
-      nominations.find(nominationId),
-      nominations.findStage(nominationId, visit),
+      deps.nominations.find(nominationId),
+      deps.nominations.findStage(nominationId, visit),
     ]);
     const isSent = state === "waiting";
     if (!before || !stage || stage.answer || (before.blocMeeting?.id === id) === isSent) return;
@@ -94,9 +95,9 @@ const moveNomination = (
       },
       stage,
       holder,
-      { actor: { kind: "system" }, at: clock.now(), reason },
+      { actor: { kind: "system" }, at: deps.clock.now(), reason },
     );
-    await nominations.save({ before, ...change, events: [event] });
+    await saveEdit(deps, { before, ...change, events: [event] });
   });
 
 /** A nomination that was withdrawn in the meantime keeps that answer. */
@@ -115,8 +116,10 @@ async function recordResult(
     nominationId,
     visit,
     actor: { kind: "body", name: bloc.name },
-    outcome: rank === undefined ? { outcome: "not-chosen", reason } : { outcome: "advanced" },
-    event: { kind: rank === undefined ? "not-chosen" : "voted", facts },
+    move:
+      rank === undefined
+        ? { name: "pass-over", reason, event: { kind: "not-chosen", facts } }
+        : { name: "advance", event: { kind: "voted", facts } },
     updateNomination: ({ blocMeeting: _blocMeeting, ...nomination }) => ({
       ...nomination,
       ...(rank !== undefined &&

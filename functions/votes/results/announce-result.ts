@@ -1,7 +1,8 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { buildMailsForOfficers } from "#functions/nominations/dossier/recipients.ts";
 import { isFrozen } from "#functions/nominations/eligibility/freeze.rules.ts";
-import { recordAnswerAndResume } from "#functions/nominations/stages/answer-stage.ts";
+import { recordAnswerAndResume } from "#functions/nominations/lifecycle/answer-stage.ts";
+import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { tryWriteAuditCheckpoint } from "#functions/platform/audit-checkpoint.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
@@ -97,17 +98,15 @@ const applyResult = async (
   const nomination = await deps.nominations.find(nominationId);
   // A nomination that was withdrawn or lapsed after the list was fixed keeps that outcome.
   if (nomination?.visit !== visit) return;
-  const { outcome, event } = announcement;
   const actor = { kind: "body", name: session.bodyName } as const;
-  if (!outcome) return recordUndecided(deps, nomination, { ...event, actor });
+  if (announcement.name === undefined) return recordUndecided(deps, nomination, { ...announcement.event, actor });
   const { agree, basis, withheld } = result;
-  const clusterVotes = session.body === "cluster" && outcome.outcome === "advanced" && !withheld && { agree, basis };
+  const clusterVotes = session.body === "cluster" && announcement.name === "advance" && !withheld && { agree, basis };
   const blocResult = toBlocResult(session, result);
   await recordAnswerAndResume(deps, {
     nominationId,
     visit,
-    outcome,
-    event,
+    move: announcement,
     actor,
     updateNomination: (before) => ({
       ...before,
@@ -134,7 +133,7 @@ const recordUndecided = async (
   const due = stage && !stage.answer ? extendedDueDate(stage, at) : undefined;
   const extended =
     due === undefined ? nomination : extendDeadline(nomination, { to: due, at, reason: "vote-undecided" });
-  await nominations.save({
+  await saveEdit(deps, {
     before: nomination,
     after: { ...extended, updatedAt: at },
     events: [{ ...event, at }],

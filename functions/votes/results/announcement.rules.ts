@@ -1,25 +1,21 @@
+import type { Verdict } from "#functions/nominations/lifecycle/moves.rules.ts";
 import type { EventContent, ReadableEvent } from "#schemas/nominations/event.ts";
-import type { StageOutcome, Nomination } from "#schemas/nominations/nomination.ts";
+import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { blocVoteMessages } from "../session/bloc-votes.messages.ts";
 import { voteMessages } from "../session/votes.messages.ts";
 import { describeResult, resultAward } from "./results.rules.ts";
 import type { PublishedResult } from "./secrecy.rules.ts";
 
-/**
- * The effect of a vote result on a nomination: its stage outcome, if decided, and its timeline
- * event.
- */
-type Announcement =
-  | { readonly outcome: StageOutcome; readonly event: EventContent<"voted" | "returned" | "not-chosen"> }
-  | { readonly outcome: undefined; readonly event: EventContent<"undecided"> };
+/** The effect of a vote result on a nomination: a move or, if it is undecided, only an event. */
+type Announcement = Verdict | { readonly name?: undefined; readonly event: EventContent<"undecided"> };
 
 /** Returns whether an event records a session's result. An extension names its session too. */
 export const isResultOfSession = ({ kind, facts }: Pick<ReadableEvent, "kind" | "facts">, sessionId: string): boolean =>
   facts["session"] === sessionId && kind !== "vote-extended";
 
 /**
- * Maps a nominee's vote result to a stage outcome and a timeline event. Returns undefined if the
+ * Maps a nominee's vote result to its announcement. Returns undefined if the
  * nominee is frozen, withdrawn or in a second round.
  */
 export const buildAnnouncement = (
@@ -53,23 +49,23 @@ export const buildAnnouncement = (
   };
   switch (result.outcome) {
     case "chosen":
-      return { outcome: { outcome: "advanced" }, event: { kind: "voted", facts } };
+      return { name: "advance", event: { kind: "voted", facts } };
     case "returned": {
       const reasons = result.withheld
         ? [(session.allianceId === undefined ? voteMessages : blocVoteMessages).vi.withheldReturn]
         : result.reasons;
       return {
-        outcome: { outcome: "returned", reasons: reasons.map((text) => ({ reason: text })) },
+        name: "return",
+        reasons: reasons.map((text) => ({ reason: text })),
         event: { kind: "returned", facts },
       };
     }
     case "not-chosen":
       if (result.why === "withdrawn") return undefined;
-      return { outcome: { outcome: "not-chosen", reason }, event: { kind: "not-chosen", facts } };
+      return { name: "pass-over", reason, event: { kind: "not-chosen", facts } };
     case "waiting":
       if (result.why === "frozen") return undefined;
       return {
-        outcome: undefined,
         event: { kind: "undecided", facts: { ...commonFacts, why: result.why } },
       };
     case "second-round":

@@ -1,5 +1,6 @@
 import { isSigningWork } from "#functions/decisions/external/signing-work.rules.ts";
 import { buildMailsForHolders, buildMailsForOfficers } from "#functions/nominations/dossier/recipients.ts";
+import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { submittedListId } from "#functions/nominations/people-list/people-list.rules.ts";
 import { applyReassignment } from "#functions/nominations/stages/reassignment.rules.ts";
 import { loadRecusalCheck, loadRecusedHolders } from "#functions/nominations/stages/recusals.ts";
@@ -68,7 +69,7 @@ export async function passOnIfSilent(deps: PassOnDeps, work: Work): Promise<void
       : id;
   // The desk learns of its new task from its digest, and a signature has its own notice.
   const mails = await buildPassOnNotices(deps, change.after, notice, silent === "desk" && taskId);
-  await deps.nominations.save({
+  await saveEdit(deps, {
     ...change,
     before: nomination,
     mails: await excludeStoredMails(deps, mails),

@@ -1,5 +1,6 @@
 import { sha256Hex } from "#functions/adapters/dynamodb/keys.ts";
-import { buildSubmitUpdate } from "#functions/nominations/submit/submit-update.rules.ts";
+import { applyMove } from "#functions/nominations/lifecycle/apply-move.rules.ts";
+import { buildDossierVersion } from "#functions/nominations/submit/dossier-version.rules.ts";
 import type { NominationStore } from "#functions/ports/nominations/nominations.ts";
 import type { AcceptedFile } from "#schemas/files/dossier.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
@@ -73,11 +74,9 @@ export const seedNominationAtCouncil = async (
     holder: { role: "council-chair", organisationId: "vca" },
     due: "2022-11-01T16:59:59.999Z",
   } as const;
-  const submitted = buildSubmitUpdate(
-    { nomination: drafted, files: [file], route, stage: "council-vote", next, actor, at },
-    sha256Hex,
-  );
-  const { after, events, dossier } = submitted;
+  const dossier = buildDossierVersion({ nomination: drafted, files: [file], at }, sha256Hex);
+  const move = { name: "submit", dossier, route } as const;
+  const { after, events } = applyMove({ move, before: drafted, edited: { ...drafted, ...next }, actor, at });
   return nominations.save({
     before: drafted,
     after: { ...after, visit: 1 },

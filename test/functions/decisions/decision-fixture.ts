@@ -1,6 +1,6 @@
 import { startDecision } from "#functions/decisions/draft/start-decision.ts";
 import { signingSeat } from "#functions/decisions/sign/signature-work.rules.ts";
-import { recordAnswerAndResume } from "#functions/nominations/stages/answer-stage.ts";
+import { recordAnswerAndResume } from "#functions/nominations/lifecycle/answer-stage.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { DecisionApproval, Decision } from "#schemas/decision.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
@@ -83,17 +83,11 @@ export const decisionFixture = async (through?: DatabaseInterceptor) => {
       return deps.decisions.save({ ...decision, state: "approved", approval: anApproval(at) });
     },
     withdraw: async ({ id }: Nomination) => {
-      const { nomination } = await recordAnswerAndResume(deps, {
+      await recordAnswerAndResume(deps, {
         nominationId: id,
         visit: 1,
-        outcome: { outcome: "withdrawn" },
+        move: { name: "withdraw" },
         actor: { kind: "system" },
-        event: { kind: "withdrawn", facts: {} },
-      });
-      await deps.nominations.save({
-        before: nomination,
-        after: { ...nomination, state: "closed", ending: "withdrawn" },
-        events: [],
       });
     },
     /** Returns the token of the most recently emailed signing link. */

@@ -3,7 +3,8 @@ import { addEventConcerns } from "#functions/nominations/concerns/stored-concern
 import { loadReadableNomination } from "#functions/nominations/dossier/find-nomination.ts";
 import { loadUnitAwards } from "#functions/nominations/eligibility/past-awards.ts";
 import { findRivals, type Rivals } from "#functions/nominations/eligibility/rivals.ts";
-import { mayEndAlone } from "#functions/nominations/stages/chosen.rules.ts";
+import { mayEndAlone } from "#functions/nominations/lifecycle/chosen.rules.ts";
+import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { findAwardRefusalSeat } from "#functions/nominations/stages/desk-actions.rules.ts";
 import { serveForm } from "#functions/platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
@@ -69,7 +70,7 @@ async function serveDuplicateForm(deps: ResolveDeps, request: AuthorisedRequest<
       const event = { kind: "told-apart", at, actor: actorFromSeat(seat), facts: { rival: shown, reason } } as const;
       const [current = after] = await withCurrentNotes(deps, [after]);
       const checked = addEventConcerns(current, [...history, event]);
-      await deps.nominations.save({
+      await saveEdit(deps, {
         before: nomination,
         ...(await followDuplicate(deps, nomination, checked)),
         events: [event],

@@ -1,4 +1,5 @@
 import { findActiveDecision } from "#functions/decisions/record/listed-nominations.ts";
+import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
@@ -66,7 +67,7 @@ const attemptFreezeAction = async (
   if (change !== "nothing" || !matchesState) return { outcome: "stale", nomination, stage: currentStage };
   const next = applyFreezeAction(nomination, currentStage, action, { seat, at: clock.now() });
   const mails = await buildMails(next.after, next.stage ?? currentStage);
-  const saved = await nominations.save({
+  const saved = await saveEdit(deps, {
     before: nomination,
     after: next.after,
     listedIn: decision,

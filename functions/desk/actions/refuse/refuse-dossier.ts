@@ -2,7 +2,8 @@ import * as providers from "#functions/adapters/providers.ts";
 import { closeAsRefused } from "#functions/decisions/record/close-as-refused.ts";
 import { findActiveDecision } from "#functions/decisions/record/listed-nominations.ts";
 import { signingSeat } from "#functions/decisions/sign/signature-work.rules.ts";
-import { mayEndAlone } from "#functions/nominations/stages/chosen.rules.ts";
+import { mayEndAlone } from "#functions/nominations/lifecycle/chosen.rules.ts";
+import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { isRefusable, votingScopes } from "#functions/nominations/stages/desk-actions.rules.ts";
 import { isRecusedFromRefusing } from "#functions/nominations/stages/recusals.ts";
 import type { DepsFrom } from "#functions/platform/inject.ts";
@@ -105,7 +106,7 @@ async function proposeAwardRefusal(
   const listedIn = await findActiveDecision(deps, before);
   if (listedIn?.approval) throw new StaleWrite(`The decision of nomination ${id} was approved`);
   const { id: proposalId, at } = result.proposal;
-  await deps.nominations.save({
+  await saveEdit(deps, {
     before,
     after: { ...before, refusal: { proposalId, at }, updatedAt: at },
     listedIn,

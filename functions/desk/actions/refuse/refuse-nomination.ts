@@ -1,5 +1,5 @@
 import { loadReadableNomination } from "#functions/nominations/dossier/find-nomination.ts";
-import { mayEndAlone } from "#functions/nominations/stages/chosen.rules.ts";
+import { mayEndAlone } from "#functions/nominations/lifecycle/chosen.rules.ts";
 import { findAwardRefusalSeat } from "#functions/nominations/stages/desk-actions.rules.ts";
 import { serveForm } from "#functions/platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";

@@ -5,7 +5,7 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { awaitsVote } from "#schemas/rules/registry/cluster.rules.ts";
 import { currentFiles } from "../../documents/file-order.rules.ts";
-import { mayEndAlone } from "../../stages/chosen.rules.ts";
+import { mayEndAlone } from "../../lifecycle/chosen.rules.ts";
 import type { ConfirmableFact } from "../writing.rules.ts";
 
 /** Only a province's own season accepts a copy of signed papers. Giấy khen needs none, and is granted by list. */

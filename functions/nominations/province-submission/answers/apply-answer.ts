@@ -11,6 +11,7 @@ import { listGrantedEntries, type SubmissionAnswer } from "#schemas/submissions/
 import { addSeconds } from "#schemas/values/dates.ts";
 import { buildMailsForOfficers } from "../../dossier/recipients.ts";
 import { formatAnswerCitation } from "../../dossier/submission-facts.messages.ts";
+import { saveEdit } from "../../lifecycle/save-nomination.ts";
 import type { Outcome } from "./answer-form.rules.ts";
 import { grantorAnswerMail } from "./answer.mails.ts";
 
@@ -139,7 +140,7 @@ const recordOnNomination = (
     const after = { ...before, grantorAnswer, updatedAt: at };
     const mails = await buildMailsForOfficers(deps, after, (context) => grantorAnswerMail(context, grantorAnswer, id));
     const facts = { answerCitation: formatAnswerCitation(grantorAnswer, "vi"), ...award };
-    await deps.nominations.save({
+    await saveEdit(deps, {
       before,
       after,
       events: [{ kind: granted ? "granted" : "not-granted", at, actor: recorded.as, facts }],

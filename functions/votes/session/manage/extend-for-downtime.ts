@@ -1,3 +1,4 @@
+import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
@@ -34,7 +35,7 @@ export async function extendForDowntime(
 
 /** Records an extension for downtime in the audit log of each nominee. Idempotent. */
 export async function logDowntimeExtension(
-  { clock, nominations }: Pick<Deps, "clock" | "nominations">,
+  deps: Pick<Deps, "clock" | "nominations">,
   session: Session,
   { from, to, lostSeconds }: RoundExtension,
 ): Promise<void> {
@@ -42,14 +43,14 @@ export async function logDowntimeExtension(
   const facts = { session: session.id, from, to, lostSeconds: String(lostSeconds) };
   await mapInBatches(session.candidates, ({ nominationId }) =>
     retryOnConflict(async () => {
-      const before = await nominations.find(nominationId);
+      const before = await deps.nominations.find(nominationId);
       if (!before || before.state === "closed") return;
-      const isRecorded = (await nominations.listEvents(nominationId)).some(
+      const isRecorded = (await deps.nominations.listEvents(nominationId)).some(
         (event) => event.kind === "vote-extended" && event.facts["to"] === to,
       );
       if (isRecorded) return;
-      const at = clock.now();
-      await nominations.save({
+      const at = deps.clock.now();
+      await saveEdit(deps, {
         before,
         after: { ...before, updatedAt: at },
         events: [{ kind: "vote-extended", at, actor: { kind: "system" }, facts }],

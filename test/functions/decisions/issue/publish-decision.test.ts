@@ -3,7 +3,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
 import { publishDecision } from "#functions/decisions/issue/publish-decision.ts";
-import { resumeWorkflow } from "#functions/nominations/stages/answer-stage.ts";
+import { resumeWorkflow } from "#functions/nominations/lifecycle/answer-stage.ts";
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { withEveryFault } from "#test/support/fault-injection.ts";
 import { decisionFixture } from "../decision-fixture.ts";

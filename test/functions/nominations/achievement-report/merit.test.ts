@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { buildSubmitUpdate } from "#functions/nominations/submit/submit-update.rules.ts";
+import { buildDossierVersion } from "#functions/nominations/submit/dossier-version.rules.ts";
 import { officerRoutes } from "#test/support/officer-routes.ts";
 
 const merit = "Tạo việc làm cho 120 lao động";
@@ -28,18 +28,14 @@ describe("the merit line of a nomination", () => {
   it("is covered by the dossier's hash only if there is one", async () => {
     const nomination = await (await officerRoutes()).read();
     const hashedText = (overrides: { merit?: string }) =>
-      buildSubmitUpdate(
+      buildDossierVersion(
         {
           nomination: { ...nomination, ...overrides },
           files: [],
-          route: [],
-          stage: "appraisal",
-          next: { holder: { role: "desk", organisationId: "lm" }, due: nomination.since },
-          actor: { kind: "system" },
           at: nomination.since,
         },
         (text) => text,
-      ).dossier.hash;
+      ).hash;
     expect(hashedText({ merit })).toContain(merit);
     expect(hashedText({})).not.toContain("merit");
   });

@@ -6,7 +6,7 @@ import { inspectFile } from "#functions/adapters/inspection/inspect-file.ts";
 import { checkFile } from "#functions/nominations/documents/check-file.ts";
 import { currentFiles, filesOfVersion } from "#functions/nominations/documents/file-order.rules.ts";
 import { insertIntoSlot } from "#functions/nominations/documents/pages.rules.ts";
-import { hashDossier, buildSubmitUpdate } from "#functions/nominations/submit/submit-update.rules.ts";
+import { hashDossier, buildDossierVersion } from "#functions/nominations/submit/dossier-version.rules.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { makePng } from "#test/functions/adapters/inspection/make-images.ts";
 import { anAcceptedFile } from "#test/support/a-nomination.ts";
@@ -176,14 +176,10 @@ describe("a submitted version", () => {
     const [first = "", second = ""] = await withPages("1.png", "2.png");
     await ask("files", { form: { move: second, to: "1" } });
     const at = "2022-10-03T03:00:00.000Z";
-    const { dossier } = buildSubmitUpdate(
+    const dossier = buildDossierVersion(
       {
         nomination: await read(),
         files: await nominations.listFiles(id),
-        route: [],
-        stage: "province-review",
-        next: { holder: { organisationId: "lm-gia-lai", role: "desk" }, due: at },
-        actor: { kind: "system" },
         at,
       },
       sha256Hex,

@@ -2,9 +2,9 @@
 
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { recordAnswerAndResume } from "#functions/nominations/lifecycle/answer-stage.ts";
 import { openReviewedFile } from "#functions/nominations/review/files/open-reviewed-file.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
-import { recordAnswerAndResume } from "#functions/nominations/stages/answer-stage.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { sendDailyDigestNow } from "#functions/work/digest/send-daily-digest.ts";
 import { showPendingReviews } from "#functions/work/home/show-waiting.ts";
@@ -72,9 +72,8 @@ describe("a review link that is no longer valid", () => {
         recordAnswerAndResume(deps, {
           nominationId: anId("n", number),
           visit: 1,
-          outcome: { outcome: "withdrawn" },
+          move: { name: "withdraw" },
           actor: { kind: "system" },
-          event: { kind: "withdrawn", facts: {} },
         }),
       "Hồ sơ này đã được rút",
     ],
@@ -113,9 +112,8 @@ describe("a review link that is no longer valid", () => {
     await recordAnswerAndResume(isolated, {
       nominationId: anId("n", number),
       visit: 1,
-      outcome: { outcome: "rejected", reason: "Bí mật" },
+      move: { name: "reject", reason: "Bí mật", event: { kind: "rejected", facts: {} } },
       actor: { kind: "system" },
-      event: { kind: "rejected", facts: {} },
     });
     const reply = await reviewDossier(isolated, aReviewRequest(former));
     expect(titleOf(reply.body)).toBe("Ông/bà không còn giữ vai trò này");

@@ -1,12 +1,13 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { diffLines } from "#functions/nominations/dossier/view/resubmission.rules.ts";
-import { toStageOutcome } from "#functions/nominations/review/review.rules.ts";
+import { recordAnswerAndResume } from "#functions/nominations/lifecycle/answer-stage.ts";
+import { applyMove } from "#functions/nominations/lifecycle/apply-move.rules.ts";
+import { toVerdict } from "#functions/nominations/review/review.rules.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
-import { recordAnswerAndResume } from "#functions/nominations/stages/answer-stage.ts";
 import { awaitRevision } from "#functions/nominations/stages/await-revision.ts";
 import { openStage } from "#functions/nominations/stages/open-stage.ts";
-import { buildSubmitUpdate } from "#functions/nominations/submit/submit-update.rules.ts";
+import { buildDossierVersion } from "#functions/nominations/submit/dossier-version.rules.ts";
 import type { AcceptedFile } from "#schemas/files/dossier.ts";
 import type { Nomination, ReturnReason } from "#schemas/nominations/nomination.ts";
 import { anAcceptedFile } from "#test/support/a-nomination.ts";
@@ -28,22 +29,23 @@ async function returnAndResubmit(
 ) {
   const { id: nominationId, visit, holder, due } = await deps.nomination(number);
   const actor = { kind: "system" } as const;
-  const answer = toStageOutcome("province-review", { answer: "return", reasons });
-  await recordAnswerAndResume(deps, { nominationId, visit, actor, ...answer });
+  const move = toVerdict("province-review", { answer: "return", reasons });
+  await recordAnswerAndResume(deps, { nominationId, visit, actor, move });
   await awaitRevision(deps, { nominationId, current: 0, visit: visit + 1, taskToken: "revise" });
   const before = await deps.nomination(number);
-  const update = buildSubmitUpdate(
-    {
-      nomination: { ...before, achievements: "Doanh thu tăng 20 %.", ...edits },
-      files: [...(await deps.nominations.listFiles(nominationId)), ...added],
-      route: before.route,
-      stage: "province-review",
-      next: { holder: holder!, due: due! },
-      actor,
-      at: deps.clock.now(),
-    },
-    deps.hasher,
-  );
+  const edited = { ...before, achievements: "Doanh thu tăng 20 %.", ...edits, holder, due };
+  const files = [...(await deps.nominations.listFiles(nominationId)), ...added];
+  const at = deps.clock.now();
+  const dossier = buildDossierVersion({ nomination: edited, files, at }, deps.hasher);
+  const stage = await deps.nominations.findStage(nominationId, before.visit);
+  const update = applyMove({
+    move: { name: "resubmit", dossier, route: before.route },
+    before,
+    edited,
+    stage,
+    actor,
+    at,
+  });
   await deps.nominations.save({ before, ...update, files: added });
   await openStage(deps, { nominationId, current: 0, visit: visit + 2, taskToken: "again" });
 }

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { describeNomination } from "#functions/nominations/achievement-report/describe-nomination.ts";
 import { scoreSelf } from "#functions/nominations/scores/score-self.ts";
+import { hashDossier } from "#functions/nominations/submit/dossier-version.rules.ts";
 import { submitDossier } from "#functions/nominations/submit/submit-dossier.ts";
-import { hashDossier } from "#functions/nominations/submit/submit-update.rules.ts";
 import { anAcceptedFile, aDraft, requiredFlagSlots } from "#test/support/a-nomination.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";

@@ -1,7 +1,6 @@
 // @module-tag full
 
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { recordAnswerAndResume } from "#functions/nominations/stages/answer-stage.ts";
 import { awaitRevision } from "#functions/nominations/stages/await-revision.ts";
 import { closeNomination } from "#functions/nominations/stages/close-nomination.ts";
 import { escalateStage } from "#functions/nominations/stages/escalate-stage.ts";
@@ -9,6 +8,7 @@ import { openStage } from "#functions/nominations/stages/open-stage.ts";
 import type { StageOutcome } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
 import { anId } from "#test/support/a-session.ts";
+import { answerStage } from "#test/support/answer-stage.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";
 import { withEveryFault } from "#test/support/fault-injection.ts";
 
@@ -21,14 +21,7 @@ beforeAll(async () => {
 afterAll(() => fixture.close());
 
 const returned: StageOutcome = { outcome: "returned", reasons: [{ reason: "Thiếu chữ ký" }] };
-const answer = (number: number, outcome: StageOutcome) =>
-  recordAnswerAndResume(fixture, {
-    nominationId: anId("n", number),
-    visit: 1,
-    outcome,
-    actor: { kind: "system" },
-    event: { kind: outcome.outcome === "returned" ? "returned" : "stage-approved", facts: {} },
-  });
+const answer = (number: number, outcome: StageOutcome) => answerStage(fixture, anId("n", number), outcome);
 const createNomination = async () => {
   lastNumber += 1;
   await fixture.nominate(lastNumber);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { sha256Hex } from "#functions/adapters/dynamodb/keys.ts";
+import { hashDossier } from "#functions/nominations/submit/dossier-version.rules.ts";
 import { submitDossier } from "#functions/nominations/submit/submit-dossier.ts";
-import { hashDossier } from "#functions/nominations/submit/submit-update.rules.ts";
 import { withdrawDossier } from "#functions/withdrawals/withdraw-dossier.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { aDraft, requiredFlagSlots } from "#test/support/a-nomination.ts";

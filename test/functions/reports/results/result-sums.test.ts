@@ -1,7 +1,6 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { keys } from "#functions/adapters/dynamodb/keys.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
-import { recordAnswerAndResume } from "#functions/nominations/stages/answer-stage.ts";
 import { formatResultsProse } from "#functions/reports/results/results-prose.rules.ts";
 import { loadResultsReport } from "#functions/reports/results/show-results.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
@@ -10,6 +9,7 @@ import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { grantSumKey } from "#schemas/rules/result-sums.rules.ts";
 import { voteFixture } from "#test/functions/votes/vote-fixture.ts";
 import { anId } from "#test/support/a-session.ts";
+import { answerStage } from "#test/support/answer-stage.ts";
 
 let deps: Awaited<ReturnType<typeof voteFixture>>;
 beforeEach(async () => {
@@ -17,14 +17,7 @@ beforeEach(async () => {
 });
 afterEach(() => deps.close());
 
-const answer = (number: number, outcome: StageOutcome) =>
-  recordAnswerAndResume(deps, {
-    nominationId: anId("n", number),
-    visit: 1,
-    outcome,
-    actor: { kind: "system" },
-    event: { kind: "returned", facts: {} },
-  });
+const answer = (number: number, outcome: StageOutcome) => answerStage(deps, anId("n", number), outcome);
 
 it("counts each stage's first answer, its return reasons and its duration", async () => {
   await deps.nominate(1, "kon-tum");

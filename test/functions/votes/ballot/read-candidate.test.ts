@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { hashDossier } from "#functions/nominations/submit/submit-update.rules.ts";
+import { hashDossier } from "#functions/nominations/submit/dossier-version.rules.ts";
 import { Altered, NotFound } from "#functions/platform/pure/errors.ts";
 import { showCandidateDossier } from "#functions/votes/ballot/show-candidate-dossier.ts";
 import type { AcceptedFile } from "#schemas/files/dossier.ts";

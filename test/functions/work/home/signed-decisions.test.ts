@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { recordAnswerAndResume } from "#functions/nominations/stages/answer-stage.ts";
+import { recordAnswerAndResume } from "#functions/nominations/lifecycle/answer-stage.ts";
 import { taskMessages } from "#functions/work/home/home.messages.ts";
 import { showHome } from "#functions/work/home/show-home.ts";
 import { decisionFixture } from "#test/functions/decisions/decision-fixture.ts";
@@ -40,9 +40,8 @@ it("gives a reviewer one row for each decision, and an officer one for each doss
     const { nomination: before } = await recordAnswerAndResume(deps, {
       nominationId: id,
       visit: 1,
-      outcome: { outcome: "advanced" },
+      move: { name: "advance", event: { kind: "approved", facts: {} } },
       actor: { kind: "person", personId: "lan", ...holder },
-      event: { kind: "approved", facts: {} },
     });
     const decided = { state: "closed", ending: "decided", since: "2022-01-05T03:00:00.000Z", decisionId } as const;
     await deps.nominations.save({

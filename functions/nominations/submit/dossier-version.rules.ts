@@ -1,39 +1,22 @@
-import type { StageName } from "#schemas/catalogue/stages.ts";
 import type { AcceptedFile, DossierFile, DossierVersion } from "#schemas/files/dossier.ts";
-import type { Actor } from "#schemas/nominations/event.ts";
-import type { Nomination, PlannedStage } from "#schemas/nominations/nomination.ts";
+import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
-import type { Seat } from "#schemas/registry/registry.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { currentFiles } from "../documents/file-order.rules.ts";
-import type { NominationUpdate } from "../dossier/editing.rules.ts";
 
-type SubmitUpdateInput = {
+type DossierVersionInput = {
   readonly nomination: Nomination;
   readonly files: readonly DossierFile[];
-  readonly route: readonly PlannedStage[];
-  readonly stage: StageName;
-  /** The next holder and due date. */
-  readonly next: {
-    readonly holder: Seat;
-    readonly clusterId?: string;
-    readonly due: Instant;
-  };
   /** Who wrote the dossier on the cooperative's behalf, and who confirmed it. */
   readonly written?: DossierVersion["written"];
-  readonly actor: Actor;
   readonly at: Instant;
 };
 
-/**
- * Builds a hashed dossier version and the update that moves the nomination to its first stage, or
- * back to the one that returned it. Holder and due date are set immediately, so that there is
- * always a holder; the workflow confirms them when it opens the stage.
- */
-export const buildSubmitUpdate = (
-  { nomination, files, route, stage, next, written, actor, at }: SubmitUpdateInput,
+/** Fixes a nomination's text and current files as its next version. */
+export const buildDossierVersion = (
+  { nomination, files, written, at }: DossierVersionInput,
   sha256: (text: string) => string,
-): NominationUpdate & { readonly dossier: DossierVersion } => {
+): DossierVersion => {
   const includedFiles = currentFiles(files);
   const number = nomination.dossierVersion + 1;
   const { scoreSheet, merit } = nomination;
@@ -55,28 +38,7 @@ export const buildSubmitUpdate = (
     ordered: true as const,
   };
   const hash = hashDossier({ ...content, files: includedFiles }, sha256);
-  const isResubmission = nomination.dossierVersion > 0;
-  return {
-    after: {
-      ...nomination,
-      state: "in-stage",
-      route: [...route],
-      ...next,
-      since: at,
-      dossierVersion: number,
-      dossierHash: hash,
-      updatedAt: at,
-    },
-    events: [
-      {
-        kind: isResubmission ? "resubmitted" : "submitted",
-        at,
-        actor,
-        facts: { version: String(number), hash, stage },
-      },
-    ],
-    dossier: { ...content, hash, submittedAt: at },
-  };
+  return { ...content, hash, submittedAt: at };
 };
 
 /**

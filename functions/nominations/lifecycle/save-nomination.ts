@@ -1,0 +1,54 @@
+import type { Deps } from "#functions/ports/deps.ts";
+import type { NominationChange } from "#functions/ports/nominations/nominations.ts";
+import { savePermit } from "#functions/ports/nominations/save-permit.ts";
+import type { Mail } from "#schemas/messaging/mail.ts";
+import type { Nomination } from "#schemas/nominations/nomination.ts";
+import type { StageRecord } from "#schemas/nominations/stage.ts";
+import { applyMove, type MoveInput } from "./apply-move.rules.ts";
+import { checkEdit, type Edit } from "./edit.rules.ts";
+
+type SaveDeps = Pick<Deps, "nominations">;
+
+type MoveRequest = MoveInput &
+  Pick<NominationChange, "exclusive" | "listedIn" | "submitter"> & {
+    /** Receives the nomination as the move leaves it. */
+    readonly buildMails?: (after: Nomination) => Promise<readonly Mail[]>;
+  };
+
+type SavedMove = {
+  readonly nomination: Nomination;
+  /** The stage that the move opened or answered. */
+  readonly stage: StageRecord | undefined;
+  readonly mails: readonly Mail[];
+};
+
+/**
+ * Writes a move and queues its emails in one transaction. It neither sends them nor resumes the workflow, because
+ * both must also happen on a repeated request, which makes no move.
+ */
+export async function saveMove({ nominations }: SaveDeps, request: MoveRequest): Promise<SavedMove> {
+  const { before, exclusive, listedIn, submitter, buildMails } = request;
+  const change = applyMove(request);
+  const mails = (await buildMails?.(change.after)) ?? [];
+  const nomination = await nominations.save({ ...change, before, exclusive, listedIn, submitter, mails }, savePermit);
+  const { stage } = change;
+  return { nomination, stage: stage && { ...stage, version: stage.version + 1 }, mails };
+}
+
+/** Writes any change of a stored nomination that is not a move. */
+export async function saveEdit(
+  { nominations }: SaveDeps,
+  edit: Edit & Omit<NominationChange, keyof Edit | "dossier" | "submitter">,
+): Promise<Nomination> {
+  checkEdit(edit);
+  return await nominations.save(edit, savePermit);
+}
+
+/** Writes a new nomination. Throws `StaleWrite` if its id is taken. */
+export async function saveDraft(
+  { nominations }: SaveDeps,
+  draft: Pick<NominationChange, "after" | "events" | "exclusive">,
+): Promise<Nomination> {
+  if (draft.after.state !== "draft") throw new Error(`Nomination ${draft.after.id} must begin as a draft`);
+  return await nominations.save(draft, savePermit);
+}
