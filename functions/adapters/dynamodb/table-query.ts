@@ -93,6 +93,26 @@ export function createQueryRunner(client: TableClient, TableName: string) {
   };
 }
 
+/**
+ * DynamoDB returns a `LastEvaluatedKey` with every full page, even the last. One row beyond the
+ * limit shows whether another page follows.
+ */
+export async function readPageAndPeek<Query extends IndexQuery | TableQuery>(
+  readPage: (query: Query) => Promise<RowPage>,
+  query: Query,
+): Promise<RowPage> {
+  const { limit } = query;
+  if (limit === undefined) return readPage(query);
+  const { partitionKey, sortKey, partition } = resolveBounds(query);
+  const keyNames = [sortKey, ...tableKeyNames];
+  const projection = query.projection && [...new Set([...query.projection, ...keyNames])];
+  const page = await readPage({ ...query, limit: limit + 1, ...(projection && { projection }) });
+  const last = page.rows.length > limit ? page.rows[limit - 1] : undefined;
+  if (!last) return page;
+  const lastKey = { [partitionKey]: partition, ...Object.fromEntries(keyNames.map((name) => [name, last[name]])) };
+  return { rows: page.rows.slice(0, limit), lastKey };
+}
+
 export async function readAllPages(readPage: (cursor: string | undefined) => Promise<RowPage>): Promise<Row[]> {
   const rows: Row[] = [];
   let cursor: string | undefined;

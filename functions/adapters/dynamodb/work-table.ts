@@ -16,7 +16,7 @@ import { isStorableKey, truncateIndexKeys } from "./key-limits.ts";
 import type { ItemKey } from "./keys.ts";
 import { encodeCursor } from "./list-cursor.ts";
 import { createTableClient } from "./table-client.ts";
-import { createQueryRunner, readAllPages, type RowPage, type IndexQuery, type TableQuery } from "./table-query.ts";
+import { createQueryRunner, readAllPages, readPageAndPeek, type RowPage, type IndexQuery, type TableQuery } from "./table-query.ts";
 import {
   toTransactItem,
   getWriteKey,
@@ -46,9 +46,9 @@ export const parseRow = <Schema extends z.ZodType>(schema: Schema, row: object):
 };
 
 const parsePage =
-  <Query>(readPage: (query: Query) => Promise<RowPage>) =>
+  <Query extends IndexQuery | TableQuery>(readPage: (query: Query) => Promise<RowPage>) =>
   async <Schema extends z.ZodType>(schema: Schema, query: Query): Promise<Page<z.output<Schema>>> => {
-    const { rows, lastKey } = await readPage(query);
+    const { rows, lastKey } = await readPageAndPeek(readPage, query);
     const next = encodeCursor(lastKey);
     return { items: rows.map((row) => parseRow(schema, row)), ...(next !== undefined && { next }) };
   };

@@ -203,3 +203,21 @@ describe("the work table", () => {
     expect(operations).toEqual(["TransactWriteItems", "TransactWriteItems"]);
   });
 });
+
+it.each([
+  ["the table", undefined],
+  ["a projection of the table", ["says"]],
+])("ends a list of %s with its last full page", async (PK, projection) => {
+  const says = ["a", "b", "c", "d"];
+  await table.write(says.map((one) => ({ put: { PK, SK: one, placePK: PK, placeSK: one, says: one } })));
+  const Row = TestItem.pick({ says: true });
+  const query = { partition: PK, limit: 2, ...(projection && { projection }) };
+  for (const read of [
+    (cursor?: string) => table.query(Row, { ...query, cursor }),
+    (cursor?: string) => table.queryLagging(Row, { ...query, index: "byPlace", cursor }),
+  ]) {
+    const first = await read();
+    expect(first.items).toEqual([{ says: "a" }, { says: "b" }]);
+    expect(await read(first.next)).toEqual({ items: [{ says: "c" }, { says: "d" }] });
+  }
+});
