@@ -7,6 +7,7 @@ export const ListedEntry = EarlierAward.pick({
   id: true,
   organisationId: true,
   nominee: true,
+  nomineeKind: true,
   namesake: true,
   award: true,
   year: true,

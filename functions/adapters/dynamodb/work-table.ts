@@ -16,7 +16,14 @@ import { isStorableKey, truncateIndexKeys } from "./key-limits.ts";
 import type { ItemKey } from "./keys.ts";
 import { encodeCursor } from "./list-cursor.ts";
 import { createTableClient } from "./table-client.ts";
-import { createQueryRunner, readAllPages, readPageAndPeek, type RowPage, type IndexQuery, type TableQuery } from "./table-query.ts";
+import {
+  createQueryRunner,
+  readAllPages,
+  readPageAndPeek,
+  type RowPage,
+  type IndexQuery,
+  type TableQuery,
+} from "./table-query.ts";
 import {
   toTransactItem,
   getWriteKey,

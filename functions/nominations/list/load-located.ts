@@ -20,14 +20,19 @@ export async function locateDossiers(
     deps,
     nominations.filter((_, index) => mayRead[index]),
   );
-  const organisations = await deps.registry.findOrganisations(
-    waits.flatMap(({ seat, nomination }) => [seat?.organisationId ?? [], nomination.nominee.organisationId].flat()),
-  );
+  const closed = waits.filter(({ nomination }) => nomination.state === "closed");
+  const [organisations, ...pastSeasons] = await Promise.all([
+    deps.registry.findOrganisations(
+      waits.flatMap(({ seat, nomination }) => [seat?.organisationId ?? [], nomination.nominee.organisationId].flat()),
+    ),
+    ...[...new Set(closed.map(({ nomination }) => nomination.seasonId))].map((id) => deps.registry.findSeason(id)),
+  ]);
   return waits.map(({ nomination, work, season, seat, holders, vote }) => ({
     nomination,
     work,
     voteClosesAt: vote?.session && findVoteClosing(nomination, [vote.session], deps.clock.now()),
     seasonCloses: season?.closes,
+    year: pastSeasons.find((one) => one?.id === nomination.seasonId)?.year,
     organisation: organisations.find(({ id }) => id === seat?.organisationId)?.name,
     unit: organisations.find(({ id }) => id === nomination.nominee.organisationId),
     holders: holders.map(({ name, phone }) => (canContactHolder(viewer, nomination) ? { name, phone } : { name })),

@@ -13,6 +13,7 @@ export const locatedMessages = defineMessages({
     nobody: "Chưa có ai phụ trách",
     submitBy: "hạn nộp hồ sơ",
     votingUntil: (time: string) => `Bỏ phiếu đến ${time}`,
+    year: (year: number) => `Năm ${year}`,
     decision: (number: string) => `Quyết định ${number}`,
   },
   en: {
@@ -27,6 +28,7 @@ export const locatedMessages = defineMessages({
     nobody: "Nobody holds the role",
     submitBy: "deadline for submitting",
     votingUntil: (time) => `Voting until ${time}`,
+    year: (year) => `For ${year}`,
     decision: (number) => `Decision ${number}`,
   },
 });

@@ -29,6 +29,8 @@ export type LocatedDossier = {
   readonly work: Work | undefined;
   readonly voteClosesAt: Instant | undefined;
   readonly seasonCloses: LocalDate | undefined;
+  /** The year of its award, which a closed dossier shows. */
+  readonly year: number | undefined;
   readonly organisation: string | undefined;
   readonly unit: NamedUnit | undefined;
   readonly holders: readonly { readonly name: string; readonly phone?: string | undefined }[];
@@ -86,7 +88,7 @@ export const LocatedTable = ({ caption, dossiers, now, isOfOneUnit = false }: Pr
 
 type CellProps = LocatedDossier & { readonly now: Instant };
 
-const Place = ({ nomination, work, organisation, holders, now }: CellProps) => {
+const Place = ({ nomination, year, work, organisation, holders, now }: CellProps) => {
   const { language } = usePageContext();
   const messages = locatedMessages[language];
   const { state, route, current, amended, decisionNumber } = nomination;
@@ -96,7 +98,8 @@ const Place = ({ nomination, work, organisation, holders, now }: CellProps) => {
       <>
         <StateTag shape={shape} text={formatCurrentEnding(nomination, language)} />{" "}
         {decisionNumber !== undefined && <span class="facts">{messages.decision(decisionNumber)}</span>}{" "}
-        {amended && <span class="facts">{formatAmendedBy(nomination, language)}</span>}
+        {amended && <span class="facts">{formatAmendedBy(nomination, language)}</span>}{" "}
+        {year !== undefined && <span class="facts">{messages.year(year)}</span>}
       </>
     );
   }

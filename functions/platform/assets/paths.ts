@@ -2,7 +2,7 @@
 
 /** The URL paths of the stylesheet, scripts, icon and fonts. */
 export const assetPaths = {
-  stylesheet: "/assets/stylesheet.3c5f3609b3c1.css",
+  stylesheet: "/assets/stylesheet.d937dc9b4cdc.css",
   upload: "/assets/upload.ec25deab7611.js",
   compare: "/assets/compare.87722795690f.js",
   back: "/assets/back.e9ad3fce9875.js",

@@ -8,6 +8,7 @@ import { findReportSeat, findViewerSeat } from "#functions/platform/pure/permiss
 import { slicePage } from "#functions/platform/pure/slice-page.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Page } from "#functions/ports/paging.ts";
+import type { AwardRegister, RegisterQuery } from "#functions/ports/registry/award-register.ts";
 import { loadLineages } from "#functions/work/load-lineages.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { nationalProvince, type RegisterRow } from "#schemas/registry/register-row.ts";
@@ -42,9 +43,9 @@ async function loadYearView(
 ): Promise<Listing> {
   const messages = registerMessages[language];
   const today = toLocalDate(clock.now());
-  const yearText = query.get("year") ?? String(yearOf(today));
-  if (!/^[1-9]\d{3}$/u.test(yearText)) throw new InvalidInput('Query parameter "year" must have four digits');
-  const year = Number(yearText);
+  const asked = query.get("year");
+  if (asked !== null && !/^[1-9]\d{3}$/u.test(asked))
+    throw new InvalidInput('Query parameter "year" must have four digits');
   const alliances = await registry.listAlliances();
   const [reviewedIds, seesCountry] = [listReviewedIds(viewer), findReportSeat(viewer) !== undefined];
   const offered = alliances
@@ -63,14 +64,33 @@ async function loadYearView(
   const isDesk = listOpenProvinces(viewer, alliances) === undefined;
   const hasEntries = province !== "" && (isDesk || reviewedIds.includes(province));
   const provinces = province === "" ? undefined : named;
+  const scope = { provinces, hasEntries, ...slice };
+  const { year, rows } =
+    asked === null
+      ? await findLatestYear(awardRegister, { ...scope, year: yearOf(today) })
+      : { year: Number(asked), rows: await awardRegister.listByYear({ ...scope, year: Number(asked) }) };
   return {
     title: messages.ofYear(year),
     caption: chosen.label,
     note: hasEntries ? undefined : isDesk ? messages.needsProvince : messages.withoutEntries,
     view: { year, province },
     choices,
-    rows: await awardRegister.listByYear({ year, provinces, hasEntries, ...slice }),
+    rows,
   };
+}
+
+/** The search for a year takes at most this many of a page's 20 requests. */
+const maxYearRequests = 12;
+
+/** Goes back from the query's year to the latest that has awards, and stays there if it finds none. */
+async function findLatestYear(register: AwardRegister, query: RegisterQuery) {
+  const requestsPerYear = (query.provinces?.length ?? 1) * (query.hasEntries ? 2 : 1);
+  const years = Math.max(2, Math.floor(maxYearRequests / requestsPerYear));
+  for (let year = query.year; year > query.year - years; year -= 1) {
+    const rows = await register.listByYear({ ...query, year });
+    if (rows.items.length > 0) return { year, rows };
+  }
+  return { year: query.year, rows: { items: [] } };
 }
 
 async function loadUnitView(deps: RegisterDeps, request: RegisterRequest, slice: Slice): Promise<Listing> {

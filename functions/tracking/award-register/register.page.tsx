@@ -1,5 +1,4 @@
 import { awardeeMessages } from "#functions/decisions/awardees/awardees.messages.ts";
-import { pastAwardTitle } from "#functions/nominations/eligibility/past-awards.rules.ts";
 import { EarlierAwardsLink } from "#functions/platform/components/earlier-awards-link.tsx";
 import { ButtonLink } from "#functions/platform/components/forms/button.tsx";
 import { SelectField } from "#functions/platform/components/forms/field.tsx";
@@ -8,9 +7,11 @@ import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { PageLinks } from "#functions/platform/components/page-links.tsx";
 import { StateTag } from "#functions/platform/components/state-tag.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import { isAwardCode, shortAwardName } from "#schemas/catalogue/awards.ts";
 import { awardsPath, type AwardsView } from "#schemas/routes/awards-path.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
+import { compareNames, compareNominees } from "#schemas/values/name-order.ts";
 import { registerMessages } from "./register.messages.ts";
 import { labelAwardee, labelProvince, type RegisterLine } from "./register.rules.ts";
 
@@ -32,6 +33,7 @@ export function RegisterPage({ title, caption, note, view, choices = [], hasCert
   const messages = registerMessages[language];
   const getGroup = (line: RegisterLine) =>
     "unit" in view ? messages.year(line.year) : labelProvince(line.province, language);
+  const ordered = "unit" in view ? lines : lines.toSorted((a, b) => compareNames(a.province, b.province));
   return (
     <Layout title={title} width="board">
       <div class="lead-head">
@@ -68,7 +70,7 @@ export function RegisterPage({ title, caption, note, view, choices = [], hasCert
       {lines.length === 0 ? (
         <p class="empty">{messages.none}</p>
       ) : (
-        <RegisterTable caption={title} groups={Map.groupBy(lines, getGroup)} />
+        <RegisterTable caption={title} groups={Map.groupBy(ordered, getGroup)} />
       )}
       <PageLinks next={next} />
       {"unit" in view && <EarlierAwardsLink unitId={view.unit} />}
@@ -96,7 +98,7 @@ export const RegisterTable = ({ caption, groups }: TableProps) => (
             {heading}
           </th>
         </tr>
-        {lines.map((line) => (
+        {lines.toSorted(compareNominees).map((line) => (
           <Line {...line} />
         ))}
       </tbody>
@@ -108,21 +110,22 @@ const linkIf = (href: string | undefined, text: string) => (href === undefined ?
 
 function Line(line: RegisterLine) {
   const { language } = usePageContext();
-  const { columns, states } = registerMessages[language];
-  const { name, unitName, href, paper, paperHref, state } = line;
+  const { columns, states, revokedBy: formatRevokedBy } = registerMessages[language];
+  const { name, award, revokedBy, unitName, href, paper, paperHref, state } = line;
   const paperFacts = [paper?.date && formatShortDate(paper.date), paper?.issuer].filter(Boolean).join(", ");
   return (
     <tr>
       <th scope="row">
         {linkIf(href, labelAwardee(line))} {name !== unitName && <span class="facts">{unitName}</span>}
       </th>
-      <td data-label={columns.award}>{pastAwardTitle(line, language)}</td>
+      <td data-label={columns.award}>{isAwardCode(award) ? shortAwardName(award)[language] : award}</td>
       <td data-label={columns.paper}>
         {paper && linkIf(paperHref, paper.number)}
         {paperFacts && <span class="facts"> {paperFacts}</span>}
       </td>
       <td data-label={columns.note}>
         {state !== "held" && <StateTag shape={state === "revoked" ? "cross" : "half"} text={states[state]} />}
+        {revokedBy !== undefined && <span class="facts"> {formatRevokedBy(revokedBy)}</span>}
       </td>
     </tr>
   );

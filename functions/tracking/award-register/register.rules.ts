@@ -1,6 +1,7 @@
 import { pastAwardTitle } from "#functions/nominations/eligibility/past-awards.rules.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findDeskSeat } from "#functions/platform/pure/permissions.ts";
+import type { NomineeKind } from "#schemas/catalogue/awards.ts";
 import type { Sheet } from "#schemas/documents/workbook.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { nationalProvince, type RegisterRow } from "#schemas/registry/register-row.ts";
@@ -18,6 +19,7 @@ import { verifyPathForCitation } from "#schemas/rules/decisions/decision-number.
 import { registerMessages } from "./register.messages.ts";
 
 export type RegisterLine = AwardStanding<RowAwardState, string> & {
+  readonly kind: NomineeKind;
   readonly namesake: string | undefined;
   readonly year: number;
   readonly unitName: string;
@@ -53,7 +55,10 @@ export function toRegisterLines(
     const unitProvince = getRegisterProvince(unit);
     const standing = awardRowStanding(row);
     const { namesake, year, listedUnder: province = unitProvince, organisationId } = row;
-    const line = { ...standing, namesake, year, province, unitName: unit?.name ?? organisationId };
+    // A data file gives no kind, and lists a collective's award under its own name.
+    const isOwn = row.nominee === unit?.name;
+    const kind = "issuer" in row ? row.nomineeKind : (row.dossier?.kind ?? (isOwn ? "collective" : "individual"));
+    const line = { ...standing, kind, namesake, year, province, unitName: unit?.name ?? organisationId };
     if ("issuer" in row) {
       const href = mayOpen(unitProvince) ? routes.earlierAward(row.id) : undefined;
       return { ...line, revokedBy: undefined, href, paperHref: undefined };

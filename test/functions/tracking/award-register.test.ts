@@ -152,7 +152,7 @@ describe("the register", () => {
     await enter(4, "Nhầm Lẫn");
     await enter(4, "Nhầm Lẫn", { state: "withdrawn", version: 1 });
     const entries = ["Đang Chờ: Chờ xác nhận", "Đã Xác Nhận"];
-    expect((await list("desk", "year=2022&province=lm-kon-tum")).slice(2).toSorted()).toEqual(entries.toSorted());
+    expect(await list("desk", "year=2022&province=lm-kon-tum")).toEqual(["Lê Văn An", "Trần Bảo", ...entries]);
     expect(await list("desk", "unit=htx-po-ko")).toHaveLength(5);
     const country = await open("desk", "year=2022");
     expect(readLines(country)).toEqual(["Võ Thị Cúc", "Lê Văn An", "Trần Bảo"]);
@@ -191,7 +191,7 @@ describe("the register", () => {
     await deps.importRegistryFile({ ...sampleRegistry, organisations });
     await revokeBao();
     const page = await open("binh", "year=2022");
-    expect(readLines(page)).toEqual(["Võ Thị Cúc", "Trần Bảo: Đã bị thu hồi", "Lê Văn An"]);
+    expect(readLines(page)).toEqual(["Trần Bảo: Đã bị thu hồi", "Võ Thị Cúc", "Lê Văn An"]);
     expect(hrefs(page)).toEqual(expect.arrayContaining([an, bao, cuc].map((id) => `/nominations/${id}`)));
   });
 
@@ -208,6 +208,28 @@ describe("the register", () => {
       ownAlliance: { name: "Liên minh HTX tỉnh Gia Lai", province: "Gia Lai" },
     };
     expect(readLines(parsePage(await showRegister(deps, { ...asked, pageContext })))).toEqual(["Võ Thị Cúc"]);
+  });
+
+  it("sorts a province's lines by name, with the short names of awards", async () => {
+    await enter(1, "Vũ Văn Bách");
+    await enter(2, "HTX Pô Kô", { nomineeKind: "collective", award: "MERIT_PROVINCE" });
+    const page = await open("lan", "year=2022");
+    expect(readLines(page)).toEqual(["HTX Pô Kô", "Lê Văn An", "Vũ Văn Bách", "Trần Bảo"]);
+    expect(parse(page.html).querySelector("tbody td")?.text).toBe("Bằng khen của UBND tỉnh");
+  });
+
+  it("opens on the latest year that has awards for its viewer", async () => {
+    await enter(1, "Đã Xác Nhận", { year: 2024 });
+    deps.setNow("2026-01-05T03:00:00.000Z");
+    expect((await open("desk", "")).headings).toContain("Sổ khen thưởng năm 2022");
+    expect(await list("lan", "")).toEqual(["Đã Xác Nhận"]);
+    expect(await list("desk", "year=2026")).toEqual([]);
+  });
+
+  it("names the decision that revoked a line", async () => {
+    await revokeBao();
+    for (const query of ["year=2022", "unit=htx-po-ko", `decision=${decision.id}`])
+      expect((await open("lan", query)).text).toMatch(/Đã bị thu hồi theo Quyết định số 02\/QĐ-LMHTXVN, ngày/u);
   });
 
   it("says that a workbook stopped at 2,000 rows", async () => {
@@ -251,7 +273,7 @@ describe("the register", () => {
           expect(reads[figure]).toBeLessThanOrEqual(pageReadBudget[figure]);
       }
       expect([names.length, new Set(names).size]).toEqual([count, count]);
-      expect(await downloadNames(who, "year=2012")).toEqual(names);
+      expect((await downloadNames(who, "year=2012")).toSorted()).toEqual(names.toSorted());
     }
   });
 });
@@ -261,6 +283,11 @@ it("finds an old commendation without a dossier by the whole name, only within t
   const search = async (who: string) => parsePage(await searchDossiers(deps, request(who, "q=Bà dinh thi xua")));
   for (const who of ["desk", "lan"]) expect(hrefs(await search(who))).toContain(`/earlier-awards/${anId("e", 1)}`);
   expect((await search("binh")).text).not.toContain("Đinh Thị Xưa");
+});
+
+it("shows the year of an award that the search finds by its dossier", async () => {
+  const page = parsePage(await searchDossiers(deps, request("desk", "q=Lê Văn An")));
+  expect(parse(page.html).querySelector(".open-rows tbody")?.text).toContain("Năm 2022");
 });
 
 it("exports a corrected dossier with the data of the person under her new name", async () => {

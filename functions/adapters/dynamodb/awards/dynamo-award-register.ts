@@ -60,7 +60,7 @@ async function listByYear(
   );
   const found: z.infer<typeof KeyedRow>[] = [];
   for (const [index, range] of ranges.entries()) {
-    // One row beyond the page shows whether another page follows.
+    // One row beyond the page shows whether another range continues it.
     if (index < resumed || found.length > limit) continue;
     const query = { ...range, index: "byHolder", projection: listAttributes() } as const;
     let after = index === resumed ? cursor : undefined;
