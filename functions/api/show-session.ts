@@ -6,7 +6,12 @@ import { loadVisibleSession } from "#functions/votes/session/find-session.ts";
 import { NationalAwardCodeSchema } from "#schemas/catalogue-codes.ts";
 import { isNationalAward } from "#schemas/catalogue/awards.ts";
 import { Id, Instant, Language } from "#schemas/primitives.ts";
-import { withdrawnIds, roundCandidates, sessionDisplayState } from "#schemas/rules/votes/rounds.rules.ts";
+import {
+  hasLimitedPlaces,
+  withdrawnIds,
+  roundCandidates,
+  sessionDisplayState,
+} from "#schemas/rules/votes/rounds.rules.ts";
 import { SessionCancellation } from "#schemas/votes/session-actions.ts";
 import { Candidate, CandidateResult, type Session, SessionSummary, SessionResult } from "#schemas/votes/session.ts";
 import { defineOperation } from "./operation.ts";
@@ -51,8 +56,14 @@ export const showSession = (deps: Pick<Deps, "ballotBoxes" | "clock" | "registry
 /** The council also votes on State awards, which the API does not describe. */
 const isPublished = ({ award }: Pick<Candidate, "award">) => isNationalAward(award);
 
+function findRanking({ candidates, rules }: Session): "least-dissent" | "most-votes" | undefined {
+  const flag = candidates.find(hasLimitedPlaces);
+  return flag && (rules?.[flag.award]?.ranking ?? "most-votes");
+}
+
 const buildResult = (session: Session, language: Language) => ({
   rounds: session.results,
+  ranking: findRanking(session),
   nominees: finalResults(session)
     .filter(isPublished)
     .map((result) => ({
@@ -147,6 +158,8 @@ export const SessionResponse = z.object({
           countedAt: true,
         }),
       ),
+      /** Whether fewer ballots that do not agree, or more that do, rank higher. Absent without limited places. */
+      ranking: z.enum(["least-dissent", "most-votes"]).optional(),
       nominees: z.array(NomineeResult),
     })
     .optional(),

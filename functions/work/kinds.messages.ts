@@ -53,7 +53,7 @@ const vi = {
   ballot: ["Bỏ phiếu kín", "phiên", "Mở lá phiếu"],
   turnout: ["Đôn đốc phiên chưa đủ số phiếu", "phiên", "Nhắc hoặc gia hạn"],
   callMembers: ["Đôn đốc thành viên bỏ phiếu", "phiên", "Xem phiên"],
-  chair: ["Quyết định khi bằng phiếu", "phiên", "Xem và quyết định"],
+  chair: ["Quyết định khi xếp ngang nhau", "phiên", "Xem và quyết định"],
   seat: ["Xét đề nghị thay đổi danh bạ", "đề nghị", "Xem và trả lời"],
   facts: ["Xác nhận hồ sơ được viết hộ", "hồ sơ", "Xem và xác nhận"],
   scores: ["Kiểm tra chéo điểm", "hồ sơ", "Mở bảng điểm"],

@@ -37,7 +37,13 @@ export const VoteRule = z.object({
   minBallots: NonNegativeInt,
   /** The number of rounds held before the chair breaks a tie for the last place. */
   rounds: PositiveInt,
-  /** Whether the appraised score separates nominees with equal votes. */
+  /**
+   * Set in clusters and blocs since data format 11. Fewer ballots that do not agree rank higher, the quorum
+   * lets a unanimous vote pass, a later round only ranks, and a frozen winner keeps its place free.
+   * Without it, more agreeing votes rank higher. Digests cover it, so it must never get a default.
+   */
+  ranking: z.literal("least-dissent").optional(),
+  /** Whether the appraised score separates nominees with equal support. */
   ties: z.enum(["by-score", "votes-only"]),
   placesByKind: PlacesByKind.optional(),
   /** In a tie for the last place, collectives with at least this percentage of women go first. */

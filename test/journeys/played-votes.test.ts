@@ -83,8 +83,8 @@ describe("a cluster of five with a tie at the last place", () => {
 describe("a tie that remains after the second round", () => {
   it("is settled once, through a link, by a chair from no tied nominee's province", async () => {
     const text = await pageOf(tie, leader);
-    expect(text).toMatch(/Nam Yang[\s\d/]+Được chọn. Vẫn bằng phiếu \(3\/3\)/);
-    expect(text).toMatch(/Quý Anh[\s\d/]+Không được chọn. Vẫn bằng phiếu \(3\/3\)/);
+    expect(text).toMatch(/Nam Yang[\s\d/]+Được chọn. Vẫn xếp ngang nhau \(3\/3 phiếu đồng ý\)/);
+    expect(text).toMatch(/Quý Anh[\s\d/]+Không được chọn. Vẫn xếp ngang nhau \(3\/3 phiếu đồng ý\)/);
     await expect(settleTie(season.url, tie.chair, chosenByChair(), "Ý khác.")).rejects.toThrow("no such form");
     expect((await rawRequest(season.url + tie.chair)).text).toContain(chairReason);
   });

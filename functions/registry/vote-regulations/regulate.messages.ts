@@ -35,7 +35,7 @@ export const regulationMessages = defineMessages({
     quorumHint: (now: string) =>
       `Hiện nay: ${now}. Ghi phân số hoặc phần trăm, ví dụ: 3/4 hoặc 75%. Để trống thì giữ như hiện nay.`,
     needsQuorum: (share: string) => `Phiên có giá trị khi ít nhất ${share} số thành viên được bỏ phiếu đã bỏ phiếu.`,
-    rounds: "Khi bằng phiếu ở vị trí cuối cùng",
+    rounds: "Khi xếp ngang nhau ở vị trí cuối cùng",
     roundsHint: "Chỉ xảy ra khi số lượng có hạn, như Cờ thi đua của cụm.",
     again: "Bỏ phiếu lại một vòng, sau đó chủ tọa quyết định",
     chair: "Chủ tọa quyết định ngay",
@@ -51,9 +51,9 @@ export const regulationMessages = defineMessages({
       "all-members": "Vẫn tính vào tổng số",
       "without-recused": "Không tính vào tổng số",
     },
-    ties: "Xếp hạng khi bằng phiếu",
+    ties: "Xếp hạng khi được tán thành ngang nhau",
     tiesOptions: {
-      "by-score": "Điểm thẩm định cao hơn xếp trước",
+      "by-score": "Điểm thẩm định cao hơn xếp trước, nếu đã có điểm",
       "votes-only": "Không xét điểm thẩm định",
     },
     alliancePlaces: "Số cờ của cụm dành cho Liên minh HTX tỉnh",
@@ -78,7 +78,8 @@ export const regulationMessages = defineMessages({
       note: "Ghi đường dẫn hoặc ghi chú, từ 5 đến 500 ký tự",
       bodies: "Chọn ít nhất một nơi bỏ phiếu",
       awards: "Chọn ít nhất một danh hiệu hoặc hình thức khen thưởng",
-      passing: "Chưa có gì thay đổi; hãy đổi tỷ lệ đồng ý, số thành viên phải bỏ phiếu hoặc cách xử lý khi bằng phiếu",
+      passing:
+        "Chưa có gì thay đổi; hãy đổi tỷ lệ đồng ý, số thành viên phải bỏ phiếu hoặc cách xử lý khi xếp ngang nhau",
       percent: "Ghi số phần trăm từ 1 đến 100, không có số lẻ, hoặc phân số không quá 1, ví dụ: 85 hoặc 2/3",
       clusters: "Chỉ chọn cụm trong danh sách, và chỉ khi quy định áp dụng cho phiên của Cụm thi đua",
       alliancePlaces:
@@ -189,9 +190,9 @@ export const regulationMessages = defineMessages({
       "all-members": "Stay in the total",
       "without-recused": "Are left out of the total",
     },
-    ties: "Ranking with equal votes",
+    ties: "Ranking with equal support",
     tiesOptions: {
-      "by-score": "The higher appraised score ranks first",
+      "by-score": "The higher appraised score ranks first, if there is one yet",
       "votes-only": "The appraised score is not used",
     },
     alliancePlaces: "A cluster's places for provincial alliances",

@@ -36,7 +36,7 @@ export const describeRuleChanges = ({ changes }: Pick<VoteRegulation, "changes">
     quorum && messages.needsQuorum(formatShare(quorum)),
     absent && `${messages.absent}: ${messages.absentOptions[absent].toLocaleLowerCase(language)}.`,
     basis && `${messages.basis}: ${messages.basisOptions[basis].toLocaleLowerCase(language)}.`,
-    ties && preview.ties[ties],
+    ties && `${messages.ties}: ${messages.tiesOptions[ties].toLocaleLowerCase(language)}.`,
     rounds === undefined ? undefined : preview.rounds(rounds),
     undivided ? messages.undivided : placesByKind && voteMessages[language].placesByKind(placesByKind),
   ].filter((line) => line !== undefined);

@@ -64,13 +64,13 @@ export const fairnessMessages = defineMessages({
     },
     votes: {
       title: "Phiếu và điểm thẩm định",
-      lead: "Mỗi phiên đã công bố xếp hạng hai lần: theo tỷ lệ phiếu đồng ý và theo điểm thẩm định mà người bỏ phiếu đã thấy. Phiên lệch nhiều nhất đứng trước.",
+      lead: "Mỗi phiên đã công bố xếp hạng hai lần: theo phiếu và theo điểm thẩm định mà người bỏ phiếu đã thấy. Phiên lệch nhiều nhất đứng trước.",
       none: "Chưa có phiên nào đã công bố mà có từ hai đối tượng có điểm thẩm định trở lên.",
       over: (body: string, day: string) => `${body}, đóng ngày ${day}`,
       pairs: (all: number, opposite: number, level: number) =>
         all === 0
           ? "Mọi đối tượng có cùng điểm, nên không có cặp nào để so."
-          : `Trong ${all} cặp có điểm khác nhau, ${opposite} cặp người điểm thấp hơn lại được nhiều phiếu hơn, ${level} cặp bằng phiếu.`,
+          : `Trong ${all} cặp có điểm khác nhau, ${opposite} cặp người điểm thấp hơn lại xếp trên theo phiếu, ${level} cặp ngang nhau.`,
       agree: "Thứ hạng theo phiếu và theo điểm giống nhau ở mọi đối tượng.",
       nominee: "Đối tượng",
       score: "Điểm",
@@ -87,7 +87,7 @@ export const fairnessMessages = defineMessages({
       more: (left: number) => `Còn ${left} đối tượng lệch ít hơn, có đủ trong bảng tính.`,
       unread: "Các phiên cũ hơn không nằm trong bảng này. Xin chọn giai đoạn sớm hơn để xem.",
       how: (minimum: number) =>
-        `Cách tính: lấy vòng một; người bằng nhau cùng hạng; thành viên không được bỏ phiếu cho một đối tượng thì không tính vào đối tượng ấy. Báo cáo không nêu số phiếu, và bỏ qua đối tượng có ít hơn ${minimum} phiếu trả lời.`,
+        `Cách tính: lấy vòng một; cụm xếp theo ít phiếu không tán thành, Hội đồng và các phiên cũ theo tỷ lệ đồng ý; người bằng nhau cùng hạng; thành viên không được bỏ phiếu cho một đối tượng thì không tính vào đối tượng ấy. Báo cáo không nêu số phiếu, và bỏ qua đối tượng có ít hơn ${minimum} phiếu trả lời.`,
       session: "Phiên",
       body: "Nơi bỏ phiếu",
       closed: "Ngày đóng",
@@ -212,13 +212,13 @@ export const fairnessMessages = defineMessages({
     },
     votes: {
       title: "Votes and appraised scores",
-      lead: "Every announced session is ranked twice: by the share of votes in favour and by the appraised score that voters saw. The session that differs most comes first.",
+      lead: "Every announced session is ranked twice: by the votes and by the appraised score that voters saw. The session that differs most comes first.",
       none: "No announced session has two nominees with an appraised score yet.",
       over: (body, day) => `${body}, closed on ${day}`,
       pairs: (all, opposite, level) =>
         all === 0
           ? "All have the same score, so there is no pair to compare."
-          : `Of ${all} pairs with different scores, the lower score had more votes in ${opposite} and equal votes in ${level}.`,
+          : `Of ${all} pairs with different scores, the lower score ranked higher by votes in ${opposite} and equal in ${level}.`,
       agree: "The place by votes and the place by score are the same for everyone.",
       nominee: "Nominee",
       score: "Score",
@@ -234,7 +234,7 @@ export const fairnessMessages = defineMessages({
       more: (left) => `${left} more nominees have smaller differences; the spreadsheet lists all of them.`,
       unread: "Older sessions are not in this table. Choose earlier years to see them.",
       how: (minimum) =>
-        `How it is counted: only the first round is used; ties share a place; a member who may not vote on a nominee does not count for that nominee. Vote counts are not shown, and a nominee with fewer than ${minimum} answers is left out.`,
+        `How it is counted: only the first round is used; a cluster ranks by the fewest ballots that do not agree, the council and older sessions by the share in favour; ties share a place; a member who may not vote on a nominee does not count for that nominee. Vote counts are not shown, and a nominee with fewer than ${minimum} answers is left out.`,
       session: "Session",
       body: "Who voted",
       closed: "Closed",

@@ -23,7 +23,7 @@ const messages = {
   invitation: (body: string) =>
     `${body} mời ông/bà bỏ phiếu kín, với tư cách thành viên, cho từng tập thể, cá nhân trong danh sách.`,
   runoffNote:
-    "Ở vòng một, một số đối tượng bằng phiếu nhau ở vị trí cuối cùng. Vòng này chỉ bỏ phiếu cho các đối tượng đó.",
+    "Ở vòng một, một số đối tượng xếp ngang nhau ở vị trí cuối cùng. Vòng này chỉ bỏ phiếu cho các đối tượng đó.",
   deputy: (name: string) =>
     `${name} tiếp tục bỏ phiếu thay ông/bà ở vòng này và đã nhận thư. Nếu muốn tự bỏ phiếu, ông/bà mở đường dẫn dưới đây trước khi người thay bỏ phiếu.`,
   nominees: "Số đối tượng trong danh sách",

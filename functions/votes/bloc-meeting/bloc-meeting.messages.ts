@@ -20,7 +20,10 @@ export const blocMeetingMessages = defineMessages({
       tooManyVotes: (count: number, name: string) =>
         `${name} có nhiều nhất ${count} phiếu: không tính Liên minh vắng mặt và Liên minh của tỉnh đó`,
       tooFewVotes: (count: number, name: string) => `${name} cần ít nhất ${count} phiếu đồng ý mới được đề nghị`,
-      outvoted: (count: number, name: string) => `${name} ít phiếu hơn một đơn vị không được đề nghị (${count} phiếu)`,
+      tooFewPresent: (count: number, name: string) =>
+        `Mọi phiếu đều đồng ý cho ${name}, nhưng cần ít nhất ${count} phiếu, nên hội nghị chưa đủ người để quyết định. Xin họp lại khi đông hơn, hoặc mở phiên bỏ phiếu kín`,
+      outvoted: (count: number, name: string) =>
+        `${name} được tán thành ít hơn một đơn vị không được đề nghị (${count} phiếu đồng ý)`,
       alliance: (count: number, name: string) =>
         `Không còn suất cho ${name}: năm này cụm còn ${count} Cờ cho Liên minh`,
       cooperative: (count: number, name: string) =>
@@ -104,7 +107,9 @@ export const blocMeetingMessages = defineMessages({
       tooManyVotes: (count, name) =>
         `${name} can have at most ${count} votes: absent alliances and its own do not count`,
       tooFewVotes: (count, name) => `${name} needs at least ${count} votes to be proposed`,
-      outvoted: (count, name) => `${name} has fewer votes than a nominee that is not proposed (${count})`,
+      tooFewPresent: (count, name) =>
+        `Every vote is for ${name}, but it needs at least ${count} votes, so too few were present to decide. Meet again with more alliances, or open a secret ballot`,
+      outvoted: (count, name) => `${name} has less support than a nominee that is not proposed (${count} in favour)`,
       alliance: (count, name) => `No place is left for ${name}: the year’s remaining flags for alliances are ${count}`,
       cooperative: (count, name) =>
         `No place is left for ${name}: the year’s remaining flags for cooperatives are ${count}`,

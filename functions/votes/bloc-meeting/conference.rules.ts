@@ -1,15 +1,16 @@
 /* A cluster's conference is held to the quorum, share, recusals and places of its ballot. */
 
+import { measureSupport } from "#schemas/rules/votes/support.rules.ts";
 import type { BlocMeeting, ConferenceTerms } from "#schemas/votes/bloc-meeting.ts";
 import { allocatePlaces, type Standing, toContender } from "../results/ranking.rules.ts";
-import { countVotes, requiredQuorum } from "../results/thresholds.rules.ts";
+import { computePassRequirement, countVotes, requiredQuorum } from "../results/thresholds.rules.ts";
 
 type Entry = BlocMeeting["entries"][number];
 
 export type ConferenceProblem =
   | { readonly kind: "quorum"; readonly count: number; readonly entry?: undefined }
   | {
-      readonly kind: "tooManyVotes" | "tooFewVotes" | "outvoted" | "alliance" | "cooperative";
+      readonly kind: "tooManyVotes" | "tooFewVotes" | "tooFewPresent" | "outvoted" | "alliance" | "cooperative";
       readonly count: number;
       readonly entry: Entry;
     };
@@ -18,7 +19,11 @@ type EntryCount = {
   readonly agree: number;
   readonly basis: number;
   readonly needed: number;
-  readonly mayVote: number;
+  /** The alliances present that vote on it. */
+  readonly cast: number;
+  readonly support: number;
+  /** Whether it could pass if every alliance were present. */
+  readonly passable: boolean;
 };
 
 export function countEntry({ rule, alliances }: ConferenceTerms, entry: Entry): EntryCount {
@@ -30,14 +35,16 @@ export function countEntry({ rule, alliances }: ConferenceTerms, entry: Entry): 
   // The threshold depends on who takes part, not on how they vote.
   const answers = voters.map(() => ({ nominationId, choice: "abstain" }) as const);
   const { basis, needed } = countVotes(entry, electorate, answers, rule);
-  return { agree, basis, needed: Math.max(1, needed), mayVote: voters.length };
+  const votes = { agree, cast: voters.length };
+  const { passable } = computePassRequirement(entry, electorate, rule);
+  return { ...votes, basis, needed: Math.max(1, needed), support: measureSupport(rule, votes), passable };
 }
 
 export type CountedPlaces = NonNullable<BlocMeeting["departure"]>["counted"];
 
 /**
  * Gives the free places as a ballot's count would, and returns its winners, best first, if the record's
- * ranks differ. Nominees with equal votes may stand in either order.
+ * ranks differ. Nominees with equal support may stand in either order.
  */
 export function findDeparture(
   { conference, entries }: Pick<BlocMeeting, "conference" | "entries">,
@@ -52,16 +59,19 @@ export function findDeparture(
   const byKind = Map.groupBy(passed, ({ placeKind = "cooperative" }) => (placesByKind ? placeKind : "cooperative"));
   const pools = [...byKind].map(([kind, rivals]) => {
     const places = placesByKind?.[kind] ?? freePlaces;
-    const contenders = rivals.map(({ nominationId, agree = 0 }) =>
-      toContender(standings.find((one) => one.nominationId === nominationId) ?? { nominationId }, rule, agree),
-    );
+    const contenders = rivals.map((entry) => {
+      const standing = standings.find(({ nominationId }) => nominationId === entry.nominationId);
+      return toContender(standing ?? entry, rule, countEntry(conference, entry));
+    });
     const placements = allocatePlaces(contenders, { places, flags: places });
     const placed = rivals.map((entry) => ({ entry, ...placements.get(entry.nominationId) }));
-    const ranked = rivals.flatMap(({ rank, agree = 0 }) => (rank === undefined ? [] : { rank, agree }));
+    const ranked = rivals.flatMap((entry) =>
+      entry.rank === undefined ? [] : { rank: entry.rank, ...countEntry(conference, entry) },
+    );
     const differs =
       ranked.length < Math.min(places, rivals.length) ||
       placed.some(({ entry, place }) => place === (entry.rank === undefined ? "taken" : "beyond")) ||
-      ranked.some((one) => ranked.some((other) => one.rank < other.rank && one.agree < other.agree));
+      ranked.some((one) => ranked.some((other) => one.rank < other.rank && one.support < other.support));
     const counted = placed
       .filter(({ place }) => place !== "beyond")
       .toSorted((a, b) => (a.rank ?? 0) - (b.rank ?? 0) || a.entry.nominationId.localeCompare(b.entry.nominationId))
@@ -81,9 +91,12 @@ export function findConferenceProblems({
   if (alliances.filter(({ isPresent }) => isPresent).length < quorum) return [{ kind: "quorum", count: quorum }];
   const remaining = entries.filter(({ withdrawn }) => !withdrawn);
   return remaining.flatMap((entry): ConferenceProblem[] => {
-    const { agree, needed, mayVote } = countEntry(conference, entry);
+    const { agree, needed, cast, support, passable } = countEntry(conference, entry);
     const { rank, placeKind = "cooperative" } = entry;
-    if (agree > mayVote) return [{ kind: "tooManyVotes", count: mayVote, entry }];
+    if (agree > cast) return [{ kind: "tooManyVotes", count: cast, entry }];
+    // Absences alone would reject it, so the conference cannot decide on it.
+    if (rule.ranking && passable && agree === cast && agree < needed)
+      return [{ kind: "tooFewPresent", count: needed, entry }];
     if (rank === undefined) return [];
     if (agree < needed) return [{ kind: "tooFewVotes", count: needed, entry }];
     const rivals = remaining.filter((other) => !placesByKind || other.placeKind === placeKind);
@@ -93,7 +106,7 @@ export function findConferenceProblems({
     const passedOver = rivals
       .filter((other) => other.rank === undefined)
       .map((other) => countEntry(conference, other))
-      .find((other) => other.agree > agree && other.agree >= other.needed);
+      .find((other) => other.support > support && other.agree >= other.needed);
     return passedOver ? [{ kind: "outvoted", count: passedOver.agree, entry }] : [];
   });
 }

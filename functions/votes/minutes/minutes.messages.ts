@@ -112,13 +112,9 @@ export const minutesMessages = {
     "chair-silent": "Giữ lại cho phiên sau",
   },
   womenFirst: { chosen: "Được chọn, theo tỷ lệ nữ", not: "Xếp sau, theo tỷ lệ nữ" },
-  tied: { again: "Vào vòng hai", last: "Vẫn bằng phiếu" },
+  tied: { again: "Vào vòng hai", last: "Vẫn ngang nhau" },
   rows: (rows: string) => `Đối tượng số ${rows}`,
   inRows: (count: string, rows: string) => `${count} có số thứ tự ${rows} trong bảng kết quả`,
-  ranking: {
-    "by-score": "Xếp hạng: theo số phiếu đồng ý; bằng phiếu thì theo điểm thẩm định.",
-    "votes-only": "Xếp hạng: theo số phiếu đồng ý.",
-  },
   places: (places: number) => `Số cờ còn được đề nghị: ${pad(places)}.`,
   preferred: (percent: number, citation: string, names: string) =>
     ` Bằng nhau ở vị trí cuối thì ưu tiên tập thể có từ ${percent}% là nữ, theo ${citation}: ${names}.`,

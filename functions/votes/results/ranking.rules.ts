@@ -1,8 +1,9 @@
+import { measureSupport, type Votes } from "#schemas/rules/votes/support.rules.ts";
 import type { Candidate } from "#schemas/votes/session.ts";
 import type { VoteRule } from "#schemas/votes/vote-rule.ts";
 
 type Contender = Pick<Candidate, "nominationId" | "appraisedScore"> & {
-  readonly agree: number;
+  readonly support: number;
   /** The law in force gives this nominee preference in a tie. */
   readonly preferred: boolean;
 };
@@ -12,10 +13,10 @@ const isPreferred = ({ workers }: Pick<Candidate, "workers">, { womenFirst }: Vo
 
 export type Standing = Pick<Candidate, "nominationId" | "appraisedScore" | "workers">;
 
-export const toContender = (nominee: Standing, rule: VoteRule, agree: number): Contender => ({
+export const toContender = (nominee: Standing, rule: VoteRule, votes: Votes): Contender => ({
   nominationId: nominee.nominationId,
   appraisedScore: rule.ties === "by-score" ? nominee.appraisedScore : undefined,
-  agree,
+  support: measureSupport(rule, votes),
   preferred: isPreferred(nominee, rule),
 });
 
@@ -25,7 +26,7 @@ export const toContender = (nominee: Standing, rule: VoteRule, agree: number): C
 export type Placement = {
   readonly rank: number;
   readonly place: "taken" | "runner-up" | "tied" | "beyond";
-  /** The legal preference was applied to a tie on votes and score. */
+  /** The legal preference was applied to a tie on support and score. */
   readonly byLaw: boolean;
 };
 
@@ -33,15 +34,33 @@ export type Placement = {
 type Quota = { readonly places: number; readonly flags: number };
 
 const isAhead = (a: Contender, b: Contender): boolean =>
-  a.agree > b.agree || (a.agree === b.agree && (a.appraisedScore ?? -1) > (b.appraisedScore ?? -1));
+  a.support > b.support || (a.support === b.support && (a.appraisedScore ?? -1) > (b.appraisedScore ?? -1));
 
 /**
- * Allocates places by agreeing votes, then by appraised score. Nominees equal in both share a rank.
+ * Allocates places by support, then by appraised score. Nominees equal in both share a rank.
  * If there are too few places for all of them, those with the legal preference go first; any who
- * still cannot be separated remain tied.
+ * still cannot be separated remain tied. A frozen nominee gets a placement only if it wins a place
+ * outright. It drops out of a tie, which helps nobody who ranks below it.
  */
-export const allocatePlaces = (contenders: readonly Contender[], quota: Quota): ReadonlyMap<string, Placement> =>
-  new Map(contenders.map((contender) => [contender.nominationId, rankContender(contender, contenders, quota)]));
+export function allocatePlaces(
+  contenders: readonly Contender[],
+  quota: Quota,
+  frozen: ReadonlySet<string> = new Set(),
+): ReadonlyMap<string, Placement> {
+  const placed = contenders.map((contender) => ({ contender, placement: rankContender(contender, contenders, quota) }));
+  return new Map(
+    placed.flatMap(({ contender, placement }): [string, Placement][] => {
+      const { nominationId } = contender;
+      const { place, rank } = placement;
+      if (frozen.has(nominationId)) return place === "tied" || place === "beyond" ? [] : [[nominationId, placement]];
+      if (place !== "tied") return [[nominationId, placement]];
+      const rivals = placed.flatMap((other) =>
+        other.placement.rank === rank && frozen.has(other.contender.nominationId) ? [] : other.contender,
+      );
+      return [[nominationId, rankContender(contender, rivals, quota)]];
+    }),
+  );
+}
 
 const rankContender = (contender: Contender, contenders: readonly Contender[], quota: Quota): Placement => {
   const aheadCount = contenders.filter((other) => isAhead(other, contender)).length;

@@ -13,9 +13,10 @@ import { publishedResults, type PublishedResult } from "./secrecy.rules.ts";
  * reveal a ballot are withheld.
  */
 export const finalResults = (session: CountedSession): PublishedResult[] =>
-  lastResults(session, session.results.flatMap(publishedResults)).map((result) =>
-    session.allianceId === undefined ? result : { ...result, inBloc: true },
-  );
+  lastResults(session, session.results.flatMap(publishedResults)).map((result) => {
+    const ranking = session.rules?.[result.award]?.ranking;
+    return { ...result, ...(session.allianceId !== undefined && { inBloc: true }), ...(ranking && { ranking }) };
+  });
 
 /** Returns the award that a chosen nominee is proposed for. */
 export const resultAward = ({ award, runnerUp }: Pick<CandidateResult, "award" | "runnerUp">): AwardCode =>
@@ -32,7 +33,7 @@ export const unredactedResults = (session: CountedSession): CandidateResult[] =>
 
 type CountedSession = Pick<
   Session,
-  "allianceId" | "candidates" | "results" | "chairDecision" | "chairWait" | "heldBack" | "withdrawn"
+  "allianceId" | "candidates" | "results" | "rules" | "chairDecision" | "chairWait" | "heldBack" | "withdrawn"
 >;
 
 const lastResults = (session: CountedSession, counted: readonly PublishedResult[]): PublishedResult[] =>
@@ -117,6 +118,7 @@ export const describeResult = (
     | "workers"
     | "withheld"
     | "inBloc"
+    | "ranking"
     | "runnerUp"
   >,
   round: number,

@@ -1,13 +1,16 @@
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
 import type { CandidateResult, SessionResult } from "#schemas/votes/session.ts";
+import type { VoteRule } from "#schemas/votes/vote-rule.ts";
 
 /**
  * A nominee's result in the form that may be published. If `withheld` is set, the counts are zero
  * and meaningless.
  */
 export type PublishedResult = CandidateResult & {
-  readonly withheld?: true /** Selects the wording of a bloc's final result. */;
+  readonly withheld?: true;
+  /** These two select the wording of a final result. */
   readonly inBloc?: true;
+  readonly ranking?: VoteRule["ranking"];
 };
 
 type Counts = Pick<CandidateResult, "agree" | "disagree" | "returned" | "abstain">;

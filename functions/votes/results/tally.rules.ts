@@ -4,7 +4,7 @@ import type { BallotAnswer } from "#schemas/votes/ballot-answer.ts";
 import type { Candidate, CandidateResult, Session } from "#schemas/votes/session.ts";
 import { sessionRule } from "../session/applicable-rule.rules.ts";
 import { type Placement, allocatePlaces, toContender } from "./ranking.rules.ts";
-import { type VoteCount, countVotes, quorumForList } from "./thresholds.rules.ts";
+import { type VoteCount, countVotes, roundQuorum } from "./thresholds.rules.ts";
 
 /**
  * The decrypted ballots of a round, and what has happened to its nominations since the list was
@@ -67,29 +67,32 @@ export const tallyRound = (input: TallyInput): TallyResult => {
   const candidates = roundCandidates(session, round);
   const answers = ballots.flatMap((ballot) => ballot.answers);
   const mayVote = roundVoters(session, round).length;
-  const quorum = quorumForList(candidates, electorate, day, session);
+  const quorum = roundQuorum(session, round, day);
   const quorate = ballots.length >= quorum && mayVote > 0;
 
   const counts = candidates.map((candidate) => {
     const rule = sessionRule(session, candidate.award, day);
-    const count = countVotes(candidate, electorate, answers, rule);
+    const count = countVotes(candidate, electorate, answers, rule, round);
     const cast = count.agree + count.disagree + count.returned + count.abstain;
     return {
       candidate,
       rule,
       count,
+      cast,
       enoughBallots: quorate && cast >= rule.minBallots,
     };
   });
   const contenders = counts
     .filter(({ enoughBallots }) => enoughBallots)
-    .filter(({ candidate, count }) => hasLimitedPlaces(candidate) && mayWin(count, candidate, exclusions))
-    .map(({ candidate, rule, count }) => toContender(candidate, rule, count.agree));
+    .filter(({ candidate, count }) => hasLimitedPlaces(candidate) && count.passed && !gone.has(candidate.nominationId))
+    .filter(({ candidate, rule }) => rule.ranking !== undefined || !frozen.has(candidate.nominationId))
+    .map(({ candidate, rule, count, cast }) => toContender(candidate, rule, { agree: count.agree, cast }));
   const placements = new Map(
     roundPlacePools(session, round).flatMap(({ nominationIds, places }) => [
       ...allocatePlaces(
         contenders.filter(({ nominationId }) => nominationIds.includes(nominationId)),
         { places, flags: session.meritPlaces === undefined ? places : (session.flagPlaces ?? 0) },
+        frozen,
       ),
     ]),
   );
@@ -123,9 +126,6 @@ export const tallyRound = (input: TallyInput): TallyResult => {
 type Exclusions = Required<Pick<TallyInput, "gone" | "frozen" | "damaged">>;
 
 const emptySet: ReadonlySet<string> = new Set();
-
-const mayWin = (count: VoteCount, { nominationId }: Candidate, { gone, frozen }: Exclusions) =>
-  count.passed && !gone.has(nominationId) && !frozen.has(nominationId);
 
 /**
  * Returns the verdict for cases that do not depend on the votes, or undefined if the votes decide.

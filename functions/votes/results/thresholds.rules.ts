@@ -1,6 +1,7 @@
 import type { LocalDate } from "#schemas/primitives.ts";
+import { roundCandidates, roundVoters } from "#schemas/rules/votes/rounds.rules.ts";
 import type { BallotAnswer } from "#schemas/votes/ballot-answer.ts";
-import type { Candidate, CandidateResult, Voter } from "#schemas/votes/session.ts";
+import type { Candidate, CandidateResult, Session, Voter } from "#schemas/votes/session.ts";
 import type { VoteRule } from "#schemas/votes/vote-rule.ts";
 import { sessionRule, type SessionRules } from "../session/applicable-rule.rules.ts";
 
@@ -21,17 +22,28 @@ export const votesNeeded = (passing: VoteRule["passing"], basis: number): number
 export const requiredQuorum = (rule: Pick<VoteRule, "quorum">, members: number): number =>
   ceilShare(members, rule.quorum);
 
-/** Returns the quorum for a list of nominees: the strictest quorum among its awards. */
-export const quorumForList = (
-  candidates: readonly Candidate[],
-  electorate: readonly Voter[],
+/**
+ * Returns a round's quorum: the strictest among its nominees. Under `ranking` it rises until each would
+ * pass a unanimous vote, even if all who are recused from it are among those who voted.
+ */
+export const roundQuorum = (
+  session: SessionRules & Pick<Session, "candidates" | "electorate" | "results">,
+  round: number,
   day: LocalDate,
-  rules: SessionRules,
 ): number => {
-  const mayVote = electorate.filter((voter) =>
-    candidates.some(({ nominationId }) => !voter.recusedFrom.includes(nominationId)),
-  ).length;
-  return Math.max(0, ...candidates.map(({ award }) => requiredQuorum(sessionRule(rules, award, day), mayVote)));
+  const invited = roundVoters(session, round).length;
+  const quorums = roundCandidates(session, round).map((candidate) => {
+    const rule = sessionRule(session, candidate.award, day);
+    const quorum = requiredQuorum(rule, invited);
+    if (rule.ranking === undefined) return quorum;
+    const { mayVote, recused } = computePassRequirement(candidate, session.electorate, rule);
+    for (let cast = Math.max(1, rule.minBallots); cast <= mayVote; cast += 1) {
+      const basis = thresholdBasis(rule, mayVote + recused, recused, mayVote - cast);
+      if (cast >= neededInRound(rule, basis, round)) return Math.max(quorum, cast + invited - mayVote);
+    }
+    return quorum;
+  });
+  return Math.max(0, ...quorums);
 };
 
 /** One nominee's vote counts, before the quorum and the quota are applied. */
@@ -44,9 +56,13 @@ export type VoteCount = Pick<
   readonly shouldReturn: boolean;
 };
 
-/** Returns the number of members that the passing share is taken of, if everyone votes. */
-const thresholdBasis = (rule: VoteRule, members: number, recused: number): number =>
-  rule.basis === "without-recused" ? members - recused : members;
+/** Returns the number of members that the passing share is taken of. */
+const thresholdBasis = (rule: VoteRule, members: number, recused: number, absent: number): number =>
+  members - (rule.basis === "without-recused" ? recused : 0) - (rule.absent === "left-out" ? absent : 0);
+
+/** The nominees of a later round have passed already, so under `ranking` it only ranks them. */
+const neededInRound = (rule: VoteRule, basis: number, round: number): number =>
+  round > 1 && rule.ranking !== undefined ? 1 : votesNeeded(rule.passing, basis);
 
 /** Counts the votes on one nominee. Only agreeing votes count towards passing. */
 export const countVotes = (
@@ -54,6 +70,7 @@ export const countVotes = (
   electorate: readonly Pick<Voter, "recusedFrom">[],
   answers: readonly Pick<BallotAnswer, "nominationId" | "choice">[],
   rule: VoteRule,
+  round = 1,
 ): VoteCount => {
   const votes = answers.filter((answer) => answer.nominationId === nominationId);
   const countChoice = (choice: BallotAnswer["choice"]) => votes.filter((answer) => answer.choice === choice).length;
@@ -61,8 +78,8 @@ export const countVotes = (
   const recused = electorate.filter((voter) => voter.recusedFrom.includes(nominationId)).length;
   // Votes can exceed members if a voter marker was removed and that member voted again.
   const absent = Math.max(0, members - recused - votes.length);
-  const basis = thresholdBasis(rule, members, recused) - (rule.absent === "left-out" ? absent : 0);
-  const needed = votesNeeded(rule.passing, basis);
+  const basis = thresholdBasis(rule, members, recused, absent);
+  const needed = neededInRound(rule, basis, round);
   const agree = countChoice("agree");
   const returned = countChoice("return");
   return {
@@ -102,10 +119,11 @@ export const computePassRequirement = (
   candidate: Pick<Candidate, "nominationId">,
   electorate: readonly Pick<Voter, "recusedFrom">[],
   rule: VoteRule,
+  round = 1,
 ): PassRequirement => {
   const { members, recused } = countVotes(candidate, electorate, [], rule);
-  const basis = thresholdBasis(rule, members, recused);
-  const needed = votesNeeded(rule.passing, basis);
+  const basis = thresholdBasis(rule, members, recused, 0);
+  const needed = neededInRound(rule, basis, round);
   const mayVote = members - recused;
   return { mayVote, recused, basis, needed, passable: mayVote >= needed };
 };

@@ -1,7 +1,11 @@
+import type { AwardCode } from "#schemas/catalogue/awards.ts";
 import type { Language } from "#schemas/primitives.ts";
+import { hasLimitedPlaces } from "#schemas/rules/votes/rounds.rules.ts";
+import type { Session } from "#schemas/votes/session.ts";
 import type { VoteRule } from "#schemas/votes/vote-rule.ts";
 import { blocVoteMessages } from "./bloc-votes.messages.ts";
 import { openingMessages } from "./open/opening.messages.ts";
+import { voteMessages } from "./votes.messages.ts";
 
 /** Describes the share of votes that a nominee needs, as a sentence without a full stop. */
 export const describePassingShare = (passing: VoteRule["passing"], language: Language): string => {
@@ -20,21 +24,34 @@ export const describeRuleSource = ({ citation, source, unconfirmed }: VoteRule, 
   return [messages.source(source), ...(unconfirmed === undefined ? [] : [messages.unconfirmed])].join(" ");
 };
 
+/** Names the score only where a nominee has one: a national cluster votes before the appraisal. */
+export function describeRanking(
+  { ranking, ties }: VoteRule,
+  { candidates }: Pick<Session, "candidates">,
+  language: Language,
+): string {
+  const messages = voteMessages[language].ranking;
+  const order = messages[ranking ?? "most-votes"];
+  const hasScores = candidates.some(({ appraisedScore }) => appraisedScore !== undefined);
+  return ties === "by-score" && hasScores ? `${order} ${messages.byScore}` : order;
+}
+
 /**
  * Describes a voting rule, one sentence per item. Tie-breaking and rounds are included only for
  * awards with limited places.
  */
 export const describeVoteRule = (
   rule: VoteRule,
-  { hasPlaces, isBloc }: { readonly hasPlaces: boolean; readonly isBloc: boolean },
+  award: AwardCode,
+  session: Pick<Session, "allianceId" | "candidates">,
   language: Language,
 ): string[] => {
   const messages = openingMessages[language].preview;
-  const lastTie = isBloc ? blocVoteMessages[language].tie.rule : messages.rounds(rule.rounds);
+  const lastTie = session.allianceId === undefined ? messages.rounds(rule.rounds) : blocVoteMessages[language].tie.rule;
   return [
     `${describePassingShare(rule.passing, language)}, ${messages.basis[rule.absent][rule.basis]}.`,
     messages.returning(rule.returning.parts, rule.returning.of),
-    ...(hasPlaces ? [messages.ties[rule.ties], lastTie] : []),
+    ...(hasLimitedPlaces({ award }) ? [describeRanking(rule, session, language), lastTie] : []),
     describeRuleSource(rule, language),
   ];
 };

@@ -61,7 +61,8 @@ export const sessionMessages = defineMessages({
         award: "Hình thức khen thưởng",
         province: "Tỉnh, thành phố",
       },
-      secondRound: (count: number) => `Đang bỏ phiếu vòng hai cho ${count} đối tượng bằng phiếu ở vị trí cuối cùng.`,
+      secondRound: (count: number) =>
+        `Đang bỏ phiếu vòng hai cho ${count} đối tượng xếp ngang nhau ở vị trí cuối cùng.`,
       counting: "Đã kiểm phiếu; đang chuyển kết quả tới từng hồ sơ. Kết quả và biên bản có ở đây sau vài phút.",
       tied: (names: string) =>
         `Sau vòng cuối, các đối tượng sau vẫn bằng nhau ở vị trí cuối cùng: ${names}. Chủ tọa phiên đã được mời quyết định qua thư; biên bản có ở đây sau quyết định đó.`,

@@ -1,10 +1,11 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
 import type { SessionResult, WorkerCounts } from "#schemas/votes/session.ts";
-import type { PlacesByKind } from "#schemas/votes/vote-rule.ts";
+import type { PlacesByKind, VoteRule } from "#schemas/votes/vote-rule.ts";
 
 export type ResultFigures = {
   readonly runnerUp?: true | undefined;
+  readonly ranking?: VoteRule["ranking"];
   readonly agree: number;
   readonly returned: number;
   readonly basis: number;
@@ -24,6 +25,17 @@ export type ResultFigures = {
 
 type Damage = NonNullable<SessionResult["damage"]>;
 
+/** `verify` compares these sentences with the audit chain, so a vote without `ranking` keeps its words. */
+const tiedOnVotes = ({ agree, basis, ranking }: ResultFigures): string =>
+  ranking
+    ? `Xếp ngang nhau (${agree}/${basis} phiếu đồng ý)`
+    : `Bằng phiếu (${agree}/${basis}), và bằng điểm thẩm định nếu có,`;
+
+const stillTied = ({ agree, basis, ranking }: ResultFigures, isFirstRound = false): string =>
+  ranking
+    ? `${isFirstRound ? "Xếp" : "Vẫn xếp"} ngang nhau (${agree}/${basis} phiếu đồng ý)`
+    : `${isFirstRound ? "Bằng" : "Vẫn bằng"} phiếu (${agree}/${basis})`;
+
 /** Messages about vote results, used on pages, in the minutes and on the nominee's timeline. */
 export const voteMessages = defineMessages({
   vi: {
@@ -37,6 +49,12 @@ export const voteMessages = defineMessages({
       "Đề nghị bổ sung hồ sơ. Ý kiến cụ thể không được công bố để giữ bí mật lá phiếu; xin liên hệ Ban Tổ chức cán bộ.",
     placesByKind: ({ alliance, cooperative }: PlacesByKind) =>
       `Số cờ chia theo loại, xếp hạng riêng từng loại: ${alliance} cho Liên minh HTX tỉnh, ${cooperative} cho hợp tác xã.`,
+    ranking: {
+      "least-dissent":
+        "Đơn vị có ít phiếu không tán thành hơn xếp trên; phiếu trả lại và không có ý kiến tính là không tán thành.",
+      "most-votes": "Xếp hạng theo số phiếu đồng ý.",
+      byScore: "Nếu ngang nhau thì xếp theo điểm thẩm định.",
+    },
     council: "Hội đồng Thi đua - Khen thưởng Liên minh Hợp tác xã Việt Nam",
     basis: {
       counted: {
@@ -74,12 +92,14 @@ export const voteMessages = defineMessages({
         `Đủ phiếu (${agree}/${basis}) nhưng ${rank === 0 ? "xếp" : `xếp thứ ${rank},`} ngoài số cờ được đề nghị.`,
       "asked-to-supplement": ({ agree, basis, needed, returned }: ResultFigures) =>
         `Chưa đạt (${agree}/${basis}, cần ${needed}); ${returned} thành viên, từ một phần ba trở lên, đề nghị bổ sung hồ sơ.`,
-      "tie-at-last-place": ({ agree, basis, round, hasNextRound }: ResultFigures) =>
-        hasNextRound
-          ? `Bằng phiếu (${agree}/${basis}), và bằng điểm thẩm định nếu có, ở vị trí cuối cùng, nên bỏ phiếu vòng hai.`
-          : `${round === 1 ? "Bằng" : "Vẫn bằng"} phiếu (${agree}/${basis}) ở vị trí cuối cùng sau vòng ${round}.`,
-      "women-first": ({ agree, basis, chosen, workers, law }: ResultFigures) =>
-        `Bằng phiếu (${agree}/${basis}), và bằng điểm thẩm định nếu có, ở vị trí cuối cùng. ${law.citation} ưu tiên tập thể có từ ${law.percent}% là nữ; ${workers ? `tập thể này có ${workers.women}/${workers.all} người là nữ` : "báo cáo của tập thể này không ghi số nữ"}, nên ${chosen ? "được chọn trước" : "xếp sau"}.`,
+      "tie-at-last-place": (result: ResultFigures) =>
+        result.hasNextRound
+          ? `${tiedOnVotes(result)} ở vị trí cuối cùng, nên bỏ phiếu vòng hai.`
+          : `${stillTied(result, result.round === 1)} ở vị trí cuối cùng sau vòng ${result.round}.`,
+      "women-first": (result: ResultFigures) => {
+        const { chosen, workers, law } = result;
+        return `${tiedOnVotes(result)} ở vị trí cuối cùng. ${law.citation} ưu tiên tập thể có từ ${law.percent}% là nữ; ${workers ? `tập thể này có ${workers.women}/${workers.all} người là nữ` : "báo cáo của tập thể này không ghi số nữ"}, nên ${chosen ? "được chọn trước" : "xếp sau"}.`;
+      },
       "no-quorum": () => "Không đủ số thành viên bỏ phiếu, nên hồ sơ được giữ lại cho phiên sau.",
       "ballots-damaged": () =>
         "Có phiếu trong hòm bị thay, bị thêm hoặc bị mất, nên không quyết định gì và hồ sơ được giữ lại cho phiên sau.",
@@ -88,12 +108,10 @@ export const voteMessages = defineMessages({
       frozen: () =>
         "Hồ sơ đang tạm dừng xét khi kiểm phiếu hoặc công bố, nên chưa quyết định gì và được giữ lại cho phiên sau.",
       withdrawn: () => "Hồ sơ đã được rút trước khi có kết quả.",
-      "chair-decided": ({ agree, basis, chosen }: ResultFigures) =>
-        chosen
-          ? `Vẫn bằng phiếu (${agree}/${basis}) ở vị trí cuối cùng sau vòng cuối; chủ tọa phiên quyết định chọn.`
-          : `Vẫn bằng phiếu (${agree}/${basis}) ở vị trí cuối cùng sau vòng cuối; chủ tọa phiên quyết định chọn đối tượng khác.`,
-      "chair-silent": ({ agree, basis }: ResultFigures) =>
-        `Vẫn bằng phiếu (${agree}/${basis}) ở vị trí cuối cùng sau vòng cuối, và chưa có quyết định của chủ tọa trong thời hạn, nên hồ sơ được giữ lại cho phiên sau.`,
+      "chair-decided": (result: ResultFigures) =>
+        `${stillTied(result)} ở vị trí cuối cùng sau vòng cuối; chủ tọa phiên quyết định chọn${result.chosen ? "" : " đối tượng khác"}.`,
+      "chair-silent": (result: ResultFigures) =>
+        `${stillTied(result)} ở vị trí cuối cùng sau vòng cuối, và chưa có quyết định của chủ tọa trong thời hạn, nên hồ sơ được giữ lại cho phiên sau.`,
     },
   },
   en: {
@@ -107,6 +125,12 @@ export const voteMessages = defineMessages({
       "A supplement was requested. The reasons are not published, to keep the ballots secret; please contact the Organisation and Personnel Board.",
     placesByKind: ({ alliance, cooperative }: PlacesByKind) =>
       `Places are divided by kind and ranked separately: ${alliance} for provincial alliances, ${cooperative} for cooperatives.`,
+    ranking: {
+      "least-dissent":
+        "The nominee with fewer ballots that do not agree ranks higher; a return or an abstention counts as not agreeing.",
+      "most-votes": "Nominees are ranked by votes in favour.",
+      byScore: "If that is equal, the appraised score decides.",
+    },
     council: "Emulation and Commendation Council of the Vietnam Cooperative Alliance",
     basis: {
       counted: {
@@ -144,10 +168,10 @@ export const voteMessages = defineMessages({
         `Did not pass (${agree} of ${basis}, ${needed} needed); ${returned === 1 ? "one member" : `${returned} members`}, a third or more, asked for a supplement.`,
       "tie-at-last-place": ({ agree, basis, round, hasNextRound }: ResultFigures) =>
         hasNextRound
-          ? `Tied for the last place on votes (${agree} of ${basis}) and on appraised score, if any, so there is a second round.`
-          : `${round === 1 ? "Tied" : "Still tied"} for the last place on votes (${agree} of ${basis}) after round ${round}.`,
+          ? `Tied for the last place (${agree} of ${basis} agree), so there is a second round.`
+          : `${round === 1 ? "Tied" : "Still tied"} for the last place (${agree} of ${basis} agree) after round ${round}.`,
       "women-first": ({ agree, basis, chosen, workers, law }: ResultFigures) =>
-        `Tied for the last place on votes (${agree} of ${basis}) and on appraised score, if any. ${law.citation} gives preference to collectives in which ${law.percent}% or more are women; ${workers ? `here ${workers.women} of ${workers.all} are` : "this nominee's report does not say how many are"}, so it ranks ${chosen ? "first" : "after them"}.`,
+        `Tied for the last place (${agree} of ${basis} agree). ${law.citation} gives preference to collectives in which ${law.percent}% or more are women; ${workers ? `here ${workers.women} of ${workers.all} are` : "this nominee's report does not say how many are"}, so it ranks ${chosen ? "first" : "after them"}.`,
       "no-quorum": () => "Too few members voted, so the nomination is kept for a later session.",
       "ballots-damaged": () =>
         "Ballots in the box were replaced, added or removed, so nothing was decided. The nomination is kept for a later session.",
@@ -158,10 +182,10 @@ export const voteMessages = defineMessages({
       withdrawn: () => "The nomination was withdrawn before the result.",
       "chair-decided": ({ agree, basis, chosen }: ResultFigures) =>
         chosen
-          ? `Still tied for the last place on votes (${agree} of ${basis}) after the last round; the chair chose this nominee.`
-          : `Still tied for the last place on votes (${agree} of ${basis}) after the last round; the chair chose another nominee.`,
+          ? `Still tied for the last place (${agree} of ${basis} agree) after the last round; the chair chose this nominee.`
+          : `Still tied for the last place (${agree} of ${basis} agree) after the last round; the chair chose another nominee.`,
       "chair-silent": ({ agree, basis }: ResultFigures) =>
-        `Still tied for the last place on votes (${agree} of ${basis}) after the last round. The chair did not decide in time, so the nomination is kept for a later session.`,
+        `Still tied for the last place (${agree} of ${basis} agree) after the last round. The chair did not decide in time, so the nomination is kept for a later session.`,
     },
   },
 });

@@ -19,9 +19,7 @@ const messages = {
   subject: (who: string, due: string, title: string) => `Cần ${who} quyết định, hạn ${due}: ${title}`,
   reminderSubject: (who: string, due: string, title: string) => `Nhắc: cần ${who} quyết định, hạn ${due}: ${title}`,
   intro: (places: number) =>
-    places === 1
-      ? "Sau vòng bỏ phiếu cuối cùng, các đối tượng dưới đây vẫn bằng phiếu, và bằng điểm thẩm định nếu có, ở vị trí cuối cùng, mà chỉ còn một suất."
-      : `Sau vòng bỏ phiếu cuối cùng, các đối tượng dưới đây vẫn bằng phiếu, và bằng điểm thẩm định nếu có, ở vị trí cuối cùng, mà chỉ còn ${places} suất.`,
+    `Sau vòng bỏ phiếu cuối cùng, các đối tượng dưới đây vẫn xếp ngang nhau ở vị trí cuối cùng, mà chỉ còn ${places === 1 ? "một" : places} suất.`,
   why: "Ông/bà được mời quyết định và ghi lý do, với tư cách chủ tọa phiên, hoặc thay chủ tọa khi chủ tọa không trả lời hoặc có liên quan đến một đối tượng. Quyết định được ghi vào biên bản và hồ sơ của từng đối tượng.",
   line: (name: string, agree: number, basis: number) => `${name}: ${agree}/${basis} đồng ý`,
   deadline: "Hạn quyết định",

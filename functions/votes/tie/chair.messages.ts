@@ -3,7 +3,7 @@ import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 /** Messages for the page on which a session's chair breaks a tie. */
 export const chairMessages = defineMessages({
   vi: {
-    title: "Quyết định khi bằng phiếu",
+    title: "Quyết định khi xếp ngang nhau",
     lead: (body: string, places: number) =>
       `${body} đã bỏ phiếu ${places === 1 ? "mà vẫn còn một suất" : `mà vẫn còn ${places} suất`} cho các đối tượng bằng nhau dưới đây. Ông/bà quyết định với tư cách chủ tọa, hoặc thay chủ tọa khi chủ tọa có liên quan đến một đối tượng.`,
     rounds: "Kết quả các vòng",
@@ -31,7 +31,7 @@ export const chairMessages = defineMessages({
     next: "Kết quả đang được chuyển tới từng hồ sơ. Ông/bà không cần làm gì thêm.",
     already: "Quyết định này đã được ghi trước đó và vẫn giữ nguyên; lần gửi này không thay đổi gì.",
     overTitle: "Việc này không còn chờ quyết định",
-    over: "Thời hạn quyết định đã qua hoặc phiên đã kết thúc; lần này không có gì được ghi. Các hồ sơ bằng phiếu được giữ lại cho phiên sau.",
+    over: "Thời hạn quyết định đã qua hoặc phiên đã kết thúc; lần này không có gì được ghi. Các hồ sơ xếp ngang nhau được giữ lại cho phiên sau.",
     errors: {
       count: (places: number) => (places === 1 ? "Chọn một đối tượng" : `Chọn đúng ${places} đối tượng`),
       kinds: () => "Số cờ chia theo loại: xin chọn đúng số đối tượng trong từng nhóm",

@@ -3,7 +3,7 @@ import type { LocalDate } from "#schemas/primitives.ts";
 import { roundCandidates, roundVoters } from "#schemas/rules/votes/rounds.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import type { Candidate, Session, Voter } from "#schemas/votes/session.ts";
-import { quorumForList, computePassRequirement, ceilShare } from "../results/thresholds.rules.ts";
+import { computePassRequirement, roundQuorum, ceilShare } from "../results/thresholds.rules.ts";
 import { loadRoundElectorate } from "../seats/seats.ts";
 import { sessionRule } from "../session/applicable-rule.rules.ts";
 import { loadExcludedNominees } from "../session/session-nominations.ts";
@@ -62,12 +62,11 @@ export const arePendingBallotsIrrelevant = (facts: OpenRoundFacts): boolean => {
   const { session, round, day, voted, gone } = facts;
   const pending = roundVoters(session, round).filter(({ personId }) => !voted.has(personId));
   if (pending.length === 0) return true;
-  const list = roundCandidates(session, round);
-  const remaining = list.filter(
+  const remaining = roundCandidates(session, round).filter(
     (candidate) => !gone.has(candidate.nominationId) && countEligibleVoters(session.electorate, candidate) > 0,
   );
   if (remaining.length === 0) return true;
-  if (voted.size < quorumForList(list, session.electorate, day, session)) return false;
+  if (voted.size < roundQuorum(session, round, day)) return false;
   return !remaining.some((candidate) => canPassOrBeReturned(candidate, session, day));
 };
 

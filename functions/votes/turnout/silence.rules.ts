@@ -1,12 +1,12 @@
 import type { BallotBox } from "#schemas/ballots/ballot-box.ts";
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
 import type { Instant } from "#schemas/primitives.ts";
-import { remainingCandidates, roundCandidates } from "#schemas/rules/votes/rounds.rules.ts";
+import { remainingCandidates } from "#schemas/rules/votes/rounds.rules.ts";
 import type { SilentVote } from "#schemas/runtime/operation.ts";
 import { addSeconds, toLocalDate } from "#schemas/values/dates.ts";
 import { workingSecondsBetween } from "#schemas/values/working-days.ts";
 import type { Session } from "#schemas/votes/session.ts";
-import { computePassRequirement, quorumForList } from "../results/thresholds.rules.ts";
+import { computePassRequirement, roundQuorum } from "../results/thresholds.rules.ts";
 import { sessionRule } from "../session/applicable-rule.rules.ts";
 import { roundOpensAt } from "../session/manage/downtime.rules.ts";
 
@@ -50,10 +50,10 @@ export function isTimeToWarn(session: Omit<Session, "candidates" | "electorate">
 function countBallotsNeeded(session: Session): number {
   const { electorate, round } = session;
   const day = toLocalDate(session.opensAt);
-  const quorum = quorumForList(roundCandidates(session, round), electorate, day, session);
+  const quorum = roundQuorum(session, round, day);
   const perNominee = remainingCandidates(session, round).map((candidate) => {
     const rule = sessionRule(session, candidate.award, day);
-    const { needed, passable } = computePassRequirement(candidate, electorate, rule);
+    const { needed, passable } = computePassRequirement(candidate, electorate, rule, round);
     return Math.max(quorum, rule.minBallots, passable && rule.absent === "counted" ? needed : 0);
   });
   return Math.max(0, ...perNominee);

@@ -4,10 +4,10 @@ import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
 import type { MailKind, MailRecord } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { withCurrentHolders } from "#schemas/rules/votes/current-voters.rules.ts";
-import { roundCandidates, roundVoters } from "#schemas/rules/votes/rounds.rules.ts";
+import { roundVoters } from "#schemas/rules/votes/rounds.rules.ts";
 import { addSeconds, toLocalDate } from "#schemas/values/dates.ts";
 import type { Session, SessionSummary } from "#schemas/votes/session.ts";
-import { quorumForList } from "../results/thresholds.rules.ts";
+import { roundQuorum } from "../results/thresholds.rules.ts";
 
 /**
  * Returns the names of the people whose latest email about a session was not delivered, except
@@ -72,8 +72,7 @@ export const listUnreachedBlockingQuorum = (
   const { electorate } = withCurrentHolders(session);
   const voters = roundVoters({ ...session, electorate }, round);
   const unreached = listUnreachedVoters(session, records, []);
-  const list = roundCandidates(session, round);
-  const quorum = quorumForList(list, electorate, toLocalDate(opensAt), session);
+  const quorum = roundQuorum({ ...session, electorate }, round, toLocalDate(opensAt));
   return voters.length - unreached.length < quorum ? unreached : [];
 };
 

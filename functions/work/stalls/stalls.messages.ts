@@ -46,7 +46,7 @@ export const stallMessages = defineMessages({
       "no-quorum": "Phiên bỏ phiếu không đủ người, nên chưa quyết định gì",
       "nobody-may-vote": "Phiên bỏ phiếu chưa quyết định gì: không thành viên nào được bỏ phiếu",
       "ballots-damaged": "Phiên bỏ phiếu chưa quyết định gì: hòm phiếu đã bị can thiệp",
-      "chair-silent": "Số phiếu bằng nhau, chủ tọa chưa quyết định",
+      "chair-silent": "Xếp ngang nhau, chủ tọa chưa quyết định",
     } satisfies Record<UndecidedReason, string>,
     actions: {
       run: "Tiếp tục xử lý",

@@ -39,6 +39,7 @@ const defaults = {
 export const defaultClusterRule = {
   ...defaults,
   passing: { parts: 2, of: 3 },
+  ranking: "least-dissent",
   from: "2017-10-01",
   source: "default for clusters",
   unconfirmed: "no decree sets a share for clusters, and no regulation has been entered",

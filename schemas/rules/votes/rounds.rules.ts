@@ -46,7 +46,7 @@ export type PlacePool = {
 
 /**
  * Returns the pools of a round: none without a quota, one per kind if places are split by kind, and
- * otherwise one. A nominee that won a place and then withdrew frees it.
+ * otherwise one. A frozen nominee with a rank holds its place too. One that withdraws frees it.
  */
 export const roundPlacePools = (
   { candidates, flagPlaces, meritPlaces = 0, placesByKind, results, withdrawn = [] }: SessionPlaces,
@@ -57,7 +57,8 @@ export const roundPlacePools = (
   const chosen = results
     .filter((result) => result.round < round)
     .flatMap((result) => result.candidates)
-    .filter(({ outcome, nominationId }) => outcome === "chosen" && !left.has(nominationId));
+    .filter(({ outcome, why, rank }) => outcome === "chosen" || (why === "frozen" && rank !== undefined))
+    .filter(({ nominationId }) => !left.has(nominationId));
   const buildPool = (members: readonly Candidate[], places: number): PlacePool => {
     const nominationIds = members.filter(hasLimitedPlaces).map(({ nominationId }) => nominationId);
     const taken = chosen.filter(({ nominationId }) => nominationIds.includes(nominationId));

@@ -2,11 +2,10 @@ import { sessionRules } from "../../catalogue/votes/session-rules.ts";
 import type { Id } from "../../primitives.ts";
 import type { RankComparison, RankedNominee } from "../../report-sums.ts";
 import type { Candidate, CandidateResult, Session } from "../../votes/session.ts";
+import type { VoteRule } from "../../votes/vote-rule.ts";
+import { measureSupport } from "./support.rules.ts";
 
-type Entry = Pick<RankedNominee, "nominationId" | "name" | "score" | "chosen"> & {
-  readonly agree: number;
-  readonly basis: number;
-};
+type Entry = Pick<RankedNominee, "nominationId" | "name" | "score" | "chosen"> & { readonly support: number };
 
 /**
  * Compares an announced session's ranking by votes with its ranking by appraised score, once for
@@ -28,7 +27,7 @@ export const compareVotesWithScores = (session: Session): RankComparison[] => {
   return awards.flatMap((award) => {
     const entries = session.candidates.flatMap((candidate) => {
       const result = firstRound.candidates.find((entryResult) => entryResult.nominationId === candidate.nominationId);
-      const entry = candidate.award === award && result && toEntry(candidate, result);
+      const entry = candidate.award === award && result && toEntry(candidate, result, session.rules?.[award]);
       const { nominationId: id } = candidate;
       const chosen = finalOutcomes.get(id) === "chosen" && held?.nominationIds.includes(id) !== true;
       return entry ? [{ ...entry, chosen }] : [];
@@ -64,26 +63,23 @@ export const sortByDisagreement = (comparisons: readonly RankComparison[]): Rank
 const toEntry = (
   { nominationId, name, appraisedScore }: Candidate,
   { agree, disagree, returned, abstain, basis, why }: CandidateResult,
+  rule: VoteRule | undefined,
 ): Omit<Entry, "chosen"> | undefined => {
   const answered = agree + disagree + returned + abstain;
   if (appraisedScore === undefined || basis === 0) return undefined;
   if (why === "withdrawn" || why === "frozen") return undefined;
   if (answered < sessionRules.minVotersForSecrecy) return undefined;
-  return { nominationId, name, score: appraisedScore, agree, basis };
+  // Other votes are compared by share, because recused members make the bases differ.
+  const support = rule?.ranking ? measureSupport(rule, { agree, cast: answered }) : agree / basis;
+  return { nominationId, name, score: appraisedScore, support };
 };
-
-/**
- * Compares shares of votes in favour by cross-multiplying. The bases differ, because recused
- * members do not count for a nominee.
- */
-const compareVoteShares = (a: Entry, b: Entry): number => a.agree * b.basis - b.agree * a.basis;
 
 const rankEntries = (entries: readonly Entry[]): RankedNominee[] =>
   entries
-    .map(({ agree, basis, ...entry }) => ({
+    .map(({ support, ...entry }) => ({
       ...entry,
       byScore: 1 + entries.filter((other) => other.score > entry.score).length,
-      byVotes: 1 + entries.filter((other) => compareVoteShares(other, { ...entry, agree, basis }) > 0).length,
+      byVotes: 1 + entries.filter((other) => other.support > support).length,
     }))
     .toSorted((a, b) => rankGap(b) - rankGap(a) || a.byScore - b.byScore || compareIds(a, b));
 
@@ -96,7 +92,7 @@ const countPairs = (entries: readonly Entry[]): RankComparison["pairs"] => {
   const pairs = entries.flatMap((a, index) =>
     entries.slice(index + 1).flatMap((b) => {
       const scoreDifference = a.score - b.score;
-      return scoreDifference === 0 ? [] : [scoreDifference * compareVoteShares(a, b)];
+      return scoreDifference === 0 ? [] : [scoreDifference * (a.support - b.support)];
     }),
   );
   return {

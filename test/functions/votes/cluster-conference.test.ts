@@ -169,14 +169,14 @@ it("checks attendance and votes against the rule on the day of the meeting", asy
     [["1:5", "none:0"], 5, "có nhiều nhất 4 phiếu"],
     [["1:4", "2:4"], 4, "HTX gia-lai có nhiều nhất 3 phiếu"],
     [["1:2", "none:0"], 5, "cần ít nhất 3 phiếu"],
-    [["1:3", "none:4"], 5, "ít phiếu hơn một đơn vị"],
+    [["1:3", "none:4"], 5, "được tán thành ít hơn một đơn vị"],
     [["1:", "none:x"], 0, "Số phiếu đồng ý"],
   ] as const)
     expect(await record(results, { present })).toMatchObject({
       status: 422,
       text: expect.stringContaining(sentence) as string,
     });
-  expect((await record(["1:3", "2:3"], { present: 4 })).status).toBe(303);
+  expect((await record(["2:3", "1:3"], { present: 4 })).status).toBe(303);
   regulate({ passing: { percent: 90 } });
   expect((await send()).text).toContain("đã thay đổi");
   expect((await record(["1:3", "2:3"])).text).toContain("cần ít nhất 4 phiếu");

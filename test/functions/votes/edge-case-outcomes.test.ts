@@ -56,7 +56,7 @@ describe("edge-case outcomes", () => {
     expect(outcomes).toEqual(["second-round", "second-round"]);
     expect([vi[0], en[0]]).toEqual([
       "Bằng phiếu (5/5), và bằng điểm thẩm định nếu có, ở vị trí cuối cùng, nên bỏ phiếu vòng hai.",
-      "Tied for the last place on votes (5 of 5) and on appraised score, if any, so there is a second round.",
+      "Tied for the last place (5 of 5 agree), so there is a second round.",
     ]);
   });
 

@@ -137,8 +137,20 @@ describe("secret ballots", () => {
   it.each([
     ["one ballot", twoBallots.slice(0, 1), {}, [1, 2, 3], "waiting"],
     ["three ballots and no quorum", threeBallots, {}, [1, 2, 3], "waiting"],
-    ["a quorum, and two ballots after recusal", threeBallots, { quorum: lowQuorum }, [2, 3], "waiting"],
-    ["the same under the old rule", threeBallots, { quorum: lowQuorum, legacy: true }, [2, 3], "returned"],
+    [
+      "a low quorum, which rises so that recusals leave three ballots",
+      threeBallots,
+      { quorum: lowQuorum },
+      [1, 2, 3],
+      "waiting",
+    ],
+    [
+      "a quorum and two ballots after recusal, under the old rule",
+      threeBallots,
+      { quorum: lowQuorum, legacy: true },
+      [2, 3],
+      "returned",
+    ],
   ] as const)("stay secret with %s", async (_name, ballots, options, secret, outcome) => {
     const session = await vote(ballots, options);
     const { api, minutes, ...rest } = await outputs();

@@ -14,7 +14,7 @@ export const authorityMessages = defineMessages({
     others:
       "Vai trò khác (cán bộ lập hồ sơ, người thẩm định của tỉnh): quản trị danh bạ tự quyết định việc bàn giao. Thành viên của cụm thi đua do Ban Tổ chức cán bộ ghi, và giữ nguyên từ phiên bình xét đầu tiên trong năm.",
     rules:
-      "Quy tắc bỏ phiếu (tỷ lệ đồng ý, số người phải bỏ phiếu, cách xử lý khi bằng phiếu): việc thay đổi cần người thứ hai đồng ý. Quản trị danh bạ hoặc Ban Tổ chức cán bộ ghi quy định mới; một người khác trong số đó phải đồng ý. Trước ngày có hiệu lực, một người rút lại được.",
+      "Quy tắc bỏ phiếu (tỷ lệ đồng ý, số người phải bỏ phiếu, cách xử lý khi xếp ngang nhau): việc thay đổi cần người thứ hai đồng ý. Quản trị danh bạ hoặc Ban Tổ chức cán bộ ghi quy định mới; một người khác trong số đó phải đồng ý. Trước ngày có hiệu lực, một người rút lại được.",
     notifications:
       "Lần nào người bàn giao và người nhận cũng được báo qua thư, và việc đó được ghi vào nhật ký; nhật ký bị sửa thì phát hiện được.",
     operator:

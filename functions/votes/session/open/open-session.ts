@@ -14,7 +14,7 @@ import { Id, type Language } from "#schemas/primitives.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
-import { quorumForList } from "../../results/thresholds.rules.ts";
+import { roundQuorum } from "../../results/thresholds.rules.ts";
 import { newMeetingPath } from "../bloc-paths.rules.ts";
 import { meetingMessages } from "../meeting.messages.ts";
 import { findOrganiserSeat, listOpenableBodies, type SessionBody } from "../session-body.rules.ts";
@@ -202,7 +202,7 @@ const showForm = async (
     eligible,
     ineligible,
     electorate,
-    quorum: quorumForList(eligible, electorate, day, { rules }),
+    quorum: roundQuorum({ candidates: [...eligible], electorate: [...electorate], results: [], rules }, 1, day),
     form: {
       ...openSessionForm(request.pageContext.language, eligible, electorate).blank(),
       input,

@@ -123,16 +123,12 @@ export const openingMessages = defineMessages({
           "all-members": "tính trên số thành viên đã bỏ phiếu và người không được bỏ phiếu cho đối tượng đó",
         },
       },
-      ties: {
-        "by-score": "Xếp theo số phiếu đồng ý; bằng phiếu thì theo điểm thẩm định.",
-        "votes-only": "Chỉ xếp theo số phiếu đồng ý, không xét điểm thẩm định.",
-      },
       returning: (parts: number, of: number) =>
         `Không đạt mà từ ${parts}/${of} trở lên đề nghị bổ sung thì hồ sơ được trả lại.`,
       rounds: (rounds: number) =>
         rounds === 1
           ? "Bằng nhau ở vị trí cuối cùng thì chủ tọa quyết định ngay, không bỏ phiếu lại."
-          : `Bằng nhau ở vị trí cuối cùng thì bỏ phiếu lại; nhiều nhất ${rounds} vòng, sau đó chủ tọa quyết định.`,
+          : `Bằng nhau ở vị trí cuối cùng thì bỏ phiếu lại, chỉ để xếp hạng; nhiều nhất ${rounds} vòng, sau đó chủ tọa quyết định.`,
       places: (places: number) => `Cụm còn được đề nghị ${places} Cờ.`,
       source: (source: string) => `Căn cứ: ${source}.`,
       defaultSource: "Mức mặc định của hệ thống, chưa có quy định xác nhận.",
@@ -257,16 +253,12 @@ export const openingMessages = defineMessages({
           "all-members": "out of the members who voted on the nominee and those who are recused",
         },
       },
-      ties: {
-        "by-score": "Nominees are ranked by votes in favour, then by appraised score.",
-        "votes-only": "Nominees are ranked by votes in favour only, not by appraised score.",
-      },
       returning: (parts: number, of: number) =>
         `A nominee that does not pass is returned if ${parts}/${of} or more ask for a supplement.`,
       rounds: (rounds: number) =>
         rounds === 1
           ? "If there is a tie for the last place, the chair decides without another round."
-          : `Nominees tied for the last place are voted on again, for at most ${rounds} rounds in total. After that, the chair decides.`,
+          : `Nominees tied for the last place are voted on again, only to rank them, for at most ${rounds} rounds in total. After that, the chair decides.`,
       places: (places: number) => `The cluster may still put forward ${places} flags.`,
       source: (source: string) => `Basis: ${source}.`,
       defaultSource: "This is a system default that no regulation has confirmed yet.",

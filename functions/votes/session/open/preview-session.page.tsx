@@ -12,10 +12,10 @@ import { abridgeNames } from "#functions/platform/messages/long-list.messages.ts
 import { shortAwardName } from "#schemas/catalogue/awards.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
-import { hasLimitedPlaces, roundVoters } from "#schemas/rules/votes/rounds.rules.ts";
+import { roundVoters } from "#schemas/rules/votes/rounds.rules.ts";
 import { formatDateTime, toLocalDate, formatShortDate } from "#schemas/values/dates.ts";
 import type { Session } from "#schemas/votes/session.ts";
-import { quorumForList, computePassRequirement } from "../../results/thresholds.rules.ts";
+import { computePassRequirement, roundQuorum } from "../../results/thresholds.rules.ts";
 import { sessionRule } from "../applicable-rule.rules.ts";
 import { blocVoteMessages } from "../bloc-votes.messages.ts";
 import { DayOffNotice } from "../day-off-notice.page.tsx";
@@ -115,7 +115,7 @@ const InvitedVoters = ({ session }: Pick<Props, "session">) => {
       <h2 id="invited">{messages.voters}</h2>
       <p>
         {messages.invited(invited.length)}{" "}
-        {messages.quorum(quorumForList(candidates, electorate, toLocalDate(opensAt), session), invited.length)}
+        {messages.quorum(roundQuorum(session, 1, toLocalDate(opensAt)), invited.length)}
       </p>
       <SummaryList
         rows={invited.map(({ name, recusedFrom }) => ({
@@ -208,13 +208,7 @@ const CountingRules = ({ session }: CountingRulesProps) => {
       {awards.map((award) => (
         <>
           <h3>{awardTitle(award, language)}</h3>
-          <BulletList
-            items={describeVoteRule(
-              sessionRule(session, award, day),
-              { hasPlaces: hasLimitedPlaces({ award }), isBloc: session.allianceId !== undefined },
-              language,
-            )}
-          />
+          <BulletList items={describeVoteRule(sessionRule(session, award, day), award, session, language)} />
         </>
       ))}
       {session.flagPlaces !== undefined && (

@@ -18,6 +18,7 @@ import { finalResults, findFailedQuorum, describeResult, resultAward } from "../
 import type { PublishedResult } from "../../results/secrecy.rules.ts";
 import { sessionRule } from "../applicable-rule.rules.ts";
 import { blocVoteMessages } from "../bloc-votes.messages.ts";
+import { describeRanking } from "../describe-rule.rules.ts";
 import { sessionMessages } from "../sessions.messages.ts";
 import { voteMessages } from "../votes.messages.ts";
 
@@ -34,6 +35,7 @@ export const SessionResultSection = ({ session, mayManage }: Props & { readonly 
   const awards = [...new Set(results.map(({ award }) => award))];
   const unanimous = results.filter((result) => result.unanimous).map(({ name }) => name);
   const anyQuorum = session.results.some(({ quorate }) => quorate);
+  const ranked = results.find(({ rank }) => rank !== undefined);
   const bases = new Set(
     awards.map((award) => {
       const { absent, basis } = sessionRule(session, award, toLocalDate(session.opensAt));
@@ -70,6 +72,9 @@ export const SessionResultSection = ({ session, mayManage }: Props & { readonly 
           ),
       )}
       {anyQuorum && Array.from(bases, (basis) => <p>{basis}</p>)}
+      {ranked && (
+        <p>{describeRanking(sessionRule(session, ranked.award, toLocalDate(session.opensAt)), session, language)}</p>
+      )}
       {anyQuorum && session.placesByKind && <p>{voteMessages[language].placesByKind(session.placesByKind)}</p>}
       {results.length <= maxUnfoldedItems && <ResultTables session={session} results={results} />}
 

@@ -45,7 +45,7 @@ describe("a five-year report", () => {
   it("compares vote ranks with score ranks without revealing vote counts", async () => {
     const { text, links } = await renderReport();
     expect(text).toContain(
-      "Trong 6 cặp có điểm khác nhau, 3 cặp người điểm thấp hơn lại được nhiều phiếu hơn, 0 cặp bằng phiếu.",
+      "Trong 6 cặp có điểm khác nhau, 3 cặp người điểm thấp hơn lại xếp trên theo phiếu, 0 cặp ngang nhau.",
     );
     expect(links.map(({ href }) => href)).toContain("/sessions/s-0000000000000001");
     const row = /HTX Nam Yang.*?<\/tr>/su.exec((await renderReport()).html)?.[0] ?? "";

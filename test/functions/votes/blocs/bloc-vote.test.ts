@@ -45,7 +45,7 @@ it("ranks for two flags and two certificates in a bloc of twelve that its allian
   await deps.announce();
 
   const [result] = (await loadSession()).results;
-  expect(result).toMatchObject({ members: 12, present: 10, quorum: 8, quorate: true });
+  expect(result).toMatchObject({ members: 12, present: 10, quorum: 9, quorate: true });
   expect(
     result?.candidates.map(({ agree, disagree, basis, needed, rank }) => [agree, disagree, basis, needed, rank]),
   ).toEqual([
@@ -190,7 +190,7 @@ it("states the bloc's size in the minutes, although units without a voter do not
     "Khối thi đua có 06 đơn vị, trong đó 02 đơn vị không có người bỏ phiếu nên không tính vào số thành viên dưới đây.",
     expect.stringMatching(/^Tổng số thành viên: 04;/u),
   ]);
-  expect((await loadSession()).results[0]).toMatchObject({ members: 4, quorum: 2 });
+  expect((await loadSession()).results[0]).toMatchObject({ members: 4, quorum: 3 });
 });
 
 it("holds no ballot in a bloc of three, which could not keep it secret", async () => {

@@ -93,7 +93,7 @@ describe("the minutes of a tie", () => {
       ]),
     ).toEqual([
       ["Vòng 1", ["Được chọn", "Được chọn", "Vào vòng hai", "Vào vòng hai"]],
-      ["Vòng 2", ["Vẫn bằng phiếu", "Vẫn bằng phiếu"]],
+      ["Vòng 2", ["Vẫn ngang nhau", "Vẫn ngang nhau"]],
     ]);
   });
 

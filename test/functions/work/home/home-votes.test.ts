@@ -120,7 +120,7 @@ it("the chair finds a tie to break", async () => {
       }
       await run.resume();
     }
-    expect(await deps.rows("council-1")).toEqual(["Quyết định khi bằng phiếu: Bình xét Cờ thi đua 2022"]);
+    expect(await deps.rows("council-1")).toEqual(["Quyết định khi xếp ngang nhau: Bình xét Cờ thi đua 2022"]);
     expect(await deps.rows("council-2")).toEqual([]);
   } finally {
     await run.close();
