@@ -179,6 +179,19 @@ it("keeps a form that is posted while the host starts", async () => {
   await server.close();
   expect([response.status, response.headers.get("retry-after")]).toEqual([503, "5"]);
   expect(page).toContain(keptField);
+  expect(response.headers.get("refresh")).toBeNull();
+});
+
+it.each([
+  ["text/html", "2", "Suy Tôn is starting."],
+  ["application/json", null, "Suy Tôn đang khởi động"],
+])("says that it is starting to a GET for %s", async (accept, refresh, text) => {
+  const server = await openPublicServer(0, () => undefined);
+  const response = await fetch(server.url, { headers: { accept } });
+  const body = await response.text();
+  await server.close();
+  expect([response.status, response.headers.get("refresh")]).toEqual([503, refresh]);
+  expect(body).toContain(text);
 });
 
 it("raises the alarm `Errors` after a host has died, and not after a shutdown", async () => {

@@ -11,6 +11,8 @@ const busyHeaders = { "retry-after": String(retryAfterSeconds), connection: "clo
 /** Bounds the page, which is many times the size of a body of empty fields. */
 const maxKeptFields = 2_000;
 
+const reloadSeconds = 2;
+
 const busy = {
   title: "Hệ thống đang bận",
   titleEn: "The system is busy.",
@@ -21,6 +23,14 @@ const busy = {
 /** A function that timed out may have written something. Every form is safe to send twice. */
 const outcomes = {
   refused: { ...busy, problem: 503, vi: "Chưa có gì được ghi.", en: "Nothing was recorded." },
+  starting: {
+    ...busy,
+    title: "Suy Tôn đang khởi động",
+    titleEn: "Suy Tôn is starting.",
+    problem: 503,
+    vi: "Xin đợi trong giây lát.",
+    en: "This takes a moment.",
+  },
   "timed out": {
     ...busy,
     problem: 500,
@@ -75,7 +85,9 @@ export const busyReply = (
   const { accept } = request.headers;
   const { title, titleEn, status, problem, wait, ...cause } = outcomes[outcome];
   const isPost = request.method === "POST";
-  if (helpLine === undefined && (!isPost || prefersJson(accept))) return problemReply(problem, accept, busyHeaders);
+  const isStarting = outcome === "starting";
+  if (helpLine === undefined && !isStarting && (!isPost || prefersJson(accept)))
+    return problemReply(problem, accept, busyHeaders);
   const { vi, en } =
     helpLine === undefined
       ? cause
@@ -86,9 +98,11 @@ export const busyReply = (
   const advice = canKeep ? renderKeptForm(form, wait) : renderReloadAdvice(wait);
   // As on the product's pages. The form then passes its check of `Origin` under any host name.
   const referrerPolicy = "no-referrer";
+  // Reloading a posted form's page would lose its input.
+  const reload = isStarting && request.method === "GET" && { refresh: String(reloadSeconds) };
   return {
     status,
-    headers: { ...plainPageHeaders, ...busyHeaders, "referrer-policy": referrerPolicy },
+    headers: { ...plainPageHeaders, ...busyHeaders, ...reload, "referrer-policy": referrerPolicy },
     body: renderPlainPage({
       title,
       referrerPolicy,

@@ -22,7 +22,7 @@ export const openPublicServer = async (
   onDrop: () => void,
   requestTimeoutMs?: number,
 ): Promise<PublicServer> => {
-  let listener = createRefusingListener("refused");
+  let listener = createRefusingListener("starting");
   const server = await listenOnLoopback(
     (request, response) => {
       listener(request, response);
@@ -43,9 +43,9 @@ export const openPublicServer = async (
   };
 };
 
-/** Refuses every request, during a restart, on a full disk or with a wrong clock, and keeps a posted form. */
+/** Refuses every request, during a start, on a full disk or with a wrong clock, and keeps a posted form. */
 export const createRefusingListener = (
-  outcome: "refused" | "disk full" | "clock wrong",
+  outcome: "starting" | "disk full" | "clock wrong",
   helpLine?: string,
 ): RequestListener => {
   const buffers = createBufferBudget();
