@@ -49,7 +49,8 @@ const scheduleMonitors = Object.entries<FunctionSpec>(manifest).flatMap(([name, 
           label: `Số lần chạy theo lịch của ${name}`,
           metrics: [`Invocations of ${name}`],
           statistic: "Sum",
-          periodMinutes: Number(/\d+/u.exec(on.schedule)?.[0]),
+          // With shorter periods, a metric that arrives late would raise the alarm.
+          periodMinutes: Math.max(perFiveMinutes.periodMinutes, Number(/\d+/u.exec(on.schedule)?.[0])),
           alarm: { silentPeriods: 2 },
         },
       ]

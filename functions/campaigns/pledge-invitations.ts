@@ -1,4 +1,3 @@
-import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { linkTokenPlaceholder, type Mail } from "#schemas/messaging/mail.ts";
 import type { CampaignYear } from "#schemas/registry/pledge.ts";
@@ -45,7 +44,8 @@ export async function buildOfficerInvitations(
     const units = [first, ...others].map(({ unit }) => unit.name);
     return officerInvitationMail(year, { office, units, to: first.to, url: `${publicUrl}${path}` });
   });
-  return (await mapInBatches(mails, async (mail) => ((await mailer.has(mail.id)) ? [] : [mail]))).flat();
+  const isStored = await Promise.all(mails.map(({ id }) => mailer.has(id)));
+  return mails.filter((_mail, index) => !isStored[index]);
 }
 
 /**

@@ -58,16 +58,6 @@ const dependencies = [
   providers.waitingCounts,
 ];
 
-const noTotals = {
-  looked: 0,
-  reminded: 0,
-  resumed: 0,
-  started: 0,
-  restarted: 0,
-  sessions: 0,
-  decisions: 0,
-};
-
 /**
  * Runs the periodic sweep: applies the reminder policy, and reconciles
  * records with their workflows. It never answers on a user's behalf, and one failure does not stop
@@ -75,21 +65,8 @@ const noTotals = {
  */
 export async function sweepDeadlines(
   deps: DepsFrom<typeof dependencies>,
-  input: SweepDeadlinesInput = {},
 ): Promise<SweepDeadlinesOutput> {
   const { runStep, failureCount } = createSweep(deps.clock);
-  const sendWaitingMails = (only?: { readonly queuedBefore: Instant }) =>
-    runStep("Send waiting emails", ({ isOutOfTime }) =>
-      deps.mailer.retryPending((mail) => refreshQueuedMail(deps, mail), {
-        isOutOfTime,
-        ...(only && { only }),
-      }),
-    );
-  if (input.only === "outbox") {
-    // The server's relay sends an email once, even if the function that queued it is still trying.
-    const mails = await sendWaitingMails({ queuedBefore: deps.clock.now() });
-    return { ...noTotals, mails: mails ?? 0, failed: failureCount() };
-  }
   // An accepted spreadsheet whose upload request ended before all rows were written.
   await runStep("Write registry sheets", () =>
     deps.registrySheets.resumeImport(stepBudgetSeconds["Write registry sheets"]),
@@ -97,8 +74,10 @@ export async function sweepDeadlines(
   // Before the emails, because a merger ends the seats that their links are issued for.
   const applyMergers = await runStep("Apply mergers", (steps) => applyAllianceMergers(deps, steps));
   await runStep("Submit waiting dossiers", (steps) => submitWaiting(deps, steps));
-  // Early, because a link that someone is waiting for matters more than a reminder.
-  const mails = await sendWaitingMails();
+  // Unlike SendMail it does not back off, so that an operator who has fixed a fault can empty the outbox.
+  const mails = await runStep("Send waiting emails", ({ isOutOfTime }) =>
+    deps.mailer.retryPending((mail, queuedAt) => refreshQueuedMail(deps, mail, queuedAt), { isOutOfTime }),
+  );
   const unfinished = await deps.sessions.listUnfinished();
   const findings: Findings = { news: new Map(), escalations: new Map() };
   const reminders: (number | undefined)[] = [];

@@ -7,7 +7,7 @@ import { addSeconds } from "#schemas/values/dates.ts";
 
 /**
  * The time that each step may take. A step finishes the batch that it has begun, so the sum must
- * stay well below the function's timeout. At SES's 14 emails a second, 180 s send 2,500 emails.
+ * stay well below the function's timeout.
  */
 export const stepBudgetSeconds = {
   "Write registry sheets": 60,

@@ -10,7 +10,6 @@ import { findSilence, isTimeToWarn, silenceOf } from "#functions/votes/turnout/s
 import { loadOrganisers, warnOfSilence } from "#functions/votes/turnout/warn-of-silence.ts";
 import type { Id, Instant } from "#schemas/primitives.ts";
 import {
-  receiptGraceSeconds,
   type SilentVote,
   WatchOperationInput,
   WatchOperationOutput,
@@ -38,16 +37,12 @@ type WatchDeps = DepsFrom<typeof dependencies>;
 /** How long the desk's page names a vote that closed without a ballot. */
 const closedNoticeSeconds = 7 * 86_400;
 
-/** Half of the function's timeout, so that a backlog of receipts cannot stop its checks. */
-const receiptBudgetSeconds = 30;
-
 /** Allows for the clocks of two concurrent checks. */
 const maxSkewSeconds = 60;
 
 /**
  * Looks for failures that raise no error: time in which voting was impossible, votes that nobody
- * answers, and emails that stay unsent. Also sends receipts that were left behind, and declares a
- * restored copy live. Idempotent.
+ * answers, and emails that stay unsent. Also declares a restored copy live. Idempotent.
  */
 export async function watchOperation(deps: WatchDeps, input: WatchOperationInput): Promise<WatchOperationOutput> {
   const open = (await deps.sessions.listUnfinished()).filter(({ state }) => state === "open");
@@ -71,7 +66,6 @@ export async function watchOperation(deps: WatchDeps, input: WatchOperationInput
   recordMetric("SilentVotes", result.silentVotes);
   recordMetric("VotingOutages", isVotingPossible ? result.extendedVotes : 1);
   recordMetric("SendingHeld", Number(isHeld));
-  if (result.oldestUnsentMailSeconds >= receiptGraceSeconds) await sendQueuedReceipts(deps);
   const certificateExpiresAt = await watchCertificate(deps, recorded.certificateExpiresAt).catch((error: unknown) => {
     reportFailure(error, { metric: "FollowUpFailures", operation: "Check certificate" });
     return recorded.certificateExpiresAt;
@@ -186,20 +180,6 @@ const findSilentVotes = async (
     });
   });
   return checked.flat();
-};
-
-/** A voter expects the receipt within minutes. Other emails wait for the sweep, which rechecks them. */
-const sendQueuedReceipts = async ({ clock, mailer }: WatchDeps): Promise<void> => {
-  try {
-    const queuedBefore = addSeconds(clock.now(), -receiptGraceSeconds);
-    const deadline = addSeconds(clock.now(), receiptBudgetSeconds);
-    await mailer.retryPending((mail) => Promise.resolve(mail), {
-      only: { kind: "ballot-receipt", queuedBefore },
-      isOutOfTime: () => clock.now() >= deadline,
-    });
-  } catch (error) {
-    reportFailure(error, { metric: "MailFailures", operation: "Send queued receipts" });
-  }
 };
 
 const measureOldestUnsentMail = async ({ clock, mailRecords }: WatchDeps): Promise<number> => {

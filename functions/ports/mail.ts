@@ -9,8 +9,8 @@ import type { Lagging, Page } from "./paging.ts";
  */
 export type Mailer = {
   /**
-   * Queues emails and sends them. Throws if they cannot be stored, so that the workflow step is
-   * retried.
+   * Queues all emails, and sends those that fit into five seconds. `SendMail` sends the rest, so call it
+   * once for a whole list. Throws if they cannot be stored, so that the workflow step is retried.
    */
   readonly send: (...mails: readonly Mail[]) => Promise<void>;
   /** Sends a digest email, then marks the held emails that it includes as delivered with it. */
@@ -18,8 +18,8 @@ export type Mailer = {
   /** Takes emails that were held for a digest out of the queue, unsent. */
   readonly dropHeld: (held: readonly MailRecord[]) => Promise<void>;
   /**
-   * Sends emails that were already queued in another transaction, and returns whether all
-   * succeeded. Never throws: the sweep retries failures.
+   * Like `send`, for emails that another transaction has just queued. Skips one that it did not queue.
+   * Returns whether this call sent them all, and never throws.
    */
   readonly sendQueued: (...mails: readonly Mail[]) => Promise<boolean>;
   /**
@@ -28,13 +28,14 @@ export type Mailer = {
    */
   readonly sendSecret: (mail: Mail, secret: string) => Promise<boolean>;
   /**
-   * Retries queued emails. `refresh` returns the current version of an email, or undefined to drop
-   * it. Takes the oldest first, and returns how many left the queue.
+   * Sends the emails that their callers left, until an outage. `refresh` returns the current version of
+   * an email, or undefined to drop it. Returns how many left the queue.
    */
   readonly retryPending: (
-    refresh: (mail: Mail) => Promise<Mail | undefined>,
+    refresh: (mail: Mail, queuedAt: Instant) => Promise<Mail | undefined>,
     options?: {
-      readonly only?: { readonly kind?: Mail["kind"]; readonly queuedBefore: Instant };
+      /** After a failed attempt, waits a quarter of the email's age, up to an hour, and not just a minute. */
+      readonly backsOff?: boolean;
       /** Once this returns true, the remaining emails stay queued. */
       readonly isOutOfTime?: () => boolean;
     },

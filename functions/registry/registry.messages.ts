@@ -284,7 +284,7 @@ export const registryMessages = defineMessages<RegistryMessages>({
       done: (count) =>
         count === 0
           ? "Không có hồ sơ nào đang chờ vai trò này."
-          : `Đã gửi thư cho người nhận về ${count} hồ sơ đang chờ.`,
+          : `Hệ thống đang gửi thư cho người nhận về ${count} hồ sơ đang chờ.`,
       later: (left) =>
         `Còn ${left} hồ sơ nữa chưa gửi thư; các hồ sơ này được nhắc khi gần đến hạn, hoặc bấm nhắc ở trang Ban Tổ chức cán bộ.`,
       errors: {
@@ -454,7 +454,7 @@ export const registryMessages = defineMessages<RegistryMessages>({
       done: (count) =>
         count === 0
           ? "Nothing is pending for this role."
-          : `The successor was emailed about ${count} pending ${count === 1 ? "nomination" : "nominations"}.`,
+          : `The successor is being emailed about ${count} pending ${count === 1 ? "nomination" : "nominations"}.`,
       later: (left) =>
         `${left} more have not been emailed yet; they will be when nearly due, or you can send a reminder from the desk.`,
       errors: {

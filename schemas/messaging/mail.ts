@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { NewLink } from "../auth/link.ts";
-import { Id, Instant, Slug } from "../primitives.ts";
+import { Id, Instant, LocalDate, PositiveInt, Slug } from "../primitives.ts";
 
 /** Every kind of email. Some are no longer sent but remain in stored records. */
 export const MailKind = z.enum([
@@ -121,6 +121,8 @@ export const Mail = z.object({
   result: z.object({ outcome: NoticeOutcome, nominationIds: z.array(Id) }).optional(),
   /** Set if the email tells of one award, so that a digest can name each award once, with its people. */
   grant: z.object({ title: z.string(), awardee: z.string() }).optional(),
+  /** Set if the email announces a season's last day, so that it is dropped if that day moves again. */
+  lastDay: z.object({ seasonId: Slug, closes: LocalDate }).optional(),
   /** The held emails that a daily digest includes. They count as delivered once it is sent. */
   heldIds: z.array(z.string()).optional(),
   /** The times of the news that a daily digest knew from its last minute. */
@@ -152,6 +154,9 @@ export const MailRecord = z.object({
    */
   state: z.enum(["pending", "sent", "joined", "bounced", "dropped"]),
   waiting: Mail.optional(),
+  /** The number of claims on a pending email, and the time of the last. Only whoever claims it sends it. */
+  version: PositiveInt.optional(),
+  triedAt: Instant.optional(),
   failure: MailFailure.optional(),
   recentNews: Mail.shape.recentNews,
   /** The email bounced, but a later one reached the same person. */

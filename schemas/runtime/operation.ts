@@ -2,9 +2,6 @@ import * as z from "zod";
 import { Id, Instant, Slug } from "../primitives.ts";
 import { Seat } from "../registry/registry.ts";
 
-/** A ballot's request ends within ten seconds. A receipt that is queued for longer was left behind. */
-export const receiptGraceSeconds = 15;
-
 /** A period in which no ballot could be cast. */
 export const Outage = z.object({ from: Instant, to: Instant });
 export type Outage = z.infer<typeof Outage>;

@@ -152,9 +152,14 @@ export const CallHooksOutput = z.object({
 });
 export type CallHooksOutput = z.infer<typeof CallHooksOutput>;
 
-/** A server asks for the outbox alone soon after a refused email. Any other input runs the whole sweep. */
-export const SweepDeadlinesInput = z.object({ only: z.literal("outbox").optional() }).catch({});
-export type SweepDeadlinesInput = z.infer<typeof SweepDeadlinesInput>;
+/** The scheduled event of the outbox. Its content is ignored. */
+export const SendMailInput = z.unknown();
+/** The number of emails that left the outbox, sent or dropped. */
+export const SendMailOutput = z.object({ mails: NonNegativeInt });
+export type SendMailOutput = z.infer<typeof SendMailOutput>;
+
+/** The scheduled event of the sweep. Its content is ignored. */
+export const SweepDeadlinesInput = z.unknown();
 /** Counts of what one deadline sweep checked and did. */
 export const SweepDeadlinesOutput = z.object({
   looked: NonNegativeInt,

@@ -107,7 +107,7 @@ describe("alarms", () => {
     );
   });
 
-  it.each(schedules)("fire when $name misses two runs", ({ name, schedule }) => {
+  it.each(schedules)("fire when $name misses two runs, or ten minutes", ({ name, schedule }) => {
     const notRun = alarm(`${name}NotRun`);
     expect(notRun).toMatchObject({
       Namespace: "AWS/Lambda",
@@ -118,7 +118,7 @@ describe("alarms", () => {
       Threshold: 1,
       TreatMissingData: "breaching",
     });
-    expect(`rate(${Number(notRun["Period"]) / 60} minutes)`).toBe(schedule);
+    expect(`rate(${Number(notRun["Period"]) / 60} minutes)`).toBe(schedule.replace("1 minute", "5 minutes"));
     expect(dimensionsOf(`${name}NotRun`)).toEqual([`FunctionName=<Functions${name}Function>`]);
   });
 });

@@ -2,7 +2,6 @@
 
 import { text } from "node:stream/consumers";
 import { expect, it, vi } from "vitest";
-import { manifest } from "#functions/manifest.ts";
 import { startLoopbackServer } from "#infra/local/emulators/emulator.ts";
 import { createTempFolder } from "#test/local/host/test-host.ts";
 import { type Ballot, loadLargeVote, openLargeVote, receiptSubject } from "./large-vote.ts";
@@ -40,12 +39,8 @@ it("counts every ballot of a burst once the refused voters have sent their kept 
   expect(await receiptsOf(host)).toHaveLength(voters);
 });
 
-it("sends the receipts that the previous host left behind, without waiting for a schedule", async () => {
+it("sends the receipts that the previous host left behind within two minutes", async () => {
   await using folder = await createTempFolder();
-  const functions = {
-    ...manifest,
-    WatchOperation: { ...manifest.WatchOperation, on: "task" as const },
-  };
   let isMailDown = false;
   let mailUrl = "";
   const proxy = await startLoopbackServer(async (request, response) => {
@@ -63,7 +58,6 @@ it("sends the receipts that the previous host left behind, without waiting for a
   {
     await using first = await startSeasonHost({
       dataDir: folder.path,
-      functions,
       overrideEndpoints: (endpoints) => {
         mailUrl = endpoints.ses;
         return Promise.resolve({ ...endpoints, ses: proxy.url });
@@ -76,7 +70,7 @@ it("sends the receipts that the previous host left behind, without waiting for a
   }
   await proxy.close();
 
-  await using host = await startSeasonHost({ dataDir: folder.path, functions });
-  await host.advanceTime(30_000);
+  await using host = await startSeasonHost({ dataDir: folder.path });
+  await host.advanceTime(120_000);
   expect(new Set((await receiptsOf(host)).map(({ to }) => to)).size).toBe(3);
 });

@@ -110,26 +110,10 @@ describe("the embedded SES", () => {
     expect(await mail.list({ to: "an@x.example", before: newer!.id })).toEqual([older]);
   });
 
-  it("stores a repeated email once, whether sent concurrently or after a restart", async () => {
-    const together = await Promise.all(
-      Array.from({ length: 5 }, () => sendAsProduct(ses, "hoa@kontum.example", "m-1")),
-    );
-    await stop();
-    await start();
-    const after = await sendAsProduct(ses, "hoa@kontum.example", "m-1");
-    const another = await sendAsProduct(ses, "hoa@kontum.example", "m-2");
-    expect(new Set([...together, after]).size).toBe(1);
-    expect(another).not.toBe(after);
-    expect((await mail.list()).map(({ subject }) => subject.slice(-3))).toEqual(["m-2", "m-1"]);
-  });
-
-  it("deduplicates by tag and treats untagged emails as new", async () => {
-    const EmailTags = [{ Name: "mail", Value: "m-1" }];
-    const { MessageId } = await ses.send(aMail({ EmailTags }));
-    expect((await ses.send(aMail({ EmailTags }))).MessageId).toBe(MessageId);
-    await ses.send(aMail());
-    await ses.send(aMail());
-    expect(await mail.list()).toHaveLength(3);
+  it("delivers a repeated request again, as SES does", async () => {
+    const ids = await Promise.all([1, 2].map(() => sendAsProduct(ses, "hoa@kontum.example", "m-1")));
+    expect(new Set(ids).size).toBe(2);
+    expect((await mail.list()).map(({ mailId }) => mailId)).toEqual(["m-1", "m-1"]);
   });
 
   it("ignores a partly written email", async () => {

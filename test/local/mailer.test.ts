@@ -31,9 +31,7 @@ import { captureLog } from "#test/support/captured-log.ts";
 import { startEmbeddedStores } from "#test/support/embedded-stores.ts";
 
 const clock = createVirtualClock(0);
-/**
- * Counts requests to the mail service, because the emulator deduplicates emails and SES does not.
- */
+/** Counts requests to the mail service. */
 let asked = 0;
 const count = (message: unknown) => {
   const { request } = message as { readonly request: ClientRequest };
@@ -138,14 +136,17 @@ describe("one mailbox, in order", { shuffle: false }, () => {
         aMail(`long-list-${index}`, { email, subject: `${index}` }),
       );
       const table = dynamoWorkTable(stores.tableName);
-      const write = (writes: readonly TableWrite[]) =>
-        writes.some((one) => "put" in one && one.put["state"] === "sent")
-          ? Promise.reject(new Unavailable("table"))
-          : table.write(writes);
-      const interrupted = mailerAt(() => "2022-10-10T01:00:00.000Z", "original", { write });
-      await expect(interrupted.send(...list)).rejects.toThrow(Unavailable);
+      let sentCount = 0;
+      const write = (writes: readonly TableWrite[]) => {
+        if (writes.some((one) => "put" in one && one.put["state"] === "sent")) sentCount += 1;
+        return sentCount > 10 ? Promise.reject(new Unavailable("table")) : table.write(writes);
+      };
+      captureLog();
+      await mailerAt(() => "2022-10-10T01:00:00.000Z", "original", { write }).send(...list);
       await mailerAt(() => "2022-10-10T02:00:00.000Z").retryPending(keepUnchanged);
-      expect(new Set(await deliveredSubjects(email)).size).toBe(30);
+      const subjects = await deliveredSubjects(email);
+      expect(new Set(subjects).size).toBe(30);
+      expect(subjects.length).toBeLessThanOrEqual(35);
     });
 
     it("keeps the first email of an id, however long the list between the two", async () => {
@@ -217,23 +218,6 @@ describe("one mailbox, in order", { shuffle: false }, () => {
       for (const { to } of late) expect(await deliveredSubjects(to.email)).toEqual(["Cần ý kiến"]);
     });
 
-    it("retries only the kind of email that is selected, and none that is still being sent", async () => {
-      const email = "kim@kon-tum.example";
-      const kind = "ballot-receipt" as const;
-      await sendDuringOutage(aMail("other-kind", { email }), {
-        ...aMail("receipt-1", { email, subject: "Biên nhận" }),
-        kind,
-      });
-      const retryBefore = (queuedBefore: string) =>
-        mailerAt(() => "2022-10-10T01:00:30.000Z").retryPending(keepUnchanged, {
-          only: { kind, queuedBefore },
-        });
-      expect(await retryBefore("2022-10-10T01:00:00.000Z")).toBe(0);
-      expect(await retryBefore("2022-10-10T01:00:15.000Z")).toBe(1);
-      expect(await deliveredSubjects(email)).toEqual(["Biên nhận"]);
-      expect(await mailerAt(() => "2022-10-10T02:00:00.000Z").retryPending(keepUnchanged)).toBe(1);
-    });
-
     it("records a digest and the emails that it includes in one write", async () => {
       const to = { email: "bao@kon-tum.example", personId: "bao" };
       await mailer.send({ ...aMail("news-for-bao", to), mayWait: true });
@@ -247,7 +231,7 @@ describe("one mailbox, in order", { shuffle: false }, () => {
         await dynamoMailRecords(table).listHeldForDailyDigest("bao"),
         { ...aMail("daily-bao-20221010", to), kind: "daily" },
       );
-      expect(writtenStates).toEqual([["pending"], ["sent", "joined"]]);
+      expect(writtenStates).toEqual([["pending"], [false], ["sent", "joined"]]);
     });
 
     it("does not repeat held emails after the sweep has sent their digest", async () => {
@@ -519,7 +503,7 @@ describe("one mailbox, in order", { shuffle: false }, () => {
       const code = aMail("interrupted-code", { email: "interrupted@kon-tum.example" });
       await expect(interrupted.sendSecret(code, "123456")).rejects.toThrow(Unavailable);
 
-      await mailerAt(() => "2022-10-10T01:01:00.000Z").retryPending(keepUnchanged);
+      await mailerAt(() => "2022-10-10T01:00:59.000Z").retryPending(keepUnchanged);
       expect((await recordOf(code.id))?.state).toBe("pending");
       await mailerAt(() => "2022-10-10T01:15:00.000Z").retryPending(keepUnchanged);
       expect((await recordOf(code.id))?.state).toBe("dropped");
@@ -555,7 +539,7 @@ describe("one mailbox, in order", { shuffle: false }, () => {
       await mailer.send(mailWithLink("first-link"));
       await sendDuringOutage(mailWithLink("second-link"));
       expect(await revocationReason("first-link")).toBeUndefined();
-      await mailer.send(mailWithLink("second-link"));
+      await mailerAt(() => "2022-10-10T01:01:00.000Z").send(mailWithLink("second-link"));
       expect([await revocationReason("first-link"), await revocationReason("second-link")]).toEqual([
         "resent",
         undefined,
@@ -587,6 +571,18 @@ describe("one mailbox, in order", { shuffle: false }, () => {
       expect(await revocationReason("later-link")).toBeUndefined();
     });
 
+    it("does not replace a delayed email that has news of its own", async () => {
+      const news = ["first-news", "second-news"].map((id) => ({
+        ...mailWithLink(id, 1, "n-0000000000000005"),
+        subject: id,
+        keepsLinks: true as const,
+      }));
+      await sendDuringOutage(news[0]!);
+      await sendDuringOutageAt("2022-10-10T01:00:10.000Z", news[1]!);
+      await mailerAt(() => "2022-10-10T02:00:00.000Z").retryPending(keepUnchanged);
+      for (const { id, to } of news) expect(await deliveredSubjects(to.email)).toEqual([id]);
+    });
+
     it("is sent once when two emails with it were queued, and not at all when obsolete", async () => {
       const asked = ["asked-first", "asked-again", "asked-in-vain"].map((id) =>
         mailWithLink(id, 1, `n-000000000000000${id === "asked-in-vain" ? 4 : 3}`),
@@ -609,18 +605,17 @@ describe("one mailbox, in order", { shuffle: false }, () => {
             ? Promise.reject(new Unavailable("table"))
             : table.write(writes),
       };
-      await expect(
-        mailerAt(() => "2022-10-10T01:00:00.000Z", "original", cutOff).send(mailWithLink("cut-off-link")),
-      ).rejects.toThrow(Unavailable);
-      await mailer.send(mailWithLink("cut-off-link"));
+      await mailerAt(() => "2022-10-10T01:00:00.000Z", "original", cutOff).send(mailWithLink("cut-off-link", 1, "n-0000000000000006"));
+      await mailerAt(() => "2022-10-10T01:01:00.000Z").send(mailWithLink("cut-off-link", 1, "n-0000000000000006"));
+      expect(await deliveredSubjects("cut-off-link@kon-tum.example")).toHaveLength(2);
       expect(await revocationReason("cut-off-link")).toBeUndefined();
     });
 
     it("is never stored with its token", async () => {
-      await sendDuringOutage(mailWithLink("kept-link"));
+      await sendDuringOutage(mailWithLink("kept-link", 1, "n-0000000000000007"));
       const record = await recordOf("kept-link");
       expect(record?.waiting?.text).toContain(`/review/${linkTokenPlaceholder}`);
-      await mailer.send(mailWithLink("kept-link"));
+      await mailerAt(() => "2022-10-10T01:01:00.000Z").send(mailWithLink("kept-link", 1, "n-0000000000000007"));
       const sent = await recordOf("kept-link");
       expect(JSON.stringify(sent)).not.toContain("/review/");
     });

@@ -3,12 +3,12 @@ import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { truncateIndexKeys } from "./key-limits.ts";
 import type { ItemKey } from "./keys.ts";
 
-/** The condition of a write: the item is absent, is present, or has this version, state or end date. */
+/** The condition of a write: the item is absent, is present, or has these attributes. An undefined one must be missing. */
 type Condition =
   | "absent"
   | "present"
   | { readonly version: number }
-  | { readonly state: string }
+  | { readonly state: string; readonly version?: number | undefined }
   | { readonly until: string | undefined };
 
 /** A value that only one row may have, such as a person's email address. */
@@ -45,17 +45,14 @@ const buildCondition = (when: Condition | undefined) => {
   if (when === undefined) return {};
   if (when === "absent") return { ConditionExpression: "attribute_not_exists(PK)" };
   if (when === "present") return { ConditionExpression: "attribute_exists(PK)" };
-  const [name, value] =
-    "version" in when ? ["version", when.version] : "state" in when ? ["state", when.state] : ["until", when.until];
-  if (value === undefined)
-    return {
-      ConditionExpression: "attribute_not_exists(#was)",
-      ExpressionAttributeNames: { "#was": name },
-    };
+  const expected = Object.entries<unknown>(when);
+  const values = expected.flatMap(([name, value]) => (value === undefined ? [] : [[`:${name}`, value] as const]));
   return {
-    ConditionExpression: "#was = :was",
-    ExpressionAttributeNames: { "#was": name },
-    ExpressionAttributeValues: { ":was": value },
+    ConditionExpression: expected
+      .map(([name, value]) => (value === undefined ? `attribute_not_exists(#${name})` : `#${name} = :${name}`))
+      .join(" AND "),
+    ExpressionAttributeNames: Object.fromEntries(expected.map(([name]) => [`#${name}`, name])),
+    ...(values.length > 0 && { ExpressionAttributeValues: Object.fromEntries(values) }),
   };
 };
 

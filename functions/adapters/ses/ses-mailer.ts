@@ -4,17 +4,18 @@ import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Mailer } from "#functions/ports/mail.ts";
-import { type Mail, type MailKind, MailRecord } from "#schemas/messaging/mail.ts";
+import { type Mail, MailRecord } from "#schemas/messaging/mail.ts";
 import type { OwnAlliance } from "#schemas/runtime/env.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { isErasedAddress } from "#schemas/values/erased.ts";
 import { indexPartitions } from "../dynamodb/index-partitions.ts";
 import { keys } from "../dynamodb/keys.ts";
 import { type LinkIssuerDeps, issueMailLink, insertMailSecret } from "../dynamodb/messaging/dynamo-links.ts";
-import { buildMailItem, buildPendingMailRecord, uniqueMails } from "../dynamodb/messaging/mail-outbox.ts";
+import { buildMailItem, buildPendingMailRecord, claimMail, storeMails, uniqueMails } from "../dynamodb/messaging/mail-outbox.ts";
 import { maxTransactionItems, type TableWrite } from "../dynamodb/table-writes.ts";
 import type { WorkTable } from "../dynamodb/work-table.ts";
 import { withCurrentAddress } from "./current-address.ts";
+import { isClaimable, selectLeftMails, supersedes } from "./due-mails.ts";
 import { parseMailRecord, reportMailFailure } from "./mail-failures.ts";
 import type { SenderSettings } from "./ses-sender.ts";
 
@@ -27,23 +28,18 @@ const outagePauseSeconds = 20;
 /** A warm function notices a hold after this long. */
 const liveCacheSeconds = 60;
 
-/**
- * The Lambda that queued an email sends it immediately. The sweep retries it only after this long.
- */
-const sweepGraceSeconds = 300;
+/** A caller sends so many emails at once, and leaves those that do not fit into its time to `SendMail`. */
+const callerBatchSize = 5;
+const callerBudgetMs = 5_000;
 
 /**
  * How long an email without a link is retried. One with a link is retried until the link expires.
  */
 const retryWindowSeconds = 14 * 86_400;
 
-/** Kinds of email without a link that repeat daily until the task is done. */
-const recurringKinds = new Set<MailKind>(["reminder", "waiting-for-session", "waiting-for-decision"]);
-
 /**
- * Creates the SES mailer. Each email stays in the outbox with its content until it is sent, so
- * failures are retried. Delivery is at least once: an interrupted send is repeated. A restored copy
- * queues emails but sends none.
+ * Creates the SES mailer. Every email of a call is stored before any is sent, and only whoever claims
+ * its row sends it. Only an interrupted send is repeated. A restored copy queues emails but sends none.
  */
 export const sesMailer = (
   table: WorkTable,
@@ -52,7 +48,6 @@ export const sesMailer = (
 ): Mailer => {
   const { clock, operation } = deps;
   const send = createAtFirstCall(async () => (await import("./ses-sender.ts")).sesSender(settings));
-  const find = (id: string) => table.get(MailRecord, keys.mail(id));
   let pausedUntil = "";
 
   let knownLiveUntil = "";
@@ -75,7 +70,7 @@ export const sesMailer = (
 
   /** Records an email's final state, unless a bounce or another send was recorded first. */
   const recordOutcome = async (
-    { waiting: _waiting, ...record }: MailRecord,
+    { waiting: _waiting, version: _version, triedAt: _triedAt, ...record }: MailRecord,
     outcome: Partial<MailRecord>,
     extraWrites: TableWrite[] = [],
   ) => {
@@ -91,14 +86,10 @@ export const sesMailer = (
   };
 
   /**
-   * Tries to deliver a queued email. Returns false if it needs a retry. The held emails of a
+   * Tries to deliver a claimed email. Returns false if it needs a retry. The held emails of a
    * digest stay queued until it is sent, since the next day's digest may replace it.
    */
   const deliver = async (mail: Mail, at: string): Promise<boolean> => {
-    if (mail.mayWait) return true;
-    // The sweep sends it when it is due, if it is still needed.
-    if (mail.notBefore !== undefined && mail.notBefore > clock.now()) return true;
-    if (clock.now() < pausedUntil || !(await isLive())) return false;
     const record = buildPendingMailRecord(mail, at);
     const [addressed, alliance] = await address(mail);
     const held = await table.getMany(MailRecord, (mail.heldIds ?? []).map(keys.mail));
@@ -123,51 +114,47 @@ export const sesMailer = (
     return true;
   };
 
-  /** Stores an email, and returns when it was queued. Undefined if the caller has nothing to send. */
-  const queue = async (mail: Mail): Promise<string | undefined> => {
-    const at = clock.now();
+  /** Claims an email and runs `finish`, which returns whether it left the queue. One failure stops no other email. */
+  const attempt = async (record: MailRecord, finish: () => Promise<boolean>): Promise<boolean> => {
     try {
-      await table.write([{ put: buildMailItem(buildPendingMailRecord(mail, at)), when: "absent" }]);
-      return at;
+      if (clock.now() < pausedUntil || !(await isLive())) return false;
+      return (await claimMail(table, record, clock.now())) && (await finish());
     } catch (error) {
-      if (!(error instanceof StaleWrite)) throw error;
-      const earlier = await find(mail.id);
-      if (earlier?.state !== "pending") return undefined;
-      // Many steps may queue the same daily digest at once. Only the first sends it.
-      const isBeingSent = mail.kind === "daily" && earlier.at >= addSeconds(at, -sweepGraceSeconds);
-      return isBeingSent ? undefined : earlier.at;
+      return reportMailFailure(error, record);
     }
   };
 
-  const sendsInProgress = new Map<string, Promise<boolean>>();
-  /** On a server, one instance serves concurrent requests, so both clicks of a double click can ask for one email. */
-  const sendOrJoin = (mail: Mail, at: string): Promise<boolean> => {
-    const sending = sendsInProgress.get(mail.id) ?? deliver(mail, at).finally(() => sendsInProgress.delete(mail.id));
-    sendsInProgress.set(mail.id, sending);
-    return sending;
+  /** Sends a caller's stored emails while its time lasts. Returns whether all that are due left. */
+  const sendStored = async (records: readonly MailRecord[], startedAt: string): Promise<boolean> => {
+    const due = records.filter((record) => isClaimable(record, clock.now()));
+    const results: boolean[] = [];
+    while (due.length > 0) {
+      const batchStartMs = Date.parse(clock.now());
+      const batch = due.splice(0, callerBatchSize).map(async (record) => {
+        const { waiting, at } = record;
+        return waiting !== undefined && attempt(record, () => deliver(waiting, at));
+      });
+      results.push(...(await Promise.all(batch)));
+      // The next batch may take as long as this one.
+      const nextEndMs = 2 * Date.parse(clock.now()) - batchStartMs;
+      if (nextEndMs - Date.parse(startedAt) > callerBudgetMs) break;
+    }
+    return due.length === 0 && results.every(Boolean);
+  };
+
+  const storeAndSend: Mailer["send"] = async (...mails) => {
+    const at = clock.now();
+    await sendStored(await storeMails(table, mails, at), at);
   };
 
   return {
-    has: async (mailId) => (await find(mailId)) !== undefined,
+    has: async (mailId) => (await table.get(MailRecord, keys.mail(mailId))) !== undefined,
 
     isHeld: async () => !(await isLive()),
 
-    send: async (...mails) => {
-      const queued = await mapInBatches(uniqueMails(mails), async (mail) => ({ mail, at: await queue(mail) }));
-      await mapInBatches(queued, async ({ mail, at }) => at !== undefined && sendOrJoin(mail, at), 5);
-    },
+    send: storeAndSend,
 
-    sendDailyDigest: async (held, digest) => {
-      const mail = { ...digest, heldIds: held.map(({ id }) => id) };
-      const at = clock.now();
-      try {
-        await table.write([{ put: buildMailItem(buildPendingMailRecord(mail, at)), when: "absent" }]);
-        await deliver(mail, at);
-      } catch (error) {
-        // A concurrent invocation already sent it.
-        if (!(error instanceof StaleWrite)) throw error;
-      }
-    },
+    sendDailyDigest: (held, digest) => storeAndSend({ ...digest, heldIds: held.map(({ id }) => id) }),
 
     dropHeld: async (held) => {
       await mapInBatches(held, (record) => recordOutcome(record, { state: "dropped" }), 5);
@@ -176,64 +163,51 @@ export const sesMailer = (
     sendSecret: async (mail, secret) => {
       if (isErasedAddress(mail.to.email) || !(await isLive())) return false;
       const { waiting: _waiting, ...record } = buildPendingMailRecord(mail, clock.now());
-      await table.write([{ put: buildMailItem(record) }]);
+      await table.write([{ put: buildMailItem({ ...record, triedAt: record.at }) }]);
       const [addressed, alliance] = await address(mail);
       const sent = await sendViaSes(insertMailSecret(addressed, secret), alliance);
       await recordOutcome(record, sent ? { state: "sent", sentAt: clock.now() } : { state: "dropped" });
       return sent;
     },
 
-    sendQueued: async (...mails) => {
-      const tryToDeliver = (mail: Mail) =>
-        deliver(mail, clock.now()).catch((error: unknown) => reportMailFailure(error, mail));
-      return (await mapInBatches(uniqueMails(mails), tryToDeliver, 5)).every(Boolean);
+    sendQueued: (...mails) => {
+      const at = clock.now();
+      const records = uniqueMails(mails).map((mail) => buildPendingMailRecord(mail, at));
+      return sendStored(records, at);
     },
 
-    retryPending: async (refresh, { only, isOutOfTime = () => false } = {}) => {
-      const { isHeld, liveSince = "" } = await operation.load();
-      if (isHeld) return 0;
-      const cutoff = only?.queuedBefore ?? addSeconds(clock.now(), -sweepGraceSeconds);
+    retryPending: async (refresh, { backsOff = false, isOutOfTime = () => false } = {}) => {
+      const now = clock.now();
+      // Reminders that are not due yet wait in the same partition.
       const rows = await table.queryAllLagging(z.unknown(), {
         index: "byDue",
         partition: indexPartitions.dueOf("MAILS"),
+        prefix: "",
+        throughPrefix: now,
       });
-      // An unreadable or failing record must not block the others.
-      const waiting = rows.flatMap(parseMailRecord).filter(({ at }) => at <= clock.now());
+      if (rows.length === 0) return 0;
+      const { isHeld, liveSince = "" } = await operation.load();
+      if (isHeld) return 0;
+      const waiting = rows.flatMap(parseMailRecord);
       const waitingByPerson = Map.groupBy(waiting, ({ personId }) => personId);
-      const sendAgain = async ({ id, at, personId }: MailRecord): Promise<boolean> => {
-        const record = await find(id); // The index is eventually consistent.
-        if (record?.state !== "pending") return true;
-        const { waiting: mail } = record;
-        if (!mail) {
-          // Its function ended while sending a secret, which is never stored.
-          await recordOutcome(record, { state: "dropped" });
-          return true;
-        }
-        const current = waitingByPerson.get(personId)?.some((queued) => supersedes(queued, mail, at))
-          ? undefined
-          : await refresh(mail);
+      const sendIfNeeded = async (record: MailRecord): Promise<boolean> => {
+        // A record has no content if its function ended while sending a secret.
+        const { waiting: mail, at, personId } = record;
+        const isWanted = mail && !waitingByPerson.get(personId)?.some((queued) => supersedes(queued, mail, at));
+        const current = isWanted ? await refresh(mail, at) : undefined;
         const triedSince = at > liveSince ? at : liveSince;
-        const isExpired = (mail.link?.expires ?? addSeconds(triedSince, retryWindowSeconds)) <= clock.now();
+        const isExpired = (mail?.link?.expires ?? addSeconds(triedSince, retryWindowSeconds)) <= clock.now();
         if (current && !isExpired) return deliver(current, at);
         await recordOutcome(record, { state: current ? "bounced" : "dropped" });
         return true;
       };
-      const due = waiting.filter(
-        ({ at, kind }) => (at < cutoff || at <= liveSince) && (!only?.kind || kind === only.kind),
-      );
-      const retry = async (record: MailRecord) =>
-        !isOutOfTime() && sendAgain(record).catch((error: unknown) => reportMailFailure(error, record));
-      const results = await mapInBatches(due, retry, 5);
-      return results.filter(Boolean).length;
+      let count = 0;
+      // One at a time, so that the sender's waits after a throttling error keep to SES's rate.
+      for (const record of selectLeftMails(waiting, { now, liveSince, backsOff })) {
+        if (clock.now() < pausedUntil || isOutOfTime()) break;
+        if (await attempt(record, () => sendIfNeeded(record))) count += 1;
+      }
+      return count;
     },
   };
-};
-
-/** Returns whether a later queued email asks the same person for the same thing. */
-const supersedes = ({ at, waiting }: MailRecord, { kind, to, subject, link }: Mail, since: string) => {
-  if (at <= since || waiting?.to.personId !== to.personId) return false;
-  const { link: newer } = waiting;
-  return link
-    ? newer?.purpose === link.purpose && newer.subjectId === link.subjectId
-    : recurringKinds.has(kind) && waiting.kind === kind && waiting.subject === subject;
 };

@@ -9,7 +9,7 @@ export const registeredMessages = defineMessages({
       `Không bắt buộc: khi chưa mở, mọi đơn vị vẫn đề nghị khen thưởng được. Khi ${office ?? "Ban Tổ chức cán bộ"} mở, danh sách các đơn vị đăng ký hiện ở đây.`,
     open: (day: string) => `Đang nhận đăng ký đến hết ${day}.`,
     closed: (day: string) => `Đã hết hạn đăng ký ngày ${day}.`,
-    invitationsSentTitle: (count: number) => `Đã mở đăng ký và gửi ${count} thư`,
+    invitationsSentTitle: (count: number) => `Đã mở đăng ký; hệ thống đang gửi ${count} thư`,
     invitationsSent:
       "Liên minh nào chưa ký sẽ được nhắc trong ba ngày làm việc cuối. Liên minh chưa có người giữ vai trò thì chưa nhận được thư; xin ghi người ở trang “Thiết lập”.",
     officersInvited:
@@ -52,7 +52,7 @@ export const registeredMessages = defineMessages({
     open: (day: string) => `Units can register until the end of ${day}.`,
     closed: (day: string) => `Registration ended on ${day}.`,
     invitationsSentTitle: (count: number) =>
-      `Registration is open, and ${count} ${count === 1 ? "email was" : "emails were"} sent`,
+      `Registration is open, and ${count} ${count === 1 ? "email is" : "emails are"} being sent`,
     invitationsSent:
       "Alliances that have not signed are reminded during the last three working days. An alliance with no role holder received no email; add a person under “Settings”.",
     officersInvited: "Each unit’s officer gets one email, once. A reviewer enters a paper pledge from the unit’s page.",

@@ -38,7 +38,7 @@ type Props = {
         readonly next?: string | undefined;
       }
     | { readonly alliance?: never; readonly rows: readonly AllianceRow[] };
-  /** Number of invitation emails just sent. */
+  /** Number of invitation emails just queued. */
   readonly sentCount: number | undefined;
 };
 

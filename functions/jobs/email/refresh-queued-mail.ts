@@ -8,6 +8,7 @@ import { loadWorkOfLink } from "#functions/work/records/load-linked-work.ts";
 import type { WorkDeps } from "#functions/work/records/work-deps.ts";
 import type { NewLink } from "#schemas/auth/link.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
+import type { Instant } from "#schemas/primitives.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 
 type RefreshDeps = WorkDeps & Pick<Deps, "publicUrl">;
@@ -16,19 +17,26 @@ type RefreshDeps = WorkDeps & Pick<Deps, "publicUrl">;
  * Rechecks a delayed email before sending. Returns it, or undefined if its request
  * has been completed, cancelled or reassigned.
  */
-export async function refreshQueuedMail(deps: RefreshDeps, mail: Mail): Promise<Mail | undefined> {
-  const { kind, about, link } = mail;
-  if (!link) {
-    if (kind !== "returned" && kind !== "reminder") return mail;
-    const nomination = await deps.nominations.find(about[0] ?? "");
-    return nomination?.state === "returned" ? mail : undefined;
-  }
+export async function refreshQueuedMail(deps: RefreshDeps, mail: Mail, queuedAt = deps.clock.now()): Promise<Mail | undefined> {
+  const { kind, link } = mail;
+  if (!link) return (await isNoticeOutdated(deps, mail, queuedAt)) ? undefined : mail;
+  // A member must learn of an opinion in their name, even after the vote.
+  if (kind === "opinion-entered") return mail;
   if (kind === "council-asked") return refreshRequestMail(deps, mail, link);
   if (link.purpose === "report" || link.purpose === "office")
     return (await isLinkActionPending(deps, link)) ? mail : undefined;
   const today = toLocalDate(deps.clock.now());
   const isSeated = await holdsSeat(deps, link.deputyFor ?? link.personId, link, today);
   return isSeated && (await isLinkActionPending(deps, link)) ? mail : undefined;
+}
+
+async function isNoticeOutdated(deps: WorkDeps, { kind, about, lastDay }: Mail, queuedAt: Instant): Promise<boolean> {
+  if (lastDay) return (await deps.registry.findSeason(lastDay.seasonId))?.closes !== lastDay.closes;
+  if (kind !== "returned" && kind !== "reminder") return false;
+  // These may also be about a meeting, a decision or several dossiers.
+  const nomination = await deps.nominations.find(about[0] ?? "");
+  if (!nomination) return false;
+  return kind === "returned" ? nomination.state !== "returned" : nomination.since > queuedAt;
 }
 
 /** A request can still be answered after its vote, but the email names the vote's deadline. */

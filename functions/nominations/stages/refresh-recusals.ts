@@ -11,9 +11,6 @@ import { withCurrentRecusals } from "./recusals.ts";
 
 type RefreshDeps = Pick<Deps, "clock" | "mailer" | "nominations" | "publicUrl" | "registry">;
 
-/** Lets one request finish before its timeout. */
-const maxAlertsPerRequest = 100;
-
 const batchSize = 50;
 
 /**
@@ -27,8 +24,7 @@ export async function refreshRecusals(deps: RefreshDeps, waiting: readonly Nomin
     batchSize,
   );
   const alerts = await mapInBatches(outdated.flat(), (id) => retryOnConflict(() => saveRecusals(deps, id)), batchSize);
-  // The sweep sends the rest from the outbox.
-  await mapInBatches(alerts.flat().slice(0, maxAlertsPerRequest), (mail) => deps.mailer.sendQueued(mail));
+  await deps.mailer.sendQueued(...alerts.flat());
 }
 
 /** Returns a pending review with today's recusals, if they differ from the stored ones. */

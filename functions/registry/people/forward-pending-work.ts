@@ -38,10 +38,10 @@ export async function forwardPendingWork(
   await refreshRecusals(deps, waiting);
   await sendDailyDigestNow(deps, newHolder, occasion);
   const unsigned = await loadUnsignedDecisions(deps, seat);
-  await mapInBatches(unsigned.slice(0, maxMailsPerRequest), async (decision) => {
-    if (await shouldRequestSignature(decision.id))
-      await deps.mailer.send(...filterMailsFor(newHolder, await buildSignatureRequestMails(deps, decision, true)));
-  });
+  const requests = await mapInBatches(unsigned.slice(0, maxMailsPerRequest), async (decision) =>
+    (await shouldRequestSignature(decision.id)) ? buildSignatureRequestMails(deps, decision, true) : [],
+  );
+  await deps.mailer.send(...filterMailsFor(newHolder, requests.flat()));
   const left = Math.max(0, unsigned.length - maxMailsPerRequest);
   return { asked: waiting.length + unsigned.length - left, left };
 }

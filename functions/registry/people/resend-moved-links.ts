@@ -96,23 +96,24 @@ async function reissueLinks(
   changes: Partial<Pick<Link, "email" | "organisationId" | "personId">> = {},
 ): Promise<void> {
   const now = deps.clock.now();
-  await mapInBatches(links, async ({ subjectId, purpose, hash }) => {
+  const mails = await mapInBatches(links, async ({ subjectId, purpose, hash }) => {
     // Only a link whose signature holds is copied.
     const signed = await deps.links.listUnrevoked(subjectId, purpose);
     const link = signed.find((candidate) => candidate.hash === hash);
-    if (!link) return;
+    if (!link) return [];
     const work = await loadWorkOfLink(deps, { ...link, personId: changes.personId ?? link.personId });
     const [row] = groupTasks(
       work.flatMap((one) => listRequests(one, now)),
       now,
     );
-    if (!row) return;
+    if (!row) return [];
     const id = `link-moved-${deps.hasher(`${occasion} ${hash}`).slice(0, 32)}`;
     const title = rowTitle(row, "vi");
     const facts = { id, publicUrl: deps.publicUrl, name: person.name, title };
-    await deps.mailer.send({
+    return {
       ...resentLinkMail({ ...facts, due: row.deadline?.due }, { ...link, ...changes }),
       subject: `Đường dẫn mới – ${title}`.slice(0, 200),
-    });
+    };
   });
+  await deps.mailer.send(...mails.flat());
 }

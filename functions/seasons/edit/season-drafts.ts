@@ -4,13 +4,10 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { addSeconds, toLocalDate } from "#schemas/values/dates.ts";
+import { toLocalDate } from "#schemas/values/dates.ts";
 import { newLastDayMail } from "./season-changes.mails.ts";
 
 type DraftDeps = Pick<Deps, "clock" | "hasher" | "mailer" | "nominations" | "publicUrl" | "registry">;
-
-/** So many emails fit into a request. The next sweep sends the rest. */
-const maxMailsAtOnce = 100;
 
 async function listDrafts(
   deps: Pick<Deps, "nominations">,
@@ -36,9 +33,9 @@ export async function announceLastDay(deps: DraftDeps, season: Season, authorId:
   const people = new Map([...reviewers, ...officers.flat()].map(({ person }) => [person.id, person]));
   people.delete(authorId);
   const id = `last-day-${deps.hasher(`${season.id} ${season.closes} ${season.rescheduledAt}`).slice(0, 16)}`;
-  const mails = [...people.values()].map((to, index) => ({
+  const mails = [...people.values()].map((to) => ({
     ...newLastDayMail(id, season, to, `${deps.publicUrl}${routes.home()}`),
-    ...(index >= maxMailsAtOnce && { notBefore: addSeconds(now, 60) }),
+    lastDay: { seasonId: season.id, closes: season.closes },
   }));
   await deps.mailer.send(...mails);
 }

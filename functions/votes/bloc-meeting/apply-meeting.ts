@@ -64,7 +64,7 @@ export async function applyMeeting(deps: ApplyDeps, meeting: BlocMeeting, { bloc
     ),
   );
   const people = new Map([...organisers, ...officers.flat()].map((person) => [person.id, person]));
-  await mapInBatches([...people.values()], (to) => deps.mailer.send(buildMeetingResultMail(facts, to)), 5);
+  await deps.mailer.send(...[...people.values()].map((to) => buildMeetingResultMail(facts, to)));
   await deps.sessions.saveMeeting({ ...meeting, state: "confirmed" });
 }
 

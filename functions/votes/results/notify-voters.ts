@@ -1,4 +1,3 @@
-import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { withCurrentHolders } from "#schemas/rules/votes/current-voters.rules.ts";
 import { roundVoters } from "#schemas/rules/votes/rounds.rules.ts";
@@ -17,17 +16,16 @@ export async function notifyResult(
 ): Promise<void> {
   const openerId = await notifyOpener(deps, announced);
   const linkHolderIds = await loadLinkHolderIds(deps, announced);
-  await mapInBatches(
-    listVotersExcept(openerId, announced),
-    (voter) =>
-      deps.mailer.send(buildVoterResultMail(announced, voter, deps.publicUrl, linkHolderIds.has(voter.personId))),
-    5,
+  await deps.mailer.send(
+    ...listVotersExcept(openerId, announced).map((voter) =>
+      buildVoterResultMail(announced, voter, deps.publicUrl, linkHolderIds.has(voter.personId)),
+    ),
   );
 }
 
 /**
  * Revokes a cancelled session's ballot links and notifies its voters, its opener and the desk. The
- * task token is removed last, so that the sweep retries until all emails are sent.
+ * task token is removed last, so that the sweep retries until all emails are stored.
  */
 export const notifyCancellation = async (
   deps: Pick<Deps, "clock" | "links" | "mailer" | "publicUrl" | "registry" | "sessions">,
@@ -41,9 +39,7 @@ export const notifyCancellation = async (
     ...(await loadSeatedMembers(deps, session, voters)),
     ...(await loadOpenerAndOverseers(deps, session)),
   ];
-  const seen = new Set<string>();
-  const uniqueRecipients = recipients.filter(({ personId }) => !seen.has(personId) && seen.add(personId));
-  await mapInBatches(uniqueRecipients, (to) => mailer.send(buildSessionCancelledMail(session, to, publicUrl)), 5);
+  await mailer.send(...recipients.map((to) => buildSessionCancelledMail(session, to, publicUrl)));
   const { taskToken, ...withoutToken } = session;
   if (taskToken !== undefined) await deps.sessions.save(withoutToken);
 };

@@ -14,7 +14,7 @@ export const startSchedules = (
 ): (() => void) => {
   const cancels = Object.entries(functions).flatMap(([name, { on }]) =>
     typeof on === "object" && "schedule" in on
-      ? [repeatEvery(parseRateMinutes(on.schedule) * 60_000, clock, () => run(name, scheduledEvent(clock.now())))]
+      ? [repeatEvery(parseRateMinutes(on.schedule) * minuteMs, clock, () => run(name, scheduledEvent(clock.now())))]
       : [],
   );
   return () => {
@@ -38,16 +38,19 @@ const repeatEvery = (period: number, clock: VirtualClock, run: () => Promise<unk
 
 /**
  * During a long clock advance, a function runs only daily at 07:00 Vietnam time, and at its last
- * due time. An idle advance leaves out the daily runs too.
+ * due time. An idle advance leaves out the daily runs too. Any advance leaves out the runs of a
+ * function that is due every minute, because there would be hundreds.
  */
 function findNextRun(period: number, clock: VirtualClock): number {
   const now = clock.now();
   const { from, to, isIdle = false } = clock.currentAdvance() ?? { from: now, to: now };
   const last = Math.floor(to / period) * period;
+  if (period === minuteMs && last > now) return last;
   if (to - from <= longAdvanceMs || last <= now) return nextMultiple(now, period);
   return isIdle ? last : Math.min(nextMultiple(now, Math.max(period, dayMs)), last);
 }
 
+const minuteMs = 60_000;
 const longAdvanceMs = 21_600_000;
 const dayMs = 86_400_000;
 

@@ -2,7 +2,9 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { refreshQueuedMail } from "#functions/jobs/email/refresh-queued-mail.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
+import { addSeconds, dayBefore } from "#schemas/values/dates.ts";
 import { aReviewRequest } from "#test/support/a-request.ts";
+import { anId } from "#test/support/a-session.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";
 
 let deps: Awaited<ReturnType<typeof deskFixture>>;
@@ -39,8 +41,34 @@ describe("a delayed email", () => {
     expect(await refreshQueuedMail(deps, queuedMail)).toBeUndefined();
   });
 
-  it("is dropped if it is a reminder about a dossier that has been resubmitted", async () => {
-    const { link: _none, ...reminder } = { ...queuedMail, kind: "reminder" as const };
-    expect(await refreshQueuedMail(deps, reminder)).toBeUndefined();
+  const aNotice = (kind: Mail["kind"], about: string): Mail => {
+    const { link: _link, ...notice } = queuedMail;
+    return { ...notice, kind, about: [about] };
+  };
+
+  it("is dropped if it is a reminder about a dossier that has moved on since", async () => {
+    const { id, since } = await deps.nomination(1);
+    const reminder = aNotice("reminder", id);
+    expect(await refreshQueuedMail(deps, reminder, since)).toEqual(reminder);
+    expect(await refreshQueuedMail(deps, reminder, addSeconds(since, -1))).toBeUndefined();
+  });
+
+  it("is dropped if it returns a dossier that is back in review", async () => {
+    expect(await refreshQueuedMail(deps, aNotice("returned", (await deps.nomination(1)).id))).toBeUndefined();
+  });
+
+  it.each([
+    ["a reminder of several dossiers", "reminder", "lan"],
+    ["a returned meeting", "returned", anId("m", 1)],
+    ["a decision that was sent back", "returned", anId("d", 1)],
+  ] as const)("is sent if it tells of %s", async (_what, kind, about) => {
+    expect(await refreshQueuedMail(deps, aNotice(kind, about))).toEqual(aNotice(kind, about));
+  });
+
+  it("is dropped if it names a season's last day that has moved again", async () => {
+    const { id: seasonId, closes } = (await deps.registry.findSeason((await deps.nomination(1)).seasonId))!;
+    const announcing = (day: string) => ({ ...aNotice("season-changed", "lan"), lastDay: { seasonId, closes: day } });
+    expect(await refreshQueuedMail(deps, announcing(closes))).toBeDefined();
+    expect(await refreshQueuedMail(deps, announcing(dayBefore(closes)))).toBeUndefined();
   });
 });

@@ -71,19 +71,6 @@ it("sends 40 emails through a server that allows three connections", async () =>
   expect(inbox.mails).toHaveLength(40);
 });
 
-it("has refused emails retried together within a minute, then less often, then by the sweep", async () => {
-  const { inbox, send, enqueue, clock } = await setUp();
-  inbox.refusals.set(to, "432 4.3.2 Concurrent connections limit exceeded");
-  const retries = [];
-  for (const minutes of [1, 1, 2, 11, 60]) {
-    for (const id of ["review-1", "review-2"]) await expect(send(id)).rejects.toThrow("432");
-    await clock.advance(minutes * 60_000);
-    retries.push(enqueue.mock.calls.length);
-  }
-  expect(retries).toEqual([1, 1, 2, 3, 3]);
-  expect(enqueue).toHaveBeenCalledWith("SweepDeadlines", '{"only":"outbox"}');
-});
-
 it.each([
   [to, 451, "MessageRejected"],
   [to, 530, "ServiceUnavailable"],

@@ -46,8 +46,8 @@ export type LinkIssuerDeps = Pick<Deps, "clock" | "random"> & { readonly sign: R
 /**
  * Creates the link for an email that is about to be sent. The returned writes revoke the person's
  * older links for the same subject and purpose; apply them only after sending, so that a failed
- * email does not cost the recipient a working link. Returns undefined if a newer link was issued
- * while this email was queued.
+ * email does not cost the recipient a working link. Returns undefined if it would revoke a newer link,
+ * which was issued while this email was queued.
  */
 export const issueMailLink = async (
   table: WorkTable,
@@ -64,9 +64,8 @@ export const issueMailLink = async (
   const earlier = rows.filter(({ mailId }) => mailId !== mail.id);
   const links = await Promise.all(earlier.map(({ hash }) => table.get(Link, keys.link(hash))));
   const unrevoked = links.flatMap((candidate) => (candidate && !candidate.void ? [candidate] : []));
-  if (unrevoked.some((candidate) => candidate.issuedAt > writtenAt && candidate.occasion >= link.occasion)) {
-    return undefined;
-  }
+  const hasNewer = unrevoked.some((candidate) => candidate.issuedAt > writtenAt && candidate.occasion >= link.occasion);
+  if (hasNewer && !mail.keepsLinks) return undefined;
   // Bind the link to the address that it is sent to, not to the one in the queued link data.
   const token = await storeLink(table, deps, { ...link, email: mail.to.email }, mail.id);
   const isReissued =

@@ -46,7 +46,7 @@ export const dynamoMailRecords = (table: WorkTable): MailRecordStore => ({
   listDelayed: (now, cursor) => listDelayed(table, now, cursor),
   findOldestUnsentTime: async () => {
     const query = { index: "byDue", partition: indexPartitions.dueOf("MAILS") } as const;
-    // An unreadable row, which the sweep reports, must not hide the others.
+    // An unreadable row, which SendMail reports, must not hide the others.
     const rows = await table.queryAllLagging(QueuedRow, { ...query, projection: ["id", "at"] }, maxQueuedMails);
     return rows.find(({ at }) => at !== undefined)?.at;
   },

@@ -1,9 +1,15 @@
-import type { Mail, MailRecord } from "#schemas/messaging/mail.ts";
+import { StaleWrite } from "#functions/platform/pure/errors.ts";
+import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
+import { type Mail, MailRecord } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { buildMailAddressKeys } from "../indexes/address-keys.ts";
 import { keys } from "../keys.ts";
 import type { TableWrite } from "../table-writes.ts";
+import type { WorkTable } from "../work-table.ts";
+
+/** A transaction holds 4 MB, and an email may be a long list of dossiers. */
+const mailsPerTransaction = 25;
 
 /**
  * Builds the outbox record of an unsent email. It holds the whole email except the link token,
@@ -58,7 +64,39 @@ export const uniqueMails = (mails: readonly Mail[]): Mail[] =>
 
 /**
  * Builds the writes that queue emails, to include in the same transaction as the change that they
- * announce.
+ * announce. They overwrite a sent email of the same id, so a change that is saved twice is announced twice.
  */
 export const buildOutboxWrites = (mails: readonly Mail[], at: Instant): TableWrite[] =>
   uniqueMails(mails).map((mail) => ({ put: buildMailItem(buildPendingMailRecord(mail, at)) }));
+
+/** Stores the emails that have no record yet, and returns the record of every email. */
+export async function storeMails(table: WorkTable, mails: readonly Mail[], at: Instant): Promise<MailRecord[]> {
+  const store = async (records: readonly MailRecord[]): Promise<MailRecord[]> => {
+    try {
+      if (records.length > 0) await table.write(records.map((one) => ({ put: buildMailItem(one), when: "absent" })));
+      return [...records];
+    } catch (error) {
+      const ids = error instanceof StaleWrite ? records.map(({ id }) => id) : [];
+      const earlier = await table.getMany(MailRecord, ids.map(keys.mail));
+      if (earlier.length === 0) throw error;
+      return [...earlier, ...(await store(records.filter(({ id }) => !earlier.some((one) => one.id === id))))];
+    }
+  };
+  const records = uniqueMails(mails).map((mail) => buildPendingMailRecord(mail, at));
+  const parts = Map.groupBy(records, (_record, index) => Math.floor(index / mailsPerTransaction));
+  return (await mapInBatches([...parts.values()], store)).flat();
+}
+
+/**
+ * Takes the right to send an email. Returns false if its row is missing, is no longer pending or was claimed since it
+ * was read. It is an update, because the caller's copy may hold a secret.
+ */
+export async function claimMail(table: WorkTable, { id, version }: MailRecord, triedAt: Instant): Promise<boolean> {
+  try {
+    await table.write([{ at: keys.mail(id), set: { triedAt }, add: { version: 1 }, when: { state: "pending", version } }]);
+    return true;
+  } catch (error) {
+    if (error instanceof StaleWrite) return false;
+    throw error;
+  }
+}

@@ -6,6 +6,7 @@ import { NotFound } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import type { Reply } from "#functions/platform/reply.ts";
+import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Language, LocalDate } from "#schemas/primitives.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -13,6 +14,7 @@ import { mayBeSamePerson } from "#schemas/rules/registry/same-person.rules.ts";
 import { isDecidingRole } from "#schemas/rules/registry/seat-log.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { seatKey } from "#schemas/work/obligation.ts";
+import { assertUnchanged } from "../../assert-unchanged.ts";
 import { findOrBuildPerson } from "../../people/find-or-build-person.ts";
 import { registryMessages } from "../../registry.messages.ts";
 import { proposeChange } from "../../second-approval/propose-change.ts";
@@ -63,7 +65,7 @@ export async function nameStandIn(deps: StandInDeps, request: SignedInRequest): 
     defaults: { seat: query.get("seat") ?? undefined },
     render: (form) => StandInPage({ ...props, form }),
     save: async ({ seat, ...values }) => {
-      const outcome = await appointStandIn(deps, viewer.person, seat, values);
+      const outcome = await retryOnConflict(() => appointStandIn(deps, viewer.person, seat, values));
       if (outcome === "done" || outcome === "proposed")
         return `${routes.standIn()}?said=${outcome === "done" ? "named" : outcome}`;
       const message = standInMessages[language].errors[outcome];
@@ -103,10 +105,8 @@ const appointStandIn = async (
   if (termEnd !== undefined && until > termEnd) return "term";
   const next = await findOrBuildPerson(deps, { name, email });
   if (mayBeSamePerson(by, next)) return "self";
-  const [organisation, held] = await Promise.all([
-    registry.findOrganisation(organisationId),
-    registry.listCurrentAndFutureSeats(next.id, toLocalDate(clock.now())),
-  ]);
+  const loadHeld = () => registry.listCurrentAndFutureSeats(next.id, toLocalDate(clock.now()));
+  const [organisation, held] = await Promise.all([registry.findOrganisation(organisationId), loadHeld()]);
   if (!organisation) throw new NotFound(`Organisation ${organisationId} was not found`);
   const unfit = findRoleIneligibility(next, name, held, { organisation, roles: [role] });
   if (unfit) return unfit.reason;
@@ -128,7 +128,8 @@ const appointStandIn = async (
     return outcome;
   }
   const actor = actorFromSeat(actingSeat);
-  await assignRoles(deps, { ...change, organisationId, roles: [role], actor, givenBy: [by.id] });
+  const precondition = assertUnchanged(held, loadHeld);
+  await assignRoles(deps, { ...change, organisationId, roles: [role], actor, givenBy: [by.id], precondition });
   await notifyNewHolder(deps, organisationId, [role], next);
   return "done";
 };

@@ -7,10 +7,11 @@ import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { maxReminders } from "#schemas/catalogue/reminder-policy.ts";
+import type { Mail } from "#schemas/messaging/mail.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { withCurrentHolders } from "#schemas/rules/votes/current-voters.rules.ts";
 import { sessionDisplayState } from "#schemas/rules/votes/rounds.rules.ts";
-import type { Session, Voter } from "#schemas/votes/session.ts";
+import type { Session } from "#schemas/votes/session.ts";
 import { buildBallotInvitationMail } from "../../ballot/ballot-invitation.mails.ts";
 import { buildDeputyInvitation, ballotUrlTemplate, buildBallotLink } from "../../ballot/ballot-link.ts";
 import { loadMandates } from "../../seats/seats.ts";
@@ -122,67 +123,56 @@ export async function remindVoters(
       throw error;
     }
   }
-  const unreached = await resendInvitations(deps, session, number);
-  if (reminder.invitationsOnly) return "invited";
-  const { members, successors } = await loadSeatedNoticeRecipients(deps, session);
-  const toRemind = members.filter(({ personId }) => !unreached.has(personId));
-  await mapInBatches(toRemind, (voter) => remindVoter(deps, session, voter, number), 5);
-  const others = buildSuccessorReminderMails(session, successors, number, deps.publicUrl);
-  await deps.mailer.send(...others.filter(({ to }) => !unreached.has(to.personId)));
-  return "reminded";
+  const invitations = await buildRepeatedInvitations(deps, session, number);
+  const reminderMails = reminder.invitationsOnly ? [] : await buildReminderMails(deps, session, number);
+  const isReached = ({ to }: Mail) => !invitations.some((one) => one.to.personId === to.personId);
+  await deps.mailer.send(...invitations, ...reminderMails.filter(isReached));
+  return reminder.invitationsOnly ? "invited" : "reminded";
 }
 
 /**
- * Resends the invitation, to the current address, to every voter who did not receive it. It is sent
+ * Builds the invitation again, to the current address, for every voter who did not receive it. It is sent
  * even to those who have voted, so that its delivery does not reveal who has not.
  */
-const resendInvitations = async (
-  deps: Pick<Deps, "clock" | "mailer" | "mailRecords" | "publicUrl" | "registry" | "seating">,
+const buildRepeatedInvitations = async (
+  deps: Pick<Deps, "clock" | "mailRecords" | "publicUrl" | "registry" | "seating">,
   storedSession: Session,
   number: number,
-): Promise<ReadonlySet<string>> => {
+): Promise<Mail[]> => {
   const { id, round } = storedSession;
   const mandates = await loadMandates(deps, storedSession, round);
   const records = await deps.mailRecords.listBySubject(id);
   const earlier = records.filter((item) => !item.id.startsWith(resendMailIdPrefix(id, number)));
   const unreached = await loadUnreachedVoters(deps, storedSession, earlier, mandates);
   const session = withCurrentHolders(storedSession);
-  for (const { personId } of unreached) {
+  return unreached.flatMap(({ personId }) => {
     const mandate = mandates.find(({ deputyId }) => deputyId === personId);
     const voter = session.electorate.find((item) => item.personId === (mandate?.memberId ?? personId));
-    if (!voter) continue;
+    if (!voter) return [];
     const mail = mandate
       ? buildDeputyInvitation(deps, session, voter, mandate)
       : {
           ...buildBallotInvitationMail(session, voter, ballotUrlTemplate(deps.publicUrl)),
           link: buildBallotLink(session, voter),
         };
-    await deps.mailer.send({
-      ...mail,
-      id: toMailId(`${resendMailIdPrefix(id, number)}${personId}`),
-      keepsLinks: true,
-    });
-  }
-  return new Set(unreached.map(({ personId }) => personId));
+    return { ...mail, id: toMailId(`${resendMailIdPrefix(id, number)}${personId}`), keepsLinks: true };
+  });
 };
 
 const resendMailIdPrefix = (id: string, number: number) => `ballot-again-${id}-${number}-`;
 
-const remindVoter = async (
-  deps: Pick<Deps, "mailer" | "publicUrl" | "seating">,
-  session: Session,
-  voter: Voter,
-  number: number,
-): Promise<void> => {
-  const deputy = await deps.seating.findMandate(session.id, session.round, voter.personId);
-  for (const { to, relation, mandate } of listBallotRecipients(voter, deputy)) {
-    await deps.mailer.send({
+async function buildReminderMails(deps: DepsFrom<typeof dependencies>, session: Session, number: number): Promise<Mail[]> {
+  const { members, successors } = await loadSeatedNoticeRecipients(deps, session);
+  const mails = await mapInBatches(members, async (voter) => {
+    const deputy = await deps.seating.findMandate(session.id, session.round, voter.personId);
+    return listBallotRecipients(voter, deputy).map(({ to, relation, mandate }): Mail => ({
       ...buildBallotReminderMail(session, to, number, { ballot: ballotUrlTemplate(deps.publicUrl) }, relation),
       link: buildBallotLink(session, voter, mandate),
       keepsLinks: true,
-    });
-  }
-};
+    }));
+  });
+  return [...mails.flat(), ...buildSuccessorReminderMails(session, successors, number, deps.publicUrl)];
+}
 
 export const handler = page({
   name: "remind-voters",

@@ -46,12 +46,12 @@ export const sessionActionMessages = defineMessages({
       notOpen: "Chưa đến giờ bỏ phiếu, nên chưa gửi thư nhắc",
       instead: "Nếu cần, xin gọi điện cho các thành viên. Ai mất thư có thể đăng nhập để nhận lại đường dẫn.",
       act: "Gửi thư nhắc",
-      success: "Đã gửi thư nhắc tới mọi thành viên.",
+      success: "Thư nhắc đang được gửi tới mọi thành viên.",
     },
     invite: {
       consequence: "Chỉ người mà thư mời chưa tới được gửi lại thư mời, dù đã bỏ phiếu hay chưa.",
       act: "Gửi lại thư mời",
-      success: "Đã gửi lại thư mời cho người chưa nhận được. Không gửi thư nhắc.",
+      success: "Thư mời đang được gửi lại cho người chưa nhận được. Không gửi thư nhắc.",
     },
     close: {
       link: "Đóng phiên và kiểm phiếu ngay",
@@ -161,12 +161,12 @@ export const sessionActionMessages = defineMessages({
       notOpen: "Voting has not opened, so no reminder is sent yet",
       instead: "If needed, please phone the members. Anyone who lost the email can sign in to get a new link.",
       act: "Send the reminder",
-      success: "Every member has been reminded.",
+      success: "Every member is being reminded by email.",
     },
     invite: {
       consequence: "Only those who did not receive the invitation get it again, whether or not they have voted.",
       act: "Send the invitation again",
-      success: "The undelivered invitations were sent again. No reminder was sent.",
+      success: "The undelivered invitations are being sent again. No reminder is sent.",
     },
     close: {
       link: "Close and count now",

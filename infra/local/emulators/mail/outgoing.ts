@@ -9,7 +9,7 @@ export type OutgoingMail = {
   readonly from: string;
   readonly recipients: readonly string[];
   readonly message: Buffer;
-  /** The product's own id for the email, used for deduplication. */
+  /** The product's own id for the email, which a bounce names. */
   readonly mailId: string | undefined;
 };
 

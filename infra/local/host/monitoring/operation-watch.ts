@@ -1,5 +1,5 @@
 import { commandLine, inDataFolder } from "#infra/installation.ts";
-import { receiptGraceSeconds, WatchOperationInput, WatchOperationOutput } from "#schemas/runtime/operation.ts";
+import { WatchOperationInput, WatchOperationOutput } from "#schemas/runtime/operation.ts";
 import { describeError, StartFailure } from "../../errors.ts";
 import { readSendingState, writeSendingState } from "../backup/sending-state.ts";
 import type { VirtualClock } from "../clock.ts";
@@ -108,9 +108,6 @@ export const startOperationWatch = async (options: WatchOptions): Promise<Operat
   } else if (downtime.unreported().length > 0) {
     await check();
   }
-
-  // The previous host may have left receipts in the outbox. The next scheduled check could be too late.
-  if (storedState !== undefined) clock.at(clock.now() + 2 * receiptGraceSeconds * 1000, () => isStopped || check());
 
   const tick = async () => {
     if (!options.isClockTrusted()) return;

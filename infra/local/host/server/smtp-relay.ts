@@ -5,18 +5,14 @@ import { type Emulator, ServiceError } from "../../emulators/emulator.ts";
 import type { OutgoingMail } from "../../emulators/mail/outgoing.ts";
 import { serveSendEmail } from "../../emulators/mail/send-email-api.ts";
 import type { VirtualClock } from "../clock.ts";
-import { createRetryScheduler } from "./outbox-retries.ts";
 import type { SmtpClient } from "./smtp-client.ts";
 
 export type RelayOptions = {
   readonly access: Access;
-  readonly clock: Pick<VirtualClock, "at" | "now">;
+  readonly clock: Pick<VirtualClock, "now">;
   /** Stores an asynchronous invocation durably, and starts it. */
   readonly enqueue: (name: string, payload: string) => void;
 };
-
-/** A function may have stopped waiting by then, and left its other emails in the outbox. */
-const slowReplyMs = 4_000;
 
 const maxRememberedMails = 10_000;
 
@@ -26,21 +22,15 @@ const maxRememberedMails = 10_000;
  */
 export function startSmtpRelay(smtp: SmtpClient, options: RelayOptions, port: number): Promise<Emulator> {
   const { access, clock, enqueue } = options;
-  const scheduleRetry = createRetryScheduler(clock, () => {
-    enqueue("SweepDeadlines", JSON.stringify({ only: "outbox" }));
-  });
   // A function that stopped waiting for a slow server asks again, and must not cause a second copy.
   const messageIds = new Map<string, Promise<string>>();
 
   const relay = async (mail: OutgoingMail): Promise<string> => {
     const messageId = randomUUID();
-    const startedAt = clock.now();
     const failure = await smtp.send({
       envelope: { from: mail.from, to: [...mail.recipients] },
-      raw: completeMessage(mail, messageId, startedAt),
+      raw: completeMessage(mail, messageId, clock.now()),
     });
-    const staysQueued = failure !== undefined && failure.kind !== "rejected";
-    if (staysQueued || clock.now() - startedAt > slowReplyMs) scheduleRetry(mail.mailId ?? messageId);
     if (!failure) return messageId;
     const message = `the mail server ${failure.reason}`;
     console.error(`suy-ton: an email was not sent: ${message}`);
