@@ -5,7 +5,7 @@ import type { OneTimeCredential } from "#schemas/auth/web-session.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
-import { codeRateLimits, formatCode, publicMailLimits } from "./sign-in/sign-in.rules.ts";
+import { codeRateLimits, formatCode, maxBouncesPerNetwork, publicMailLimits } from "./sign-in/sign-in.rules.ts";
 
 /** The browser and network that request a code, and the address to send it to. */
 type CodeRequest = { readonly browser: string; readonly email: string; readonly network: string };
@@ -29,18 +29,38 @@ export const checkCodeLimits = async (
     ((await consume(`codes for ${email} from ${network}`, codeRateLimits.network)) &&
       (await consume(`more codes for ${email}`, codeRateLimits.networks)));
   if (!hasAddressQuota) return "tooOften";
-  // The client's limit comes first, so that one client cannot use up the system's.
-  const isClientWithin = await consume(`public mail from ${network}`, publicMailLimits.client);
-  if (isClientWithin && (await consume("public mail", publicMailLimits.system))) return "allowed";
-  const limit = isClientWithin ? "system" : "client";
+  const limit = await findReachedLimit(webSessions, network);
+  if (limit === undefined) return "allowed";
   log("warn", "Public email limit reached", { metric: "PublicMailLimited", limit });
   recordMetric("PublicMailLimited", 1);
   return "crowded";
 };
 
+/** The client's limits come first, so that one client cannot use up the system's. */
+async function findReachedLimit(
+  { countBounces, tryConsumeRateLimit: consume }: Deps["webSessions"],
+  network: string,
+): Promise<"bounces" | "client" | "system" | undefined> {
+  if ((await countBounces(network)) >= maxBouncesPerNetwork) return "bounces";
+  if (!(await consume(`public mail from ${network}`, publicMailLimits.client))) return "client";
+  return (await consume("public mail", publicMailLimits.system)) ? undefined : "system";
+}
+
+/** Sends an email that a public form causes, so that a bounce counts against the network that asked. */
+export async function sendPublicMail(
+  { mailer, webSessions }: Pick<Deps, "mailer" | "webSessions">,
+  network: string,
+  mail: Mail,
+  secret = "",
+): Promise<boolean> {
+  await webSessions.noteMailOrigin(mail.id, network);
+  return mailer.sendSecret(mail, secret);
+}
+
 /** What a code grants, its lifetime in seconds, and the builder of its email. */
 type CodeSpec = {
   readonly grant: Omit<OneTimeCredential, "expires">;
+  readonly network: string;
   readonly ttlSeconds: number;
   readonly mail: (id: string, expires: Instant) => Mail;
 };
@@ -52,13 +72,13 @@ type CodeSpec = {
 export async function sendOneTimeCode(
   { clock, hasher, mailer, random, webSessions }: OneTimeCodeDeps,
   browser: string,
-  { grant, ttlSeconds, mail }: CodeSpec,
+  { grant, network, ttlSeconds, mail }: CodeSpec,
 ): Promise<boolean> {
   const code = random.code();
   const expires = addSeconds(clock.now(), ttlSeconds);
   const secret = browser + code;
   await webSessions.savePendingSignIn(secret, { ...grant, expires });
-  return mailer.sendSecret(mail(hasher(secret).slice(0, 16), expires), formatCode(code));
+  return sendPublicMail({ mailer, webSessions }, network, mail(hasher(secret).slice(0, 16), expires), formatCode(code));
 }
 
 export type OneTimeCodeDeps = Pick<Deps, "clock" | "hasher" | "mailer" | "random" | "webSessions">;

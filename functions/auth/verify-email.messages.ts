@@ -17,7 +17,7 @@ export const verifyEmailMessages = defineMessages({
     startAgain: "Điền lại từ đầu",
     errors: {
       crowded:
-        "Hệ thống đang nhận quá nhiều yêu cầu gửi thư, nên mã chưa được gửi. Những gì đã điền còn ở dưới; xin thử lại sau một giờ",
+        "Hệ thống đang nhận quá nhiều yêu cầu gửi thư, nên mã chưa được gửi. Những gì đã điền còn ở dưới; xin thử lại sau một giờ, hoặc dùng mạng khác",
       tooOften:
         "Đã có quá nhiều mã được yêu cầu cho địa chỉ này hoặc ở trình duyệt này. Những gì đã điền còn ở dưới; xin thử lại sau một giờ",
       held: "Đây là bản dữ liệu khôi phục hoặc sao chép, chưa được phép gửi thư, nên mã chưa được gửi. Những gì đã điền còn ở dưới; xin báo người vận hành đưa bản này vào sử dụng chính thức",
@@ -42,7 +42,7 @@ export const verifyEmailMessages = defineMessages({
     startAgain: "Fill the form in again",
     errors: {
       crowded:
-        "The system is receiving too many requests for email, so no code was sent. What you entered is shown below; try again in an hour",
+        "The system is receiving too many requests for email, so no code was sent. What you entered is shown below; try again in an hour, or from another network",
       tooOften:
         "Too many codes have been requested for this address or from this browser. What you entered is shown below; try again in an hour",
       held: "This is a restored copy that may not send email yet, so no code was sent. What you entered is shown below; ask the operator to declare it live",

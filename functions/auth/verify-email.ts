@@ -38,7 +38,7 @@ export async function sendVerificationCode(
   const codeRequest = { browser, email: grant.email, network };
   const limit = await checkCodeLimits(deps, codeRequest);
   if (limit !== "allowed") return { outcome: limit, status: 429 };
-  const code = { grant, ttlSeconds: verificationCodeTtlSeconds, mail };
+  const code = { grant, network, ttlSeconds: verificationCodeTtlSeconds, mail };
   const sent = await sendOneTimeCode(deps, `${purpose} ${browser}`, code);
   return sent ? { outcome: "sent", cookies: [buildBrowserCookie(browser)] } : { outcome: "notSent", status: 503 };
 }

@@ -69,5 +69,11 @@ export type WebSessionStore = {
   readonly forgetUsedCode: (browser: string) => Promise<void>;
   /** Counts an attempt against an hourly rate limit. Returns false if the limit is reached. */
   readonly tryConsumeRateLimit: (key: string, maxPerHour: number) => Promise<boolean>;
+  /** Remembers for a day which network caused an email. The email's own record never names it. */
+  readonly noteMailOrigin: (mailId: string, network: string) => Promise<void>;
+  /** Counts a bounce against the network that caused the email, if that is known. Idempotent. */
+  readonly noteBounce: (mailId: string) => Promise<void>;
+  /** Returns a network's bounces. The count ends a day after the first. */
+  readonly countBounces: (network: string) => Promise<number>;
   readonly isKnownBrowser: (browser: string, email: string) => Promise<boolean>;
 };

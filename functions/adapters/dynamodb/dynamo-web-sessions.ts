@@ -12,8 +12,9 @@ import type { TableWrite } from "./table-writes.ts";
 import type { WorkTable } from "./work-table.ts";
 
 const hourSeconds = 3600;
+const daySeconds = 24 * hourSeconds;
 const repeatSeconds = 60;
-const yearSeconds = 365 * 24 * hourSeconds;
+const yearSeconds = 365 * daySeconds;
 
 /**
  * A counter with more room than this is incremented atomically. With an optimistic lock, a burst on
@@ -133,6 +134,29 @@ export const dynamoWebSessions = (
         { maxAttempts: 5, onExhausted: () => false },
       );
     },
+    noteMailOrigin: (mailId, network) => {
+      const expires = addSeconds(clock.now(), daySeconds);
+      const origin = { counter: hashBounceCounter(network), state: "sent", expires, ttl: toEpochSeconds(expires) };
+      return table.write([{ put: { ...keys.mailOrigin(sha256Hex(mailId)), ...origin } }]);
+    },
+    noteBounce: (mailId) =>
+      retryOnConflict(async () => {
+        const originKey = keys.mailOrigin(sha256Hex(mailId));
+        const origin = unlessExpired(await table.get(MailOriginRow, originKey));
+        if (origin?.state !== "sent") return;
+        const key = keys.rateLimit(origin.counter);
+        const before = await table.get(AttemptCounter, key);
+        const { count = 0, expires = addSeconds(clock.now(), daySeconds) } = unlessExpired(before) ?? {};
+        const set = { expires, ttl: toEpochSeconds(expires) };
+        await table.write([
+          { at: originKey, set: { state: "bounced" }, when: { state: "sent" } },
+          count > 0
+            ? { at: key, set, add: { count: 1, version: 1 } }
+            : { put: { ...key, ...set, count: 1, version: (before?.version ?? 0) + 1 }, when: before ? { version: before.version } : "absent" },
+        ]);
+      }),
+    countBounces: async (network) =>
+      unlessExpired(await table.get(AttemptCounter, keys.rateLimit(hashBounceCounter(network))))?.count ?? 0,
     isKnownBrowser: async (browser, email) =>
       unlessExpired(await table.get(KnownBrowserRow, keys.knownBrowser(sha256Hex(browser + email)))) !== undefined,
   };
@@ -153,5 +177,8 @@ const UsedCodeRow = z.object({
   stamp: z.string(),
 });
 const usedCodeKey = (browser: string) => keys.pendingSignIn(sha256Hex(`used by ${browser}`));
+
+const hashBounceCounter = (network: string) => sha256Hex(`bounces from ${network}`);
+const MailOriginRow = z.object({ counter: Digest, state: z.enum(["sent", "bounced"]), expires: Instant });
 
 const KnownBrowserRow = WebSession.pick({ expires: true });

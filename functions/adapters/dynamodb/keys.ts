@@ -189,6 +189,7 @@ export const keys = {
   webSession: (hash: string): ItemKey => ({ PK: `COOKIE#${hash}`, SK: "SESSION" }),
   pendingSignIn: oneTimeCredentialKey,
   rateLimit: (hash: string): ItemKey => ({ PK: `COOKIE#${hash}`, SK: "TRIES" }),
+  mailOrigin: (hash: string): ItemKey => ({ PK: `COOKIE#${hash}`, SK: "ORIGIN" }),
   knownBrowser: (hash: string): ItemKey => ({ PK: `COOKIE#${hash}`, SK: "KNOWN" }),
 } as const;
 

@@ -9,7 +9,7 @@ import { sameSitePath } from "#functions/platform/pure/same-site-path.ts";
 import { htmlReply, seeOther, type Reply } from "#functions/platform/reply.ts";
 import { signInForm } from "#functions/platform/site/sign-in-form.rules.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { sendOneTimeCode, checkCodeLimits } from "../one-time-code.ts";
+import { sendOneTimeCode, sendPublicMail, checkCodeLimits } from "../one-time-code.ts";
 import { resendGuestLinks } from "./resend-guest-links.ts";
 import { notRegisteredMail, signInCodeMail } from "./sign-in.mails.ts";
 import { signInMessages } from "./sign-in.messages.ts";
@@ -58,7 +58,7 @@ export async function requestSignInCode(deps: SignInDeps, request: PageRequest):
       if (limit === "tooOften") return { errors: { email: messages.tooOften }, status: 429 };
       const isCrowded = limit === "crowded";
       const [sent] = await Promise.all([
-        sendSignInMail(deps, { browser, email, returnTo, isCrowded }),
+        sendSignInMail(deps, { browser, email, network, returnTo, isCrowded }),
         deps.pause(minResponseMs),
       ]);
       // While crowded, an unknown address gets no email, so a failure must not show either.
@@ -78,6 +78,7 @@ export async function requestSignInCode(deps: SignInDeps, request: PageRequest):
 type SignInRequest = {
   readonly browser: string;
   readonly email: string;
+  readonly network: string;
   readonly returnTo: string;
   readonly isCrowded: boolean;
 };
@@ -88,9 +89,9 @@ type SignInRequest = {
  */
 const sendSignInMail = async (
   deps: SignInDeps,
-  { browser, email, returnTo, isCrowded }: SignInRequest,
+  { browser, email, network, returnTo, isCrowded }: SignInRequest,
 ): Promise<boolean> => {
-  const { publicUrl, random, hasher, mailer } = deps;
+  const { publicUrl, random, hasher } = deps;
   const person = await deps.registry.findPersonByEmail(email);
   if (isCrowded) {
     const { registered } = publicMailLimits;
@@ -99,13 +100,14 @@ const sendSignInMail = async (
   if (!person) {
     const id = `sign-in-${hasher(random.token()).slice(0, 16)}`;
     const [isSent] = await Promise.all([
-      mailer.sendSecret(notRegisteredMail(id, email, publicUrl), ""),
+      sendPublicMail(deps, network, notRegisteredMail(id, email, publicUrl)),
       resendGuestLinks(deps, email),
     ]);
     return isSent;
   }
   return sendOneTimeCode(deps, browser, {
     grant: { email: person.email, returnTo },
+    network,
     ttlSeconds: signInTtlSeconds,
     mail: (id, expires) => signInCodeMail(`sign-in-${id}`, person, { publicUrl, expires }),
   });

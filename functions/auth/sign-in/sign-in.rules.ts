@@ -58,3 +58,6 @@ export const publicMailLimits = {
   system: 400,
   registered: 600,
 } as const;
+
+/** A network with so many bounces in a day is treated as over its limit. SES may pause an account at 10% bounces. */
+export const maxBouncesPerNetwork = 10;

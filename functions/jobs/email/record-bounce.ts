@@ -1,3 +1,4 @@
+import * as providers from "#functions/adapters/providers.ts";
 import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
@@ -8,12 +9,14 @@ import { RecordBounceInput, RecordBounceOutput } from "#schemas/runtime/steps.ts
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { classifyFeedback } from "./bounce.rules.ts";
 
+const dependencies = [...stallDependencies, providers.webSessions];
+
 /**
  * Records a bounce or complaint as an event on each nomination that it concerned, and as a stall of
- * those that wait for its recipient. Idempotent.
+ * those that wait for its recipient. Counts it against the network that caused the email. Idempotent.
  */
 export async function recordBounce(
-  deps: DepsFrom<typeof stallDependencies>,
+  deps: DepsFrom<typeof dependencies>,
   input: RecordBounceInput,
 ): Promise<RecordBounceOutput> {
   const feedback = classifyFeedback(input);
@@ -23,6 +26,7 @@ export async function recordBounce(
     feedback === "rejected" ? undefined : feedback,
   );
   if (!record) return { noted: 0 };
+  await deps.webSessions.noteBounce(record.id);
   let noted = 0;
   for (const nominationId of record.about) {
     const facts = { mail: record.id, kind: record.kind, person: record.personId };
@@ -58,5 +62,5 @@ export const handler = step({
   name: "record-bounce",
   input: RecordBounceInput,
   output: RecordBounceOutput,
-  run: inject(stallDependencies, recordBounce),
+  run: inject(dependencies, recordBounce),
 });

@@ -3,7 +3,10 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { requestSignInCode } from "#functions/auth/sign-in/request-sign-in-code.ts";
 import { publicMailLimits } from "#functions/auth/sign-in/sign-in.rules.ts";
+import { notRegisteredMail } from "#functions/auth/sign-in/sign-in.mails.ts";
 import { sendVerificationCode } from "#functions/auth/verify-email.ts";
+import { recordBounce } from "#functions/jobs/email/record-bounce.ts";
+import { addSeconds } from "#schemas/values/dates.ts";
 import { aPageRequest } from "#test/support/a-request.ts";
 import { captureLog } from "#test/support/captured-log.ts";
 import { storedFixture, type StoredFixture } from "#test/support/stored-fixture.ts";
@@ -49,4 +52,42 @@ it("emails only registered people at the system's ceiling, without revealing who
     });
     expect(result).toEqual({ outcome: "crowded", status: 429 });
   }
+});
+
+const wait = (seconds: number) => {
+  deps.setNow(addSeconds(deps.clock.now(), seconds));
+};
+/** SES may report a bounce more than once. */
+const bounceAll = () => Promise.all([...deps.mails, ...deps.mails].map(({ id }) => recordBounce(deps, { mailId: id })));
+const requestJoinCode = (email: string, network: string) =>
+  sendVerificationCode(deps, "join", { ...aPageRequest({}), network }, { email, returnTo: "/" }, (id) =>
+    notRegisteredMail(`join-${id}`, email, deps.publicUrl),
+  );
+
+it("stops a network for a day once its emails bounce, but no other network and no registered person", async () => {
+  const lines = captureLog();
+  for (let hour = 0; hour < 3; hour += 1) {
+    for (let n = 0; n < 15; n += 1) await requestCode(`dead-${hour}-${n}@x.example`, "stranger");
+    await bounceAll();
+    wait(3_601);
+  }
+  expect(deps.mails).toHaveLength(15);
+  expect(lines).toContainEqual(expect.objectContaining({ metric: "PublicMailLimited", limit: "bounces" }));
+  expect(await requestJoinCode("dead@x.example", "stranger")).toMatchObject({ outcome: "crowded" });
+  await requestCode("lan@kontum.example", "stranger");
+  expect(deps.mails.at(-1)?.to.email).toBe("lan@kontum.example");
+  for (let n = 0; n < 20; n += 1)
+    expect(await requestJoinCode(`new-${n}@x.example`, "commune")).toMatchObject({ outcome: "sent" });
+  wait(21 * 3_600);
+  expect(await requestJoinCode("new@x.example", "stranger")).toMatchObject({ outcome: "sent" });
+});
+
+it("stops a network at its tenth bounce, and not at its ninth", async () => {
+  captureLog();
+  const outcomes = [];
+  for (let n = 0; n < 11; n += 1) {
+    outcomes.push((await requestJoinCode(`dead-${n}@x.example`, "office")).outcome);
+    await bounceAll();
+  }
+  expect(outcomes).toEqual([...Array<string>(10).fill("sent"), "crowded"]);
 });
