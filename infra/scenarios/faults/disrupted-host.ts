@@ -9,7 +9,7 @@ export const faultTimeoutSeconds = 3;
 /** A short queue, so that overload takes dozens of requests instead of hundreds. */
 export const waitingPerFunction = 20;
 
-/** Longer than a workflow's longest retry delay, and than the sweep leaves a new email alone. */
+/** Longer than a workflow's longest retry delay, and than a failed email waits for its next attempt. */
 const recoveryMs = 6 * 60_000;
 
 /** A season lasts weeks, and most hourly runs would have nothing to do. */

@@ -40,6 +40,19 @@ const play = async ({ id, kind, seconds }: PlannedDisruption, playScene = () => 
   }
 };
 
+/** Asks the parent for the SIGKILL, and so never returns. */
+const awaitKill = async ({ id }: PlannedDisruption) => {
+  notifyParent({ event: "kill", id });
+  await Promise.withResolvers().promise;
+};
+
+const playBeforeScene = async (disruption: PlannedDisruption) => {
+  const { untilKill } = getKind(disruption.kind);
+  if (!untilKill) return play(disruption);
+  await untilKill(disrupted);
+  return awaitKill(disruption);
+};
+
 const sceneTimeoutMs = 600_000;
 
 const actUntilDone = async (act: () => Promise<void>): Promise<void> => {
@@ -71,10 +84,7 @@ const actDuringFaults = async (act: () => Promise<void>, faults: readonly Planne
     while (disrupted.requestCount() < start && Date.now() < latestStart) {
       if (await endsWithin(10)) break;
     }
-    if (getKind(fault.kind) === hostKilled) {
-      notifyParent({ event: "kill", id: fault.id });
-      await Promise.withResolvers().promise;
-    }
+    if (getKind(fault.kind) === hostKilled) await awaitKill(fault);
     await play(fault);
   }
   while (!(await endsWithin(patienceMs))) await disrupted.recover();
@@ -92,7 +102,7 @@ await playTayNguyen({
   scene: (at, what, act) =>
     scene(at, what, async () => {
       await disrupted.host.settled();
-      for (const disruption of listDisruptions("before", at)) await play(disruption);
+      for (const disruption of listDisruptions("before", at)) await playBeforeScene(disruption);
       const [around] = listDisruptions("around", at);
       const faults = listDisruptions("during", at);
       if (around) await play(around, () => actUntilDone(act));

@@ -21,6 +21,8 @@ export type DisruptionKind = {
   readonly duration?: (random: number) => number;
   /** Runs before the season begins. */
   readonly prepare?: (disrupted: DisruptedHost) => Promise<void>;
+  /** Acts until the host is to be killed. `play` then runs in the next process. Only for the timing `before`. */
+  readonly untilKill?: (disrupted: DisruptedHost) => Promise<void>;
   /** Returns the alarms and pages that named the disruption. Throws if the product mishandled it. */
   readonly play: (context: DisruptionContext) => Promise<readonly string[]>;
 };

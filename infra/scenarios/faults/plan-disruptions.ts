@@ -1,12 +1,13 @@
 import { kindName, type PlannedDisruption, type DisruptionKind } from "./disruption.ts";
 import { hostKilled, hostDisruptions } from "./disruptions/host-disruptions.ts";
 import { mailDisruptions } from "./disruptions/mail-disruptions.ts";
+import { mailingDisruptions } from "./disruptions/mailing-disruptions.ts";
 import { restoreDisruptions } from "./disruptions/restore-disruptions.ts";
 import { serviceDisruptions } from "./disruptions/service-disruptions.ts";
 import { readScript } from "./scenes.ts";
 import { createSeededRandom } from "./seeded-random.ts";
 
-const disruptionKinds = [...serviceDisruptions, ...mailDisruptions, ...hostDisruptions, ...restoreDisruptions];
+const disruptionKinds = [...serviceDisruptions, ...mailDisruptions, ...mailingDisruptions, ...hostDisruptions, ...restoreDisruptions];
 
 export const kindNames: readonly string[] = disruptionKinds.map(kindName);
 
@@ -17,7 +18,7 @@ export const getKind = (name: string): DisruptionKind => {
 };
 
 /** A kill can hit any write, so a round has several. */
-const killsPerRound = 4;
+const killsPerRound = 3;
 const maxDisruptionsPerSeason = 20;
 
 /** In one scene the last member votes forty minutes before the deadline, and faults take time. */
