@@ -63,9 +63,7 @@ const dependencies = [
  * records with their workflows. It never answers on a user's behalf, and one failure does not stop
  * the rest. Idempotent. A step that exceeds its time budget leaves the remainder to the next run.
  */
-export async function sweepDeadlines(
-  deps: DepsFrom<typeof dependencies>,
-): Promise<SweepDeadlinesOutput> {
+export async function sweepDeadlines(deps: DepsFrom<typeof dependencies>): Promise<SweepDeadlinesOutput> {
   const { runStep, failureCount } = createSweep(deps.clock);
   // An accepted spreadsheet whose upload request ended before all rows were written.
   await runStep("Write registry sheets", () =>

@@ -9,11 +9,7 @@ import { extendForDowntime } from "#functions/votes/session/manage/extend-for-do
 import { findSilence, isTimeToWarn, silenceOf } from "#functions/votes/turnout/silence.rules.ts";
 import { loadOrganisers, warnOfSilence } from "#functions/votes/turnout/warn-of-silence.ts";
 import type { Id, Instant } from "#schemas/primitives.ts";
-import {
-  type SilentVote,
-  WatchOperationInput,
-  WatchOperationOutput,
-} from "#schemas/runtime/operation.ts";
+import { type SilentVote, WatchOperationInput, WatchOperationOutput } from "#schemas/runtime/operation.ts";
 import { addSeconds, secondsBetween } from "#schemas/values/dates.ts";
 import { watchCertificate } from "./watch-certificate.ts";
 

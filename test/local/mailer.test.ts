@@ -605,7 +605,9 @@ describe("one mailbox, in order", { shuffle: false }, () => {
             ? Promise.reject(new Unavailable("table"))
             : table.write(writes),
       };
-      await mailerAt(() => "2022-10-10T01:00:00.000Z", "original", cutOff).send(mailWithLink("cut-off-link", 1, "n-0000000000000006"));
+      await mailerAt(() => "2022-10-10T01:00:00.000Z", "original", cutOff).send(
+        mailWithLink("cut-off-link", 1, "n-0000000000000006"),
+      );
       await mailerAt(() => "2022-10-10T01:01:00.000Z").send(mailWithLink("cut-off-link", 1, "n-0000000000000006"));
       expect(await deliveredSubjects("cut-off-link@kon-tum.example")).toHaveLength(2);
       expect(await revocationReason("cut-off-link")).toBeUndefined();

@@ -152,7 +152,10 @@ export const dynamoWebSessions = (
           { at: originKey, set: { state: "bounced" }, when: { state: "sent" } },
           count > 0
             ? { at: key, set, add: { count: 1, version: 1 } }
-            : { put: { ...key, ...set, count: 1, version: (before?.version ?? 0) + 1 }, when: before ? { version: before.version } : "absent" },
+            : {
+                put: { ...key, ...set, count: 1, version: (before?.version ?? 0) + 1 },
+                when: before ? { version: before.version } : "absent",
+              },
         ]);
       }),
     countBounces: async (network) =>

@@ -39,5 +39,7 @@ export function supersedes({ at, waiting }: MailRecord, mail: Mail, since: Insta
   const isSameText = waiting.kind === kind && waiting.subject === subject;
   if (!link) return recurringKinds.has(kind) && isSameText;
   // An email that keeps earlier links has news of its own, such as a unit's answer to the council.
-  return waiting.link?.purpose === link.purpose && waiting.link.subjectId === link.subjectId && (!keepsLinks || isSameText);
+  return (
+    waiting.link?.purpose === link.purpose && waiting.link.subjectId === link.subjectId && (!keepsLinks || isSameText)
+  );
 }

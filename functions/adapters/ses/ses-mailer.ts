@@ -11,7 +11,13 @@ import { isErasedAddress } from "#schemas/values/erased.ts";
 import { indexPartitions } from "../dynamodb/index-partitions.ts";
 import { keys } from "../dynamodb/keys.ts";
 import { type LinkIssuerDeps, issueMailLink, insertMailSecret } from "../dynamodb/messaging/dynamo-links.ts";
-import { buildMailItem, buildPendingMailRecord, claimMail, storeMails, uniqueMails } from "../dynamodb/messaging/mail-outbox.ts";
+import {
+  buildMailItem,
+  buildPendingMailRecord,
+  claimMail,
+  storeMails,
+  uniqueMails,
+} from "../dynamodb/messaging/mail-outbox.ts";
 import { maxTransactionItems, type TableWrite } from "../dynamodb/table-writes.ts";
 import type { WorkTable } from "../dynamodb/work-table.ts";
 import { withCurrentAddress } from "./current-address.ts";

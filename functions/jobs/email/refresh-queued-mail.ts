@@ -17,7 +17,11 @@ type RefreshDeps = WorkDeps & Pick<Deps, "publicUrl">;
  * Rechecks a delayed email before sending. Returns it, or undefined if its request
  * has been completed, cancelled or reassigned.
  */
-export async function refreshQueuedMail(deps: RefreshDeps, mail: Mail, queuedAt = deps.clock.now()): Promise<Mail | undefined> {
+export async function refreshQueuedMail(
+  deps: RefreshDeps,
+  mail: Mail,
+  queuedAt = deps.clock.now(),
+): Promise<Mail | undefined> {
   const { kind, link } = mail;
   if (!link) return (await isNoticeOutdated(deps, mail, queuedAt)) ? undefined : mail;
   // A member must learn of an opinion in their name, even after the vote.

@@ -7,7 +7,13 @@ import { serviceDisruptions } from "./disruptions/service-disruptions.ts";
 import { readScript } from "./scenes.ts";
 import { createSeededRandom } from "./seeded-random.ts";
 
-const disruptionKinds = [...serviceDisruptions, ...mailDisruptions, ...mailingDisruptions, ...hostDisruptions, ...restoreDisruptions];
+const disruptionKinds = [
+  ...serviceDisruptions,
+  ...mailDisruptions,
+  ...mailingDisruptions,
+  ...hostDisruptions,
+  ...restoreDisruptions,
+];
 
 export const kindNames: readonly string[] = disruptionKinds.map(kindName);
 

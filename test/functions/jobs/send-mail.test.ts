@@ -70,20 +70,23 @@ const idsOf = (mails: readonly Mail[]) => mails.map(({ id }) => id).toSorted();
 /** Such a row has no `version`, like every row that an earlier release queued. */
 const queue = (...mails: Mail[]) => table().write(buildOutboxWrites(mails, deps.clock.now()));
 
-it.each([0.2, 0.9, 1.5])("ends a call within ten seconds if an email takes %d s, and sends the rest", async (seconds) => {
-  const [list, start] = [aList(40), deps.clock.now()];
-  answer = () => {
-    deps.setNow(new Date(Date.parse(deps.clock.now()) + seconds * 1_000).toISOString());
-    return undefined;
-  };
-  await newMailer().send(...list);
-  expect(secondsBetween(start, deps.clock.now())).toBeLessThanOrEqual(8);
-  expect(accepted.length).toBeLessThan(list.length);
-  wait(15);
-  await runSendMail();
-  await runSendMail();
-  expect(accepted.toSorted()).toEqual(idsOf(list));
-});
+it.each([0.2, 0.9, 1.5])(
+  "ends a call within ten seconds if an email takes %d s, and sends the rest",
+  async (seconds) => {
+    const [list, start] = [aList(40), deps.clock.now()];
+    answer = () => {
+      deps.setNow(new Date(Date.parse(deps.clock.now()) + seconds * 1_000).toISOString());
+      return undefined;
+    };
+    await newMailer().send(...list);
+    expect(secondsBetween(start, deps.clock.now())).toBeLessThanOrEqual(8);
+    expect(accepted.length).toBeLessThan(list.length);
+    wait(15);
+    await runSendMail();
+    await runSendMail();
+    expect(accepted.toSorted()).toEqual(idsOf(list));
+  },
+);
 
 it("leaves a new email to its caller for 15 seconds", async () => {
   await queue(aMail("lan"));

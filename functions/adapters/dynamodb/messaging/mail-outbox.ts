@@ -93,7 +93,9 @@ export async function storeMails(table: WorkTable, mails: readonly Mail[], at: I
  */
 export async function claimMail(table: WorkTable, { id, version }: MailRecord, triedAt: Instant): Promise<boolean> {
   try {
-    await table.write([{ at: keys.mail(id), set: { triedAt }, add: { version: 1 }, when: { state: "pending", version } }]);
+    await table.write([
+      { at: keys.mail(id), set: { triedAt }, add: { version: 1 }, when: { state: "pending", version } },
+    ]);
     return true;
   } catch (error) {
     if (error instanceof StaleWrite) return false;

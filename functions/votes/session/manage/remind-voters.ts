@@ -161,7 +161,11 @@ const buildRepeatedInvitations = async (
 
 const resendMailIdPrefix = (id: string, number: number) => `ballot-again-${id}-${number}-`;
 
-async function buildReminderMails(deps: DepsFrom<typeof dependencies>, session: Session, number: number): Promise<Mail[]> {
+async function buildReminderMails(
+  deps: DepsFrom<typeof dependencies>,
+  session: Session,
+  number: number,
+): Promise<Mail[]> {
   const { members, successors } = await loadSeatedNoticeRecipients(deps, session);
   const mails = await mapInBatches(members, async (voter) => {
     const deputy = await deps.seating.findMandate(session.id, session.round, voter.personId);

@@ -9,20 +9,34 @@ import { listFiredAlarms, signInAgain, watchAlarms } from "./naming.ts";
 
 /** Thirty alliances that have no part in the season, each with an invented reviewer. */
 const invitees = baseRegistry.organisations
-  .filter(({ kind, id }) => kind === "provincial-alliance" && !baseRegistry.clusters.some((one) => one.members.includes(id)))
+  .filter(
+    ({ kind, id }) => kind === "provincial-alliance" && !baseRegistry.clusters.some((one) => one.members.includes(id)),
+  )
   .slice(0, 30)
-  .map(({ id }) => ({ organisationId: id, person: { id: `p-${id}`, name: "Lê Văn Mẫu", email: `${id}@list.example` } }));
+  .map(({ id }) => ({
+    organisationId: id,
+    person: { id: `p-${id}`, name: "Lê Văn Mẫu", email: `${id}@list.example` },
+  }));
 
 async function openPledges(host: Host, year: number): Promise<void> {
   const members = invitees.map(({ organisationId }) => organisationId);
   await host.invoke("LoadRegistry", {
     people: invitees.map(({ person }) => person),
-    roles: invitees.map(({ organisationId, person }) => ({ role: "reviewer", organisationId, personId: person.id, from: "2021-01-01" })),
+    roles: invitees.map(({ organisationId, person }) => ({
+      role: "reviewer",
+      organisationId,
+      personId: person.id,
+      from: "2021-01-01",
+    })),
     clusters: [{ id: "cum-mau", name: "Cụm thi đua mẫu", year, members, leader: members[0] }],
   });
   const desk = await signInAgain(host, demoUsers.desk);
   const values = { year: String(year), until: `${year}-02-28` };
-  const { status } = await desk.send(await desk.open("/campaigns/new"), ({ action }) => action.endsWith("/new"), values);
+  const { status } = await desk.send(
+    await desk.open("/campaigns/new"),
+    ({ action }) => action.endsWith("/new"),
+    values,
+  );
   ensure(status === 200, `opening the pledges answered ${status}`);
 }
 
@@ -30,7 +44,9 @@ async function openPledges(host: Host, year: number): Promise<void> {
 async function ensureAllInvited(host: Host, year: number, maxRepeats: number): Promise<void> {
   await host.clock.advance(5 * 60_000);
   const mails = (await host.mailbox?.list()) ?? [];
-  const invitations = mails.filter(({ to, subject }) => to.endsWith("@list.example") && subject.includes(`năm ${year}`));
+  const invitations = mails.filter(
+    ({ to, subject }) => to.endsWith("@list.example") && subject.includes(`năm ${year}`),
+  );
   const invitedCount = new Set(invitations.map(({ to }) => to)).size;
   ensure(invitedCount === invitees.length, `${invitedCount} of ${invitees.length} were invited`);
   ensure(invitations.length - invitedCount <= maxRepeats, `${invitations.length - invitedCount} were invited twice`);

@@ -2,8 +2,8 @@
 
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { requestSignInCode } from "#functions/auth/sign-in/request-sign-in-code.ts";
-import { publicMailLimits } from "#functions/auth/sign-in/sign-in.rules.ts";
 import { notRegisteredMail } from "#functions/auth/sign-in/sign-in.mails.ts";
+import { publicMailLimits } from "#functions/auth/sign-in/sign-in.rules.ts";
 import { sendVerificationCode } from "#functions/auth/verify-email.ts";
 import { recordBounce } from "#functions/jobs/email/record-bounce.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
