@@ -41,7 +41,7 @@ afterEach(async () => {
 });
 
 const table = () => dynamoWorkTable(localConfig.tables.work);
-const wait = (seconds: number): undefined => {
+const wait = (seconds: number) => {
   deps.setNow(addSeconds(deps.clock.now(), seconds));
 };
 
@@ -102,7 +102,10 @@ it("sends a receipt before an older list, and stops after 50 seconds", async () 
   wait(60);
   await queue(aMail("voter", "ballot-receipt"));
   wait(60);
-  answer = () => wait(10);
+  answer = () => {
+    wait(10);
+    return undefined;
+  };
   expect(await runSendMail()).toEqual({ mails: 5 });
   expect(accepted[0]).toBe("mail-to-voter");
 });
