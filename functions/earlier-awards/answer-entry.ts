@@ -1,6 +1,7 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { refreshUnitConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";
 import { discardUpload, loadUploadStatus } from "#functions/nominations/documents/pending/pending-uploads.ts";
+import { loadJudge } from "#functions/nominations/stages/recusals.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
@@ -56,9 +57,10 @@ const moves = [
  */
 export function answerEntry(
   deps: AnswerDeps,
-  { pageContext, viewer, params, form, query }: SignedInRequest<{ id: string }>,
+  { pageContext, viewer: signedIn, params, form, query }: SignedInRequest<{ id: string }>,
 ): Promise<Reply> {
   return retryOnConflict(async () => {
+    const viewer = await loadJudge(deps, signedIn);
     const { entry, seat, ...scope } = await loadEntry(deps, viewer, params.id);
     const path = routes.earlierAward(entry.id);
     const actions = listEntryActions(viewer, scope, entry);

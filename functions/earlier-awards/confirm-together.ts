@@ -1,11 +1,11 @@
 import { findResponsibleAlliance } from "#functions/campaigns/home-alliance.ts";
 import { refreshUnitConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
-import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
+import type { Judge } from "#schemas/rules/registry/own-case.rules.ts";
 import { listGrantedEntries } from "#schemas/submissions/submission-answer.ts";
 import { secondsBetween } from "#schemas/values/dates.ts";
 import { findConfirmerSeat, summariseEntry } from "./earlier-award.rules.ts";
@@ -47,7 +47,7 @@ export async function findNextInLine(
  * Confirms the other waiting entries of an entry's answer, except duplicates and those that the
  * viewer may not confirm. Returns false if some are left for another request.
  */
-export async function confirmOthersOfAnswer(deps: ConfirmDeps, viewer: Viewer, entry: EarlierAward): Promise<boolean> {
+export async function confirmOthersOfAnswer(deps: ConfirmDeps, viewer: Judge, entry: EarlierAward): Promise<boolean> {
   // Backwards, so that the first in line does not hand over at every step.
   const others = (await loadWaitingTogether(deps, entry)).filter(({ id }) => id !== entry.id).toReversed();
   const startedAt = deps.clock.now();
@@ -60,7 +60,7 @@ export async function confirmOthersOfAnswer(deps: ConfirmDeps, viewer: Viewer, e
   return true;
 }
 
-const confirmEntry = (deps: ConfirmDeps, viewer: Viewer, id: string): Promise<boolean> =>
+const confirmEntry = (deps: ConfirmDeps, viewer: Judge, id: string): Promise<boolean> =>
   retryOnConflict(async () => {
     const entry = await deps.earlierAwards.find(id);
     const unit = entry && (await deps.registry.findOrganisation(entry.organisationId));

@@ -6,7 +6,7 @@ import { deadlineFacts } from "#schemas/rules/deadline.rules.ts";
 import { dueAfterWorkingDays } from "#schemas/values/working-days.ts";
 import { administratorSeat, deskSeat, type Obligation } from "#schemas/work/obligation.ts";
 import type { WorkRecords } from "#schemas/work/work-records.ts";
-import { findConfirmerSeat } from "./earlier-award.rules.ts";
+import { findConfirmerSeat, toEntryCase } from "./earlier-award.rules.ts";
 
 export function earlierAwardWork(
   { entry, unit, allianceId }: WorkRecords["earlierAward"],
@@ -25,6 +25,7 @@ export function earlierAwardWork(
       responsible: [isForDesk ? deskSeat : province],
       takesOver: successors.map((seat) => ({ seat })),
       mayAct: (viewer) => findConfirmerSeat(viewer, { unit, allianceId }, entry) !== undefined,
+      decides: toEntryCase(entry, unit),
       since,
       deadline: deadlineFacts({ party: "award-confirmer", since, due }, now),
       href: routes.earlierAward(entry.id),

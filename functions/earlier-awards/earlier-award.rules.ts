@@ -3,11 +3,13 @@ import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findAllianceManagerSeat, findDeskSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { listAwardNames } from "#schemas/catalogue/award-names.ts";
 import { getAward, isAwardCode, grantedAwardCodes } from "#schemas/catalogue/awards.ts";
+import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Organisation, PastAward, PersonRole } from "#schemas/registry/registry.ts";
+import { areIndependent } from "#schemas/rules/registry/independence.rules.ts";
+import { type Case, isOwnDeskCase, type Judge } from "#schemas/rules/registry/own-case.rules.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
-import { isSameName, slugify } from "#schemas/values/normalise-text.ts";
-import { isInvolvedInEntry } from "./entry-involvement.rules.ts";
+import { slugify } from "#schemas/values/normalise-text.ts";
 
 /** An organisation and the alliance that is responsible for it today. */
 export type UnitScope = { readonly unit: Organisation; readonly allianceId: string | undefined };
@@ -20,20 +22,27 @@ export const findEntrySeat = (viewer: Viewer, { unit, allianceId }: UnitScope): 
 export const findOverseerSeat = (viewer: Viewer, { unit, allianceId }: UnitScope): PersonRole | undefined =>
   unit.kind === "provincial-alliance" ? findDeskSeat(viewer) : findAllianceManagerSeat(viewer, allianceId);
 
-/**
- * Returns the seat with which the viewer may confirm or refuse an entry. Those who entered or sent it
- * may not, nor may the awardee.
- */
-export const findConfirmerSeat = (viewer: Viewer, scope: UnitScope, entry: EarlierAward): PersonRole | undefined => {
-  const isInvolved = isInvolvedInEntry(viewer.person, entry);
-  return isInvolved ? undefined : findOverseerSeat(viewer, scope);
-};
+export const toEntryCase = (entry: EarlierAward, { id, kind }: Organisation): Case => ({
+  nominee: { kind: entry.nomineeKind, name: entry.nominee, organisationId: entry.organisationId },
+  correctedName: entry.corrects?.before.name,
+  ownerId: id,
+  allianceId: kind === "unit" ? nationalAllianceId : undefined,
+});
+
+const findJudgeSeat = (viewer: Judge, scope: UnitScope, entry: EarlierAward): PersonRole | undefined =>
+  isOwnDeskCase(toEntryCase(entry, scope.unit), viewer) ? undefined : findOverseerSeat(viewer, scope);
+
+/** Returns the seat with which the viewer may confirm or refuse an entry. They must be independent of its authors. */
+export const findConfirmerSeat = (viewer: Judge, scope: UnitScope, entry: EarlierAward): PersonRole | undefined =>
+  [entry.entered, entry.sent ?? entry.entered].every(({ by, at }) => areIndependent(by, viewer.person, at))
+    ? findJudgeSeat(viewer, scope, entry)
+    : undefined;
 
 /** What can be done with an entry. The names are the posted values of `action`. */
 export type EntryAction = "send" | "confirm" | "refuse" | "withdraw";
 
 /** Lists what a viewer who can see an entry may do with it now. */
-export const listEntryActions = (viewer: Viewer, scope: UnitScope, entry: EarlierAward): readonly EntryAction[] => {
+export const listEntryActions = (viewer: Judge, scope: UnitScope, entry: EarlierAward): readonly EntryAction[] => {
   // A unit could otherwise choose its own name and award.
   if (entry.corrects && !findAllianceManagerSeat(viewer, scope.allianceId)) return [];
   switch (entry.state) {
@@ -43,7 +52,7 @@ export const listEntryActions = (viewer: Viewer, scope: UnitScope, entry: Earlie
       return findConfirmerSeat(viewer, scope, entry) ? ["confirm", "refuse"] : ["withdraw"];
     case "confirmed":
       // Otherwise a unit could remove the record of a once-only medal.
-      return findOverseerSeat(viewer, scope) && !isSameName(entry.nominee, viewer.person.name) ? ["withdraw"] : [];
+      return findJudgeSeat(viewer, scope, entry) ? ["withdraw"] : [];
     case "refused":
     case "withdrawn":
       return [];

@@ -1,4 +1,5 @@
 import { findResponsibleAlliance } from "#functions/campaigns/home-alliance.ts";
+import { loadJudge } from "#functions/nominations/stages/recusals.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
@@ -25,8 +26,9 @@ export async function listEarlierAwardsToConfirm(
     unit,
     allianceId: (await findResponsibleAlliance(deps, unit))?.allianceId,
   }));
+  const judge = await loadJudge(deps, viewer);
   return waiting.flatMap((entry) => {
     const scope = scopes.find(({ unit }) => unit.id === entry.organisationId);
-    return scope && findConfirmerSeat(viewer, scope, entry) ? [{ entry, unit: scope.unit }] : [];
+    return scope && findConfirmerSeat(judge, scope, entry) ? [{ entry, unit: scope.unit }] : [];
   });
 }

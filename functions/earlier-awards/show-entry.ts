@@ -1,6 +1,7 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { uploadReturnQuery } from "#functions/nominations/documents/files.rules.ts";
 import { loadUploadStatus } from "#functions/nominations/documents/pending/pending-uploads.ts";
+import { loadJudge } from "#functions/nominations/stages/recusals.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
@@ -32,7 +33,7 @@ export async function showEntry(
   const { entry, ...scope } = await loadEntry(deps, viewer, params.id);
   const path = routes.earlierAward(entry.id);
   const uploadPath = `${path}?${uploadReturnQuery("evidence", entry.files)}`;
-  const actions = listEntryActions(viewer, scope, entry);
+  const actions = listEntryActions(await loadJudge(deps, viewer), scope, entry);
   const isDraft = actions.includes("send");
   const uploadOwner = { ownerId: entry.id, files: entry.files, isOpen: isDraft };
   const uploadStatus = await loadUploadStatus(deps, { pageContext, query }, uploadOwner);

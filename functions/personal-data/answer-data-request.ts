@@ -38,7 +38,7 @@ export async function answerDataRequest(deps: RequestDeps, request: AuthorisedRe
   if (step === null) return search(deps, request);
   const { data: key } = DataSubjectKey.safeParse(Object.fromEntries(form));
   if (!key) throw new InvalidInput("The form names no person, address or nominee");
-  const subject = await loadDataSubject(deps, key);
+  const subject = await loadDataSubject(deps, key, request.viewer);
   switch (step) {
     case "show":
       return showDataSubject(deps, request, subject);
@@ -66,7 +66,7 @@ function search(deps: RequestDeps, request: AuthorisedRequest): Promise<Reply> {
       if (who.includes("@")) {
         const { data: email } = Email.safeParse(who.toLowerCase());
         if (email === undefined) return { errors: { who: errors.email } };
-        const subject = await loadDataSubject(deps, { email });
+        const subject = await loadDataSubject(deps, { email }, request.viewer);
         if (!subject.person && subject.objections.length === 0) return { errors: { who: errors.unknownEmail } };
         return showDataSubject(deps, request, subject);
       }

@@ -1,11 +1,14 @@
+import { loadJudge } from "#functions/nominations/stages/recusals.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
+import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { loadProposalState } from "#functions/registry/second-approval/proposal-state.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import type { WorkDeps } from "#functions/work/records/work-deps.ts";
 import type { DataSubjectKey } from "#schemas/registry/data-subject-key.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
+import { isOwnDeskCase } from "#schemas/rules/registry/own-case.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { matchesSearch } from "#schemas/values/normalise-text.ts";
 import { findStoredObstacle, type Obstacle, type DataSubject } from "./data-subject.rules.ts";
@@ -63,13 +66,22 @@ export async function findMatches(
     .map((match) => ({ ...match, unit: unit.name }));
 }
 
-export async function loadDataSubject(deps: DataSubjectDeps, key: DataSubjectKey): Promise<DataSubject> {
+/** With `viewer`, it omits the objections in their own cases, so that a nominee cannot look up who objected. */
+export async function loadDataSubject(
+  deps: DataSubjectDeps,
+  key: DataSubjectKey,
+  viewer?: Viewer,
+): Promise<DataSubject> {
   const { registry, personalData } = deps;
   if ("organisation" in key) return loadNominee(deps, key);
   const person = await ("person" in key ? registry.findPerson(key.person) : registry.findPersonByEmail(key.email));
   const email = "email" in key ? (person?.email ?? key.email) : person?.email;
   if (email === undefined) throw new NotFound("No person has this id");
-  const objections = await personalData.listObjections(email);
+  const sent = await personalData.listObjections(email);
+  const judge = viewer && (await loadJudge(deps, viewer));
+  const objected = await deps.nominations.findMany(sent.map(({ nominationId }) => nominationId));
+  const ownIds = objected.flatMap((one) => (judge && isOwnDeskCase(one, judge) ? one.id : []));
+  const objections = sent.filter(({ nominationId }) => !ownIds.includes(nominationId));
   if (!person) return { ...noRecords, key, name: objections[0]?.name ?? "", email, objections };
   const [terms, passkeys, events] = await Promise.all([
     registry.listTermsByPerson(person.id),

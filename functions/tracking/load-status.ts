@@ -9,6 +9,7 @@ import { offersAward, unitObstacles } from "#functions/nominations/eligibility/e
 import { extractConsultations } from "#functions/nominations/questions/offices.rules.ts";
 import { extractQuestions } from "#functions/nominations/questions/questions.rules.ts";
 import { loadScoringScale } from "#functions/nominations/scores/scoring-scale.ts";
+import { isBarredAtDesk } from "#functions/nominations/stages/recusals.ts";
 import { getStageRoute } from "#functions/nominations/stages/routes.rules.ts";
 import { judgeDossierSubmitAttempt } from "#functions/nominations/submit/timely-attempt.rules.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
@@ -53,10 +54,9 @@ export async function loadNominationStatus(
     loadStatusOf(deps, viewer, nomination, language),
     loadPastMails(deps, nomination),
   ]);
-  const isDesk = findFreezeSeat(viewer) !== undefined;
   return {
     ...status,
-    timeline: buildNominationTimeline(status.events, mails, status.names, language, isDesk),
+    timeline: buildNominationTimeline(status.events, mails, status.names, language, status.showsGrounds),
   };
 }
 
@@ -77,7 +77,7 @@ export async function loadStatusOf(
 ): Promise<NominationStatus> {
   const { nominations, registry, clock } = deps;
   const { id, seasonId, ownerId, holder, award, state } = nomination;
-  const isDesk = findFreezeSeat(viewer) !== undefined;
+  const showsGrounds = findFreezeSeat(viewer) !== undefined && !(await isBarredAtDesk(deps, nomination, viewer));
   const now = clock.now();
   const [season, owner, files, events, versions, holders, amended] = await Promise.all([
     registry.findSeason(seasonId),
@@ -135,11 +135,12 @@ export async function loadStatusOf(
     comparers,
     versions,
     amended,
+    showsGrounds,
     frozenBy: names.people.find((entry) => entry.id === nomination.frozen?.by)?.name ?? "",
     holders: holders.map(({ person }) => person),
     events,
     names: { ...names, award },
-    history: buildNominationTimeline(events.filter(isHistory), [], { ...names, award }, language, isDesk),
+    history: buildNominationTimeline(events.filter(isHistory), [], { ...names, award }, language, showsGrounds),
   };
 }
 

@@ -202,7 +202,7 @@ const FrozenNotice = (view: NominationView) => {
         {is.owner && nomination.state === "returned" && <p>{messages.notice.ownerReturned}</p>}
         {is.desk && <AnswerObjectionLink nomination={nomination} />}
       </Notice>
-      {is.desk && frozen && <FreezeFacts frozen={frozen} by={view.frozenBy} />}
+      {view.showsGrounds && frozen && <FreezeFacts frozen={frozen} by={view.frozenBy} />}
     </>
   );
 };

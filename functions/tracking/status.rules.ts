@@ -50,6 +50,8 @@ export type NominationStatus = {
     | undefined;
   /** Name of the person who froze the nomination; empty if it is not frozen. */
   readonly frozenBy: string;
+  /** A freeze's grounds may name who complained, so the desk does not read them in its own case. */
+  readonly showsGrounds: boolean;
   readonly trackSteps: readonly TrackStep[];
   readonly checklist: Checklist;
   readonly files: readonly DossierFile[];

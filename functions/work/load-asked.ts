@@ -1,3 +1,4 @@
+import { excludeOwnCase } from "#functions/nominations/stages/recusals.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Person, PersonRole } from "#schemas/registry/registry.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
@@ -32,7 +33,7 @@ export async function loadAsked(deps: AskedDeps, work: Work): Promise<AskedPeopl
 
 async function loadEligible(
   { clock, registry }: AskedDeps,
-  { mayAct }: Work,
+  { mayAct, decides }: Work,
   parties: readonly Party[],
 ): Promise<AskedPerson[]> {
   const today = toLocalDate(clock.now());
@@ -49,5 +50,6 @@ async function loadEligible(
     return person && mayAct?.({ person, seats }) !== false ? [{ person }] : [];
   });
   const found = (await Promise.all(perParty)).flat();
-  return found.filter((one) => found.find(({ person }) => person.id === one.person.id) === one);
+  const unique = found.filter((one) => found.find(({ person }) => person.id === one.person.id) === one);
+  return decides ? excludeOwnCase({ clock, registry }, decides, unique) : unique;
 }

@@ -2,6 +2,7 @@ import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { RoleName, Seat } from "#schemas/registry/registry.ts";
+import { isOwnDeskCase, type Judge } from "#schemas/rules/registry/own-case.rules.ts";
 import type { Party } from "#schemas/work/obligation.ts";
 import type { Work } from "./kinds.rules.ts";
 
@@ -78,8 +79,8 @@ export function listRequests(work: ListedWork, now: Instant): Task[] {
 }
 
 /** Returns work as the viewer's task, if they are asked and can do it now. */
-export function toTask(work: ListedWork, viewer: Viewer, now: Instant): Task | undefined {
-  if (work.mayAct?.(viewer) === false) return undefined;
+export function toTask(work: ListedWork, viewer: Judge, now: Instant): Task | undefined {
+  if (work.mayAct?.(viewer) === false || (work.decides && isOwnDeskCase(work.decides, viewer))) return undefined;
   return listRequests(work, now).find(({ responsible }) => responsible.some((party) => isParty(viewer, party)));
 }
 

@@ -6,6 +6,7 @@ import type { Instant } from "../primitives.ts";
 import type { Seat, Person, PersonRole } from "../registry/registry.ts";
 import { routes } from "../routes/routes.ts";
 import type { DeadlineFacts } from "../rules/deadline.rules.ts";
+import type { Case } from "../rules/registry/own-case.rules.ts";
 import type { VoteObstacle } from "../values/wait.ts";
 
 /** A seat's holders, one person, or the owner of an address, who may have no account. */
@@ -60,6 +61,8 @@ export type Obligation<Kind extends string = string> = Request<Kind> & {
   readonly mayAct?:
     | ((viewer: { readonly person: Person; readonly seats: readonly PersonRole[] }) => boolean)
     | undefined;
+  /** The case that it decides. Nobody is asked to decide their own. */
+  readonly decides?: Case | undefined;
   readonly since: Instant;
   readonly deadline?: Deadline | undefined;
   readonly blockedBy?: WaitReason | undefined;

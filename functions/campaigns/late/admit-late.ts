@@ -11,6 +11,7 @@ import type { CampaignYear, Pledge } from "#schemas/registry/pledge.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import type { UnitNamePart } from "#schemas/registry/unit-search.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { isOwnDeskCase } from "#schemas/rules/registry/own-case.rules.ts";
 import { type OwnAlliance } from "#schemas/runtime/env.ts";
 import { toLocalDate, isInForce } from "#schemas/values/dates.ts";
 import { compareUnitNames } from "#schemas/values/name-order.ts";
@@ -50,6 +51,9 @@ export async function admitLate(deps: AdmitLateDeps, request: SignedInRequest<{ 
       const unit = found.find(({ id }) => id === values.unit);
       const responsibleAlliance = unit && (await findResponsibleAlliance(deps, unit));
       if (!unit || !responsibleAlliance) return { errors: { unit: errors.noAlliance } };
+      const nominee = { kind: "collective", name: unit.name, organisationId: unit.id } as const;
+      if (isOwnDeskCase({ nominee, ownerId: unit.id, ...responsibleAlliance }, viewer))
+        return { errors: { unit: errors.ownUnit }, status: 403 };
       const [existing] = await registry.findPledges(year, [unit.id]);
       if (existing?.signed) return { errors: { unit: errors.signed } };
       const late = existing?.late ?? {

@@ -20,6 +20,7 @@ export const lateAdmissionMessages = defineMessages({
     back: "Về danh sách đăng ký",
     errors: {
       unit: "Chọn đơn vị",
+      ownUnit: "Đây là đơn vị của ông/bà. Xin nhờ người khác ở Ban Tổ chức cán bộ hoặc quản trị viên",
       reason: "Ghi lý do, tối đa 500 ký tự",
       noAlliance:
         "Tỉnh của đơn vị này chưa có Liên minh trong danh bạ. Xin sửa tỉnh của đơn vị, hoặc thêm Liên minh trước",
@@ -44,6 +45,7 @@ export const lateAdmissionMessages = defineMessages({
     back: "Back to registrations",
     errors: {
       unit: "Choose the unit",
+      ownUnit: "This is your own unit. Ask a colleague at the desk or an administrator",
       reason: "Enter a reason of at most 500 characters",
       noAlliance:
         "The registry has no alliance for this unit’s province. Correct the province, or add the alliance first",

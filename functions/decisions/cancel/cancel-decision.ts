@@ -1,4 +1,5 @@
 import * as providers from "#functions/adapters/providers.ts";
+import { refuseOwnCase } from "#functions/nominations/stages/refuse-own-case.ts";
 import { UnsavedInputPage } from "#functions/platform/components/forms/unsaved-input.tsx";
 import { serveForm } from "#functions/platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
@@ -16,7 +17,10 @@ import { loadDecision } from "../record/find-decision.ts";
 import { CancelDecisionPage, TooLateToCancelPage, cancelDecisionForm } from "./cancel-decision.page.tsx";
 import { redraftWithoutBlocked } from "./redraft-decision.ts";
 
-type CancelRequest = Pick<AuthorisedRequest<{ id: string }>, "pageContext" | "seat" | "params" | "method" | "form">;
+type CancelRequest = Pick<
+  AuthorisedRequest<{ id: string }>,
+  "pageContext" | "viewer" | "seat" | "params" | "method" | "form"
+>;
 
 const dependencies = [
   providers.clock,
@@ -35,6 +39,12 @@ const dependencies = [
 export async function cancelDecision(deps: DepsFrom<typeof dependencies>, request: CancelRequest): Promise<Reply> {
   const { pageContext, seat, params } = request;
   const decision = await loadDecision(deps, params.id);
+  // Otherwise an awardee could stop the revocation of their own award.
+  const amendedIds = decision.amends ? decision.awardees.map(({ nominationId }) => nominationId) : [];
+  for (const nomination of await deps.nominations.findMany(amendedIds)) {
+    const refusal = await refuseOwnCase(deps, request, nomination);
+    if (refusal) return refusal;
+  }
   if (request.method === "POST" && request.form.get("without") === "blocked") {
     const id = await redraftWithoutBlocked(deps, decision, actorFromSeat(seat));
     // The page of a draft that no longer waits says what became of it.

@@ -14,7 +14,13 @@ import { aboutNomination } from "../dossier/dossier-work.rules.ts";
 export function freezeWork({ nomination }: DossierRecord): Obligation<"hold" | "violation">[] {
   const { id, frozen } = nomination;
   if (!frozen || !awaitsUnblocking(nomination)) return [];
-  const work = { ...aboutNomination(nomination), responsible: [deskSeat], digest: "never" } as const;
+  const work = {
+    ...aboutNomination(nomination),
+    decides: nomination,
+    responsible: [deskSeat],
+    takesOver: [{ seat: administratorSeat }],
+    digest: "never",
+  } as const;
   const ownRow = { group: { key: id, name: "" } };
   if (frozen.violationFoundAt !== undefined)
     return [
@@ -42,6 +48,7 @@ export function duplicateWork({ nomination, decision }: DossierRecord, now: Inst
     {
       ...aboutNomination(nomination),
       kind: "duplicate",
+      decides: nomination,
       responsible: [deskSeat],
       takesOver: [{ seat: administratorSeat }],
       since,

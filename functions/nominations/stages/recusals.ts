@@ -4,7 +4,7 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
 import type { Person, Seat, SeatHolder } from "#schemas/registry/registry.ts";
 import { listParticipants } from "#schemas/rules/history-summary.rules.ts";
-import { type Judge, listPrincipalIds } from "#schemas/rules/registry/own-case.rules.ts";
+import { type Case, isOwnDeskCase, type Judge, listPrincipalIds } from "#schemas/rules/registry/own-case.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { isRecused } from "./recusal.rules.ts";
 
@@ -21,6 +21,23 @@ export async function loadJudge(
   const principals = ids.length > 0 ? await registry.findPeople(ids) : [];
   const standsInFor = await Promise.all(principals.map(async (one) => ({ person: one, seats: await listSeats(one) })));
   return { person, seats, standsInFor };
+}
+
+export async function isBarredAtDesk(
+  deps: Pick<Deps, "clock" | "registry">,
+  subject: Case,
+  who: Parameters<typeof loadJudge>[1],
+): Promise<boolean> {
+  return isOwnDeskCase(subject, await loadJudge(deps, who));
+}
+
+export async function excludeOwnCase<Holder extends { readonly person: Person }>(
+  deps: Pick<Deps, "clock" | "registry">,
+  subject: Case,
+  holders: readonly Holder[],
+): Promise<Holder[]> {
+  const areBarred = await Promise.all(holders.map((holder) => isBarredAtDesk(deps, subject, holder)));
+  return holders.filter((_, index) => !areBarred[index]);
 }
 
 /**

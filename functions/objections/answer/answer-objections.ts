@@ -2,6 +2,7 @@ import * as providers from "#functions/adapters/providers.ts";
 import { alignSignatureDeadline } from "#functions/decisions/sign/align-signature-deadline.ts";
 import { loadReadableNomination } from "#functions/nominations/dossier/find-nomination.ts";
 import { extractAnsweredObjections } from "#functions/nominations/dossier/objections.rules.ts";
+import { refuseOwnCase } from "#functions/nominations/stages/refuse-own-case.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { page, type AuthorisedRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
@@ -30,6 +31,8 @@ export async function answerObjections(
   { pageContext, viewer, seat, method, params, form }: AuthorisedRequest<{ id: string }>,
 ): Promise<Reply> {
   const nomination = await loadReadableNomination(deps, viewer, params.id);
+  const refusal = await refuseOwnCase(deps, { pageContext, viewer }, nomination);
+  if (refusal) return refusal;
   const loadProps = async () => {
     const [objections, events] = await Promise.all([
       deps.nominations.listObjections(nomination.id),

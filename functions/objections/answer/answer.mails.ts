@@ -20,7 +20,8 @@ export const objectionAnswerMail = (
   id: objectionAnswerMailId({ nominationId: nomination.id, number }),
   kind: "objection-answered",
   about: [],
-  to: { personId: "objector", name, email },
+  // The board lists the recipients of failed emails to the whole desk.
+  to: { personId: "objector", name: "Người gửi ý kiến", email },
   subject: `Trả lời ý kiến về ${nomination.nominee.name}`.slice(0, 200),
   ...renderMailBody([
     paragraph(`Kính gửi ông/bà ${name},`),

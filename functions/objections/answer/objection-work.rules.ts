@@ -11,16 +11,20 @@ export function objectionWork(
   now: Instant,
 ): Obligation<"objection">[] {
   const [{ nominationId: id, nominee, at: since }] = objections;
+  const deadline = objectionDeadline(since, now);
+  // The desk's silence is reported in an email of its own.
+  const isPassedOn = deadline.passesOn !== undefined && deadline.passesOn.at <= now;
   return [
     {
       kind: "objection",
       subject: { id, name: nominee },
       nomination,
+      decides: nomination,
       responsible: [deskSeat],
-      takesOver: [{ seat: administratorSeat, digest: "never" }],
+      takesOver: [{ seat: administratorSeat, digest: isPassedOn ? "never" : undefined }],
       since,
       stalledSince: since,
-      deadline: { ...objectionDeadline(since, now), askedAt: objections.at(-1)?.at ?? since },
+      deadline: { ...deadline, askedAt: objections.at(-1)?.at ?? since },
       href: routes.deskNominationObjections(id),
       listHref: routes.desk(),
     },

@@ -12,7 +12,7 @@ export const taskMessages = defineMessages({
     standIn: (until: string) => `Ông/bà đang làm thay một người vắng mặt, đến hết ${until}.`,
     refuseWithoutBloc: (name: string) => `Nếu không xếp được vào khối nào: không khen thưởng ${name}`,
     secondPerson:
-      "Hiện không ai được xác nhận việc này, vì không ai độc lập với người đã ghi; chờ thêm cũng không thay đổi. Hãy giao vai trò cho một người nữa. Nếu chính ông/bà đã ghi, cũng có thể rút lại để người khác ghi.",
+      "Hiện không ai được giải quyết việc này, vì ai cũng liên quan đến hồ sơ hoặc người đã ghi; chờ thêm cũng không thay đổi. Hãy giao vai trò cho một người nữa. Nếu chính ông/bà đã ghi, cũng có thể rút lại để người khác ghi.",
     voted: "Đã bỏ phiếu rồi thì không cần làm gì thêm.",
     mailTo: (email: string) => `Thư đến ${email}`,
     emailLink: "Gửi đường dẫn cho tôi",
@@ -69,7 +69,7 @@ export const taskMessages = defineMessages({
     standIn: (until) => `You are standing in for someone until ${until}.`,
     refuseWithoutBloc: (name) => `If no bloc can take it: refuse ${name}`,
     secondPerson:
-      "Nobody may confirm this, because nobody is independent of its author, and waiting will not change that. Appoint one more person. If you are the author, you can also withdraw it and let someone else enter it.",
+      "Nobody may decide this, because nobody is independent of its nominee and its author, and waiting will not change that. Appoint one more person. If you are the author, you can also withdraw it and let someone else enter it.",
     voted: "If you have voted, there is nothing more to do.",
     mailTo: (email) => `It goes to ${email}`,
     emailLink: "Email me the link",

@@ -1,4 +1,5 @@
 import { groupObjections } from "#functions/objections/answer/objection-work.rules.ts";
+import type { Objection } from "#schemas/nominations/objection.ts";
 import type { Escalation } from "#schemas/work/escalation.ts";
 import { listWork, type Work } from "../kinds.rules.ts";
 import type { ListedWork } from "../task.rules.ts";
@@ -55,7 +56,7 @@ async function loadWork(
       // The oldest escalate first. The page's own list of objections leads to the rest.
       const { items } = await taskSources.listOpenObjections();
       const open = items.filter(({ nominationId }) => nominationId === id);
-      return groupObjections(open).flatMap((objections) => listWork(type, { objections }, now));
+      return loadObjectionWork(deps, open);
     }
     case "join": {
       const unit = await registry.findOrganisation(id);
@@ -75,6 +76,15 @@ async function loadWork(
       return record ? listWork(type, { ...record, allianceId }, now) : [];
     }
   }
+}
+
+export async function loadObjectionWork({ clock, nominations }: WorkDeps, open: readonly Objection[]): Promise<Work[]> {
+  const lists = groupObjections(open);
+  const found = await nominations.findMany(lists.map(([first]) => first.nominationId));
+  return lists.flatMap((objections) => {
+    const nomination = found.find(({ id }) => id === objections[0].nominationId);
+    return listWork("objection", { objections, nomination }, clock.now());
+  });
 }
 
 /** One name at a time stands for a list, so the escalation passes to the name that waits now. */

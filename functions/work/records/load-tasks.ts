@@ -1,8 +1,8 @@
 import { blockedDecisionWork } from "#functions/decisions/sign/signature-work.rules.ts";
 import { duplicateWork, freezeWork } from "#functions/nominations/concerns/block-work.rules.ts";
 import { isInReview } from "#functions/nominations/stages/desk-actions.rules.ts";
+import { loadJudge } from "#functions/nominations/stages/recusals.ts";
 import { missedDraftDays } from "#functions/nominations/submit/submit-work.rules.ts";
-import { groupObjections } from "#functions/objections/answer/objection-work.rules.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import {
@@ -30,7 +30,7 @@ import { findCurrentStall } from "../stalls/stall.rules.ts";
 import { findResponsibleSeat, groupTasks, type ListedWork, markCut, type TaskRow, toTask } from "../task.rules.ts";
 import { addContacts } from "./load-contacts.ts";
 import { loadDossiers } from "./load-dossiers.ts";
-import { loadEscalatedWork } from "./load-escalated.ts";
+import { loadEscalatedWork, loadObjectionWork } from "./load-escalated.ts";
 import { loadLinkedWork } from "./load-linked-work.ts";
 import {
   loadInheritedSubmissionWork,
@@ -66,7 +66,9 @@ export async function loadTasks(deps: WorkDeps, viewer: Viewer): Promise<TaskOve
   const pendingOrganisations = deps.registry.findOrganisations(
     viewer.seats.map(({ organisationId }) => organisationId),
   );
-  const [organisations, appraised, ...work] = await Promise.all([
+  const [judge, objected, organisations, appraised, ...work] = await Promise.all([
+    loadJudge(deps, viewer),
+    loadObjectionWork(deps, lists.objections.items),
     pendingOrganisations,
     deps.nominations.findMany([...new Set(lists.appraised.flatMap(({ ids }) => ids))]),
     loadDossierWork(deps, lists),
@@ -109,17 +111,14 @@ export async function loadTasks(deps: WorkDeps, viewer: Viewer): Promise<TaskOve
     ),
     ...work.flat(),
     ...listDossiers(owned.items),
-    ...markCut(
-      groupObjections(lists.objections.items).flatMap((objections) => listWork("objection", { objections }, now)),
-      lists.objections.hasMore,
-    ),
+    ...markCut(objected, lists.objections.hasMore),
     ...listDossiers(appraised),
     ...revisions,
     ...markCut(
       lists.awaitedAnswers.flatMap((awaited) => listWork("submission", awaited, now)),
       lists.awaitedAnswers.length >= maxListed.awaitedAnswers,
     ),
-  ].flatMap((one) => toTask(one, viewer, now) ?? []);
+  ].flatMap((one) => toTask(one, judge, now) ?? []);
   const held = new Set(tasks.flatMap(({ isStage, nomination }) => (isStage ? [nomination?.id] : [])));
   const loaded = lists.dossiers.flatMap(({ items }) => items);
   // A resubmitted dossier may wait for this reviewer again, in the unread part of a long queue.

@@ -7,16 +7,16 @@ import { loadAsked } from "../load-asked.ts";
 import { findResponsibleSeat } from "../task.rules.ts";
 
 /** A review from which everybody is recused is a stall instead, because it can be reassigned. */
-const confirmations: readonly Work["kind"][] = ["earlierAward", "join", "blocMeeting"];
+const confirmations: readonly Work["kind"][] = ["join", "blocMeeting"];
 
-/** If nobody may give a confirmation, returns the administrators' task to appoint someone who may. */
+/** If nobody may give a confirmation or decide a case, returns the administrators' task to appoint someone who may. */
 export async function findAppointmentWork(
   deps: Pick<Deps, "clock" | "registry">,
   work: Work,
 ): Promise<Work | undefined> {
   const { kind, subject, since, deadline, nomination } = work;
   const seat = findResponsibleSeat(work);
-  if (!seat || !confirmations.includes(kind)) return undefined;
+  if (!seat || !(work.decides ?? confirmations.includes(kind))) return undefined;
   const [{ responsible }, authors] = await Promise.all([
     loadAsked(deps, work),
     // A nomination's copies of a meeting's authors lack their later affiliations.

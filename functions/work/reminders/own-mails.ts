@@ -46,12 +46,14 @@ async function remindSigner(
 async function reportUnansweredObjection(
   deps: ReminderDeps,
   { nomination }: WorkRecords["objection"],
-  { work, isPassedOn }: ReminderRound,
+  { work, isPassedOn, responsible, successors }: ReminderRound,
 ): Promise<Mail[]> {
   if (!isPassedOn || !nomination || nomination.state === "closed") return [];
   const due = dueOf(work);
   const id = `${nomination.id}-objection-${compactDay(due)}`;
-  return buildPassOnNotices(deps, nomination, { id, party: "desk", due }, id);
+  const mails = await buildPassOnNotices(deps, nomination, { id, party: "desk", due }, id);
+  const askedIds = [...responsible, ...successors].map(({ person }) => person.id);
+  return mails.filter((mail) => !mail.id.startsWith("take-over-") || askedIds.includes(mail.to.personId));
 }
 
 function remindOfJoinRequest(

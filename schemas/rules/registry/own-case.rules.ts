@@ -22,7 +22,6 @@ export type Judge = {
 /**
  * Whether a person has a seat at the nominee's or the nominating unit, is the nominee, or stands in for
  * such a person. The national Alliance judges its own people, so there only an officer's seat counts.
- * The desk's acts and entries pass `admitsReviewers`, because a province's only administrator is often its reviewer.
  */
 export function isOwnCase(subject: Case, judge: Judge, { admitsReviewers = false } = {}): boolean {
   const isBarring = ({ role, organisationId }: PersonRole) =>
@@ -30,6 +29,10 @@ export function isOwnCase(subject: Case, judge: Judge, { admitsReviewers = false
     (organisationId === nationalAllianceId ? role === "officer" : !(admitsReviewers && role === "reviewer"));
   return [judge, ...(judge.standsInFor ?? [])].some((one) => one.seats.some(isBarring) || isNominee(subject, one));
 }
+
+/** For the desk's acts and for entries a reviewer's seat alone bars nobody: a province's only administrator often has one. */
+export const isOwnDeskCase = (subject: Case, judge: Judge): boolean =>
+  isOwnCase(subject, judge, { admitsReviewers: true });
 
 /** A name alone may be a namesake's. The national Alliance and its departments count as one unit. */
 function isNominee({ nominee, correctedName, allianceId }: Case, { person, seats }: Judge): boolean {

@@ -110,7 +110,7 @@ it("blocks a second medal until an overseer withdraws the entry with a reason, a
 
 it("is confirmed neither by its author, its awardee, its unit nor another province", async () => {
   await send(1, {}, "lan");
-  await send(2, { name: "Y Lan" });
+  await send(2, { name: "Y Lan" }, "admin", "lm-kon-tum");
   await send(3, { year: "2020" }, "desk", "lm-kon-tum");
   for (const number of [1, 2, 3]) await expect(act(number, "lan", "confirm")).rejects.toThrow("may not confirm");
   await expect(act(3, "desk", "refuse", "Sai")).rejects.toThrow("may not confirm");

@@ -6,6 +6,7 @@ import { findRivals, type Rivals } from "#functions/nominations/eligibility/riva
 import { mayEndAlone } from "#functions/nominations/lifecycle/chosen.rules.ts";
 import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { findAwardRefusalSeat } from "#functions/nominations/stages/desk-actions.rules.ts";
+import { refuseOwnCase } from "#functions/nominations/stages/refuse-own-case.ts";
 import { serveForm } from "#functions/platform/forms/serve-form.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { type AuthorisedRequest, page } from "#functions/platform/page.ts";
@@ -33,6 +34,8 @@ async function serveDuplicateForm(deps: ResolveDeps, request: AuthorisedRequest<
   const { viewer, params, seat, pageContext } = request;
   const { language } = pageContext;
   const nomination = await loadReadableNomination(deps, viewer, params.id);
+  const refusal = await refuseOwnCase(deps, request, nomination);
+  if (refusal) return refusal;
   const { id, distinctFrom = [] } = nomination;
   const { duplicate, namesake } = await findOpenRivals(deps, nomination);
   const rival = duplicate ?? namesake;

@@ -9,6 +9,7 @@ import {
 } from "#functions/nominations/dossier/recipients.ts";
 import { activeFreeze, isFrozen } from "#functions/nominations/eligibility/freeze.rules.ts";
 import { unfrozenOwnerMail } from "#functions/nominations/eligibility/unfrozen.mails.ts";
+import { refuseOwnCase } from "#functions/nominations/stages/refuse-own-case.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { page, type AuthorisedRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
@@ -52,6 +53,8 @@ export async function freezeNomination(
   { pageContext, viewer, seat, method, params, form }: AuthorisedRequest<{ id: string }>,
 ): Promise<Reply> {
   const nomination = await loadReadableNomination(deps, viewer, params.id);
+  const refusal = nomination.frozen && (await refuseOwnCase(deps, { pageContext, viewer }, nomination));
+  if (refusal) return refusal;
   const isInProgress = nomination.state === "in-stage" || nomination.state === "returned";
   const formFor = (act: FreezeActionName) => freezeForm(pageContext.language, act, toLocalDate(deps.clock.now()));
   const propsOf = (current: Nomination) => ({
