@@ -59,18 +59,18 @@ export async function withdrawRegulation(
       const { id: personId, name } = viewer.person;
       const mails = recipients.map((recipient) => regulationWithdrawnMail({ proposal }, reason, recipient, name));
       const actor = actorFromSeat(seat);
-      const { regulates = "", ...facts } = regulationLogFacts(regulation);
+      const facts = regulationLogFacts(regulation);
       if (answer) {
         const withdrawn = { ...regulation, withdrawn: true } as const;
         await registry.saveRegulation(withdrawn, {
           actor,
-          facts: { ...facts, regulates, reason },
+          facts: { ...facts, reason },
           mails,
         });
       } else {
         const at = clock.now();
         const refused = { given: "refused", by: { personId, name }, at } as const;
-        const event = { kind: "withdrawn", at, actor, facts: { regulates, reason } } as const;
+        const event = { kind: "withdrawn", at, actor, facts: { regulates: facts.regulates, reason } } as const;
         try {
           await seatChanges.save({ ...proposal, answer: refused }, event, mails);
         } catch (error) {
