@@ -65,7 +65,7 @@ async function takeTourPictures(home: string) {
     await page.getByRole("button", { name: "Do this step for me" }).click();
   }
   await page.getByRole("link", { name: "See this dossier’s state machine execution" }).click();
-  await page.setViewportSize({ width: 1024, height: 856 });
+  await page.setViewportSize({ width: 1024, height: 836 });
   await page.locator(".graph").waitFor();
   await saveScreenshot(page, "execution");
   await page.setViewportSize(desktop.viewport);

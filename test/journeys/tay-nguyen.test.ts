@@ -195,7 +195,7 @@ it(`carries a nomination from upload to decision in at most ${maxTransitions} tr
     for await (const { events = [] } of paginateGetExecutionHistory({ client }, { executionArn })) {
       transitions += events.filter(({ type }) => type?.endsWith("StateEntered")).length;
     }
-    const returned = id === idOf("htx-dan-len-quy-anh") ? 4 : 0;
+    const returned = id === idOf("htx-dan-len-quy-anh") ? 10 : 0;
     expect(transitions).toBeGreaterThan(3);
     expect(transitions - returned).toBeLessThanOrEqual(maxTransitions);
   }

@@ -7,7 +7,7 @@ import { stateMachines } from "#workflows/definitions.ts";
 
 const readmePath = join(import.meta.dirname, "../../workflows/README.md");
 
-const idOf = (state: string) => state.replaceAll(" ", "");
+const idOf = (state: string) => state.replaceAll(/\W/gu, "");
 
 function drawMermaid(definition: Definition): readonly string[] {
   const nodes = Object.entries(definition.States).map(([name, state]) => {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { stages as catalogue } from "#schemas/catalogue/stages.ts";
 import { runWorkflow } from "#test/support/run-workflow.ts";
 import { alwaysReturns, returnsInOrder, type ScriptedTask } from "#test/support/scripted-tasks.ts";
 import { stateMachines } from "#workflows/definitions.ts";
@@ -25,7 +26,7 @@ const run = (tasks: Readonly<Record<string, ScriptedTask>> = {}, stages: readonl
   });
 
 describe("the nomination machine", () => {
-  it("carries a flag nomination through five stages in 12 transitions", async () => {
+  it("carries a flag nomination through five stages in 14 transitions", async () => {
     const nomination = await run();
     for (const { name } of flagRoute) {
       expect(nomination.tokens.at(-1)?.payload).toMatchObject({
@@ -38,11 +39,55 @@ describe("the nomination machine", () => {
 
     expect(nomination.visited).toEqual([
       "Set off",
-      ...flagRoute.flatMap(() => ["Open stage", "Stage decided"]),
+      "Province next?",
+      "Province review",
+      "Cluster next?",
+      "Cluster vote",
+      "National desk next?",
+      "National appraisal",
+      "Council next?",
+      "Council vote",
+      "Chairman next?",
+      "Chairman signs",
+      "Grantor next?",
+      "Stage decided",
       "Close nomination",
     ]);
-    expect(nomination.transitions).toBeLessThanOrEqual(15);
+    expect(nomination.transitions).toBe(14);
     expect(nomination.ending).toEqual({ status: "SUCCEEDED", output: { ending: "advanced" } });
+    await nomination.close();
+  });
+
+  it("has a Choice for every stage of the catalogue, in its order", () => {
+    const chosen = [...stateMachines.nomination.source.matchAll(/\.name = '([^']+)'/gu)].map(([, name]) => name);
+    expect(chosen).toEqual(Object.keys(catalogue));
+  });
+
+  const names = Object.keys(catalogue);
+  const pairs = names.flatMap((first) => names.map((second) => [first, second]));
+
+  it.each(pairs)("opens %s and then %s once each, with its own timeout", async (first, second) => {
+    const route = [first, second].map((name, index) => ({ name, secondsToAnswer: 60 * (index + 1) }));
+    const nomination = await run({}, route);
+    await nomination.answer(advanced);
+    await nomination.clock.advance(119_000);
+    await nomination.answer(advanced);
+    expect(nomination.calls.map(({ task, payload }) => [task, payload["current"], payload["visit"]])).toEqual([
+      ["OpenStage", 0, 1],
+      ["OpenStage", 1, 2],
+      ["CloseNomination", undefined, undefined],
+    ]);
+    await nomination.close();
+  });
+
+  it.each([
+    ["three stages", 12, flagRoute.slice(2), [advanced, advanced, advanced]],
+    ["five stages and a return", 24, flagRoute, [returned, ...flagRoute.map(() => advanced), advanced]],
+    ["five stages and a timeout", 24, flagRoute, ["silent", ...flagRoute.map(() => advanced)]],
+  ])("takes %s in %i transitions", async (_, transitions, route, acts) => {
+    const nomination = await run({ EscalateStage: alwaysReturns({ outcome: "waiting", seconds: 60 }) }, route);
+    for (const act of acts) await (act === "silent" ? nomination.clock.advance(5 * day) : nomination.answer(act));
+    expect([nomination.ending?.status, nomination.transitions]).toEqual(["SUCCEEDED", transitions]);
     await nomination.close();
   });
 
@@ -61,7 +106,7 @@ describe("the nomination machine", () => {
     expect(nomination.tokens.at(-1)?.payload).toMatchObject({ current: 1, visit: 3 });
 
     await nomination.answer(advanced);
-    expect(nomination.state).toBe("Open stage");
+    expect(nomination.state).toBe("Cluster vote");
     expect(nomination.tokens.at(-1)?.payload).toMatchObject({ current: 1, visit: 4 });
     await nomination.close();
   });
@@ -102,10 +147,15 @@ describe("the nomination machine", () => {
     await nomination.clock.advance(5 * day);
     await nomination.clock.advance(2 * day);
     await nomination.clock.advance(2 * day);
-    expect(nomination.visited).toEqual([
+    expect(nomination.visited.filter((state) => !state.endsWith("?"))).toEqual([
       "Set off",
-      "Open stage",
-      ...Array.from({ length: 3 }, () => ["Escalate stage", "Stage decided", "Open stage"]).flat(),
+      "Province review",
+      ...Array.from({ length: 3 }, () => [
+        "Stage decided",
+        "Escalate stage",
+        "Stage decided",
+        "Province review",
+      ]).flat(),
     ]);
     expect(nomination.tokens.map(({ payload }) => payload["visit"])).toEqual([1, 1, 1, 1]);
     await nomination.answer(advanced);

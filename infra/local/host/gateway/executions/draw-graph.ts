@@ -6,8 +6,8 @@ import { type Edge, listEdges, waitsForToken } from "./machine-graph.ts";
  * The states form one column, in the definition's order, so that the graph fits a phone. An edge to
  * any state but the next runs in a lane: on the right if it leads down, and on the left if it leads up.
  */
-const box = { width: 190, height: 38 };
-const rowHeight = 72;
+const box = { width: 190, height: 32 };
+const rowHeight = 56;
 const laneWidth = 22;
 
 type Route = Edge & { readonly fromRow: number; readonly toRow: number; readonly lane: number };
@@ -27,7 +27,7 @@ export function drawGraph(definition: Definition, path: readonly string[], descr
     const visits = path.filter((entered) => entered === name).length;
     const kind = name === path.at(-1) ? "current" : visits > 0 ? "taken" : "";
     const cornerRadius = state.Type === "Choice" ? box.height / 2 : 4;
-    return markup`<g class="state ${kind}" transform="translate(0 ${row * rowHeight})"><rect width="${box.width}" height="${box.height}" rx="${cornerRadius}"/>${waitsForToken(state) && markup`<path d="M7 0v${box.height}M${box.width - 7} 0v${box.height}"/>`}<text x="${box.width / 2}" y="24">${name}${visits > 1 && ` ×${visits}`}</text></g>`;
+    return markup`<g class="state ${kind}" transform="translate(0 ${row * rowHeight})"><rect width="${box.width}" height="${box.height}" rx="${cornerRadius}"/>${waitsForToken(state) && markup`<path d="M7 0v${box.height}M${box.width - 7} 0v${box.height}"/>`}<text x="${box.width / 2}" y="21">${name}${visits > 1 && ` ×${visits}`}</text></g>`;
   });
   const height = (names.length - 1) * rowHeight + box.height + 4;
   return markup`<svg class="graph" role="img" aria-label="${description}" viewBox="${-margin} -2 ${box.width + 2 * margin} ${height}">${edges}${nodes}</svg>`;
@@ -58,7 +58,7 @@ function drawEdge(route: Route, isTaken: boolean): Markup {
     markup`<g class="edge${isTaken && " taken"}"><path class="line" d="${line}"/><path d="${line.replace(/^.*L/u, "M")}${head}z"/><text transform="${labelPlace}"${lane > 0 && markup` text-anchor="middle"`}>${label}</text></g>`;
   if (lane === 0) {
     const [x, y] = [box.width / 2, toRow * rowHeight];
-    return draw(`M${x} ${y - rowHeight + box.height}L${x} ${y - 2}`, "l-4 -7h8", `translate(${x + 8} ${y - 14})`);
+    return draw(`M${x} ${y - rowHeight + box.height}L${x} ${y - 2}`, "l-4 -7h8", `translate(${x + 8} ${y - 9})`);
   }
   const side = leadsDown(route) ? 1 : -1;
   const edgeX = leadsDown(route) ? box.width : 0;

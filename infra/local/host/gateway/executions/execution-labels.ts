@@ -8,6 +8,7 @@ import { getStageTitles } from "#schemas/rules/provincial.rules.ts";
 import type { NamedExecution } from "./execution-records.ts";
 import { executionMessages } from "./executions.messages.ts";
 import type { StateVisit } from "./read-execution.ts";
+import { toStepName } from "./stage-states.ts";
 
 type ExecutionLabel = { readonly title: string; readonly facts: string };
 
@@ -15,10 +16,11 @@ type ExecutionLabel = { readonly title: string; readonly facts: string };
 export function labelExecution(execution: NamedExecution, language: Language): ExecutionLabel {
   const { machine, name, status, currentState, record } = execution;
   const messages = executionMessages[language];
-  const label = (title: string, ...facts: (string | undefined)[]) => ({
-    title,
-    facts: [...facts, `${messages.statuses.get(status) ?? status} (${currentState})`].filter(Boolean).join(" · "),
-  });
+  const label = (title: string, ...facts: (string | undefined)[]) => {
+    const standing =
+      (messages.statuses.get(status) ?? status) + (facts.includes(currentState) ? "" : ` (${currentState})`);
+    return { title, facts: [...facts, standing].filter(Boolean).join(" · ") };
+  };
   if (!record) return label(name, machine);
   if (record.SK === "SESSION")
     return label(`${stages[`${record.body}-vote`].title[language]}: ${record.title}`, record.bodyName);
@@ -46,7 +48,7 @@ function labelStage(stage: StageName | undefined, record: NamedExecution["record
 const NominationInput = z.object({ stages: z.array(PlannedStage) });
 const TaskParameters = z.object({ Payload: z.object({ current: z.int().optional(), round: z.int().optional() }) });
 
-/** Says for whom a state waits. A nomination passes all its stages in one state, so the name cannot tell. */
+/** Says for whom a state waits, in the reader's language and with a province's own titles. */
 export function labelVisit(
   { state, events }: StateVisit,
   input: string,
@@ -63,5 +65,5 @@ export function labelVisit(
     ["Invite voters", messages.round(round)],
     ["Ask chair", messages.chair],
     ["Request signature", stages.decision.shortTitle[language]],
-  ]).get(state);
+  ]).get(toStepName(state));
 }

@@ -29,13 +29,16 @@ export function renderExecutionPage({ locale, execution, details, related, cliCo
   const path = visits.map(({ state }) => state);
   const waits = visits
     .filter(({ state }) => waitsForToken(definition.States[state]))
-    .map(
-      (visit) =>
-        markup`<li${visit.leftAt === undefined && markup` aria-current="step"`}><b>${label(visit) ?? visit.state}</b> ${describeWait(visit, language)}<small>${visit.state} · ${formatTime(visit.enteredAt, language)}</small></li>`,
-    );
-  const history = visits.map((visit) => {
-    const name = [visit.state, label(visit)].filter(Boolean).join(": ");
-    return markup`<li><details><summary>${name} <small>${formatTime(visit.enteredAt, language)}</small></summary>${visit.events.map((event) => renderEvent(event, language))}</details></li>`;
+    .map((visit) => {
+      const name = label(visit) ?? visit.state;
+      return markup`<li${visit.leftAt === undefined && markup` aria-current="step"`}><b>${name}</b> ${describeWait(visit, language)}<small>${name !== visit.state && `${visit.state} · `}${formatTime(visit.enteredAt, language)}</small></li>`;
+    });
+  const steps = foldChoices(details);
+  const history = steps.map(({ visit, choices }) => {
+    const holder = label(visit) ?? "";
+    const name = visit.state.includes(holder) ? visit.state : `${visit.state}: ${holder}`;
+    const renderEvents = ({ events }: StateVisit) => events.map((event) => renderEvent(event, language));
+    return markup`<li><details><summary>${name} <small>${formatTime(visit.enteredAt, language)}</small></summary>${renderEvents(visit)}${choices.map((choice) => markup`<p><b>${choice.state}</b></p>${renderEvents(choice)}`)}</details></li>`;
   });
   return renderPlainPage({
     locale,
@@ -46,7 +49,7 @@ export function renderExecutionPage({ locale, execution, details, related, cliCo
 <h1>${title}</h1>
 <p>${facts}<br><small>${execution.machine} · ${execution.name}</small></p>
 <div class="columns">
-<section><h2>${messages.graph}</h2>${drawGraph(definition, path, messages.graphOf(path.join(" → ")))}<p class="muted">${messages.legend}</p></section>
+<section><h2>${messages.graph}</h2>${drawGraph(definition, path, messages.graphOf(steps.map(({ visit }) => visit.state).join(" → ")))}<p class="muted">${messages.legend}</p></section>
 <section><h2>${messages.waits}</h2><ul class="rows waits">${waits}</ul>
 ${related.count > 0 && markup`<h2>${messages.related}</h2>${renderExecutionRows(related, language)}`}</section>
 </div>
@@ -55,6 +58,17 @@ ${related.count > 0 && markup`<h2>${messages.related}</h2>${renderExecutionRows(
 <ul class="rows history">${history}</ul>
 ${cliCommand !== undefined && markup`<h2>${messages.cli}</h2><pre>${cliCommand}</pre>`}`,
   });
+}
+
+/** A nomination passes seven Choices at every timeout, so each goes into the row of the state before it. */
+function foldChoices({ definition, visits }: ExecutionDetails) {
+  const steps: { visit: StateVisit; choices: StateVisit[] }[] = [];
+  for (const visit of visits) {
+    const last = steps.at(-1);
+    if (last && definition.States[visit.state]?.Type === "Choice") last.choices.push(visit);
+    else steps.push({ visit, choices: [] });
+  }
+  return steps;
 }
 
 const Answer = z.object({ outcome: z.string() });

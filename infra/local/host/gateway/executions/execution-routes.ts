@@ -13,6 +13,7 @@ import { executionPath, type ExecutionRows, executionsPath, renderExecutionList 
 import { renderExecutionPage } from "./execution-page.ts";
 import { addRecords, findRelated } from "./execution-records.ts";
 import { readExecution } from "./read-execution.ts";
+import { toExecutionJson } from "./stage-states.ts";
 
 export type ExecutionDeps = {
   /** Undefined with an external Step Functions. */
@@ -32,7 +33,8 @@ export const createExecutionHandler =
     const { pathname, searchParams } = new URL(request.url ?? "", "http://localhost");
     const path = pathname.replace(/\/$/u, "");
     const executions = workflows?.executions() ?? [];
-    if (path === executionsPath && accept?.includes("text/html") !== true) return jsonReply(200, executions);
+    if (path === executionsPath && accept?.includes("text/html") !== true)
+      return jsonReply(200, executions.map(toExecutionJson));
 
     const locale = readLocale(request);
     const call = createAwsCaller({ url: endpoints.dynamodb, name: "dynamodb", target: "DynamoDB_20120810" }, access);

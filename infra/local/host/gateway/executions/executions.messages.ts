@@ -37,7 +37,8 @@ const vi = {
   timesOut: "hết thời gian chờ lúc",
   related: "Các lần chạy liên quan",
   history: "Lịch sử",
-  historyLead: "Giờ Việt Nam, theo đồng hồ của máy chạy thử. Mở một dòng để xem đầu vào và đầu ra.",
+  historyLead:
+    "Giờ Việt Nam, theo đồng hồ của máy chạy thử. Mở một dòng để xem đầu vào, đầu ra và các lựa chọn sau đó.",
   cli: "Đọc bằng AWS CLI",
 };
 
@@ -77,7 +78,8 @@ const en: typeof vi = {
   timesOut: "times out on",
   related: "Related executions",
   history: "History",
-  historyLead: "Times are in Vietnam, by the local host’s clock. Open a row to see its inputs and outputs.",
+  historyLead:
+    "Times are in Vietnam, by the local host’s clock. Open a row to see its inputs, its outputs and the choices after it.",
   cli: "Read it with the AWS CLI",
 };
 

@@ -12,7 +12,8 @@ export function listEdges({ States }: Definition): readonly Edge[] {
     [...Map.groupBy(listExits(state), ({ to }) => to)].map(([to, exits]) => ({
       from,
       to,
-      label: exits.flatMap(({ labels }) => labels).join(", "),
+      // An arrow that a task always takes is not its error's alone.
+      label: exits.some(({ labels }) => labels.length === 0) ? "" : exits.flatMap(({ labels }) => labels).join(", "),
     })),
   );
 }
