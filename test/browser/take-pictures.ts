@@ -132,8 +132,15 @@ const saveScreenshot = async (page: Page, name: string) => {
   writeFileSync(join(folder, `${name}.webp`), Buffer.from(data, "base64"));
 };
 
+const [seasonFolder] = process.argv.slice(2);
+if (seasonFolder?.startsWith("-")) {
+  console.log(
+    "Usage: npm run pictures -- [FOLDER]\n\nRetakes the README's pictures, reusing the season played in FOLDER.",
+  );
+  process.exit(seasonFolder === "--help" ? 0 : 2);
+}
 await using temporary = await createTempFolder();
-await takeSeasonPictures(process.argv[2] ?? temporary.path);
+await takeSeasonPictures(seasonFolder ?? temporary.path);
 await using season = await startSeasonHost();
 await takeDossierPictures(season);
 season.extend(createTour(season));

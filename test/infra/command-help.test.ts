@@ -46,6 +46,17 @@ describe.each(commands)("$name", ({ name, script }) => {
   });
 });
 
+it.each([
+  ["faults", "infra/scenarios/faults/play-faults"],
+  ["explore", "test/explorer/explore"],
+  ["rehearse", "test/rehearsal/rehearse"],
+  ["bench", "test/bench/bench"],
+  ["pictures", "test/browser/take-pictures"],
+])("npm run %s -- --help prints the usage and writes nothing", (name, script) => {
+  const stdout = expect.stringContaining(`sage: npm run ${name} --`);
+  expect(run(script, "--help")).toMatchObject({ status: 0, stdout, written: [] });
+});
+
 it("the help of invoke names every function that it runs", () => {
   const { stdout } = run("infra/cli/invoke", "--help");
   expect(operatorFunctions.filter((name) => !stdout.includes(name))).toEqual([]);

@@ -8,7 +8,15 @@ import { getKind } from "./plan-disruptions.ts";
 import { runFaults, type InjectedFault } from "./run-faults.ts";
 import { describeNaming, summariseDisruptions } from "./summarise-disruptions.ts";
 
-const usage = "usage: npm run faults -- [--times N] [--seed N] [--kinds A,B] [--json]";
+const usage = `Usage: npm run faults -- [--times N] [--seed N] [--kinds A,B] [--json]
+
+Plays seasons while it breaks services. Exits with 0 if every disruption was reported and nothing
+was lost, 1 if not, and 2 if the run could not be completed.
+
+  --times N    number of disruptions (default 200)
+  --seed N     repeat the disruptions of an earlier run
+  --kinds A,B  play only these kinds; an unknown name prints the list
+  --json       print the result as one JSON object`;
 
 const parseOptions = () => {
   const { values } = parseArgs({
@@ -17,17 +25,22 @@ const parseOptions = () => {
       seed: { type: "string", default: String(Date.now() % 100_000) },
       kinds: { type: "string" },
       json: { type: "boolean", default: false },
+      help: { type: "boolean", short: "h" },
     },
   });
   const [times, seed] = [Number(values.times), Number(values.seed)];
   if (!Number.isInteger(times) || times < 1 || !Number.isInteger(seed)) throw new Error(usage);
   const kinds = values.kinds?.split(",").map((name) => kindName(getKind(name)));
-  return { times, seed, kinds, json: values.json };
+  return { times, seed, kinds, json: values.json, help: values.help };
 };
 
 /** Runs disrupted seasons. Returns exit code 0 if every disruption was named and nothing was lost. */
 const playFaults = async (): Promise<number> => {
-  const { times, seed, kinds, json } = parseOptions();
+  const { times, seed, kinds, json, help } = parseOptions();
+  if (help) {
+    console.log(usage);
+    return 0;
+  }
   const folder = mkdtempSync(join(tmpdir(), "suy-ton-faults-"));
   // With --json, stdout holds only the result, so progress goes to stderr.
   const print = json ? console.error : console.log;
