@@ -3,7 +3,8 @@ import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { basename } from "node:path";
 
-const progressIntervalMs = 5_000;
+const terminalIntervalMs = 1_000;
+const logIntervalMs = 30_000;
 
 /**
  * npm prints only errors, and its spinner on a terminal. Nothing reaches stdout, where a command may print JSON.
@@ -32,20 +33,24 @@ export function runNpmQuietly(args, folder) {
 }
 
 /**
- * Prints the elapsed time as whole lines, which also show in a log. Resolves to whether npm succeeded.
+ * Shows the elapsed time on one line of a terminal, or now and then in a log. Resolves to whether npm succeeded.
  * @param {readonly string[]} args
  * @param {string} folder
  */
 export async function runNpmWithProgress(args, folder) {
   const startedAt = Date.now();
   const child = spawn(...buildNpmCall([...args, "--no-progress"], folder));
-  const timer = setInterval(() => {
-    process.stderr.write(`  still installing after ${Math.round((Date.now() - startedAt) / 1000)} s\n`);
-  }, progressIntervalMs);
+  const { isTTY } = process.stderr;
+  const report = () => {
+    const line = `  still installing after ${Math.round((Date.now() - startedAt) / 1000)} s`;
+    process.stderr.write(isTTY ? `${line}\r` : `${line}\n`);
+  };
+  const timer = setInterval(report, isTTY ? terminalIntervalMs : logIntervalMs);
   try {
     await once(child, "exit");
     return child.exitCode === 0;
   } finally {
     clearInterval(timer);
+    if (isTTY) process.stderr.clearLine(0);
   }
 }
