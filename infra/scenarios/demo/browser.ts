@@ -220,18 +220,22 @@ const signIn = async (baseUrl: string, email: string): Promise<SimulatedBrowser>
 
 export type Wait = { readonly intervalMs?: number; readonly timeoutMs?: number };
 
-/** Polls `check` until it returns a value other than undefined. */
+/**
+ * Polls `check` until it returns a value other than undefined. The limit applies to the pauses and to this process's CPU
+ * time, not to the elapsed time, so that it does not run out while a busy machine serves other processes.
+ */
 export const pollUntil = async <T>(
   description: string,
   check: () => Promise<T | undefined>,
   intervalMs = 40,
   timeoutMs = 120_000,
 ): Promise<T> => {
-  const deadline = Date.now() + timeoutMs;
-  for (;;) {
+  const cpuAtStart = process.cpuUsage();
+  for (let pausedMs = 0; ; pausedMs += intervalMs) {
     const found = await check();
     if (found !== undefined) return found;
-    if (Date.now() > deadline) throw new Error(`Timed out waiting for ${description}`);
+    const { user, system } = process.cpuUsage(cpuAtStart);
+    if (Math.max(pausedMs, (user + system) / 1000) > timeoutMs) throw new Error(`Timed out waiting for ${description}`);
     await new Promise((resolve) => setTimeout(resolve, intervalMs));
   }
 };

@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { errorCodeOf } from "#infra/local/errors.ts";
 import { closeBrowsers } from "./browser.ts";
 
 /** A completed step of a demo scenario: its virtual time, description and real duration. */
@@ -54,13 +55,20 @@ export const advanceClockTo = async (baseUrl: string, vietnamTime: string): Prom
   const to = new Date(`${vietnamTime}:00+07:00`).toISOString();
   const { now } = ClockResponse.parse(await (await fetch(`${baseUrl}/_local/clock`)).json());
   if (now >= to) return;
-  const response = await fetch(`${baseUrl}/_local/clock`, {
-    method: "POST",
-    headers: { "content-type": "application/json" },
-    body: JSON.stringify({ to }),
-  });
+  const response = await moveClock(baseUrl, { to });
   if (!response.ok) throw new Error(`Advancing the clock to ${to} failed: ${await response.text()}`);
 };
+
+/** Node's `fetch` gives up after five minutes. The host goes on, and an empty move waits its turn behind the first. */
+async function moveClock(baseUrl: string, move: { to: string } | { advance: string }): Promise<Response> {
+  try {
+    const headers = { "content-type": "application/json" };
+    return await fetch(`${baseUrl}/_local/clock`, { method: "POST", headers, body: JSON.stringify(move) });
+  } catch (error) {
+    if (!(error instanceof Error) || errorCodeOf(error.cause) !== "UND_ERR_HEADERS_TIMEOUT") throw error;
+    return moveClock(baseUrl, { advance: "PT0S" });
+  }
+}
 
 /** Runs `action` on each item in order, with at most `concurrency` in progress. */
 export const forEachConcurrently = async <T>(
