@@ -45,9 +45,13 @@ const usage = `usage: npm run bench -- [--json] [SUBJECT…]\nsubjects: ${Object
 async function bench(args: readonly string[]): Promise<number> {
   const chosen = args.filter((argument) => argument !== "--json");
   const unknown = chosen.find((name) => !Object.hasOwn(subjects, name));
+  if (chosen.includes("--help") || chosen.includes("-h")) {
+    console.log(usage);
+    return 0;
+  }
   if (unknown !== undefined) {
-    console.error(unknown === "--help" ? usage : `there is no subject "${unknown}"\n${usage}`);
-    return unknown === "--help" ? 0 : 2;
+    console.error(`there is no subject "${unknown}"\n${usage}`);
+    return 2;
   }
   const begun = performance.now();
   const load = [loadNow()];

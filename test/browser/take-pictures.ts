@@ -134,8 +134,8 @@ const saveScreenshot = async (page: Page, name: string) => {
 
 const [seasonFolder] = process.argv.slice(2);
 if (seasonFolder?.startsWith("-")) {
-  console.log(
-    "Usage: npm run pictures -- [FOLDER]\n\nRetakes the README's pictures, reusing the season played in FOLDER.",
+  process.stdout.write(
+    "Usage: npm run pictures -- [FOLDER]\n\nRetakes the README's pictures, reusing the season played in FOLDER.\n",
   );
   process.exit(seasonFolder === "--help" ? 0 : 2);
 }
