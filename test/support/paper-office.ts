@@ -1,7 +1,8 @@
+import { moveFor } from "./answer-stage.ts";
 import { askToConfirm } from "#functions/nominations/achievement-report/assisted-writing/ask-to-confirm.ts";
 import { describeNomination } from "#functions/nominations/achievement-report/describe-nomination.ts";
 import { listConfirmableFacts } from "#functions/nominations/achievement-report/writing.rules.ts";
-import { recordAnswerAndResume } from "#functions/nominations/stages/answer-stage.ts";
+import { recordAnswerAndResume } from "#functions/nominations/lifecycle/answer-stage.ts";
 import { awaitRevision } from "#functions/nominations/stages/await-revision.ts";
 import { openStage } from "#functions/nominations/stages/open-stage.ts";
 import { startNomination } from "#functions/nominations/start/start-nomination.ts";
@@ -40,11 +41,7 @@ export async function paperOffice() {
     recordAnswerAndResume(deps, {
       nominationId: id,
       visit: (await read()).visit,
-      outcome,
-      event: {
-        kind: outcome.outcome === "advanced" ? "stage-approved" : "returned",
-        facts: { stage: "province-review" },
-      },
+      move: moveFor(outcome, { stage: "province-review" }),
       actor: actorFromSeat(who.seats[0]!),
     });
   const start = (who: Viewer, form: Record<string, string> = {}) => {

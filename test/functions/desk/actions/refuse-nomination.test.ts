@@ -10,7 +10,7 @@ import { refuseNomination } from "#functions/desk/actions/refuse/refuse-nominati
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
 import { refreshConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";
 import { closeNomination } from "#functions/nominations/stages/close-nomination.ts";
-import { Forbidden } from "#functions/platform/pure/errors.ts";
+import { Forbidden, StaleWrite } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { withdrawProposal } from "#functions/registry/second-approval/withdraw-proposal.ts";
 import { withdrawDossier } from "#functions/withdrawals/withdraw-dossier.ts";
@@ -26,6 +26,7 @@ import { aSignedInRequest, linkRequestBuilder } from "#test/support/a-request.ts
 import { anId } from "#test/support/a-session.ts";
 import { freezeAsDesk } from "#test/support/freezing.ts";
 import { parsePage } from "#test/support/page-reader.ts";
+import { withoutWrites } from "#test/support/refusals.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
 
 let deps: Awaited<ReturnType<typeof concernsFixture>>;
@@ -76,6 +77,14 @@ async function proposeForDraft() {
   await deps.change({ decisionId });
   await deps.askSigner();
   return refuse();
+}
+
+async function approveDraft() {
+  await deps.nominateAt("decision");
+  await deps.change({ decisionId });
+  await deps.askSigner();
+  const shown = /name="shown" value="([^"]+)"/u.exec(String((await deps.pages.signing()).body))![1]!;
+  await signDecision(deps, linkRequestBuilder("sign")(deps.mailedTokens("sign").at(-1)!, { action: "sign", shown }));
 }
 
 describe("a dossier that no council judges", () => {
@@ -319,12 +328,15 @@ describe("the council's choice", () => {
   });
 
   it("stays once its decision is approved", async () => {
-    await deps.nominateAt("decision");
-    await deps.change({ decisionId });
-    await deps.askSigner();
-    const shown = /name="shown" value="([^"]+)"/u.exec(String((await deps.pages.signing()).body))![1]!;
-    await signDecision(deps, linkRequestBuilder("sign")(deps.mailedTokens("sign").at(-1)!, { action: "sign", shown }));
+    await approveDraft();
     await expectObstacle("Phải hủy quyết định đó trước");
+  });
+
+  it("stays if its decision is approved after the caller has checked it", async () => {
+    await approveDraft();
+    const actor = actorFromSeat(signedInAs("desk").seats[0]!);
+    const closing = async () => closeAsRefused(deps, await deps.find(), actor, reason, "second-person");
+    await expect(withoutWrites(deps, closing)).rejects.toThrow(new StaleWrite(`The decision of nomination ${id} was approved`));
   });
 
   it("is not refused by the review of its dispatch", async () => {
