@@ -1,4 +1,3 @@
-import { moveFor } from "./answer-stage.ts";
 import { askToConfirm } from "#functions/nominations/achievement-report/assisted-writing/ask-to-confirm.ts";
 import { describeNomination } from "#functions/nominations/achievement-report/describe-nomination.ts";
 import { listConfirmableFacts } from "#functions/nominations/achievement-report/writing.rules.ts";
@@ -16,6 +15,7 @@ import type { StageOutcome } from "#schemas/nominations/nomination.ts";
 import { anAcceptedFile } from "./a-nomination.ts";
 import { aProvincialSeason, provincialRegistry } from "./a-provincial-season.ts";
 import { anId } from "./a-session.ts";
+import { moveFor } from "./answer-stage.ts";
 import { deskFixture } from "./desk-fixture.ts";
 import { secondReviewer, secondReviewerFile, visitProvince } from "./one-province.ts";
 import { parsePage } from "./page-reader.ts";

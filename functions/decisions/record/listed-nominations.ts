@@ -1,4 +1,5 @@
 import { isFrozen } from "#functions/nominations/eligibility/freeze.rules.ts";
+import { isListedIn } from "#functions/nominations/lifecycle/listing.rules.ts";
 import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
@@ -53,8 +54,7 @@ export async function findActiveDecision(
   { id, decisionId }: Nomination,
 ): Promise<Decision | undefined> {
   const decision = decisionId === undefined ? undefined : await decisions.find(decisionId);
-  if (!decision || decision.state === "cancelled") return undefined;
-  return decision.awardees.some(({ nominationId }) => nominationId === id) ? decision : undefined;
+  return decision && isListedIn(decision, id) ? decision : undefined;
 }
 
 /**

@@ -6,6 +6,7 @@ import { findConflictingAwardees } from "#functions/work/records/signer-conflict
 import type { Link } from "#schemas/auth/link.ts";
 import type { DecisionApproval, Awardee, Decision } from "#schemas/decision.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
+import { mayHaveEvent } from "#schemas/rules/history-summary.rules.ts";
 import { withoutAcademicTitles } from "#schemas/values/academic-titles.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import type { ArchiveDeps } from "../archive/archived-decisions.ts";
@@ -64,9 +65,12 @@ export async function resolveSignLink(
   ]);
   if (decision.amends)
     return { outcome: "waiting", link, decision, changes: { withdrawn: [], refused: [], refusing: [] }, conflicting };
-  const isStillOpen = ({ nominationId }: Awardee) =>
-    found.some(({ id, state }) => id === nominationId && state !== "closed");
-  const submissions = listSubmissionCitations(found.filter(({ state }) => state !== "closed"));
+  // A nomination that has lapsed stays open until its workflow's next step.
+  const stages = await deps.nominations.findCurrentStages(found.filter((one) => mayHaveEvent(one, ["lapsed"])));
+  const lapsedIds = stages.filter(({ answer }) => answer?.outcome === "lapsed").map(({ nominationId }) => nominationId);
+  const open = found.filter(({ id, state }) => state !== "closed" && !lapsedIds.includes(id));
+  const isStillOpen = ({ nominationId }: Awardee) => open.some(({ id }) => id === nominationId);
+  const submissions = listSubmissionCitations(open);
   return {
     outcome: "waiting",
     link,
@@ -77,9 +81,9 @@ export async function resolveSignLink(
     },
     conflicting: conflicting.filter(isStillOpen),
     changes: {
-      withdrawn: found.filter(({ state, ending }) => state === "closed" && ending !== "rejected"),
+      withdrawn: found.filter((one) => !open.includes(one) && one.ending !== "rejected"),
       refused: found.filter(({ ending }) => ending === "rejected"),
-      refusing: found.filter(({ state, refusal }) => state !== "closed" && refusal),
+      refusing: open.filter(({ refusal }) => refusal),
     },
   };
 }

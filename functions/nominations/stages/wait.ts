@@ -12,6 +12,7 @@ import type { EscalateStageInput, EscalateStageOutput, OpenStageInput } from "#s
 import { secondsBetween } from "#schemas/values/dates.ts";
 import { dueAfterWorkingDays } from "#schemas/values/working-days.ts";
 import { resumeWorkflow } from "../lifecycle/answer-stage.ts";
+import { isListedIn } from "../lifecycle/listing.rules.ts";
 import { saveEdit, saveMove } from "../lifecycle/save-nomination.ts";
 
 /** The holder, kind and due date of a stage that is being opened. */
@@ -76,13 +77,14 @@ export async function parkTaskToken(
   return stage ? { parked: true, nomination, stage } : { parked: false };
 }
 
-/** How often a blocked nomination is looked at again. */
+/** How often a nomination that may not lapse is looked at again. */
 const holdCheckWorkingDays = 5;
 
 /**
  * Handles a stage's timeout. An answer that arrived at the last moment wins. A missed deadline is
  * recorded once and stays as it is, while the sweep sends reminders and passes the task on. The
- * stage lapses when the reminder policy says so, unless it or its decision is blocked. Never approves.
+ * stage lapses when the reminder policy says so, unless it or its decision is blocked, or that
+ * decision is approved. Never approves.
  */
 export async function handleStageTimeout(
   deps: Pick<Deps, "clock" | "decisions" | "nominations">,
@@ -117,6 +119,9 @@ export async function handleStageTimeout(
   }
   if (now < lapsesAt) return waitUntil(lapsesAt);
   if (isWaiting(before.press)) return waitUntil(dueAfterWorkingDays(now, 1));
-  await saveMove(deps, { move: { name: "lapse" }, before, stage, actor, at: now });
+  const listedIn = decision && isListedIn(decision, nominationId) ? decision : undefined;
+  // The signed paper names the nominee, however late the office brings it.
+  if (listedIn?.approval) return waitUntil(dueAfterWorkingDays(now, holdCheckWorkingDays));
+  await saveMove(deps, { move: { name: "lapse" }, before, stage, actor, at: now, listedIn });
   return { outcome: "lapsed" };
 }

@@ -88,7 +88,7 @@ describe("publishing a decision", () => {
     const nomination = await deps.nominations.find(decision.awardees[0]!.nominationId);
     await deps.withdraw(nomination!);
     expect(await publish(decision.id)).toEqual({ published: 2 });
-    expect(await loadEventKinds(nomination!.id)).toEqual(["stage-opened", "signed", "withdrawn"]);
+    expect(await loadEventKinds(nomination!.id)).toEqual(["stage-opened", "signed", "withdrawn", "closed"]);
   });
 
   it("publishes exactly once when any single call fails, before or after taking effect", async () => {

@@ -336,7 +336,9 @@ describe("the council's choice", () => {
     await approveDraft();
     const actor = actorFromSeat(signedInAs("desk").seats[0]!);
     const closing = async () => closeAsRefused(deps, await deps.find(), actor, reason, "second-person");
-    await expect(withoutWrites(deps, closing)).rejects.toThrow(new StaleWrite(`The decision of nomination ${id} was approved`));
+    await expect(withoutWrites(deps, closing)).rejects.toThrow(
+      new StaleWrite(`The decision of nomination ${id} was approved`),
+    );
   });
 
   it("is not refused by the review of its dispatch", async () => {

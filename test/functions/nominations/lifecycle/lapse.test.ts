@@ -30,11 +30,14 @@ async function listOverdue() {
 }
 
 describe("a dossier that has waited for its decision past the day of the lapse", () => {
-  it.each(["signing", "approved", "numbered", "issued"] as const)("keeps waiting while the decision is %s", async (state) => {
-    const { timeOut, approve } = await listOverdue();
-    await approve(state);
-    expect(await withoutWrites(deps, timeOut)).toMatchObject({ outcome: "waiting" });
-  });
+  it.each(["signing", "approved", "numbered", "issued"] as const)(
+    "keeps waiting while the decision is %s",
+    async (state) => {
+      const { timeOut, approve } = await listOverdue();
+      await approve(state);
+      expect(await withoutWrites(deps, timeOut)).toMatchObject({ outcome: "waiting" });
+    },
+  );
 
   it("lapses if nobody has approved the decision", async () => {
     const { timeOut } = await listOverdue();
@@ -56,7 +59,9 @@ describe("a dossier that has waited for its decision past the day of the lapse",
 
   it("does not lapse if the approval is stored first", async () => {
     const { timeOut, approve } = await listOverdue();
-    const lost = await loseRace(deps, [deps.nominations, "save"], approve, () => timeOut().catch((error: unknown) => error));
+    const lost = await loseRace(deps, [deps.nominations, "save"], approve, () =>
+      timeOut().catch((error: unknown) => error),
+    );
     expect(lost).toBeInstanceOf(StaleWrite);
   });
 

@@ -17,7 +17,7 @@ const wait = { remindedAt: [at] };
 const waiting = aNominationInStage("2022-10-03T02:00:00.000Z", ["appraisal", "council-vote"], { holder, due, wait });
 const stage = stageRecordFor(waiting, "review");
 
-const situations = {
+const situations: Record<string, { before: object; stage?: object }> = {
   draft: { before: aDraft() },
   moving: { before: waiting },
   "in-stage": { before: waiting, stage },
@@ -58,9 +58,12 @@ describe("the table of moves", () => {
     },
   );
 
-  it.each(pairs.filter(({ from, phase }) => !from.includes(phase)))("$name is illegal from $phase", ({ name, phase }) => {
-    expect(() => apply(name, situations[phase])).toThrow(IllegalMove);
-  });
+  it.each(pairs.filter(({ from, phase }) => !from.includes(phase)))(
+    "$name is illegal from $phase",
+    ({ name, phase }) => {
+      expect(() => apply(name, situations[phase])).toThrow(IllegalMove);
+    },
+  );
 
   it("lets no stage be answered twice", () => {
     const { after: before, stage: answered } = apply("advance", situations["in-stage"]);
@@ -92,8 +95,24 @@ describe("a dossier that has reached the council", () => {
 
 describe("the hashed records of an ending", () => {
   it.each([
-    ["withdraw", "in-stage", wait, [["withdrawn", { stage: "appraisal", reason }], ["closed", { ending: "withdrawn", reason: "" }]]],
-    ["refuse", "in-stage", undefined, [["rejected", { stage: "appraisal", reason }], ["closed", { ending: "rejected", reason }]]],
+    [
+      "withdraw",
+      "in-stage",
+      wait,
+      [
+        ["withdrawn", { stage: "appraisal", reason }],
+        ["closed", { ending: "withdrawn", reason: "" }],
+      ],
+    ],
+    [
+      "refuse",
+      "in-stage",
+      undefined,
+      [
+        ["rejected", { stage: "appraisal", reason }],
+        ["closed", { ending: "rejected", reason }],
+      ],
+    ],
     ["close", "moving", undefined, [["closed", { ending: "not-chosen", reason }]]],
   ])("stay as released for %s", (name, phase, keptWait, expected) => {
     const { after, events } = apply(name, situations[phase]);

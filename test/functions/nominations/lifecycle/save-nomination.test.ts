@@ -17,19 +17,25 @@ it.each(lifecycleFields)("refuses an edit of %s", async (field) => {
   await expect(withoutWrites(deps, edit)).rejects.toThrow(`Only a move may change ${field} of nomination ${before.id}`);
 });
 
-it.each([{ answer: { outcome: "advanced" } }, { visit: 2, version: 0 }])("refuses an edit of a stage to %o", async (change) => {
-  const before = await deps.nominate();
-  const stage = { ...(await deps.nominations.findStage(before.id, 1))!, ...change };
-  const edit = () => saveEdit(deps, { before, after: before, events: [], stage });
-  await expect(withoutWrites(deps, edit)).rejects.toThrow("Only a move may open or answer stage");
-});
+it.each([{ answer: { outcome: "advanced" } }, { visit: 2, version: 0 }])(
+  "refuses an edit of a stage to %o",
+  async (change) => {
+    const before = await deps.nominate();
+    const stage = { ...(await deps.nominations.findStage(before.id, 1))!, ...change };
+    const edit = () => saveEdit(deps, { before, after: before, events: [], stage });
+    await expect(withoutWrites(deps, edit)).rejects.toThrow("Only a move may open or answer stage");
+  },
+);
 
 it("lets an edit change the holder and the due date", async () => {
   const before = await deps.nominate();
   const change = { holder: { role: "desk", organisationId: "vca" }, due: "2022-12-01T16:59:59.999Z" } as const;
   const stage = { ...(await deps.nominations.findStage(before.id, 1))!, ...change };
   await saveEdit(deps, { before, after: { ...before, ...change }, events: [], stage });
-  expect([await deps.nominations.find(before.id), await deps.nominations.findStage(before.id, 1)]).toMatchObject([change, change]);
+  expect([await deps.nominations.find(before.id), await deps.nominations.findStage(before.id, 1)]).toMatchObject([
+    change,
+    change,
+  ]);
 });
 
 it("creates only drafts", async () => {
