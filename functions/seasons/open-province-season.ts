@@ -18,7 +18,7 @@ import { findSeasonId } from "./season-id.ts";
 import { seasonMessages } from "./season.messages.ts";
 import { seasonLogFacts } from "./season.rules.ts";
 
-const dependencies = [providers.clock, providers.nominations, providers.registry, providers.sessions];
+const dependencies = [providers.awardRegister, providers.clock, providers.nominations, providers.registry, providers.sessions, providers.submissions];
 
 /** Lists a province's own seasons for its reviewer, who can open another. With `?season=`, shows that one. */
 export function openProvinceSeason(deps: DepsFrom<typeof dependencies>, request: AuthorisedRequest): Promise<Reply> {

@@ -5,6 +5,7 @@ import { LegalWarning } from "../nominations/concern.ts";
 import { Actor } from "../nominations/event.ts";
 import { Nominee } from "../nominations/nomination.ts";
 import { Digest, Id, Instant, LocalDate, NonEmptyString, NonNegativeInt, PositiveInt, Slug } from "../primitives.ts";
+import { sum } from "../values/sum.ts";
 import { CertificateClaims, SubmissionCitation, SubmissionKind } from "./submission-reference.ts";
 
 /** Keeps the record below DynamoDB's item size. Further dossiers go into a supplement. */
@@ -96,3 +97,7 @@ export type ProvinceSubmission = z.infer<typeof ProvinceSubmission>;
 /** Whether a sent proposal has entries that no answer names. */
 export const awaitsAnswer = ({ kind, state, entries, answeredEntries = 0 }: ProvinceSubmission) =>
   kind === "proposal" && state === "issued" && answeredEntries < entries.length;
+
+/** Counts the entries of sent proposals that no answer names. */
+export const countAwaitedEntries = (papers: readonly ProvinceSubmission[]): number =>
+  sum(papers.filter(awaitsAnswer).map(({ entries, answeredEntries = 0 }) => entries.length - answeredEntries));

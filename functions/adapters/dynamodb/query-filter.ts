@@ -1,4 +1,4 @@
-/** The attribute contains one of `anyOf`, which must not be empty. */
+/** The attribute contains one of `anyOf`, which must not be empty. A dot leads into a map. */
 type TextFilter = { readonly attribute: string; readonly anyOf: readonly string[] };
 
 /** DynamoDB filters after it has applied a query's limit, so a page may be short and not the last. */
@@ -20,7 +20,7 @@ export function buildFilter({ hasAttribute, where = [], inForceOn }: QueryFilter
   const name = (attribute: string) => addPlaceholder(names, "#f", attribute);
   const value = (text: string) => addPlaceholder(values, ":f", text);
   const conditions = where.map((filter) => {
-    const path = name(filter.attribute);
+    const path = filter.attribute.split(".").map(name).join(".");
     return `(${filter.anyOf.map((text) => `contains(${path}, ${value(text)})`).join(" OR ")})`;
   });
   if (hasAttribute !== undefined) conditions.push(`attribute_exists(${name(hasAttribute)})`);
@@ -45,7 +45,7 @@ export function passesFilter(
   return (
     (hasAttribute === undefined || hasAttribute in row) &&
     where.every((filter) => {
-      const stored = row[filter.attribute];
+      const stored = filter.attribute.split(".").reduce<unknown>((map, key) => Reflect.get(Object(map), key), row);
       return typeof stored === "string" && filter.anyOf.some((text) => stored.includes(text));
     })
   );

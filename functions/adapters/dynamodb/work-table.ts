@@ -123,8 +123,8 @@ export const dynamoWorkTable = (TableName: string) => {
     /** Reads one page of a partition of the table, with strong consistency. */
     query: parsePage<TableQuery>(runQuery),
 
-    /** Counts the items that match a query, and the items scanned. */
-    count: async (request: TableQuery): Promise<{ readonly matched: number; readonly scanned: number }> => {
+    /** Counts the items that match a query, and the items scanned. The count of an index may lag. */
+    count: async (request: IndexQuery | TableQuery): Promise<{ readonly matched: number; readonly scanned: number }> => {
       let [matched, scanned] = [0, 0];
       let cursor: string | undefined;
       do {

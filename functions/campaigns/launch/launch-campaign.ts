@@ -50,7 +50,7 @@ async function serveLaunchForm(deps: DepsFrom<typeof dependencies>, request: Aut
   return serveForm(request, {
     form: definition,
     stored: openYear && toLaunchForm(openYear),
-    defaults: openYear ? undefined : defaultLaunchForm({ campaigns, seasons }, pledge, today),
+    defaults: openYear ? undefined : defaultLaunchForm({ campaigns, seasons }, pledge, today, query.get("year")),
     render: (state) => LaunchCampaignPage({ form: state }),
     save: async (values, posted) => {
       const campaign = getChosenCampaign(values, campaigns);

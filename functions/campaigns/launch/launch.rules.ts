@@ -27,8 +27,9 @@ export const defaultLaunchForm = (
   { campaigns, seasons }: { readonly campaigns: readonly Campaign[]; readonly seasons: readonly Season[] },
   pledge: string,
   today: LocalDate,
+  askedYear: string | null,
 ): FieldInput => {
-  const year = suggestRegistrationYear(today);
+  const year = Math.max(suggestRegistrationYear(today), /^2\d{3}$/u.test(askedYear ?? "") ? Number(askedYear) : 0);
   const earliestDeadline = new Date(Date.parse(today) + minRegistrationDays * 86_400_000).toISOString().slice(0, 10);
   const usualDeadline = `${year}-02-28`;
   const until = usualDeadline > earliestDeadline ? usualDeadline : earliestDeadline;

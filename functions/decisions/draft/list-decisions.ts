@@ -9,7 +9,7 @@ import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
-import { yearOf, compareDecisionNumbers } from "#schemas/rules/decisions/decision-number.rules.ts";
+import { yearOf, compareLatestFirst } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { isDecisionBlocked } from "#schemas/rules/open-counts.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { loadNominationsAwaitingDraft, type NominationAwaitingDraft } from "./awaiting-draft.ts";
@@ -71,7 +71,7 @@ export async function listDecisions(
     season,
     signed: (seasonPage?.items ?? [])
       .filter(({ state }) => state === "published")
-      .sort((a, b) => compareDecisionNumbers(b.number ?? 0, a.number ?? 0)),
+      .sort(compareLatestFirst),
     cancelled: (seasonPage?.items ?? []).filter(({ state }) => state === "cancelled"),
     earlierHref:
       season && seasonPage?.next !== undefined

@@ -35,6 +35,8 @@ type Props = {
   readonly email: string;
   readonly waiting: readonly PendingSignature[];
   readonly next: string | undefined;
+  /** Set if only this season's decisions are listed. */
+  readonly seasonName?: string | undefined;
   readonly now: Instant;
   readonly notice: (typeof resendLinkOutcomes)[number] | undefined;
 };
@@ -43,7 +45,7 @@ type Props = {
  * Renders the decisions awaiting the viewer's signature, each with its dates and a button that
  * resends the signing link.
  */
-export const PendingSignaturesPage = ({ email, waiting, next, now, notice }: Props) => {
+export const PendingSignaturesPage = ({ email, waiting, next, seasonName, now, notice }: Props) => {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = pendingSignatureMessages[language];
@@ -58,7 +60,7 @@ export const PendingSignaturesPage = ({ email, waiting, next, now, notice }: Pro
           <p>{messages.notices[notice].next}</p>
         </Notice>
       )}
-      <PageHead title={title} lead={isEmpty ? messages.noneLead : messages.lead(email)} />
+      <PageHead title={title} caption={seasonName} lead={isEmpty ? messages.noneLead : messages.lead(email)} />
       {waiting.map(({ decision, missed }) => (
         <section aria-labelledby={decision.id}>
           <h2 id={decision.id}>{decisionLabel(decision, language)}</h2>

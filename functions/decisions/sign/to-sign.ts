@@ -7,7 +7,7 @@ import { Forbidden } from "#functions/platform/pure/errors.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Decision } from "#schemas/decision.ts";
-import { Id } from "#schemas/primitives.ts";
+import { Id, Slug } from "#schemas/primitives.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { buildSignatureRequestMails } from "./ask-signer.ts";
@@ -47,15 +47,18 @@ export async function showPendingSignatures(
     return seeOther(`${routes.toSign()}?said=${outcome}`);
   }
   const now = deps.clock.now();
-  const [{ items, next }, { undelivered }] = await Promise.all([
+  const seasonId = Slug.safeParse(query.get("season")).data;
+  const [{ items, next }, { undelivered }, season] = await Promise.all([
     deps.decisions.listUnfinishedPage(decisionsPerPage, query.get("after") ?? undefined),
     deps.mailRecords.listLatestUndelivered(now),
+    seasonId === undefined ? undefined : deps.registry.findSeason(seasonId),
   ]);
-  const waiting = items.filter(({ state }) => state === "waiting");
+  const waiting = items.filter((one) => one.state === "waiting" && (!season || one.seasonId === season.id));
   return htmlReply(pageContext, PendingSignaturesPage, {
     email: viewer.person.email,
     now,
     next,
+    seasonName: season?.name,
     waiting: waiting.map((decision) => ({
       decision,
       missed: findUnreachedRecipients(undelivered.get(decision.id) ?? [], now).find(

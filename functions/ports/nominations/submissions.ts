@@ -1,5 +1,6 @@
 import type { DossierFile } from "#schemas/files/dossier.ts";
 import type { Id, Instant, LocalDate } from "#schemas/primitives.ts";
+import type { Season } from "#schemas/registry/registry.ts";
 import type { BundlePart } from "#schemas/submissions/bundle-part.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import type { SubmissionAnswer } from "#schemas/submissions/submission-answer.ts";
@@ -12,6 +13,8 @@ export type SubmissionStore = {
   readonly find: (id: Id) => Promise<ProvinceSubmission | undefined>;
   /** Lists an alliance's submissions, newest first, without the replaced ones. */
   readonly listByAlliance: (allianceId: string) => Promise<ProvinceSubmission[]>;
+  /** Lists the signed papers that an alliance drew for a season. */
+  readonly listSigned: (allianceId: string, season: Pick<Season, "id" | "year">) => Lagging<ProvinceSubmission[]>;
   /** Lists an alliance's sent proposals and decisions for a year's awards, oldest first. */
   readonly listSentForYear: (
     allianceId: string,

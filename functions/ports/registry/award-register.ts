@@ -1,3 +1,4 @@
+import type { Id } from "#schemas/primitives.ts";
 import type { RegisterRow } from "#schemas/registry/register-row.ts";
 import type { Lagging, Page } from "../paging.ts";
 
@@ -16,6 +17,8 @@ export type AwardRegister = {
   /** Lists the awards for a year, by province, award and unit. */
   readonly listByYear: (query: RegisterQuery) => Lagging<Page<RegisterRow>>;
   readonly listByUnit: (organisationId: string) => Promise<RegisterRow[]>;
+  /** Counts the awards that answers to these papers granted, unless they were refused or withdrawn as mistakes. */
+  readonly countGrants: (year: number, provinces: readonly string[], submissionIds: readonly Id[]) => Lagging<number>;
   /** Finds the entries and imported awards of a whole name, latest year first. */
   readonly searchByName: (name: string, provinces: readonly string[] | undefined) => Lagging<Page<RegisterRow>>;
 };

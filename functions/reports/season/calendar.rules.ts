@@ -17,14 +17,14 @@ export function createAxis(seasons: readonly SeasonTally[], today: LocalDate): A
 
 type Milestone = { readonly kind: "closes" | "due"; readonly day: LocalDate; readonly x: number };
 
-/** The intake's label stands left of its end, and the deadline's right of its dot. One that would overlap is dropped. */
-export function placeMilestones(season: SeasonTally, axis: Axis): { all: Milestone[]; labelled: Milestone[] } {
-  const all = (["due", "closes"] as const).flatMap((kind) => {
-    const day = season[kind];
-    return day === undefined ? [] : { kind, day, x: axis(day) };
-  });
-  const leftOf = ({ kind, x }: Milestone) => (kind === "closes" ? x - labelWidth : x);
-  const isFree = (one: Milestone, index: number) =>
-    leftOf(one) > -3 && all.slice(0, index).every((other) => Math.abs(leftOf(other) - leftOf(one)) >= labelWidth);
-  return { all, labelled: all.filter(isFree) };
+/**
+ * The intake's label stands left of its end, if the axis has room, and the deadline's right of its dot. A deadline
+ * within the intake is left out, because it would read as the last day.
+ */
+export function placeMilestones({ closes, due }: SeasonTally, axis: Axis): { all: Milestone[]; labelled: Milestone[] } {
+  const all: Milestone[] = [
+    ...(due !== undefined && due > closes ? [{ kind: "due", day: due, x: axis(due) } as const] : []),
+    { kind: "closes", day: closes, x: axis(closes) },
+  ];
+  return { all, labelled: all.filter(({ kind, x }) => kind === "due" || x - labelWidth > -3) };
 }

@@ -18,12 +18,13 @@ export type HolderNameResolver = (place: Pick<WaitingCount, "awaited" | "placeId
 
 type Props = {
   readonly season?: Season | undefined;
+  readonly year?: number | undefined;
   /** Undefined if there is too little history for a forecast. */
   readonly late: readonly DueDayForecast[] | undefined;
   readonly nameOf: HolderNameResolver;
 };
 
-export const ForecastPage = ({ season, late, nameOf }: Props) => {
+export const ForecastPage = ({ season, year, late, nameOf }: Props) => {
   const { language, viewer } = usePageContext();
   const messages = seasonMessages[language].late;
   const worst = (late ?? []).toSorted((entry, other) => other.expected - entry.expected).at(0);
@@ -32,7 +33,7 @@ export const ForecastPage = ({ season, late, nameOf }: Props) => {
   const topHoldersCount = topHolders.reduce((sum, entry) => sum + entry.late, 0);
   return (
     <Layout title={messages.title} width="board">
-      <PageHead title={messages.title} caption={season?.name} />
+      <PageHead title={messages.title} caption={season?.name ?? (year === undefined ? undefined : seasonMessages[language].title(year))} />
       {late === undefined ? (
         <p>{messages.unknown}</p>
       ) : (
@@ -81,7 +82,7 @@ export const ForecastPage = ({ season, late, nameOf }: Props) => {
         </>
       )}
       <div class="acts">
-        <a href={season ? seasonPath(season) : routes.deskSeason()}>{messages.back}</a>
+        <a href={season ? seasonPath(season) : routes.deskSeason() + (year === undefined ? "" : `?year=${year}`)}>{messages.back}</a>
       </div>
     </Layout>
   );

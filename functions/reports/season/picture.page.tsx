@@ -76,7 +76,7 @@ export const Timeline = ({
         <circle class="as-open" cx={`${x}%`} cy="12" r="8" />
       ))}
       {labelled.map(({ kind, day, x }) => (
-        <text x={`${x}%`} y="17" {...(kind === "closes" ? { dx: -5, "text-anchor": "end" } : { dx: 12 })}>
+        <text x={`${x}%`} y="17" {...(kind === "closes" ? { dx: -9, "text-anchor": "end" } : { dx: 12 })}>
           {formatShortDate(day).slice(0, 5)}
         </text>
       ))}

@@ -6,6 +6,7 @@ import type { LocalDate } from "#schemas/primitives.ts";
 import type { Organisation, Season } from "#schemas/registry/registry.ts";
 import type { NominationSum } from "#schemas/report-sums.ts";
 import { sumCounts } from "#schemas/rules/open-counts.rules.ts";
+import { awaitsAnswer, type ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { compareNames } from "#schemas/values/name-order.ts";
 import { sum } from "#schemas/values/sum.ts";
 import { resolveAllianceLineages } from "../fairness/provinces.rules.ts";
@@ -50,18 +51,20 @@ export function selectYearSeasons(
   counts: readonly HeldCount[],
   today: LocalDate,
   asked: number | undefined,
+  papers: readonly ProvinceSubmission[],
 ): { readonly year: number; readonly listed: Season[]; readonly isPast: boolean } {
   const thisYear = Number(today.slice(0, 4));
   const opened = seasons.filter(({ opens }) => opens <= today).map((season) => season.year);
   const year = asked ?? (opened.length > 0 ? Math.max(...opened) : (seasons.at(-1)?.year ?? thisYear));
-  const isFinished = (season: Season) => isSeasonFinished(season, counts, today);
+  const isFinished = (season: Season) =>
+    isSeasonFinished(season, counts, today) && !papers.some((one) => one.seasonId === season.id && awaitsAnswer(one));
   const listed = seasons
     .filter((season) => season.year === year || (asked === undefined && !isFinished(season)))
     .toSorted((a, b) => Number(isFinished(a)) - Number(isFinished(b)));
   return {
     year,
     listed,
-    isPast: year < thisYear && listed.every((season) => season.year !== year || isFinished(season)),
+    isPast: year < thisYear && listed.every((season) => season.year !== year || isSeasonFinished(season, counts, today)),
   };
 }
 

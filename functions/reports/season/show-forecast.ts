@@ -20,17 +20,16 @@ const roleByStage: Readonly<Record<Exclude<WaitingCount["awaited"], "revision">,
   dispatch: "desk",
 };
 
-/** Shows which dossiers of one season, or of all, will probably be late. */
+/** Shows which dossiers of one season, of a year or of all will probably be late. */
 export async function showForecast(
   { clock, registry, reportSums }: Pick<Deps, "clock" | "registry" | "reportSums">,
   pageContext: PageContext,
-  season: Season | undefined,
-  counts: readonly WaitingCount[],
+  scope: { readonly season: Season | undefined; readonly year: number | undefined },
+  waiting: readonly WaitingCount[],
 ): Promise<Reply> {
   const today = toLocalDate(clock.now());
   const year = Number(today.slice(0, 4));
   const history = (await Promise.all([year - 1, year].map((one) => reportSums.listStageSums(String(one))))).flat();
-  const waiting = counts.filter(({ seasonId }) => !season || seasonId === season.id);
   const late = hasEnoughHistory(history)
     ? forecastLateNominations(waiting, history, today).slice(0, maxForecastDays)
     : undefined;
@@ -45,5 +44,5 @@ export async function showForecast(
     const people = holders.filter(({ role }) => role.organisationId === placeId && role.role === roleByStage[awaited]);
     return { name, people: people.map(({ person }) => person.name) };
   };
-  return htmlReply(pageContext, ForecastPage, { season, late, nameOf });
+  return htmlReply(pageContext, ForecastPage, { ...scope, late, nameOf });
 }

@@ -10,11 +10,16 @@ import { readYear } from "#functions/registry/show/registry-view.rules.ts";
 import { loadSeasonView, recordsPerPage } from "#functions/seasons/progress/load-season-view.ts";
 import { loadYearPreparation } from "#functions/seasons/progress/preparation.ts";
 import { progressMessages } from "#functions/seasons/progress/progress.messages.ts";
+import { hasPapers } from "#functions/seasons/progress/progress.rules.ts";
 import type { HeldCount } from "#functions/work/stalls/held-counts.rules.ts";
 import { loadHeldCounts } from "#functions/work/stalls/load-held-counts.ts";
+import { isNationalAward } from "#schemas/catalogue/awards.ts";
+import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
+import type { ListedDecision } from "#schemas/decision.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
+import { compareLatestFirst, yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
+import { sumCounts } from "#schemas/rules/open-counts.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { SeasonPage, seasonNotices } from "./season.page.tsx";
 import { buildSeasonPicture, selectYearSeasons } from "./season.rules.ts";
@@ -27,13 +32,18 @@ const seasonsPerPage = 8;
 /** Far more than wait at once. */
 const maxUnfinishedDecisions = 50;
 
+/** The index has decisions in the order of their drafting, so this many are read and sorted by number. */
+const maxSortedDecisions = 50;
+
 const dependencies = [
+  providers.awardRegister,
   providers.clock,
   providers.registry,
   providers.reportSums,
   providers.nominations,
   providers.decisions,
   providers.sessions,
+  providers.submissions,
 ];
 type SeasonDeps = DepsFrom<typeof dependencies>;
 
@@ -45,8 +55,12 @@ export async function showSeason(deps: SeasonDeps, request: SignedInRequest): Pr
     deps.nominations.countOpen().then((open) => loadHeldCounts(deps, open)),
   ]);
   const chosen = seasons.find(({ id }) => id === query.get("season"));
-  if (query.has("forecast")) return showForecast(deps, request.pageContext, chosen, counts);
-  return chosen ? showOneSeason(deps, request, chosen, counts) : showYear(deps, request, seasons, counts);
+  if (!query.has("forecast"))
+    return chosen ? showOneSeason(deps, request, chosen, counts) : showYear(deps, request, seasons, counts);
+  const year = readYear(query);
+  const covered = chosen ? [chosen] : seasons.filter((season) => season.year === (year ?? season.year));
+  const waiting = counts.filter(({ seasonId }) => covered.some(({ id }) => id === seasonId));
+  return showForecast(deps, request.pageContext, { season: chosen, year }, waiting);
 }
 
 async function loadPicture(deps: SeasonDeps, seasons: readonly Season[], counts: readonly HeldCount[]) {
@@ -64,12 +78,14 @@ async function showYear(
   counts: readonly HeldCount[],
 ): Promise<Reply> {
   const today = toLocalDate(deps.clock.now());
-  const { year, listed, isPast } = selectYearSeasons(seasons, counts, today, readYear(query));
+  const papers = seasons.some(hasPapers) ? await deps.submissions.listByAlliance(nationalAllianceId) : [];
+  const { year, listed, isPast } = selectYearSeasons(seasons, counts, today, readYear(query), papers);
   const { items, next } = slicePage(listed, seasonsPerPage, query.get("after"));
   const reader = { language: pageContext.language, viewer };
-  const [picture, preparation] = await Promise.all([
+  const [picture, preparation, campaignYears] = await Promise.all([
     loadPicture(deps, items, counts),
     findDeskSeat(viewer) && !isPast ? loadYearPreparation(deps, reader, year) : [],
+    findDeskSeat(viewer) ? deps.registry.listCampaignYears() : [],
   ]);
   return htmlReply(pageContext, YearPage, {
     today,
@@ -80,6 +96,10 @@ async function showYear(
     seasonCount: listed.length,
     nextSeasons: next,
     picture,
+    papers,
+    allOpen: sumCounts(counts.filter(({ award }) => isNationalAward(award))),
+    isYearAsked: readYear(query) !== undefined,
+    campaignYearId: campaignYears.find((one) => one.year === year)?.id,
     preparation,
     isSeasonRemoved: query.get("said") === "seasonRemoved",
   });
@@ -97,7 +117,7 @@ async function showOneSeason(
   const [picture, unfinished, decisions, publishedUntil] = await Promise.all([
     loadPicture(deps, [season], counts),
     deps.decisions.listUnfinishedPage(maxUnfinishedDecisions),
-    deps.decisions.listBriefPageBySeason(season.id, recordsPerPage, query.get("decisions") ?? undefined),
+    loadDecisionPage(deps, season, query.get("decisions") ?? ""),
     findPublicationEnd(deps, season, counts),
   ]);
   const mayRemind = findDeskSeat(viewer) !== undefined && countHoldersToRemind(counts, now) > 0;
@@ -116,6 +136,16 @@ async function showOneSeason(
     nextDecisions: decisions.next,
     notice: seasonNotices.find((value) => value === query.get("said")),
   });
+}
+
+/** The cursor is an offset among the sorted decisions, and after a dot the index's cursor for them. */
+async function loadDecisionPage({ decisions }: SeasonDeps, season: Season, cursor: string) {
+  const [offset, from = ""] = cursor.split(".");
+  const read = await decisions.listBriefPageBySeason(season.id, maxSortedDecisions, from);
+  const isCancelled = ({ state }: ListedDecision) => Number(state === "cancelled");
+  const sorted = read.items.toSorted((a, b) => isCancelled(a) - isCancelled(b) || compareLatestFirst(a, b));
+  const { items, next } = slicePage(sorted, recordsPerPage, offset);
+  return { items, next: next === undefined ? read.next && `0.${read.next}` : `${next}.${from}` };
 }
 
 /** No counter knows of a publication. The dossier that has waited longest is the first whose publication ends. */

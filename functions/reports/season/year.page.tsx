@@ -1,3 +1,4 @@
+import { toFilterStage } from "#functions/desk/board/desk-filter.rules.ts";
 import { deskMessages } from "#functions/desk/board/desk.messages.ts";
 import { Pipeline } from "#functions/desk/board/pipeline.page.tsx";
 import { buildPipeline, type Pile } from "#functions/desk/board/pipeline.rules.ts";
@@ -14,13 +15,17 @@ import { findMarkUnit } from "#functions/platform/pure/marks.ts";
 import { findDeskSeat } from "#functions/platform/pure/permissions.ts";
 import { registryMessages } from "#functions/registry/registry.messages.ts";
 import { sectionMessages } from "#functions/registry/show/sections.messages.ts";
-import { titleStage } from "#functions/seasons/progress/season-steps.rules.ts";
+import { progressMessages } from "#functions/seasons/progress/progress.messages.ts";
+import { findReportPath, titleStage } from "#functions/seasons/progress/season-steps.rules.ts";
 import { StepList } from "#functions/seasons/progress/step-list.page.tsx";
 import type { Step } from "#functions/seasons/progress/step.rules.ts";
+import type { HeldCount } from "#functions/work/stalls/held-counts.rules.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
+import { awardsPath } from "#schemas/routes/awards-path.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { seasonPath } from "#schemas/routes/season-path.ts";
 import { sumCounts } from "#schemas/rules/open-counts.rules.ts";
+import { countAwaitedEntries, type ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import { createAxis } from "./calendar.rules.ts";
 import { CalendarLegend, ProvinceGrid, ProvinceTable, Timeline } from "./picture.page.tsx";
@@ -35,6 +40,13 @@ type Props = {
   readonly seasonCount: number;
   readonly nextSeasons: string | undefined;
   readonly picture: SeasonPicture;
+  /** The national Alliance's proposals for State awards, of all years. */
+  readonly papers: readonly ProvinceSubmission[];
+  /** The open dossiers of all years, without State awards. */
+  readonly allOpen: number;
+  /** Otherwise the list has every unfinished season. */
+  readonly isYearAsked: boolean;
+  readonly campaignYearId: string | undefined;
   readonly preparation: readonly Step[];
   readonly isSeasonRemoved: boolean;
 };
@@ -47,6 +59,7 @@ export const YearPage = (props: Props) => {
   const messages = seasonMessages[language];
   const removed = registryMessages[language].notices.seasonRemoved;
   const headline = total.nominated > 0 ? messages.headline(total.awarded, total.nominated, total.open) : undefined;
+  const { report } = progressMessages[language];
   const isCut = picture.seasons.length < seasonCount;
   return (
     <Layout title={messages.title(year)} width="board">
@@ -78,23 +91,23 @@ export const YearPage = (props: Props) => {
           <div class="card">
             <StepList
               id="preparation"
-              steps={[...preparation, { ...messages.report, href: routes.resultsReport() }]}
+              steps={[...preparation, { title: report.title(year), hint: report.hint, href: findReportPath(year, today) }]}
               isAcross
             />
           </div>
         </section>
       )}
-      {total.nominated > 0 && <Overview {...picture} />}
+      {total.nominated > 0 && <Overview {...props} />}
       {total.open > 0 && (
         <div class="acts">
-          <a href={`${routes.deskSeason()}?forecast=yes`}>{messages.late.title}</a>
+          <a href={`${routes.deskSeason()}?forecast=yes${props.isYearAsked ? `&year=${year}` : ""}`}>{messages.late.title}</a>
         </div>
       )}
     </Layout>
   );
 };
 
-const Seasons = ({ picture: { seasons }, seasonCount, nextSeasons, today }: Props) => {
+const Seasons = ({ picture: { seasons }, papers, seasonCount, nextSeasons, today }: Props) => {
   const axis = createAxis(seasons, today);
   return (
     <section aria-labelledby="seasons">
@@ -110,7 +123,7 @@ const Seasons = ({ picture: { seasons }, seasonCount, nextSeasons, today }: Prop
                 <a class="task-title" href={seasonPath(season)}>
                   {season.name}
                 </a>
-                <SeasonState season={season} today={today} />
+                <SeasonState season={season} today={today} awaited={countAwaitedEntries(papers.filter(({ seasonId }) => seasonId === season.id))} />
               </div>
               <Timeline season={season} axis={axis} today={today} />
             </li>
@@ -122,8 +135,10 @@ const Seasons = ({ picture: { seasons }, seasonCount, nextSeasons, today }: Prop
   );
 };
 
-/** Until a season has finished, its dates or its fullest stage give its state. */
-const SeasonState = ({ season, today }: { readonly season: SeasonTally; readonly today: LocalDate }) => {
+type StateProps = { readonly season: SeasonTally; readonly today: LocalDate; readonly awaited: number };
+
+/** Until a season has finished, its dates, its fullest stage or an awaited answer give its state. */
+const SeasonState = ({ season, today, awaited }: StateProps) => {
   const { language } = usePageContext();
   const { phases, open, awarded } = seasonMessages[language];
   const { counts, opens, closes } = season;
@@ -131,7 +146,13 @@ const SeasonState = ({ season, today }: { readonly season: SeasonTally; readonly
     ([, a], [, b]) => sumCounts(b) - sumCounts(a),
   );
   const late = sumCounts(counts.filter(({ isLate }) => isLate));
-  const running = today <= closes ? phases.intake : fullest && titleStage(fullest[0], false, language);
+  const stage = fullest ? titleStage(fullest[0], false, language) : awaited > 0 ? phases.awaited : undefined;
+  const running = today <= closes ? phases.intake : stage;
+  const figures = [
+    counts.length > 0 && open(sumCounts(counts)),
+    awaited > 0 && progressMessages[language].answer.awaited(awaited),
+    (counts.length > 0 ? season.awarded : season.nominated) > 0 && awarded(season.awarded, season.nominated),
+  ];
   return (
     <p class="hint">
       {today < opens ? (
@@ -140,41 +161,51 @@ const SeasonState = ({ season, today }: { readonly season: SeasonTally; readonly
         <StateTag shape={running === undefined ? "tick" : "half"} text={running ?? phases.finished} />
       )}{" "}
       {late > 0 && <StateTag shape="alert" text={deskMessages[language].pipeline.overdue(late)} />}{" "}
-      {counts.length > 0 ? open(sumCounts(counts)) : season.nominated > 0 && awarded(season.awarded, season.nominated)}
+      {figures.filter(Boolean).join(" · ")}
     </p>
   );
 };
 
-const FurtherLinks = ({ otherYears }: Props) => {
+const FurtherLinks = ({ year, otherYears, picture, campaignYearId }: Props) => {
   const { language, viewer } = usePageContext();
   const { nav } = uiMessages[language];
   const messages = seasonMessages[language];
+  const own = picture.seasons.filter((season) => season.year === year);
+  // The decisions' page shows one season at a time.
+  const decided = own.find(({ awarded }) => awarded > 0) ?? own[0];
+  const linkIn = (path: string, title: string, parameter: string, id: string | undefined) =>
+    id === undefined ? <a href={path}>{messages.ofOtherYears(title)}</a> : <a href={`${path}?${parameter}=${id}`}>{title}</a>;
   return (
     <div class="acts links">
-      <a href={routes.sessions()}>{nav.sessions}</a>
+      <a href={`${routes.sessions()}?year=${year}`}>{nav.sessions}</a>
       {findDeskSeat(viewer) && (
         <>
-          <a href={routes.decisions()}>{nav.decisions}</a>
-          <a href={routes.campaigns()}>{nav.campaigns}</a>
+          {linkIn(routes.decisions(), nav.decisions, "season", decided?.id)}
+          {linkIn(routes.campaigns(), nav.campaigns, "year", campaignYearId)}
           <a href={routes.registrySection("seasons")}>{messages.all}</a>
         </>
       )}
-      {otherYears.map((year) => (
-        <a href={`${routes.deskSeason()}?year=${year}`}>{messages.otherYear(year)}</a>
+      {otherYears.map((other) => (
+        <a href={`${routes.deskSeason()}?year=${other}`}>{messages.otherYear(other)}</a>
       ))}
     </div>
   );
 };
 
-const Overview = (picture: SeasonPicture) => {
+const Overview = ({ picture, year, allOpen }: Props) => {
   const { language, viewer } = usePageContext();
   const { total, counts, places } = picture;
   const messages = seasonMessages[language];
-  const linkTo = (path: string, filter?: Readonly<Record<string, string>>) =>
-    findDeskSeat(viewer) && (filter ? `${path}?${new URLSearchParams(filter).toString()}` : path);
+  // The board shows one season or all, so it is linked only if one of these matches the figure.
+  const linkBoard = (filter: Readonly<Record<string, string>>, counted: readonly HeldCount[]) => {
+    const [season, ...others] = new Set(counted.map(({ seasonId }) => seasonId));
+    const scope = season !== undefined && others.length === 0 ? { season } : sumCounts(counts) === allOpen && {};
+    if (!scope || !findDeskSeat(viewer)) return undefined;
+    return `${routes.desk()}?${new URLSearchParams({ ...filter, ...scope }).toString()}`;
+  };
   const piles: Pile[] = [
-    ...buildPipeline(counts, language, (stage) => linkTo(routes.desk(), { stage })),
-    { title: messages.states.awarded, href: linkTo(routes.decisions()), runs: [["awarded", total.awarded]] },
+    ...buildPipeline(counts, language, (stage) => linkBoard({ stage }, counts.filter((count) => toFilterStage(count) === stage))),
+    { title: messages.states.awarded, href: awardsPath({ year }), runs: [["awarded", total.awarded]] },
     { title: messages.states.notAwarded, href: undefined, runs: [["not-awarded", total.notAwarded]] },
   ];
   const unit = findMarkUnit(total.nominated);
@@ -185,7 +216,7 @@ const Overview = (picture: SeasonPicture) => {
         <p class="facts legend">{messages.withoutState}</p>
       </div>
       <Pipeline piles={piles} unit={unit} />
-      <ProvinceGrid places={places} unit={unit} hrefOf={(province) => linkTo(routes.desk(), { province })} />
+      <ProvinceGrid places={places} unit={unit} hrefOf={(province) => linkBoard({ province }, counts)} />
       <Fold title={messages.details}>
         <ProvinceTable {...picture} />
       </Fold>

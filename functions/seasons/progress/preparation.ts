@@ -105,7 +105,7 @@ async function loadPledgesStep(
   return toStep(reader, {
     name: "pledges",
     isDone: opened !== undefined,
-    href: opened ? `${routes.campaigns()}?year=${opened.id}` : routes.newCampaign(),
+    href: opened ? `${routes.campaigns()}?year=${opened.id}` : `${routes.newCampaign()}?year=${year}`,
     hint: opened ? undefined : progressMessages[reader.language].preparation.pledges.missing(year),
   });
 }

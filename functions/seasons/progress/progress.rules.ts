@@ -43,6 +43,9 @@ export function listSeasonStages({ awards, kind, allianceId }: Season, counts: r
   return order.filter((stage) => planned.includes(stage) || counts.some(({ awaited }) => awaited === stage));
 }
 
+/** Whether a season has awards that end with a submission, or with a province's own decision. */
+export const hasPapers = (season: Season): boolean => listSeasonStages(season).includes("dispatch");
+
 export const awaitsViewer = (count: HeldCount, viewer: Viewer): boolean =>
   !isCountBlocked(count) &&
   count.seat !== undefined &&

@@ -38,7 +38,7 @@ export const ProvinceSeasonPage = ({ view, allianceId, dossiers, nextDossiers }:
       parent={{ href: provinceSeasonsPath(allianceId), text: provinceSeasonMessages[language].title }}
       edits={[{ href: routes.provinceSeason(view.season.id), text: registryMessages[language].seasons.changeDates }]}
     >
-      <h2>{list.title}</h2>
+      <h2 id="dossiers">{list.title}</h2>
       <DataTable
         caption={list.title}
         captionHidden

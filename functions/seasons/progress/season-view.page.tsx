@@ -1,4 +1,6 @@
 import type { Child } from "hono/jsx";
+import { getSubmissionMessages } from "#functions/nominations/province-submission/submission.messages.ts";
+import { titleOf } from "#functions/nominations/province-submission/submission.page.tsx";
 import { ActionList } from "#functions/platform/components/action-list.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { LinkList } from "#functions/platform/components/link-list.tsx";
@@ -14,16 +16,19 @@ import type { Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { sumCounts } from "#schemas/rules/open-counts.rules.ts";
 import { sessionDisplayState } from "#schemas/rules/votes/rounds.rules.ts";
+import { countAwaitedEntries, type ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 import { progressMessages } from "./progress.messages.ts";
-import type { SeasonSteps } from "./season-steps.rules.ts";
+import { hasPapers } from "./progress.rules.ts";
+import { mayOpenPapers, type SeasonSteps } from "./season-steps.rules.ts";
 import { StepList } from "./step-list.page.tsx";
 
 export type SeasonView = SeasonSteps & {
   readonly season: Season;
   readonly now: Instant;
   readonly counts: readonly OpenCount[];
+  readonly papers: readonly ProvinceSubmission[];
   readonly campaignName: string | undefined;
   readonly votes: readonly { readonly session: SessionSummary; readonly mayOpen: boolean }[];
   readonly nextVotes: string | undefined;
@@ -45,10 +50,11 @@ type Props = {
 /** Renders the next action and the steps of a season, beside its votes and details. */
 export const SeasonLayout = ({ view, parent, edits, notice, aside, children }: Props) => {
   const { language } = usePageContext();
-  const { season, next, groups, counts, now } = view;
-  const { lead, heads } = progressMessages[language];
+  const { season, next, groups, counts, awarded, now } = view;
+  const { lead, heads, next: titles } = progressMessages[language];
   const today = toLocalDate(now);
   const intake = today < season.opens ? lead.before : today <= season.closes ? lead.during : lead.after;
+  const result = awarded > 0 && next.kind !== "result" ? ` ${titles.granted(awarded)}.` : "";
   return (
     <Layout title={season.name} width="board">
       <MarkDefinitions />
@@ -56,7 +62,7 @@ export const SeasonLayout = ({ view, parent, edits, notice, aside, children }: P
       <PageHead
         title={season.name}
         caption={[<a href={parent.href}>{parent.text}</a>, ` · ${registryMessages[language].seasonKinds[season.kind]}`]}
-        lead={`${intake} ${lead.open(sumCounts(counts))}`}
+        lead={`${intake}${result} ${lead.open(sumCounts(counts))}`}
       />
       <div class="dossier season">
         <div>
@@ -77,6 +83,7 @@ export const SeasonLayout = ({ view, parent, edits, notice, aside, children }: P
           </div>
         </div>
         <div>
+          {hasPapers(season) && <Papers {...view} />}
           <Votes {...view} />
           {aside}
           <About {...view} edits={edits} />
@@ -85,6 +92,23 @@ export const SeasonLayout = ({ view, parent, edits, notice, aside, children }: P
       {children}
     </Layout>
   );
+};
+
+const Papers = ({ season, papers }: SeasonView) => {
+  const { language, viewer } = usePageContext();
+  const messages = progressMessages[language];
+  const items = papers.map((submission) => {
+    const { dossiers, states } = getSubmissionMessages(language, submission.kind);
+    const awaited = countAwaitedEntries([submission]);
+    const settled = submission.kind === "proposal" && submission.state === "issued" ? states.answered : states.sent;
+    const standing = awaited > 0 ? messages.answer.awaited(awaited) : settled;
+    return {
+      href: mayOpenPapers({ season, viewer }) ? routes.submission(submission.id) : undefined,
+      title: titleOf({ submission }),
+      hint: [submission.addressee, dossiers(submission.entries.length), standing].filter(Boolean).join(" · "),
+    };
+  });
+  return <RecordsCard {...messages.papers} items={items} next={undefined} parameter="papers" />;
 };
 
 const Votes = ({ votes, nextVotes, now }: SeasonView) => {

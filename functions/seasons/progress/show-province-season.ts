@@ -10,7 +10,7 @@ import { ProvinceSeasonPage } from "./province-dossiers.page.tsx";
 
 /** Shows a province's own season to its reviewer, with one page of its dossiers. */
 export async function showProvinceSeason(
-  deps: Pick<Deps, "clock" | "nominations" | "registry" | "sessions">,
+  deps: Pick<Deps, "awardRegister" | "clock" | "nominations" | "registry" | "sessions" | "submissions">,
   request: Pick<SignedInRequest, "pageContext" | "query" | "viewer">,
 ): Promise<Reply> {
   const { pageContext, query, viewer } = request;

@@ -131,6 +131,7 @@ export async function listVisibleSessions(
   viewer: Viewer,
   after = "",
   awaitingSeasonIds: readonly string[] = [],
+  onlyYear?: number,
 ): Promise<Page<VisibleSeasonSessions>> {
   const [fromSeasonId, cursor] = after.split(".");
   const today = toLocalDate(clock.now());
@@ -145,7 +146,7 @@ export async function listVisibleSessions(
     Number(awaitingSeasonIds.includes(id) || unfinished.some((one) => one.seasonId === id && isSessionUnfinished(one)));
   const isCurrent = (season: Season) => Number(hasWork(season) > 0 || season.year === year);
   const all = seasons
-    .filter(({ opens }) => opens <= today)
+    .filter((season) => season.opens <= today && season.year === (onlyYear ?? season.year))
     .toSorted((a, b) => isVoting(b) - isVoting(a) || hasWork(b) - hasWork(a) || isCurrent(b) - isCurrent(a));
   const first = Math.max(
     0,

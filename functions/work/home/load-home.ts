@@ -6,6 +6,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { type Organisation } from "#schemas/registry/registry.ts";
+import { compareLatestFirst } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { loadTasks } from "../records/load-tasks.ts";
 import type { WorkDeps } from "../records/work-deps.ts";
@@ -77,7 +78,7 @@ const loadRecentDecisions = async ({
   const seasons = all.slice(0, maxRows.seasons);
   const pages = await Promise.all(seasons.map(({ id }) => decisions.listPageBySeason(id, maxRows.decisionsPerSeason)));
   const isCut = all.length > seasons.length || pages.some(({ next }) => next !== undefined);
-  return { items: pages.flatMap(({ items }) => items), isCut };
+  return { items: pages.flatMap(({ items }) => items).sort(compareLatestFirst), isCut };
 };
 
 /** Loads the recipient of a live link with all their current seats. */

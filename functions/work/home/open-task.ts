@@ -7,11 +7,16 @@ import { buildReviewPath } from "#functions/nominations/stages/waiting.rules.ts"
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
+import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { type Reply, seeOther } from "#functions/platform/reply.ts";
 import { copyLink, maxOpenedLinksPerHour } from "#schemas/auth/link.ts";
-import { Id } from "#schemas/primitives.ts";
+import { getStageRule, isStage } from "#schemas/catalogue/stages.ts";
+import type { ListedNomination } from "#schemas/nominations/nomination.ts";
+import { Id, Slug } from "#schemas/primitives.ts";
 import { linkRoutes } from "#schemas/routes/link-routes.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { isBlocked } from "#schemas/rules/blocks.rules.ts";
+import { selectReviewCounts } from "#schemas/rules/open-counts.rules.ts";
 import { buildReviewerLink } from "../digest/daily-digest.mails.ts";
 import { workDependencies } from "../records/work-deps.ts";
 import { type TaskRow, toTask } from "../task.rules.ts";
@@ -27,6 +32,11 @@ const dependencies = [
   providers.webSessions,
 ];
 
+/** `together` are the dossiers that may share a table with the first, if they are not the row's tasks. */
+type OpenedRow = TaskRow & { readonly together?: readonly ListedNomination[] };
+
+const reviewsPerRead = 200;
+
 /**
  * Takes a signed-in person to a task that needs a personal link, by issuing a new one. Their emailed
  * links stay valid, and the token is stored nowhere.
@@ -37,15 +47,15 @@ export async function openTask(
 ): Promise<Reply> {
   const { person } = viewer;
   const isOneDossier = form.get("task") === "dossier" || form.get("task") === "reconsider";
-  const row = isOneDossier
+  const row: OpenedRow | undefined = isOneDossier
     ? await findOwnReview(deps, viewer, form.get("subject"))
-    : await findRowWithCurrentRecusals(deps, viewer, form);
+    : await (form.has("season") ? findSeasonReviews : findRowWithCurrentRecusals)(deps, viewer, form);
   if (!row || row.needsEmail) return seeOther(homeNoticeUrl("gone"));
   if (!(await deps.webSessions.tryConsumeRateLimit(`open ${person.id}`, maxOpenedLinksPerHour)))
     return seeOther(homeNoticeUrl("tooOften"));
   if (row.kind === "review" && row.nomination) {
     const link = buildReviewerLink(person, row.tasks, deps.clock.now());
-    const waiting = row.tasks.flatMap(({ nomination }) => nomination ?? []);
+    const waiting = row.together ?? row.tasks.flatMap(({ nomination }) => nomination ?? []);
     const path = isOneDossier ? buildReviewPath(row.nomination) : chooseFirstPath(row.nomination, waiting);
     if (link) {
       const token = await deps.issueLink(link);
@@ -72,6 +82,32 @@ async function findRowWithCurrentRecusals(
   if (!row || !first || !(await findChangedReview(deps, first))) return row;
   await refreshRecusals(deps, await deps.nominations.findMany(row.tasks.map(({ subject }) => subject.id)));
   return (await findLinkedRow(deps, viewer, form)) ?? row;
+}
+
+/** Reads the season's own queue, because another season's hundreds can fill the viewer's tasks. */
+async function findSeasonReviews(
+  deps: DepsFrom<typeof dependencies>,
+  viewer: Viewer,
+  form: URLSearchParams,
+  cursor?: string,
+): Promise<OpenedRow | undefined> {
+  const seasonId = Slug.safeParse(form.get("season")).data;
+  const stage = form.get("stage") ?? "";
+  if (seasonId === undefined || !isStage(stage) || getStageRule(stage).kind !== "review") return undefined;
+  const { items, next } = await deps.nominations.listByStage(seasonId, stage, { limit: reviewsPerRead, cursor });
+  const own = items
+    .filter((one) => one.holder && findViewerSeat(viewer, [one.holder.role], one.holder.organisationId) && !isBlocked(one))
+    .toSorted((a, b) => (a.due ?? "").localeCompare(b.due ?? ""));
+  for (const first of own) {
+    await refreshRecusals(deps, await deps.nominations.findMany([first.id]));
+    const row = await findOwnReview(deps, viewer, first.id);
+    if (!row) continue;
+    // An alliance's table has its dossiers of every season.
+    const counts = selectReviewCounts(await deps.nominations.countOpen(), viewer.seats);
+    const isMixed = counts.some((count) => count.allianceId === first.allianceId && count.seasonId !== seasonId);
+    return { ...row, together: isMixed ? [] : own };
+  }
+  return next === undefined ? undefined : findSeasonReviews(deps, viewer, form, next);
 }
 
 /** A holder may return or refuse even a dossier that is on hold or awaits its submission. */

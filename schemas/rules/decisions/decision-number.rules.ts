@@ -20,6 +20,12 @@ export function readDecisionNumber(text = ""): DecisionNumber | undefined {
 export const compareDecisionNumbers = (a: DecisionNumber, b: DecisionNumber): number =>
   toNumberKey(a).localeCompare(toNumberKey(b), "en");
 
+type Dated = { readonly number?: DecisionNumber | undefined; readonly date?: LocalDate | undefined };
+
+/** Puts papers without a number first, then the highest number of the latest year. */
+export const compareLatestFirst = (a: Dated, b: Dated): number =>
+  yearOf(b.date ?? "9999") - yearOf(a.date ?? "9999") || compareDecisionNumbers(b.number ?? 0, a.number ?? 0);
+
 /** Formats a decision number for citation, padded to two digits: `05/QĐ-LMHTXVN`. */
 export const formatDecisionNumber = (number: DecisionNumber): string => `${padDecisionNumber(number)}/${decisionCode}`;
 

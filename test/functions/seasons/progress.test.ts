@@ -15,7 +15,8 @@ import { anApproval, decisionFixture } from "#test/functions/decisions/decision-
 import { aNominationAtDispatch, aProvincialSeason } from "#test/support/a-provincial-season.ts";
 import { aSignedInRequest, aViewer } from "#test/support/a-request.ts";
 import { anId, aSession } from "#test/support/a-session.ts";
-import { signedInAs } from "#test/support/sample-registry.ts";
+import { sampleRegistry, signedInAs } from "#test/support/sample-registry.ts";
+import { storeAnsweredSubmission } from "#test/support/stored-answer.ts";
 
 let deps: Awaited<ReturnType<typeof decisionFixture>>;
 
@@ -78,8 +79,8 @@ describe("a national season", () => {
 
   it("lists only the stages and the preparation that its awards need", async () => {
     deps.setNow("2022-09-30T03:00:00.000Z");
-    const [law, last] = ["Đối chiếu căn cứ và tiền thưởng", "In bằng, báo cáo, nộp lưu"];
-    expect(Object.keys(readSteps(await open(adHoc)))).toEqual([law, "Nhận hồ sơ", province, desk, signing, last]);
+    const [law, ...last] = ["Đối chiếu căn cứ và tiền thưởng", "In bằng", "Báo cáo năm 2022"];
+    expect(Object.keys(readSteps(await open(adHoc)))).toEqual([law, "Nhận hồ sơ", province, desk, signing, ...last]);
     expect(readSteps(await open(annual))).toMatchObject({
       "Lập cụm thi đua": "Đã xong",
       "Mở đăng ký thi đua": "Cần làm",
@@ -136,7 +137,7 @@ describe("a national season", () => {
     deps.setNow(afterIntake);
     const finished = await open(adHoc);
     expect(readNext(finished)).toEqual(["1 hồ sơ được khen thưởng", "/awards?year=2022"]);
-    expect(Object.values(readSteps(finished))).toEqual(["Đã xong", "Đã xong", "Đã xong", "Đã xong", undefined]);
+    expect(Object.values(readSteps(finished))).toEqual(["Đã xong", "Đã xong", "Đã xong", "Đã xong", undefined, undefined]);
     const reasons = { reason: "Kê khai gian dối.", basis: "Điều 96", askedBy: "Thanh tra" };
     await startAmendment(deps, {
       id: anId("d", 99),
@@ -147,7 +148,7 @@ describe("a national season", () => {
       ...reasons,
     });
     expect(readSteps(await open(adHoc))[signing]).toBe("Đang diễn ra");
-    expect(readNext(await open(adHoc, signedInAs("chu-tich")))[1]).toBe("/sign");
+    expect(readNext(await open(adHoc, signedInAs("chu-tich")))[1]).toBe("/sign?season=dot-xuat");
   });
 
   it("names overdue work first, then the viewer's earliest stage, then the preparation", async () => {
@@ -185,12 +186,73 @@ describe("a national season", () => {
     expect([votes.length, new Set(votes).size]).toEqual([14, 14]);
   });
 
+  it("offers no further page after exactly ten votes", async () => {
+    for (let number = 1; number <= 10; number += 1) await deps.sessions.save(aSession({}, { id: anId("s", number) }));
+    expect((await open(annual)).querySelector("#votes a[rel=next]")).toBeNull();
+  });
+
+  it("lists its decisions by number across pages and years, whatever the order of their drafting", async () => {
+    const draft = await deps.draft([await deps.nominate()]);
+    const numbers = [3, 12, 1, 7, 11, 2, 9, 4, 10, 6, 8, 5, 1];
+    for (const [index, number] of numbers.entries()) {
+      const date = index === 12 ? "2023-01-04" : "2022-11-10";
+      await deps.decisions.save({ ...draft, id: anId("d", 50 + index), version: 0, state: "published", number, date });
+    }
+    const first = await open(adHoc);
+    const second = await open(first.querySelector("#decisions a[rel=next]")?.getAttribute("href") ?? "");
+    const titles = [first, second].flatMap((page) => page.querySelectorAll("#decisions .task-title"));
+    expect(titles.map(({ text }) => Number(/\d+/u.exec(text)?.[0] ?? 0))).toEqual([0, 1, 12, 11, 10, 9, 8, 7, 6, 5, 4, 3, 2, 1]);
+    expect(second.querySelector("#decisions a[rel=next]")).toBeNull();
+  });
+
+  it("says during intake what it has awarded, and leads to the certificates and its year's report", async () => {
+    await award(await deps.nominate());
+    const page = await open(adHoc);
+    expect(page.querySelector(".lead")?.text).toContain("Đang nhận hồ sơ. Đã khen thưởng 1 lượt");
+    expect(page.querySelectorAll(".steps a").slice(-2).map((link) => [link.text, link.getAttribute("href")])).toEqual([
+      ["In bằng", "/decisions?season=dot-xuat#signed"],
+      ["Báo cáo năm 2022", "/reports/results?year=2022"],
+    ]);
+  });
+
+  it("keeps its season or year in every link of its page and of its year's page", async () => {
+    await award(await deps.nominate());
+    await deps.draft([await deps.nominate()]);
+    await waitingAt("appraisal", "2023-02-01");
+    const next = { ...sampleRegistry.seasons[1], id: "sau", year: 2023, opens: "2023-01-01", closes: "2023-03-01" };
+    await deps.importRegistryFile(RegistryFile.parse({ seasons: [next] }));
+    await waitingAt("appraisal", "2023-02-01", { seasonId: "sau" });
+    deps.setNow(afterIntake);
+    // A record's own page, and pages that say that they are for all years.
+    const general = /^\/(decisions\/d-|verify\/|registry\/(law|seasons)|campaigns$|desk\/season\?year=2023)/u;
+    for (const who of ["desk", "chu-tich"])
+      for (const path of [adHoc, "/desk/season?year=2022"]) {
+        const links = listLinks(await open(path, signedInAs(who)));
+        expect(links.filter((href) => !general.test(href) && !/dot-xuat|2022/u.test(href))).toEqual([]);
+      }
+  });
+
+  it("is not finished while its proposals await an answer", async () => {
+    const season = { ...sampleRegistry.seasons[1], awards: ["MERIT_PM"] };
+    await deps.importRegistryFile(RegistryFile.parse({ seasons: [season] }));
+    const entry = { name: "Lê An", kind: "individual", unit: "htx-po-ko", award: "MERIT_PM" } as const;
+    const paper = { number: 1, allianceId: nationalAllianceId, seasonId: "dot-xuat", year: 2022, answeredOn: "2022-11-10" };
+    await storeAnsweredSubmission(deps, paper, [entry, entry, entry, { ...entry, answer: "refused" }]);
+    const next = { ...season, id: "sau", year: 2023, opens: "2023-01-01", closes: "2023-03-01" };
+    await deps.importRegistryFile(RegistryFile.parse({ seasons: [next] }));
+    deps.setNow(afterIntake);
+    const row = (await open("/desk/season")).querySelectorAll(".seasons li").find(({ text }) => text.includes("3 đề nghị"));
+    expect(row?.querySelector(".tag")?.text).toBe("Chờ kết quả");
+    expect(readNext(await open(adHoc))).toEqual(["3 đề nghị chờ kết quả", `/submissions/${anId("t", 1)}`]);
+    expect(listLinks(await open(adHoc, signedInAs("chu-tich"))).join()).not.toContain("/submissions");
+  });
+
   it("links the chairman and the council's chair only to pages that they may open", async () => {
     await award(await deps.nominate());
     await deps.draft([await deps.nominate()]);
     await waitingAt("province-review", "2022-11-09");
     await deps.sessions.save(aSession({}, { seasonId: "dot-xuat" }));
-    const common = ["/desk/season", "/reports/results", "/sessions", "/verify/1/2022"];
+    const common = ["/awards", "/desk/season", "/reports/results", "/sessions", "/verify/1/2022"];
     const listPaths = async (viewer: ReturnType<typeof aViewer>) => {
       const links = [await open(adHoc, viewer), await open(annual, viewer), await open("/desk/season", viewer)].flatMap(
         listLinks,
@@ -214,7 +276,7 @@ describe("a province's season", () => {
     const page = await open(path, lan);
     expect(readNext(page)).toEqual([
       "Trình cấp có thẩm quyền khen thưởng: 1 hồ sơ, hạn gần nhất 01/12/2022",
-      "/submissions",
+      "/submissions?alliance=lm-kon-tum&season=lm-kon-tum-2022",
     ]);
     expect(page.querySelector("tbody tr")?.text).toMatch(/Pô Kô.*Trình cấp có thẩm quyền/u);
     expect(page.querySelector("main")?.text).not.toMatch(/Ban Tổ chức|Hội đồng|Chủ tịch ký/u);
@@ -233,6 +295,49 @@ describe("a province's season", () => {
       ]),
     );
     expect(page.querySelector("tbody tr")?.text).toContain("Đã trình, chờ kết quả");
+  });
+
+  const paper = { allianceId: "lm-kon-tum", seasonId: "lm-kon-tum-2022", year: 2022, answeredOn: "2022-11-10" };
+  const entry = { name: "Lê An", kind: "individual", unit: "htx-po-ko", award: "MERIT_PROVINCE" } as const;
+  const commended = { ...entry, award: "COMMENDATION", answer: "COMMENDATION" } as const;
+
+  it("lists its own signed papers, and counts the proposals that await an answer", async () => {
+    await addSeason();
+    await storeAnsweredSubmission(deps, { ...paper, number: 1 }, [entry, entry, { ...entry, answer: entry.award }]);
+    await storeAnsweredSubmission(deps, { ...paper, number: 2, kind: "decision" }, [commended]);
+    await storeAnsweredSubmission(deps, { ...paper, number: 3, seasonId: `${paper.seasonId}-2` }, [entry, commended]);
+    const page = await open(path, lan);
+    expect(page.querySelectorAll("#papers .hint").map(({ text }) => text)).toEqual([
+      "1 giấy khen · Đã ban hành",
+      "Cơ quan xét tặng · 3 hồ sơ · 2 đề nghị chờ kết quả",
+    ]);
+    expect(page.querySelectorAll(".steps strong").map(({ text }) => text)).toContain("2 đề nghị chờ kết quả");
+    expect(page.querySelector(".lead")?.text).toContain("Đã khen thưởng 2 lượt");
+  });
+
+  it("counts a list of giấy khen as its result, without one that was withdrawn", async () => {
+    await addSeason();
+    const answer = await storeAnsweredSubmission(deps, { ...paper, number: 1, kind: "decision" }, [commended, commended, commended]);
+    const mistake = (await deps.earlierAwards.find(answer.outcomes[0]!.granted!.earlierAwardId))!;
+    await deps.earlierAwards.save({ ...mistake, state: "withdrawn" });
+    deps.setNow(afterIntake);
+    expect(readNext(await open(path, lan))).toEqual([
+      "Đã khen thưởng 2 lượt tập thể, cá nhân",
+      "/awards?year=2022&province=lm-kon-tum",
+    ]);
+  });
+
+  it("includes the papers of an alliance that merged into its own", async () => {
+    await storeAnsweredSubmission(deps, { ...paper, number: 1, kind: "decision" }, [commended]);
+    const organisations = sampleRegistry.organisations.map((one) => {
+      if (one.id === "lm-kon-tum") return { ...one, until: "2022-10-31", mergedInto: "lm-gia-lai" };
+      if (one.id === "lm-gia-lai") return { ...one, predecessors: ["lm-kon-tum"] };
+      return one.province === "Kon Tum" ? { ...one, province: "Gia Lai" } : one;
+    });
+    await deps.importRegistryFile({ ...sampleRegistry, organisations, seasons: [aProvincialSeason({ allianceId: "lm-gia-lai" })] });
+    const page = await open(path, signedInAs("binh"));
+    expect(listLinks(page)).toContain(`/submissions/${anId("t", 1)}`);
+    expect(page.text).toContain("Đã khen thưởng 1 lượt");
   });
 
   it.each([

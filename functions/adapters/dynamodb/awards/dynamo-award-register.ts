@@ -3,6 +3,7 @@ import type { Page } from "#functions/ports/paging.ts";
 import type { AwardRegister, RegisterQuery } from "#functions/ports/registry/award-register.ts";
 import { RegisterRow } from "#schemas/registry/register-row.ts";
 import { isListedEntry } from "#schemas/rules/award-standing.rules.ts";
+import { sum } from "#schemas/values/sum.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { encodeCursor, getCursorAttribute } from "../list-cursor.ts";
 import type { WorkTable } from "../work-table.ts";
@@ -21,10 +22,30 @@ const maxNameMatches = 20;
 /** DynamoDB applies a limit before a filter, and a reviewer's filter passes one province of 34. */
 const maxFilteredNameRows = 34 * maxNameMatches;
 
+/** DynamoDB limits an expression to 4 KB. */
+const maxIdsPerFilter = 100;
+
 export const dynamoAwardRegister = (table: WorkTable): AwardRegister => ({
   listByYear: (query) => listByYear(table, query),
   listByUnit: async (organisationId) =>
     (await listAwardHistory(table, organisationId)).filter((row) => row.state === undefined || isListedEntry(row)),
+  countGrants: async (year, provinces, submissionIds) => {
+    const batches = Map.groupBy(submissionIds, (_, index) => Math.floor(index / maxIdsPerFilter)).values();
+    const counts = [...batches].flatMap((anyOf) =>
+      [...new Set(provinces.map(toProvincePrefix))].map((prefix) =>
+        table.count({
+          index: "byHolder",
+          partition: indexPartitions.holderOfEntries(year),
+          prefix,
+          where: [
+            { attribute: "source.submissionId", anyOf },
+            { attribute: "state", anyOf: ["confirmed", "waiting"] },
+          ],
+        }),
+      ),
+    );
+    return sum((await Promise.all(counts)).map(({ matched }) => matched));
+  },
   searchByName: async (name, provinces) => {
     const prefixes = provinces?.map(toProvincePrefix);
     if (prefixes?.length === 0) return { items: [] };

@@ -53,6 +53,19 @@ export const dynamoSubmissions = (table: WorkTable): SubmissionStore => {
     listByAlliance,
     listAnswersByDate,
 
+    listSigned: async (allianceId, { id, year }) => {
+      const papers = await table.queryAllLagging(ProvinceSubmission, {
+        index: "byPlace",
+        partition: alliancePartition(allianceId),
+        // A season may open before its year, and its papers may follow years later.
+        prefix: String(year - 1),
+        throughPrefix: "9",
+        hasAttribute: "issue",
+        where: [{ attribute: "seasonId", anyOf: [id] }],
+      });
+      return papers.filter(({ seasonId }) => seasonId === id);
+    },
+
     listSentForYear: async (allianceId, year) => {
       const [submissions, answers] = await Promise.all([
         listByAlliance(allianceId),

@@ -31,11 +31,12 @@ export async function listSessions(
   { pageContext, viewer, query }: Pick<SignedInRequest, "pageContext" | "viewer" | "query">,
 ): Promise<Reply> {
   const now = deps.clock.now();
+  const year = /^\d{4}$/u.test(query.get("year") ?? "") ? Number(query.get("year")) : undefined;
   const awaitingSeasonIds = (await deps.nominations.countOpen())
     .filter(({ awaited }) => awaited === "cluster-vote" || awaited === "council-vote")
     .map(({ seasonId }) => seasonId);
   const [{ items, next }, clusters, { silentVotes }, links] = await Promise.all([
-    listVisibleSessions(deps, viewer, query.get("after") ?? undefined, awaitingSeasonIds),
+    listVisibleSessions(deps, viewer, query.get("after") ?? undefined, awaitingSeasonIds, year),
     deps.registry.listClusters(Number(toLocalDate(now).slice(0, 4))),
     deps.operation.load(),
     deps.taskSources.listLinksSentTo(viewer.person.email, now),
@@ -64,12 +65,13 @@ export async function listSessions(
     seasons,
     boxes: boxes.filter((box) => box !== undefined),
     now,
+    year,
     ownVotes,
     silentVotes: silentVotes.filter(({ sessionId }) =>
       items.some(({ sessions }) => sessions.some(({ id }) => id === sessionId)),
     ),
     ledClusters: clusters.filter(({ leader }) => findViewerSeat(viewer, ["cluster-voter"], leader)),
-    earlierUrl: next && `${routes.sessions()}?after=${next}`,
+    earlierUrl: next && `${routes.sessions()}?after=${next}${year === undefined ? "" : `&year=${year}`}`,
   });
 }
 

@@ -38,6 +38,8 @@ export type SeasonSessions = {
 type Props = {
   readonly seasons: readonly SeasonSessions[];
   readonly now: Instant;
+  /** Set if only the seasons of this year are listed. */
+  readonly year?: number | undefined;
   /** The boxes of the sessions' latest rounds. A session has none until its members are invited. */
   readonly boxes: readonly BallotBox[];
   /** The open sessions in which the viewer has a ballot. */
@@ -85,7 +87,7 @@ export const SessionsPage = (props: Props) => {
   const isOver = ({ state }: SessionSummary) => Number(state === "announced" || state === "cancelled");
   return (
     <Layout title={messages.title} width="board">
-      <PageHead title={messages.title} lead={messages.lead} />
+      <PageHead title={messages.title} caption={props.year?.toString()} lead={messages.lead} />
       <SilentVoteNotices votes={silentVotes} />
       <OwnTasks {...props} />
       <h2>{messages.all}</h2>

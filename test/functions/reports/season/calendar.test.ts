@@ -11,7 +11,10 @@ it("labels days that are far enough apart", () => {
   expect(listLabels({ due: "2021-05-20" })).toEqual(["due", "closes"]);
 });
 
-it("drops a label that would overlap another, or leave the axis", () => {
-  expect(listLabels({ due: "2021-02-10" })).toEqual(["due"]);
+it.each(["2021-01-10", "2021-02-10", "2021-03-01"])("prints only the last day inside the intake, not %s", (due) => {
+  expect(listLabels({ due })).toEqual(["closes"]);
+});
+
+it("drops a label that would leave the axis", () => {
   expect(listLabels({ closes: "2021-01-05" })).toEqual([]);
 });

@@ -74,7 +74,7 @@ it("gives a season its dates or its fullest stage as its state, until it has fin
 });
 
 it("pages through a year of many seasons, and says that its figures are the page's", async () => {
-  await addSeasons(...Array.from({ length: 12 }, (_, number) => ({ id: `dot-${number}`, name: `Đợt ${number}` })));
+  await addSeasons(...Array.from({ length: 12 }, (_, number) => ({ id: `dot-${number}`, name: `Đợt ${number}`, awards: ["MERIT_CHAIR", "MERIT_PM"] })));
   const first = await open();
   const next = first.querySelector("a[rel=next]")?.getAttribute("href")?.split("?")[1];
   expect(new Set([...(await listSeasons()), ...(await listSeasons(next))]).size).toBe(14);
@@ -87,7 +87,7 @@ it.each(["year=2019", "year=abc", "season=khong-co", "after=%00"])(
   "links the year's other pages at ?%s",
   async (search) => {
     expect(
-      (await open(search)).querySelectorAll("main a").map((link) => link.getAttribute("href")?.split("?back=")[0]),
+      (await open(search)).querySelectorAll("main a").map((link) => link.getAttribute("href")?.split("?")[0]),
     ).toEqual(
       expect.arrayContaining(["/sessions", "/decisions", "/campaigns", "/registry/seasons", "/registry/seasons/new"]),
     );

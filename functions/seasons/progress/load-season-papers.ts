@@ -1,0 +1,27 @@
+import type { Deps } from "#functions/ports/deps.ts";
+import { loadMergedAlliances } from "#functions/work/load-lineages.ts";
+import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
+import { nationalProvince } from "#schemas/registry/register-row.ts";
+import type { Season } from "#schemas/registry/registry.ts";
+import { hasPapers } from "./progress.rules.ts";
+import type { SeasonFacts } from "./season-steps.rules.ts";
+
+/** Loads a season's signed papers, also those of merged alliances, and counts what they were granted. */
+export async function loadSeasonPapers(
+  deps: Pick<Deps, "awardRegister" | "clock" | "registry" | "submissions">,
+  season: Season,
+): Promise<Pick<SeasonFacts, "granted" | "papers">> {
+  if (!hasPapers(season)) return { papers: [], granted: 0 };
+  const own = season.allianceId === undefined ? undefined : await deps.registry.findOrganisation(season.allianceId);
+  const alliances = own
+    ? [own, ...(await loadMergedAlliances(deps, own))]
+    : [{ id: nationalAllianceId, province: nationalProvince }];
+  const papers = (await Promise.all(alliances.map(({ id }) => deps.submissions.listSigned(id, season)))).flat();
+  // One list of giấy khen has more entries than a page may read, so the table counts them.
+  const granted = await deps.awardRegister.countGrants(
+    season.year,
+    alliances.map(({ province }) => province),
+    papers.map(({ id }) => id),
+  );
+  return { papers: papers.sort((a, b) => b.date.localeCompare(a.date) || b.number - a.number), granted };
+}
