@@ -10,6 +10,7 @@ import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import { assertUnchanged } from "#functions/registry/assert-unchanged.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import { announceSeason } from "./announce-season.ts";
 import { questionFarDay } from "./far-day.rules.ts";
 import { showProvinceSeason } from "./progress/show-province-season.ts";
 import { ProvinceSeasonsPage, provinceSeasonsPath } from "./province-season.page.tsx";
@@ -18,7 +19,7 @@ import { findSeasonId } from "./season-id.ts";
 import { seasonMessages } from "./season.messages.ts";
 import { seasonLogFacts } from "./season.rules.ts";
 
-const dependencies = [providers.awardRegister, providers.clock, providers.nominations, providers.registry, providers.sessions, providers.submissions];
+const dependencies = [providers.awardRegister, providers.clock, providers.hasher, providers.mailer, providers.nominations, providers.publicUrl, providers.registry, providers.registrySheets, providers.sessions, providers.submissions];
 
 /** Lists a province's own seasons for its reviewer, who can open another. With `?season=`, shows that one. */
 export function openProvinceSeason(deps: DepsFrom<typeof dependencies>, request: AuthorisedRequest): Promise<Reply> {
@@ -47,10 +48,13 @@ export function openProvinceSeason(deps: DepsFrom<typeof dependencies>, request:
         const named = seasons.map(({ id, name }) => ({ id, name: `${allianceId} ${name}` }));
         const id = await findSeasonId(deps, `${allianceId} ${values.name}`, named);
         const season = toProvinceSeason(values, { id, allianceId });
-        const saved = `${provinceSeasonsPath(allianceId)}&said=saved`;
+        const finish = async () => {
+          if (isServedAlone) await announceSeason(deps, season, alliance);
+          return `${provinceSeasonsPath(allianceId)}&said=saved`;
+        };
         const namesake = await registry.findSeason(id);
         // An identical season means that the form was sent twice.
-        if (canonicalJson(namesake ?? {}) === canonicalJson(season)) return saved;
+        if (canonicalJson(namesake ?? {}) === canonicalJson(season)) return finish();
         if (namesake) return { errors: { name: seasonMessages[language].errors.taken } };
         const tooMany = checkPlaces(language, season, await registry.listClusters(season.year, allianceId));
         if (tooMany !== undefined) return { errors: { flags: tooMany } };
@@ -63,7 +67,7 @@ export function openProvinceSeason(deps: DepsFrom<typeof dependencies>, request:
             precondition: assertUnchanged(undefined, () => registry.findSeason(id)),
           },
         );
-        return saved;
+        return finish();
       },
     });
   });

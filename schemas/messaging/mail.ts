@@ -46,6 +46,7 @@ export const MailKind = z.enum([
   "lapsed",
   "reminder",
   "draft-reminder",
+  "season-opened",
   "season-changed",
   "escalated",
   "frozen",

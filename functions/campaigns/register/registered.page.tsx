@@ -2,10 +2,12 @@ import { BulletList } from "#functions/platform/components/bullet-list.tsx";
 import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { ButtonLink } from "#functions/platform/components/forms/button.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
+import { LinkList } from "#functions/platform/components/link-list.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
+import { PageLinks } from "#functions/platform/components/page-links.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { keepListFilter } from "#functions/platform/pure/list-filter.ts";
-import { findDeskSeat } from "#functions/platform/pure/permissions.ts";
+import { findDeskSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import type { CampaignYear, Pledge } from "#schemas/registry/pledge.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
@@ -14,6 +16,7 @@ import { toLocalDate, formatLongDate, formatShortDate } from "#schemas/values/da
 import { lateAdmissionMessages } from "../late/late.messages.ts";
 import { formatTarget, pledgedTitleNames } from "../pledge-format.rules.ts";
 import { pledgeMessages } from "../pledge.messages.ts";
+import { takesPaperPledge } from "../pledge.rules.ts";
 import { registeredMessages } from "./registered.messages.ts";
 
 /**
@@ -26,6 +29,8 @@ export type AllianceRow = {
   readonly pledged: number;
 };
 
+type Unpledged = { readonly items: readonly Organisation[]; readonly next?: string };
+
 type Props = {
   readonly today: LocalDate;
   readonly years: readonly CampaignYear[];
@@ -36,6 +41,8 @@ type Props = {
         readonly alliance: Organisation;
         readonly pledges: readonly Pledge[];
         readonly next?: string | undefined;
+        /** Absent for an alliance that has ended. */
+        readonly unpledged?: Unpledged | undefined;
       }
     | { readonly alliance?: never; readonly rows: readonly AllianceRow[] };
   /** Number of invitation emails just queued. */
@@ -80,14 +87,16 @@ export const RegisteredPage = (props: Props) => {
         caption={year.name}
         lead={today > year.until ? messages.closed(until) : messages.open(until)}
       />
-      <p>
+      <div class="acts links">
         <a href={`${routes.campaignsSheet()}?year=${year.id}${allianceParam}`}>{messages.download}</a>
-      </p>
+        {view.alliance && view.unpledged && <a href="#unpledged">{messages.unpledged.title}</a>}
+      </div>
       {view.alliance ? (
         <UnitsTable {...props} year={year} {...view} />
       ) : (
         <AlliancesTable {...props} year={year} {...view} />
       )}
+      {view.alliance && view.unpledged && <UnpledgedUnits {...props} year={year} alliance={view.alliance} {...view.unpledged} />}
       {findDeskSeat(pageContext.viewer) && (
         <ul>
           <li>
@@ -189,6 +198,23 @@ const UnitsTable = ({ year, alliance, pledges, next }: UnitsTableProps) => {
         )}
         {findDeskSeat(viewer) && <a href={listUrl}>{messages.all}</a>}
       </div>
+    </section>
+  );
+};
+
+const UnpledgedUnits = ({ year, today, alliance, items, next }: SectionProps & Unpledged & { readonly alliance: Organisation }) => {
+  const { language, viewer, ownAlliance } = usePageContext();
+  const { title, none, enter } = registeredMessages[language].unpledged;
+  const mayEnter = today <= year.until && findViewerSeat(viewer, ["reviewer"], alliance.id) !== undefined;
+  const toItem = (unit: Organisation) =>
+    mayEnter && takesPaperPledge(unit, ownAlliance)
+      ? { title: unit.name, href: routes.campaignUnit(year.id, unit.id), hint: enter }
+      : { title: unit.name, href: routes.registryOrganisation(unit.id) };
+  return (
+    <section aria-labelledby="unpledged">
+      <h2 id="unpledged">{title}</h2>
+      {items.length > 0 ? <LinkList items={items.map(toItem)} /> : <p class="hint">{none}</p>}
+      <PageLinks next={next} parameter="unpledged" label={title} />
     </section>
   );
 };

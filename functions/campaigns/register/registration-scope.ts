@@ -4,6 +4,7 @@ import { findDeskSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { CampaignYear } from "#schemas/registry/pledge.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
+import { toLocalDate } from "#schemas/values/dates.ts";
 
 /** The selected campaign year and the alliances whose units the viewer may see. */
 type RegistrationScope = {
@@ -15,6 +16,10 @@ type RegistrationScope = {
   /** The viewer's own alliances and their predecessors, or `all` for the desk. */
   readonly alliances: readonly Organisation[] | "all";
 };
+
+/** No unit could pledge through an alliance that had ended when the registration opened. */
+export const hasEndedBefore = ({ until }: Organisation, { openedAt }: CampaignYear): boolean =>
+  until !== undefined && until < toLocalDate(openedAt);
 
 /**
  * Resolves the campaign year and alliance that a query string selects in the list of registrations.
@@ -38,9 +43,10 @@ export async function resolveRegistrationScope(
   const year = query.has("year") ? years.find(({ id }) => id === query.get("year")) : years[0];
   if (query.has("year") && !year) throw new NotFound("Campaign year was not found");
   const predecessorIds = isDesk ? [] : organisations.flatMap(({ predecessors }) => predecessors);
+  const predecessors = predecessorIds.length > 0 ? await registry.findOrganisations(predecessorIds) : [];
   const alliances = [
     ...organisations,
-    ...(predecessorIds.length > 0 ? await registry.findOrganisations(predecessorIds) : []),
+    ...predecessors.filter((one) => one.id === requestedId || !year || !hasEndedBefore(one, year)),
   ];
   const alliance =
     requestedId === null

@@ -4,11 +4,14 @@ import { page, type SignedInRequest } from "#functions/platform/page.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import type { Page } from "#functions/ports/paging.ts";
 import type { CampaignYear } from "#schemas/registry/pledge.ts";
-import { toLocalDate } from "#schemas/values/dates.ts";
+import type { Organisation } from "#schemas/registry/registry.ts";
+import { cooperativeKinds } from "#schemas/rules/award-history.rules.ts";
+import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
 import { compareAlliances, compareUnitNames } from "#schemas/values/name-order.ts";
 import { type AllianceRow, RegisteredPage } from "./registered.page.tsx";
-import { resolveRegistrationScope } from "./registration-scope.ts";
+import { hasEndedBefore, resolveRegistrationScope } from "./registration-scope.ts";
 
 const dependencies = [providers.clock, providers.registry];
 
@@ -31,15 +34,33 @@ export async function showRegistered(
   if (!year) return htmlReply(pageContext, RegisteredPage, { ...props, view: { rows: [] } });
   if (alliance) {
     const cursor = query.get("after") ?? undefined;
-    const { items, next } = await deps.registry.listPledgesByAlliance(year, alliance.id, cursor);
+    const [{ items, next }, unpledged] = await Promise.all([
+      deps.registry.listPledgesByAlliance(year, alliance.id, cursor),
+      isInForce(alliance, props.today) ? listUnpledged(deps, year, alliance, query.get("unpledged") ?? undefined) : undefined,
+    ]);
     const pledges = items.toSorted((a, b) => compareUnitNames(a.name, b.name));
-    return htmlReply(pageContext, RegisteredPage, { ...props, view: { alliance, pledges, next } });
+    return htmlReply(pageContext, RegisteredPage, { ...props, view: { alliance, pledges, next, unpledged } });
   }
   const onlyIds = alliances === "all" ? undefined : alliances.map(({ id }) => id);
   return htmlReply(pageContext, RegisteredPage, {
     ...props,
     view: { rows: await loadAllianceRows(deps, year, onlyIds) },
   });
+}
+
+/** Lists those of one page of a province's active units that have signed no pledge, themselves or by a predecessor. */
+async function listUnpledged(
+  { clock, registry }: Pick<Deps, "clock" | "registry">,
+  year: CampaignYear,
+  { province }: Organisation,
+  cursor: string | undefined,
+): Promise<Page<Organisation>> {
+  const page = await registry.listOrganisationsPage(province, toLocalDate(clock.now()), cursor);
+  const units = page.items.filter(({ kind }) => cooperativeKinds.includes(kind));
+  const listIds = ({ id, predecessors }: Organisation) => [id, ...predecessors];
+  const pledges = await registry.findPledges(year, units.flatMap(listIds));
+  const signedIds = new Set(pledges.filter(({ signed }) => signed).map(({ organisationId }) => organisationId));
+  return { ...page, items: units.filter((unit) => !listIds(unit).some((id) => signedIds.has(id))) };
 }
 
 /**
@@ -59,7 +80,7 @@ const loadAllianceRows = async (
     alliance,
     own: own.find(({ organisationId }) => organisationId === alliance.id),
     pledged: sums.find(({ allianceId }) => allianceId === alliance.id)?.pledged ?? 0,
-  }));
+  })).filter((row) => row.own !== undefined || row.pledged > 0 || !hasEndedBefore(row.alliance, year));
 };
 
 export const handler = page({

@@ -1,4 +1,5 @@
 import { getSubmissionKind } from "#functions/nominations/province-submission/province-submission.rules.ts";
+import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findDeskSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { blocsPath } from "#functions/votes/session/bloc-paths.rules.ts";
 import type { HeldCount } from "#functions/work/stalls/held-counts.rules.ts";
@@ -7,6 +8,7 @@ import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { getStageRule } from "#schemas/catalogue/stages.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { Language, LocalDate } from "#schemas/primitives.ts";
+import type { Season } from "#schemas/registry/registry.ts";
 import { awardsPath } from "#schemas/routes/awards-path.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { seasonPath } from "#schemas/routes/season-path.ts";
@@ -74,7 +76,7 @@ export function buildSeasonSteps(facts: SeasonFacts): SeasonSteps {
 
 const countAwarded = ({ totals, granted }: SeasonFacts): number => (totals?.awarded ?? 0) + granted;
 
-export const mayOpenPapers = ({ season, viewer }: Pick<SeasonFacts, "season" | "viewer">): boolean =>
+export const mayOpenPapers = ({ season, viewer }: { readonly season: Season; readonly viewer: Viewer | undefined }): boolean =>
   season.allianceId !== undefined || findDeskSeat(viewer) !== undefined;
 
 const toSignPath = ({ season }: SeasonFacts): string => `${routes.toSign()}?season=${season.id}`;

@@ -1,3 +1,4 @@
+import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { admitLate } from "#functions/campaigns/late/admit-late.ts";
 import { launchCampaign } from "#functions/campaigns/launch/launch-campaign.ts";
@@ -104,5 +105,35 @@ describe("a paper pledge", () => {
     const { params } = await setUp(unit);
     const posted = withoutWrites(deps, () => registerUnit(deps, visit(who, { params, form: paperForm })));
     await expect(posted).rejects.toMatchObject({ name: "NotFound" });
+  });
+});
+
+describe("a province's list of pledges", () => {
+  const show = async (query = "", who = "lan") => parse(parsePage(await showRegistered(deps, visitProvince(who, { query }))).html);
+  const listUnpledged = async (...visit: Parameters<typeof show>) =>
+    (await show(...visit)).querySelectorAll("#unpledged ~ ul a").map((link) => link.getAttribute("href"));
+
+  it("links each active unit without a pledge to its paper form", async () => {
+    const ended = { id: "htx-cu", name: "HTX Cũ", kind: "cooperative", province: "Kon Tum", from: "2010-01-01", until: "2020-01-01" };
+    await deps.importRegistryFile(RegistryFile.parse({ organisations: [ended] }));
+    const year = await launch();
+    await registerUnit(deps, visitProvince("lan", { params: { campaign: year.id, unit: "htx-khac" }, form: paperForm }));
+    const units = ["htx-kon-tum", "htx-po-ko"];
+    expect(await listUnpledged()).toEqual(units.map((id) => `/campaigns/${year.id}/units/${id}`));
+    expect(await listUnpledged("alliance=lm-kon-tum", "admin")).toEqual(units.map((id) => `/registry/organisations/${id}`));
+  });
+
+  it.each([
+    ["2021-06-30", false],
+    ["2022-01-31", true],
+  ])("lists a predecessor that ended on %s: %s", async (until, isListed) => {
+    const organisations = registryWithoutClusters.organisations.flatMap((one) => {
+      if (one.id === "lm-gia-lai") return { ...one, until, mergedInto: "lm-kon-tum" };
+      return one.id === "lm-kon-tum" ? { ...one, predecessors: ["lm-gia-lai"] } : [];
+    });
+    await deps.importRegistryFile(RegistryFile.parse({ organisations }));
+    await launch();
+    expect((await show()).text.includes("Gia Lai")).toBe(isListed);
+    expect((await show("alliance=lm-gia-lai")).text).toContain("Gia Lai");
   });
 });

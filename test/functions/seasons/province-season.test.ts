@@ -2,10 +2,12 @@ import { afterAll, beforeAll, beforeEach, expect, it, vi } from "vitest";
 import { transferAlliances } from "#functions/jobs/mergers/transfer-merged.ts";
 import { serveSeasonEdit } from "#functions/seasons/edit/serve-season-edit.ts";
 import { openProvinceSeason } from "#functions/seasons/open-province-season.ts";
+import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { workSources } from "#functions/work/reminders/sources.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { aProvincialSeason } from "#test/support/a-provincial-season.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
+import { visitProvince } from "#test/support/one-province.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { sampleRegistry, signedInAs } from "#test/support/sample-registry.ts";
 import { type StoredFixture, storedFixture } from "#test/support/stored-fixture.ts";
@@ -61,6 +63,26 @@ it("opens one season for a form that is sent twice, in the province's list only"
   expect(await deps.registry.listSeasons("lm-kon-tum")).toMatchObject([{ id, meritsPerCluster: 2 }]);
   expect(await deps.registry.listSeasons()).toEqual([]);
   expect((await post({}, undefined, "binh")).status, "the same name elsewhere").toBe(303);
+});
+
+it("gives the province's officers a card, and no email on the national system", async () => {
+  await post({});
+  const listCards = async (who: string) =>
+    (await loadTasks(deps, signedInAs(who))).rows.filter(({ kind }) => kind === "season").map(({ subject }) => subject.id);
+  expect(await listCards("hoa")).toEqual([id]);
+  await post({ name: "Của Gia Lai" }, undefined, "binh");
+  expect(await listCards("hoa")).toEqual([id]);
+  expect(deps.mails).toEqual([]);
+});
+
+it("emails each officer of the one province that it serves once, although the form is sent twice", async () => {
+  const elsewhere = { role: "officer", organisationId: "htx-gia-lai", personId: "binh", from: "2020-01-01" };
+  const secondUnit = { ...elsewhere, organisationId: "htx-kon-tum", personId: "khac" };
+  await deps.importRegistryFile(RegistryFile.parse({ roles: [elsewhere, secondUnit] }));
+  for (const who of ["lan", "lan", "binh"])
+    expect((await openProvinceSeason(deps, visitProvince(who, { form: valid }))).status).toBe(303);
+  expect(deps.mails.map(({ to }) => to.personId).toSorted()).toEqual(["hoa", "khac"]);
+  expect(deps.mails[0]?.text).toMatch(/01\/10\/2022.*15\/12\/2022/su);
 });
 
 it.each([

@@ -1,0 +1,19 @@
+import type { Deps } from "#functions/ports/deps.ts";
+import type { Organisation, Season } from "#schemas/registry/registry.ts";
+import { routes } from "#schemas/routes/routes.ts";
+import { toLocalDate } from "#schemas/values/dates.ts";
+import { seasonOpenedMail } from "./edit/season-changes.mails.ts";
+
+/** Tells each officer of a province's active units its season's dates, once. Idempotent. */
+export async function announceSeason(
+  { clock, hasher, mailer, publicUrl, registrySheets }: Pick<Deps, "clock" | "hasher" | "mailer" | "publicUrl" | "registrySheets">,
+  season: Season,
+  alliance: Organisation,
+): Promise<void> {
+  const units = await registrySheets.listUnits([alliance.province], toLocalDate(clock.now()));
+  const officers = units.flatMap(({ hasEnded, officers: held }) => (hasEnded ? [] : held));
+  const id = `season-opened-${hasher(season.id).slice(0, 16)}`;
+  const url = `${publicUrl}${routes.home()}`;
+  const lastDay = { seasonId: season.id, closes: season.closes };
+  await mailer.send(...officers.map((to) => ({ ...seasonOpenedMail(id, { season, office: alliance.name, to, url }), lastDay })));
+}
